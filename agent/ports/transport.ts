@@ -82,10 +82,19 @@ export interface DoorLine {
   tryCall(peerId: string, address: string): Promise<boolean>;
 }
 
+/** One configured relay. */
+export type RelayStatus = {
+  readonly address: string;
+  /** It answers, and lets others through to this gateway. */
+  readonly hasPlace: boolean;
+};
+
 /** Gossip to every gateway of the roster, and requests to one of them. */
 export interface Transport {
   /** Absent where no addresses are. */
   readonly doors?: DoorLine;
+  /** @returns the configured relays; absent where there can be none */
+  relays?(): readonly RelayStatus[];
   /** Longest answer to a request, in bytes; follows from the size of the street. */
   readonly maxAnswerBytes: number;
   /** Listens, dials the roster and keeps dialling what is away, with back-off. @throws TransportError */

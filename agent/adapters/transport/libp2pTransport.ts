@@ -12,6 +12,7 @@ import type {
   GossipCounters,
   Judge,
   PeerStatus,
+  RelayStatus,
   RequestHandler,
   RequestLimits,
   RosterEntry,
@@ -83,6 +84,7 @@ class GossipTransport implements Libp2pTransport {
   readonly #counters = zeroCounters();
   readonly #requests: RequestStreams;
   readonly doors: LinkedDoorLine;
+  readonly relays = (): readonly RelayStatus[] => this.#relayed?.places() ?? [];
   #isStarted = false;
   #judge: Judge | null = null;
   #node: GossipNode | null = null;

@@ -6,7 +6,7 @@
 import type { Multiaddr } from "@multiformats/multiaddr";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
-import type { PeerLink } from "../../ports/transport.ts";
+import type { PeerLink, RelayStatus } from "../../ports/transport.ts";
 
 /** Ways into the street that each gateway keeps: one may fail, or drop what it should pass on. */
 export const WAYS = 2;
@@ -53,6 +53,12 @@ export class RelayKeeper {
 
   constructor(options: RelayKeeperOptions) {
     this.#options = options;
+  }
+
+  /** @returns whether each relay lets others through to this gateway */
+  places(): readonly RelayStatus[] {
+    const { relays, layer } = this.#options;
+    return relays.map((relay) => ({ address: relay.address.toString(), hasPlace: layer.hasPlace(relay) }));
   }
 
   start(): void {

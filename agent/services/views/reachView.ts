@@ -2,7 +2,7 @@
 import type { ReachView } from "../../api/status.ts";
 import { isPublicHost } from "../../core/membership/publicAddress.ts";
 import type { OpenedPort } from "../../ports/router.ts";
-import type { PeerStatus } from "../../ports/transport.ts";
+import type { PeerStatus, RelayStatus } from "../../ports/transport.ts";
 
 /** What it is told from. */
 export type ReachFacts = {
@@ -14,6 +14,7 @@ export type ReachFacts = {
     readonly isProven: boolean;
     readonly opened: OpenedPort | null;
   };
+  readonly relays: readonly RelayStatus[];
   /** Other members that say where they can be called. */
   readonly otherDoors: number;
 };
@@ -23,8 +24,11 @@ const FEWEST_WITH_DOOR = 3;
 const HOW = "docs/routers.md says how";
 
 /** @param facts of one moment @returns the most important first; nothing in a street of one */
-export function reachView({ peers, nameOf, door, otherDoors }: ReachFacts): readonly ReachView[] {
-  if (peers.length === 0) return [];
+export function reachView(facts: ReachFacts): readonly ReachView[] {
+  return facts.peers.length === 0 ? [] : [...linkView(facts), ...relayView(facts)];
+}
+
+function linkView({ peers, nameOf, door, otherDoors }: ReachFacts): readonly ReachView[] {
   const connected = peers.filter((peer) => peer.connected);
   if (connected.length === 0) return [NOBODY];
   const far = connected.filter(({ link }) => link !== undefined && link !== null && !link.isNear);
@@ -36,6 +40,18 @@ export function reachView({ peers, nameOf, door, otherDoors }: ReachFacts): read
   if (door.opened === null) return others;
   const { externalHost } = door.opened;
   return [...others, externalHost === null || isPublicHost(externalHost) ? PORT_SILENT : SHARED_ADDRESS];
+}
+
+/** A relay that is there and passes nothing on is worse than none, and looks like one that works. */
+function relayView({ peers, relays }: ReachFacts): readonly ReachView[] {
+  const isNobodyReached = !peers.some(({ connected }) => connected);
+  return relays.flatMap(({ address, hasPlace }): readonly ReachView[] => {
+    if (hasPlace && !isNobodyReached) return [];
+    const next = `ask whoever runs it, or name another relay: ${HOW}`;
+    return hasPlace
+      ? [{ code: "REACH_RELAY_SILENT", says: `The relay ${address} answers, but passes nothing on.`, next }]
+      : [{ code: "REACH_RELAY_AWAY", says: `The relay ${address} does not let this gateway in.`, next }];
+  });
 }
 
 const NOBODY: ReachView = {

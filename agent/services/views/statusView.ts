@@ -110,7 +110,8 @@ function reachOf({ self, transport, addressBook, door }: StatusFacts, { roster }
   const nameOf = (peerId: string) => roster.members.find((one) => one.peerId === peerId)?.name ?? peerId;
   const others = addressBook.all().filter(({ record }) => record.member !== self.id);
   const otherDoors = others.filter(({ record }) => record.addresses.length > 0).length;
-  return reachView({ peers: transport.peers(), nameOf, door, otherDoors });
+  const relays = transport.relays?.() ?? [];
+  return reachView({ peers: transport.peers(), nameOf, door, otherDoors, relays });
 }
 
 /** Why a gateway that could vote has no vote; null for a voter. */

@@ -37,7 +37,7 @@ export class HomeProcess {
     const [command = "", ...before] = [...inside, process.execPath, program, ...args];
     const log = openSync(logFile, "a");
     const env = { ...process.env, [EXIT_WITH_PARENT]: "1" };
-    const child = spawn(command, before, { stdio: ["ignore", log, log, "ipc"], env });
+    const child = spawn(command, before, { stdio: ["ignore", log, log, "ipc"], env, detached: true });
     closeSync(log);
     this.#child = child;
     this.#ended = new Promise((resolve) => {

@@ -83,6 +83,27 @@ init(
   },
 );
 
+init("enrols the address outside when the router opens its port, and only a public one", async () => {
+  for (const [externalHost, addresses, told] of [
+    ["44.128.1.2", ["/ip4/44.128.1.2/tcp/4711"], ""],
+    ["100.64.1.2", [], "no address of its own outside"],
+  ] as const)
+    await withTemporaryDirectory(async (root) => {
+      const data = join(root, "dep1");
+      const asked: number[] = [];
+      const openPort = async (port: number) => {
+        asked.push(port);
+        return { externalPort: 4711, externalHost, by: "upnp" as const };
+      };
+      const run = await edso([...initArgs("dep1", data), "--open-port"], { openPort });
+      assert.is(run.exit, 0);
+      assert.match(run.error, told);
+      assert.equal((await enrolled(data)).body.addresses, addresses);
+      assert.is(loadConfig(join(data, "edso.yaml"), {}).openPort, true);
+      assert.equal(asked, [4001]);
+    });
+});
+
 init("never overwrites keys, configuration or enrolment", async () => {
   for (const name of ["keys/ledger.key", "edso.yaml", "enrolment.cbor", "edso.schema.json"]) {
     await withTemporaryDirectory(async (root) => {

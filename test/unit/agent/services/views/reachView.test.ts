@@ -56,10 +56,20 @@ test("tells the only door that the street hangs on it", () => {
   assert.equal(codes, ["REACH_OPEN", "REACH_ONE_DOOR"]);
 });
 
+test("names a relay that is away, and one that passes nothing on", () => {
+  const codes = (links: readonly (PeerLink | null)[], hasPlace: boolean) =>
+    viewOf(links, undefined, 1, [{ address: "/ip4/44.128.9.9/tcp/4001", hasPlace }]).map(({ code }) => code);
+  assert.equal(codes([null, null], false), ["REACH_NOBODY", "REACH_RELAY_AWAY"]);
+  assert.equal(codes([null, null], true), ["REACH_NOBODY", "REACH_RELAY_SILENT"]);
+  assert.equal(codes([CALLS, CALLS, null], false), ["REACH_THROUGH", "REACH_RELAY_AWAY"]);
+  assert.equal(codes([RELAYED, CALLS, null], true), ["REACH_THROUGH"]);
+});
+
 function viewOf(
   links: readonly (PeerLink | null)[],
   door: ReachFacts["door"] = { isProven: false, opened: null },
   otherDoors = 1,
+  relays: ReachFacts["relays"] = [],
 ) {
   const names = ["anna", "bert", "cleo"];
   const peers = links.map(
@@ -70,7 +80,7 @@ function viewOf(
       link,
     }),
   );
-  return reachView({ peers, nameOf: (peerId) => peerId, door, otherDoors });
+  return reachView({ peers, nameOf: (peerId) => peerId, door, otherDoors, relays });
 }
 
 function codesOf(links: readonly (PeerLink | null)[]): readonly string[] {

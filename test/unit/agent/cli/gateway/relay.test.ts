@@ -1,0 +1,67 @@
+/** `edso relay`: which streets it serves, and whom it lets in later. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import type { RelayPlan } from "../../../../../agent/cli/dependencies.ts";
+import {
+  encodeTransaction,
+  GRID_ADMIN,
+  type Transaction,
+} from "../../../../../agent/core/ledger/state/transaction.ts";
+import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
+import {
+  signTransaction,
+  testContext,
+  testEnrolment,
+  testGenesis,
+} from "../../../../support/chainBuilder.ts";
+import { edso } from "../../../../support/cliWorld.ts";
+import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+
+const test = suite("edso relay");
+
+async function relayWith(files: Readonly<Record<string, Uint8Array>>, args: readonly string[]) {
+  const plans: RelayPlan[] = [];
+  const startRelay = async (plan: RelayPlan) => {
+    plans.push(plan);
+    return { addresses: () => ["/ip4/44.128.9.9/tcp/4001/p2p/x"], use: () => [], stop: async () => {} };
+  };
+  return withTemporaryDirectory(async (root) => {
+    for (const [name, bytes] of Object.entries(files)) await writeFile(join(root, name), bytes);
+    const named = args.map((arg) => (arg in files ? join(root, arg) : arg));
+    const run = await edso(["relay", ...named, "--data", root], {
+      startRelay,
+      onListen: (signal) => signal("SIGTERM"),
+    });
+    return { run, plans };
+  });
+}
+
+const GENESIS = encodeGenesis(testGenesis(["dep1", "dep2"].map((name) => testEnrolment(name))));
+
+function admission(signer: typeof GRID_ADMIN | string): Uint8Array {
+  const context = testContext(2);
+  const enrolment = testEnrolment("dep3");
+  const content = { kind: "roster", change: { kind: "admit", enrolment, isVoter: true } } as const;
+  const transaction = { signer, sequence: 1, content } as unknown as Transaction;
+  return encodeTransaction(signTransaction(context, transaction));
+}
+
+test("serves the members of the genesis, and whom the GridAdmin admitted later", async () => {
+  const files = { "genesis.cbor": GENESIS, "dep3.tx": admission(GRID_ADMIN) };
+  const { run, plans } = await relayWith(files, ["genesis.cbor", "--admitted", "dep3.tx"]);
+  assert.equal([run.exit, run.error], [0, ""]);
+  assert.equal(plans[0]?.streets[0]?.members.toSorted(), ["peer-dep1", "peer-dep2", "peer-dep3"]);
+  assert.is(plans[0]?.bytesADay, 2_000_000_000);
+  assert.match(run.out, "/ip4/44.128.9.9/tcp/4001/p2p/x");
+});
+
+test("refuses an admission that is none", async () => {
+  const files = { "genesis.cbor": GENESIS, "dep3.tx": Uint8Array.of(1, 2) };
+  const { run, plans } = await relayWith(files, ["genesis.cbor", "--admitted", "dep3.tx"]);
+  assert.is.not(run.exit, 0);
+  assert.equal(plans, []);
+});
+
+test.run();
