@@ -56,14 +56,21 @@ async function writeBeside(path: string, content: string | Uint8Array, mode: num
   const file = await open(beside, "wx", mode);
   try {
     await file.writeFile(content);
+    // Whatever the umask of whoever started this process.
+    await file.chmod(mode);
     await file.sync();
+  } catch (error) {
+    // A full disk would else collect one for each try.
+    await rm(beside, { force: true });
+    throw error;
   } finally {
     await file.close();
   }
   return beside;
 }
 
-async function syncDirectory(path: string): Promise<void> {
+/** @param path of a directory whose entries are durable when this returns */
+export async function syncDirectory(path: string): Promise<void> {
   const directory = await open(path, constants.O_RDONLY | constants.O_DIRECTORY);
   await directory.sync().finally(() => directory.close());
 }

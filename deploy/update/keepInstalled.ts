@@ -5,8 +5,8 @@
 import { spawn } from "node:child_process";
 import { copyFile, mkdir, open, rename, rm, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import { syncDirectory } from "../../agent/config/durableFile.ts";
 import type { Installed } from "./decision.ts";
-import { syncPath } from "./durable.ts";
 import { tool } from "./tool.ts";
 import { UpdateError } from "./updateError.ts";
 
@@ -34,7 +34,7 @@ export async function keepInstalled(installed: Installed, path: string): Promise
     ]);
     await told("dpkg-deb", "--contents", unfinished);
     await rename(unfinished, path);
-    await syncPath(dirname(path));
+    await syncDirectory(dirname(path));
   } catch (error) {
     const why = (error as Error).message;
     const next = "mend what it names, or install the new version's .deb with apt; nothing was changed";

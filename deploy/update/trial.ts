@@ -4,7 +4,7 @@
  */
 import { mkdir, rm } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
-import { removeDurably, writeDurably } from "./durable.ts";
+import { removeDurably, replaceDurably } from "../../agent/config/durableFile.ts";
 import { type AgentStatus, judgeHealth, readStatus } from "./health.ts";
 import { PLACES, REPORT } from "./places.ts";
 import { resultOf, stateAfter, type UpdateResult, type Versions } from "./result.ts";
@@ -34,7 +34,7 @@ export async function tryVersion(versions: Versions, tell: Tell): Promise<string
   const interrupted = "power was cut, or the update was ended, before the new version had proved itself";
   await noteReturn(versions, "UPDATE_INTERRUPTED", interrupted);
   await mkdir(REPORT, { recursive: true, mode: 0o755 });
-  await writeDurably(PLACES.onTrial, `${versions.to}\n`, 0o644);
+  await replaceDurably(PLACES.onTrial, `${versions.to}\n`, 0o644);
   tell(`installs ${versions.to}`);
   const { isDone, why } = await tool("dpkg", ["--force-confold", "--install", PLACES.next]);
   if (!isDone && LOCKED.test(why)) throw await locked(why);
@@ -90,7 +90,7 @@ async function noteReturn(versions: Versions, code: UpdateErrorCode, why: string
   const next = "try again; if it fails again, keep this version and tell whoever made the release";
   const what = `edso ${versions.from} is back, and ${versions.to} was not kept`;
   const result = resultOf(stateAfter(code), versions, Date.now(), { code, what, why, next });
-  await writeDurably(PLACES.trial, `${JSON.stringify(result)}\n`);
+  await replaceDurably(PLACES.trial, `${JSON.stringify(result)}\n`);
   return result;
 }
 

@@ -3,13 +3,13 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { Command } from "commander";
+import { syncDirectory } from "../../config/durableFile.ts";
 import { GENESIS_FILE_NAME } from "../../config/gatheredConfig.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
 import { configOf, configPath, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { encodeContents, gatherFiles, KEYS_DIRECTORY, readContents, type StoredFile } from "./contents.ts";
-import { syncDirectory } from "./directory.ts";
 import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "./passphrase.ts";
 import { seal } from "./sealedFile.ts";
 

@@ -1,17 +1,16 @@
 /** A data directory that is filled as a whole or not at all, and that survives a power cut as it is then. */
-import { mkdir, open, readdir, rm } from "node:fs/promises";
+import { mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import { CLAIM_CODE_FILE_NAME } from "../../config/claimCodeFile.ts";
+import { syncDirectory } from "../../config/durableFile.ts";
 import { CliError } from "../failures/cliError.ts";
 
-/** @param path of a directory whose entries are durable when this returns */
-export async function syncDirectory(path: string): Promise<void> {
-  const directory = await open(path, "r");
-  await directory.sync().finally(() => directory.close());
-}
+/** What a new card or partition has before anybody has set it up: no part of a household. */
+const OF_A_NEW_CARD: readonly string[] = [CLAIM_CODE_FILE_NAME, "page.json", "clock-set", "lost+found"];
 
-/** @param path of a directory @throws CliError `RESTORE_NOT_EMPTY` when it holds anything */
+/** @param path of a directory @throws CliError `RESTORE_NOT_EMPTY` when it holds more than a new card does */
 export async function refuseUnlessEmpty(path: string): Promise<void> {
-  const found = await readdir(path).catch((error: NodeJS.ErrnoException) => {
+  const found = await entriesOf(path).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return [];
     throw error;
   });
@@ -35,8 +34,12 @@ export async function fillDirectory(path: string, fill: () => Promise<void>): Pr
       if (at === top) break;
     }
   } catch (error) {
-    for (const name of await readdir(root)) await rm(join(root, name), { recursive: true, force: true });
+    for (const name of await entriesOf(root)) await rm(join(root, name), { recursive: true, force: true });
     if (madeFrom !== undefined) await rm(madeFrom, { recursive: true, force: true });
     throw error;
   }
+}
+
+async function entriesOf(path: string): Promise<readonly string[]> {
+  return (await readdir(path)).filter((name) => !OF_A_NEW_CARD.includes(name));
 }

@@ -2,12 +2,12 @@
 import { readdir, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { Command } from "commander";
+import { syncDirectory } from "../../config/durableFile.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { CliDependencies, LedgerReader } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
 import { agentOf, configPath, nameOf, placesOf } from "../options/gatewayOption.ts";
 import { KEYS_DIRECTORY } from "./contents.ts";
-import { syncDirectory } from "./directory.ts";
 
 type Flags = { readonly data: string; readonly yes?: boolean };
 
@@ -23,7 +23,7 @@ type Plan = {
 
 /** All that edso makes in a data directory, but for the configuration: without it nobody finds the rest. */
 const MADE_BY_EDSO =
-  /^(keys|definitions|ledger(\..+)?|frames|profile|(votes|outbox|transactions)\.journal(\..+)?|actuators\.json(\.new)?|edso\.schema\.json|edso\.toml\.json|genesis\.cbor|enrolment\.cbor|agent\.sock|claim-code|founding|grid-admin\.sealed|page\.json|.+\.\d+-\d+\.new)$/;
+  /^(keys|definitions|ledger(\..+)?|frames|profile|(votes|outbox|transactions)\.journal(\..+)?|actuators\.json(\.new)?|edso\.schema\.json|edso\.toml\.json|genesis\.cbor|enrolment\.cbor|addresses\.cbor(\.new)?|clock-set|agent\.sock|claim-code|founding|grid-admin\.sealed|page\.json|.+\.\d+-\d+\.new)$/;
 /** Failures to open a ledger that may be deleted all the same. */
 const DELETED_ANYWAY: readonly string[] = ["LEDGER_MISSING", "STORE_DAMAGED", "STORE_FORMAT"];
 

@@ -2,6 +2,7 @@
 import { mkdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { Command } from "commander";
+import { syncDirectory } from "../../config/durableFile.ts";
 import { GENESIS_FILE_NAME } from "../../config/gatheredConfig.ts";
 import { readInputFile } from "../../config/inputFile.ts";
 import { parseConfig } from "../../config/load.ts";
@@ -11,7 +12,7 @@ import type { CliDependencies } from "../dependencies.ts";
 import { CONFIG_FILE_NAME } from "../options/gatewayOption.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { type BackupContents, KEYS_DIRECTORY, readContents } from "./contents.ts";
-import { fillDirectory, refuseUnlessEmpty, syncDirectory } from "./directory.ts";
+import { fillDirectory, refuseUnlessEmpty } from "./directory.ts";
 import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "./passphrase.ts";
 import { checkSealed, MAX_SEALED_BYTES, unseal } from "./sealedFile.ts";
 
@@ -62,7 +63,7 @@ function tell({ name, version, files }: BackupContents, directory: string, { ter
   const steps = [
     `compare the ports in ${join(directory, CONFIG_FILE_NAME)}: another adapter has another name`,
     ...(hasGenesis ? [] : [`put the GridAdmin's genesis at ${join(directory, GENESIS_FILE_NAME)}`]),
-    `edso start --data ${directory}`,
+    `edso start --data ${directory}; where it is a service: sudo systemctl restart edso`,
   ];
   terminal.out(
     [

@@ -137,6 +137,18 @@ backup(
   },
 );
 
+backup("restores onto a new card, whose page keeps its code, also when the disk refuses", async () => {
+  await withTemporaryDirectory(async (card) => {
+    const own = ["claim-code", "page.json"];
+    for (const name of own) await writeFile(join(card, name), name);
+    const args = ["restore", FORMAT_1, "--passphrase-file", FORMAT_1_PASSPHRASE, "--data", card];
+    await edso(args, { ...REAL_DISK, loadIdentity: () => Promise.reject(new Error("no space")) });
+    assert.equal((await readdir(card)).sort(), own);
+    assert.is((await edso(args, REAL_DISK)).exit, 0);
+    for (const name of [...own, "keys", "edso.yaml"]) assert.ok(existsSync(join(card, name)), name);
+  });
+});
+
 backup("writes nothing over a file, with a weak passphrase, with two, or of unsound keys", async () => {
   await withTemporaryDirectory(async (root) => {
     const data = join(root, "dep1");

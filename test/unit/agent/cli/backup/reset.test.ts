@@ -11,7 +11,15 @@ import { type CliOverrides, edso, writeConfig } from "../../../../support/cliWor
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
 /** As a gateway has them after some months. */
-const MADE = ["genesis.cbor", "votes.journal", "votes.journal.damaged", "outbox.journal", "actuators.json"];
+const MADE = [
+  "genesis.cbor",
+  "votes.journal",
+  "votes.journal.damaged",
+  "outbox.journal",
+  "actuators.json",
+  "addresses.cbor",
+  "clock-set",
+];
 const FOLDERS = ["keys", "ledger", "ledger.damaged-1766174400000", "frames", "profile", "definitions"];
 const failing = (code: string) => () => Promise.reject(new AgentError(code));
 const ABSENT: CliOverrides = { openLedger: failing("LEDGER_MISSING") };
