@@ -69,12 +69,12 @@ export async function placeOf(gateway: OwnGateway): Promise<OwnPlace> {
   const { body } = household.enrolment;
   const self = { name: body.name, member: enrolledMember(body) };
   const street = await streetOf(gateway);
-  if (street !== null) {
-    const members = street.roster.members.map(({ name }) => name);
-    return { kind: "member", ...self, microgridId: street.roster.microgridId, members };
-  }
   const drawn = () => gateway.drawBytes(CLAIM_CODE_BYTES);
   const code = showClaimCode(await ownClaimCode(gateway.dataDirectory, drawn));
+  if (street !== null) {
+    const members = street.roster.members.map(({ name }) => name);
+    return { kind: "member", ...self, microgridId: street.roster.microgridId, members, code };
+  }
   const founder = await readOwnFounder(gateway.dataDirectory);
   if (founder === null) return { kind: "waiting", ...self, code };
   return { kind: "confirmed", ...self, microgridId: founder.microgridId, founder: founder.name, code };

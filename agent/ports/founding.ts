@@ -28,6 +28,8 @@ export type OwnPlace =
       readonly microgridId: string;
       /** Members that the genesis names. */
       readonly members: readonly string[];
+      /** Opens its page. Drawn when it joined: the founder knows the one before. */
+      readonly code: string;
     };
 
 /** A gateway that waits for a street on this network. What it says of itself is a claim until its code is given. */

@@ -1,7 +1,7 @@
 // time limit: 600 s
 /** Two installers with a phone each set up two gateways in a real browser: simulated meters, real keys, real founding. */
 import { randomBytes } from "node:crypto";
-import { mkdir } from "node:fs/promises";
+import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -47,6 +47,9 @@ test("from two lines of meters to one street, with no fault in the browser and n
             const { roster } = await readGenesisFile(join(directory, "genesis.cbor"), verify);
             assert.equal(roster.members.map(({ name }) => name).sort(), ["haus-5", "haus-7"]);
           }
+          const renewed = (await readFile(join(other.directory, "claim-code"), "utf8")).trim();
+          assert.is.not(renewed, other.code);
+          await tabs[1].sees(`Code of this page: ${renewed}`);
           for (const [tab, { url }] of [[tabs[0], one] as const, [tabs[1], other] as const])
             assert.equal([tab.faults, [...tab.requested]], [[], [url]]);
         }),

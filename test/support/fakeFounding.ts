@@ -58,7 +58,7 @@ export class FakeFounding implements Founding {
     const sealedAdminKey = new TextEncoder().encode(`sealed with ${passphrase}`);
     await keep?.(sealedAdminKey);
     const { name, member } = place;
-    this.place = { kind: "member", name, member, microgridId: terms.microgridId, members };
+    this.place = { kind: "member", name, member, microgridId: terms.microgridId, members, code: "3RWD-8HTN" };
     for (const home of confirmed) this.#change(home, { hasGenesis: true });
     return { microgridId: terms.microgridId, members, sealedAdminKey };
   }

@@ -93,7 +93,7 @@ function codeText(own: OwnPlace): string {
         "",
       ].join("\n");
     case "member":
-      return `${own.name} is in the street ${own.microgridId}, with ${own.members.length} members; it needs no code\n`;
+      return `${own.name} is in the street ${own.microgridId}, with ${own.members.length} members; its page opens with ${own.code}\n`;
     default:
       return own satisfies never;
   }

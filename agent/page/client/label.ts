@@ -23,3 +23,12 @@ export function labelOf(typed: string): string {
     .slice(0, MAX_LABEL)
     .replace(/-+$/, "");
 }
+
+/** What computers are called that nobody has named. */
+const UNNAMED = /^(edso(-[0-9a-f]{4})?|raspberrypi|localhost)$/;
+
+/** @param hostname of the gateway, as from edso.toml @returns the name that its home most likely has; empty when it tells nothing */
+export function suggestedHome(hostname: string): string {
+  const label = labelOf(hostname.split(".")[0] ?? "");
+  return UNNAMED.test(label) ? "" : label;
+}

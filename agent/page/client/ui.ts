@@ -1,6 +1,7 @@
 /** What this phone knows: what the gateway last said, and what somebody is typing. */
 import type { PageState } from "../pageState.ts";
 import { type Answer, act, askState, type Refusal } from "./gateway.ts";
+import { suggestedHome } from "./label.ts";
 import { type Watched, watched } from "./signAdvice.ts";
 import { t } from "./words.ts";
 
@@ -138,6 +139,7 @@ function take(answer: Answer<PageState | null>): void {
     case "done": {
       const state = answer.value;
       if (state === null) return signOut();
+      if (ui.state === null && ui.draft.home === "") decide({ home: suggestedHome(state.hostname) });
       change({ phase: "open", isLost: false, state, watched: seenIn(state) });
       // Nobody has to ask for what everybody needs first.
       const isNew = state.place.kind === "new" && state.scan.kind === "idle" && state.ports.length > 0;

@@ -219,7 +219,7 @@ test("it goes when nobody looks, but only from a street in which every home has 
       const soon = () => new Promise((resolve) => setTimeout(() => resolve("needed"), 100));
       assert.is(await Promise.race([isIdle, soon()]), "needed");
       const member = { name: "haus-5", member: "meter1a" as never, microgridId: "street", members: [] };
-      founding.place = { kind: "member", ...member };
+      founding.place = { kind: "member", ...member, code: "3RWD-8HTN" };
       assert.is(await Promise.race([isIdle, soon()]), "needed");
       waiting = 0;
       assert.is(await isIdle, "idle");

@@ -14,6 +14,7 @@ export function settled(ui: Ui, state: PageState, place: Extract<OwnPlace, { kin
     heading(3, t.settled.title),
     h("p", { class: "lead" }, t.settled.street(place.microgridId, place.members.length)),
     agent === null ? notice(t.settled.noAgent) : agentPart(agent),
+    h("section", {}, h("h2", {}, t.settled.code(place.code)), quiet(t.settled.codeText)),
     h(
       "section",
       {},

@@ -25,7 +25,7 @@ export const de: Texts = {
     title: "Guten Tag. Das ist Ihr Gateway.",
     lead: "Geben Sie seinen Code ein.",
     label: "Code",
-    hint: "Acht Zeichen, etwa K7QM-2X9F. Sie stehen in der Datei status.txt auf der Speicherkarte.",
+    hint: "Acht Zeichen, etwa K7QM-2X9F. Wenn Sie keine gewählt haben, stehen sie in der Datei status.txt auf der Speicherkarte.",
     wrong: (tries) =>
       `Das ist nicht der Code dieses Gateways. Noch ${tries === 1 ? "ein Versuch" : `${tries} Versuche`}, dann eine Minute Pause.`,
     closed: (seconds) => `Zu viele falsche Codes. Versuchen Sie es in ${seconds} Sekunden wieder.`,
@@ -171,6 +171,8 @@ export const de: Texts = {
   settled: {
     title: "Dieses Haus ist in der Straße",
     street: (street, count) => `${street}, ${homes(count)}`,
+    code: (code: string) => `Code dieser Seite: ${code}`,
+    codeText: "Bitte für den Haushalt aufschreiben. Der Code aus der Zeit vor der Straße öffnet nichts mehr.",
     homes: "Häuser",
     you: "dieses hier",
     has: "hat alles",

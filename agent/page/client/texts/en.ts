@@ -23,7 +23,7 @@ export const en = {
     title: "Hello. This is your gateway.",
     lead: "Type its code.",
     label: "Code",
-    hint: "Eight characters, such as K7QM-2X9F. They are in the file status.txt on the memory card.",
+    hint: "Eight characters, such as K7QM-2X9F. If you chose none, they are in the file status.txt on the memory card.",
     wrong: (tries: number) =>
       `That is not the code of this gateway. ${tries === 1 ? "1 more try" : `${tries} more tries`}, then a pause of a minute.`,
     closed: (seconds: number) => `Too many wrong codes. Try again in ${seconds} seconds.`,
@@ -167,6 +167,8 @@ export const en = {
   settled: {
     title: "This home is in the street",
     street: (street: string, count: number) => `${street}, ${homes(count)}`,
+    code: (code: string) => `Code of this page: ${code}`,
+    codeText: "Write it down for the household. The code from before the street opens nothing any more.",
     homes: "Homes",
     you: "this one",
     has: "has everything",

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MEMBER_NAME } from "../../../../../agent/core/membership/enrolment.ts";
-import { labelOf } from "../../../../../agent/page/client/label.ts";
+import { labelOf, suggestedHome } from "../../../../../agent/page/client/label.ts";
 import { signAdvice, watched } from "../../../../../agent/page/client/signAdvice.ts";
 import { de } from "../../../../../agent/page/client/texts/de.ts";
 import { en } from "../../../../../agent/page/client/texts/en.ts";
@@ -88,6 +88,11 @@ test("text stands out from what is behind it, light and dark", async () => {
       assert.ok(ratio >= 4.5, `${text} on ${behind}: ${ratio.toFixed(2)}`);
     }
   assert.ok(contrast("#999", "#fff") < 4.5);
+});
+
+test("a gateway that somebody has named suggests that name for its home", () => {
+  const hosts = ["haus-5", "Dep1.fritz.box", "edso", "edso-3fa2", "raspberrypi"];
+  assert.equal(hosts.map(suggestedHome), ["haus-5", "dep1", "", "", ""]);
 });
 
 test.run();
