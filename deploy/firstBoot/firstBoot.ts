@@ -11,7 +11,7 @@ import { missingOverlay } from "./findPort.ts";
 import { type Household, makeHousehold, type RunEdso, readHousehold, STATE, USER } from "./household.ts";
 import { maskValue, overwrite } from "./maskValue.ts";
 import type { Fault, Refusal } from "./refusal.ts";
-import { applyName, applySshKeys, applyTimeZone, applyUpdateAuto, applyWifi, nameUnnamed } from "./system.ts";
+import { applyName, applySshKeys, applyTimeZone, applyUpdateUrl, applyWifi, nameUnnamed } from "./system.ts";
 import { TAKEN } from "./values.ts";
 import { type Placed, readWanted, type Wanted } from "./wanted.ts";
 import { type Applied, Work } from "./work.ts";
@@ -59,7 +59,7 @@ export async function applyCard(root: string, edso: RunEdso): Promise<Report> {
 }
 
 async function applySystem(root: string, wanted: Wanted, household: Household, work: Work): Promise<void> {
-  const { name, timezone, sshKeys, updateAuto } = wanted;
+  const { name, timezone, sshKeys, updateUrl } = wanted;
   await work.try(name, `name = "${name?.value}"`, (value) =>
     household.kind !== "made" || household.name === value
       ? applyName(root, value)
@@ -71,8 +71,8 @@ async function applySystem(root: string, wanted: Wanted, household: Household, w
   // Whoever takes all keys out wants nobody to log in; whoever misspelt them does not.
   if (sshKeys === null && wanted.refusals.length === 0)
     await work.guard(null, "earlier SSH keys still log in", () => applySshKeys(root, []));
-  const updates = `updates by themselves: ${updateAuto?.value === true ? "yes" : "no"}`;
-  await work.try(updateAuto, updates, (isOn) => applyUpdateAuto(root, isOn));
+  const updates = `updates by themselves: ${updateUrl?.value ?? "none"}`;
+  await work.try(updateUrl, updates, (url) => applyUpdateUrl(root, url));
 }
 
 /** The household is made all the same: the port is there once its driver is. */

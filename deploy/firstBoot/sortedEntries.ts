@@ -13,7 +13,7 @@ export const SETTINGS = {
   ssh: ["keys"],
   line: ["port", "board", "baud", "parity"],
   meter: ["role", "definition", "unit", "serial", "fuel"],
-  update: ["auto"],
+  update: ["url"],
 } as const;
 
 /** A heading of edso.toml. */

@@ -20,6 +20,7 @@ const SUPPLICANT = "etc/wpa_supplicant/wpa_supplicant-wlan0.conf";
 const SSH_KEYS = "etc/ssh/authorized_keys.d";
 const ZONES = "usr/share/zoneinfo";
 const UPDATE_TIMER = "edso-update.timer";
+const UPDATE_SETTINGS = "etc/edso/update.conf";
 const SECRET_MODE = 0o600;
 const PLAIN_MODE = 0o644;
 
@@ -86,13 +87,17 @@ export function applySshKeys(root: string, keys: readonly string[]): Outcome {
   return undefined;
 }
 
-/** @param root of the system @param isOn whether updates are looked for by themselves */
-export function applyUpdateAuto(root: string, isOn: boolean): Outcome {
+/** @param root of the system @param url of the newest release, looked at each day; null for none */
+export function applyUpdateUrl(root: string, url: string | null): Outcome {
   const unit = join(root, "usr/lib/systemd/system", UPDATE_TIMER);
   if (!existsSync(unit))
     return notApplied("this system has no updates by itself", "install them with `edso update`");
+  const isOn = url !== null;
+  if (isOn) writeWhole(join(root, UPDATE_SETTINGS), `EDSO_UPDATE_URL=${url}\n`, PLAIN_MODE);
   const where = root === "/" ? [] : [`--root=${root}`];
-  execFileSync("systemctl", [...where, isOn ? "enable" : "disable", UPDATE_TIMER], { stdio: "ignore" });
+  execFileSync("systemctl", [...where, "--no-reload", isOn ? "enable" : "disable", UPDATE_TIMER], {
+    stdio: "ignore",
+  });
   if (root === "/") execFileSync("systemctl", ["--no-block", isOn ? "start" : "stop", UPDATE_TIMER]);
   return undefined;
 }

@@ -17,8 +17,10 @@ export type Password = { readonly kind: "new"; readonly text: string } | { reado
 
 /** Stands in edso.toml where a secret stood that was taken over. */
 export const TAKEN = "****";
-/** Says that a network is open; too short for a password. */
-const OPEN_NETWORK = "none";
+/** Of an open network's password, and of the address of updates; too short to be either. */
+const NONE = "none";
+/** Without quotes, blanks and backslashes, which mean something in the file that systemd reads it from. */
+const WEB_ADDRESS = /^https?:\/\/[\w.~:/?@!&()*+,;=%[\]-]{1,500}$/i;
 /** @source IEEE 802.11-2020, 9.4.2.2 */
 const MAX_SSID_BYTES = 32;
 /** A passphrase, or the 64 digits of a key. @source IEEE 802.11-2020, J.4 */
@@ -77,7 +79,7 @@ export const ssid: Reader<string> = (text) =>
 /** The refusal does not repeat the password. */
 export const password: Reader<Password> = (text) => {
   if (isTaken(text)) return { value: { kind: "kept" } };
-  if (text.toLowerCase() === OPEN_NETWORK) return { value: { kind: "none" } };
+  if (text.toLowerCase() === NONE) return { value: { kind: "none" } };
   if (PASSWORD.test(text)) return { value: { kind: "new", text } };
   if (/[^\x20-\x7e]/.test(text)) {
     const why = "it has a character that no Wi-Fi password has";
@@ -138,11 +140,11 @@ export const serial: Reader<string> = (text) =>
         "write it as on the meter's label, without blanks",
       );
 
-export const yesOrNo: Reader<boolean> = (text) => {
-  const word = text.toLowerCase();
-  if (["true", "yes", "on"].includes(word)) return { value: true };
-  if (["false", "no", "off"].includes(word)) return { value: false };
-  return wrong("it is neither true nor false", "write true or false");
+/** Null for `none`: the gateway looks for no updates. */
+export const updateUrl: Reader<string | null> = (text) => {
+  if (text.toLowerCase() === NONE) return { value: null };
+  if (WEB_ADDRESS.test(text) && URL.canParse(text)) return { value: text };
+  return wrong("it is no address of the web", 'copy it from whoever makes your releases, or write "none"');
 };
 
 /**

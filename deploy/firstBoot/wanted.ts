@@ -50,7 +50,8 @@ export type Wanted = {
   readonly timezone: Placed<string> | null;
   readonly wifi: Placed<WantedWifi> | null;
   readonly sshKeys: Placed<readonly string[]> | null;
-  readonly updateAuto: Placed<boolean> | null;
+  /** Where updates are fetched from each day; its value is null for nowhere. */
+  readonly updateUrl: Placed<string | null> | null;
   readonly rs485: WantedLine;
   /** None: the page looks for them. */
   readonly meters: readonly WantedMeter[];
@@ -74,7 +75,7 @@ export function readWanted(text: string): Wanted {
     timezone: reading.placed(own, "timezone", values.timeZone),
     wifi: wifiOf(wifi, reading),
     sshKeys: sshKeysOf(ssh.get("keys"), reading),
-    updateAuto: reading.placed(update, "auto", values.yesOrNo),
+    updateUrl: reading.placed(update, "url", values.updateUrl),
     rs485: {
       port: reading.placed(line, "port", values.port),
       board: reading.placed(line, "board", values.board),

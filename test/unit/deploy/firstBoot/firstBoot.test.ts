@@ -1,5 +1,6 @@
 /** edso.toml on a system in a folder: what is there after the first start, and after each later one. */
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -312,6 +313,22 @@ test("a folder that cannot be written costs that setting alone", () =>
       [[8, "CARD_NOT_APPLIED"]],
     );
     assert.is(read("etc/hostname"), "dep1\n");
+  }));
+
+test("an address of updates reaches their service and starts its timer; none ends it, a wrong one changes nothing", () =>
+  withSystem(async ({ root, boot, read }) => {
+    const timer = new URL("../../../../systemd/edso-update.timer", import.meta.url);
+    cpSync(timer, join(root, "usr/lib/systemd/system/edso-update.timer"));
+    const isOn = () =>
+      readdirSync(join(root, "etc"), { recursive: true }).some((name) => name.includes(".timer"));
+    const url = "https://example.org/edso_arm64.edso-update";
+    assert.equal((await boot(`[update]\nurl = "${url}"`)).refusals, []);
+    for (const wrong of ["yes", "example.org/edso", "https://example.org/a b"]) {
+      assert.is((await boot(`[update]\nurl = "${wrong}"`)).refusals[0]?.code, "CARD_VALUE");
+      assert.equal([read("etc/edso/update.conf"), isOn()], [`EDSO_UPDATE_URL=${url}\n`, true]);
+    }
+    await boot('[update]\nurl = "none"');
+    assert.not(isOn());
   }));
 
 test.run();
