@@ -1,11 +1,14 @@
 /** What the boot partition holds: a Raspberry Pi's firmware reads it, and every PC can. */
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { ROOT_LABEL } from "./partitions.ts";
 
 const REPOSITORY = resolve(import.meta.dirname, "../..");
 const FIRMWARE_CONFIG = join(REPOSITORY, "firmware-config/boot");
-/** Explained line by line for the installer; all of it commented out. */
+/** Explained line by line for the installer; every value is empty. */
 const HOUSEHOLD = join(REPOSITORY, "deploy/firstBoot/files/edso.toml");
+/** Start anew after so many seconds: before systemd runs, no watchdog does. */
+const AFTER_PANIC = "panic=10";
 
 /** Folders that the kernel and the firmware were unpacked to, and the kernel's version. */
 export type BootParts = { readonly kernel: string; readonly firmware: string; readonly version: string };
@@ -23,9 +26,12 @@ export function fillBootFolder({ kernel, firmware, version }: BootParts, folder:
   );
   const config = [join(FIRMWARE_CONFIG, "config.txt"), join(import.meta.dirname, "boot/config.txt")];
   writeFileSync(join(folder, "config.txt"), config.map((path) => readFileSync(path, "utf8")).join(""));
-  cpSync(join(FIRMWARE_CONFIG, "cmdline.txt"), join(folder, "cmdline.txt"));
-  if (existsSync(HOUSEHOLD)) cpSync(HOUSEHOLD, join(folder, "edso.toml"));
-  else console.log("left out, since it is not there: edso.toml");
+  const parameters = readFileSync(join(FIRMWARE_CONFIG, "cmdline.txt"), "utf8");
+  writeFileSync(
+    join(folder, "cmdline.txt"),
+    parameters.replace(/\broot=\S+/, `root=LABEL=${ROOT_LABEL} ${AFTER_PANIC}`),
+  );
+  cpSync(HOUSEHOLD, join(folder, "edso.toml"));
 }
 
 function copyNamed(from: string, names: RegExp, to: string): void {

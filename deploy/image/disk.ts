@@ -8,6 +8,7 @@ import {
   type Partition,
   type Partitions,
   partitionsFor,
+  ROOT_LABEL,
   SECTOR_BYTES,
 } from "./partitions.ts";
 import { clampTimes, settleInodes } from "./sameTimes.ts";
@@ -51,7 +52,7 @@ export async function writeDisk(
   await makeBoot(run, path, partitions.boot, boot);
   await makeExt4(run, path, partitions.root, [
     "-L",
-    "edso-root",
+    ROOT_LABEL,
     "-U",
     IDS.root,
     "-O",

@@ -14,9 +14,8 @@ const LINKS = [
   ["sbin", "usr/sbin"],
 ];
 /** The commands that init calls, beside the shell's own. */
-const COMMANDS = "cat chroot find mkdir modprobe mount reboot sh sleep sort switch_root umount xargs".split(
-  " ",
-);
+const COMMANDS =
+  "cat chroot find findfs mkdir modprobe mount reboot sh sleep sort switch_root umount xargs".split(" ");
 
 /** What it is made of. */
 export type InitrdSource = {

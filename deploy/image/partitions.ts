@@ -2,6 +2,8 @@
 
 /** Bytes of a sector. */
 export const SECTOR_BYTES = 512;
+/** By which the system is found: a card is mmcblk0 on one board, mmcblk1 on the next, and sda in a USB reader. */
+export const ROOT_LABEL = "edso-root";
 /** Cards write whole blocks of this size; a partition that begins with one is written faster. */
 const ALIGNED_BYTES = 4 * 1024 * 1024;
 /** Holds what belongs on it twice: room for a second kernel. */

@@ -6,8 +6,8 @@ import { runTool } from "../runTool.ts";
 import { BLOCK_BYTES, blockMapText, freeBlocks, mappedBlocks } from "./blockMap.ts";
 
 const SUMS = "SHA256SUMS";
-/** For `-M virt`, which shows the card as the first virtio disk. */
-const KERNEL_PARAMETERS = "root=/dev/vda2 rootwait console=ttyAMA0";
+/** All that `-M virt` gets beside the card's own parameters. */
+const SERIAL_CONSOLE = "console=ttyAMA0";
 
 /**
  * @param image raw
@@ -39,7 +39,8 @@ export async function publishToFlash(image: string, partitions: readonly number[
 export async function publishToTest(image: string, boot: string, root: string): Promise<void> {
   const folder = join(image, "..");
   for (const name of ["vmlinuz", "initrd"]) copyFileSync(join(boot, name), join(folder, name));
-  const start = { disk: basename(image), kernel: "vmlinuz", initrd: "initrd", append: KERNEL_PARAMETERS };
+  const append = `${readFileSync(join(boot, "cmdline.txt"), "utf8").trim()} ${SERIAL_CONSOLE}`;
+  const start = { disk: basename(image), kernel: "vmlinuz", initrd: "initrd", append };
   writeFileSync(join(folder, "boot.json"), `${JSON.stringify(start, null, 2)}\n`);
   await runTool("tar", [
     "--create",
