@@ -9,7 +9,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 const PROGRAM = "chromium";
 /** Far longer than a busy machine takes: who waits so long waits for nothing. */
 const WAIT_MS = 60_000;
-const LOOK_EVERY_MS = 50;
+const LOOKS = 1_200;
 
 /** Without a window; nothing but the page under test is asked for anything. */
 const FLAGS =
@@ -51,20 +51,19 @@ export class Chromium {
     output.setEncoding("utf8").on("data", (text: string) => this.#take(text));
   }
 
-  /** @param language of its owner @param namespace network that it is in; default: this one, of which it sees loopback alone */
-  static async start(language = "en-GB", namespace?: string): Promise<Chromium> {
+  /** @param language of its owner @param hosts addresses by name; beside them it sees loopback alone */
+  static async start(language = "en-GB", hosts: Readonly<Record<string, string>> = {}): Promise<Chromium> {
     const profile = await mkdtemp(join(tmpdir(), "edso-chromium-"));
+    const names = Object.entries(hosts).map(([name, address]) => `MAP ${name} ${address}, `);
     const flags = [
       ...FLAGS,
       `--lang=${language}`,
       `--accept-lang=${language}`,
       `--user-data-dir=${profile}`,
-      ...(namespace === undefined ? ["--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"] : []),
+      `--host-resolver-rules=${names.join("")}MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`,
     ];
-    const [program, ...before] =
-      namespace === undefined ? [PROGRAM] : (["ip", "netns", "exec", namespace, PROGRAM] as const);
     const env = { ...process.env, LANGUAGE: language };
-    const child = spawn(program, [...before, ...flags], {
+    const child = spawn(PROGRAM, flags, {
       env,
       stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"],
     });
@@ -117,6 +116,9 @@ export class Tab {
   /** Errors that the browser told, and hosts that the page asked. */
   readonly faults: string[] = [];
   readonly requested = new Set<string>();
+  /** How long somebody waits for what is to come. */
+  patienceMs = WAIT_MS;
+  #downloads = 0;
   readonly #browser: Chromium;
   readonly #session: string;
 
@@ -130,6 +132,7 @@ export class Tab {
       this.faults.push(params.exceptionDetails.exception?.description);
     if (method === "Log.entryAdded" && params.entry.level === "error")
       this.faults.push(`${params.entry.text} ${params.entry.url ?? ""}`);
+    if (method === "Page.downloadProgress" && params.state === "completed") this.#downloads += 1;
     if (method === "Network.requestWillBeSent") this.requested.add(new URL(params.request.url).origin);
   }
 
@@ -169,6 +172,11 @@ export class Tab {
       `document.body?.innerText.includes(${JSON.stringify(text)})`,
       `"${text}" is not on the page`,
     );
+  }
+
+  /** Waits until a file was saved. */
+  hasDownloaded(): Promise<void> {
+    return this.#until(() => this.#downloads > 0, "no file was saved");
   }
 
   /** Presses what has this text, where it is seen. */
@@ -214,12 +222,12 @@ export class Tab {
     })()`);
   }
 
-  async #until(expression: string, otherwise: string): Promise<void> {
-    const endsAtMs = performance.now() + WAIT_MS;
-    while ((await this.evaluate(expression)) !== true) {
+  async #until(holds: string | (() => boolean), otherwise: string): Promise<void> {
+    const endsAtMs = performance.now() + this.patienceMs;
+    while ((typeof holds === "string" ? await this.evaluate(holds) : holds()) !== true) {
       if (performance.now() > endsAtMs)
         throw new Error(`${otherwise}:\n${await this.evaluate("document.body.innerText")}`);
-      await sleep(LOOK_EVERY_MS);
+      await sleep(this.patienceMs / LOOKS);
     }
   }
 

@@ -17,28 +17,30 @@ export type Partition = { readonly startBytes: number; readonly sizeBytes: numbe
 /** Owns one copy of an image. */
 export class Card {
   readonly path: string;
-  readonly #directory: string;
   readonly #boot: string;
 
-  private constructor(path: string, directory: string, boot: Partition) {
+  private constructor(path: string, boot: Partition) {
     this.path = path;
-    this.#directory = directory;
     this.#boot = `${path}@@${boot.startBytes}`;
   }
 
   /** @param image to copy @param directory for the copy @param name of the card @returns the card */
   static async flash(image: string, directory: string, name: string): Promise<Card> {
     const path = join(directory, `${name}.img`);
-    await run("cp", ["--sparse=always", "--reflink=auto", image, path]);
-    await truncate(path, Math.max(CARD_BYTES, (await stat(path)).size));
+    await copyImage(image, path);
     const [boot] = await readPartitions(path);
     if (boot === undefined) throw new Error(`${image} has no partition`);
-    return new Card(path, directory, boot);
+    return new Card(path, boot);
+  }
+
+  /** @param image that it was flashed with; nothing else stays on it */
+  flashAnew(image: string): Promise<void> {
+    return copyImage(image, this.path);
   }
 
   /** @param name of a file on the boot partition @param content of it */
   async write(name: string, content: Uint8Array | string): Promise<void> {
-    const file = join(this.#directory, "to-card");
+    const file = `${this.path}.file`;
     await writeFile(file, content);
     await run("mcopy", ["-o", "-i", this.#boot, file, `::${name}`], MTOOLS);
   }
@@ -66,4 +68,9 @@ export function partitionsOf(told: string): readonly Partition[] {
     startBytes: start * SECTOR_BYTES,
     sizeBytes: size * SECTOR_BYTES,
   }));
+}
+
+async function copyImage(image: string, path: string): Promise<void> {
+  await run("cp", ["--sparse=always", "--reflink=auto", image, path]);
+  await truncate(path, Math.max(CARD_BYTES, (await stat(path)).size));
 }

@@ -13,7 +13,8 @@ export type AgentEvent = {
   readonly missing?: number;
 };
 
-const ASK_EVERY_MS = 2_000;
+const ASK_EVERY_MS = 5_000;
+const READING_LIMIT_MS = 600_000;
 const LAST_LINES = 8;
 
 /** @param home that runs @param event of the agent's log @returns all of this boot, in order */
@@ -50,6 +51,12 @@ export async function firstEvent(
     }
     await pause(ASK_EVERY_MS);
   }
+}
+
+/** @param home that runs @param sinceS default: now @returns when the first reading after that came into the ledger; Unix time in seconds */
+export async function nextReading(home: Home, sinceS = Date.now() / 1000): Promise<number> {
+  const isNew = (block: AgentEvent) => hasReading(block) && secondsOf(block) > sinceS;
+  return secondsOf(await firstEvent(home, "block.committed", READING_LIMIT_MS, isNew));
 }
 
 /** @param logged a committed block @returns true when a measured reading of somebody is in it */

@@ -1,10 +1,10 @@
 /** A household under test: a card, a guest that starts from it, and the meters on its line. */
-import type { PlannedMeter } from "../../../agent/ports/simulatedLine.ts";
+import { setTimeout as pause } from "node:timers/promises";
 import type { BootFiles } from "./bootFiles.ts";
 import type { Card } from "./card.ts";
 import { Guest } from "./guest.ts";
 import { type Held, heldIn } from "./ledgerReadings.ts";
-import { type MeterLine, startMeterLine } from "./meterLine.ts";
+import { leadToGuest, type MeterLine, type Meters } from "./meterLine.ts";
 import { portOf } from "./network.ts";
 import type { Disk } from "./qemuArguments.ts";
 import { Shell, type SshKey } from "./shell.ts";
@@ -17,7 +17,7 @@ export type HomeParts = {
   readonly card: Card;
   readonly boot: BootFiles;
   readonly key: SshKey;
-  readonly meters: readonly PlannedMeter[];
+  readonly meters: () => Promise<Meters>;
   readonly monitorSocket: string;
 };
 
@@ -25,6 +25,7 @@ export type HomeParts = {
 const USER = "installer";
 /** Emulated boards are slow, and slower beside others. */
 const BOOT_LIMIT_MS = 600_000;
+const ASK_EVERY_MS = 1_000;
 
 /** Owns guest and line; the card outlives both. */
 export class Home {
@@ -50,7 +51,7 @@ export class Home {
   /** Switches it on. @param more changes of the kernel's command line or the disk */
   async start(more: { readonly append?: string; readonly disk?: Disk } = {}): Promise<Guest> {
     const { boot, card, meters, monitorSocket, number } = this.parts;
-    this.#line ??= await startMeterLine(meters);
+    this.#line ??= await leadToGuest(await meters());
     const append = [boot.append, more.append ?? ""].join(" ").trim();
     const disk = more.disk ?? { kind: "file", path: card.path };
     const port = portOf(number);
@@ -63,6 +64,17 @@ export class Home {
   /** Waits until it lets the key in. */
   opens(): Promise<void> {
     return this.shell.opens(BOOT_LIMIT_MS);
+  }
+
+  /** Waits until its page answers. */
+  async showsPage(): Promise<void> {
+    const signal = AbortSignal.timeout(BOOT_LIMIT_MS);
+    while (!signal.aborted) {
+      const answer = await fetch(`http://${this.address}/`, { signal }).catch(() => null);
+      if (answer?.ok === true) return;
+      await pause(ASK_EVERY_MS);
+    }
+    throw new Error(`the page of ${this.parts.name} does not answer`);
   }
 
   /** @param words of an `edso` command @returns what it printed */

@@ -4,11 +4,8 @@ import { once } from "node:events";
 import { closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { unixMs } from "../../../agent/core/units.ts";
-import { startPlannedLine } from "../../../drivers/simulator/plannedLine.ts";
-import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { edso, PROGRAM } from "../../support/demoProcess.ts";
-import { householdMeter, householdPlan } from "./meterLine.ts";
+import { householdMeter, type Meters, startMeters } from "./meterLine.ts";
 import { HOST_ADDRESS } from "./network.ts";
 import { endsWithUs } from "./ownProcesses.ts";
 
@@ -22,10 +19,10 @@ export class HostHome {
   readonly name: string;
   readonly #data: string;
   readonly #pagePort: number;
-  readonly #line: SimulatedLine;
+  readonly #line: Meters;
   #child: ChildProcess | null = null;
 
-  private constructor(name: string, data: string, pagePort: number, line: SimulatedLine) {
+  private constructor(name: string, data: string, pagePort: number, line: Meters) {
     this.name = name;
     this.#data = data;
     this.#pagePort = pagePort;
@@ -35,7 +32,7 @@ export class HostHome {
   /** @param name of the household @param number among those on the host @param directory for its data @returns the household, waiting for a street */
   static async setUp(name: string, number: number, directory: string): Promise<HostHome> {
     const meter = householdMeter(100 + number);
-    const line = await startPlannedLine(householdPlan([meter]), () => unixMs(Date.now()));
+    const line = await startMeters([meter]);
     const data = join(directory, name);
     const address = `/ip4/${HOST_ADDRESS}/tcp/${FIRST_GOSSIP_PORT + number}`;
     const home = new HostHome(name, data, FIRST_PAGE_PORT + number, line);

@@ -5,7 +5,7 @@ import type { BootFiles } from "./bootFiles.ts";
 import { Card } from "./card.ts";
 import { cardSettings } from "./cardSettings.ts";
 import { Home } from "./home.ts";
-import { householdMeter } from "./meterLine.ts";
+import { householdMeter, type Meters, startMeters } from "./meterLine.ts";
 import type { Notes } from "./notes.ts";
 import type { SshKey } from "./shell.ts";
 
@@ -33,10 +33,16 @@ export async function newHome(lab: Lab, name: string, number = 0, text?: string)
   return homeWith(lab, name, number, card);
 }
 
-/** @param lab of the run @param name of the home @param number of its place on the bridge @param card in it @returns the home, its power off */
-export function homeWith({ boot, key, directory }: Lab, name: string, number: number, card: Card): Home {
+/** @param lab of the run @param name of the home @param number of its place on the bridge @param card in it @param meters on its line @returns the home, its power off */
+export function homeWith(
+  { boot, key, directory }: Lab,
+  name: string,
+  number: number,
+  card: Card,
+  meters: () => Promise<Meters> = () => startMeters(metersAt(number)),
+): Home {
   const monitorSocket = join(directory, `${name}.monitor`);
-  return new Home({ name, number, card, boot, key, meters: metersAt(number), monitorSocket });
+  return new Home({ name, number, card, boot, key, meters, monitorSocket });
 }
 
 function metersAt(number: number): readonly PlannedMeter[] {

@@ -12,6 +12,7 @@ const COMMANDS = {
   mcopy: "mtools",
   sfdisk: "fdisk",
   debugfs: "e2fsprogs",
+  chromium: "chromium",
   ssh: "openssh-client",
 } as const;
 

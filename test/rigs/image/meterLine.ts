@@ -7,7 +7,9 @@ import { startLineOverTcp } from "../../support/lineOverTcp.ts";
 const NOON_MINUTE = 720;
 const BAUD = 9_600;
 
-/** A line that answers. */
+/** Meters that answer on a terminal device. */
+export type Meters = { readonly path: string; stop(): Promise<void> };
+/** A line that answers on a port of loopback. */
 export type MeterLine = { readonly port: number; stop(): Promise<void> };
 
 /** @param seed of what the household uses @returns a consumption meter at unit 1, and its serial number */
@@ -23,15 +25,15 @@ export function householdMeter(seed: number): PlannedMeter {
   };
 }
 
-/** @param meters on a line @returns its plan, at the pace of real time */
-export function householdPlan(meters: readonly PlannedMeter[]): PlannedLine {
+/** @param meters on a line @returns them, answering at the pace of real time */
+export function startMeters(meters: readonly PlannedMeter[]): Promise<Meters> {
   const startedAtMs = unixMs(Date.now());
-  return { baudRate: BAUD, meters, timeLapse: 1, startedAtMs, startMinute: NOON_MINUTE };
+  const plan: PlannedLine = { baudRate: BAUD, meters, timeLapse: 1, startedAtMs, startMinute: NOON_MINUTE };
+  return startPlannedLine(plan, () => unixMs(Date.now()));
 }
 
-/** @param meters on the line @returns the line, answering */
-export async function startMeterLine(meters: readonly PlannedMeter[]): Promise<MeterLine> {
-  const line = await startPlannedLine(householdPlan(meters), () => unixMs(Date.now()));
+/** @param line with its meters @returns the same for a guest's adapter */
+export async function leadToGuest(line: Meters): Promise<MeterLine> {
   const server = await startLineOverTcp(line.path);
   return {
     port: Number(server.path.split(":").at(-1)),

@@ -2,7 +2,17 @@
 import { drawnSeed, parseFlags, UsageError, whole } from "../rig.ts";
 
 /** Every scenario, in the order they run. */
-export const SCENARIOS = ["boot", "cards", "hotplug", "toml", "street", "powercut", "diskfull"] as const;
+export const SCENARIOS = [
+  "boot",
+  "cards",
+  "hotplug",
+  "toml",
+  "update",
+  "street",
+  "installer",
+  "powercut",
+  "diskfull",
+] as const;
 /** Name of one. */
 export type ScenarioName = (typeof SCENARIOS)[number];
 

@@ -21,9 +21,11 @@ import { boot } from "./scenarios/boot.ts";
 import { cards } from "./scenarios/cards.ts";
 import { diskfull } from "./scenarios/diskfull.ts";
 import { hotplug } from "./scenarios/hotplug.ts";
+import { installer } from "./scenarios/installer.ts";
 import { powercut } from "./scenarios/powercut.ts";
 import { street } from "./scenarios/street.ts";
 import { toml } from "./scenarios/toml.ts";
+import { update } from "./scenarios/update.ts";
 import { createSshKey } from "./shell.ts";
 import { buildUpdate } from "./signedUpdate.ts";
 
@@ -32,11 +34,13 @@ const RUN: Readonly<Record<ScenarioName, (lab: Lab) => Promise<void>>> = {
   cards,
   hotplug,
   toml,
+  update,
   street,
+  installer,
   powercut,
   diskfull,
 };
-/** More than a scenario has guests. */
+/** The most that a scenario has. */
 const GUESTS = 2;
 const BUILT = "image";
 
@@ -74,7 +78,7 @@ async function enterOnce({ image, keep, scenarios }: ImageOptions): Promise<numb
   try {
     await buildProgram();
     if (image === null) await buildImage(join(directory, BUILT));
-    if (scenarios.includes("street")) await buildUpdate(directory);
+    if (scenarios.includes("street") || scenarios.includes("update")) await buildUpdate(directory);
     return await enterNamespace({ EDSO_RIG_DIRECTORY: directory });
   } finally {
     if (keep === null) await rm(directory, { recursive: true, force: true });

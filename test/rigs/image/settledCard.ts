@@ -3,13 +3,12 @@ import { existsSync } from "node:fs";
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import { Card } from "./card.ts";
-import { firstEvent, hasReading } from "./events.ts";
+import { nextReading } from "./events.ts";
 import type { Home } from "./home.ts";
 import { homeWith, type Lab, newHome } from "./lab.ts";
 import { foundAlone, runs } from "./soloStreet.ts";
 
 const FILE = "settled.img";
-const SETTLED_LIMIT_MS = 420_000;
 
 /** @param home that was settled and shut down @param directory of the run */
 export async function keepSettled({ parts }: Home, directory: string): Promise<void> {
@@ -31,7 +30,7 @@ async function settle(lab: Lab): Promise<void> {
     await home.opens();
     await foundAlone(home, lab.directory);
     await runs(home);
-    await firstEvent(home, "block.committed", SETTLED_LIMIT_MS, hasReading);
+    await nextReading(home, 0);
     await home.shutDown();
     await keepSettled(home, lab.directory);
   } finally {

@@ -1,47 +1,61 @@
-/** A newer version of the package, signed by a key that this run has made. */
+/** Two newer versions of the package, a sound one and a broken one, signed by a key that this run has made. */
 import { execFile } from "node:child_process";
 import { generateKeyPairSync } from "node:crypto";
-import { readdirSync } from "node:fs";
-import { mkdir, writeFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { bundleDeb } from "../../../deploy/release/bundleDeb.ts";
+import type { Home } from "./home.ts";
 
 const run = promisify(execFile);
-const DEPLOY = join(import.meta.dirname, "../../../deploy");
+const BUILDER = join(import.meta.dirname, "../../../deploy/deb/main.ts");
 const FOLDER = "update";
-const KEY = "rig.pub";
 /** Above the version in package.json, which the image has. */
-export const NEWER_VERSION = "0.1.99";
+export const NEWER_VERSION = "99.0.0";
+/** Of an update on an emulated board, with its trial. */
+export const UPDATE_LIMIT_MS = 1_800_000;
+const SOUND = `edso_${NEWER_VERSION}_arm64`;
 
-/** Paths of both files. */
-export type SignedUpdate = { readonly bundle: string; readonly publicKey: string };
+/** Paths of the files. */
+export type SignedUpdate = { readonly sound: string; readonly broken: string; readonly publicKey: string };
 
 /** @param directory of the run; packages are fetched, so this happens before it enters its own network; an update that is there already stays */
 export async function buildUpdate(directory: string): Promise<void> {
+  const paths = signedUpdate(directory);
+  if (existsSync(paths.broken)) return;
   const folder = join(directory, FOLDER);
   await mkdir(folder, { recursive: true });
-  if (bundleIn(folder) !== undefined) return;
   const { privateKey, publicKey } = generateKeyPairSync("ed25519");
-  const key = join(folder, "rig.pem");
-  await writeFile(key, privateKey.export({ type: "pkcs8", format: "pem" }), { mode: 0o600 });
-  await writeFile(join(folder, KEY), publicKey.export({ type: "spki", format: "pem" }));
-  await deploy("deb", "--arch", "arm64", "--out", folder, "--version", NEWER_VERSION);
-  const deb = readdirSync(folder).find((name) => name.endsWith(".deb")) ?? "";
-  await deploy("release", "--key", key, "--bundle", join(folder, deb));
+  await writeFile(paths.publicKey, publicKey.export({ type: "spki", format: "pem" }));
+  await run(process.execPath, [
+    "--import",
+    "tsx",
+    BUILDER,
+    "--arch",
+    "arm64",
+    "--out",
+    folder,
+    "--version",
+    NEWER_VERSION,
+  ]);
+  const [sound, tree] = [join(folder, `${SOUND}.deb`), join(folder, "broken")];
+  await bundleDeb(sound, privateKey);
+  await run("dpkg-deb", ["--raw-extract", sound, tree]);
+  await writeFile(join(tree, "usr/lib/edso/edso.js"), 'throw new Error("a broken release");\n');
+  await run("dpkg-deb", ["-Zzstd", "--build", tree]);
+  await rm(tree, { recursive: true });
+  await bundleDeb(`${tree}.deb`, privateKey);
 }
 
-/** @param directory of the run @returns the update that {@link buildUpdate} made there @throws Error when it did not */
+/** @param directory of the run @returns where {@link buildUpdate} puts its files */
 export function signedUpdate(directory: string): SignedUpdate {
-  const folder = join(directory, FOLDER);
-  const bundle = bundleIn(folder);
-  if (bundle === undefined) throw new Error(`${folder} has no signed update`);
-  return { bundle: join(folder, bundle), publicKey: join(folder, KEY) };
+  const at = (name: string) => join(directory, FOLDER, name);
+  return { sound: at(`${SOUND}.edso-update`), broken: at("broken.edso-update"), publicKey: at("rig.pub") };
 }
 
-function bundleIn(folder: string): string | undefined {
-  return readdirSync(folder).find((name) => name.endsWith(".edso-update"));
-}
-
-async function deploy(program: string, ...args: readonly string[]): Promise<void> {
-  await run(process.execPath, ["--import", "tsx", join(DEPLOY, program, "main.ts"), ...args]);
+/** @param home that takes this run's updates from now on @param directory of the run */
+export async function trustRig({ shell }: Home, directory: string): Promise<void> {
+  const key = await readFile(signedUpdate(directory).publicKey);
+  await shell.send(key, "sudo install -D -m 644 /dev/stdin /etc/edso/update-keys/rig.pub");
 }

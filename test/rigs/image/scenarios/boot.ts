@@ -4,16 +4,16 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import * as assert from "uvu/assert";
-import { activeSince, firstEvent, hasReading, secondsOf } from "../events.ts";
+import { activeSince, nextReading } from "../events.ts";
 import type { Home } from "../home.ts";
 import { type Lab, newHome } from "../lab.ts";
 import { openPorts, portsTold } from "../portScan.ts";
 import { keepSettled } from "../settledCard.ts";
 import { foundAlone, runs } from "../soloStreet.ts";
+import { judgeUnits } from "../units.ts";
 
 const run = promisify(execFile);
 const LOGIN_LIMIT_MS = 600_000;
-const READING_LIMIT_MS = 420_000;
 const SECURITY = join(import.meta.dirname, "../../../../SECURITY.md");
 
 /** @param lab of the run */
@@ -24,6 +24,7 @@ export async function boot(lab: Lab): Promise<void> {
     await home.shutDown();
     await keepSettled(home, lab.directory);
     await laterStart(home, lab);
+    await judgeUnits(home, lab.notes);
     await whoGetsIn(home, lab);
   } finally {
     await home.end();
@@ -46,8 +47,10 @@ async function firstStart(home: Home, { notes, directory }: Lab): Promise<void> 
     await runs(home);
   });
   await notes.test("the first reading over /dev/ttyUSB0 is in the ledger", async () => {
-    const block = await firstEvent(home, "block.committed", READING_LIMIT_MS, hasReading);
-    notes.figure("first start: first signed reading in the ledger, s", secondsOf(block) - startedS);
+    notes.figure(
+      "first start: first signed reading in the ledger, s",
+      (await nextReading(home, 0)) - startedS,
+    );
   });
 }
 
@@ -61,8 +64,7 @@ async function laterStart(home: Home, { notes }: Lab): Promise<void> {
     notes.figure("SSH login by key, s", Date.now() / 1000 - startedS);
     await runs(home);
     notes.figure("edso READY, s", (await activeSince(home, "edso")) - startedS);
-    const block = await firstEvent(home, "block.committed", READING_LIMIT_MS, hasReading);
-    notes.figure("first signed reading in the ledger, s", secondsOf(block) - startedS);
+    notes.figure("first signed reading in the ledger, s", (await nextReading(home, 0)) - startedS);
   });
 }
 
@@ -76,6 +78,13 @@ async function whoGetsIn(home: Home, { notes }: Lab): Promise<void> {
     const open = await openPorts(home.address);
     notes.figure("open TCP ports", open.join(" "));
     assert.equal(open, portsTold(page, "TCP"));
+    // Silence tells nothing of UDP: the firewall is asked what it lets in from any port.
+    const rules = await home.shell.run("sudo nft list ruleset");
+    const udp = [...rules.matchAll(/^\s*udp dport (.+) accept/gm)].flatMap(
+      ([, ports]) => ports?.match(/\d+/g) ?? [],
+    );
+    notes.figure("open UDP ports", udp.join(" "));
+    assert.equal(udp.map(Number), portsTold(page, "UDP"));
   });
 }
 

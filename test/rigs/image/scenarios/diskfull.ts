@@ -1,12 +1,11 @@
-/** The data partition fills up, and has room again. */
-
-import { type AgentEvent, firstEvent, hasReading, secondsOf } from "../events.ts";
+/** The data partition fills up to its last block, the power goes, and a field engineer makes room. */
+import * as assert from "uvu/assert";
+import { firstEvent, nextReading } from "../events.ts";
 import type { Lab } from "../lab.ts";
 import { settledHome } from "../settledCard.ts";
 
-const SETTLED_LIMIT_MS = 420_000;
 const NOTICED_LIMIT_MS = 420_000;
-const FILLER = "/var/lib/edso-filler";
+const FILLER = "/var/lib/edso/filler";
 /** Below what the agent needs for voting. @source docs/operate.md, DISK_SPACE_LOW */
 const LEFT_MIB = 8;
 
@@ -18,21 +17,29 @@ export async function diskfull(lab: Lab): Promise<void> {
   try {
     await home.start();
     await home.opens();
-    await firstEvent(home, "block.committed", SETTLED_LIMIT_MS, hasReading);
-    await notes.test("a full disk is told", async () => {
+    await nextReading(home, 0);
+    await notes.test("a disk that is nearly full is told", async () => {
       const free = "df --output=avail -m /var/lib/edso | tail -n 1";
       await shell.run(`sudo sh -c 'fallocate -l $(($(${free}) - ${LEFT_MIB}))M ${FILLER}'`);
       const fullS = Date.now() / 1000;
       await firstEvent(home, "disk.trouble", NOTICED_LIMIT_MS);
-      notes.figure("full to told, s", Date.now() / 1000 - fullS);
+      notes.figure("nearly full to told, s", Date.now() / 1000 - fullS);
     });
-    await notes.test("with room again it votes and settles", async () => {
+    await notes.test("without a free block it starts, lets the key in, and has its data", async () => {
+      const { stderr } = await shell.try(
+        `sudo sh -c 'cat /dev/zero >>${FILLER}; sync; cat /dev/zero >>${FILLER}; sync'`,
+      );
+      assert.match(stderr, "No space left");
+      await home.cut();
+      await home.start();
+      await home.opens();
+      await shell.run("sudo test -s /var/lib/edso/genesis.cbor");
+    });
+    await notes.test("with room again it settles, and its system can be written", async () => {
       await shell.run(`sudo rm ${FILLER}`);
       const freeS = Date.now() / 1000;
-      await firstEvent(home, "disk.well", NOTICED_LIMIT_MS);
-      notes.figure("room again to voting, s", Date.now() / 1000 - freeS);
-      const isNew = (block: AgentEvent) => hasReading(block) && secondsOf(block) > freeS;
-      await firstEvent(home, "block.committed", NOTICED_LIMIT_MS, isNew);
+      notes.figure("room again to settled, s", (await nextReading(home)) - freeS);
+      await shell.run("sudo touch /etc/written");
     });
   } finally {
     await home.end();

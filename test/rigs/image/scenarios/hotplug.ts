@@ -1,12 +1,11 @@
 /** What comes and goes while the agent runs: the adapter, its driver, and the agent's own event loop. */
 import * as assert from "uvu/assert";
-import { type AgentEvent, firstEvent, hasReading, secondsOf } from "../events.ts";
+import { firstEvent, nextReading, secondsOf } from "../events.ts";
 import type { Home } from "../home.ts";
 import type { Lab } from "../lab.ts";
 import { settledHome } from "../settledCard.ts";
 import { runs } from "../soloStreet.ts";
 
-const SETTLED_LIMIT_MS = 420_000;
 const BACK_LIMIT_MS = 300_000;
 /** systemd takes a minute of silence for death, then the agent starts anew. */
 const WATCHDOG_LIMIT_MS = 420_000;
@@ -20,7 +19,7 @@ export async function hotplug(lab: Lab): Promise<void> {
   try {
     await home.start();
     await home.opens();
-    await firstEvent(home, "block.committed", SETTLED_LIMIT_MS, hasReading);
+    await nextReading(home, 0);
     await notes.test("an adapter that was pulled is found again by itself", () => replug(home, lab));
     await notes.test("an agent whose event loop hangs is started again", () => hang(home, lab));
     await home.shutDown();
@@ -37,7 +36,7 @@ async function replug(home: Home, { notes }: Lab): Promise<void> {
   const pluggedS = Date.now() / 1000;
   const back = await firstEvent(home, "line.port-back", BACK_LIMIT_MS);
   notes.figure("adapter plugged in to port open again, s", secondsOf(back) - pluggedS);
-  await readsAfter(home, pluggedS);
+  await nextReading(home, pluggedS);
 }
 
 async function hang(home: Home, { notes }: Lab): Promise<void> {
@@ -49,7 +48,7 @@ async function hang(home: Home, { notes }: Lab): Promise<void> {
   await shell.until("systemd has started another agent", other, WATCHDOG_LIMIT_MS);
   notes.figure("event loop hung to READY again, s", Date.now() / 1000 - hungS);
   assert.match(await shell.run("sudo journalctl -b -u edso -o cat --no-pager -g watchdog -n 1"), /watchdog/i);
-  await readsAfter(home, hungS);
+  await nextReading(home, hungS);
 }
 
 async function lateDriver(home: Home, { notes }: Lab): Promise<void> {
@@ -61,12 +60,6 @@ async function lateDriver(home: Home, { notes }: Lab): Promise<void> {
   const loadedS = Date.now() / 1000;
   notes.figure(
     "driver loaded to first reading in the ledger, s",
-    (await readsAfter(home, loadedS)) - loadedS,
+    (await nextReading(home, loadedS)) - loadedS,
   );
-}
-
-/** @returns when a reading came into the ledger, later than the given moment; both Unix time in seconds */
-async function readsAfter(home: Home, sinceS: number): Promise<number> {
-  const isNew = (block: AgentEvent) => hasReading(block) && secondsOf(block) > sinceS;
-  return secondsOf(await firstEvent(home, "block.committed", BACK_LIMIT_MS, isNew));
 }

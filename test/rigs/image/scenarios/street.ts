@@ -1,4 +1,4 @@
-/** Two guests and two processes become a street by their short codes alone, settle, and go on while the DSO is updated. */
+/** Two guests and two processes become a street by their short codes alone, settle, and go on through an update and a new card. */
 import { readFile } from "node:fs/promises";
 import { setTimeout as pause } from "node:timers/promises";
 import * as assert from "uvu/assert";
@@ -6,16 +6,16 @@ import type { Home } from "../home.ts";
 import { HostHome } from "../hostHome.ts";
 import { type Lab, newHome } from "../lab.ts";
 import { gapsOf, heldIn } from "../ledgerReadings.ts";
-import { NEWER_VERSION, signedUpdate } from "../signedUpdate.ts";
+import { replaceCard } from "../replacement.ts";
+import { NEWER_VERSION, signedUpdate, trustRig, UPDATE_LIMIT_MS } from "../signedUpdate.ts";
 
 const STREET = "rig-street";
 /** Short, so that blocks come soon; long enough for an emulated board to vote in time. */
 const INTERVAL_SECONDS = 30;
-const ASK_EVERY_MS = 3_000;
+const ASK_EVERY_MS = 10_000;
 const HOUSEHOLD_LIMIT_MS = 600_000;
 const GENESIS_LIMIT_MS = 300_000;
 const BLOCKS_LIMIT_MS = 900_000;
-const UPDATE_LIMIT_MS = 1_800_000;
 const PASSPHRASE = "seven quiet lanterns over water";
 
 type Street = {
@@ -47,7 +47,11 @@ export async function street(lab: Lab): Promise<void> {
       settles(whole, 2),
     );
     lab.notes.figure("first code to second common block, s", Date.now() / 1000 - begunS);
-    if (settled !== null) await updateDso(whole, lab);
+    if (settled === null) return;
+    await updateDso(whole, lab);
+    await lab.notes.test("a new card with a dead one's backup abstains, then votes", () =>
+      replaceCard(guests[1], lab),
+    );
   } finally {
     for (const home of [...guests, ...hosts]) await home.end();
   }
@@ -63,7 +67,7 @@ async function found({ founder, guests, hosts }: Street): Promise<true> {
     await founder.edso(`street confirm ${name} ${code} --street ${STREET}`);
   }
   const terms = `--street ${STREET} --mode grid-tied --interval-seconds ${INTERVAL_SECONDS}`;
-  const key = "--admin-key /var/lib/edso/grid-admin.sealed --passphrase-file /dev/stdin";
+  const key = "--admin-key /var/lib/edso/grid-admin.sealed";
   await founder.shell.run(
     `echo '${PASSPHRASE}' | sudo -u edso edso street begin ${terms} ${key}`,
     GENESIS_LIMIT_MS,
@@ -74,15 +78,17 @@ async function found({ founder, guests, hosts }: Street): Promise<true> {
   return true;
 }
 
-/** @returns true once there are so many more blocks in which nobody is missing */
-async function settles({ hosts, guests }: Street, blocks: number): Promise<true> {
+/** @returns true once there are so many intervals after the given one in which nobody is missing */
+async function settles({ hosts, guests }: Street, count: number, after = 0): Promise<true> {
   const names = [...guests.map(({ parts }) => parts.name), ...hosts.map(({ name }) => name)];
   const deadlineMs = performance.now() + BLOCKS_LIMIT_MS;
   for (;;) {
     const { readings } = heldIn(await ledgerOf(hosts));
     const intervals = new Set([...readings].map((reading) => reading.split(" ")[0]));
-    const whole = [...intervals].filter((one) => names.every((name) => readings.has(`${one} ${name}`)));
-    if (whole.length >= blocks) return true;
+    const whole = [...intervals].filter(
+      (one) => Number(one) > after && names.every((name) => readings.has(`${one} ${name}`)),
+    );
+    if (whole.length >= count) return true;
     if (performance.now() > deadlineMs)
       throw new Error(`only ${whole.length} intervals have all of ${names}`);
     await pause(ASK_EVERY_MS);
@@ -94,7 +100,6 @@ async function updateDso(whole: Street, lab: Lab): Promise<void> {
   const { guests, hosts } = whole;
   const dso = await notes.test("a guest holds the office of DSO", () => guestInOffice(whole));
   if (dso === null) return;
-  const before = heldIn(await ledgerOf(hosts));
   const startedS = Date.now() / 1000;
   const installing = notes.test("the DSO's gateway installs a signed update", () => install(dso, directory));
   await notes.test("the office passes on meanwhile", async () => {
@@ -104,9 +109,9 @@ async function updateDso(whole: Street, lab: Lab): Promise<void> {
   await installing;
   notes.figure("update begun to judged good, s", Date.now() / 1000 - startedS);
   await notes.test("no interval of anybody is lost", async () => {
-    const intervals = new Set([...before.readings].map((reading) => reading.split(" ")[0]));
-    await settles(whole, intervals.size + 2);
+    await settles(whole, 1, Date.now() / 1000 / INTERVAL_SECONDS);
     const after = heldIn(await ledgerOf(hosts));
+    notes.figure("readings without a gap", after.readings.size);
     for (const name of [...guests.map(({ parts }) => parts.name), ...hosts.map((host) => host.name)])
       assert.equal(gapsOf(after, name), [], name);
   });
@@ -129,11 +134,10 @@ async function guestInOffice({ guests, hosts }: Street): Promise<Home> {
   }
 }
 
-async function install({ shell }: Home, directory: string): Promise<void> {
-  const { bundle, publicKey } = signedUpdate(directory);
-  await shell.run("sudo mkdir -p /etc/edso/update-keys");
-  await shell.send(await readFile(publicKey), "sudo tee /etc/edso/update-keys/rig.pub >/dev/null");
-  await shell.send(await readFile(bundle), "cat > /tmp/new.edso-update");
+async function install(home: Home, directory: string): Promise<void> {
+  const { shell } = home;
+  await trustRig(home, directory);
+  await shell.send(await readFile(signedUpdate(directory).sound), "cat > /tmp/new.edso-update");
   await shell.run("sudo edso update /tmp/new.edso-update", UPDATE_LIMIT_MS);
   assert.match(await shell.run("edso --version"), NEWER_VERSION);
 }

@@ -1,0 +1,141 @@
+/** docs/installer.md, step by step: two cards, a PC's editor and a phone's browser; no SSH, and real quarter hours. */
+import { Resolver } from "node:dns/promises";
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import * as assert from "uvu/assert";
+import { Chromium, type Tab } from "../../../support/chromium.ts";
+import { type HouseholdLine, startHouseholdLine } from "../../../support/householdLine.ts";
+import { Card } from "../card.ts";
+import type { Home } from "../home.ts";
+import { homeWith, type Lab } from "../lab.ts";
+
+const HOUSES = [
+  { name: "house-5", code: "K7QM-2X9F" },
+  { name: "house-7", code: "3RWD-8HTN" },
+] as const;
+const PASSPHRASE = "teapot violin harbour moss";
+const PHONE = { width: 390, height: 844 };
+const MDNS_PORT = 5353;
+const STEP_LIMIT_MS = 600_000;
+/** The quarter hour that has begun, the first whole one, and one more for an agent that started in it. */
+const ENTRY_LIMIT_MS = 2_880_000;
+
+type House = { readonly home: Home; readonly line: HouseholdLine; readonly code: string };
+
+/** Counts what a person does: a press, a field, a plug. */
+class Hands {
+  actions = 0;
+
+  /** @param actions one after another */
+  async do(...actions: readonly (() => unknown)[]): Promise<void> {
+    for (const action of actions) {
+      this.actions += 1;
+      await action();
+    }
+  }
+
+  /** @param tab of the phone @param steps what to press, or a field and what to type */
+  on(tab: Tab, ...steps: readonly (string | readonly [string, string])[]): Promise<void> {
+    return this.do(
+      ...steps.map((step) => () => (typeof step === "string" ? tab.press(step) : tab.fill(...step))),
+    );
+  }
+}
+
+/** @param lab of the run */
+export async function installer(lab: Lab): Promise<void> {
+  const hands = new Hands();
+  const startedMs = performance.now();
+  const reached = (what: string) =>
+    lab.notes.figure(`flash to ${what}, s`, (performance.now() - startedMs) / 1000);
+  const houses = [await flashAndStart(lab, hands, 0), await flashAndStart(lab, hands, 1)] as const;
+  const hosts = Object.fromEntries(houses.map(({ home }) => [`${home.parts.name}.local`, home.address]));
+  const phone = await Chromium.start("en-GB", hosts);
+  try {
+    await lab.notes.test(
+      "nine steps lead from two empty cards to an entry in the street's books",
+      async () => {
+        for (const { home } of houses) await answersByName(home);
+        reached("both pages");
+        const tabs = [await setUp(phone, hands, houses[0]), await setUp(phone, hands, houses[1])] as const;
+        await hands.on(tabs[0], "Join the neighbours’ street");
+        lab.notes.figure("actions at a home that joins", (hands.actions + 1) / houses.length);
+        await beginStreet(tabs[1], hands, join(lab.directory, "phone"));
+        reached("the last action");
+        lab.notes.figure("actions, both homes", hands.actions);
+        for (const tab of tabs) await tab.sees("1 of 1 other gateways in reach");
+        reached("both agents in reach of each other");
+        await firstEntry(tabs[1]);
+        reached("the first entry");
+      },
+    );
+  } finally {
+    await phone.close();
+    for (const { home } of houses) await home.end();
+  }
+}
+
+/** Steps 1 to 3. */
+async function flashAndStart(lab: Lab, hands: Hands, number: 0 | 1): Promise<House> {
+  const { name, code } = HOUSES[number];
+  const card = await Card.flash(lab.boot.disk, lab.directory, name);
+  hands.actions += 1;
+  const line = await startHouseholdLine();
+  const home = homeWith(lab, name, number, card, async () => line);
+  const fillIn = (key: string, value: string) => async () =>
+    card.write(
+      "edso.toml",
+      String(await card.read("edso.toml")).replace(`${key} = ""`, `${key} = "${value}"`),
+    );
+  await hands.do(fillIn("name", name), fillIn("code", code), () => home.start());
+  return { home, line, code };
+}
+
+/** The browser is told the names, since this computer knows no mDNS; so the gateway is asked as a phone asks. */
+async function answersByName(home: Home): Promise<void> {
+  await home.showsPage();
+  const resolver = new Resolver();
+  resolver.setServers([`${home.address}:${MDNS_PORT}`]);
+  assert.equal(await resolver.resolve4(`${home.parts.name}.local`), [home.address]);
+}
+
+/** Steps 4 and 5. */
+async function setUp(phone: Chromium, hands: Hands, { home, line, code }: House): Promise<Tab> {
+  const tab = await phone.open("about:blank", PHONE);
+  tab.patienceMs = STEP_LIMIT_MS;
+  await hands.do(() => tab.go(`http://${home.parts.name}.local/`));
+  await hands.on(tab, ["Code", code], "Continue");
+  for (const text of ["2 meters found", "Right: it generates.", "Turn on a kettle"]) await tab.sees(text);
+  await hands.do(() => line.turnKettle("on"));
+  await tab.sees("Right: it rose");
+  await hands.on(tab, "That is this home");
+  await tab.sees(`${home.parts.name} is ready.`);
+  return tab;
+}
+
+/** Steps 7 and 8. */
+async function beginStreet(tab: Tab, hands: Hands, downloads: string): Promise<void> {
+  const [{ name, code }] = HOUSES;
+  await hands.on(
+    tab,
+    "Begin a street",
+    "Yes, it hangs on the grid",
+    ["Name of the street", "Lime Street"],
+    "Continue",
+  );
+  await hands.on(tab, [`Code of ${name}`, code], "Take in", "These 2 homes are the street");
+  await hands.on(tab, ["Passphrase", PASSPHRASE], ["Once more", PASSPHRASE], "Begin the street");
+  await tab.send("Page.setDownloadBehavior", { behavior: "allow", downloadPath: downloads });
+  await hands.on(tab, "Save the file");
+  await tab.hasDownloaded();
+  const [file = ""] = await readdir(downloads);
+  assert.ok((await readFile(join(downloads, file))).length > 0, "the key is on the phone");
+  await hands.on(tab, "I have the file and the passphrase", "Delete it from the gateway");
+  await tab.sees("lime-street, 2 homes");
+}
+
+/** Step 9. */
+function firstEntry(tab: Tab): Promise<void> {
+  tab.patienceMs = ENTRY_LIMIT_MS;
+  return tab.sees("1 entry");
+}
