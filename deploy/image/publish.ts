@@ -1,11 +1,10 @@
 /** What stands beside the raw image in the end: to flash it, or to start it in qemu. */
-import { createHash } from "node:crypto";
 import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { writeSums } from "../release/signedSums.ts";
 import { runTool } from "../runTool.ts";
 import { BLOCK_BYTES, blockMapText, freeBlocks, mappedBlocks } from "./blockMap.ts";
 
-const SUMS = "SHA256SUMS";
 /** All that `-M virt` gets beside the card's own parameters. */
 const SERIAL_CONSOLE = "console=ttyAMA0";
 
@@ -25,13 +24,7 @@ export async function publishToFlash(image: string, partitions: readonly number[
   await runTool("zstd", ["-12", "--threads=0", "--quiet", "--force", "--rm", image, "-o", packed]);
   const folder = join(packed, "..");
   const names = readdirSync(folder).filter((name) => name.startsWith(basename(image, ".img")));
-  writeFileSync(
-    join(folder, SUMS),
-    names
-      .sort()
-      .map((name) => `${sha256(join(folder, name))}  ${name}\n`)
-      .join(""),
-  );
+  writeSums(folder, names);
   return packed;
 }
 
@@ -52,8 +45,4 @@ export async function publishToTest(image: string, boot: string, root: string): 
     root,
     ".",
   ]);
-}
-
-function sha256(path: string): string {
-  return createHash("sha256").update(readFileSync(path)).digest("hex");
 }

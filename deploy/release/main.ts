@@ -8,18 +8,19 @@ import { DeployError, runProgram, usageError } from "../deployError.ts";
 import { runTool } from "../runTool.ts";
 import { bundleDeb, verifyBundles } from "./bundleDeb.ts";
 import { publicKey, releaseKey } from "./releaseKey.ts";
-import { signSums, verifySums } from "./signedSums.ts";
+import { signListed, signSums, verifySums } from "./signedSums.ts";
 
 const USAGE =
-  "npm run release -- --key PRIVATE with --out DIR [--trust PUBLIC …] or --bundle DEB, or --key PUBLIC --verify DIR";
+  "npm run release -- --key PRIVATE with --out DIR [--trust PUBLIC …] or --bundle DEB or --image DIR, or --key PUBLIC --verify DIR";
 const ROOT = resolve(import.meta.dirname, "../..");
 
 await runProgram(async () => {
-  const { key, out, verify, bundle, trust = [] } = flagsOf(process.argv.slice(2));
-  const works = [out, verify, bundle].filter((given) => given !== undefined);
+  const { key, out, verify, bundle, image, trust = [] } = flagsOf(process.argv.slice(2));
+  const works = [out, verify, bundle, image].filter((given) => given !== undefined);
   if (key === undefined || works.length !== 1)
-    throw usageError("--key is needed, and one of --out, --verify and --bundle", USAGE);
+    throw usageError("--key is needed, and one of --out, --verify, --bundle and --image", USAGE);
   if (bundle !== undefined) return console.log(await bundleDeb(bundle, privateKey(key)));
+  if (image !== undefined) return console.log(`${signListed(image, privateKey(key)).join("\n")}\nsigned`);
   const names =
     out === undefined
       ? verified(verify ?? "", publicKey(key))
@@ -74,7 +75,7 @@ function flagsOf(args: readonly string[]) {
   try {
     return parseArgs({
       args: [...args],
-      options: { key: flag, out: flag, verify: flag, bundle: flag, trust: flags },
+      options: { key: flag, out: flag, verify: flag, bundle: flag, image: flag, trust: flags },
     }).values;
   } catch (error) {
     throw usageError(error, USAGE);

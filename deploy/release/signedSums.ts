@@ -8,12 +8,24 @@ const SUMS = "SHA256SUMS";
 const SIGNATURE = "SHA256SUMS.sig";
 const LINE = /^([0-9a-f]{64}) {2}([^/\s]+)$/;
 
+/** @param folder with the files @param names of them */
+export function writeSums(folder: string, names: readonly string[]): void {
+  const lines = [...names].sort().map((name) => `${sha256(join(folder, name))}  ${name}\n`);
+  writeFileSync(join(folder, SUMS), lines.join(""));
+}
+
 /** @param folder with the files @param names of them @param key private */
 export function signSums(folder: string, names: readonly string[], key: KeyObject): void {
-  const lines = [...names].sort().map((name) => `${sha256(join(folder, name))}  ${name}\n`);
-  const sums = Buffer.from(lines.join(""));
-  writeFileSync(join(folder, SUMS), sums);
+  writeSums(folder, names);
+  signListed(folder, key);
+}
+
+/** @param folder with files and their sums @param key private @returns their names @throws DeployError `RELEASE_NOT_SIGNED` when one has changed */
+export function signListed(folder: string, key: KeyObject): readonly string[] {
+  const sums = readOf(folder, SUMS);
+  const names = unchangedFiles(folder, sums);
   writeFileSync(join(folder, SIGNATURE), sign(null, sums, key));
+  return names;
 }
 
 /**
@@ -26,6 +38,10 @@ export function verifySums(folder: string, key: KeyObject): readonly string[] {
   const [sums, signature] = [SUMS, SIGNATURE].map((name) => readOf(folder, name));
   if (sums === undefined || signature === undefined || !verify(null, sums, key, signature))
     throw notSigned(join(folder, SUMS), "this key did not sign it");
+  return unchangedFiles(folder, sums);
+}
+
+function unchangedFiles(folder: string, sums: Buffer): readonly string[] {
   const lines = sums.toString().split("\n").slice(0, -1);
   if (lines.length === 0) throw notSigned(folder, `${SUMS} names no file`);
   return lines.map((line) => {
