@@ -172,7 +172,7 @@ test("a founder's decisions, sessions and the sealed key outlive a restart, unti
     await withPage({ directory, founding }, async ({ ask }) => {
       const headers = { cookie };
       assert.equal((await ask(`${API}/state`, undefined, headers)).body.terms, TERMS);
-      const wrong = await ask(`${API}/street/confirm`, { name: "haus-7", code: "A" }, headers);
+      const wrong = await ask(`${API}/street/confirm`, { name: "haus-7", code: "BBBBAAAA" }, headers);
       assert.is(wrong.body.code, "FOUNDING_CODE_WRONG");
       await ask(`${API}/street/confirm`, { name: "haus-7", code: "AAAABBBB" }, headers);
       const wordKey = fromHex((await ask(`${API}/state`, undefined, headers)).body.wordKey);
