@@ -6,7 +6,9 @@ const WANTED = [
   ...["virtio_blk", "virtio_mmio", "virtio_scsi", "sd_mod", "nvme"],
   ...["sdhci_iproc", "bcm2835", "reset_raspberrypi", "fixed", "gpio_regulator"],
   ...["xhci_pci", "xhci_plat_hcd", "ehci_pci", "ehci_platform", "ohci_platform", "dwc2"],
-  ...["usb_storage", "uas"],
+  ...["phy_generic", "usb_storage", "uas"],
+  // Watchdogs, for systemd to find at its start; a Pi also restarts by its own.
+  ...["bcm2835_wdt", "i6300esb"],
 ];
 
 /**

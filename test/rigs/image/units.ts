@@ -23,6 +23,10 @@ export async function judgeUnits({ shell }: Home, notes: Notes): Promise<void> {
     const failed = await shell.run("systemctl --failed --no-legend --plain");
     assert.is(failed, "", failed);
   });
+  await notes.test("the board's watchdog is fed, and the data have the whole card", async () => {
+    assert.is(await shell.run("cat /sys/class/watchdog/watchdog0/state"), "active\n");
+    assert.ok(Number(await shell.run("df --output=size -BG /data | tr -dc 0-9")) > 1);
+  });
   await notes.test("systemd finds no fault in edso's units", async () => {
     const told = await shell.run("sudo systemd-analyze verify --man=no /usr/lib/systemd/system/edso*.* 2>&1");
     assert.is(told, "", told);
