@@ -58,6 +58,8 @@ export class Home {
     const linePort = this.#line.port;
     const machine = { boot: { ...boot, append }, disk, port, linePort, monitorSocket };
     this.#guest = new Guest(machine, `${card.path}.console`);
+    // A qemu that cannot start says why here, and is not waited for.
+    await this.#guest.console.says(/Linux/, BOOT_LIMIT_MS);
     return this.#guest;
   }
 

@@ -33,7 +33,7 @@ export function qemuArguments({ boot, disk, port, linePort, monitorSocket }: Mac
     ...["-kernel", boot.kernel, "-initrd", boot.initrd, "-append", boot.append],
     ...["-drive", `if=none,id=card,format=raw,${driveOf(disk)}`, "-device", "virtio-blk-pci,drive=card"],
     ...["-netdev", `tap,id=net,ifname=${port.tap},script=no,downscript=no`],
-    ...["-device", `virtio-net-pci,netdev=net,mac=${port.mac}`],
+    ...["-device", `virtio-net-pci,netdev=net,mac=${port.mac},romfile=`],
     ...["-device", "virtio-rng-pci", "-device", "i6300esb", "-action", "watchdog=reset"],
     ...["-qmp", `unix:${monitorSocket},server=on,wait=off`],
     ...["-device", "qemu-xhci,id=usb"],
