@@ -48,6 +48,8 @@ export function reportText(report: HomesReport): string {
     megabytesADay(home.sent, seconds),
     megabytesADay(home.received, seconds),
   ]);
+  const megabytes = (way: "sent" | "received") =>
+    (homes.reduce((sum, home) => sum + home[way], 0) / 1e6).toFixed(2);
   const head = ["home", "kind", "blocks", "unsettled", "first s", "longest s", "MB/d out", "MB/d in"];
   return [
     ...textTable(head, rows, RIGHT),
@@ -56,6 +58,7 @@ export function reportText(report: HomesReport): string {
       ...(status === null ? [] : [`${name}: ${status.voters.connected} of ${status.voters.total} in reach`]),
       ...(status?.reach ?? []).map(({ says }) => `  ${says}`),
     ]),
+    `all homes together: ${megabytes("sent")} MB out, ${megabytes("received")} MB in`,
     `${intervals} intervals in ${Math.round(seconds)} s, ${missing} readings too late for theirs`,
     `${passed} passed, ${failed} failed`,
     "",

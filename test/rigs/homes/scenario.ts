@@ -9,6 +9,8 @@ import type { HomeReport, HomesReport } from "./report.ts";
 import type { Home, HomesStreet } from "./street.ts";
 
 const LOOK_MS = 500;
+/** Asking costs more than an idle gateway does. */
+const IDLE_LOOK_MS = 10_000;
 /** What a start costs is over by then. */
 const QUIET_MS = 45_000;
 /** How long the newest interval may take to be settled once everything is quiet. */
@@ -56,7 +58,7 @@ export class HomesRun {
       while ((events[0]?.atSeconds ?? Number.POSITIVE_INFINITY) * 1000 <= Date.now() - beganMs)
         await this.#happen(events.shift() as PlannedEvent);
       await Promise.all(homes.map((home) => this.#look(home)));
-      await sleep(LOOK_MS, undefined, { signal: this.#signal });
+      await sleep(this.#options.isIdle ? IDLE_LOOK_MS : LOOK_MS, undefined, { signal: this.#signal });
     }
     const after = await this.#traffic();
     const seconds = (Date.now() - beganMs) / 1000;
