@@ -10,7 +10,7 @@ import type { Home, HomesStreet } from "./street.ts";
 
 const LOOK_MS = 500;
 /** Asking costs more than an idle gateway does. */
-const IDLE_LOOK_MS = 10_000;
+const IDLE_LOOK_MS = 5_000;
 /** What a start costs is over by then. */
 const QUIET_MS = 45_000;
 /** How long the newest interval may take to be settled once everything is quiet. */
@@ -48,7 +48,7 @@ export class HomesRun {
     if (!this.#options.isRelayLate) this.#street.relay?.start();
     for (const home of homes) home.process.start();
     // Seconds count from the first interval on: how long a start takes is the machine's matter.
-    const beganMs = this.#options.isIdle ? Date.now() + QUIET_MS : laidOut.firstIntervalAtMs;
+    const beganMs = laidOut.firstIntervalAtMs + (this.#options.isIdle ? QUIET_MS : 0);
     const events = [...this.#options.events];
     let before: readonly Traffic[] | null = null;
     while (Date.now() - beganMs < this.#options.seconds * 1000) {

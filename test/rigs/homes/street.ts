@@ -23,6 +23,7 @@ import { DEPENDENCIES, startHouseholdLine } from "../chaos/simulatedMeters.ts";
 import type { Lab } from "./lab.ts";
 import type { HomesOptions } from "./options.ts";
 import { HomeProcess } from "./process.ts";
+import { shiftClocks } from "./shiftedClock.ts";
 
 /** Bounds of what is asked while gateways may be busy. */
 const CLIENT: AgentClientOptions = { timeoutMs: 5_000 };
@@ -65,6 +66,8 @@ export class HomesStreet {
     const { intervalSeconds, kinds, isUnnamed } = options;
     const numberOf = ({ household }: GatewayPlace) => Number(/\d+$/.exec(household.name));
     const addresses = await Promise.all(kinds.map((_, index) => addressesOf(index + 1, lab, program)));
+    const startMs = START_MS.base + START_MS.perHome * kinds.length;
+    if (options.isIdle) shiftClocks(intervalSeconds * 1000, startMs);
     const laidOut = await layOutStreet(
       {
         gateways: kinds.length,
@@ -76,7 +79,7 @@ export class HomesStreet {
         addressesOf: (place) => (isUnnamed ? [] : (addresses[numberOf(place) - 1] ?? [])),
       },
       DEPENDENCIES,
-      START_MS.base + START_MS.perHome * kinds.length,
+      startMs,
     );
     const relayData = join(laidOut.dataDir, "relay");
     const relays = options.hasRelay ? [`${lab.relayAddress}/p2p/${await relayPeerId(relayData)}`] : [];
