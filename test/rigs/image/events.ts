@@ -13,13 +13,13 @@ export type AgentEvent = {
   readonly missing?: number;
 };
 
-const ASK_EVERY_MS = 5_000;
+const ASK_EVERY_MS = 10_000;
 const READING_LIMIT_MS = 600_000;
 const LAST_LINES = 8;
 
 /** @param home that runs @param event of the agent's log @returns all of this boot, in order */
 export async function eventsOf({ shell }: Home, event: string): Promise<readonly AgentEvent[]> {
-  const { stdout } = await shell.try(`sudo journalctl -b -u edso -o cat --no-pager -g '"${event}"'`);
+  const { stdout } = await shell.try(`journalctl -b -u edso -o cat --no-pager -g '"${event}"'`);
   return stdout
     .split("\n")
     .filter((line) => line.startsWith("{"))

@@ -84,12 +84,10 @@ export class Home {
     return this.shell.run(`sudo -u edso edso ${words}`);
   }
 
-  /** @returns all that its ledger holds, read while the agent rests: a busy emulated one answers too late */
+  /** @returns all that its ledger holds, read with the agent stopped: a busy emulated one answers too late */
   async held(): Promise<Held> {
     await this.shell.run("sudo systemctl stop edso");
-    const exported = await this.edso("ledger export");
-    await this.shell.run("sudo systemctl start edso", BOOT_LIMIT_MS);
-    return heldIn(exported);
+    return heldIn(await this.edso("ledger export"));
   }
 
   /** Switches it off in order. */

@@ -1,4 +1,4 @@
-/** The machine that stands in for a gateway's board: two ARM cores, a disk, a network card, a USB adapter. */
+/** The machine that stands in for a gateway's board: an ARM core, a disk, a network card, a USB adapter. */
 import type { BootFiles } from "./bootFiles.ts";
 import type { Port } from "./network.ts";
 
@@ -22,15 +22,17 @@ export type Machine = {
 /** Id of the adapter on the monitor. */
 export const ADAPTER = "adapter";
 const LINE = "line";
-/** As a Raspberry Pi 3 or Zero 2 W has half of it, a small one is what must do. */
-const MEMORY_MIB = 1_024;
+/** Of a Zero 2 W, the smallest board. */
+const MEMORY_MIB = 512;
+/** Page tables that change with every system call cost qemu a third of its time. */
+const FOR_THE_EMULATOR = "kpti=0";
 
 /** @param machine what to emulate @returns the arguments of qemu-system-aarch64, its console on stdin and stdout */
 export function qemuArguments({ boot, disk, port, linePort, monitorSocket }: Machine): readonly string[] {
   return [
-    ...["-M", "virt", "-cpu", "cortex-a53", "-smp", "2", "-m", String(MEMORY_MIB)],
-    ...["-accel", "tcg,thread=multi", "-display", "none", "-monitor", "none", "-serial", "stdio"],
-    ...["-kernel", boot.kernel, "-initrd", boot.initrd, "-append", boot.append],
+    ...["-M", "virt", "-cpu", "cortex-a53", "-m", String(MEMORY_MIB)],
+    ...["-accel", "tcg,thread=single", "-display", "none", "-monitor", "none", "-serial", "stdio"],
+    ...["-kernel", boot.kernel, "-initrd", boot.initrd, "-append", `${boot.append} ${FOR_THE_EMULATOR}`],
     ...["-drive", `if=none,id=card,format=raw,${driveOf(disk)}`, "-device", "virtio-blk-pci,drive=card"],
     ...["-netdev", `tap,id=net,ifname=${port.tap},script=no,downscript=no`],
     ...["-device", `virtio-net-pci,netdev=net,mac=${port.mac},romfile=`],
@@ -49,7 +51,7 @@ export function adapterDevice(): Readonly<Record<string, string>> {
 function lineArguments(port: number): readonly string[] {
   const { driver, ...properties } = adapterDevice();
   const device = [driver, ...Object.entries(properties).map(([name, value]) => `${name}=${value}`)].join(",");
-  return ["-chardev", `socket,id=${LINE},host=127.0.0.1,port=${port},reconnect=1`, "-device", device];
+  return ["-chardev", `socket,id=${LINE},host=127.0.0.1,port=${port}`, "-device", device];
 }
 
 function driveOf(disk: Disk): string {

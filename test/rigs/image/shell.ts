@@ -9,9 +9,10 @@ import { promisify } from "node:util";
 import { takesConnections } from "./portScan.ts";
 
 const run = promisify(execFile);
-const CONNECT_LIMIT_S = 20;
-const COMMAND_LIMIT_MS = 120_000;
-const RETRY_MS = 1_000;
+const CONNECT_LIMIT_S = 60;
+const COMMAND_LIMIT_MS = 300_000;
+/** Each question costs an emulated board half a second. */
+const RETRY_MS = 5_000;
 const SSH_PORT = 22;
 /** Debian's sshd shuts out whoever fails to log in more often. @source sshd_config(5), PerSourcePenalties: 5 s for each */
 const LOGIN_RETRY_MS = 7_000;
@@ -46,10 +47,10 @@ export class Shell {
       LogLevel: "ERROR",
       BatchMode: "yes",
       ConnectTimeout: String(CONNECT_LIMIT_S),
-      ServerAliveInterval: "5",
+      ServerAliveInterval: "20",
       // One handshake serves many commands: it is the dearest part on an emulated board.
       ControlMaster: "auto",
-      ControlPersist: "60",
+      ControlPersist: "600",
       ControlPath: `${key.file}-${address}`,
     };
     const flags = Object.entries(options).flatMap(([name, value]) => ["-o", `${name}=${value}`]);

@@ -3,7 +3,6 @@
  * held; each must be followed by a boot that settles by itself, with everything that the ledger held before.
  */
 import { stat } from "node:fs/promises";
-import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import * as assert from "uvu/assert";
 import { seededRandom } from "../../../../drivers/simulator/seededRandom.ts";
@@ -13,82 +12,93 @@ import { type Lab, newHome } from "../lab.ts";
 import { foundAlone } from "../soloStreet.ts";
 import { VolatileCard } from "../volatileCard.ts";
 
-/** A boot takes about so long: a cut that comes sooner meets one. */
-const MOST_SECONDS_OF_BOOT = 60;
-const MOST_SECONDS_SETTLED = 15;
+/** An emulated board takes about so long until its household is made, or its agent starts. */
+const SECONDS_OF_BOOT = 150;
+/** An interval of its street. */
+const SECONDS_SETTLED = 30;
 /** Of the cuts that a running gateway meets, those that are followed by another in the boot after. */
-const SHARE_AGAIN = 0.5;
-/** Of all cuts, those before the household has a street. */
-const SHARE_BEFORE_STREET = 0.25;
+const SHARE_AGAIN = 0.25;
+/** Of all cuts, those in the first start of a card. */
+const SHARE_NEW = 0.2;
 const SETTLED_LIMIT_MS = 600_000;
 const NOTHING: Seen = { height: 0, head: "" };
 
 /** The newest block that a gateway has told of; it stands for all before it. */
 type Seen = { readonly height: number; readonly head: string };
+type Victim = { readonly home: Home; readonly card: VolatileCard; readonly draw: () => number };
 
 /** @param lab of the run */
 export async function powercut(lab: Lab): Promise<void> {
   const { notes, seed, cuts, directory } = lab;
-  const home = await newHome(lab, "powercut");
-  const { path } = home.parts.card;
-  const card = await VolatileCard.insert(path, (await stat(path)).size, join(directory, "powercut.nbd"));
-  const early = Math.ceil(cuts * SHARE_BEFORE_STREET);
-  const victim = { home, card, draw: seededRandom(seed) };
+  const draw = seededRandom(seed);
+  const cards = Math.ceil(cuts * SHARE_NEW);
   notes.figure("seed", seed);
-  try {
-    let seen: Seen | null = NOTHING;
-    for (let cut = 1; cut <= cuts && seen !== null; cut += 1) {
-      const before: Seen = seen;
-      const told = await cutPower(victim, cut === 1);
-      const startedMs = performance.now();
-      seen = await notes.test(`cut ${cut}, ${told}`, () => settlesAgain(home, card, before));
-      notes.figure(`cut ${cut} to settled, s`, (performance.now() - startedMs) / 1000);
-      if (cut === early && seen !== null) seen = await joinStreet(home, directory);
+  for (let nth = 1; nth <= cards; nth += 1) {
+    const home = await newHome(lab, `cut${nth}`);
+    const { path } = home.parts.card;
+    const card = await VolatileCard.insert(path, (await stat(path)).size, `${path}.nbd`);
+    const victim = { home, card, draw };
+    try {
+      await switchOn(victim);
+      // Each card in another part of the start.
+      const told = await cutAfter(
+        victim,
+        ((nth - draw()) / cards) * SECONDS_OF_BOOT,
+        "into a card's first start",
+      );
+      const seen = await notes.test(`cut ${nth}, ${told}`, async () => {
+        await switchOn(victim);
+        await home.opens();
+        await foundAlone(home, directory);
+        return nextBlock(home, NOTHING);
+      });
+      if (seen !== null && nth === cards) await cutSettled(victim, lab, seen, nth + 1);
+    } finally {
+      await home.end();
+      await card.remove();
     }
-    if (seen === null) return;
-    const last = seen;
-    await notes.test("the whole ledger is sound, and ends in what was seen of it", async () => {
-      const { blocks } = await home.held();
-      assert.is(blocks.get(last.height), last.head);
+  }
+}
+
+async function cutSettled(
+  victim: Victim,
+  { notes, cuts }: Lab,
+  first: Seen,
+  firstCut: number,
+): Promise<void> {
+  const { home, draw } = victim;
+  let seen = first;
+  for (let cut = firstCut; cut <= cuts; cut += 1) {
+    const told = [await cutAfter(victim, draw() * SECONDS_SETTLED, "after it had settled")];
+    if (draw() < SHARE_AGAIN) {
+      await switchOn(victim);
+      told.push(await cutAfter(victim, draw() * SECONDS_OF_BOOT, "after power on"));
+    }
+    const startedMs = performance.now();
+    const next = await notes.test(`cut ${cut}, ${told.join("; again ")}`, async () => {
+      await switchOn(victim);
+      await home.opens();
+      return nextBlock(home, seen);
     });
-  } finally {
-    await home.end();
-    await card.remove();
+    if (next === null) return;
+    seen = next;
+    notes.figure(`cut ${cut} to settled, s`, (performance.now() - startedMs) / 1000);
   }
+  await notes.test("the whole ledger is sound, and ends in what was seen of it", async () => {
+    assert.is((await home.held()).blocks.get(seen.height), seen.head);
+  });
 }
 
-type Victim = { readonly home: Home; readonly card: VolatileCard; readonly draw: () => number };
-
-/** @param victim whose power is cut @param isNew true before its first start @returns when that was, and what the card lost */
-async function cutPower(victim: Victim, isNew: boolean): Promise<string> {
-  const { home, card, draw } = victim;
-  const told = isNew ? [] : [await cutAfter(victim, draw() * MOST_SECONDS_SETTLED, "after it had settled")];
-  if (isNew || draw() < SHARE_AGAIN) {
-    await home.start({ disk: { kind: "served", socket: card.socket } });
-    told.push(await cutAfter(victim, draw() * MOST_SECONDS_OF_BOOT, "after power on"));
-  }
-  return told.join("; again ");
+async function switchOn({ home, card }: Victim): Promise<void> {
+  await home.start({ disk: { kind: "served", socket: card.socket } });
 }
 
+/** @returns when that was, and what the card lost */
 async function cutAfter({ home, card, draw }: Victim, seconds: number, since: string): Promise<string> {
   await pause(seconds * 1000);
   await home.cut();
   const { model, unflushedWrites } = card.cut(draw);
   return `${seconds.toFixed(1)} s ${since}, ${unflushedWrites} writes unflushed: ${model}`;
-}
-
-async function joinStreet(home: Home, directory: string): Promise<Seen> {
-  await foundAlone(home, directory);
-  return nextBlock(home, NOTHING);
-}
-
-async function settlesAgain(home: Home, card: VolatileCard, before: Seen): Promise<Seen> {
-  await home.start({ disk: { kind: "served", socket: card.socket } });
-  await home.opens();
-  if (before.height > 0) return nextBlock(home, before);
-  const isMade = "sudo test -s /var/lib/edso/enrolment.cbor";
-  await home.shell.until("the household is made", isMade, SETTLED_LIMIT_MS);
-  return NOTHING;
 }
 
 /** @returns the newest block, once the ledger was opened with all that was seen of it and has gone on */
