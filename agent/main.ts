@@ -24,6 +24,7 @@ import { openLedger, voteJournalIn } from "./composition/disk.ts";
 import { openFounding } from "./composition/founding.ts";
 import { unsealAdminKeys } from "./composition/gridAdminKeys.ts";
 import { identityOf } from "./composition/identity.ts";
+import { openInvitations } from "./composition/invitations.ts";
 import { openLineForCommand, ownDefinition } from "./composition/lines.ts";
 import { startPage } from "./composition/page.ts";
 import { renounceEpoch, superviseAgent } from "./composition/runGateway.ts";
@@ -39,6 +40,7 @@ const dependencies: CliDependencies = {
   verify: nodeVerifier().verify,
   startAgent: superviseAgent,
   startRelay: runRelay,
+  openInvitations,
   openPort: (port) => homeRouter().open(port, TRIAL_SECONDS),
   startPage: (run) => startPage(run, dependencies),
   renounceEpoch,

@@ -18,6 +18,7 @@ import type {
 } from "../ports/commissioning.ts";
 import type { Founding } from "../ports/founding.ts";
 import type { FrameSet } from "../ports/frameStore.ts";
+import type { Invitations } from "../ports/invitations.ts";
 import type { StoredBlock, StoredChange, StoredHead, StoredSnapshot } from "../ports/ledgerStore.ts";
 import type { DeviceCounters, MeterReadOut } from "../ports/meter.ts";
 import type { Release } from "../ports/outbox.ts";
@@ -108,6 +109,9 @@ export type RelayPlan = {
 /** The founding of a street from one gateway, while a command needs it. */
 export type OpenFounding = { readonly founding: Founding; stop(): Promise<void> };
 
+/** The invitations of one gateway; `joinForPage` takes the one that its page has left. */
+export type OpenInvitations = Invitations & { joinForPage(): Promise<void> };
+
 /** Everything the commands use. */
 export interface CliDependencies {
   readonly version: string;
@@ -118,6 +122,7 @@ export interface CliDependencies {
   /** Asks the router of this network to let others call that port. @returns what it opened; null for nothing */
   openPort(port: number): Promise<OpenedPort | null>;
   startRelay(plan: RelayPlan): Promise<Relay>;
+  openInvitations(dataDirectory: string): OpenInvitations;
   /** @returns the page, which is done when nobody needs it @throws PageError */
   startPage(run: PageRun): Promise<RunningAgent>;
   /** @throws StoreError `STORE_LOCKED` while the agent runs, and as a start of the agent */

@@ -62,7 +62,8 @@ function optionsOf(dataDirectory: string, logger: Logger) {
   };
 }
 
-function gatewayIn(dataDirectory: string): OwnGateway {
+/** @param dataDirectory of a gateway @returns it as the founding sees it */
+export function gatewayIn(dataDirectory: string): OwnGateway {
   return {
     dataDirectory,
     isConfigured: () => configIn(dataDirectory) !== null,
@@ -98,7 +99,7 @@ export function socketOf(dataDirectory: string): string {
 }
 
 /** @returns the configuration that names this data directory; null before there is one */
-function configIn(dataDirectory: string): string | null {
+export function configIn(dataDirectory: string): string | null {
   const beside = join(dataDirectory, "edso.yaml");
   if (existsSync(beside)) return beside;
   if (!existsSync(SERVICE_CONFIG)) return null;

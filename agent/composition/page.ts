@@ -1,4 +1,5 @@
 /** The gateway's page, made of a data directory, the commands' way to its lines, and the founding of a street. */
+
 import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
 import { agentClient } from "../adapters/http/client.ts";
@@ -15,6 +16,7 @@ import type { AgentState } from "../page/pageState.ts";
 import { serialPorts } from "../page/serialPorts.ts";
 import type { MeterReadOut } from "../ports/meter.ts";
 import { socketOf, startFounding } from "./founding.ts";
+import { memberNames, pageInvitations } from "./invitations.ts";
 
 /** `FileDescriptorName=` of systemd/edso-page.socket. */
 const SOCKET_NAME = "page";
@@ -39,6 +41,7 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
     gateway: dependencies,
     definitions: { definitions: dependencies.meterDefinitions().map(({ id }) => id) },
     founding,
+    invitations: pageInvitations(dataDirectory, place.kind === "passed"),
     street: handle,
     outstanding,
     claimCode: () => ownClaimCode(dataDirectory, draw),
@@ -114,6 +117,7 @@ async function agentState(socketPath: string): Promise<AgentState | null> {
     .catch(() => null);
   if (status === null) return null;
   return {
+    homes: await memberNames(socketPath).catch(() => undefined),
     height: status.ledger.height,
     isClockSet: status.clock !== "unsynchronised",
     meters: status.meters.map(({ role, activePowerW: powerW, sampleAgeSeconds: ageSeconds }) => ({

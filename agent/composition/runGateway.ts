@@ -1,4 +1,5 @@
 /** One gateway's agent, made of adapters, drivers and services. */
+
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { lenderOf } from "../../drivers/commissioning/lineLender.ts";
@@ -14,14 +15,16 @@ import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import { setAside } from "../adapters/store/quarantine.ts";
 import { systemd } from "../adapters/systemd/systemd.ts";
 import { updateReport } from "../adapters/systemd/updateReport.ts";
-import { addressFile } from "../adapters/transport/addressFile.ts";
+import { GatewayReception } from "../adapters/transport/gatewayReception.ts";
 import { createTransport } from "../adapters/transport/libp2pTransport.ts";
 import type { RenouncedEpoch, RunningAgent } from "../cli/dependencies.ts";
 import { readGenesisFile } from "../config/genesisFile.ts";
 import { readOwnEnrolment } from "../config/ownEnrolment.ts";
 import type { Config } from "../config/schema.ts";
 import { NONCE_BYTES } from "../core/ledger/state/transaction.ts";
+import { readInviter } from "../founding/invitations/invitationFiles.ts";
 import type { Logger } from "../ports/logger.ts";
+import type { AgentModules } from "../services/agentModules.ts";
 import { type Closers, closeAll, openedAll } from "../services/base/closers.ts";
 import { LifeSigns } from "../services/lifeSigns.ts";
 import { metersByPlace } from "../services/metering/metersByPlace.ts";
@@ -33,6 +36,7 @@ import { type RunStart, superviseRuns } from "../services/supervisor.ts";
 import { renounce } from "../services/voting/renounce.ts";
 import { ledgerDirectory, openDisk } from "./disk.ts";
 import { publicIdentity } from "./identity.ts";
+import { addressesIn, startDesk } from "./invitations.ts";
 import { withLastUpdate } from "./lastUpdate.ts";
 import { actuatorsOf, meteredMeter, openLines } from "./lines.ts";
 
@@ -70,17 +74,14 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   const disk = await outboxesInEpoch(await openDisk(config, closers, { context, logger, ...start }), signing);
   const lines = await openLines(config.lines, clock, logger, closers);
   const meters = (await metersByPlace(self, disk.store, lines)).map((placed) => meteredMeter(placed, logger));
-  const transport = createTransport({
-    secretKey: keys.transport,
-    listen: config.listen,
-    relays: config.relays,
-    roster: context.roster.members.filter(({ id }) => id !== self.id),
-    topicPrefix: `edso/1/${context.roster.chainId}`,
-    logger,
+  const { transport, reception } = networkOf(config, keys.transport, {
+    context,
+    self,
     clock,
-    onFault: start.onFault,
+    logger,
+    ...start,
   });
-  const { view, stop } = await startAgent({
+  const agent = await startAgent({
     version: VERSION,
     context,
     self,
@@ -91,12 +92,15 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ...disk,
     transport,
     ...doorsOf(config),
+    inviter: await readInviter(config.dataDirectory),
     random: Math.random,
     drawNonce: () => Uint8Array.from(randomBytes(NONCE_BYTES)),
     logger,
     ...start,
   });
+  const { view, stop } = agent;
   closers.push(stop);
+  closers.push(await startDesk(config, agent, { reception, clock, logger }));
   const served = { view: withLastUpdate(view, updateReport()), lender: lenderOf(lines), logger };
   const api = new ApiServer({ socketPath: config.api.socket }, served);
   await api.start();
@@ -104,9 +108,35 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   return view;
 }
 
+function networkOf(
+  config: Config,
+  secretKey: Uint8Array,
+  {
+    context,
+    self,
+    clock,
+    logger,
+    onFault,
+  }: Pick<AgentModules, "context" | "self" | "clock" | "logger" | "onFault">,
+) {
+  const reception = new GatewayReception(config.relays, { clock, logger });
+  const transport = createTransport({
+    secretKey,
+    reception,
+    listen: config.listen,
+    relays: config.relays,
+    roster: context.roster.members.filter(({ id }) => id !== self.id),
+    topicPrefix: `edso/1/${context.roster.chainId}`,
+    logger,
+    clock,
+    onFault,
+  });
+  return { transport, reception };
+}
+
 /** The router is asked only where the owner has said yes. */
 function doorsOf({ openPort, dataDirectory }: Config) {
-  const addressStore = addressFile(join(dataDirectory, "addresses.cbor"));
+  const addressStore = addressesIn(dataDirectory);
   return openPort ? { addressStore, router: homeRouter() } : { addressStore };
 }
 

@@ -1,9 +1,12 @@
 /** One relay, made of adapters. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { systemClock } from "../adapters/clock/systemClock.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { createKeys, loadKeys } from "../adapters/signer/keyFiles.ts";
+import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
+import { addressFile } from "../adapters/transport/addressFile.ts";
 import { startRelay } from "../adapters/transport/relayServer.ts";
 import type { RelayPlan } from "../cli/dependencies.ts";
 import type { Relay } from "../ports/relay.ts";
@@ -14,5 +17,12 @@ export async function runRelay({ dataDirectory, ...plan }: RelayPlan): Promise<R
   if (!existsSync(keys)) await createKeys(keys);
   const { transport } = await loadKeys(keys);
   const logger = openLogger({ level: "info", write: (line) => void process.stderr.write(line) });
-  return startRelay({ ...plan, secretKey: transport, clock: systemClock({ trust: "assume" }), logger });
+  return startRelay({
+    ...plan,
+    secretKey: transport,
+    passStore: (chainId) => addressFile(join(dataDirectory, `passes-${chainId}.cbor`)),
+    verify: nodeVerifier().verify,
+    clock: systemClock({ trust: "assume" }),
+    logger,
+  });
 }

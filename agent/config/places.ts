@@ -14,7 +14,7 @@ import { readSource } from "./source.ts";
 /** Paths are absolute. */
 export type Places = Pick<Config, "dataDirectory" | "genesisFile" | "api">;
 
-const { name, dataDirectory, genesisFile, api, listen, clock } = configSchema.shape;
+const { name, dataDirectory, genesisFile, api, listen, clock, openPort, relays } = configSchema.shape;
 
 /**
  * @param path of the YAML file
@@ -40,6 +40,11 @@ export function loadListen(path: string, env: Environment): readonly string[] {
 /** @param path of the YAML file @param env variables that stand above it @returns when its clock counts as set @throws ConfigError as `loadConfig` */
 export function loadClockTrust(path: string, env: Environment): Config["clock"]["trust"] {
   return settingsIn(resolve(path), env, z.object({ clock })).clock.trust;
+}
+
+/** @param path of the YAML file @param env variables that stand above it @returns how it is called from outside @throws ConfigError as `loadConfig` */
+export function loadReach(path: string, env: Environment): Pick<Config, "listen" | "openPort" | "relays"> {
+  return settingsIn(resolve(path), env, z.object({ listen, openPort, relays }));
 }
 
 /** @param parsed as the file has them @param directory of the file @returns them as absolute paths */

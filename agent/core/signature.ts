@@ -22,6 +22,7 @@ export type SignedType =
   | "transaction"
   | "policy"
   | "addresses"
+  | "pass"
   | "proposal"
   | "prepare"
   | "commit"

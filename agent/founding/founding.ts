@@ -2,7 +2,6 @@
 import { join } from "node:path";
 import { renewClaimCode } from "../config/claimCodeFile.ts";
 import { createDurably, replaceDurably } from "../config/durableFile.ts";
-import { equalBytes } from "../core/bytes.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import {
   encodeTransaction,
@@ -16,28 +15,22 @@ import type { BegunStreet, Founding, Neighbour, StreetTerms } from "../ports/fou
 import type { Identity } from "../ports/signer.ts";
 import { deliver, delivered, outstandingHomes, renewedOrSame } from "./deliver.ts";
 import { enrolAnew } from "./enrolAnew.ts";
-import { FoundingError } from "./foundingError.ts";
 import { forgetFounding, forgetOwnFounder, type Home, keepHome, readHomes } from "./foundingFiles.ts";
 import type { FoundingOptions } from "./foundingOptions.ts";
 import { findNeighbour, seenNeighbours } from "./neighbours.ts";
-import {
-  genesisPath,
-  type Household,
-  householdOf,
-  isInStreet,
-  type OwnGateway,
-  placeOf,
-  streetOf,
-} from "./ownGateway.ts";
+import { genesisPath, isInStreet, placeOf } from "./ownGateway.ts";
 import { proveCode } from "./proveCode.ts";
 import {
   alone,
   clockUnset,
   codeOf,
   inStreet,
+  memberHousehold,
+  refuseOtherKey,
   refuseOtherStreet,
   refuseStreetName,
   refuseTaken,
+  waitingHousehold,
 } from "./refuse.ts";
 import { signStreetGenesis } from "./streetGenesis.ts";
 
@@ -123,7 +116,7 @@ async function begin(
   const { microgridId } = terms;
   const admin = options.drawAdmin();
   const sealedAdminKey = await admin.seal(passphrase);
-  const members = await membersToBe(options, microgridId);
+  const members = await membersToBe(options, terms);
   const seed = gateway.drawBytes(SEED_BYTES);
   const order = { terms, members, admin: admin.identity, seed, nowMs: clock.nowMs(), verify };
   const genesis = await signStreetGenesis(order);
@@ -136,13 +129,16 @@ async function begin(
 }
 
 /** @returns fresh enrolments of this gateway and all that it has confirmed */
-async function membersToBe(options: FoundingOptions, microgridId: string): Promise<readonly Enrolment[]> {
+async function membersToBe(
+  options: FoundingOptions,
+  { microgridId, mayBeAlone = false }: StreetTerms,
+): Promise<readonly Enrolment[]> {
   const { gateway } = options;
   refuseStreetName(microgridId);
   const household = await waitingHousehold(gateway);
   const confirmed = await readHomes(gateway.dataDirectory);
   refuseOtherStreet(confirmed, microgridId);
-  if (confirmed.length === 0) throw alone();
+  if (confirmed.length === 0 && !mayBeAlone) throw alone();
   if (!(await gateway.isClockSet())) throw clockUnset(options.clock.nowMs());
   const homes = await Promise.all(confirmed.map((home) => renewedOrSame(options, home)));
   return [await enrolAnew(gateway, household, microgridId), ...homes.map(({ enrolment }) => enrolment)];
@@ -157,21 +153,9 @@ async function admit(
 ): Promise<Neighbour> {
   const { gateway, logger } = options;
   const code = codeOf(typed);
-  const street = await streetOf(gateway);
-  const household = await householdOf(gateway);
-  if (street === null || household === null)
-    throw new FoundingError(
-      "FOUNDING_NO_STREET",
-      "this gateway is in no street yet",
-      "confirm the neighbour with `edso street confirm`, then begin the street",
-    );
+  const { street, household } = await memberHousehold(gateway);
   const admin = await options.openAdmin(sealed, passphrase);
-  if (!equalBytes(admin.publicKey, street.genesis.gridAdminKey))
-    throw new FoundingError(
-      "FOUNDING_KEY_OTHER",
-      `this key is not that of ${street.roster.microgridId}`,
-      "name the file that was written when this street began",
-    );
+  refuseOtherKey(admin.publicKey, street);
   const neighbour = await findNeighbour(options, name);
   const { microgridId } = street.roster;
   const home = await proveCode(
@@ -207,18 +191,6 @@ async function tellStreet(
 async function forget({ gateway }: FoundingOptions): Promise<void> {
   if (isInStreet(gateway)) throw inStreet();
   await forgetFounding(gateway.dataDirectory);
-}
-
-async function waitingHousehold(gateway: OwnGateway): Promise<Household> {
-  const household = await householdOf(gateway);
-  if (household === null)
-    throw new FoundingError(
-      "FOUNDING_NO_HOUSEHOLD",
-      "this gateway has no household yet",
-      "set it up first: its page or `edso init` leads through it",
-    );
-  if (isInStreet(gateway)) throw inStreet();
-  return household;
 }
 
 function neighbourOf({ enrolment, hasGenesis }: Home, hasStreet: boolean): Neighbour {

@@ -88,6 +88,11 @@ export async function forgetOwnFounder(dataDirectory: string): Promise<void> {
   await rm(join(dataDirectory, DIRECTORY, FOUNDER_FILE), { force: true });
 }
 
+/** @param dataDirectory of a gateway @param name of a file or folder @returns its place among these */
+export function foundingPath(dataDirectory: string, name: string): string {
+  return join(dataDirectory, DIRECTORY, name);
+}
+
 const homeDecoder: Decoder<Home> = (value) => {
   const fields = tuple(
     enrolment,
@@ -105,7 +110,7 @@ function homeFile(member: MemberId): string {
 }
 
 /** A file that cannot be read is one that is not there: the code is asked for again. */
-async function readStored<T>(path: string, decoder: Decoder<T | null>): Promise<T | null> {
+export async function readStored<T>(path: string, decoder: Decoder<T | null>): Promise<T | null> {
   const stored = await readFile(path).catch(() => null);
   if (stored === null) return null;
   const read = decode(Uint8Array.from(stored), decoder, MAX_FILE_BYTES);

@@ -1,5 +1,7 @@
 /** Under which multiaddresses the others will reach this gateway: those of this moment, and its name, which stays. */
+
 import type { NetworkInterfaceInfo } from "node:os";
+import { isPublicAddress } from "../core/membership/publicAddress.ts";
 import { isLocalAddress } from "./localAddress.ts";
 
 /** What a gateway sees of its own network. */
@@ -11,7 +13,7 @@ export type OwnNetwork = {
 };
 
 /** An enrolment has room for eight. */
-const MAX_ADDRESSES = 8;
+export const MAX_ADDRESSES = 8;
 const ANY_ADDRESS = /^\/ip4\/0\.0\.0\.0(\/.+)$/;
 /** Names of containers and bridges, whose addresses mean something on this machine alone. */
 const INTERNAL = /^(docker|br-|veth|virbr|lxc|podman|cni)/;
@@ -34,4 +36,9 @@ export function ownAddresses({ listen, interfaces, hostname }: OwnNetwork): read
     return [...hosts, ...names].map((host) => `${host}${port}`);
   });
   return [...new Set(addresses)].slice(0, MAX_ADDRESSES);
+}
+
+/** @param address a multiaddress @returns true when it means this gateway in other homes, too */
+export function isOutsideAddress(address: string): boolean {
+  return isPublicAddress(address) || /^\/dns[46]\/[^/]+\.(?!local\/)[^./]+\//.test(address);
 }

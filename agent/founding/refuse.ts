@@ -1,4 +1,6 @@
 /** What is refused before a neighbour is asked, or before it is kept. */
+import { equalBytes } from "../core/bytes.ts";
+import type { LedgerContext } from "../core/ledger/state/context.ts";
 import { isMicrogridId } from "../core/membership/address.ts";
 import { type ClaimCode, readClaimCode } from "../core/membership/claimCode.ts";
 import {
@@ -10,6 +12,7 @@ import {
 import type { UnixMs } from "../core/units.ts";
 import { FoundingError } from "./foundingError.ts";
 import type { Home } from "./foundingFiles.ts";
+import { type Household, householdOf, isInStreet, type OwnGateway, streetOf } from "./ownGateway.ts";
 
 export function inStreet(): FoundingError {
   return new FoundingError(
@@ -23,7 +26,7 @@ export function alone(): FoundingError {
   return new FoundingError(
     "FOUNDING_ALONE",
     "no neighbour is confirmed",
-    "`edso street find` shows who is there; confirm each with its code first",
+    "`edso street find` shows who is there; confirm each with its code first, or begin with --alone and invite them",
   );
 }
 
@@ -32,7 +35,7 @@ export function clockUnset(nowMs: UnixMs): FoundingError {
   return new FoundingError(
     "FOUNDING_CLOCK",
     `nobody has set the clock of this gateway, which shows ${new Date(nowMs).toISOString()}`,
-    "connect it to the internet for a minute, then begin again",
+    "connect it to the internet for a minute, then try again",
   );
 }
 
@@ -78,4 +81,39 @@ export function refuseTaken({ body: newcomer }: Enrolment, others: readonly Enro
       "set one of them up again with its own name and meters",
     );
   }
+}
+
+export async function waitingHousehold(gateway: OwnGateway): Promise<Household> {
+  const household = await householdOf(gateway);
+  if (household === null)
+    throw new FoundingError(
+      "FOUNDING_NO_HOUSEHOLD",
+      "this gateway has no household yet",
+      "set it up first: its page or `edso init` leads through it",
+    );
+  if (isInStreet(gateway)) throw inStreet();
+  return household;
+}
+
+export async function memberHousehold(
+  gateway: OwnGateway,
+): Promise<{ readonly street: LedgerContext; readonly household: Household }> {
+  const street = await streetOf(gateway);
+  const household = await householdOf(gateway);
+  if (street === null || household === null)
+    throw new FoundingError(
+      "FOUNDING_NO_STREET",
+      "this gateway is in no street yet",
+      "confirm neighbours on this network with `edso street confirm`, then `edso street begin`",
+    );
+  return { street, household };
+}
+
+export function refuseOtherKey(publicKey: Uint8Array, street: LedgerContext): void {
+  if (!equalBytes(publicKey, street.genesis.gridAdminKey))
+    throw new FoundingError(
+      "FOUNDING_KEY_OTHER",
+      `this key is not that of ${street.roster.microgridId}`,
+      "name the file that was written when this street began",
+    );
 }

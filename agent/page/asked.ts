@@ -42,6 +42,8 @@ export const householdAsked = z.strictObject({
   name: memberName,
   meters: z.array(chosenMeter).min(1).max(MAX_METERS),
   connectionW: z.int().min(1).max(MAX_CONNECTION_W).optional(),
+  /** The owner lets the gateway ask the router for a port. */
+  openPort: z.boolean().optional(),
 });
 export type HouseholdAsked = z.infer<typeof householdAsked>;
 
@@ -54,10 +56,18 @@ export const termsAsked = z
   .nullable();
 
 export const confirmAsked = z.strictObject({ name: memberName, code });
-export const beginAsked = z.strictObject({ passphrase });
+export const beginAsked = z.strictObject({ passphrase, mayBeAlone: z.boolean().optional() });
 export const admitAsked = z.strictObject({
   name: memberName,
   code,
   passphrase,
   sealedKey: z.base64().max(MAX_SEALED_KEY),
 });
+
+const addresses = z.array(z.string().max(MAX_PORT)).max(1);
+export const inviteAsked = admitAsked
+  .omit({ code: true })
+  .extend({ addresses, phoneKey: z.string().regex(/^[0-9a-f]{64}$/) });
+export type InviteAsked = z.infer<typeof inviteAsked>;
+/** Its code is sealed as a passphrase is. */
+export const joinAsked = z.strictObject({ code: passphrase, addresses });

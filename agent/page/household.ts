@@ -41,6 +41,7 @@ export async function makeHousehold(
     lines: linesOf(placed),
     listen: [DEFAULT_LISTEN],
     connectionRatingW: asked.connectionW ?? DEFAULT_RATING_W,
+    openPort: asked.openPort,
     area: DEFAULT_AREA,
   };
   await makeGateway(planGateway(dataDirectory, wanted, definitions), gateway, leftovers);

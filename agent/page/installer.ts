@@ -1,15 +1,19 @@
 /** What an installer does on the page, in whatever order and from however many phones: each step looks where the gateway stands. */
+
 import { randomBytes } from "node:crypto";
-import { toHex } from "../core/bytes.ts";
-import { openWord, WORD_SECRET_BYTES, wordKeyOf } from "../core/membership/sealedWord.ts";
+import { fromHex, toHex } from "../core/bytes.ts";
+import { INVITATION_DAYS } from "../core/membership/invitationCode.ts";
+import { openWord, sealWord, WORD_SECRET_BYTES, wordKeyOf } from "../core/membership/sealedWord.ts";
 import type { StreetTerms } from "../ports/founding.ts";
-import type { HouseholdAsked } from "./asked.ts";
+import type { HouseholdAsked, InviteAsked } from "./asked.ts";
 import { makeHousehold } from "./household.ts";
 import { MeterBench } from "./meterBench.ts";
 import { PageError } from "./pageError.ts";
 import type { PageMemory } from "./pageMemory.ts";
 import type { PageModules } from "./pageModules.ts";
-import type { PageState, Sweep } from "./pageState.ts";
+import type { PageState, SealedInvitation, Sweep } from "./pageState.ts";
+
+const VALID_SECONDS = INVITATION_DAYS.usual * 86_400;
 
 /** Owns the search for meters; everything else is the gateway's own. */
 export class Installer {
@@ -86,11 +90,11 @@ export class Installer {
   }
 
   /** @param sealed passphrase of the key that is to be made */
-  begin(sealed: Uint8Array): Promise<void> {
+  begin(sealed: Uint8Array, mayBeAlone: boolean): Promise<void> {
     return this.#inTurn(async () => {
       const passphrase = this.#wordIn(sealed);
       const keep = (sealed: Uint8Array) => this.#memory.keepSealedKey(sealed);
-      await this.#modules.founding.begin(await this.#terms(), passphrase, keep);
+      await this.#modules.founding.begin({ ...(await this.#terms()), mayBeAlone }, passphrase, keep);
     });
   }
 
@@ -100,6 +104,31 @@ export class Installer {
       const passphrase = this.#wordIn(sealed);
       await this.#expect("member");
       await this.#modules.founding.admit(name, code, sealedKey, passphrase);
+    });
+  }
+
+  /** The code goes back sealed: with this gateway's card, whoever listens in this home would have the street's key. */
+  invite(
+    { name, addresses, phoneKey }: InviteAsked,
+    sealedKey: Uint8Array,
+    sealed: Uint8Array,
+  ): Promise<SealedInvitation> {
+    return this.#inTurn(async () => {
+      const passphrase = this.#wordIn(sealed);
+      await this.#expect("member");
+      const order = { name, addresses, validSeconds: VALID_SECONDS };
+      const { code, validUntil } = await this.#modules.invitations.invite(order, sealedKey, passphrase);
+      const sealedCode = toHex(sealWord(code, fromHex(phoneKey), randomBytes(WORD_SECRET_BYTES)));
+      return { name, validUntil, sealedCode };
+    });
+  }
+
+  /** @param sealed code of an invitation @param addresses to call in place of those that it names */
+  join(sealed: Uint8Array, addresses: readonly string[]): Promise<void> {
+    return this.#inTurn(async () => {
+      const code = this.#wordIn(sealed);
+      await this.#expect("waiting");
+      await this.#modules.invitations.join(code, addresses);
     });
   }
 

@@ -44,6 +44,8 @@ export type FoundMeter = {
 
 /** What this gateway's agent says; the street's figures are told by the household's page. */
 export type AgentState = {
+  /** Members at present, those that joined later included. */
+  readonly homes?: readonly string[] | undefined;
   /** Blocks so far. */
   readonly height: number;
   readonly isClockSet: boolean;
@@ -56,6 +58,9 @@ export type AgentState = {
   readonly connected: number;
   readonly others: number;
 };
+
+/** An invitation whose code, in hexadecimal, only the phone that asked can open. */
+export type SealedInvitation = Readonly<Record<"name" | "validUntil" | "sealedCode", string>>;
 
 /** All of it. */
 export type PageState = {
@@ -75,4 +80,6 @@ export type PageState = {
   readonly agent: AgentState | null;
   /** What passphrases are sealed to, in hexadecimal; another one after each start. */
   readonly wordKey: string;
+  /** In the answer to the request that made it, and in no other. */
+  readonly invitation?: SealedInvitation;
 };

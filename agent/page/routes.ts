@@ -1,4 +1,5 @@
 /** The page's routes: its files, its session, what it shows and what it does; and the other gateways' door. */
+
 import { getConnInfo } from "@hono/node-server/conninfo";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import { getCookie, setCookie } from "hono/cookie";
@@ -9,6 +10,8 @@ import {
   beginAsked,
   confirmAsked,
   householdAsked,
+  inviteAsked,
+  joinAsked,
   nothingAsked,
   scanAsked,
   sessionAsked,
@@ -21,6 +24,7 @@ import type { Installer } from "./installer.ts";
 import { codeOf } from "./pageError.ts";
 import type { PageMemory } from "./pageMemory.ts";
 import type { PageModules } from "./pageModules.ts";
+import type { PageState } from "./pageState.ts";
 import { isSession, newSession, SESSION_SECONDS } from "./session.ts";
 
 const COOKIE = "edso_session";
@@ -64,20 +68,30 @@ export function pageRoutes(parts: PageParts): Hono {
 }
 
 function serveActions(app: Hono, installer: Installer): void {
-  const serve = <Asked>(name: string, schema: z.ZodType<Asked>, act: (asked: Asked) => Promise<void>) =>
+  const serve = <Asked>(
+    name: string,
+    schema: z.ZodType<Asked>,
+    act: (asked: Asked) => Promise<void> | Promise<Partial<PageState>>,
+  ) =>
     app.post(`${API}/${name}`, async (context) => {
       const asked = schema.safeParse(await context.req.json().catch(() => undefined));
       if (!asked.success) return refuse(context, 400, "PAGE_BAD_REQUEST", whereOf(asked.error));
-      await act(asked.data);
-      return context.json(await installer.state());
+      const told = await act(asked.data);
+      return context.json({ ...(await installer.state()), ...told });
     });
   serve("scan", scanAsked, ({ sweep, port }) => installer.search(sweep, port));
   serve("scan/stop", nothingAsked, () => installer.stopSearch());
   serve("household", householdAsked, (asked) => installer.make(asked));
   serve("street/terms", termsAsked, (terms) => installer.decide(terms));
   serve("street/confirm", confirmAsked, ({ name, code }) => installer.confirm(name, code));
-  serve("street/begin", beginAsked, ({ passphrase }) => installer.begin(bytesOf(passphrase)));
+  serve("street/begin", beginAsked, ({ passphrase, mayBeAlone = false }) =>
+    installer.begin(bytesOf(passphrase), mayBeAlone),
+  );
   serve("street/key/saved", nothingAsked, () => installer.forgetSealedKey());
+  serve("street/invite", inviteAsked, async (asked) => ({
+    invitation: await installer.invite(asked, bytesOf(asked.sealedKey), bytesOf(asked.passphrase)),
+  }));
+  serve("street/join", joinAsked, ({ code, addresses }) => installer.join(bytesOf(code), addresses));
   serve("street/admit", admitAsked, ({ name, code, sealedKey, passphrase }) =>
     installer.admit(name, code, bytesOf(sealedKey), bytesOf(passphrase)),
   );

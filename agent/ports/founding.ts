@@ -48,6 +48,8 @@ export type StreetTerms = {
   readonly mode: GridMode;
   /** Default 900. */
   readonly intervalSeconds?: number;
+  /** It begins even though nobody is confirmed: the other homes are invited later. */
+  readonly mayBeAlone?: boolean;
 };
 
 /** A street that has just begun. */

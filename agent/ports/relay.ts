@@ -1,7 +1,8 @@
 /** A relay: passes ciphertext between gateways that nobody can call, for the members of its streets alone. */
+import type { PassIssuer } from "../core/membership/pass.ts";
 
 /** One street that a relay serves. */
-export type RelayedStreet = {
+export type RelayedStreet = PassIssuer & {
   readonly name: string;
   /** PeerIds of its members. */
   readonly members: readonly string[];

@@ -11,7 +11,7 @@ import type { Outbox } from "../ports/outbox.ts";
 import type { Random } from "../ports/random.ts";
 import type { Router } from "../ports/router.ts";
 import type { Signer } from "../ports/signer.ts";
-import type { Transport } from "../ports/transport.ts";
+import type { RosterEntry, Transport } from "../ports/transport.ts";
 import type { VoteJournal } from "../ports/voteJournal.ts";
 import type { LimitedDevice } from "./curtailment/curtailment.ts";
 import type { MeteredMeter } from "./metering/meterReader.ts";
@@ -46,6 +46,8 @@ export type AgentModules = {
   readonly transport: Transport;
   /** Keeps where the neighbours can be called; absent where nothing outlives a restart. */
   readonly addressStore?: AddressStore;
+  /** Who invited this gateway, and where it answered. */
+  readonly inviter?: RosterEntry | null;
   /** Asked to let neighbours in; absent unless the owner has said yes. */
   readonly router?: Router;
   readonly random: Random;

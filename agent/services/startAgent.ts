@@ -10,6 +10,7 @@ import { type Closers, closeAll } from "./base/closers.ts";
 import { CurtailmentService, putBackLimits } from "./curtailment/curtailment.ts";
 import { Duties } from "./duties/duties.ts";
 import { layGroundwork } from "./groundwork.ts";
+import type { LedgerService } from "./ledger/ledger.ts";
 import { readingPool } from "./pools/readingPool.ts";
 import { startAgreement } from "./startAgreement.ts";
 import { startMetering } from "./startMetering.ts";
@@ -21,6 +22,7 @@ import { VotingRight } from "./voting/votingRight.ts";
 export type StartedAgent = {
   /** What the local API serves. */
   readonly view: AgentView;
+  readonly ledger: Pick<LedgerService, "next" | "state">;
   /** Stops reading and voting, leaves the gossip, and notes that the ledger is sound when all of it is known to be. */
   readonly stop: () => Promise<void>;
 };
@@ -35,8 +37,8 @@ export type StartedAgent = {
 export async function startAgent(modules: AgentModules): Promise<StartedAgent> {
   const closers: Closers = [];
   try {
-    const view = await startServices(modules, closers);
-    return { view, stop: () => closeAll(closers) };
+    const started = await startServices(modules, closers);
+    return { ...started, stop: () => closeAll(closers) };
   } catch (error) {
     await closeAll(closers);
     await putBackLimits(modules);
@@ -44,7 +46,7 @@ export async function startAgent(modules: AgentModules): Promise<StartedAgent> {
   }
 }
 
-async function startServices(modules: AgentModules, closers: Closers): Promise<AgentView> {
+async function startServices(modules: AgentModules, closers: Closers): Promise<Omit<StartedAgent, "stop">> {
   const ground = await layGroundwork(modules, closers);
   const { ledger, audit, clock, publisher, logger } = ground;
   const votingRight = new VotingRight({ ...ground, spare: ground.profile });
@@ -73,5 +75,6 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<A
     participation: votingRight.isVoter ? "voter" : "observer",
     height: ledger.state.height,
   });
-  return agentView({ ...ground, votingRight, duties, agreement, metering, curtailment });
+  const view = agentView({ ...ground, votingRight, duties, agreement, metering, curtailment });
+  return { view, ledger };
 }

@@ -1,7 +1,11 @@
 // time limit: 600 s
 /** The page as people meet it: small phones, gloves, a keyboard, two phones at once, no JavaScript, a gateway that goes. */
+import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { loadReach } from "../../agent/config/places.ts";
+import { InvitationError } from "../../agent/founding/invitations/invitationError.ts";
+import type { PageModules } from "../../agent/page/pageModules.ts";
 import { Chromium, type Tab } from "../support/chromium.ts";
 import { fakeBench } from "../support/fakeBench.ts";
 import { fakeHome } from "../support/fakeFounding.ts";
@@ -10,6 +14,8 @@ import { OWN_CODE, withPage } from "../support/pageWorld.ts";
 /** The narrowest phone in use. @source WCAG 2.2, 1.4.10 */
 const SMALL_PHONE = { width: 320, height: 568 };
 const PASSPHRASE = "teapot violin harbour moss";
+
+const INVITATION = Array(14).fill("K7QM2").join("-");
 
 const test = suite("the page in use");
 let browser: Chromium;
@@ -65,6 +71,58 @@ test("on each screen everything can be hit, is named, and fits the narrowest pho
     assert.ok((await flawsOf(tab)).length > 0, "a planted flaw is found");
   }));
 
+test("a home allows a port, begins alone and invites; the code passes sealed", () => {
+  const asked: unknown[] = [];
+  const invite: PageModules["invitations"]["invite"] = async ({ name, addresses }, key, passphrase) => {
+    asked.push(name, ...addresses, new TextDecoder().decode(key), passphrase);
+    return { name, microgridId: "lindenweg", code: INVITATION, validUntil: "2027-01-15T12:00:00Z", ways: [] };
+  };
+  return withPage({ invitations: { invite, join: async () => {} } }, async ({ url, directory }) => {
+    const tab = await browser.open(`${url}/#${OWN_CODE}`, SMALL_PHONE);
+    await tab.sees("Turn on a kettle");
+    await tab.fill("Name of this home", "Haus 5");
+    for (const text of ["may open a port", "That is this home", "Begin a street", "Yes, it hangs"])
+      await tab.press(text);
+    assert.is(loadReach(join(directory, "edso.yaml"), {}).openPort, true);
+    await tab.fill("Name of the street", "Lindenweg");
+    for (const text of ["Continue", "this home alone"]) await tab.press(text);
+    for (const label of ["Passphrase", "Once more"]) await tab.fill(label, PASSPHRASE);
+    for (const text of ["Begin the street", "I have the file", "Delete it", "Invite a home"])
+      await tab.press(text);
+    await tab.fill("Name of the new home", "Haus 7");
+    await chooseFile(tab, "invite-key", "the key");
+    await tab.fill("Passphrase", PASSPHRASE);
+    await tab.fill("on the internet", "haus5.example.org");
+    assert.equal(await flawsOf(tab), []);
+    await tab.press("Make the invitation");
+    await tab.sees(INVITATION);
+    await tab.evaluate("document.querySelector('img').decode()");
+    assert.equal(asked, ["haus-7", "/dns4/haus5.example.org/tcp/4001", "the key", PASSPHRASE]);
+    assert.equal([await flawsOf(tab), tab.faults], [[], []]);
+  });
+});
+
+test("an invitation is read from its file and its refusal told in words; no port is opened unasked", () => {
+  const codes: string[] = [];
+  const refuse = async (code: unknown) => {
+    codes.push(String(code));
+    throw new InvitationError("INVITATION_OTHER_HOME", "haus-7");
+  };
+  return withPage({ invitations: { invite: refuse, join: refuse } }, async ({ url, directory }) => {
+    const tab = await browser.open(`${url}/#${OWN_CODE}`, SMALL_PHONE);
+    await tab.sees("Turn on a kettle");
+    await tab.fill("Name of this home", "Haus 9");
+    for (const text of ["That is this home", "Use an invitation", "a new address?"]) await tab.press(text);
+    assert.is(loadReach(join(directory, "edso.yaml"), {}).openPort, false);
+    await chooseFile(tab, "invitation-file", `${INVITATION}\n`);
+    let typed = "";
+    while (typed === "") typed = await tab.evaluate("document.querySelector('#invitation').value");
+    await tab.press("Join the street");
+    await tab.sees("This invitation is for haus-7.");
+    assert.equal([codes, await flawsOf(tab)], [[INVITATION.replaceAll("-", "")], []]);
+  });
+});
+
 test("the keyboard alone gets through a step, and the next one is read out", () =>
   withPage({ bench: fakeBench() }, async ({ url }) => {
     const tab = await browser.open(url, SMALL_PHONE);
@@ -105,6 +163,14 @@ test("a gateway that is gone is told of, and what was there stays to be seen", a
   await tab?.sees("The gateway does not answer");
   await tab?.sees("2 meters found");
 });
+
+function chooseFile(tab: Tab, id: string, content: string): Promise<unknown> {
+  return tab.evaluate(`{
+    const chosen = new DataTransfer();
+    chosen.items.add(new File([${JSON.stringify(content)}], "file"));
+    Object.assign(document.getElementById("${id}"), { files: chosen.files }).dispatchEvent(new Event("change"));
+  }`);
+}
 
 test.run();
 

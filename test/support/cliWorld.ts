@@ -117,6 +117,11 @@ function fakeDependencies(): Omit<CliDependencies, "terminal"> {
     env: {},
     verify: verifySignature,
     startAgent: never("startAgent"),
+    openInvitations: () => ({
+      invite: never("invite"),
+      join: never("join"),
+      joinForPage: never("joinForPage"),
+    }),
     startRelay: never("startRelay"),
     openPort: never("openPort"),
     startPage: never("startPage"),

@@ -52,7 +52,7 @@ export class FakeFounding implements Founding {
     if (place.kind !== "waiting")
       throw new FoundingError("FOUNDING_IN_STREET", "it is not waiting", "look at it");
     const confirmed = this.homes.filter(({ isConfirmed }) => isConfirmed);
-    if (confirmed.length === 0)
+    if (confirmed.length === 0 && terms.mayBeAlone !== true)
       throw new FoundingError("FOUNDING_ALONE", "nobody is confirmed", "confirm one");
     const members = [place.name, ...confirmed.map(({ name }) => name)];
     const sealedAdminKey = new TextEncoder().encode(`sealed with ${passphrase}`);

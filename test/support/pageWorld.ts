@@ -12,6 +12,7 @@ import { FakeFounding } from "./fakeFounding.ts";
 import { REAL_DISK } from "./realDisk.ts";
 
 export const OWN_CODE = "K7QM2X9F" as ClaimCode;
+const nobodyInvites = () => Promise.reject(new Error("no invitation was expected"));
 const QUIET: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
 /** A running page, and what is behind it. */
@@ -81,6 +82,7 @@ function madeUp(directory: string, founding: FakeFounding): PageModules {
     gateway: { ...REAL_DISK, verify: verifySignature },
     definitions: { definitions: ["eastron-sdm120", "eastron-sdm630"] },
     founding,
+    invitations: { invite: nobodyInvites, join: nobodyInvites },
     street: async (request, remote) => Response.json({ path: new URL(request.url).pathname, remote }),
     outstanding: async () => 0,
     claimCode: async () => OWN_CODE,

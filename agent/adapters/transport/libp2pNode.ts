@@ -1,4 +1,5 @@
 /** The libp2p stack of a gateway: TCP, Noise, Yamux, identify, ping, gossipsub; relays where some are configured. No DHT. */
+
 import { type GossipSub, gossipsub } from "@chainsafe/libp2p-gossipsub";
 import type { MetricsRegister } from "@chainsafe/libp2p-gossipsub/metrics";
 import { circuitRelayTransport } from "@libp2p/circuit-relay-v2";
@@ -10,6 +11,7 @@ import { tcp } from "@libp2p/tcp";
 import type { YamuxMuxerInit } from "@libp2p/yamux";
 import { createLibp2p, type Libp2pOptions } from "libp2p";
 import type { Clock } from "../../ports/clock.ts";
+import type { GatewayReception } from "./gatewayReception.ts";
 import { gossipOptions } from "./gossipOptions.ts";
 import { type Limits, MAX_STREAMS } from "./limits.ts";
 import { pulsingYamux } from "./linkPulse.ts";
@@ -30,6 +32,8 @@ export type NodeSetup = {
   readonly topics: readonly string[];
   readonly limits: Limits;
   readonly gater: Required<ConnectionGater>;
+  /** Lets in whom this gateway has invited; absent: members alone. */
+  readonly reception?: GatewayReception | undefined;
   readonly register: MetricsRegister;
   readonly clock: Pick<Clock, "after">;
 };
@@ -50,7 +54,6 @@ export async function createNode(setup: NodeSetup): Promise<GossipNode> {
     transports: [tcp({ dialOpts: dialling }), ...(setup.relays > 0 ? [circuitRelayTransport()] : [])],
     connectionEncrypters: [noise()],
     streamMuxers: [pulsingYamux(setup.clock, muxerOptions(setup.limits))],
-    connectionGater: setup.gater,
     connectionManager: connectionOptions(setup.limits, setup.relays),
     connectionMonitor: { enabled: false },
     services: {
@@ -59,7 +62,8 @@ export async function createNode(setup: NodeSetup): Promise<GossipNode> {
       gossip: gossipsub(gossipOptions(setup)),
     },
   };
-  return createLibp2p(options);
+  const create = (connectionGater: ConnectionGater) => createLibp2p({ ...options, connectionGater });
+  return setup.reception?.around(setup.gater, create) ?? create(setup.gater);
 }
 
 function muxerOptions(limits: Limits): YamuxMuxerInit {

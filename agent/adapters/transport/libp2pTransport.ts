@@ -21,7 +21,7 @@ import type {
 import { rosterGater } from "./connectionGater.ts";
 import { zeroCounters } from "./gossipCounters.ts";
 import { gossipJudge } from "./gossipJudge.ts";
-import { createNode, type GossipNode } from "./libp2pNode.ts";
+import { createNode, type GossipNode, type NodeSetup } from "./libp2pNode.ts";
 import { type Limits, limitsOf } from "./limits.ts";
 import { DOOR_PROTOCOL, LinkedDoorLine } from "./linkedDoorLine.ts";
 import { LinkKeeper } from "./linkKeeper.ts";
@@ -37,7 +37,7 @@ import { TransportError } from "./transportError.ts";
 const CHANNELS: readonly Channel[] = ["readings", "transactions", "votes"];
 
 /** What a transport is made of. */
-export type TransportOptions = {
+export type TransportOptions = Pick<NodeSetup, "reception"> & {
   /** Ed25519 seed of the transport key, 32 bytes. */
   readonly secretKey: Uint8Array;
   /** Multiaddrs to listen on; empty to dial only. */
@@ -218,6 +218,7 @@ class GossipTransport implements Libp2pTransport {
     return createNode({
       privateKey: transportKey(this.#options.secretKey),
       listen: this.#options.listen,
+      reception: this.#options.reception,
       relays: this.#relays.length,
       topics: CHANNELS.map((channel) => this.#topic(channel)),
       limits: this.#limits,

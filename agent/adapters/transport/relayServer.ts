@@ -1,12 +1,13 @@
 /**
- * Circuit relay v2 for the members of known streets. It never dials, keeps nothing, and reads nothing: what passes is
+ * Circuit relay v2 for the members of known streets. It never dials, keeps passes alone, and reads nothing: what passes is
  * encrypted between the gateways.
  *
  * @source https://github.com/libp2p/specs/blob/master/relay/circuit-v2.md
  */
-import { type CircuitRelayService, circuitRelayServer } from "@libp2p/circuit-relay-v2";
+
+import { type CircuitRelayService, circuitRelayServer, RELAY_V2_HOP_CODEC } from "@libp2p/circuit-relay-v2";
 import { type Identify, identify } from "@libp2p/identify";
-import type { ConnectionGater, Libp2p, MultiaddrConnection } from "@libp2p/interface";
+import type { ConnectionGater, Libp2p } from "@libp2p/interface";
 import { noise } from "@libp2p/noise";
 import { peerIdFromString } from "@libp2p/peer-id";
 import { type Ping, ping } from "@libp2p/ping";
@@ -15,11 +16,12 @@ import { createLibp2p } from "libp2p";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Relay, RelayedStreet, RelayUse } from "../../ports/relay.ts";
-import { rosterGater } from "./connectionGater.ts";
 import { CONNECTIONS_PER_GATEWAY } from "./limits.ts";
 import { pulsingYamux } from "./linkPulse.ts";
 import { transportKey } from "./peerId.ts";
-import { type RelayBudget, relayBudget } from "./relayBudget.ts";
+import { relayBudget } from "./relayBudget.ts";
+import { relayGater } from "./relayGater.ts";
+import { MAX_PASSES, type RegisterOptions, RelayRegister } from "./relayRegister.ts";
 import { TransportError } from "./transportError.ts";
 import { WAITING_CALLERS } from "./waitingRoom.ts";
 
@@ -29,11 +31,10 @@ const MAX_STREAMS = 512;
 const STREAM_BUFFER_BYTES = 1_048_576;
 
 /** What a relay is made of. */
-export type RelayOptions = {
+export type RelayOptions = RegisterOptions & {
   /** Ed25519 seed, 32 bytes. */
   readonly secretKey: Uint8Array;
   readonly listen: readonly string[];
-  readonly streets: readonly RelayedStreet[];
   /** Bytes that the members of one street get in a day, altogether. */
   readonly bytesADay: number;
   readonly clock: Clock;
@@ -46,57 +47,54 @@ type RelayNode = Libp2p<Services>;
 
 /** @param options key, addresses, streets and bounds @returns the relay, listening @throws TransportError `TRANSPORT_LISTEN`, `TRANSPORT_KEY` */
 export async function startRelay(options: RelayOptions): Promise<Relay> {
-  const { streets, listen, clock } = options;
-  const streetOf = new Map(streets.flatMap(({ name, members }) => members.map((peerId) => [peerId, name])));
-  const budget = relayBudget(clock, options.bytesADay);
-  let node: RelayNode | null = null;
-  const connectionsWith = (peerId: string) => node?.getConnections(peerIdFromString(peerId)) ?? [];
-  const endStreet = (street: string) => {
-    options.logger.warn("relay.day-spent", { street, bytesADay: options.bytesADay });
-    for (const [member, of] of streetOf)
-      if (of === street)
-        for (const connection of connectionsWith(member)) connection.abort(new Error("spent"));
+  const { streets, listen, clock, logger, bytesADay } = options;
+  const register = new RelayRegister(options);
+  await register.open();
+  const budget = relayBudget(clock, bytesADay);
+  const connectionsWith = (peerId: string) => node.getConnections(peerIdFromString(peerId));
+  const connectionsOf = (street: string) =>
+    node.getConnections().filter(({ remotePeer }) => register.streetOf(remotePeer.toString()) === street);
+  const onSpent = (street: string) => {
+    logger.warn("relay.day-spent", { street, bytesADay });
+    for (const connection of connectionsOf(street)) connection.abort(new Error("spent"));
   };
-  const gater = relayGater(options, {
-    isServed: (peer) => budget.isLeft(streetOf.get(peer.toString()) ?? null),
-    streetOf,
+  const { gater, visitors } = relayGater({
+    clock,
+    logger,
+    register,
+    budget,
+    onSpent,
     connectionsWith: (peerId) => connectionsWith(peerId).length,
-    onSent: (peerId, bytes) => {
-      const street = streetOf.get(peerId) ?? "";
-      const wasLeft = budget.isLeft(street);
-      budget.add(street, bytes);
-      if (wasLeft && !budget.isLeft(street)) endStreet(street);
-    },
   });
-  try {
-    node = await createNode(options, gater, streetOf.size);
-  } catch (cause) {
+  const unheard = (cause: unknown): never => {
     throw new TransportError("TRANSPORT_LISTEN", { addresses: listen.join(" ") }, cause);
-  }
-  const running = node;
+  };
+  const node: RelayNode = await createNode(options, gater).catch(unheard);
+  visitors.streams.serve((request) => register.answer(request));
+  await visitors.attach(node, [RELAY_V2_HOP_CODEC]);
+  await Promise.resolve(node.start()).catch(unheard);
+  const useOf = ({ name }: RelayedStreet): RelayUse => ({
+    name,
+    members: register.membersOf(name).length,
+    connected: new Set(connectionsOf(name).map(({ remotePeer }) => remotePeer.toString())).size,
+    bytesToday: budget.spent(name),
+  });
   return {
-    addresses: () => running.getMultiaddrs().map((address) => address.toString()),
-    use: () => streets.map((street) => useOf(street, budget, connectionsWith)),
-    stop: async () => running.stop(),
+    addresses: () => node.getMultiaddrs().map((address) => address.toString()),
+    use: () => streets.map(useOf),
+    stop: async () => node.stop(),
   };
 }
 
-function useOf(
-  { name, members }: RelayedStreet,
-  budget: RelayBudget,
-  connectionsWith: (peerId: string) => readonly unknown[],
-): RelayUse {
-  const connected = members.filter((peerId) => connectionsWith(peerId).length > 0).length;
-  return { name, members: members.length, connected, bytesToday: budget.spent(name) };
-}
-
-function createNode(
-  { secretKey, listen, clock }: RelayOptions,
+async function createNode(
+  { secretKey, listen, clock, streets }: RelayOptions,
   connectionGater: ConnectionGater,
-  members: number,
 ): Promise<RelayNode> {
+  const members = streets.reduce((sum, street) => sum + street.members.length, 0);
+  const places = members + streets.length * MAX_PASSES;
   const relayed = { maxInboundHopStreams: MAX_STREAMS, maxOutboundStopStreams: MAX_STREAMS };
   return createLibp2p<Services>({
+    start: false,
     privateKey: transportKey(secretKey),
     addresses: { listen: [...listen] },
     transports: [tcp()],
@@ -104,7 +102,7 @@ function createNode(
     streamMuxers: [pulsingYamux(clock, muxerOptions())],
     connectionGater,
     connectionManager: {
-      maxConnections: members * CONNECTIONS_PER_GATEWAY,
+      maxConnections: places * CONNECTIONS_PER_GATEWAY,
       maxIncomingPendingConnections: members + WAITING_CALLERS,
       inboundConnectionThreshold: members + WAITING_CALLERS,
       reconnectRetries: 0,
@@ -116,50 +114,10 @@ function createNode(
       // By default a relayed connection ends after two minutes or 128 KiB, and gossip refuses it.
       relay: circuitRelayServer({
         ...relayed,
-        reservations: { maxReservations: members, applyDefaultLimit: false },
+        reservations: { maxReservations: places, applyDefaultLimit: false },
       }),
     },
   });
-}
-
-type Served = {
-  readonly isServed: (peer: { toString(): string }) => boolean;
-  readonly streetOf: ReadonlyMap<string, string>;
-  readonly connectionsWith: (peerId: string) => number;
-  readonly onSent: (peerId: string, bytes: number) => void;
-};
-
-/** Members of one street reach each other, and nobody else anybody. */
-function relayGater({ clock }: RelayOptions, served: Served): Required<ConnectionGater> {
-  const { isServed, streetOf, connectionsWith, onSent } = served;
-  const gater = rosterGater({
-    roster: { has: (peerId) => isServed(peerId) },
-    hosts: new Set(),
-    clock,
-    connectionsWith,
-  });
-  return {
-    ...gater,
-    denyDialPeer: () => true,
-    denyDialMultiaddr: () => true,
-    denyInboundEncryptedConnection: async (peer, caller) => {
-      if (await gater.denyInboundEncryptedConnection(peer, caller)) return true;
-      countSent(caller, (bytes) => onSent(peer.toString(), bytes));
-      return false;
-    },
-    denyInboundRelayReservation: (peer) => !isServed(peer),
-    denyOutboundRelayedConnection: (from, to) =>
-      !isServed(from) || streetOf.get(from.toString()) !== streetOf.get(to.toString()),
-  };
-}
-
-/** Nothing in libp2p counts the bytes of one connection. */
-function countSent(connection: MultiaddrConnection, onSent: (bytes: number) => void): void {
-  const send = connection.send.bind(connection);
-  connection.send = (data) => {
-    onSent(data.byteLength);
-    return send(data);
-  };
 }
 
 function muxerOptions(): Parameters<typeof pulsingYamux>[1] {

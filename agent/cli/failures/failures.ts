@@ -60,7 +60,7 @@ const ERRNO: Readonly<Record<string, FailureText>> = {
 };
 
 /** Facts that the cause's own words, or the list of faults, tell better. */
-const TOLD_OTHERWISE: readonly string[] = ["errno", "faults", "fix", "hint"];
+const TOLD_OTHERWISE: readonly string[] = ["errno", "fact", "faults", "fix", "hint"];
 const SOFTWARE: FailureText = { exit: 70, what: "edso failed", next: REPORT };
 
 export function explain(error: unknown): Explanation {

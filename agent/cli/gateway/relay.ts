@@ -31,7 +31,10 @@ export function relayCommand(dependencies: CliDependencies): Command {
   return new Command("relay")
     .description("pass on what gateways of these streets send each other, where none can be called")
     .argument("<genesis...>", "genesis.cbor of each street")
-    .requiredOption("--data <dir>", "where the relay's key is kept; made at the first start")
+    .requiredOption(
+      "--data <dir>",
+      "where the relay keeps its key and who was invited; made at the first start",
+    )
     .option("--listen <multiaddr>", "address to listen on", "/ip4/0.0.0.0/tcp/4001")
     .option("--admitted <file>", "admission that the GridAdmin signed later; repeat for each", collect)
     .option("--megabytes-a-day <MB>", "most that the members of one street get in a day", "2000")
@@ -49,10 +52,15 @@ async function serve(
   const later = await Promise.all(
     (flags.admitted ?? []).map((path) => readAdmission(path, contexts, verify)),
   );
-  const streets = contexts.map(({ roster }): RelayedStreet => {
+  const streets = contexts.map(({ roster, genesis: { gridAdminKey } }): RelayedStreet => {
     const admitted = later.filter(({ chainId }) => chainId === roster.chainId);
     const members = [...roster.members, ...admitted].map(({ peerId }) => peerId);
-    return { name: roster.microgridId, members: [...new Set(members)] };
+    return {
+      name: roster.microgridId,
+      chainId: roster.chainId,
+      gridAdminKey,
+      members: [...new Set(members)],
+    };
   });
   const megabytes = wholeNumber("--megabytes-a-day", flags.megabytesADay, 1, MAX_MEGABYTES);
   const stopping = new AbortController();

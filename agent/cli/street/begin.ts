@@ -17,6 +17,7 @@ type Flags = StreetFlags &
   PassphraseFlags & {
     readonly street: string;
     readonly mode?: GridMode;
+    readonly alone?: boolean;
     readonly adminKey: string;
     readonly intervalSeconds: string;
   };
@@ -40,6 +41,7 @@ export function beginCommand(dependencies: CliDependencies): Command {
       ),
     )
     .option("--interval-seconds <s>", "length of an interval", "900")
+    .option("--alone", "begin without neighbours; `edso street invite` brings them in later")
     .option(...PASSPHRASE_OPTION)
     .action((flags: Flags) => beginStreet(flags, dependencies));
 }
@@ -56,7 +58,11 @@ async function beginStreet(flags: Flags, dependencies: CliDependencies): Promise
     await syncDirectory(dirname(path));
   };
   const { begun, neighbours } = await withFounding(flags, dependencies, async (founding) => ({
-    begun: await founding.begin({ microgridId, mode, intervalSeconds }, passphrase, keep),
+    begun: await founding.begin(
+      { microgridId, mode, intervalSeconds, mayBeAlone: flags.alone === true },
+      passphrase,
+      keep,
+    ),
     neighbours: await founding.neighbours(),
   }));
   const waiting = neighbours.filter(({ isConfirmed, hasGenesis }) => isConfirmed && hasGenesis === false);
@@ -102,6 +108,9 @@ function begunText(
       ? []
       : [`  2. switch on ${names}: the page of this gateway (\`edso page\`) takes the genesis there`]),
     `  ${waiting.length === 0 ? 2 : 3}. the agents start by themselves where edso is a service; elsewhere, \`edso start\``,
+    ...(members.length === 1
+      ? ["  3. `edso street invite NAME --admin-key FILE` for each home that is to join"]
+      : []),
     "",
   ].join("\n");
 }

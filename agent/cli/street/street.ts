@@ -1,4 +1,5 @@
-/** `edso street`: gateways on one network become a street by the short codes that each of them shows. */
+/** `edso street`: gateways on one network become a street by their short codes; others join by invitation. */
+
 import { Command } from "commander";
 import type { Neighbour, OwnPlace } from "../../ports/founding.ts";
 import type { CliDependencies } from "../dependencies.ts";
@@ -6,11 +7,13 @@ import { print } from "../terminal/answer.ts";
 import { textTable } from "../terminal/text.ts";
 import { admitCommand } from "./admit.ts";
 import { beginCommand } from "./begin.ts";
+import { inviteCommand } from "./invite.ts";
+import { joinCommand } from "./join.ts";
 import { ofStreet, type StreetFlags, withFounding } from "./withFounding.ts";
 
 export function streetCommand(dependencies: CliDependencies): Command {
   const street = new Command("street").description(
-    "make a street of the gateways on this network, by short codes",
+    "make a street: on this network by short codes, from others by invitation",
   );
   for (const command of [
     codeCommand(dependencies),
@@ -18,6 +21,8 @@ export function streetCommand(dependencies: CliDependencies): Command {
     confirmCommand(dependencies),
     beginCommand(dependencies),
     admitCommand(dependencies),
+    inviteCommand(dependencies),
+    joinCommand(dependencies),
     forgetCommand(dependencies),
   ])
     street.addCommand(command);

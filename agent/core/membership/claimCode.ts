@@ -39,11 +39,16 @@ export function claimCodeOf(drawn: Uint8Array): ClaimCode {
  */
 export function readClaimCode(typed: string): ClaimCode | null {
   if (typed.length > MAX_TYPED_CODE) return null;
-  const code = typed.replace(BETWEEN, "").toUpperCase().replaceAll("O", "0").replace(/[IL]/g, "1");
+  const code = typedCharacters(typed);
   return CODE.test(code) ? (code as ClaimCode) : null;
 }
 
 /** @param code of a gateway @returns it as people read it: `K7QM-2X9F` */
 export function showClaimCode(code: ClaimCode): string {
   return `${code.slice(0, CHARACTERS / 2)}-${code.slice(CHARACTERS / 2)}`;
+}
+
+/** @param typed what a person typed @returns the characters of the alphabet that were meant */
+export function typedCharacters(typed: string): string {
+  return typed.replace(BETWEEN, "").toUpperCase().replaceAll("O", "0").replace(/[IL]/g, "1");
 }

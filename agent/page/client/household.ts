@@ -54,6 +54,7 @@ export function householdOf(ui: Ui, choices: readonly MeterChoice[]): object {
   return {
     name: labelOf(ui.draft.home),
     connectionW: ui.draft.connectionW,
+    openPort: ui.draft.openPort,
     meters: choices.flatMap(({ meter, role, fuel, kind, serial, invert }) =>
       role === null ? [] : [{ id: meter.id, role, fuel, kind, serial, invert }],
     ),

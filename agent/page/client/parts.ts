@@ -51,6 +51,16 @@ export function field(options: FieldOptions): Drawn {
   return h("div", { class: "field", key: id }, h("label", { for: id }, label), input, below);
 }
 
+export function fileField(id: string, label: string, onChoose: (file: File | null) => void): Drawn {
+  const onchange = (event: Event) => onChoose((event.target as HTMLInputElement).files?.[0] ?? null);
+  return h(
+    "div",
+    { class: "field", key: id },
+    h("label", { for: id }, label),
+    h("input", { type: "file", id, onchange }),
+  );
+}
+
 export function choice(
   id: string,
   label: string,

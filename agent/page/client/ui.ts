@@ -1,7 +1,9 @@
 /** What this phone knows: what the gateway last said, and what somebody is typing. */
+
 import type { PageState } from "../pageState.ts";
 import { type Answer, act, askState, type Refusal } from "./gateway.ts";
 import { suggestedHome } from "./label.ts";
+import type { ShownInvitation } from "./openInvitation.ts";
 import { type Watched, watched } from "./signAdvice.ts";
 import { t } from "./words.ts";
 
@@ -18,11 +20,12 @@ export type MeterDraft = {
 export type Draft = {
   readonly home: string;
   readonly connectionW: number;
+  readonly openPort: boolean;
   readonly meters: Readonly<Record<string, MeterDraft>>;
   readonly address: string;
   /** The household is made, and somebody changes it. */
   readonly isChanging: boolean;
-  readonly street: "join" | "begin" | null;
+  readonly street: "join" | "invited" | "begin" | null;
   readonly streetName: string;
   readonly mode: "grid-tied" | "islanded" | null;
   /** Everybody who is to take part has been taken in. */
@@ -43,12 +46,15 @@ export type Ui = {
   readonly isShown: boolean;
   readonly watched: Readonly<Record<string, Watched>>;
   readonly keyFile: File | null;
+  /** Made on this phone a moment ago; never stored. */
+  readonly invitation: ShownInvitation | null;
 };
 
 const DRAFT = "edso-draft";
 const NOTHING_DECIDED: Draft = {
   home: "",
   connectionW: 17_250,
+  openPort: false,
   meters: {},
   address: "",
   isChanging: false,
@@ -72,6 +78,7 @@ let ui: Ui = {
   isShown: false,
   watched: {},
   keyFile: null,
+  invitation: null,
 };
 /** Counts questions: an answer to one that was asked before the last action tells of the past. */
 let asked = 0;
@@ -104,7 +111,12 @@ export function type(name: string, text: string): void {
 }
 
 /** @returns true when the gateway did it */
-export async function perform(action: string, facts: unknown = {}, subject = action): Promise<boolean> {
+export async function perform(
+  action: string,
+  facts: unknown = {},
+  subject = action,
+  onDone?: (state: PageState) => void,
+): Promise<boolean> {
   if (ui.busy !== null) return false;
   change({ busy: subject, fault: null });
   const answer = await act(action, facts);
@@ -112,6 +124,7 @@ export async function perform(action: string, facts: unknown = {}, subject = act
   const fault = answer.kind === "refused" ? { action: subject, text: refusalText(answer.refusal) } : null;
   change({ busy: null, fault });
   take(answer);
+  if (answer.kind === "done") onDone?.(answer.value);
   return answer.kind === "done";
 }
 
@@ -168,7 +181,7 @@ function seenIn({ meters }: PageState): Ui["watched"] {
 function refusalText({ code, detail }: Refusal): string {
   if (code === "PAGE_CODE_WRONG") return t.code.wrong(Number(detail.triesLeft));
   if (code === "PAGE_DOOR_CLOSED") return t.code.closed(Number(detail.seconds));
-  return t.refusals[code] ?? t.refused(code);
+  return t.refusals[code]?.replace("%", () => String(detail.fact)) ?? t.refused(code);
 }
 
 function storedDraft(): Partial<Draft> {

@@ -8,7 +8,7 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { height } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
-import type { Transport } from "../../ports/transport.ts";
+import type { RosterEntry, Transport } from "../../ports/transport.ts";
 import type { AddressBook } from "../exchange/addressBook.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 
@@ -19,6 +19,8 @@ export type RosterLinksModules = {
   readonly transport: Pick<Transport, "setRoster">;
   /** Where members can be called at present, before what they enrolled with. */
   readonly addressBook?: Pick<AddressBook, "addressesOf" | "onChange">;
+  /** Who invited this gateway, and where it answered. */
+  readonly inviter?: RosterEntry | null;
   readonly logger: Logger;
 };
 
@@ -61,15 +63,21 @@ export class RosterLinks {
   }
 
   #link(): void {
-    const { self, transport, logger, addressBook } = this.#modules;
+    const { self, transport, logger, addressBook, inviter = null } = this.#modules;
     const [next, known] = this.#seen ?? [];
     // Who is on its way out still votes at the next height.
     const members = new Map([...(next?.roster.byId ?? []), ...(known?.roster.byId ?? [])]);
-    members.delete(self);
-    const entries = [...members.values()].map(({ id, peerId, addresses }) => ({
-      peerId,
-      addresses: [...new Set([...(addressBook?.addressesOf(id) ?? []), ...addresses])],
-    }));
+    const isAdmitted = members.delete(self);
+    const met = (peerId: string) => (peerId === inviter?.peerId ? inviter.addresses : []);
+    const entries = [...members.values()].map(
+      ({ id, peerId, addresses }): RosterEntry => ({
+        peerId,
+        addresses: [...new Set([...(addressBook?.addressesOf(id) ?? []), ...met(peerId), ...addresses])],
+      }),
+    );
+    // The genesis need not name the inviter; once the ledger has come as far as this gateway, it alone decides.
+    if (inviter !== null && !isAdmitted && !entries.some(({ peerId }) => peerId === inviter.peerId))
+      entries.push(inviter);
     try {
       transport.setRoster(entries);
     } catch (error) {

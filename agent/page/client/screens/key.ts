@@ -12,7 +12,7 @@ export function key(ui: Ui): Child {
   const begin = async () => {
     if (weakness !== null || first !== second) return;
     const passphrase = await sealed(first, ui.state?.wordKey ?? "");
-    if (await perform("street/begin", { passphrase })) change({ typed: {} });
+    if (await perform("street/begin", { passphrase, mayBeAlone: true })) change({ typed: {} });
   };
   const passphrase = (id: string, label: string, value: string, hint: string, fault: string | null = null) =>
     field({

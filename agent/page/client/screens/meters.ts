@@ -93,9 +93,20 @@ function foundPart(ui: Ui): Child {
       (value) => decide({ connectionW: Number(value) }),
     ),
     quiet(t.meters.ratingHint),
+    portPart(ui),
     faultOf(ui, "household"),
     submit(ui, t.meters.done, "household"),
   );
+}
+
+/** The owner's choice: no until somebody ticks it. */
+function portPart({ draft: { openPort } }: Ui): Child {
+  const tick = h("input", {
+    type: "checkbox",
+    checked: openPort,
+    onchange: () => decide({ openPort: !openPort }),
+  });
+  return [h("label", { class: "tick" }, tick, t.meters.openPort), quiet(t.meters.openPortHint)];
 }
 
 function nameHint(typed: string, label: string): string {

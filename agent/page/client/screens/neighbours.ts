@@ -21,6 +21,7 @@ export function neighbours(ui: Ui): Child {
       "p",
       { class: "buttons" },
       homes > 1 && button(t.neighbours.done(homes), () => decide({ isEverybodyIn: true }), "main"),
+      homes === 1 && button(t.neighbours.beginAlone, () => decide({ isEverybodyIn: true })),
       homes === 1 && button(t.back, () => void perform("street/terms", null)),
     ),
     faultOf(ui, "street/terms"),

@@ -1,4 +1,5 @@
 /** Step 3: this home is in a street. A small status, until the household's own page says more. */
+
 import type { OwnPlace } from "../../../ports/founding.ts";
 import type { AgentState, PageState } from "../../pageState.ts";
 import { type Child, h } from "../dom.ts";
@@ -6,23 +7,28 @@ import { heading, notice, quiet } from "../parts.ts";
 import type { Ui } from "../ui.ts";
 import { powerText, t } from "../words.ts";
 import { admission } from "./admission.ts";
+import { invitation, invite } from "./invite.ts";
 
 export function settled(ui: Ui, state: PageState, place: Extract<OwnPlace, { kind: "member" }>): Child {
+  if (ui.invitation !== null) return invitation(ui.invitation);
   const { agent, neighbours } = state;
+  const homes = agent?.homes ?? place.members;
   const waiting = neighbours.filter(({ hasGenesis }) => hasGenesis === false);
   return [
     heading(3, t.settled.title),
-    h("p", { class: "lead" }, t.settled.street(place.microgridId, place.members.length)),
+    h("p", { class: "lead" }, t.settled.street(place.microgridId, homes.length)),
+    !homes.includes(place.name) && notice(t.invited.soon),
     agent === null ? notice(t.settled.noAgent) : agentPart(agent),
     h("section", {}, h("h2", {}, t.settled.code(place.code)), quiet(t.settled.codeText)),
     h(
       "section",
       {},
       h("h2", {}, t.settled.homes),
-      h("ul", { class: "rows" }, ...place.members.map((name) => homeRow(name, place.name, neighbours))),
+      h("ul", { class: "rows" }, ...homes.map((name) => homeRow(name, place.name, neighbours))),
       waiting.length > 0 && quiet(t.settled.hasNotText),
     ),
     admission(ui, place.members),
+    invite(ui),
   ];
 }
 

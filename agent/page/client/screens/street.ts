@@ -1,9 +1,11 @@
 /** Step 2: a street that neighbours begin, or one that begins here. */
+
 import type { OwnPlace } from "../../../ports/founding.ts";
 import { type Child, h } from "../dom.ts";
 import { button, heading, notice } from "../parts.ts";
 import { decide, perform, type Ui } from "../ui.ts";
 import { t } from "../words.ts";
+import { invited } from "./invited.ts";
 import { key } from "./key.ts";
 import { neighbours } from "./neighbours.ts";
 import { terms } from "./terms.ts";
@@ -16,6 +18,8 @@ export function street(ui: Ui, place: Extract<OwnPlace, { kind: "waiting" }>): C
       return terms(ui);
     case "join":
       return join(place);
+    case "invited":
+      return invited(ui);
     case null:
       return [
         heading(2, t.street.title),
@@ -24,6 +28,7 @@ export function street(ui: Ui, place: Extract<OwnPlace, { kind: "waiting" }>): C
           "ul",
           { class: "ways" },
           way(t.street.join, t.street.joinText, () => decide({ street: "join" })),
+          way(t.invited.title, t.invited.way, () => decide({ street: "invited" })),
           way(t.street.begin, t.street.beginText, () => decide({ street: "begin" })),
         ),
         h(

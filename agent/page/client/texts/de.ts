@@ -1,4 +1,5 @@
 /** Every word of the page in German. */
+import { deInvitations } from "./deInvitations.ts";
 import type { Texts } from "./en.ts";
 
 const homes = (count: number) => (count === 1 ? "1 Haus" : `${count} Häuser`);
@@ -103,6 +104,9 @@ export const de: Texts = {
     nameHint: "Die Nachbarn sehen ihn.",
     nameLetters: "Er braucht Buchstaben von a bis z oder Ziffern.",
     nameSeen: (name) => `Die Nachbarn sehen ihn als ${name}.`,
+    openPort: "Der Router darf für dieses Gateway einen Port öffnen",
+    openPortHint:
+      "Das entscheidet der Haushalt. Hat jedes Haus seinen eigenen Router, müssen ein oder zwei es erlauben. Herein kommen nur Gateways der Straße und eingeladene.",
     rating: "Hauptsicherung",
     ratingHint: "Messwerte darüber werden nicht geglaubt.",
     done: "Das ist dieses Haus",
@@ -113,7 +117,7 @@ export const de: Texts = {
     join: "Zur Straße der Nachbarn dazukommen",
     joinText: "Jemand anders beginnt sie und fragt nach dem Code dieses Gateways.",
     begin: "Eine Straße beginnen",
-    beginText: "Tun Sie das nur in einem Haus, und erst, wenn auch die anderen so weit sind.",
+    beginText: "Tun Sie das nur in einem Haus, und erst, wenn auch die anderen in seinem Netz so weit sind.",
     change: "Seinen Namen oder seine Zähler ändern",
     codeTitle: "Der Code dieses Hauses",
     codeText: "Geben Sie ihn auf der Seite des Gateways ein, das die Straße beginnt.",
@@ -145,7 +149,9 @@ export const de: Texts = {
       `Mit ${count === 1 ? "1 Haus" : `${count} Häusern`} steht die Straße still, wenn ein Gateway ausfällt oder betrügt. Ab vier geht sie weiter.`,
     enough: "Die Straße geht weiter, wenn ein Gateway ausfällt oder betrügt.",
     done: (count) => `Diese ${homes(count)} sind die Straße`,
-    alone: "Eine Straße braucht mindestens zwei Häuser.",
+    alone:
+      "Häuser mit eigenem Router erscheinen hier nicht. Sie werden eingeladen, wenn die Straße begonnen hat.",
+    beginAlone: "Mit diesem Haus allein beginnen",
   },
   key: {
     title: "Ein Schlüssel für die Straße",
@@ -194,7 +200,10 @@ export const de: Texts = {
     admitted: (name) => `${name} ist dabei.`,
   },
   roles: { consumption: "Verbrauch", generation: "Erzeugung", grid: "Anschluss" },
+  invite: deInvitations.invite,
+  invited: deInvitations.invited,
   refusals: {
+    ...deInvitations.refusals,
     PAGE_NOT_NOW: "Jemand anders war schneller: Die Seite zeigt, wie es jetzt steht.",
     PAGE_STARTED_ANEW: "Das Gateway wurde neu gestartet. Bitte versuchen Sie es noch einmal.",
     PAGE_METERS_CHANGED: "Die Zähler haben sich inzwischen geändert. Suchen Sie sie noch einmal.",
@@ -212,9 +221,9 @@ export const de: Texts = {
     FOUNDING_ALONE: "Eine Straße braucht mindestens zwei Häuser.",
     FOUNDING_OTHER_STREET: "Häuser sind für eine Straße mit anderem Namen aufgenommen.",
     FOUNDING_KEY_OTHER: "Dieser Schlüssel gehört zu einer anderen Straße.",
-    BACKUP_PASSPHRASE_WRONG: "Das ist nicht die Passphrase dieser Datei.",
-    BACKUP_FOREIGN: "Diese Datei ist kein Schlüssel einer Straße.",
-    BACKUP_DAMAGED: "Diese Datei ist beschädigt.",
+    ADMIN_KEY_PASSPHRASE: "Das ist nicht die Passphrase dieser Datei.",
+    ADMIN_KEY_FOREIGN: "Diese Datei ist kein Schlüssel einer Straße.",
+    ADMIN_KEY_DAMAGED: "Diese Datei ist beschädigt.",
     FOUNDING_NO_HOUSEHOLD: "Dieses Haus hat noch keine Zähler.",
     FOUNDING_IN_STREET: "Dieses Haus ist schon in einer Straße.",
     FOUNDING_NO_STREET: "Dieses Haus ist noch in keiner Straße.",

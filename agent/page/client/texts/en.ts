@@ -1,4 +1,5 @@
 /** Every word of the page in English. Another language is a file like this one. */
+import { enInvitations } from "./enInvitations.ts";
 
 const homes = (count: number) => (count === 1 ? "1 home" : `${count} homes`);
 
@@ -101,6 +102,9 @@ export const en = {
     nameHint: "Neighbours see it.",
     nameLetters: "Letters from a to z and digits are needed.",
     nameSeen: (name: string) => `Neighbours see it as ${name}.`,
+    openPort: "The router may open a port for this gateway",
+    openPortHint:
+      "The owner decides. Where each home has its own router, one or two have to allow it. Only the street’s gateways and invited ones get in.",
     rating: "Main fuse",
     ratingHint: "Readings above it are not believed.",
     done: "That is this home",
@@ -111,7 +115,7 @@ export const en = {
     join: "Join the neighbours’ street",
     joinText: "Somebody else begins it, and asks for the code of this gateway.",
     begin: "Begin a street",
-    beginText: "Do this at one home only, when the others are at this point, too.",
+    beginText: "Do this at one home only, when the others on its network are at this point, too.",
     change: "Change its name or its meters",
     codeTitle: "The code of this home",
     codeText: "Type it on the page of the gateway that begins the street.",
@@ -142,7 +146,8 @@ export const en = {
       `With ${homes(count)}, the street stands still when one gateway fails or cheats. From four on it goes on.`,
     enough: "The street goes on when one gateway fails or cheats.",
     done: (count: number) => `These ${homes(count)} are the street`,
-    alone: "A street needs at least two homes.",
+    alone: "Homes with a router of their own do not appear here. They are invited once the street has begun.",
+    beginAlone: "Begin with this home alone",
   },
   key: {
     title: "A key for the street",
@@ -190,7 +195,10 @@ export const en = {
     admitted: (name: string) => `${name} is in.`,
   },
   roles: { consumption: "Use", generation: "Generation", grid: "Connection" },
+  invite: enInvitations.invite,
+  invited: enInvitations.invited,
   refusals: {
+    ...enInvitations.refusals,
     PAGE_NOT_NOW: "Somebody else was faster: the page shows how things stand.",
     PAGE_STARTED_ANEW: "The gateway was started anew. Please try again.",
     PAGE_METERS_CHANGED: "The meters have changed meanwhile. Look for them again.",
@@ -208,9 +216,9 @@ export const en = {
     FOUNDING_ALONE: "A street needs at least two homes.",
     FOUNDING_OTHER_STREET: "Homes are taken in for a street of another name.",
     FOUNDING_KEY_OTHER: "This key belongs to another street.",
-    BACKUP_PASSPHRASE_WRONG: "That is not the passphrase of this file.",
-    BACKUP_FOREIGN: "This file is no key of a street.",
-    BACKUP_DAMAGED: "This file is damaged.",
+    ADMIN_KEY_PASSPHRASE: "That is not the passphrase of this file.",
+    ADMIN_KEY_FOREIGN: "This file is no key of a street.",
+    ADMIN_KEY_DAMAGED: "This file is damaged.",
     FOUNDING_NO_HOUSEHOLD: "This home has no meters yet.",
     FOUNDING_IN_STREET: "This home is in a street already.",
     FOUNDING_NO_STREET: "This home is in no street yet.",

@@ -56,12 +56,14 @@ test("both languages know the same refusals", () => {
 test("every code that a step may end with is told in words", async () => {
   const told = new Set([...Object.keys(en.refusals), "PAGE_CODE_WRONG", "PAGE_DOOR_CLOSED"]);
   const untold = await Promise.all(
-    ["founding/foundingError.ts", "page/pageError.ts"].map(async (file) => {
-      const text = await readFile(new URL(`../../../../../agent/${file}`, import.meta.url), "utf8");
-      const codes = [...text.matchAll(/^ +\| "(\w+)"/gm)].map(([, code = ""]) => code);
-      assert.ok(codes.length > 5, file);
-      return codes.filter((code) => !told.has(code));
-    }),
+    ["founding/foundingError.ts", "founding/invitations/invitationError.ts", "page/pageError.ts"].map(
+      async (file) => {
+        const text = await readFile(new URL(`../../../../../agent/${file}`, import.meta.url), "utf8");
+        const codes = [...text.matchAll(/^ +(?:\| "|(?=INVITATION_))(\w+)/gm)].map(([, code = ""]) => code);
+        assert.ok(codes.length > 5, file);
+        return codes.filter((code) => !told.has(code));
+      },
+    ),
   );
   // Told by the command that serves the page, before there is one.
   assert.equal(untold.flat(), ["PAGE_PORT_TAKEN", "PAGE_PORT_FORBIDDEN"]);

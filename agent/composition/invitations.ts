@@ -1,0 +1,99 @@
+/** Invitations, made of a data directory: for the commands and the page, and for the agent that answers visitors. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { systemClock } from "../adapters/clock/systemClock.ts";
+import { agentClient } from "../adapters/http/client.ts";
+import { openLogger } from "../adapters/log/pinoLogger.ts";
+import { homeRouter } from "../adapters/router/homeRouter.ts";
+import { addressFile } from "../adapters/transport/addressFile.ts";
+import { callInviter } from "../adapters/transport/callInviter.ts";
+import { peerIdOf } from "../adapters/transport/peerId.ts";
+import type { OpenInvitations } from "../cli/dependencies.ts";
+import { openAdminKey } from "../cli/street/sealedAdminKey.ts";
+import { addRelays } from "../config/addRelays.ts";
+import { loadReach } from "../config/places.ts";
+import type { Config } from "../config/schema.ts";
+import { type DeskModules, InvitationDesk } from "../founding/invitations/invitationDesk.ts";
+import { type InviteOptions, invite } from "../founding/invitations/invite.ts";
+import { leaveErrand, runErrand } from "../founding/invitations/joinErrand.ts";
+import { type JoinOptions, joinStreet } from "../founding/invitations/joinStreet.ts";
+import type { PageModules } from "../page/pageModules.ts";
+import type { AddressStore } from "../ports/addressStore.ts";
+import type { StartedAgent } from "../services/startAgent.ts";
+import { configIn, gatewayIn, socketOf } from "./founding.ts";
+
+/** As long as the agent has it opened for; asking again tells the router's present address. */
+const LEASE_SECONDS = 3_600;
+const clock = systemClock({ trust: "assume" });
+
+/** @param dataDirectory of a gateway @returns its invitations for one command */
+export function openInvitations(dataDirectory: string): OpenInvitations {
+  const options = optionsOf(dataDirectory);
+  return {
+    invite: (order, sealed, passphrase) => invite(options, order, sealed, passphrase),
+    join: (code, addresses) => joinStreet(options, code, addresses),
+    joinForPage: () => runErrand(options.gateway, (...asked) => joinStreet(options, ...asked)),
+  };
+}
+
+/** @param isService the page runs as edso-page.service, which calls nobody outside */
+export function pageInvitations(dataDirectory: string, isService: boolean): PageModules["invitations"] {
+  const own = openInvitations(dataDirectory);
+  return isService
+    ? { ...own, join: (code, addresses) => leaveErrand(dataDirectory, code, addresses, clock) }
+    : own;
+}
+
+/** @param config of a gateway @param agent of it, running @returns how to stop answering its visitors */
+export async function startDesk(
+  { dataDirectory, genesisFile, relays }: Config,
+  { ledger, view }: StartedAgent,
+  modules: Pick<DeskModules, "reception" | "clock" | "logger">,
+): Promise<() => Promise<void>> {
+  const desk = new InvitationDesk({
+    ...modules,
+    dataDirectory,
+    ledger,
+    submit: (signed) => void view.governance.take(signed),
+    papers: async () => ({
+      genesis: Uint8Array.from(await readFile(genesisFile)),
+      addresses: Uint8Array.from((await addressesIn(dataDirectory).load()) ?? []),
+      relays,
+    }),
+  });
+  await desk.start();
+  return () => desk.stop();
+}
+
+/** @param dataDirectory of a gateway @returns where it keeps its neighbours' addresses */
+export function addressesIn(dataDirectory: string): AddressStore {
+  return addressFile(join(dataDirectory, "addresses.cbor"));
+}
+
+/** @param socketPath of an agent @returns who is in its street at present @throws ApiError */
+export async function memberNames(socketPath: string): Promise<readonly string[]> {
+  const { candidates, withoutVote } = await agentClient(socketPath).dso();
+  return [...new Set([...candidates, ...withoutVote].map(({ name }) => name))].sort();
+}
+
+function optionsOf(dataDirectory: string): InviteOptions & JoinOptions {
+  // Stdout is the command's own.
+  const logger = openLogger({ level: "warn", write: (line) => void process.stderr.write(line) });
+  const config = () => configIn(dataDirectory) ?? join(dataDirectory, "edso.yaml");
+  return {
+    gateway: gatewayIn(dataDirectory),
+    clock,
+    peerIdOf,
+    addressStore: addressesIn(dataDirectory),
+    openAdminSecret: async (sealed, passphrase) => (await openAdminKey(sealed, passphrase)).ledger,
+    memberNames: () => memberNames(socketOf(dataDirectory)),
+    relays: () => loadReach(config(), process.env).relays,
+    openedPort: async () => {
+      const { openPort, listen } = loadReach(config(), process.env);
+      const port = Number(listen[0]?.split("/").at(-1));
+      return openPort && port > 0 ? homeRouter().open(port, LEASE_SECONDS) : null;
+    },
+    callInviter: (plan) => callInviter(plan, { clock, logger }),
+    addRelays: (relays) => addRelays(config(), relays),
+  };
+}

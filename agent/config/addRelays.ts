@@ -1,0 +1,25 @@
+/** Puts a street's relays into the configuration of a gateway that joins it; all else in the file stays. */
+import { stat } from "node:fs/promises";
+import { parseDocument } from "yaml";
+import { MAX_RELAYS } from "../core/wire/visit.ts";
+import { readBounded } from "./boundedFile.ts";
+import { replaceDurably } from "./durableFile.ts";
+import { FileError } from "./fileError.ts";
+import { loadReach } from "./places.ts";
+
+const PERMISSIONS = 0o777;
+
+/** @param path of the YAML file, untouched when it names them all @param relays of the street @throws FileError `CLI_FILE_UNWRITABLE` */
+export async function addRelays(path: string, relays: readonly string[]): Promise<void> {
+  const before = loadReach(path, {}).relays;
+  if (relays.every((relay) => before.includes(relay))) return;
+  const document = parseDocument(readBounded(path, "CONFIG"));
+  document.set("relays", [...new Set([...relays, ...before])].slice(0, MAX_RELAYS));
+  const { mode } = await stat(path);
+  await replaceDurably(path, document.toString({ lineWidth: 0 }), mode & PERMISSIONS).catch(
+    (cause: unknown) => {
+      const fix = `put \`relays: [${relays.join(", ")}]\` into it, then use the invitation again`;
+      throw new FileError("CLI_FILE_UNWRITABLE", { path, fix }, cause);
+    },
+  );
+}

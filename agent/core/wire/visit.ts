@@ -1,0 +1,99 @@
+/**
+ * What an invited gateway and its inviter say. The visitor asks twice: for the street's papers, then, with its half of
+ * the GridAdmin's key, to be admitted.
+ *
+ * @source docs/invitations.md, "How it works"
+ */
+import { bytes, type Decoder, decode, encode, list, nullable, oneOf, text, tuple } from "../codec.ts";
+import { cborEnrolment, type Enrolment, enrolment, MAX_ENROLMENT_BYTES } from "../membership/enrolment.ts";
+import { cborPass, type Pass, passDecoder } from "../membership/pass.ts";
+import type { Verdict } from "../verdict.ts";
+
+/** Codes a visitor is refused with. */
+export const VISIT_REFUSALS = [
+  "INVITATION_UNKNOWN",
+  "INVITATION_USED",
+  "INVITATION_EXPIRED",
+  "INVITATION_REPLACED",
+  "INVITATION_OTHER_HOME",
+  "INVITATION_REFUSED",
+] as const;
+/** One of {@link VISIT_REFUSALS}. */
+export type VisitRefusal = (typeof VISIT_REFUSALS)[number];
+
+/** What a visitor asks; without a half nothing changes. */
+export type VisitRequest = { readonly enrolment: Enrolment; readonly half: Uint8Array | null };
+
+/** All that a gateway needs to start in a street. */
+export type Papers = {
+  readonly pass: Pass;
+  /** Bytes of `genesis.cbor`. */
+  readonly genesis: Uint8Array;
+  /** Bytes of `addresses.cbor`; none where there is no such file. */
+  readonly addresses: Uint8Array;
+  readonly relays: readonly string[];
+};
+
+/** What the inviter answers. */
+export type VisitAnswer =
+  | { readonly kind: "papers"; readonly papers: Papers }
+  | { readonly kind: "admitted" }
+  | { readonly kind: "refused"; readonly code: VisitRefusal; readonly detail: string };
+
+/** Longest answer: it fits what may wait in one stream, and the papers of the largest street fit it. */
+export const MAX_VISIT_ANSWER_BYTES = 900_000;
+/** Relays of one gateway. */
+export const MAX_RELAYS = 4;
+
+const HALF_BYTES = 32;
+const MAX_RELAY_CHARACTERS = 340;
+const MAX_DETAIL_CHARACTERS = 160;
+/** It is shown on a terminal. */
+const PRINTABLE = /^[\x20-\x7e]*$/;
+
+/** @param request of a visitor @returns its bytes */
+export function encodeVisitRequest(request: VisitRequest): Uint8Array {
+  return encode([cborEnrolment(request.enrolment), request.half]);
+}
+
+/** @param encoded untrusted @returns the request, or why it is none */
+export function readVisitRequest(encoded: Uint8Array): Verdict<VisitRequest> {
+  const decoder: Decoder<VisitRequest> = (value) => {
+    const [enrolled, half] = tuple(enrolment, nullable(bytes(HALF_BYTES)))(value);
+    return { enrolment: enrolled, half };
+  };
+  return decode(encoded, decoder, MAX_ENROLMENT_BYTES + 2 * HALF_BYTES);
+}
+
+/** @param answer of an inviter @returns its bytes */
+export function encodeVisitAnswer(answer: VisitAnswer): Uint8Array {
+  switch (answer.kind) {
+    case "papers": {
+      const { pass, genesis, addresses, relays } = answer.papers;
+      return encode([null, [cborPass(pass), genesis, addresses, relays]]);
+    }
+    case "admitted":
+      return encode([null, null]);
+    case "refused":
+      return encode([[answer.code, answer.detail], null]);
+    default:
+      return answer satisfies never;
+  }
+}
+
+/** @param encoded untrusted @returns the answer, or why it is none */
+export function readVisitAnswer(encoded: Uint8Array): Verdict<VisitAnswer> {
+  return decode(encoded, answerDecoder, MAX_VISIT_ANSWER_BYTES);
+}
+
+function answerDecoder(value: unknown): VisitAnswer {
+  const file = bytes(0, MAX_VISIT_ANSWER_BYTES);
+  const [refusal, papers] = tuple(
+    nullable(tuple(oneOf(VISIT_REFUSALS), text(MAX_DETAIL_CHARACTERS, PRINTABLE))),
+    nullable(tuple(passDecoder, file, file, list(text(MAX_RELAY_CHARACTERS), MAX_RELAYS))),
+  )(value);
+  if (refusal !== null) return { kind: "refused", code: refusal[0], detail: refusal[1] };
+  if (papers === null) return { kind: "admitted" };
+  const [pass, genesis, addresses, relays] = papers;
+  return { kind: "papers", papers: { pass, genesis, addresses, relays } };
+}

@@ -1,0 +1,92 @@
+/** Admissions that invitations lead to: which can have an effect, their signature, and which the ledger has yet to take. */
+import { equalBytes } from "../../core/bytes.ts";
+import { contextAt, type LedgerContext } from "../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { GRID_ADMIN, type Transaction, transactionSignBytes } from "../../core/ledger/state/transaction.ts";
+import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
+import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
+import { claimsOf, type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
+import { MAX_MEMBERS, officeClaims } from "../../core/membership/genesis.ts";
+import { judgeRosterChange } from "../../core/membership/judgeRosterChange.ts";
+import { type Pass, signPass } from "../../core/membership/pass.ts";
+import { publicKeyOf, signMessage } from "../../core/signature.ts";
+import { height } from "../../core/units.ts";
+import { accept, reject, type Verdict } from "../../core/verdict.ts";
+import type { Admission, KeptInvitation } from "./invitationFiles.ts";
+
+/** The committed chain of a running gateway. */
+export type StreetNow = { readonly next: LedgerContext; readonly state: LedgerState };
+
+/** A home that asks, and the key that the two halves gave. */
+export type Application = {
+  readonly visitor: Pass;
+  readonly enrolment: Enrolment;
+  readonly adminSecret: Uint8Array;
+};
+
+/** @returns those that no block holds and one still can, in the order that they were signed in */
+export function waitingAdmissions(
+  { next, state }: StreetNow,
+  kept: readonly KeptInvitation[],
+): readonly Admission[] {
+  const { genesis, roster, voters } = next;
+  // A recovery voids what was signed before it.
+  const isOfEpoch = ({ signed: { transaction, signature } }: Admission) =>
+    voters.verify(
+      genesis.gridAdminKey,
+      transactionSignBytes(transaction, roster.chainId, roster.epoch),
+      signature,
+    );
+  return kept
+    .flatMap(({ admission }) => admission ?? [])
+    .filter((admission) => sequenceOf(admission) > lastSequence(state, GRID_ADMIN) && isOfEpoch(admission))
+    .sort((one, other) => sequenceOf(one) - sequenceOf(other));
+}
+
+/** @returns true when that home is a member, or a block has said from when */
+export function hasEffect(street: StreetNow, { enrolment }: Admission): boolean {
+  return ahead(street).roster.byId.has(enrolledMember(enrolment.body));
+}
+
+/** @param waiting admissions that come before this one @returns it signed, or why the ledger would give it no effect */
+export function signAdmission(
+  street: StreetNow,
+  waiting: readonly Admission[],
+  { visitor, enrolment, adminSecret }: Application,
+): Verdict<Admission> {
+  const { genesis, roster, voters } = ahead(street);
+  if (!isKeyOf(adminSecret, genesis.gridAdminKey)) return reject("ADMIN_KEY_DAMAGED");
+  if (roster.members.length + waiting.length >= MAX_MEMBERS) return reject("ROSTER_FULL");
+  const change = { kind: "admit", enrolment, isVoter: true } as const;
+  const reserved = [...officeClaims(genesis), ...waiting.flatMap((other) => claimsOf(other.enrolment.body))];
+  const judged = judgeRosterChange(roster, street.state.roster, change, voters.verify, reserved);
+  if (judged.kind !== "accept") return judged;
+  const sequence = Math.max(lastSequence(street.state, GRID_ADMIN), ...waiting.map(sequenceOf)) + 1;
+  const transaction: Transaction = { signer: GRID_ADMIN, sequence, content: { kind: "roster", change } };
+  const signature = signMessage(adminSecret, transactionSignBytes(transaction, roster.chainId, roster.epoch));
+  const { name, peerId } = enrolment.body;
+  const pass = signPass(
+    { name, peerId, inviter: visitor.inviter, untilSeconds: null },
+    roster.chainId,
+    adminSecret,
+  );
+  return accept({ signed: { transaction, signature }, enrolment, pass });
+}
+
+/** With the change that is on its way. */
+function ahead({ next, state }: StreetNow): LedgerContext {
+  return contextAt(next, state, height(state.height + ACTIVE_AFTER));
+}
+
+function sequenceOf({ signed }: Admission): number {
+  return signed.transaction.sequence;
+}
+
+function isKeyOf(secret: Uint8Array, publicKey: Uint8Array): boolean {
+  try {
+    return equalBytes(publicKeyOf(secret), publicKey);
+  } catch {
+    // Not every 32 bytes are a key.
+    return false;
+  }
+}

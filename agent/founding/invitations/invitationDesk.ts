@@ -1,0 +1,188 @@
+/**
+ * The invitations of a running gateway: answers their visitors, hands the ledger one admission after the other, and
+ * destroys its half of the GridAdmin's key as soon as an invitation is used or over.
+ */
+import { equalBytes } from "../../core/bytes.ts";
+import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
+import { judgeEnrolment } from "../../core/membership/enrolment.ts";
+import { isExpired, isHeard, isPassPeerId } from "../../core/membership/pass.ts";
+import {
+  encodeVisitAnswer,
+  MAX_VISIT_ANSWER_BYTES,
+  type Papers,
+  readVisitRequest,
+  type VisitAnswer,
+  type VisitRefusal,
+  type VisitRequest,
+} from "../../core/wire/visit.ts";
+import type { Cancel, Clock } from "../../ports/clock.ts";
+import type { Reception } from "../../ports/invitations.ts";
+import type { Logger } from "../../ports/logger.ts";
+import type { PeerRequest } from "../../ports/transport.ts";
+import {
+  type Application,
+  hasEffect,
+  type StreetNow,
+  signAdmission,
+  waitingAdmissions,
+} from "./admissions.ts";
+import { momentOf } from "./invitationError.ts";
+import {
+  type Admission,
+  combined,
+  destroyHalf,
+  forgetInvitation,
+  invitationFileNames,
+  type KeptInvitation,
+  keepAdmission,
+  readInvitations,
+} from "./invitationFiles.ts";
+
+/** What the desk is made of. */
+export type DeskModules = {
+  readonly dataDirectory: string;
+  readonly ledger: StreetNow;
+  /** Lets it wait for a block, and tells the street. */
+  readonly submit: (signed: SignedTransaction) => void;
+  readonly papers: () => Promise<Omit<Papers, "pass">>;
+  readonly reception: Reception;
+  readonly clock: Pick<Clock, "nowMs" | "after">;
+  readonly logger: Logger;
+};
+
+/** Page and command write invitations; the agent finds them by the names of their files. */
+const LOOK_MS = 1_000;
+/** After a disk has refused. */
+const RETRY_MS = 60_000;
+
+/** Does one thing at a time, so that two who come with one invitation find it used by the first. */
+export class InvitationDesk {
+  readonly #modules: DeskModules;
+  #kept: readonly KeptInvitation[] = [];
+  #fileNames = "";
+  #waiting: readonly Admission[] = [];
+  /** Height at which {@link #waiting} was right; null when files have changed since. */
+  #waitingAt: number | null = null;
+  #turn: Promise<unknown> = Promise.resolve();
+  #cancel: Cancel = () => {};
+  #isStopped = false;
+
+  constructor(modules: DeskModules) {
+    this.#modules = modules;
+  }
+
+  async start(): Promise<void> {
+    this.#modules.reception.serve((request) => this.#inTurn(() => this.#serve(request)));
+    await this.#wake();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#modules.reception.serve(null);
+    this.#cancel();
+    await this.#turn;
+  }
+
+  async #wake(): Promise<void> {
+    const { clock, logger } = this.#modules;
+    let pauseMs = LOOK_MS;
+    await this.#inTurn(() => this.#look()).catch((error: unknown) => {
+      logger.error("invitation.look-failed", error);
+      pauseMs = RETRY_MS;
+    });
+    if (!this.#isStopped) this.#cancel = clock.after(pauseMs, () => void this.#wake());
+  }
+
+  async #look(): Promise<void> {
+    const { dataDirectory, reception, clock } = this.#modules;
+    const fileNames = (await invitationFileNames(dataDirectory)).join();
+    if (fileNames !== this.#fileNames) {
+      this.#kept = await readInvitations(dataDirectory);
+      this.#fileNames = fileNames;
+      this.#waitingAt = null;
+    }
+    const nowMs = clock.nowMs();
+    const passes = this.#kept.flatMap(({ pass, admission }) =>
+      admission === null ? pass : [pass, admission.pass],
+    );
+    reception.expect(passes.filter((pass) => isHeard(pass, nowMs)));
+    this.#handIn();
+    for (const { pass, half, admission } of this.#kept) {
+      if (half !== null && (admission !== null || isExpired(pass, nowMs)))
+        await destroyHalf(dataDirectory, pass);
+      if (admission === null && !isHeard(pass, nowMs)) await forgetInvitation(dataDirectory, pass);
+    }
+  }
+
+  /** The ledger gives no effect to a change while another one is on its way, so each waits here until its turn. */
+  #handIn(): void {
+    const { ledger, submit, logger } = this.#modules;
+    if (this.#waitingAt === ledger.state.height) return;
+    const waiting = waitingAdmissions(ledger, this.#kept);
+    for (const before of this.#waiting)
+      if (!waiting.some(({ pass }) => pass.peerId === before.pass.peerId) && !hasEffect(ledger, before))
+        logger.warn("invitation.admission-lost", { name: before.pass.name });
+    this.#waiting = waiting;
+    this.#waitingAt = ledger.state.height;
+    const [first] = waiting;
+    if (first !== undefined && ledger.state.pendingChange === null) submit(first.signed);
+  }
+
+  async #serve({ peerId, bytes }: PeerRequest): Promise<Uint8Array | null> {
+    const read = readVisitRequest(bytes);
+    if (read.kind !== "accept") return null;
+    await this.#look();
+    const kept = this.#kept.find(({ pass }) => pass.peerId === peerId);
+    const answer =
+      kept === undefined ? refused("INVITATION_UNKNOWN", peerId) : await this.#answer(kept, read.value);
+    if (answer.kind === "refused")
+      this.#modules.logger.info("invitation.refused", { name: kept?.pass.name ?? null, code: answer.code });
+    const encoded = encodeVisitAnswer(answer);
+    if (encoded.length <= MAX_VISIT_ANSWER_BYTES) return encoded;
+    return encodeVisitAnswer(refused("INVITATION_REFUSED", "the genesis is too long to be sent"));
+  }
+
+  async #answer({ pass, half, admission }: KeptInvitation, asked: VisitRequest): Promise<VisitAnswer> {
+    const { ledger, clock, papers } = this.#modules;
+    const { enrolment } = asked;
+    const handOver = async () => ({ kind: "papers", papers: { ...(await papers()), pass } }) as const;
+    const judged = judgeEnrolment(enrolment, ledger.next.voters.verify);
+    if (judged.kind !== "accept") return refused("INVITATION_REFUSED", judged.code);
+    if (admission !== null && !equalBytes(admission.enrolment.body.publicKey, enrolment.body.publicKey))
+      return refused("INVITATION_USED", pass.name);
+    if (admission === null && isExpired(pass, clock.nowMs()))
+      return refused("INVITATION_EXPIRED", momentOf(pass.untilSeconds ?? 0));
+    if (enrolment.body.name !== pass.name) return refused("INVITATION_OTHER_HOME", pass.name);
+    // The same gateway again: it did not hear the answer.
+    if (admission !== null) return asked.half === null ? handOver() : { kind: "admitted" };
+    if (half === null) return refused("INVITATION_REPLACED", pass.name);
+    if (asked.half === null) return handOver();
+    const adminSecret = combined(half, asked.half);
+    return this.#admit({ visitor: pass, enrolment, adminSecret }).finally(() => adminSecret.fill(0));
+  }
+
+  async #admit(application: Application): Promise<VisitAnswer> {
+    const { dataDirectory, ledger, reception, logger } = this.#modules;
+    const { body } = application.enrolment;
+    // Nobody reads this enrolment before it is signed, and each gateway of the street has to call what it names.
+    if (!isPassPeerId(body.peerId) || !reception.isCallable(body))
+      return refused("INVITATION_REFUSED", "the enrolment has an address or a PeerId that cannot be called");
+    const signed = signAdmission(ledger, this.#waiting, application);
+    if (signed.kind !== "accept")
+      return refused("INVITATION_REFUSED", `${signed.code} ${signed.detail ?? ""}`.trim());
+    await keepAdmission(dataDirectory, application.visitor, signed.value);
+    logger.info("invitation.used", { name: body.name, sequence: signed.value.signed.transaction.sequence });
+    await this.#look();
+    return { kind: "admitted" };
+  }
+
+  #inTurn<Result>(act: () => Promise<Result>): Promise<Result> {
+    const done = this.#turn.then(act);
+    this.#turn = done.catch(() => {});
+    return done;
+  }
+}
+
+function refused(code: VisitRefusal, detail: string): VisitAnswer {
+  return { kind: "refused", code, detail };
+}

@@ -1,0 +1,67 @@
+/** Makes an invitation: the GridAdmin's key is open for that moment, signs the pass, and is split between code and card. */
+import { MEMBER_NAME } from "../../core/membership/enrolment.ts";
+import {
+  INVITATION_SECRET_BYTES,
+  invitationKeys,
+  inviterMark,
+  showInvitation,
+} from "../../core/membership/invitationCode.ts";
+import { signPass } from "../../core/membership/pass.ts";
+import { publicKeyOf } from "../../core/signature.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { InvitationOrder, MadeInvitation } from "../../ports/invitations.ts";
+import type { OwnGateway } from "../ownGateway.ts";
+import { clockUnset, memberHousehold, refuseOtherKey } from "../refuse.ts";
+import { InvitationError, momentOf } from "./invitationError.ts";
+import {
+  combined,
+  destroyHalf,
+  keepInvitation,
+  MAX_INVITATIONS,
+  readInvitations,
+} from "./invitationFiles.ts";
+import { type OwnReach, waysTo } from "./ways.ts";
+
+/** What inviting rests on. */
+export type InviteOptions = OwnReach & {
+  readonly gateway: OwnGateway;
+  readonly clock: Pick<Clock, "nowMs">;
+  /** @returns the GridAdmin's ledger key @throws CliError `ADMIN_KEY_…` */
+  readonly openAdminSecret: (sealed: Uint8Array, passphrase: string) => Promise<Uint8Array>;
+  readonly peerIdOf: (secretKey: Uint8Array) => string;
+  /** @returns names of the members at present @throws ApiError while no agent runs, which is to answer the visitor */
+  readonly memberNames: () => Promise<readonly string[]>;
+};
+
+/** @throws InvitationError, FoundingError `FOUNDING_NO_STREET`, `FOUNDING_KEY_OTHER`, `FOUNDING_CLOCK` */
+export async function invite(
+  options: InviteOptions,
+  { name, validSeconds, addresses }: InvitationOrder,
+  sealed: Uint8Array,
+  passphrase: string,
+): Promise<MadeInvitation> {
+  const { gateway, clock } = options;
+  const { dataDirectory } = gateway;
+  if (!MEMBER_NAME.test(name))
+    throw new InvitationError("INVITATION_NAME", JSON.stringify(name.slice(0, 80)));
+  const { street, household } = await memberHousehold(gateway);
+  if ((await options.memberNames()).includes(name)) throw new InvitationError("INVITATION_NAME_TAKEN", name);
+  const before = await readInvitations(dataDirectory);
+  if (before.length >= MAX_INVITATIONS) throw new InvitationError("INVITATION_TOO_MANY", `${before.length}`);
+  if (!(await gateway.isClockSet())) throw clockUnset(clock.nowMs());
+  const ways = await waysTo(options, household.enrolment.body, addresses);
+  const adminSecret = await options.openAdminSecret(sealed, passphrase);
+  refuseOtherKey(publicKeyOf(adminSecret), street);
+  const inviter = household.identity.peerId;
+  const untilSeconds = Math.ceil(clock.nowMs() / 1000) + validSeconds;
+  const secret = gateway.drawBytes(INVITATION_SECRET_BYTES);
+  const invitation = { secret, untilSeconds, mark: inviterMark(inviter), ways };
+  const { transport, half } = invitationKeys(invitation);
+  const { chainId, microgridId } = street.roster;
+  const peerId = options.peerIdOf(transport);
+  const pass = signPass({ name, peerId, inviter, untilSeconds }, chainId, adminSecret);
+  for (const old of before) if (old.pass.name === name) await destroyHalf(dataDirectory, old.pass);
+  await keepInvitation(dataDirectory, pass, combined(adminSecret, half));
+  adminSecret.fill(0);
+  return { name, microgridId, code: showInvitation(invitation), validUntil: momentOf(untilSeconds), ways };
+}

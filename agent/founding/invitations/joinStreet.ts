@@ -1,0 +1,131 @@
+/** Joins a street by an invitation. The genesis is written last: whatever is cut short before is done again. */
+import { renewClaimCode } from "../../config/claimCodeFile.ts";
+import { createDurably } from "../../config/durableFile.ts";
+import { isRelayAddress } from "../../config/multiaddress.ts";
+import { equalBytes } from "../../core/bytes.ts";
+import { CLAIM_CODE_BYTES } from "../../core/membership/claimCode.ts";
+import { enrolledMember } from "../../core/membership/enrolment.ts";
+import { chainIdOf } from "../../core/membership/genesis.ts";
+import { openGenesisFile } from "../../core/membership/genesisFile.ts";
+import {
+  type Invitation,
+  invitationKeys,
+  inviterMark,
+  readInvitation,
+} from "../../core/membership/invitationCode.ts";
+import { isExpired, isPassOf } from "../../core/membership/pass.ts";
+import { encodeVisitRequest, readVisitAnswer, type VisitAnswer } from "../../core/wire/visit.ts";
+import type { AddressStore } from "../../ports/addressStore.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { CallInviter, Joined, Visit } from "../../ports/invitations.ts";
+import { enrolAnew } from "../enrolAnew.ts";
+import { forgetHome, readHomes } from "../foundingFiles.ts";
+import { genesisPath, type OwnGateway } from "../ownGateway.ts";
+import { inStreet, waitingHousehold } from "../refuse.ts";
+import { InvitationError, momentOf } from "./invitationError.ts";
+import { keepInviter } from "./invitationFiles.ts";
+import { refuseWays } from "./ways.ts";
+
+/** What joining rests on. */
+export type JoinOptions = {
+  readonly gateway: OwnGateway;
+  readonly clock: Pick<Clock, "nowMs" | "after">;
+  readonly callInviter: CallInviter;
+  readonly addressStore: AddressStore;
+  /** Puts them into this gateway's configuration. @throws FileError `CLI_FILE_UNWRITABLE` */
+  readonly addRelays: (relays: readonly string[]) => Promise<void>;
+};
+
+/** An invitation that was made a moment ago is known at the door and at the relay by then. */
+const SECOND_TRY_MS = 3_000;
+
+/** @param typed by somebody @returns what it says @throws InvitationError `INVITATION_MISTYPED`, `INVITATION_NEWER` */
+export function invitationOf(typed: string): Invitation {
+  const read = readInvitation(typed);
+  if (read.kind !== "accept") throw new InvitationError(read.code);
+  return read.value;
+}
+
+/** @param named ways in place of those of the code @throws InvitationError, FoundingError `FOUNDING_IN_STREET`, `FOUNDING_NO_HOUSEHOLD` */
+export async function joinStreet(
+  options: JoinOptions,
+  typed: string,
+  named: readonly string[] = [],
+): Promise<Joined> {
+  const { gateway } = options;
+  const { dataDirectory } = gateway;
+  const invitation = invitationOf(typed);
+  refuseWays(named);
+  const household = await waitingHousehold(gateway);
+  const request = encodeVisitRequest({ enrolment: household.enrolment, half: null });
+  const visit = await reach(options, invitation, named.length > 0 ? named : invitation.ways, request);
+  try {
+    const { papers, microgridId } = judgedPapers(visit, gateway);
+    const { inviter, way, through } = visit;
+    const enrolment = await enrolAnew(gateway, household, microgridId);
+    // Before the street counts on this gateway: a disk that refuses must not leave it waiting for a voter.
+    await options.addRelays(papers.relays);
+    if (papers.addresses.length > 0) await options.addressStore.keep(papers.addresses);
+    await keepInviter(dataDirectory, { peerId: inviter, addresses: through === "door" ? [way] : [] });
+    const answer = await visit.ask(encodeVisitRequest({ enrolment, half: invitationKeys(invitation).half }));
+    if (answer === null) throw new InvitationError("INVITATION_UNREACHABLE", way);
+    if (answerIn(answer).kind !== "admitted") throw unusable("it is no admission");
+    // Whom this gateway confirmed for a street of its own is not to get this one's genesis.
+    for (const home of await readHomes(dataDirectory))
+      await forgetHome(dataDirectory, enrolledMember(home.enrolment.body));
+    if (!(await createDurably(genesisPath(dataDirectory), papers.genesis))) throw inStreet();
+    await renewClaimCode(dataDirectory, gateway.drawBytes(CLAIM_CODE_BYTES));
+    return { name: enrolment.body.name, microgridId, through };
+  } finally {
+    await visit.end();
+  }
+}
+
+/** The inviter's clock decides whether it is too late; this one's only explains a silence. */
+async function reach(
+  { callInviter, clock }: JoinOptions,
+  invitation: Invitation,
+  ways: readonly string[],
+  request: Uint8Array,
+): Promise<Visit> {
+  const isInviter = (peerId: string) => equalBytes(inviterMark(peerId), invitation.mark);
+  const plan = { secretKey: invitationKeys(invitation).transport, isInviter, request };
+  let isUnknown = false;
+  for (const way of ways) {
+    let called = await callInviter({ ...plan, way });
+    if (called === "turned-away") {
+      await new Promise<void>((later) => clock.after(SECOND_TRY_MS, later));
+      called = await callInviter({ ...plan, way });
+    }
+    if (typeof called !== "string") return called;
+    isUnknown ||= called === "turned-away";
+  }
+  if (isExpired(invitation, clock.nowMs()))
+    throw new InvitationError("INVITATION_EXPIRED", momentOf(invitation.untilSeconds));
+  throw new InvitationError(isUnknown ? "INVITATION_UNKNOWN" : "INVITATION_UNREACHABLE", ways.join(", "));
+}
+
+function judgedPapers(visit: Visit, { verify }: OwnGateway) {
+  const answer = answerIn(visit.answer);
+  if (answer.kind !== "papers") throw unusable("it has no genesis");
+  const { papers } = answer;
+  const opened = openGenesisFile(papers.genesis, verify);
+  if (opened.kind !== "accept") throw unusable(`its genesis is refused: ${opened.code}`);
+  const { body } = opened.value.genesis;
+  const issuer = { chainId: chainIdOf(body), gridAdminKey: body.gridAdminKey };
+  if (!isPassOf(papers.pass, issuer, verify) || papers.pass.inviter !== visit.inviter)
+    throw unusable("the GridAdmin of its street did not sign the invitation");
+  if (!papers.relays.every(isRelayAddress)) throw unusable("it names a relay that is none");
+  return { papers, microgridId: body.microgridId };
+}
+
+function answerIn(encoded: Uint8Array): VisitAnswer {
+  const read = readVisitAnswer(encoded);
+  if (read.kind !== "accept") throw unusable(`it cannot be read: ${read.code}`);
+  if (read.value.kind === "refused") throw new InvitationError(read.value.code, read.value.detail);
+  return read.value;
+}
+
+function unusable(why: string): InvitationError {
+  return new InvitationError("INVITATION_ANSWER", why);
+}

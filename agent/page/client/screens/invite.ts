@@ -1,0 +1,63 @@
+/** A home on another network is invited: its name and the street's key give a code, a picture and a file. */
+import { type Child, h } from "../dom.ts";
+import { labelOf } from "../label.ts";
+import type { ShownInvitation } from "../openInvitation.ts";
+import { button, faultOf, field, form, heading, quiet, submit } from "../parts.ts";
+import { change, perform, type, type Ui } from "../ui.ts";
+import { language, t } from "../words.ts";
+import { addressesOf, addressField } from "./invited.ts";
+import { streetKeyFields, streetKeyOf } from "./streetKey.ts";
+
+const ACTION = "street/invite";
+
+export function invite(ui: Ui): Child {
+  return h(
+    "details",
+    { key: "invite" },
+    h("summary", {}, t.invite.title),
+    quiet(t.settled.admitText),
+    form(
+      () => void make(ui),
+      field({
+        id: "invite-name",
+        label: t.invite.name,
+        value: ui.typed.inviteName ?? "",
+        hint: t.invite.nameHint,
+        onInput: (text) => type("inviteName", text),
+      }),
+      streetKeyFields(ui, { file: "invite-key", passphrase: "invite-passphrase" }),
+      addressField(ui, t.invite.address, t.invite.addressHint),
+      faultOf(ui, ACTION),
+      submit(ui, t.invite.make, ACTION),
+    ),
+  );
+}
+
+/** Seen once, on the phone that asked. */
+export function invitation({ name, validUntil, code, picture, file }: ShownInvitation): Child {
+  const until = new Date(validUntil).toLocaleString(language, { dateStyle: "long", timeStyle: "short" });
+  return [
+    heading(3, t.invite.made(name)),
+    h("p", { class: "lead" }, t.invite.madeText(until)),
+    h("img", { src: picture, alt: t.invite.picture, width: 240, height: 240 }),
+    h("p", { class: "invitation" }, code),
+    quiet(t.invite.care),
+    h(
+      "p",
+      { class: "buttons" },
+      h("a", { class: "button main", href: file, download: `${name}-invitation.txt` }, t.key.save),
+      button(t.invite.done, () => change({ invitation: null })),
+    ),
+  ];
+}
+
+async function make(ui: Ui): Promise<void> {
+  const name = labelOf(ui.typed.inviteName ?? "");
+  const key = await streetKeyOf(ui);
+  if (key === null || name === "") return change({ fault: { action: ACTION, text: t.invite.missing } });
+  const { phoneKey, openInvitation } = await import("../openInvitation.ts");
+  await perform(ACTION, { name, ...key, phoneKey, addresses: addressesOf(ui) }, ACTION, (state) => {
+    if (state.invitation !== undefined)
+      change({ invitation: openInvitation(state.invitation), typed: {}, keyFile: null });
+  });
+}

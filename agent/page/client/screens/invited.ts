@@ -1,0 +1,63 @@
+/** Step 2 for a home that has an invitation: typed, pasted from the phone's camera, or read from its file. */
+import { type Child, h } from "../dom.ts";
+import { sealed } from "../gateway.ts";
+import { button, faultOf, field, fileField, form, heading, submit } from "../parts.ts";
+import { change, decide, perform, type, type Ui } from "../ui.ts";
+import { t } from "../words.ts";
+
+const ACTION = "street/join";
+/** As much as the gateway looks at. */
+const MAX_CHARACTERS = 1_000;
+const USUAL_PORT = "4001";
+
+export function invited(ui: Ui): Child {
+  const { invitation = "" } = ui.typed;
+  const join = async () => {
+    const code = await sealed(invitation.replace(/[^0-9a-z]/gi, ""), ui.state?.wordKey ?? "");
+    if (await perform(ACTION, { code, addresses: addressesOf(ui) })) change({ typed: {} });
+  };
+  const read = async (file: File | null) =>
+    type("invitation", (await file?.slice(0, MAX_CHARACTERS).text())?.trim() ?? "");
+  return form(
+    () => void join(),
+    heading(2, t.invited.title),
+    field({
+      id: "invitation",
+      label: t.invited.code,
+      value: invitation,
+      hint: t.invited.codeHint,
+      maxlength: MAX_CHARACTERS,
+      onInput: (text) => type("invitation", text),
+    }),
+    fileField("invitation-file", t.invited.file, (file) => void read(file)),
+    h("details", {}, h("summary", {}, t.invited.moved), addressField(ui, t.invited.address, "")),
+    faultOf(ui, ACTION),
+    h(
+      "p",
+      { class: "buttons" },
+      submit(ui, t.invited.join, ACTION),
+      button(t.back, () => decide({ street: null })),
+    ),
+  );
+}
+
+/** Where the inviting home is on the internet, for whoever knows better than the gateways. */
+export function addressField(ui: Ui, label: string, hint: string): Child {
+  const value = ui.typed.outside ?? "";
+  return field({
+    id: "outside",
+    label,
+    value,
+    hint,
+    maxlength: 120,
+    onInput: (text) => type("outside", text),
+  });
+}
+
+/** @returns `host` or `host:port` as a multiaddress; anything else as it was typed, for the gateway to judge */
+export function addressesOf(ui: Ui): readonly string[] {
+  const typed = ui.typed.outside?.trim() ?? "";
+  const [, host, port = USUAL_PORT] = /^([\w.-]+)(?::(\d+))?$/.exec(typed) ?? [];
+  if (host === undefined) return typed === "" ? [] : [typed];
+  return [`/${/^[\d.]+$/.test(host) ? "ip4" : "dns4"}/${host}/tcp/${port}`];
+}

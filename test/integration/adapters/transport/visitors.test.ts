@@ -1,0 +1,165 @@
+/** A door and a relay on loopback: what the key of an invitation opens, and what it does not. */
+import "../../../../agent/compat.ts";
+import type { Connection } from "@libp2p/interface";
+import { multiaddr } from "@multiformats/multiaddr";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { callInviter, visitorNode } from "../../../../agent/adapters/transport/callInviter.ts";
+import { GatewayReception } from "../../../../agent/adapters/transport/gatewayReception.ts";
+import { createTransport } from "../../../../agent/adapters/transport/libp2pTransport.ts";
+import { peerIdOf } from "../../../../agent/adapters/transport/peerId.ts";
+import { refusalLedger } from "../../../../agent/adapters/transport/refusals.ts";
+import { VISITOR_BYTES_A_DAY } from "../../../../agent/adapters/transport/relayGater.ts";
+import { RelayRegister } from "../../../../agent/adapters/transport/relayRegister.ts";
+import { startRelay } from "../../../../agent/adapters/transport/relayServer.ts";
+import { RequestStreams } from "../../../../agent/adapters/transport/requestStreams.ts";
+import { VISIT_LIMITS, VISIT_MS, visitStreams } from "../../../../agent/adapters/transport/visitors.ts";
+import { encode } from "../../../../agent/core/codec.ts";
+import { ZERO_HASH } from "../../../../agent/core/hash.ts";
+import { cborPass, type Pass, signPass } from "../../../../agent/core/membership/pass.ts";
+import { publicKeyOf, verifySignature } from "../../../../agent/core/signature.ts";
+import { accept } from "../../../../agent/core/verdict.ts";
+import { eventLog } from "../../../support/eventLog.ts";
+import { failsWith } from "../../../support/failure.ts";
+import { FakeClock } from "../../../support/fakeClock.ts";
+import { liveClock } from "../../../support/liveClock.ts";
+import { seedOf } from "../../../support/transportStreet.ts";
+import { until } from "../../../support/until.ts";
+
+const test = suite("visitors");
+const [ANNA, BERT, VISITOR, STRANGER] = [1, 2, 3, 4];
+const id = (index: number) => peerIdOf(seedOf(index));
+const ADMIN = new Uint8Array(32).fill(7);
+const UNTIL_SECONDS = 4_000_000_000;
+const passOf = (index: number, untilSeconds: number | null, key = ADMIN) =>
+  signPass({ name: "cora", peerId: id(index), inviter: id(ANNA), untilSeconds }, ZERO_HASH, key);
+const PASS = passOf(VISITOR, UNTIL_SECONDS);
+const MODULES = { clock: liveClock, logger: eventLog() };
+const LISTEN = ["/ip4/127.0.0.1/tcp/0"];
+const HELLO = Uint8Array.of(1);
+
+const running: { stop(): unknown }[] = [];
+test.after.each(async () => {
+  for (const part of running.splice(0).reverse()) await part.stop();
+});
+
+function registerOptions() {
+  const kept: Uint8Array[] = [];
+  const store = {
+    load: async () => kept.at(-1) ?? null,
+    keep: async (bytes: Uint8Array) => void kept.push(bytes),
+  };
+  const street = {
+    name: "ours",
+    members: [id(ANNA), id(BERT)],
+    chainId: ZERO_HASH,
+    gridAdminKey: publicKeyOf(ADMIN),
+  };
+  return { streets: [street], passStore: () => store, verify: verifySignature, kept };
+}
+
+async function gateway(index: number, relays: readonly string[] = []) {
+  const clock = new FakeClock();
+  const reception = new GatewayReception(relays, { ...MODULES, clock });
+  const transport = createTransport({
+    ...{ ...MODULES, secretKey: seedOf(index), listen: LISTEN, relays, reception, roster: [] },
+    topicPrefix: "edso/1/test",
+    onFault: (error) => assert.unreachable(String(error)),
+  });
+  running.push(transport);
+  await transport.start(() => accept(null));
+  for (const line of [transport, reception]) line.serve(async ({ bytes }) => bytes);
+  await until("it has its places", () =>
+    relays.every((relay) => transport.listenAddresses().join().includes(relay)),
+  );
+  reception.expect([PASS]);
+  return { clock, reception, address: transport.listenAddresses()[0] ?? "" };
+}
+
+async function relayed() {
+  const options = registerOptions();
+  const relay = await startRelay({
+    ...options,
+    ...MODULES,
+    secretKey: seedOf(0),
+    listen: LISTEN,
+    bytesADay: 1e9,
+  });
+  running.push(relay);
+  const { reception } = await gateway(ANNA, relay.addresses());
+  await until("the relay has the pass", () => options.kept.length > 0);
+  return { reception, address: relay.addresses()[0] ?? "" };
+}
+
+async function call(address: string, caller: number, inviter = ANNA): Promise<string> {
+  const plan = { secretKey: seedOf(caller), way: address.replace(/\/p2p\/.*/, ""), request: HELLO };
+  const visit = await callInviter({ ...plan, isInviter: (peerId) => peerId === id(inviter) }, MODULES);
+  if (typeof visit === "string") return visit;
+  await visit.end();
+  return visit.through;
+}
+
+async function dial(address: string): Promise<Connection> {
+  const node = await visitorNode(seedOf(VISITOR), () => {});
+  running.push(node);
+  return node.dial(multiaddr(address));
+}
+
+test("a door answers its visitor and no stranger; a visitor talks to its inviter alone", async () => {
+  const { address } = await gateway(ANNA);
+  assert.is(await call(address, VISITOR), "door");
+  assert.is(await call(address, STRANGER), "turned-away");
+  assert.is(await call(address, VISITOR, BERT), "turned-away");
+});
+
+test("a visitor gets no blocks, also once its pass is gone, and is hung up on after a minute", async () => {
+  const { address, reception, clock } = await gateway(ANNA);
+  const line = await dial(address);
+  assert.equal(await visitStreams(MODULES).request(line, HELLO, VISIT_LIMITS), HELLO);
+  reception.expect([]);
+  const sync = new RequestStreams({
+    ...MODULES,
+    ...VISIT_LIMITS,
+    refusals: refusalLedger(eventLog()),
+    onFault: () => {},
+  });
+  await failsWith(() => sync.request(line, HELLO, VISIT_LIMITS), "TRANSPORT_UNANSWERED");
+  await clock.advance(VISIT_MS);
+  await failsWith(() => visitStreams(MODULES).request(line, HELLO, VISIT_LIMITS), "TRANSPORT_UNANSWERED");
+});
+
+test("a relay leads a visitor to its inviter, and to no other member", async () => {
+  const { address } = await relayed();
+  await gateway(BERT, [address]);
+  assert.is(await call(address, VISITOR), "relay");
+  assert.is(await call(address, STRANGER), "turned-away");
+  assert.match(
+    await dial(`${address}/p2p-circuit/p2p/${id(BERT)}`).then(() => "through", String),
+    "PERMISSION_DENIED",
+  );
+});
+
+test("a relay turns a visitor away that has had its bytes of the day", async () => {
+  const { address, reception } = await relayed();
+  reception.serve(async () => new Uint8Array(VISITOR_BYTES_A_DAY / 5));
+  const ended: string[] = [];
+  for (let visit = 0; visit < 6; visit++) ended.push(await call(address, VISITOR));
+  assert.equal([ended[0], ended[5]], ["relay", "turned-away"]);
+});
+
+test("a relay keeps the GridAdmin's passes over a restart, and none that is forged, over, or about a member", async () => {
+  const options = { ...registerOptions(), clock: new FakeClock() };
+  const [before, after] = [new RelayRegister(options), new RelayRegister(options)];
+  const show = (...passes: Pass[]) =>
+    before.answer({ peerId: id(ANNA), bytes: encode(passes.map(cborPass)) });
+  await before.open();
+  assert.is(await show(passOf(STRANGER, null, new Uint8Array(32).fill(8))), null);
+  assert.ok(await show(PASS, passOf(5, null), passOf(BERT, UNTIL_SECONDS)));
+  await after.open();
+  assert.equal(after.membersOf("ours"), [ANNA, BERT, 5].map(id));
+  assert.is(after.inviterOf(id(VISITOR)), id(ANNA));
+  options.clock.stepWall(UNTIL_SECONDS * 1000);
+  assert.is(after.inviterOf(id(VISITOR)), null);
+});
+
+test.run();

@@ -1,0 +1,192 @@
+/** From the invitation to the roster, and all that ends otherwise. */
+import "../../../agent/compat.ts";
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { loadReach } from "../../../agent/config/places.ts";
+import { encodeVisitAnswer, type Papers, readVisitAnswer } from "../../../agent/core/wire/visit.ts";
+import { foundingPath } from "../../../agent/founding/foundingFiles.ts";
+import {
+  invitationFileNames,
+  keepInvitation,
+  readInvitations,
+} from "../../../agent/founding/invitations/invitationFiles.ts";
+import { leaveErrand, runErrand } from "../../../agent/founding/invitations/joinErrand.ts";
+import { type JoinOptions, joinStreet } from "../../../agent/founding/invitations/joinStreet.ts";
+import { isInStreet } from "../../../agent/founding/ownGateway.ts";
+import type { Visit } from "../../../agent/ports/invitations.ts";
+import { failsWith } from "../../support/failure.ts";
+import {
+  ADDRESSES,
+  ADMIN,
+  type InvitingStreet,
+  RELAY,
+  VALID_SECONDS,
+  withInvitingStreet,
+} from "../../support/invitingStreet.ts";
+import { liveClock } from "../../support/liveClock.ts";
+import { until } from "../../support/until.ts";
+
+const test = suite("invitations");
+const halvesOf = async ({ gateway }: InvitingStreet) =>
+  (await readInvitations(gateway.dataDirectory)).flatMap(({ half }) => (half === null ? [] : [half]));
+
+/** @returns that home on a line that changes what passes */
+function disturbed(home: JoinOptions, change: (visit: Visit) => Partial<Visit>): JoinOptions {
+  const callInviter: JoinOptions["callInviter"] = async (plan) => {
+    const visit = await home.callInviter(plan);
+    return typeof visit === "string" ? visit : { ...visit, ...change(visit) };
+  };
+  return { ...home, callInviter };
+}
+
+test("a home gets genesis, addresses and relays; the inviter has half a key until then, and nothing after", () =>
+  withInvitingStreet(async (street) => {
+    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    assert.equal(
+      (await halvesOf(street)).map((half) => Buffer.from(half).equals(ADMIN.ledger)),
+      [false],
+    );
+    assert.equal(await joinStreet(bert, code), { name: "bert", microgridId: "lindenweg", through: "door" });
+    assert.equal(await halvesOf(street), []);
+    assert.equal(loadReach(join(bert.gateway.dataDirectory, "edso.yaml"), {}).relays, [RELAY]);
+    assert.equal([...((await bert.addressStore.load()) ?? [])], [...ADDRESSES]);
+    await failsWith(() => joinStreet(bert, code), "FOUNDING_IN_STREET");
+  }));
+
+test("three that join between two blocks all become members, though the inviter restarts before each block", () =>
+  withInvitingStreet(async (street) => {
+    for (const name of ["bert", "cora", "dirk"])
+      await joinStreet(await street.home(name), await street.invite(name));
+    for (let block = 0; block < 9; block++) {
+      await street.restart();
+      street.commit();
+    }
+    assert.equal(street.next.roster.members.map(({ name }) => name).sort(), ["anna", "bert", "cora", "dirk"]);
+  }));
+
+test("of two gateways that come at once with one invitation, one joins", () =>
+  withInvitingStreet(async (street) => {
+    const code = await street.invite("bert");
+    const homes = [await street.home("bert"), await street.home("bert")];
+    const ended = await Promise.allSettled(homes.map((home) => joinStreet(home, code)));
+    assert.equal(
+      ended.flatMap((end) => (end.status === "rejected" ? end.reason.code : [])),
+      ["INVITATION_USED"],
+    );
+    assert.is(homes.filter(({ gateway }) => isInStreet(gateway)).length, 1);
+  }));
+
+test("who did not hear that it is admitted asks again", () =>
+  withInvitingStreet(async (street) => {
+    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const deaf = disturbed(bert, ({ ask }) => ({ ask: (request) => ask(request).then(() => null) }));
+    await failsWith(() => joinStreet(deaf, code), "INVITATION_UNREACHABLE");
+    await street.restart();
+    await joinStreet(bert, code);
+    assert.ok(isInStreet(bert.gateway));
+  }));
+
+test("a replaced or expired invitation admits nobody and leaves nothing", () =>
+  withInvitingStreet(async (street) => {
+    const [older, newer, bert] = [
+      await street.invite("bert"),
+      await street.invite("bert"),
+      await street.home("bert"),
+    ];
+    await failsWith(() => joinStreet(bert, older), "INVITATION_REPLACED");
+    street.clock.stepWall(VALID_SECONDS * 1000);
+    await failsWith(() => joinStreet(bert, newer), "INVITATION_EXPIRED");
+    assert.equal(await halvesOf(street), []);
+    street.clock.stepWall(86_400_000);
+    await street.restart();
+    assert.equal(await invitationFileNames(street.gateway.dataDirectory), []);
+  }));
+
+test("another name, a neighbour's meter or an address that is none are refused, and the invitation still holds", () =>
+  withInvitingStreet(async (street) => {
+    await joinStreet(await street.home("cora"), await street.invite("cora"));
+    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    await failsWith(async () => joinStreet(await street.home("dirk"), code), "INVITATION_OTHER_HOME");
+    for (const serial of ["anna-1", "cora-1"]) {
+      const twin = await street.home("bert", { meters: [`grid:eastron-sdm120:1:${serial}`] });
+      const { detail } = await failsWith(() => joinStreet(twin, code), "INVITATION_REFUSED");
+      assert.is(detail.fact, `ROSTER_DUPLICATE meter ${serial}`);
+    }
+    const gateway = { ...bert.gateway, addresses: () => ["nowhere"] };
+    await failsWith(() => joinStreet({ ...bert, gateway }, code), "INVITATION_REFUSED");
+    await joinStreet(bert, code);
+  }));
+
+test("halves that do not make the GridAdmin's key sign nothing", () =>
+  withInvitingStreet(async (street) => {
+    const code = await street.invite("bert");
+    const { dataDirectory } = street.gateway;
+    for (const { pass } of await readInvitations(dataDirectory))
+      await keepInvitation(dataDirectory, pass, new Uint8Array(32));
+    await failsWith(async () => joinStreet(await street.home("bert"), code), "INVITATION_REFUSED");
+  }));
+
+test("papers that are wrong get no half of the key in return", () =>
+  withInvitingStreet(async (street) => {
+    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const changes: readonly ((papers: Papers) => Partial<Papers>)[] = [
+      ({ pass }) => ({ pass: { ...pass, untilSeconds: 1 } }),
+      ({ genesis }) => ({ genesis: genesis.subarray(1) }),
+      () => ({ relays: ["nowhere"] }),
+    ];
+    for (const change of changes) {
+      const misled = disturbed(bert, ({ answer }) => {
+        const read = readVisitAnswer(answer);
+        if (read.kind !== "accept" || read.value.kind !== "papers") return {};
+        const { papers } = read.value;
+        return { answer: encodeVisitAnswer({ kind: "papers", papers: { ...papers, ...change(papers) } }) };
+      });
+      await failsWith(() => joinStreet(misled, code), "INVITATION_ANSWER");
+    }
+    assert.is((await halvesOf(street)).length, 1);
+  }));
+
+test("none is made for a bad or taken name, with another key, or where nobody can call", () =>
+  withInvitingStreet(async (street) => {
+    await failsWith(() => street.invite("../bert"), "INVITATION_NAME");
+    await failsWith(() => street.invite("anna"), "INVITATION_NAME_TAKEN");
+    await failsWith(
+      () => street.invite("bert", { openAdminSecret: async () => new Uint8Array(32).fill(1) }),
+      "FOUNDING_KEY_OTHER",
+    );
+    const openedPort = async () => ({ externalHost: "100.64.1.2", externalPort: 4001, by: "upnp" }) as const;
+    await failsWith(() => street.invite("bert", { relays: () => [], openedPort }), "INVITATION_NO_WAY");
+    assert.equal(await halvesOf(street), []);
+  }));
+
+test("the page leaves the code where the units look, and learns what came of it", () =>
+  withInvitingStreet(async (street) => {
+    const bert = await street.home("bert");
+    const asked = foundingPath(bert.gateway.dataDirectory, "join-asked");
+    const byPage = async (code: string) => {
+      const left = leaveErrand(bert.gateway.dataDirectory, code, [], liveClock);
+      const served = until("the code is left", () => existsSync(asked)).then(() =>
+        runErrand(bert.gateway, (typed) => joinStreet(bert, typed)),
+      );
+      await Promise.allSettled([left, served]);
+      assert.not(existsSync(asked));
+      return left;
+    };
+    const { detail } = await failsWith(
+      async () => byPage(await street.invite("cora")),
+      "INVITATION_OTHER_HOME",
+    );
+    assert.is(detail.fact, "cora");
+    await byPage(await street.invite("bert"));
+    assert.ok(isInStreet(bert.gateway));
+    for (const unit of ["edso.path", "edso.service"])
+      assert.match(
+        await readFile(new URL(`../../../systemd/${unit}`, import.meta.url), "utf8"),
+        foundingPath("/var/lib/edso", "join-asked"),
+      );
+  }));
+
+test.run();

@@ -1,0 +1,142 @@
+/** A street of one home that invites: real files, keys and ledger rules; calls pass in memory, and blocks come when a test says. */
+
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { drawKeys } from "../../agent/adapters/signer/keyFiles.ts";
+import { addressFile } from "../../agent/adapters/transport/addressFile.ts";
+import { GatewayReception } from "../../agent/adapters/transport/gatewayReception.ts";
+import { peerIdOf } from "../../agent/adapters/transport/peerId.ts";
+import { addRelays } from "../../agent/config/addRelays.ts";
+import { contextOfNext, type LedgerContext } from "../../agent/core/ledger/state/context.ts";
+import type { SignedTransaction } from "../../agent/core/ledger/state/transaction.ts";
+import { foundingOf } from "../../agent/founding/founding.ts";
+import { InvitationDesk } from "../../agent/founding/invitations/invitationDesk.ts";
+import { type InviteOptions, invite } from "../../agent/founding/invitations/invite.ts";
+import type { JoinOptions } from "../../agent/founding/invitations/joinStreet.ts";
+import { genesisPath, type OwnGateway } from "../../agent/founding/ownGateway.ts";
+import { memberHousehold } from "../../agent/founding/refuse.ts";
+import type { CallInviter } from "../../agent/ports/invitations.ts";
+import type { RequestHandler } from "../../agent/ports/transport.ts";
+import { ChainBuilder } from "./chainBuilder.ts";
+import { eventLog } from "./eventLog.ts";
+import { FakeClock } from "./fakeClock.ts";
+import { Board, type InitOptions, initGateway, optionsOf } from "./foundingStreet.ts";
+import { identityOf } from "./realDisk.ts";
+import { withTemporaryDirectory } from "./temporaryDirectory.ts";
+
+export const VALID_SECONDS = 3_600;
+export const RELAY =
+  "/dns4/relay.example.org/tcp/4001/p2p/12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA";
+export const ADDRESSES = Uint8Array.of(0x80);
+export const ADMIN = drawKeys();
+
+/** @param use with the street, whose desk is open */
+export function withInvitingStreet(use: (street: InvitingStreet) => Promise<void>): Promise<void> {
+  return withTemporaryDirectory(async (parent) => {
+    const options = optionsOf(await initGateway(parent, "anna"), new Board());
+    const drawAdmin = () => ({ identity: identityOf(ADMIN), seal: async () => new Uint8Array(1) });
+    await foundingOf({ ...options, drawAdmin }).begin(
+      { microgridId: "lindenweg", mode: "islanded", mayBeAlone: true },
+      "",
+    );
+    const street = new InvitingStreet(
+      parent,
+      options.gateway,
+      (await memberHousehold(options.gateway)).street,
+    );
+    await street.restart();
+    await use(street).finally(() => street.stop());
+  });
+}
+
+export class InvitingStreet {
+  readonly clock = new FakeClock();
+  readonly gateway: OwnGateway;
+  readonly #parent: string;
+  readonly #chain: ChainBuilder;
+  readonly #pool = new Map<number, SignedTransaction>();
+  #handler: RequestHandler | null = null;
+  #desk: InvitationDesk | null = null;
+
+  constructor(parent: string, gateway: OwnGateway, context: LedgerContext) {
+    this.#parent = parent;
+    this.gateway = gateway;
+    this.#chain = new ChainBuilder(context);
+  }
+
+  get state() {
+    return this.#chain.state;
+  }
+
+  get next(): LedgerContext {
+    return contextOfNext(this.#chain.context, this.state);
+  }
+
+  /** What waited for a block is lost, as after a power cut. */
+  async restart(): Promise<void> {
+    await this.stop();
+    this.#pool.clear();
+    const { dataDirectory } = this.gateway;
+    const modules = { clock: this.clock, logger: eventLog() };
+    const reception = new GatewayReception([], modules);
+    reception.serve = (handler) => {
+      this.#handler = handler;
+    };
+    const genesis = Uint8Array.from(await readFile(genesisPath(dataDirectory)));
+    this.#desk = new InvitationDesk({
+      ...{ ...modules, dataDirectory, reception, ledger: this },
+      submit: (signed) => void this.#pool.set(signed.transaction.sequence, signed),
+      papers: async () => ({ genesis, addresses: ADDRESSES, relays: [RELAY] }),
+    });
+    await this.#desk.start();
+  }
+
+  async stop(): Promise<void> {
+    await this.#desk?.stop();
+  }
+
+  /** The next block, with what the desk has handed in. */
+  commit(): void {
+    this.#chain.state = this.#chain.assembleOf([[]], 0, [...this.#pool.values()]).state;
+    this.#pool.clear();
+  }
+
+  /** @returns the code */
+  async invite(name: string, changed: Partial<InviteOptions> = {}): Promise<string> {
+    const options: InviteOptions = {
+      gateway: this.gateway,
+      clock: this.clock,
+      peerIdOf,
+      openAdminSecret: async () => Uint8Array.from(ADMIN.ledger),
+      memberNames: async () => this.next.roster.members.map((member) => member.name),
+      relays: () => [RELAY],
+      openedPort: async () => null,
+      addressStore: addressFile(join(this.#parent, "none")),
+      ...changed,
+    };
+    return (await invite(options, { name, validSeconds: VALID_SECONDS, addresses: [] }, new Uint8Array(), ""))
+      .code;
+  }
+
+  /** @returns a gateway that waits for a street */
+  async home(name: string, household: InitOptions = {}): Promise<JoinOptions> {
+    const directory = await initGateway(this.#parent, name, household);
+    return {
+      gateway: optionsOf(directory, new Board()).gateway,
+      clock: this.clock,
+      callInviter: this.#call,
+      addressStore: addressFile(join(directory, "addresses.cbor")),
+      addRelays: (relays) => addRelays(join(directory, "edso.yaml"), relays),
+    };
+  }
+
+  readonly #call: CallInviter = async ({ secretKey, way, request }) => {
+    const ask = async (bytes: Uint8Array) =>
+      (await this.#handler?.({ peerId: peerIdOf(secretKey), bytes })) ?? null;
+    const answer = await ask(request);
+    const { peerId: inviter } = await this.gateway.identity();
+    return answer === null
+      ? "unreachable"
+      : { inviter, way, through: "door", answer, ask, end: async () => {} };
+  };
+}

@@ -1,0 +1,63 @@
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import {
+  invitationKeys,
+  inviterMark,
+  readInvitation,
+  showInvitation,
+} from "../../../../../agent/core/membership/invitationCode.ts";
+import { accept, reject } from "../../../../../agent/core/verdict.ts";
+
+const test = suite("the code of an invitation");
+const WAY = "/ip4/44.128.1.2/tcp/4001";
+const SAID = {
+  secret: Uint8Array.from({ length: 16 }, (_, at) => at),
+  untilSeconds: 1_800_000_000,
+  mark: inviterMark("peer"),
+  ways: [WAY],
+};
+/** @source the layout in the module's docstring, put together with Python's hashlib and base64 */
+const CODE = "04002-0G30G-2GC1R-81450-P30D1-R7PPJ-EJ00Q-ZR786-71ZFH-EVT6G-RJP00-FM422-S0010-8SKC7-0";
+const MISTYPED = reject("INVITATION_MISTYPED");
+
+test("is written as laid out, and read however it is typed", () => {
+  assert.is(showInvitation(SAID), CODE);
+  assert.equal(
+    readInvitation(`${CODE.toLowerCase().replaceAll("0", "o").replaceAll("-", " ")}\r\n`),
+    accept(SAID),
+  );
+});
+
+test("carries names and IPv6", () => {
+  const said = { ...SAID, ways: ["/dns4/a.example.org/tcp/65535", "/ip6/2001:db8::1/tcp/1", WAY] };
+  assert.equal(readInvitation(showInvitation(said)), accept(said));
+});
+
+test("a wrong character, or an end that is missing, is noticed at every place", () => {
+  for (const [at, character] of [...CODE].entries()) {
+    assert.equal(readInvitation(CODE.slice(0, at)), MISTYPED);
+    assert.equal(
+      readInvitation(`${CODE.slice(0, at)}${character === "X" ? "Y" : "X"}${CODE.slice(at + 1)}`),
+      MISTYPED,
+    );
+  }
+});
+
+test("no way, too many, or one that is none are refused although the check holds", () => {
+  for (const ways of [[], [WAY, WAY, WAY, WAY], ["/dns4/a b/tcp/1"], ["/unix/a/tcp/1"], ["/ip4/1.2.3/tcp/1"]])
+    assert.equal(readInvitation(showInvitation({ ...SAID, ways })), MISTYPED);
+});
+
+test("whatever is altered gives other keys", () => {
+  const changes = [
+    {},
+    { untilSeconds: 1 },
+    { mark: inviterMark("other") },
+    { ways: [WAY, WAY] },
+    { secret: new Uint8Array(16) },
+  ];
+  const keys = changes.flatMap((change) => Object.values(invitationKeys({ ...SAID, ...change })));
+  assert.is(new Set(keys.map(String)).size, 2 * changes.length);
+});
+
+test.run();
