@@ -29,7 +29,7 @@ const MAX_PORT = 65_535;
 /** @param host an IP address @returns true for one that can be called from anywhere, as far as its number says */
 export function isPublicHost(host: string): boolean {
   const value = ipv4Value(host);
-  if (value === null) return IPV6.test(host);
+  if (value === null) return IPV6.test(host) && isWellFormed(host);
   return !HOME_NETWORKS.some(([network, bits]) => {
     const size = 2 ** (32 - bits);
     return Math.floor(value / size) === Math.floor((ipv4Value(network) ?? 0) / size);
@@ -45,6 +45,14 @@ export function isPublicAddress(text: string): boolean {
 /** @param host a public IP address @param port on it @returns the multiaddress */
 export function addressAt(host: string, port: number): string {
   return `/${IPV4.test(host) ? "ip4" : "ip6"}/${host}/tcp/${port}`;
+}
+
+/** Eight groups, or fewer and one gap. @source RFC 4291 §2.2 */
+function isWellFormed(ipv6: string): boolean {
+  const halves = ipv6.split("::");
+  const groups = halves.flatMap((half) => (half === "" ? [] : half.split(":")));
+  const isWhole = halves.length === 1 ? groups.length === 8 : halves.length === 2 && groups.length < 8;
+  return isWhole && groups.every((group) => group.length >= 1 && group.length <= 4);
 }
 
 function ipv4Value(host: string): number | null {

@@ -34,6 +34,11 @@ test("an address means the same computer for everybody, or may not be announced"
     "fe80::1",
     "fd00::1",
     "ff02::1",
+    "2001:::1",
+    "2001::1::1",
+    "2001:1",
+    "2001::12345",
+    "2001:1:2:3:4:5:6:7:8",
   ])
     assert.not(isPublicHost(host), host);
   assert.ok(isPublicHost("2001:4860::1"));
