@@ -7,14 +7,12 @@ import { openClock } from "../adapters/clock/openClock.ts";
 import { systemClock } from "../adapters/clock/systemClock.ts";
 import { ApiServer } from "../adapters/http/server.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
-import { homeRouter } from "../adapters/router/homeRouter.ts";
 import { openSigner } from "../adapters/signer/fileSigner.ts";
 import { loadKeys } from "../adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import { setAside } from "../adapters/store/quarantine.ts";
 import { systemd } from "../adapters/systemd/systemd.ts";
 import { updateReport } from "../adapters/systemd/updateReport.ts";
-import { addressFile } from "../adapters/transport/addressFile.ts";
 import { createTransport } from "../adapters/transport/libp2pTransport.ts";
 import type { RenouncedEpoch, RunningAgent } from "../cli/dependencies.ts";
 import { readGenesisFile } from "../config/genesisFile.ts";
@@ -35,6 +33,7 @@ import { ledgerDirectory, openDisk } from "./disk.ts";
 import { publicIdentity } from "./identity.ts";
 import { withLastUpdate } from "./lastUpdate.ts";
 import { actuatorsOf, meteredMeter, openLines } from "./lines.ts";
+import { doorsOf, waysOf } from "./reach.ts";
 
 const VERSION = manifest.version;
 const verifier = nodeVerifier();
@@ -72,8 +71,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   const meters = (await metersByPlace(self, disk.store, lines)).map((placed) => meteredMeter(placed, logger));
   const transport = createTransport({
     secretKey: keys.transport,
-    listen: config.listen,
-    relays: config.relays,
+    ...waysOf(config, clock, logger),
     roster: context.roster.members.filter(({ id }) => id !== self.id),
     topicPrefix: `edso/1/${context.roster.chainId}`,
     logger,
@@ -102,12 +100,6 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   await api.start();
   closers.push(() => api.stop());
   return view;
-}
-
-/** The router is asked only where the owner has said yes. */
-function doorsOf({ openPort, dataDirectory }: Config) {
-  const addressStore = addressFile(join(dataDirectory, "addresses.cbor"));
-  return openPort ? { addressStore, router: homeRouter() } : { addressStore };
 }
 
 /** Opens what a start opens, so that every count of starts goes on; takes no part in anything. */

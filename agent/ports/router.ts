@@ -5,8 +5,10 @@ export type OpenedPort = {
   readonly externalPort: number;
   /** The router's address outside, as it says; null when it does not. A private one lies behind another router. */
   readonly externalHost: string | null;
-  /** How it was asked. */
-  readonly by: "upnp" | "nat-pmp";
+  /** How it was asked; `pcp` when it opened nothing for IPv4. */
+  readonly by: "upnp" | "nat-pmp" | "pcp";
+  /** This gateway's IPv6 address, where the router has opened its firewall for it. */
+  readonly ipv6Host?: string;
 };
 
 /** Asks the router; nothing is asked unless the owner said yes. */

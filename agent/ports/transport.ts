@@ -78,6 +78,8 @@ export interface DoorLine {
   serve(handler: RequestHandler): void;
   /** @returns what a connected gateway shows of itself; null for a relayed one, or none */
   seen(peerId: string): SeenGateway | null;
+  /** @returns the IP addresses under which relays say that they see this gateway */
+  outsideHosts(): readonly string[];
   /** Calls a gateway once more, at another address, and hangs up. @returns true when it was the one that answered */
   tryCall(peerId: string, address: string): Promise<boolean>;
 }
@@ -87,6 +89,8 @@ export type RelayStatus = {
   readonly address: string;
   /** It answers, and lets others through to this gateway. */
   readonly hasPlace: boolean;
+  /** No link leads through it, and the last calls through it failed. */
+  readonly isSilent: boolean;
 };
 
 /** Gossip to every gateway of the roster, and requests to one of them. */
@@ -95,6 +99,8 @@ export interface Transport {
   readonly doors?: DoorLine;
   /** @returns the configured relays; absent where there can be none */
   relays?(): readonly RelayStatus[];
+  /** Links with one more neighbour through a relay; every door is in use anyway. */
+  takeOtherWay?(): void;
   /** Longest answer to a request, in bytes; follows from the size of the street. */
   readonly maxAnswerBytes: number;
   /** Listens, dials the roster and keeps dialling what is away, with back-off. @throws TransportError */

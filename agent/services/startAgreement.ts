@@ -1,7 +1,6 @@
 /** Takes part in the agreement: what a gateway votes, hears from the gossip, and fetches where something is missing. */
 import { evidenceOfVotes } from "../core/ledger/state/evidence.ts";
 import type { Height } from "../core/units.ts";
-import type { OpenedPort } from "../ports/router.ts";
 import type { Judge } from "../ports/transport.ts";
 import type { Closers } from "./base/closers.ts";
 import { signal } from "./base/signal.ts";
@@ -11,11 +10,13 @@ import type { Duties } from "./duties/duties.ts";
 import { RosterLinks } from "./duties/rosterLinks.ts";
 import { DoorService } from "./exchange/doors.ts";
 import { inbox } from "./exchange/inbox.ts";
+import { missedBlocks } from "./exchange/missedBlocks.ts";
 import { OpenPort } from "./exchange/openPort.ts";
 import { SyncService } from "./exchange/sync.ts";
 import type { Groundwork } from "./groundwork.ts";
 import { poolHeld } from "./pools/pendingReadings.ts";
 import type { ReadingPool } from "./pools/readingPool.ts";
+import type { DoorState } from "./views/reachView.ts";
 import { type OwnVotes, ownVotes } from "./voting/ownVotes.ts";
 import type { VotingRight } from "./voting/votingRight.ts";
 
@@ -26,13 +27,6 @@ export type AgreementModules = Groundwork & {
   readonly readingPool: ReadingPool;
 };
 
-/** Whether others can call this gateway. */
-export type OwnDoor = {
-  readonly isProven: boolean;
-  /** What the router says it has opened; null for nothing. */
-  readonly opened: OpenedPort | null;
-};
-
 /** The agreement that a gateway takes part in. */
 export type Agreement = {
   /** @returns the height and round in progress, and since when each */
@@ -40,7 +34,7 @@ export type Agreement = {
   /** @returns own votes since the start */
   readonly votesCast: () => number;
   /** @returns what is known of the own door */
-  readonly door: () => OwnDoor;
+  readonly door: () => DoorState;
   /** Publishes the own votes of the height in progress again. */
   readonly republishVotes: () => void;
 };
@@ -81,20 +75,33 @@ export async function startAgreement(modules: AgreementModules, closers: Closers
   consensus.start();
   closers.push(async () => sync.stop());
   sync.start();
+  return {
+    progress: () => consensus.progress(),
+    door: startDoor(modules, closers),
+    votesCast: votes.cast,
+    republishVotes: () => {
+      for (const { message } of votes.at(consensus.progress().height)) publisher.vote(message);
+    },
+  };
+}
+
+function startDoor(modules: AgreementModules, closers: Closers): () => DoorState {
+  const { transport, ledger, context } = modules;
   const openPort = new OpenPort({ ...modules, port: transport.doors?.port ?? null });
   closers.push(() => openPort.stop());
   openPort.start();
   const doors = new DoorService({ ...modules, openPort });
   closers.push(async () => doors.stop());
   doors.start();
-  return {
-    progress: () => consensus.progress(),
-    door: () => ({ isProven: doors.isDoor, opened: openPort.opened }),
-    votesCast: votes.cast,
-    republishVotes: () => {
-      for (const { message } of votes.at(consensus.progress().height)) publisher.vote(message);
-    },
-  };
+  const late = missedBlocks(modules, context.genesis.intervalMs);
+  const stopListening = ledger.onCommit(({ block }) => late.note(block.body.intervals));
+  closers.push(async () => stopListening());
+  return () => ({
+    isProven: doors.isDoor,
+    opened: openPort.opened,
+    isRouterAsked: modules.router !== undefined,
+    areReadingsLate: late.areLate(),
+  });
 }
 
 function votesOf({ context, signer, voteJournal, ledger, votingRight }: AgreementModules): OwnVotes {

@@ -57,6 +57,7 @@ export async function edso(args: readonly string[], overrides: CliOverrides = {}
   const typed = typeof answers === "string" ? null : [...answers];
   const terminal: CliDependencies["terminal"] = {
     isTerminal,
+    isAttended: isTerminal && typed !== null,
     hasColour: false,
     out: (text) => {
       out += text;

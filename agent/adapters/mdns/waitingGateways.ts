@@ -68,7 +68,8 @@ function factsOf(data: unknown): Readonly<Record<string, string>> {
   return Object.fromEntries(pairs);
 }
 
-function portOf(data: unknown): number | null {
+/** @param data of an SRV record @returns its port; null when it has none */
+export function portOf(data: unknown): number | null {
   if (typeof data !== "object" || data === null || !("port" in data)) return null;
   const { port } = data;
   return typeof port === "number" && Number.isInteger(port) && port > 0 && port < 65_536 ? port : null;

@@ -1,28 +1,43 @@
-/** The router of this network, asked by UPnP and then by NAT-PMP. */
-import type { Router } from "../../ports/router.ts";
+/** The router of this network: asked by UPnP and then by NAT-PMP for IPv4, by PCP for IPv6. */
+import type { OpenedPort, Router } from "../../ports/router.ts";
+import { ipv6Line } from "./ipv6Line.ts";
 import { defaultRouter, externalHostByNatPmp, mapByNatPmp } from "./natPmp.ts";
+import { pinholeByPcp } from "./pcp.ts";
 import { closeByUpnp, externalHostByUpnp, findControlPoint, openByUpnp } from "./upnp.ts";
 
 /** @returns the router; nothing is asked before the first call */
 export function homeRouter(): Router {
   return {
     open: async (port, seconds) => {
-      const point = await findControlPoint();
-      if (point !== null && (await openByUpnp(point, port, seconds)))
-        return { externalPort: port, externalHost: await externalHostByUpnp(point), by: "upnp" };
-      const host = await defaultRouter();
-      const externalPort = host === null ? null : await mapByNatPmp({ host }, port, seconds);
-      if (host === null || externalPort === null) return null;
-      return { externalPort, externalHost: await externalHostByNatPmp({ host }), by: "nat-pmp" };
+      const [mapped, ipv6Host] = await Promise.all([map(port, seconds), pinhole(port, seconds)]);
+      if (ipv6Host === null) return mapped;
+      return { ...(mapped ?? { externalPort: port, externalHost: null, by: "pcp" }), ipv6Host };
     },
-    close: async (port, { externalPort, by }) => {
-      if (by === "upnp") {
-        const point = await findControlPoint();
-        if (point !== null) await closeByUpnp(point, externalPort);
-        return;
-      }
-      const host = await defaultRouter();
-      if (host !== null) await mapByNatPmp({ host }, port, 0);
+    close: async (port, opened) => {
+      await Promise.all([unmap(port, opened), opened.ipv6Host === undefined ? null : pinhole(port, 0)]);
     },
   };
+}
+
+async function map(port: number, seconds: number): Promise<OpenedPort | null> {
+  const point = await findControlPoint();
+  if (point !== null && (await openByUpnp(point, port, seconds)))
+    return { externalPort: port, externalHost: await externalHostByUpnp(point), by: "upnp" };
+  const host = await defaultRouter();
+  const externalPort = host === null ? null : await mapByNatPmp({ host }, port, seconds);
+  if (host === null || externalPort === null || externalPort === 0) return null;
+  return { externalPort, externalHost: await externalHostByNatPmp({ host }), by: "nat-pmp" };
+}
+
+async function unmap(port: number, { externalPort, by }: OpenedPort): Promise<void> {
+  const point = by === "upnp" ? await findControlPoint() : null;
+  if (point !== null) await closeByUpnp(point, externalPort);
+  const host = by === "nat-pmp" ? await defaultRouter() : null;
+  if (host !== null) await mapByNatPmp({ host }, port, 0);
+}
+
+/** @returns the own address for which the firewall is open; null for none */
+async function pinhole(port: number, seconds: number): Promise<string | null> {
+  const line = await ipv6Line();
+  return line !== null && (await pinholeByPcp(line, port, seconds)) ? line.host : null;
 }

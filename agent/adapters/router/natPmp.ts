@@ -20,7 +20,7 @@ export type PmpRouter = { readonly host: string; readonly port?: number };
 
 /** @param router its IPv4 address @param port of this gateway @param seconds of the lease; 0 closes @returns the port outside; null when it refuses or is silent */
 export async function mapByNatPmp(router: PmpRouter, port: number, seconds: number): Promise<number | null> {
-  const answer = await ask(router, mapRequest(port, seconds));
+  const answer = await askRouter(router, mapRequest(port, seconds));
   return answer?.length === MAP_ANSWER_BYTES && answer.readUInt16BE(8) === port
     ? answer.readUInt16BE(10)
     : null;
@@ -28,7 +28,7 @@ export async function mapByNatPmp(router: PmpRouter, port: number, seconds: numb
 
 /** @param router its IPv4 address @returns its address outside; null when it does not say */
 export async function externalHostByNatPmp(router: PmpRouter): Promise<string | null> {
-  const answer = await ask(router, Uint8Array.of(0, EXTERNAL_ADDRESS));
+  const answer = await askRouter(router, Uint8Array.of(0, EXTERNAL_ADDRESS));
   return answer?.length === ADDRESS_ANSWER_BYTES ? [...answer.subarray(8)].join(".") : null;
 }
 
@@ -45,10 +45,10 @@ export async function defaultRouter(): Promise<string | null> {
   return [...Buffer.from(hex, "hex")].reverse().join(".");
 }
 
-/** @returns an answer to that request that reports success */
-function ask(router: PmpRouter, request: Uint8Array): Promise<Buffer | null> {
+/** @param router asked @param request of NAT-PMP or PCP @param ipv6Host own address to ask from, for IPv6 @returns an answer that reports success */
+export function askRouter(router: PmpRouter, request: Uint8Array, ipv6Host?: string): Promise<Buffer | null> {
   return new Promise((resolve) => {
-    const socket = createSocket("udp4");
+    const socket = createSocket(ipv6Host === undefined ? "udp4" : "udp6");
     const end = (answer: Buffer | null) => {
       clearTimeout(timer);
       socket.close();
@@ -61,7 +61,7 @@ function ask(router: PmpRouter, request: Uint8Array): Promise<Buffer | null> {
       const isOurs = bytes.length >= 4 && bytes[1] === ANSWER + (request[1] ?? 0);
       end(isOurs && bytes.readUInt16BE(2) === 0 ? bytes : null);
     });
-    socket.send(request, router.port ?? PORT, router.host, () => {});
+    socket.bind(0, ipv6Host, () => socket.send(request, router.port ?? PORT, router.host, () => {}));
   });
 }
 

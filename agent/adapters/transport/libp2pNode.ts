@@ -43,11 +43,13 @@ export type NodeSetup = {
 export async function createNode(setup: NodeSetup): Promise<GossipNode> {
   // The library hands all of it to the socket, and names only a part of that.
   const dialling = { noDelay: true, lookup: lookupInTurn() };
+  // The first place that is given empties the library's queue, and whoever waited in it waits for ever.
+  const relaying = { reservationConcurrency: setup.relays };
   const options: Libp2pOptions<Services> = {
     start: false,
     privateKey: setup.privateKey,
     addresses: { listen: [...setup.listen] },
-    transports: [tcp({ dialOpts: dialling }), ...(setup.relays > 0 ? [circuitRelayTransport()] : [])],
+    transports: [tcp({ dialOpts: dialling }), ...(setup.relays > 0 ? [circuitRelayTransport(relaying)] : [])],
     connectionEncrypters: [noise()],
     streamMuxers: [pulsingYamux(setup.clock, muxerOptions(setup.limits))],
     connectionGater: setup.gater,

@@ -6,6 +6,7 @@ import type { Connection } from "@libp2p/interface";
 import { peerIdFromString } from "@libp2p/peer-id";
 import type { Multiaddr } from "@multiformats/multiaddr";
 import type { Clock } from "../../ports/clock.ts";
+import type { Lan } from "../../ports/lan.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type {
   Channel,
@@ -24,15 +25,15 @@ import { gossipJudge } from "./gossipJudge.ts";
 import { createNode, type GossipNode } from "./libp2pNode.ts";
 import { type Limits, limitsOf } from "./limits.ts";
 import { DOOR_PROTOCOL, LinkedDoorLine } from "./linkedDoorLine.ts";
-import { LinkKeeper } from "./linkKeeper.ts";
 import { peerIdOf, transportKey } from "./peerId.ts";
 import { type PeerLinks, peerLinks } from "./peerLinks.ts";
 import { type RefusalCounts, type RefusalLedger, refusalLedger, refusalRegister } from "./refusals.ts";
-import { RelayKeeper, type RelayPlace } from "./relayKeeper.ts";
-import { parseRelays, relayLayer } from "./relayLayer.ts";
+import type { RelayPlace } from "./relayKeeper.ts";
+import { parseRelays } from "./relayLayer.ts";
 import { MAX_REQUEST_BYTES, MAX_REQUEST_STREAMS, RequestStreams, SYNC_PROTOCOL } from "./requestStreams.ts";
 import { parseAddress, parseRoster, rosterMembers } from "./roster.ts";
 import { TransportError } from "./transportError.ts";
+import { Ways } from "./ways.ts";
 
 const CHANNELS: readonly Channel[] = ["readings", "transactions", "votes"];
 
@@ -46,6 +47,8 @@ export type TransportOptions = {
   readonly roster: readonly RosterEntry[];
   /** Multiaddresses of relays, with their PeerIds; none unless said otherwise. */
   readonly relays?: readonly string[];
+  /** Where members are looked for beside their addresses; nowhere unless said otherwise. */
+  readonly lan?: Lan;
   /** What topics begin with: product, version and chain. */
   readonly topicPrefix: string;
   readonly logger: Logger;
@@ -84,13 +87,13 @@ class GossipTransport implements Libp2pTransport {
   readonly #counters = zeroCounters();
   readonly #requests: RequestStreams;
   readonly doors: LinkedDoorLine;
-  readonly relays = (): readonly RelayStatus[] => this.#relayed?.places() ?? [];
+  readonly relays = (): readonly RelayStatus[] => this.#ways?.relayed.places() ?? [];
+  readonly takeOtherWay = (): void => this.#ways?.relayed.widen();
   #isStarted = false;
   #judge: Judge | null = null;
   #node: GossipNode | null = null;
   readonly #relays: readonly RelayPlace[];
-  #relayed: RelayKeeper | null = null;
-  #keeper: LinkKeeper | null = null;
+  #ways: Ways | null = null;
 
   constructor(options: TransportOptions) {
     this.#options = options;
@@ -109,6 +112,7 @@ class GossipTransport implements Libp2pTransport {
       onFault,
       listen,
       links: this.#links,
+      outsideHosts: () => this.#ways?.outsideHosts() ?? [],
       dial: (address, signal) => this.#dialAnew(address, signal),
     });
   }
@@ -145,9 +149,8 @@ class GossipTransport implements Libp2pTransport {
     this.#node = null;
     this.#requests.serve(null);
     this.doors.serve(null);
-    this.#relayed?.stop();
-    this.#keeper?.stop();
-    this.#keeper = null;
+    this.#ways?.stop();
+    this.#ways = null;
     await node?.stop();
     this.#isStarted = false;
   }
@@ -176,7 +179,7 @@ class GossipTransport implements Libp2pTransport {
   setRoster(roster: readonly RosterEntry[]): void {
     const before = this.#members.list();
     this.#members.set(parseRoster(this.#selfPeerId, roster));
-    this.#keeper?.setRoster(this.#members.list());
+    this.#ways?.follow();
     for (const { peerId } of before) {
       if (this.#members.peerIds.has(peerId)) continue;
       for (const connection of this.#node?.getConnections(peerIdFromString(peerId)) ?? [])
@@ -252,34 +255,15 @@ class GossipTransport implements Libp2pTransport {
   }
 
   #begin(node: GossipNode): void {
-    const { clock, logger } = this.#options;
+    const { clock, logger, lan } = this.#options;
     for (const channel of CHANNELS) node.services.gossip.subscribe(this.#topic(channel));
-    this.#keeper = new LinkKeeper({
-      selfPeerId: this.#selfPeerId,
-      roster: this.#members.list(),
-      clock,
-      logger,
-      links: {
-        connections: (peerId) => this.#links.connections(peerId),
-        gossiping: () => this.#links.gossiping(),
-        dial: async (peer, signal) => {
-          await node.dial([...peer.addresses], { signal });
-        },
-      },
-    });
     logger.info("transport_started", {
       peerId: this.#selfPeerId,
       addresses: this.listenAddresses().join(" "),
     });
-    this.#relayed = new RelayKeeper({
-      relays: this.#relays,
-      roster: () => [...this.#members.peerIds.keys()],
-      layer: relayLayer(node, this.#links),
-      clock,
-      logger,
-    });
-    this.#keeper.start();
-    this.#relayed.start();
+    const parts = { node, members: this.#members, links: this.#links, relays: this.#relays };
+    this.#ways = new Ways({ ...parts, port: this.doors.port, lan, clock, logger });
+    this.#ways.start();
   }
 
   /** gossipsub drops a neighbour whose frame it cannot read and keeps the connection: useless from then on. */

@@ -1,6 +1,6 @@
 /**
  * Keeps one gossiping link with every gateway of the roster. It looks at the links at a fixed pace: what is away
- * is dialled, with back-off; what is connected but does not gossip is hung up and dialled anew, because gossipsub
+ * or relayed is dialled, with back-off; what is connected but does not gossip is hung up and dialled anew, because gossipsub
  * forgets a neighbour whose stream broke and never opens another one on the same connection.
  */
 import { setMaxListeners } from "node:events";
@@ -26,6 +26,8 @@ export type RosterPeer = { readonly peerId: string; readonly addresses: readonly
 export interface LinkLayer {
   /** @returns open connections with that gateway */
   connections(peerId: string): readonly Pick<Connection, "abort">[];
+  /** @returns true while one of them leads through no relay */
+  isDirect(peerId: string): boolean;
   /** @returns the gateways with which messages pass both ways */
   gossiping(): ReadonlySet<string>;
   /** @throws anything when no address answers */
@@ -45,6 +47,8 @@ type Link = {
   peer: RosterPeer;
   state: "away" | "silent" | "gossiping";
   isDialling: boolean;
+  /** A dial has found a direct way and ended the relayed link. */
+  isLeavingRelay: boolean;
   /** Dials and hang-ups since the link last gossiped; a dial that a gater cuts off afterwards counts too. */
   attempts: number;
   nextDialAtMs: number;
@@ -74,6 +78,7 @@ export class LinkKeeper {
         peer,
         state: "away",
         isDialling: false,
+        isLeavingRelay: false,
         attempts: 0,
         nextDialAtMs: 0,
         silentSinceMs: 0,
@@ -123,7 +128,10 @@ export class LinkKeeper {
   #tendAway(link: Link): void {
     if (link.state === "away") return;
     this.#leave(link);
-    link.nextDialAtMs = this.#nowMs() + this.#headStartMs(link) + backOffMs(link.attempts);
+    if (link.isLeavingRelay) link.attempts = 0;
+    const headStartMs = link.isLeavingRelay ? 0 : this.#headStartMs(link);
+    link.isLeavingRelay = false;
+    link.nextDialAtMs = this.#nowMs() + headStartMs + backOffMs(link.attempts);
   }
 
   #tendGossiping(link: Link): void {
@@ -164,7 +172,7 @@ export class LinkKeeper {
   }
 
   #isDue(link: Link): boolean {
-    const isAway = this.#options.links.connections(link.peer.peerId).length === 0;
+    const isAway = !this.#options.links.isDirect(link.peer.peerId);
     const isOurs = link.peer.addresses.length > 0 && !link.isDialling;
     return isAway && isOurs && this.#nowMs() >= link.nextDialAtMs;
   }
@@ -174,6 +182,7 @@ export class LinkKeeper {
     link.attempts += 1;
     try {
       await this.#options.links.dial(link.peer, this.#abort.signal);
+      link.isLeavingRelay = link.state !== "away" && !this.#options.links.isDirect(link.peer.peerId);
     } catch (error) {
       const reason = error instanceof Error ? error.name : String(error);
       this.#options.logger.debug("peer_dial_failed", {

@@ -22,6 +22,7 @@ export type DoorLineOptions = {
   readonly onFault: (error: unknown) => void;
   readonly listen: readonly Multiaddr[];
   readonly links: PeerLinks;
+  readonly outsideHosts: DoorLine["outsideHosts"];
   /** Opens a connection whatever others there are. */
   readonly dial: (address: Multiaddr, signal: AbortSignal) => Promise<Connection>;
 };
@@ -60,12 +61,18 @@ export class LinkedDoorLine implements DoorLine {
     return { host, calledPort: connection.direction === "outbound" ? tcpPortOf(connection.remoteAddr) : 0 };
   }
 
+  outsideHosts(): readonly string[] {
+    return this.#options.outsideHosts();
+  }
+
   async tryCall(peerId: string, address: string): Promise<boolean> {
     const { dial, clock } = this.#options;
     const abort = new AbortController();
     const cancel = clock.after(CALL_MS, () => abort.abort(new Error("no answer")));
     try {
       const connection = await dial(multiaddr(`${address}/p2p/${peerId}`), abort.signal);
+      // libp2p joins a dial to the same gateway that is under way, whose connection proves nothing and is in use.
+      if (!connection.remoteAddr.toString().startsWith(`${address}/`)) return false;
       await connection.close({ signal: abort.signal }).catch((error: Error) => connection.abort(error));
       return true;
     } catch {

@@ -18,6 +18,8 @@ export type PeerLinks = {
   readonly neighbours: () => ReadonlySet<string>;
   /** @returns those with which messages pass both ways */
   readonly gossiping: () => ReadonlySet<string>;
+  /** @returns true while a connection with that gateway leads through no relay */
+  readonly isDirect: (peerId: string) => boolean;
   /** @returns how the link with that gateway came about; null without one */
   readonly linkWith: (peerId: string) => PeerLink | null;
 };
@@ -46,6 +48,7 @@ export function peerLinks(node: () => GossipNode | null, peerIds: ReadonlyMap<st
     hasStreams,
     neighbours,
     gossiping: () => new Set([...neighbours()].filter((peerId) => hasStreams(peerId))),
+    isDirect: (peerId) => connections(peerId).some((connection) => !linkOf(connection).isRelayed),
     linkWith: (peerId) => {
       const [connection] = connections(peerId);
       return connection === undefined ? null : linkOf(connection);

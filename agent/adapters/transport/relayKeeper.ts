@@ -16,6 +16,10 @@ const FIRST_BACK_OFF_MS = 2_000;
 const MAX_BACK_OFF_MS = 30_000;
 /** How often a gateway with enough ways looks for the neighbours that all prefer: so two halves of a street find each other. */
 const HEAL_MS = 60_000;
+/** A link that has just ended may be making place for a direct one. */
+const DIRECT_FIRST_MS = 3_000;
+/** Calls in a row that fail before a relay is named: one neighbour may be off. */
+const SILENT_CALLS = 3;
 
 /** A configured relay. */
 export type RelayPlace = { readonly peerId: string; readonly address: Multiaddr };
@@ -28,6 +32,8 @@ export interface RelayLayer {
   takePlace(relay: RelayPlace, signal: AbortSignal): Promise<void>;
   /** @throws anything when that gateway has no place there */
   callThrough(relay: RelayPlace, peerId: string, signal: AbortSignal): Promise<void>;
+  /** @returns true while a link with that gateway leads through that relay */
+  leadsTo(relay: RelayPlace, peerId: string): boolean;
   linkWith(peerId: string): PeerLink | null;
 }
 
@@ -47,8 +53,13 @@ export class RelayKeeper {
   readonly #abort = new AbortController();
   /** When a relay or a neighbour may be tried again, and how often it has failed. */
   readonly #failed = new Map<string, { readonly untilMs: number; readonly times: number }>();
-  readonly #busy = new Set<string>();
-  #healAtMs = 0;
+  /** Whom each relay is being asked for: one that stalls holds up no other. */
+  readonly #busy = new Map<RelayPlace, string>();
+  readonly #failedCalls = new Map<RelayPlace, number>();
+  readonly #healAtMs = new Map<RelayPlace, number>();
+  /** Neighbours that are linked, or were a moment ago. */
+  readonly #linkedAtMs = new Map<string, number>();
+  #isOneOwed = false;
   #cancel: Cancel = () => {};
 
   constructor(options: RelayKeeperOptions) {
@@ -58,7 +69,11 @@ export class RelayKeeper {
   /** @returns whether each relay lets others through to this gateway */
   places(): readonly RelayStatus[] {
     const { relays, layer } = this.#options;
-    return relays.map((relay) => ({ address: relay.address.toString(), hasPlace: layer.hasPlace(relay) }));
+    return relays.map((relay) => ({
+      address: relay.address.toString(),
+      hasPlace: layer.hasPlace(relay),
+      isSilent: (this.#failedCalls.get(relay) ?? 0) >= SILENT_CALLS && !this.#carries(relay),
+    }));
   }
 
   start(): void {
@@ -70,54 +85,90 @@ export class RelayKeeper {
     this.#abort.abort();
   }
 
+  /** The ways that there are do not bring this gateway's readings in time: one more link is made. */
+  widen(): void {
+    this.#isOneOwed = true;
+  }
+
   #look(): void {
     if (this.#abort.signal.aborted) return;
     const { relays, layer, clock } = this.#options;
+    this.#noteLost();
     for (const relay of relays) {
+      if (this.#busy.has(relay)) continue;
       if (layer.hasPlace(relay)) this.#linkThrough(relay);
-      else this.#try(relay.peerId, () => layer.takePlace(relay, this.#abort.signal), "relay.place");
+      else if (this.#mayTry(relay, relay.peerId))
+        void this.#try(relay, relay.peerId, "relay.place", layer.takePlace(relay, this.#abort.signal));
     }
     this.#cancel = clock.after(LOOK_MS, () => this.#look());
   }
 
-  #linkThrough(relay: RelayPlace): void {
+  #noteLost(): void {
     const { roster, layer, clock } = this.#options;
+    for (const [peerId, atMs] of this.#linkedAtMs)
+      if (clock.monotonicMs() - atMs >= DIRECT_FIRST_MS) this.#linkedAtMs.delete(peerId);
+    for (const peerId of roster())
+      if (layer.linkWith(peerId) !== null) this.#linkedAtMs.set(peerId, clock.monotonicMs());
+  }
+
+  #linkThrough(relay: RelayPlace): void {
+    const { layer } = this.#options;
+    const called = new Set(this.#busy.values());
+    const next = this.#wantedThrough(relay).find(
+      (peerId) => !called.has(peerId) && this.#mayTry(relay, peerId),
+    );
+    if (next === undefined || this.#linkedAtMs.has(next)) return;
+    void this.#try(relay, next, "relay.link", layer.callThrough(relay, next, this.#abort.signal)).then(
+      (isLinked) => {
+        if (isLinked) this.#isOneOwed = false;
+        this.#failedCalls.set(relay, isLinked ? 0 : (this.#failedCalls.get(relay) ?? 0) + 1);
+      },
+    );
+  }
+
+  /** @returns neighbours of which one is to be called, the best first */
+  #wantedThrough(relay: RelayPlace): readonly string[] {
+    const { roster, relays, layer, clock } = this.#options;
     const preferred = [...roster()].sort();
-    const links = preferred.map((peerId) => layer.linkWith(peerId));
-    const ways = links.filter((link) => link !== null && !link.isNear).length;
-    const isHealing = clock.monotonicMs() >= this.#healAtMs;
-    if (ways >= WAYS && !isHealing) return;
-    if (isHealing) this.#healAtMs = clock.monotonicMs() + HEAL_MS;
-    const away = preferred.filter((_, place) => links[place] === null && (ways < WAYS || place < WAYS));
-    const next = away.find((peerId) => this.#mayTry(peerId));
-    if (next === undefined || this.#busy.size > 0) return;
-    this.#try(next, () => layer.callThrough(relay, next, this.#abort.signal), "relay.link");
+    const isAway = (peerId: string) => layer.linkWith(peerId) === null;
+    const far = preferred.map((peerId) => layer.linkWith(peerId)).filter((link) => link?.isNear === false);
+    // Two links through one relay end together.
+    const apart =
+      far.filter((link) => !link?.isRelayed).length + relays.filter((one) => this.#carries(one)).length;
+    const isShort = far.length < WAYS || this.#isOneOwed || (apart < WAYS && !this.#carries(relay));
+    if (!isShort && clock.monotonicMs() < (this.#healAtMs.get(relay) ?? 0)) return [];
+    this.#healAtMs.set(relay, clock.monotonicMs() + HEAL_MS);
+    return (isShort ? preferred : preferred.slice(0, WAYS)).filter(isAway);
   }
 
-  #mayTry(peerId: string): boolean {
-    return this.#options.clock.monotonicMs() >= (this.#failed.get(peerId)?.untilMs ?? 0);
+  #carries(relay: RelayPlace): boolean {
+    return this.#options.roster().some((peerId) => this.#options.layer.leadsTo(relay, peerId));
   }
 
-  #try(peerId: string, attempt: () => Promise<void>, event: string): void {
-    if (this.#busy.has(peerId) || !this.#mayTry(peerId)) return;
-    this.#busy.add(peerId);
-    const { logger } = this.#options;
-    attempt()
-      .then(() => {
-        this.#failed.delete(peerId);
-        logger.info(event, { peerId });
-      })
-      .catch((error: unknown) => {
-        this.#noteFailed(peerId);
-        const reason = error instanceof Error ? error.message : String(error);
-        logger.debug(`${event}-failed`, { peerId, reason });
-      })
-      .finally(() => this.#busy.delete(peerId));
+  #mayTry(relay: RelayPlace, peerId: string): boolean {
+    return this.#options.clock.monotonicMs() >= (this.#failed.get(relay.peerId + peerId)?.untilMs ?? 0);
   }
 
-  #noteFailed(peerId: string): void {
-    const times = (this.#failed.get(peerId)?.times ?? 0) + 1;
-    const delayMs = Math.min(MAX_BACK_OFF_MS, FIRST_BACK_OFF_MS * 2 ** (times - 1));
-    this.#failed.set(peerId, { untilMs: this.#options.clock.monotonicMs() + delayMs, times });
+  async #try(relay: RelayPlace, peerId: string, event: string, attempt: Promise<void>): Promise<boolean> {
+    const { logger, clock } = this.#options;
+    const key = relay.peerId + peerId;
+    this.#busy.set(relay, peerId);
+    try {
+      await attempt;
+      this.#failed.delete(key);
+      logger.info(event, { peerId });
+      return true;
+    } catch (error) {
+      const times = (this.#failed.get(key)?.times ?? 0) + 1;
+      const delayMs = Math.min(MAX_BACK_OFF_MS, FIRST_BACK_OFF_MS * 2 ** (times - 1));
+      this.#failed.set(key, { untilMs: clock.monotonicMs() + delayMs, times });
+      logger.debug(`${event}-failed`, {
+        peerId,
+        reason: error instanceof Error ? error.message : String(error),
+      });
+      return false;
+    } finally {
+      this.#busy.delete(relay);
+    }
   }
 }

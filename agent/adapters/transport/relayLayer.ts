@@ -28,7 +28,7 @@ export function parseRelays(texts: readonly string[]): readonly RelayPlace[] {
 }
 
 /** @param node running @param links of the node @returns its relays */
-export function relayLayer(node: Libp2p, links: Pick<PeerLinks, "linkWith">): RelayLayer {
+export function relayLayer(node: Libp2p, links: PeerLinks): RelayLayer {
   const circuitOf = ({ peerId }: RelayPlace) => `/p2p/${peerId}/p2p-circuit`;
   const within = (signal: AbortSignal) => AbortSignal.any([signal, AbortSignal.timeout(ATTEMPT_MS)]);
   return {
@@ -45,6 +45,8 @@ export function relayLayer(node: Libp2p, links: Pick<PeerLinks, "linkWith">): Re
     callThrough: async (relay, peerId, signal) => {
       await node.dial(multiaddr(`${relay.address}/p2p-circuit/p2p/${peerId}`), { signal: within(signal) });
     },
+    leadsTo: (relay, peerId) =>
+      links.connections(peerId).some(({ remoteAddr }) => remoteAddr.toString().includes(circuitOf(relay))),
     linkWith: (peerId) => links.linkWith(peerId),
   };
 }

@@ -17,7 +17,7 @@ import {
 import { ENROLMENT_FILE_NAME } from "../../config/ownEnrolment.ts";
 import { isMicrogridId } from "../../core/membership/address.ts";
 import { enrolledMember, FUELS, MEMBER_NAME, METER_ROLES } from "../../core/membership/enrolment.ts";
-import { addressAt, isPublicHost } from "../../core/membership/publicAddress.ts";
+import { addressAt, isPublicAddress } from "../../core/membership/publicAddress.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { usageError } from "../failures/cliError.ts";
 import { faultOfDefinition } from "../options/definitionChoice.ts";
@@ -69,6 +69,7 @@ export function initCommand(dependencies: CliDependencies): Command {
     )
     .option("--address <multiaddr>", "address under which the others reach it; repeat for each", collect)
     .option("--open-port", "let this gateway ask the home's router to open its port to the neighbours")
+    .option("--no-open-port", "never ask the router (default: a question on a terminal, else no)")
     .option("--finish", "go on with the keys of an attempt that was cut short")
     .option("--json", "print the result as JSON")
     .action((flags: InitFlags) => initGateway(flags, dependencies));
@@ -91,19 +92,39 @@ function readMeterSpec(text: string): NewMeter {
 }
 
 async function initGateway(flags: InitFlags, dependencies: CliDependencies): Promise<void> {
-  const plan = planOf(flags.openPort === true ? await withDoor(flags, dependencies) : flags, dependencies);
+  const closed = planOf(flags, dependencies);
+  const openPort = flags.openPort ?? (await saysYesToPort(flags, dependencies));
+  const plan = openPort ? planOf(await withDoor({ ...flags, openPort }, dependencies), dependencies) : closed;
   const made = await makeGateway(plan, dependencies, flags.finish === true ? "finish" : "refuse");
   const next = flags.microgrid === undefined ? nextByCode(plan.directory) : nextByFiles(plan.directory, made);
   tell(made, next, flags.json === true, dependencies);
+}
+
+/** Whoever names addresses has seen to the network, and a script is asked nothing. */
+async function saysYesToPort(
+  { json, address, listen }: InitFlags,
+  { terminal }: CliDependencies,
+): Promise<boolean> {
+  if (terminal.isAttended !== true || json === true || (address ?? listen) !== undefined) return false;
+  terminal.error(
+    "One or two homes of a street have to let the neighbours' gateways in; nothing else uses that port.\n",
+  );
+  const { text } = await terminal.ask("May this gateway ask the router to open it? [y/N] ", "shown");
+  return /^y(es)?$/i.test(text.trim());
 }
 
 /** A new neighbour needs one home that it can call: so the address that the router has at this moment is enrolled, too. */
 async function withDoor(flags: InitFlags, { terminal, openPort }: CliDependencies): Promise<InitFlags> {
   const port = Number(/\/tcp\/(\d+)$/.exec(flags.listen?.[0] ?? DEFAULT_LISTEN)?.[1]);
   const opened = await openPort(port);
-  const host = opened?.externalHost ?? "";
-  if (opened !== null && isPublicHost(host))
-    return { ...flags, address: [...(flags.address ?? []), addressAt(host, opened.externalPort)] };
+  const found =
+    opened === null
+      ? []
+      : [
+          addressAt(opened.ipv6Host ?? "", port),
+          addressAt(opened.externalHost ?? "", opened.externalPort),
+        ].filter(isPublicAddress);
+  if (found.length > 0) return { ...flags, address: [...new Set([...(flags.address ?? []), ...found])] };
   const why = opened === null ? "the router opened no port" : "the router has no address of its own outside";
   terminal.error(`edso: ${why}: docs/routers.md says what helps\n`);
   return flags;

@@ -1,4 +1,5 @@
 /** What a command writes to and is interrupted by: the process's streams and signals, or a test's. */
+import { isatty } from "node:tty";
 import { type Answer, askOn, type Echo } from "./question.ts";
 
 /** Signals that stop the agent; the last one comes when its terminal closes. */
@@ -8,6 +9,8 @@ export type StopSignal = "SIGINT" | "SIGTERM" | "SIGHUP";
 export interface Terminal {
   /** Whether stdout is a terminal. */
   readonly isTerminal: boolean;
+  /** Whether a person can be asked what nobody has to answer: all three streams are terminals. */
+  readonly isAttended?: boolean;
   /** Whether escape codes are wanted on stdout. */
   readonly hasColour: boolean;
   out(text: string): void;
@@ -32,6 +35,7 @@ export function processTerminal(env: Readonly<Record<string, string | undefined>
   const isTerminal = stdout.isTTY === true;
   return {
     isTerminal,
+    isAttended: [0, 1, 2].every(isatty),
     hasColour: isTerminal && (env.NO_COLOR ?? "") === "" && env.TERM !== "dumb",
     out: (text) => void stdout.write(text),
     error: (text) => void stderr.write(text),

@@ -25,12 +25,12 @@ export type DoorRecord = {
 export type SignedDoorRecord = { readonly record: DoorRecord; readonly signature: Uint8Array };
 
 /** Codes a record is refused with. */
-export type DoorRecordRefusal = "DOOR_UNKNOWN_MEMBER" | "DOOR_ADDRESS_PRIVATE" | "BAD_SIGNATURE";
+export type DoorRecordRefusal = "DOOR_UNKNOWN_MEMBER" | "DOOR_ADDRESS_PRIVATE" | "DOOR_RECORD_FORGED";
 
 /** Addresses of one gateway: two families, each with a second connection. */
 export const MAX_DOOR_ADDRESSES = 4;
 /** Longest address: IPv6 in full. */
-const MAX_ADDRESS_CHARACTERS = 64;
+export const MAX_ADDRESS_CHARACTERS = 64;
 
 /** @param signed a record @returns its place in a message */
 export function cborDoorRecord({ record, signature }: SignedDoorRecord): Cbor {
@@ -68,7 +68,7 @@ export function judgeDoorRecord(
   if (!record.addresses.every(isPublicAddress)) return reject("DOOR_ADDRESS_PRIVATE", member.name);
   return verify(member.publicKey, doorSignBytes(record, roster), signature)
     ? accept(signed)
-    : reject("BAD_SIGNATURE", member.name);
+    : reject("DOOR_RECORD_FORGED", member.name);
 }
 
 function cborRecord({ member, counter, addresses }: DoorRecord): readonly Cbor[] {

@@ -6,7 +6,12 @@
 import { equalBytes } from "../bytes.ts";
 import { bytes, count, type DecodeRefusal, decode, encode, list, oneOf, text, tuple } from "../codec.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../membership/address.ts";
-import { cborDoorRecord, doorRecord, type SignedDoorRecord } from "../membership/doorRecord.ts";
+import {
+  cborDoorRecord,
+  doorRecord,
+  MAX_ADDRESS_CHARACTERS,
+  type SignedDoorRecord,
+} from "../membership/doorRecord.ts";
 import type { Roster } from "../membership/roster.ts";
 import { accept, reject, type Verdict } from "../verdict.ts";
 import { CHAIN_MARK_BYTES, chainMark } from "./chainMark.ts";
@@ -23,8 +28,8 @@ export type DoorNews = {
   readonly seenHost: string;
   /** Port on it under which this side has called the other; 0 when it has not. */
   readonly calledPort: number;
-  /** Port under which this side would like to be called, to learn whether that works; 0 for none. */
-  readonly callMeAt: number;
+  /** Multiaddress under which this side would like to be called, to learn whether that works; in the answer the same, if it did. Empty for none. */
+  readonly callMeAt: string;
 };
 
 /** Records of one message; more come with the next. */
@@ -45,7 +50,7 @@ const decoder = tuple(
   list(memberDecoder, MAX_MEMBERS),
   text(MAX_HOST_CHARACTERS),
   port,
-  port,
+  text(MAX_ADDRESS_CHARACTERS),
 );
 
 /** @param news of this side @param roster of the street @returns its bytes */

@@ -5,9 +5,8 @@ import type { OpenedPort, Router } from "../../ports/router.ts";
 
 /** How long a router keeps it without being asked again, so that a gateway that is gone leaves no hole. */
 const LEASE_SECONDS = 3_600;
-const RENEW_MS = 1_200_000;
-/** A router that starts together with the gateway answers later. */
-const RETRY_MS = 60_000;
+/** A router that restarts forgets the port, and one with a new address tells only when asked. None of it leaves the home. */
+const RENEW_MS = 60_000;
 
 /** What it is made of. */
 export type OpenPortModules = {
@@ -58,9 +57,6 @@ export class OpenPort {
         externalPort: opened?.externalPort ?? null,
         by: opened?.by ?? null,
       });
-    this.#cancel = this.#modules.clock.after(
-      opened === null ? RETRY_MS : RENEW_MS,
-      () => void this.#keep(router, port),
-    );
+    this.#cancel = this.#modules.clock.after(RENEW_MS, () => void this.#keep(router, port));
   }
 }

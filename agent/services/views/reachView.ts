@@ -4,18 +4,24 @@ import { isPublicHost } from "../../core/membership/publicAddress.ts";
 import type { OpenedPort } from "../../ports/router.ts";
 import type { PeerStatus, RelayStatus } from "../../ports/transport.ts";
 
+/** What a gateway knows of its own ways. */
+export type DoorState = {
+  /** A neighbour has called this gateway from outside. */
+  readonly isProven: boolean;
+  /** What the router says it has opened; null for nothing. */
+  readonly opened: OpenedPort | null;
+  readonly isRouterAsked?: boolean;
+  readonly areReadingsLate?: boolean;
+};
+
 /** What it is told from. */
 export type ReachFacts = {
   readonly peers: readonly PeerStatus[];
   /** @returns the neighbour's name, for people */
   readonly nameOf: (peerId: string) => string;
-  readonly door: {
-    /** A neighbour has called this gateway from outside. */
-    readonly isProven: boolean;
-    readonly opened: OpenedPort | null;
-  };
+  readonly door: DoorState;
   readonly relays: readonly RelayStatus[];
-  /** Other members that say where they can be called. */
+  /** Other members that are connected and say where they can be called. */
   readonly otherDoors: number;
 };
 
@@ -25,28 +31,47 @@ const HOW = "docs/routers.md says how";
 
 /** @param facts of one moment @returns the most important first; nothing in a street of one */
 export function reachView(facts: ReachFacts): readonly ReachView[] {
-  return facts.peers.length === 0 ? [] : [...linkView(facts), ...relayView(facts)];
+  if (facts.peers.length === 0) return [];
+  const late = facts.door.areReadingsLate ? [READINGS_LATE] : [];
+  return [...linkView(facts), ...routerView(facts), ...relayView(facts), ...late];
 }
 
-function linkView({ peers, nameOf, door, otherDoors }: ReachFacts): readonly ReachView[] {
+function linkView(facts: ReachFacts): readonly ReachView[] {
+  const { peers, otherDoors } = facts;
   const connected = peers.filter((peer) => peer.connected);
   if (connected.length === 0) return [NOBODY];
-  const far = connected.filter(({ link }) => link !== undefined && link !== null && !link.isNear);
-  const isCalled = far.some(({ link }) => link?.direction === "inbound" && !link.isRelayed);
-  if (door.isProven || isCalled) return [OPEN, ...(otherDoors === 0 && peers.length > 1 ? [ONLY_DOOR] : [])];
+  const isOnly = otherDoors + workingRelays(facts) === 0 && peers.length > 1;
+  if (isDoor(facts)) return isOnly ? [OPEN, ONLY_DOOR] : [OPEN];
+  const far = connected.filter(({ link }) => link?.isNear === false);
   if (connected.length === peers.length && !far.some(({ link }) => link?.isRelayed))
     return [says("REACH_ALL", "This gateway is connected with every neighbour.")];
-  const others = far.length === 0 ? [NEAR_ONLY] : throughOthers(far, peers.length + 1, nameOf);
-  if (door.opened === null) return others;
-  const { externalHost } = door.opened;
-  return [...others, externalHost === null || isPublicHost(externalHost) ? PORT_SILENT : SHARED_ADDRESS];
+  return far.length === 0 ? [NEAR_ONLY] : throughOthers(far, facts);
+}
+
+function isDoor({ peers, door }: ReachFacts): boolean {
+  const isCaller = ({ connected, link }: PeerStatus) =>
+    connected && link?.direction === "inbound" && !link.isNear && !link.isRelayed;
+  return door.isProven || peers.some(isCaller);
+}
+
+function workingRelays({ relays }: ReachFacts): number {
+  return relays.filter(({ hasPlace, isSilent }) => hasPlace && !isSilent).length;
+}
+
+/** Why the owner's yes has made no door; a street on one network needs none. */
+function routerView(facts: ReachFacts): readonly ReachView[] {
+  const { opened, isRouterAsked } = facts.door;
+  if (isDoor(facts) || facts.peers.every(({ link }) => link?.isNear)) return [];
+  if (opened === null) return isRouterAsked ? [PORT_REFUSED] : [];
+  const { externalHost, ipv6Host } = opened;
+  const isShared = externalHost !== null && !isPublicHost(externalHost) && ipv6Host === undefined;
+  return [isShared ? SHARED_ADDRESS : PORT_SILENT];
 }
 
 /** A relay that is there and passes nothing on is worse than none, and looks like one that works. */
-function relayView({ peers, relays }: ReachFacts): readonly ReachView[] {
-  const isNobodyReached = !peers.some(({ connected }) => connected);
-  return relays.flatMap(({ address, hasPlace }): readonly ReachView[] => {
-    if (hasPlace && !isNobodyReached) return [];
+function relayView({ relays }: ReachFacts): readonly ReachView[] {
+  return relays.flatMap(({ address, hasPlace, isSilent }): readonly ReachView[] => {
+    if (hasPlace && !isSilent) return [];
     const next = `ask whoever runs it, or name another relay: ${HOW}`;
     return hasPlace
       ? [{ code: "REACH_RELAY_SILENT", says: `The relay ${address} answers, but passes nothing on.`, next }]
@@ -78,6 +103,18 @@ const PORT_SILENT: ReachView = {
   next: `look into the router whether port and firewall are open: ${HOW}`,
 };
 
+const PORT_REFUSED: ReachView = {
+  code: "REACH_PORT_REFUSED",
+  says: "The router was asked to open a port, and has not.",
+  next: `allow it in the router for this device; behind a second router another home has to be the door: ${HOW}`,
+};
+
+const READINGS_LATE: ReachView = {
+  code: "REACH_READINGS_LATE",
+  says: "The last blocks lack this gateway's readings: they reach the street late or never.",
+  next: `check its clock; else the street needs another door or relay: ${HOW}`,
+};
+
 const SHARED_ADDRESS: ReachView = {
   code: "REACH_SHARED_ADDRESS",
   says: "The router opens its port, but has no address of its own outside: another router stands before it.",
@@ -90,11 +127,8 @@ const NEAR_ONLY: ReachView = {
   next: `one home of the street has to allow a port, or the street needs a relay: ${HOW}`,
 };
 
-function throughOthers(
-  far: readonly PeerStatus[],
-  gateways: number,
-  nameOf: ReachFacts["nameOf"],
-): readonly ReachView[] {
+function throughOthers(far: readonly PeerStatus[], facts: ReachFacts): readonly ReachView[] {
+  const { peers, nameOf } = facts;
   const doors = far.filter(({ link }) => link?.isRelayed === false).map(({ peerId }) => nameOf(peerId));
   const ways = [...doors, ...(doors.length < far.length ? ["the relay"] : [])];
   const through = says(
@@ -102,7 +136,13 @@ function throughOthers(
     `Nobody outside can reach this gateway; it talks through ${listed(ways)}.`,
   );
   const [only] = ways;
-  if (ways.length > 1 || gateways < FEWEST_WITH_DOOR || only === undefined) return [through];
+  if (
+    ways.length > 1 ||
+    doors.length + workingRelays(facts) > 1 ||
+    peers.length + 1 < FEWEST_WITH_DOOR ||
+    only === undefined
+  )
+    return [through];
   const text = `Without ${only} the street waits: nothing else in it can be reached from outside.`;
   return [through, { code: "REACH_ONE_DOOR", says: text, next: `one more home should allow a port: ${HOW}` }];
 }

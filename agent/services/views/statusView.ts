@@ -106,12 +106,16 @@ function votersInReach({ self, transport, presence }: StatusFacts, { roster }: L
   ).length;
 }
 
-function reachOf({ self, transport, addressBook, door }: StatusFacts, { roster }: LedgerContext) {
+function reachOf({ transport, addressBook, door }: StatusFacts, { roster }: LedgerContext) {
   const nameOf = (peerId: string) => roster.members.find((one) => one.peerId === peerId)?.name ?? peerId;
-  const others = addressBook.all().filter(({ record }) => record.member !== self.id);
+  const peers = transport.peers();
+  const direct = new Set(peers.flatMap(({ peerId, link }) => (link?.isRelayed === false ? [peerId] : [])));
+  const others = addressBook
+    .all()
+    .filter(({ record }) => direct.has(roster.byId.get(record.member)?.peerId ?? ""));
   const otherDoors = others.filter(({ record }) => record.addresses.length > 0).length;
   const relays = transport.relays?.() ?? [];
-  return reachView({ peers: transport.peers(), nameOf, door, otherDoors, relays });
+  return reachView({ peers, nameOf, door, otherDoors, relays });
 }
 
 /** Why a gateway that could vote has no vote; null for a voter. */

@@ -17,6 +17,7 @@ function scene(names: readonly string[], self = "m", addresses = SOMEWHERE) {
   let answers: "never" | "refuses" | "connects" = "refuses";
   const links: LinkLayer = {
     connections: (peerId) => (open.has(peerId) ? [{ abort: () => void open.delete(peerId) }] : []),
+    isDirect: (peerId) => open.has(peerId),
     gossiping: () => gossiping,
     dial: async ({ peerId }, signal) => {
       dials.push({ peerId, atMs: clock.monotonicMs() });

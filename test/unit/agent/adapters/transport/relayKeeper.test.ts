@@ -11,11 +11,12 @@ const test = suite("RelayKeeper");
 const RELAY = { peerId: "relay", address: multiaddr("/ip4/192.0.2.1/tcp/4001") };
 const DIRECT: PeerLink = { direction: "outbound", isNear: false, isRelayed: false };
 
-function scene(roster: readonly string[], direct: readonly string[] = []) {
+function scene(roster: readonly string[], direct: readonly string[] = [], relays = [RELAY]) {
   const clock = new FakeClock();
   const links = new Map<string, PeerLink>(direct.map((peerId) => [peerId, DIRECT]));
   const calls: string[] = [];
   const away = new Set<string>();
+  const through = new Map<string, string>();
   let hasPlace = false;
   const layer: RelayLayer = {
     hasPlace: () => hasPlace,
@@ -24,19 +25,21 @@ function scene(roster: readonly string[], direct: readonly string[] = []) {
       if (away.has("relay")) throw new Error("away");
       hasPlace = true;
     },
-    callThrough: async (_, peerId) => {
+    callThrough: async (relay, peerId) => {
       calls.push(peerId);
-      if (away.has(peerId)) throw new Error("no reservation");
+      if (away.has(peerId) || away.has(relay.peerId)) throw new Error("no reservation");
+      through.set(peerId, relay.peerId);
       links.set(peerId, { ...DIRECT, isRelayed: true });
     },
+    leadsTo: (relay, peerId) => links.has(peerId) && through.get(peerId) === relay.peerId,
     linkWith: (peerId) => links.get(peerId) ?? null,
   };
-  const keeper = new RelayKeeper({ relays: [RELAY], roster: () => roster, layer, clock, logger: eventLog() });
+  const keeper = new RelayKeeper({ relays, roster: () => roster, layer, clock, logger: eventLog() });
   const restart = () => {
     hasPlace = false;
     links.clear();
   };
-  return { clock, calls, away, keeper, restart, links };
+  return { clock, calls, away, keeper, restart, links, through };
 }
 
 test("links with the same two neighbours as everybody, not with all", async () => {
@@ -82,6 +85,41 @@ test("finds a relay that starts last, or again", async () => {
   restart();
   await clock.advance(5_000);
   assert.is(links.size, 2);
+  keeper.stop();
+});
+
+test("makes one more link each time that the others do not bring its readings", async () => {
+  const { clock, keeper, links } = scene(["a", "b", "c", "d"]);
+  keeper.start();
+  await clock.advance(10_000);
+  keeper.widen();
+  await clock.advance(10_000);
+  assert.equal([...links.keys()], ["a", "b", "c"]);
+  keeper.stop();
+});
+
+test("passes a relay by that forwards nothing, names it, and links through it once it does", async () => {
+  const { clock, keeper, away, through } = scene(["a", "b", "c"], [], [{ ...RELAY, peerId: "mute" }, RELAY]);
+  const silent = () => keeper.places().map(({ isSilent }) => isSilent);
+  away.add("mute");
+  keeper.start();
+  await clock.advance(20_000);
+  assert.equal(
+    [[...through.values()], silent()],
+    [
+      ["relay", "relay"],
+      [true, false],
+    ],
+  );
+  away.clear();
+  await clock.advance(35_000);
+  assert.equal(
+    [[...through.values()], silent()],
+    [
+      ["relay", "relay", "mute"],
+      [false, false],
+    ],
+  );
   keeper.stop();
 });
 

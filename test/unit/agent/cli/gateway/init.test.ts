@@ -104,6 +104,29 @@ init("enrols the address outside when the router opens its port, and only a publ
     });
 });
 
+init("asks a person once about the port, a script never, and the router only after a yes", async () => {
+  for (const [answers, flags, questions, isOpen] of [
+    [["y"], [], 1, true],
+    [[""], [], 1, false],
+    [["y"], ["--no-open-port"], 0, false],
+    [["y"], ["--json"], 0, false],
+    ["y", [], 0, false],
+  ] as const)
+    await withTemporaryDirectory(async (root) => {
+      const data = join(root, "dep1");
+      const asked = { person: 0, router: 0 };
+      const openPort = async () => {
+        asked.router += 1;
+        return { externalPort: 4001, externalHost: null, by: "pcp" as const, ipv6Host: "2001:db8::10" };
+      };
+      const onQuestion = () => void asked.person++;
+      await edso([...initArgs("dep1", data), ...flags], { isTerminal: true, answers, onQuestion, openPort });
+      assert.equal(asked, { person: questions, router: Number(isOpen) });
+      assert.is(loadConfig(join(data, "edso.yaml"), {}).openPort, isOpen);
+      assert.equal((await enrolled(data)).body.addresses, isOpen ? ["/ip6/2001:db8::10/tcp/4001"] : []);
+    });
+});
+
 init("never overwrites keys, configuration or enrolment", async () => {
   for (const name of ["keys/ledger.key", "edso.yaml", "enrolment.cbor", "edso.schema.json"]) {
     await withTemporaryDirectory(async (root) => {

@@ -53,7 +53,7 @@ test("takes what a member signed, and only what is newer", () => {
 
 test("refuses an address announced for another's key, or inside somebody's home", () => {
   const book = scene().open();
-  assert.is(codeOf(book.take(recordOf("dep1", 5, HERE, "dep2"))), "BAD_SIGNATURE");
+  assert.is(codeOf(book.take(recordOf("dep1", 5, HERE, "dep2"))), "DOOR_RECORD_FORGED");
   assert.is(codeOf(book.take(recordOf("dep1", 5, "/ip4/192.168.1.1/tcp/80"))), "DOOR_ADDRESS_PRIVATE");
   assert.equal(book.all(), []);
 });

@@ -1,8 +1,10 @@
 /** Gateways that tell each other where they can be called, on lines whose addresses the test changes. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { doorSignBytes } from "../../../../../agent/core/membership/doorRecord.ts";
 import { signMessage } from "../../../../../agent/core/signature.ts";
 import { unixMs } from "../../../../../agent/core/units.ts";
+import { type DoorNews, encodeDoorNews } from "../../../../../agent/core/wire/doorNews.ts";
 import type { PeerRequest, RequestHandler, Transport } from "../../../../../agent/ports/transport.ts";
 import { AddressBook } from "../../../../../agent/services/exchange/addressBook.ts";
 import { type DoorModules, DoorService } from "../../../../../agent/services/exchange/doors.ts";
@@ -15,7 +17,7 @@ import { secretKeyOf } from "../../../../support/memoryStreet.ts";
 const test = suite("doors");
 const context = testContext(3);
 
-type Line = { host: string; isOpen: boolean };
+type Line = { host: string; isOpen: boolean; isRelayed?: boolean };
 type Gateway = {
   readonly peerId: string;
   readonly line: Line;
@@ -23,6 +25,7 @@ type Gateway = {
   readonly presence: DoorModules["presence"];
   readonly refused: string[];
   handler: RequestHandler | null;
+  service?: DoorService;
 };
 
 /** @param calls who has called whom, by name */
@@ -49,9 +52,11 @@ function street(lines: Readonly<Record<string, Line>>, calls: readonly (readonly
         return (await gateways.get(nameOf(asked))?.handler?.(request)) ?? new Uint8Array();
       },
       seen: (other) => {
+        if (line.isRelayed || lines[nameOf(other)]?.isRelayed) return null;
         const host = lines[nameOf(other)]?.host ?? "";
         return { host, calledPort: linked(name, nameOf(other))?.[0] === name ? 4001 : 0 };
       },
+      outsideHosts: () => (line.isRelayed ? [line.host] : []),
       tryCall: async (other, address) => {
         tried.push(`${nameOf(other)} at ${address}`);
         const called = lines[nameOf(other)];
@@ -66,7 +71,7 @@ function street(lines: Readonly<Record<string, Line>>, calls: readonly (readonly
         const link = { direction, isNear: false, isRelayed: false };
         return [{ peerId: `peer-${other}`, connected: true, addresses: [], link }];
       });
-    new DoorService({
+    gateway.service = new DoorService({
       self: memberNamed(context, name).id,
       ledger: { next: context },
       transport: { peers, doors },
@@ -78,7 +83,8 @@ function street(lines: Readonly<Record<string, Line>>, calls: readonly (readonly
       logger: eventLog(),
       refusals: { note: (code) => void gateway.refused.push(code), counts: () => [] },
       onFault: (error) => assert.unreachable(String(error)),
-    }).start();
+    });
+    gateway.service.start();
   }
   const at = (name: string) => gateways.get(name) ?? assert.unreachable();
   const seenFrom = (name: string, other: string) =>
@@ -115,7 +121,7 @@ test("a gateway that called is called back before it counts as a door", async ()
   assert.equal(seenFrom("dep2", "dep3"), []);
 });
 
-test("a new address is known to all within seconds", async () => {
+test("a new address is known to all after the next exchange", async () => {
   const lines = { ...behindRouters(), dep2: { host: "44.128.2.2", isOpen: true } };
   const { clock, seenFrom } = street(lines, [
     ["dep2", "dep1"],
@@ -150,5 +156,50 @@ test("refuses what is no news, by code", async () => {
   assert.is(await at("dep1").handler?.({ peerId: "peer-dep2", bytes: Uint8Array.of(0xff) }), null);
   assert.equal(at("dep1").refused, ["NOT_CBOR"]);
 });
+
+test("a door that is linked through a relay alone is found, and found again when it moves", async () => {
+  const lines = { ...behindRouters(), dep1: { host: "44.128.1.2", isOpen: true, isRelayed: true } };
+  const { clock, seenFrom } = street(lines, [["dep1", "dep2"]]);
+  for (const host of ["44.128.1.2", "44.128.1.3"]) {
+    lines.dep1.host = host;
+    await clock.advance(10_000);
+    assert.equal(seenFrom("dep2", "dep1"), [`/ip4/${host}/tcp/4001`]);
+  }
+});
+
+test("a door stays one while it is open, and no longer", async () => {
+  const lines = behindRouters();
+  const { clock, at } = street(lines, [["dep1", "dep2"]]);
+  for (const isOpen of [true, false]) {
+    lines.dep1.isOpen = isOpen;
+    await clock.advance(3_600_000);
+    assert.is(at("dep1").service?.isDoor, isOpen);
+  }
+});
+
+test("calls back a few times, and never into a home", async () => {
+  const { at, tried } = street(behindRouters(), []);
+  await tell(at("dep1"), { callMeAt: "/ip4/192.168.1.1/tcp/80" });
+  assert.equal([tried, at("dep1").refused], [[], ["DOOR_ADDRESS_PRIVATE"]]);
+  for (let port = 1; port < 20; port += 1)
+    await tell(at("dep1"), { callMeAt: `/ip4/44.128.2.2/tcp/${port}` });
+  assert.is(tried.length, 6);
+});
+
+test("counts a record for another's key, inside a home, or one too many, for status to name", async () => {
+  const { at } = street(behindRouters(), []);
+  const signed = (counter: number, host = "44.128.2.2", signer = "dep2") => {
+    const record = { member: memberNamed(context, "dep2").id, counter, addresses: [`/ip4/${host}/tcp/4001`] };
+    return { record, signature: signMessage(secretKeyOf(signer), doorSignBytes(record, context.roster)) };
+  };
+  const often = [1, 1, 2, 3, 4].map((counter) => signed(counter));
+  await tell(at("dep1"), { records: [signed(1, "44.128.3.2", "dep3"), signed(1, "10.0.0.1"), ...often] });
+  assert.equal(at("dep1").refused, ["DOOR_RECORD_FORGED", "DOOR_ADDRESS_PRIVATE", "DOOR_RECORD_TOO_OFTEN"]);
+});
+
+async function tell({ handler }: Gateway, news: Partial<DoorNews>): Promise<void> {
+  const none = { records: [], known: new Map(), connected: [], seenHost: "", calledPort: 0, callMeAt: "" };
+  await handler?.({ peerId: "peer-dep2", bytes: encodeDoorNews({ ...none, ...news }, context.roster) });
+}
 
 test.run();

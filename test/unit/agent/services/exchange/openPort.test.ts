@@ -25,11 +25,11 @@ function scene() {
   return { clock, orders, router, refuse, modules: { clock, logger: eventLog(), port: 4001 } };
 }
 
-test("is asked for again long before the lease ends, and given back", async () => {
+test("is asked for again each minute, and given back", async () => {
   const { clock, orders, router, modules } = scene();
   const port = new OpenPort({ ...modules, router });
   port.start();
-  await clock.advance(1_200_000);
+  await clock.advance(60_000);
   assert.is(port.opened?.externalPort, 4001);
   await port.stop();
   await clock.advance(10_000_000);

@@ -57,12 +57,26 @@ test("tells the only door that the street hangs on it", () => {
 });
 
 test("names a relay that is away, and one that passes nothing on", () => {
-  const codes = (links: readonly (PeerLink | null)[], hasPlace: boolean) =>
-    viewOf(links, undefined, 1, [{ address: "/ip4/44.128.9.9/tcp/4001", hasPlace }]).map(({ code }) => code);
+  const codes = (links: readonly (PeerLink | null)[], hasPlace: boolean, isSilent = false) =>
+    viewOf(links, undefined, 1, [{ address: "/ip4/44.128.9.9/tcp/4001", hasPlace, isSilent }]).map(
+      ({ code }) => code,
+    );
   assert.equal(codes([null, null], false), ["REACH_NOBODY", "REACH_RELAY_AWAY"]);
-  assert.equal(codes([null, null], true), ["REACH_NOBODY", "REACH_RELAY_SILENT"]);
+  assert.equal(codes([null, null], true, true), ["REACH_NOBODY", "REACH_RELAY_SILENT"]);
+  assert.equal(codes([CALLS, null], true, true), ["REACH_THROUGH", "REACH_ONE_DOOR", "REACH_RELAY_SILENT"]);
   assert.equal(codes([CALLS, CALLS, null], false), ["REACH_THROUGH", "REACH_RELAY_AWAY"]);
   assert.equal(codes([RELAYED, CALLS, null], true), ["REACH_THROUGH"]);
+});
+
+test("does not tell a door beside a relay that the street hangs on it", () => {
+  const relay = { address: "/ip4/44.128.9.9/tcp/4001", hasPlace: true, isSilent: false };
+  assert.is(viewOf([CALLED, CALLED], undefined, 0, [relay]).length, 1);
+});
+
+test("names a router that opens nothing, also where nobody is reached, and readings that come late", () => {
+  const door = { isProven: false, opened: null, isRouterAsked: true, areReadingsLate: true };
+  const codes = viewOf([null, null], door).map(({ code }) => code);
+  assert.equal(codes, ["REACH_NOBODY", "REACH_PORT_REFUSED", "REACH_READINGS_LATE"]);
 });
 
 function viewOf(

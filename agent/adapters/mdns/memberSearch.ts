@@ -1,0 +1,115 @@
+/**
+ * Members of a street ask for each other by multicast DNS: one SRV question for each that is wanted, which that one
+ * alone answers. A street whose gateways are all connected says nothing.
+ *
+ * @source RFC 6762 §5.2, §6
+ */
+import { createHash } from "node:crypto";
+import { Bonjour } from "bonjour-service";
+import { addressAt } from "../../core/membership/publicAddress.ts";
+import type { Cancel, Clock } from "../../ports/clock.ts";
+import type { Lan, LanSearch } from "../../ports/lan.ts";
+import { type MdnsAnswer, portOf } from "./waitingGateways.ts";
+
+/** Between two looks at who is wanted; enrolled addresses have had their turn by then. */
+const LOOK_MS = 8_000;
+/** Between two questions for those that live elsewhere. One that starts here asks by itself. */
+const MAX_PAUSE_MS = 900_000;
+/** What fits into one Ethernet frame. */
+const QUESTIONS_A_PACKET = 24;
+const ANSWER_GAP_MS = 1_000;
+const TTL_SECONDS = 120;
+/** @source RFC 1918 §3 */
+const HOME_HOST = /^(10|172\.(1[6-9]|2\d|3[01])|192\.168)\./;
+
+type Question = { readonly name: string; readonly type: string };
+type Packet = MdnsAnswer & { readonly questions?: readonly Question[] };
+
+/** What of the library's socket is used; its types do not name it. */
+export type SearchSocket = {
+  on(event: string, listener: (packet: Packet, from: { readonly address: string }) => void): void;
+  query(packet: Packet): void;
+  respond(packet: Packet): void;
+  destroy(): void;
+};
+
+/** @param clock that wakes it @param onFault told what the network complains of @returns the network of the default route */
+export function mdnsLan(clock: Clock, onFault: (error: unknown) => void): Lan {
+  return (search) => {
+    const { mdns } = (new Bonjour({}, onFault) as unknown as { server: { mdns: SearchSocket } }).server;
+    mdns.on("error", onFault);
+    const members = new MemberSearch(search, mdns, clock);
+    members.start();
+    return () => members.stop();
+  };
+}
+
+/** Owns the socket. */
+export class MemberSearch {
+  readonly #search: LanSearch;
+  readonly #socket: SearchSocket;
+  readonly #clock: Clock;
+  /** PeerIds by the names that were asked for and not answered: one answer counts for each question. */
+  #open = new Map<unknown, string>();
+  #wanted: ReadonlySet<string> = new Set();
+  #pauseMs = LOOK_MS;
+  #askAtMs = 0;
+  #answerAtMs = 0;
+  #cancel: Cancel = () => {};
+
+  constructor(search: LanSearch, socket: SearchSocket, clock: Clock) {
+    this.#search = search;
+    this.#socket = socket;
+    this.#clock = clock;
+  }
+
+  start(): void {
+    const name = nameOf(this.#search.selfPeerId);
+    this.#socket.on("query", ({ questions = [] }, { address }) => {
+      if (HOME_HOST.test(address) && questions.some((question) => question.name === name)) this.#answer(name);
+    });
+    this.#socket.on("response", (packet, { address }) => {
+      if (HOME_HOST.test(address)) this.#hear(packet, address);
+    });
+    this.#cancel = this.#clock.after(LOOK_MS, () => this.#look());
+  }
+
+  stop(): void {
+    this.#cancel();
+    this.#socket.destroy();
+  }
+
+  #look(): void {
+    this.#cancel = this.#clock.after(LOOK_MS, () => this.#look());
+    const wanted = this.#search.wanted();
+    const hasLostOne = wanted.some((peerId) => !this.#wanted.has(peerId));
+    this.#wanted = new Set(wanted);
+    if (!hasLostOne && this.#clock.monotonicMs() < this.#askAtMs) return;
+    this.#pauseMs = hasLostOne ? LOOK_MS : Math.min(MAX_PAUSE_MS, 2 * this.#pauseMs);
+    this.#askAtMs = this.#clock.monotonicMs() + this.#pauseMs;
+    this.#open = new Map(wanted.map((peerId) => [nameOf(peerId), peerId]));
+    const questions = wanted.map((peerId) => ({ name: nameOf(peerId), type: "SRV" }));
+    while (questions.length > 0) this.#socket.query({ questions: questions.splice(0, QUESTIONS_A_PACKET) });
+  }
+
+  #answer(name: string): void {
+    if (this.#clock.monotonicMs() < this.#answerAtMs) return;
+    this.#answerAtMs = this.#clock.monotonicMs() + ANSWER_GAP_MS;
+    const data = { port: this.#search.port, target: name };
+    this.#socket.respond({ answers: [{ name, type: "SRV", ttl: TTL_SECONDS, data }] });
+  }
+
+  /** Only whoever answered is called, so that nobody can have others called. */
+  #hear({ answers = [] }: Packet, host: string): void {
+    for (const { name, data } of answers) {
+      const [peerId, port] = [this.#open.get(name), portOf(data)];
+      if (peerId === undefined || port === null) continue;
+      this.#open.delete(name);
+      this.#search.onFound(peerId, addressAt(host, port));
+    }
+  }
+}
+
+function nameOf(peerId: string): string {
+  return `${createHash("sha256").update(peerId).digest("hex").slice(0, 16)}._edso-member._tcp.local`;
+}

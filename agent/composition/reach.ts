@@ -1,0 +1,30 @@
+/** What lets neighbours reach a gateway, as far as its configuration allows it. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { mdnsLan } from "../adapters/mdns/memberSearch.ts";
+import { homeRouter } from "../adapters/router/homeRouter.ts";
+import { addressFile } from "../adapters/transport/addressFile.ts";
+import type { Config } from "../config/schema.ts";
+import type { Clock } from "../ports/clock.ts";
+import type { Logger } from "../ports/logger.ts";
+
+const ANY_IPV4 = "/ip4/0.0.0.0/";
+
+/** The router is asked only where the owner has said yes. */
+export function doorsOf({ openPort, dataDirectory }: Config) {
+  const addressStore = addressFile(join(dataDirectory, "addresses.cbor"));
+  return openPort ? { addressStore, router: homeRouter() } : { addressStore };
+}
+
+/** A gateway that listens on every address looks for members on its network, and with the owner's yes listens on IPv6, too. */
+export function waysOf({ listen, relays, openPort }: Config, clock: Clock, logger: Logger) {
+  const everywhere = listen.find((address) => address.startsWith(ANY_IPV4));
+  if (everywhere === undefined) return { listen, relays };
+  const lacksIpv6 = !listen.some((address) => address.startsWith("/ip6/"));
+  const isAdded = openPort && lacksIpv6 && existsSync("/proc/net/if_inet6");
+  return {
+    listen: isAdded ? [...listen, everywhere.replace(ANY_IPV4, "/ip6/::/")] : listen,
+    relays,
+    lan: mdnsLan(clock, (error) => logger.debug("lan.fault", { reason: String(error) })),
+  };
+}

@@ -1,0 +1,15 @@
+/** The gateway's own network, on which members of its street are found whatever they have enrolled. */
+
+/** Who looks for whom. */
+export type LanSearch = {
+  readonly selfPeerId: string;
+  /** On which this gateway listens. */
+  readonly port: number;
+  /** @returns PeerIds of the members without a direct connection */
+  readonly wanted: () => readonly string[];
+  /** Told a multiaddress that somebody claims for a wanted member; the call proves it. */
+  readonly onFound: (peerId: string, address: string) => void;
+};
+
+/** Asks and answers until what it returns is called. */
+export type Lan = (search: LanSearch) => () => void;

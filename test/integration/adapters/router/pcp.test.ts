@@ -1,0 +1,40 @@
+/** PCP with a router of the test's own on loopback; bytes by hand from RFC 6887, sections 7 and 11.1. */
+import { createSocket } from "node:dgram";
+import { once } from "node:events";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { pinholeByPcp } from "../../../../agent/adapters/router/pcp.ts";
+
+const test = suite("PCP");
+/** IPv4's loopback in IPv6's form: not every machine has ::1. */
+const HOST = "::ffff:127.0.0.1";
+const HEX = "00000000000000000000ffff7f000001";
+const head = (result: string) => `028100${result}00000e1000000001${"00".repeat(12)}`;
+
+async function ask(answer: (body: string) => string) {
+  const socket = createSocket("udp4").bind(0, "127.0.0.1");
+  let request = "";
+  socket.on("message", (bytes, { port, address }) => {
+    request = bytes.toString("hex");
+    socket.send(Buffer.from(answer(request.slice(48)), "hex"), port, address);
+  });
+  await once(socket, "listening");
+  const router = { host: HOST, port: socket.address().port };
+  const isOpen = await pinholeByPcp({ host: HOST, bytes: Buffer.from(HEX, "hex"), router }, 4001, 3600);
+  socket.close();
+  return { isOpen, request };
+}
+
+test("asks for its own TCP port on its own address", async () => {
+  const { isOpen, request } = await ask((body) => head("00") + body);
+  assert.ok(isOpen);
+  assert.match(request, new RegExp(`^0201000000000e10${HEX}.{24}060000000fa10fa1${HEX}$`));
+});
+
+test("takes a refusal, the answer to another or half of one for no", async () => {
+  assert.not((await ask((body) => head("02") + body)).isOpen);
+  assert.not((await ask((body) => head("00") + "00".repeat(12) + body.slice(24))).isOpen);
+  assert.not((await ask(() => head("00"))).isOpen);
+});
+
+test.run();

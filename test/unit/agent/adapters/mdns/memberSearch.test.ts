@@ -1,0 +1,61 @@
+/** Members that ask for each other on a network that is only a list of listeners. */
+import { EventEmitter } from "node:events";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { MemberSearch, type SearchSocket } from "../../../../../agent/adapters/mdns/memberSearch.ts";
+import { FakeClock } from "../../../../support/fakeClock.ts";
+
+const test = suite("member search");
+
+function network() {
+  const clock = new FakeClock();
+  const wire = new EventEmitter();
+  const [found, sent]: [string[], string[]] = [[], []];
+  const join = (selfPeerId: string, address: string, wanted: readonly string[] = []) => {
+    const send = (event: string) => (packet: unknown) => {
+      sent.push(event);
+      wire.emit(event, packet, { address });
+    };
+    const socket: SearchSocket = {
+      on: wire.on.bind(wire),
+      query: send("query"),
+      respond: send("response"),
+      destroy: () => {},
+    };
+    const onFound = (peerId: string, at: string) => void found.push(`${peerId} ${at}`);
+    new MemberSearch({ selfPeerId, port: 4001, wanted: () => wanted, onFound }, socket, clock).start();
+  };
+  return { clock, join, found, sent };
+}
+
+test("takes one answer to a question, from the member that is wanted, inside the home", async () => {
+  const { clock, join, found } = network();
+  join("anna", "192.168.1.10", ["bert"]);
+  join("cleo", "192.168.1.12");
+  join("bert", "44.128.1.2");
+  join("bert", "192.168.1.11");
+  join("bert", "192.168.1.13");
+  await clock.advance(10_000);
+  assert.equal(found, ["bert /ip4/192.168.1.11/tcp/4001"]);
+});
+
+test("answers once a second, however many ask", async () => {
+  const { clock, join, sent } = network();
+  join("bert", "192.168.1.11");
+  join("anna", "192.168.1.10", ["bert"]);
+  join("cleo", "192.168.1.12", ["bert"]);
+  await clock.advance(10_000);
+  assert.equal(sent, ["query", "response", "query"]);
+});
+
+test("says nothing while nobody is wanted, and ever less for one that lives elsewhere", async () => {
+  const { clock, join, sent } = network();
+  join("anna", "192.168.1.10");
+  await clock.advance(60_000);
+  assert.equal(sent, []);
+  join("bert", "192.168.1.11", ["cleo"]);
+  await clock.advance(3_600_000);
+  assert.is(sent.length, 10);
+});
+
+test.run();

@@ -1,0 +1,37 @@
+/** When blocks without the own readings make a gateway take another way. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { unixMs } from "../../../../../agent/core/units.ts";
+import { missedBlocks } from "../../../../../agent/services/exchange/missedBlocks.ts";
+import { memberNamed, testContext } from "../../../../support/chainBuilder.ts";
+import { eventLog } from "../../../../support/eventLog.ts";
+
+const test = suite("missed blocks");
+const self = memberNamed(testContext(3), "dep1").id;
+
+/** @param blocks "+" with the own reading, "-" without @returns other ways taken, and whether status says so */
+function after(blocks: string, { interval = 99, pending = [{ sequence: 1, bytes: new Uint8Array() }] } = {}) {
+  let ways = 0;
+  const transport = { takeOtherWay: () => void ways++ };
+  const clock = { nowMs: () => unixMs(100_500) };
+  const late = missedBlocks(
+    { self, transport, clock, outbox: { pending: () => pending }, logger: eventLog() },
+    1_000,
+  );
+  for (const block of blocks)
+    late.note([{ interval, readings: block === "+" ? [{ reading: { member: self } }] : [] }]);
+  return [ways, late.areLate()];
+}
+
+test("takes another way after every second block in a row without them", () => {
+  assert.equal(after("-+-"), [0, false]);
+  assert.equal(after("---"), [1, true]);
+  assert.equal(after("----+"), [2, false]);
+});
+
+test("blames no way for old blocks, or for readings that were never made", () => {
+  assert.equal(after("--", { interval: 98 }), [0, false]);
+  assert.equal(after("--", { pending: [] }), [0, false]);
+});
+
+test.run();
