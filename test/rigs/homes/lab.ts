@@ -2,12 +2,13 @@
 import { execFile, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { Kind } from "./options.ts";
+import { isAsked, type Kind } from "./options.ts";
 
 const run = promisify(execFile);
 const SCRIPT = join(import.meta.dirname, "homes.sh");
 /** Addresses that look public and are routed nowhere; see `homes.sh`. */
 const NETWORK = "44.128";
+const FIREWALL = join(import.meta.dirname, "../../../deploy/image/overlay/etc/nftables.conf");
 const PORT = 4001;
 
 /** What one home has sent and received, in bytes. */
@@ -30,7 +31,7 @@ export class Lab {
   /** @returns what this machine lacks to build one; null for nothing */
   static lack(kinds: readonly Kind[]): string | null {
     if (process.getuid?.() !== 0) return "needs root";
-    const tools = ["ip", "nft", ...(kinds.includes("upnp") ? ["miniupnpd"] : [])];
+    const tools = ["ip", "nft", ...(kinds.some(isAsked) ? ["miniupnpd"] : [])];
     const missing = tools.find((tool) => spawnSync("which", [tool]).status !== 0);
     return missing === undefined ? null : `needs ${missing}`;
   }
@@ -40,6 +41,23 @@ export class Lab {
     const lab = new Lab(`h${process.pid}`, kinds);
     await lab.#script("up", String(kinds.length), ...kinds);
     return lab;
+  }
+
+  /** Gives every home the firewall of the card image. */
+  async raiseFirewalls(): Promise<void> {
+    for (const index of this.#kinds.keys())
+      await this.#script("run", String(index + 1), "nft", "-f", FIREWALL);
+  }
+
+  /** The relay's machine drops off the internet without a word, or comes back. */
+  async plugRelay(isIn: boolean): Promise<void> {
+    const off = "table ip off { chain input { type filter hook input priority 0; policy drop; }; }";
+    await this.#script("run", "internet", "nft", isIn ? "delete table ip off" : off);
+  }
+
+  /** @param home null for the relay @returns where a stranger calls it */
+  publicHost(home: number | null): string {
+    return home === null ? "198.18.0.1" : `${NETWORK}.${home}.${2 + (this.#moves[home - 1] ?? 0)}`;
   }
 
   /** Ends what runs in the homes and removes them. */
@@ -110,7 +128,7 @@ export class Lab {
   }
 
   #upstream(home: number): string {
-    return this.#kinds[home - 1] === "cgnat" ? `100.64.${home}.1` : `${NETWORK}.${home}.1`;
+    return ["cgnat", "double"].includes(this.kindOf(home)) ? `100.64.${home}.1` : `${NETWORK}.${home}.1`;
   }
 
   async #ip(place: string, ...args: readonly string[]): Promise<string> {

@@ -2,12 +2,23 @@
 import { allowedIntervalSeconds } from "../../../agent/cli/demo/street.ts";
 import { parseFlags, UsageError, whole } from "../rig.ts";
 
+/** Routers that take orders, in homes whose owners have said yes. */
+const ASKED_KINDS = ["upnp", "pmp", "liar", "double", "ipv6pcp"] as const;
 /** Kinds of connection that a home may have; `homes.sh help` says what each is. */
-export const KINDS = ["nat", "open", "upnp", "symmetric", "cgnat", "ipv6", "ipv6open", "lan"] as const;
+export const KINDS = [
+  "nat",
+  "open",
+  ...ASKED_KINDS,
+  "symmetric",
+  "cgnat",
+  "ipv6",
+  "ipv6open",
+  "lan",
+] as const;
 export type Kind = (typeof KINDS)[number];
 
 /** What happens to a home, or to the relay, while the street runs. */
-export const EVENTS = ["off", "on", "address", "stop", "start"] as const;
+export const EVENTS = ["off", "on", "address", "stop", "start", "callers"] as const;
 export type PlannedEvent = {
   readonly what: (typeof EVENTS)[number];
   /** From 1; null for the relay. */
@@ -28,7 +39,7 @@ export type HomesOptions = {
   readonly older: { readonly program: string; readonly homes: number } | null;
   /** Homes enrol no address: their doors are to be found. */
   readonly isUnnamed: boolean;
-  /** Only what a street sends between its intervals is measured. */
+  /** For long intervals: bytes between blocks are told from those of a block. */
   readonly isIdle: boolean;
   readonly isJson: boolean;
   /** Null for a temporary directory, which is removed when every check passed. */
@@ -39,9 +50,10 @@ export type HomesOptions = {
 export const USAGE = `npm run homes -- KIND… [--seconds 60] [--interval-seconds 5] [--relay] [--unnamed] [--idle] [--event WHAT:HOME@SECOND]… [--older PROGRAM --older-homes 2] [--json] [--data DIR]
 
 KIND   ${KINDS.join(", ")}
-WHAT   off, on (its cable); address (a new public one); stop, start (its gateway). HOME is 1, 2 … or relay`;
+WHAT   off, on (its cable); address (a new public one); stop, start (its gateway); callers (50 silent ones, from then on).
+       HOME is 1, 2 … or relay`;
 
-const EVENT = /^(off|on|address|stop|start):(relay|\d{1,3})@(\d{1,5})$/;
+const EVENT = /^(off|on|address|stop|start|callers):(relay|\d{1,3})@(\d{1,5})$/;
 const MOST_HOMES = 40;
 
 /** @param argv the arguments alone @returns the settings @throws UsageError */
@@ -73,6 +85,11 @@ export function readHomesOptions(argv: readonly string[]): HomesOptions {
   };
 }
 
+/** @returns true where the gateway asks the router for its port */
+export function isAsked(kind: Kind): boolean {
+  return ASKED_KINDS.some((asked) => asked === kind);
+}
+
 function readKind(text: string): Kind {
   const kind = KINDS.find((known) => known === text);
   if (kind === undefined)
@@ -83,7 +100,7 @@ function readKind(text: string): Kind {
 function readEvent(text: string, homes: number): PlannedEvent {
   const [, what, home = "", at] = EVENT.exec(text) ?? [];
   const known = EVENTS.find((one) => one === what);
-  const isThere = home === "relay" || (Number(home) >= 1 && Number(home) <= homes);
+  const isThere = (home === "relay" && what !== "address") || (Number(home) >= 1 && Number(home) <= homes);
   if (known === undefined || !isThere)
     throw new UsageError(`--event is ${JSON.stringify(text)}: give off:1@20`);
   return { what: known, home: home === "relay" ? null : Number(home), atSeconds: Number(at) };

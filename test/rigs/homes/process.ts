@@ -1,6 +1,6 @@
 /** One program inside a home; started and stopped at will, its output in a file. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { closeSync, openSync } from "node:fs";
+import { closeSync, openSync, readFileSync } from "node:fs";
 import { EXIT_WITH_PARENT } from "../../../agent/cli/terminal/parentWatch.ts";
 
 /** How long an orderly stop may take in ms. */
@@ -28,6 +28,14 @@ export class HomeProcess {
   /** Id of the process; undefined while it is down. */
   get pid(): number | undefined {
     return this.#child?.pid;
+  }
+
+  /** Most that it has had resident, in MiB; null while it is down. */
+  get peakMib(): number | null {
+    if (this.pid === undefined) return null;
+    return Math.round(
+      Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${this.pid}/status`, "utf8"))?.[1]) / 1024,
+    );
   }
 
   /** Starts it; nothing happens when it runs. */

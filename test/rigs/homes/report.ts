@@ -14,6 +14,7 @@ export type HomeReport = {
   readonly longestWaitMs: number;
   /** Times that it said that nothing can be agreed, and a block came at once. */
   readonly saidStuck: number;
+  readonly peakMib: number | null;
   readonly sent: number;
   readonly received: number;
   /** Intervals that are over and in no block here. */
@@ -28,12 +29,28 @@ export type HomesReport = {
   readonly homes: readonly HomeReport[];
   /** Readings that missed the block of their interval. */
   readonly missing: number;
+  /** Both ways of each home before the first block; null unless asked for. */
+  readonly idle: { readonly seconds: number; readonly bytes: readonly number[] } | null;
+  /** Of the machine, at the end. */
+  readonly load: number;
   readonly passed: number;
   readonly failed: number;
 };
 
 const DAY_SECONDS = 86_400;
-const RIGHT = ["left", "left", "right", "right", "right", "right", "right", "right"] as const;
+const QUARTER_SECONDS = 900;
+const RIGHT = [
+  "left",
+  "left",
+  "right",
+  "right",
+  "right",
+  "right",
+  "right",
+  "right",
+  "right",
+  "right",
+] as const;
 
 /** @param report of a run @returns it as a table, and its closing line */
 export function reportText(report: HomesReport): string {
@@ -47,10 +64,23 @@ export function reportText(report: HomesReport): string {
     (home.longestWaitMs / 1000).toFixed(1),
     megabytesADay(home.sent, seconds),
     megabytesADay(home.received, seconds),
+    String(home.peakMib ?? "off"),
+    String(home.status?.outboxReadings ?? "off"),
   ]);
   const megabytes = (way: "sent" | "received") =>
     (homes.reduce((sum, home) => sum + home[way], 0) / 1e6).toFixed(2);
-  const head = ["home", "kind", "blocks", "unsettled", "first s", "longest s", "MB/d out", "MB/d in"];
+  const head = [
+    "home",
+    "kind",
+    "blocks",
+    "unsettled",
+    "first s",
+    "longest s",
+    "MB/d out",
+    "MB/d in",
+    "MiB",
+    "outbox",
+  ];
   return [
     ...textTable(head, rows, RIGHT),
     ...homes.flatMap(({ name, status, saidStuck }) => [
@@ -59,10 +89,26 @@ export function reportText(report: HomesReport): string {
       ...(status?.reach ?? []).map(({ says }) => `  ${says}`),
     ]),
     `all homes together: ${megabytes("sent")} MB out, ${megabytes("received")} MB in`,
-    `${intervals} intervals in ${Math.round(seconds)} s, ${missing} readings too late for theirs`,
+    `${intervals} intervals in ${Math.round(seconds)} s, ${missing} readings too late for theirs; load ${report.load.toFixed(1)}`,
+    ...dayLines(report),
     `${passed} passed, ${failed} failed`,
     "",
   ].join("\n");
+}
+
+/** A day is its idle pace, and 96 times what a block has cost beyond that. */
+function dayLines({ idle, homes, seconds, intervals }: HomesReport): readonly string[] {
+  if (idle === null || intervals === 0) return [];
+  const paces = idle.bytes.map((bytes) => bytes / idle.seconds);
+  const withBlocks = homes.map(({ sent, received }, index) => {
+    const pace = paces[index] ?? 0;
+    return pace + (sent + received - pace * seconds) / intervals / QUARTER_SECONDS;
+  });
+  const spread = (all: readonly number[]) => {
+    const sorted = [...all].sort((left, right) => left - right).map((pace) => megabytesADay(pace, 1));
+    return `median ${sorted[(all.length - 1) >> 1]}, most ${sorted.at(-1)}`;
+  };
+  return [`MB a day and home, both ways: idle ${spread(paces)}; with 96 blocks ${spread(withBlocks)}`];
 }
 
 function megabytesADay(bytes: number, seconds: number): string {

@@ -32,6 +32,7 @@ async function runOnce(options: HomesOptions): Promise<HomesReport> {
   const signal = endOfRun();
   const lab = await Lab.build(options.kinds);
   try {
+    await lab.raiseFirewalls();
     const street = await HomesStreet.layOut(options, lab, PROGRAM);
     try {
       return await new HomesRun(options, lab, street, signal).run();

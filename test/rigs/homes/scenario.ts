@@ -1,4 +1,5 @@
 /** One run: the homes start, things happen to them, and what each of them says is watched until the end. */
+import { loadavg } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { StatusView } from "../../../agent/api/status.ts";
 import { intervalAt } from "../../../agent/core/metering/interval.ts";
@@ -6,6 +7,7 @@ import { height as heightOf, unixMs } from "../../../agent/core/units.ts";
 import type { Lab, Traffic } from "./lab.ts";
 import type { HomesOptions, PlannedEvent } from "./options.ts";
 import type { HomeReport, HomesReport } from "./report.ts";
+import { callSilently } from "./silentCallers.ts";
 import type { Home, HomesStreet } from "./street.ts";
 
 const LOOK_MS = 500;
@@ -34,6 +36,7 @@ export class HomesRun {
   readonly #street: HomesStreet;
   readonly #signal: AbortSignal;
   readonly #watched = new Map<Home, Watched>();
+  #idle: HomesReport["idle"] = null;
 
   constructor(options: HomesOptions, lab: Lab, street: HomesStreet, signal: AbortSignal) {
     this.#options = options;
@@ -55,6 +58,7 @@ export class HomesRun {
       this.#signal.throwIfAborted();
       // What the start costs is no part of what a day costs.
       if (before === null && Date.now() > beganMs) before = await this.#traffic();
+      if (before !== null) await this.#noteIdle(before, beganMs);
       while ((events[0]?.atSeconds ?? Number.POSITIVE_INFINITY) * 1000 <= Date.now() - beganMs)
         await this.#happen(events.shift() as PlannedEvent);
       await Promise.all(homes.map((home) => this.#look(home)));
@@ -63,6 +67,15 @@ export class HomesRun {
     const after = await this.#traffic();
     const seconds = (Date.now() - beganMs) / 1000;
     return this.#judge(before ?? after, after, seconds);
+  }
+
+  /** What has passed shortly before the first interval ends has passed for no block. */
+  async #noteIdle(before: readonly Traffic[], beganMs: number): Promise<void> {
+    const endMs = this.#street.laidOut.firstIntervalAtMs + this.#options.intervalSeconds * 1000;
+    if (!this.#options.isIdle || this.#idle !== null || Date.now() < endMs - 3 * IDLE_LOOK_MS) return;
+    const both = (one?: Traffic) => (one?.sent ?? 0) + (one?.received ?? 0);
+    const bytes = (await this.#traffic()).map((now, index) => both(now) - both(before[index]));
+    this.#idle = { seconds: (Date.now() - beganMs) / 1000, bytes };
   }
 
   #traffic(): Promise<readonly Traffic[]> {
@@ -76,13 +89,15 @@ export class HomesRun {
     switch (what) {
       case "off":
       case "on":
-        return number === null ? undefined : this.#lab.plug(number, what === "on");
+        return number === null ? this.#lab.plugRelay(what === "on") : this.#lab.plug(number, what === "on");
       case "address":
         return number === null ? undefined : this.#lab.readdress(number);
       case "stop":
         return program?.stop();
       case "start":
         return program?.start();
+      case "callers":
+        return callSilently(this.#lab, number);
       default:
         return what satisfies never;
     }
@@ -117,15 +132,9 @@ export class HomesRun {
   async #judge(before: readonly Traffic[], after: readonly Traffic[], seconds: number): Promise<HomesReport> {
     const intervalMs = this.#options.intervalSeconds * 1000;
     const last = intervalAt(unixMs(Date.now()), intervalMs) - 1;
-    const isDone = (status: StatusView | null) => (status?.ledger.lastInterval ?? -1) >= last;
-    const limitMs = Date.now() + SETTLING_MS;
     const { homes, laidOut } = this.#street;
     const expected = Math.max(0, last - laidOut.firstInterval + 1);
-    let statuses = await Promise.all(homes.map((home) => home.status()));
-    while (expected > 0 && Date.now() < limitMs && !statuses.every(isDone)) {
-      await sleep(LOOK_MS);
-      statuses = await Promise.all(homes.map((home) => home.status()));
-    }
+    const statuses = await this.#settled(expected > 0 ? last : -1);
     const reports = homes.map((home, index): HomeReport => {
       const { firstBlockMs = null, longestWaitMs = 0, saidStuck = 0 } = this.#watched.get(home) ?? {};
       const sent = (after[index]?.sent ?? 0) - (before[index]?.sent ?? 0);
@@ -137,6 +146,7 @@ export class HomesRun {
         firstBlockMs,
         longestWaitMs,
         saidStuck,
+        peakMib: home.process.peakMib,
         sent,
         received,
         unsettled: Math.max(0, last - (statuses[index]?.ledger.lastInterval ?? laidOut.firstInterval - 1)),
@@ -152,9 +162,22 @@ export class HomesRun {
       intervals: expected,
       homes: reports,
       missing,
+      idle: this.#idle,
+      load: loadavg()[0] ?? 0,
       passed: reports.length - failed,
       failed,
     };
+  }
+
+  /** @returns what each says once all have settled that interval, or the time is up */
+  async #settled(last: number): Promise<readonly (StatusView | null)[]> {
+    const limitMs = Date.now() + SETTLING_MS;
+    for (;;) {
+      const statuses = await Promise.all(this.#street.homes.map((home) => home.status()));
+      const isDone = statuses.every((status) => (status?.ledger.lastInterval ?? -1) >= last);
+      if (isDone || Date.now() >= limitMs) return statuses;
+      await sleep(LOOK_MS);
+    }
   }
 
   /** Readings that came too late for their interval. */

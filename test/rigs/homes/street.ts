@@ -21,7 +21,7 @@ import { renderConfig } from "../../../agent/config/template.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { DEPENDENCIES, startHouseholdLine } from "../chaos/simulatedMeters.ts";
 import type { Lab } from "./lab.ts";
-import type { HomesOptions } from "./options.ts";
+import { type HomesOptions, isAsked, type Kind } from "./options.ts";
 import { HomeProcess } from "./process.ts";
 import { shiftClocks } from "./shiftedClock.ts";
 
@@ -29,7 +29,7 @@ import { shiftClocks } from "./shiftedClock.ts";
 const CLIENT: AgentClientOptions = { timeoutMs: 5_000 };
 
 /** How long the gateways may take until they read their meters, in ms. */
-const START_MS = { base: 20_000, perHome: 4_000 } as const;
+const START_MS = { base: 15_000, perHome: 3_000 } as const;
 
 /** One gateway in its home. */
 export type Home = {
@@ -93,13 +93,7 @@ export class HomesStreet {
         timeLapseOf(intervalSeconds),
       );
       lines.push(line);
-      const configFile = join(place.directory, CONFIG_FILE_NAME);
-      const listen = ["/ip4/0.0.0.0/tcp/4001", "/ip6/::/tcp/4001"];
-      // Named only where they say something: other builds may not know them.
-      const doors = kinds[number - 1] === "upnp" ? { openPort: true } : {};
-      const through = relays.length > 0 ? { relays } : {};
-      const config = { ...gatewayConfig(place, line.path), listen, ...doors, ...through };
-      await writeFile(configFile, renderConfig(config));
+      await configure(place, line.path, lab.kindOf(number), relays);
       const isOlder = options.older !== null && number > kinds.length - options.older.homes;
       homes.push(homeOf(place, number, lab, isOlder ? (options.older?.program ?? "") : program));
     }
@@ -117,6 +111,16 @@ export class HomesStreet {
     await Promise.allSettled(this.#lines.map((line) => line.stop()));
     await this.laidOut.removeSockets();
   }
+}
+
+async function configure(place: GatewayPlace, linePath: string, kind: Kind, relays: string[]): Promise<void> {
+  const configFile = join(place.directory, CONFIG_FILE_NAME);
+  const listen = ["/ip4/0.0.0.0/tcp/4001", ...(kind === "ipv6open" ? ["/ip6/::/tcp/4001"] : [])];
+  // Named only where they say something: other builds may not know them.
+  const doors = isAsked(kind) ? { openPort: true } : {};
+  const through = relays.length > 0 ? { relays } : {};
+  const config = { ...gatewayConfig(place, linePath), listen, ...doors, ...through };
+  await writeFile(configFile, renderConfig(config));
 }
 
 function homeOf(place: GatewayPlace, number: number, lab: Lab, program: string): Home {
@@ -139,7 +143,7 @@ function homeOf(place: GatewayPlace, number: number, lab: Lab, program: string):
 /** What an installer types, or what `edso init --open-port` finds out in the home. */
 async function addressesOf(home: number, lab: Lab, program: string): Promise<readonly string[]> {
   const door = lab.doorOf(home);
-  if (door !== null || lab.kindOf(home) !== "upnp") return door === null ? [] : [door];
+  if (door !== null || !isAsked(lab.kindOf(home))) return door === null ? [] : [door];
   const directory = await mkdtemp(join(tmpdir(), "edso-init-"));
   const [command = "", ...before] = [...lab.inside(home), process.execPath, program, "init", "--json"];
   const wanted = ["--name", "dep1", "--data", join(directory, "dep1"), "--line", "/dev/ttyUSB0"];

@@ -1,0 +1,30 @@
+/** The relay that `relay.ts` measures: the first message names its streets, each one is answered with what it has used. */
+import "../../agent/compat.ts";
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { startRelay } from "../../agent/adapters/transport/relayServer.ts";
+import { eventLog } from "../support/eventLog.ts";
+import { liveClock } from "../support/liveClock.ts";
+
+const [streets] = await once(process, "message");
+const relay = await startRelay({
+  secretKey: Uint8Array.from(randomBytes(32)),
+  listen: ["/ip4/127.0.0.1/tcp/0"],
+  streets,
+  bytesADay: 2e9,
+  clock: liveClock,
+  logger: eventLog(),
+});
+process.on("message", tell).on("disconnect", () => process.exit());
+tell();
+
+function tell(): void {
+  const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
+  process.send?.({
+    address: relay.addresses()[0],
+    cpuSeconds: (userCPUTime + systemCPUTime) / 1e6,
+    peakMib: Math.round(maxRSS / 1024),
+    connected: relay.use().reduce((sum, { connected }) => sum + connected, 0),
+    bytes: relay.use().reduce((sum, { bytesToday }) => sum + bytesToday, 0),
+  });
+}
