@@ -9,18 +9,30 @@ import * as assert from "uvu/assert";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const REPOSITORY = fileURLToPath(new URL("../../../", import.meta.url));
-const SERVICES = ["edso-firstboot", "edso-status", "edso-return", "edso-update"];
+const SERVICES = [
+  "edso-firstboot",
+  "edso-status",
+  "edso-return",
+  "edso-update",
+  "edso-host-keys",
+  "edso-grow-data",
+];
+const FOLDERS = [
+  "systemd",
+  ...["overlay", "card"].map((part) => `deploy/image/${part}/usr/lib/systemd/system`),
+];
 /** `✗ RestrictAddressFamilies=~AF_UNIX  Service may …  0.1` */
 const OPEN = /^✗ (\w+)=/gm;
 
 /** Copies whose programs exist here. */
 async function withUnits(use: (folder: string) => Promise<void>): Promise<void> {
   await withTemporaryDirectory(async (folder) => {
-    for (const name of await readdir(join(REPOSITORY, "systemd"))) {
-      if (!/\.(service|path)$/.test(name)) continue;
-      const text = await readFile(join(REPOSITORY, "systemd", name), "utf8");
-      await writeFile(join(folder, name), text.replace(/^(Exec\w+=[-+]?)\/\S+/gm, `$1${process.execPath}`));
-    }
+    for (const from of FOLDERS)
+      for (const name of await readdir(join(REPOSITORY, from))) {
+        if (!/\.(service|path)$/.test(name)) continue;
+        const text = await readFile(join(REPOSITORY, from, name), "utf8");
+        await writeFile(join(folder, name), text.replace(/^(Exec\w+=[-+]?)\/\S+/gm, `$1${process.execPath}`));
+      }
     await use(folder);
   });
 }
@@ -64,7 +76,7 @@ for (const service of SERVICES)
         );
       const exposure = /exposure level for \S+: ([\d.]+)/.exec(told)?.[1];
       assert.ok(
-        rows.some((row) => row.startsWith(`| \`${service}\` | ${exposure} |`)),
+        rows.some((row) => row.startsWith(`| \`${service}\``) && row.includes(` | ${exposure} |`)),
         `exposure ${exposure}`,
       );
       const open = [...told.matchAll(OPEN)].map(([, name]) => name);
