@@ -1,13 +1,12 @@
 /** What stands beside the raw image in the end: to flash it, or to start it in qemu. */
-import { createHash } from "node:crypto";
 import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { writeSums } from "../release/signedSums.ts";
 import { runTool } from "../runTool.ts";
 import { BLOCK_BYTES, blockMapText, freeBlocks, mappedBlocks } from "./blockMap.ts";
 
-const SUMS = "SHA256SUMS";
-/** For `-M virt`, which shows the card as the first virtio disk. */
-const KERNEL_PARAMETERS = "root=/dev/vda2 rootwait console=ttyAMA0";
+/** All that `-M virt` gets beside the card's own parameters. */
+const SERIAL_CONSOLE = "console=ttyAMA0";
 
 /**
  * @param image raw
@@ -25,13 +24,7 @@ export async function publishToFlash(image: string, partitions: readonly number[
   await runTool("zstd", ["-12", "--threads=0", "--quiet", "--force", "--rm", image, "-o", packed]);
   const folder = join(packed, "..");
   const names = readdirSync(folder).filter((name) => name.startsWith(basename(image, ".img")));
-  writeFileSync(
-    join(folder, SUMS),
-    names
-      .sort()
-      .map((name) => `${sha256(join(folder, name))}  ${name}\n`)
-      .join(""),
-  );
+  writeSums(folder, names);
   return packed;
 }
 
@@ -39,7 +32,8 @@ export async function publishToFlash(image: string, partitions: readonly number[
 export async function publishToTest(image: string, boot: string, root: string): Promise<void> {
   const folder = join(image, "..");
   for (const name of ["vmlinuz", "initrd"]) copyFileSync(join(boot, name), join(folder, name));
-  const start = { disk: basename(image), kernel: "vmlinuz", initrd: "initrd", append: KERNEL_PARAMETERS };
+  const append = `${readFileSync(join(boot, "cmdline.txt"), "utf8").trim()} ${SERIAL_CONSOLE}`;
+  const start = { disk: basename(image), kernel: "vmlinuz", initrd: "initrd", append };
   writeFileSync(join(folder, "boot.json"), `${JSON.stringify(start, null, 2)}\n`);
   await runTool("tar", [
     "--create",
@@ -51,8 +45,4 @@ export async function publishToTest(image: string, boot: string, root: string): 
     root,
     ".",
   ]);
-}
-
-function sha256(path: string): string {
-  return createHash("sha256").update(readFileSync(path)).digest("hex");
 }

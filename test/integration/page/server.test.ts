@@ -172,7 +172,7 @@ test("a founder's decisions, sessions and the sealed key outlive a restart, unti
     await withPage({ directory, founding }, async ({ ask }) => {
       const headers = { cookie };
       assert.equal((await ask(`${API}/state`, undefined, headers)).body.terms, TERMS);
-      const wrong = await ask(`${API}/street/confirm`, { name: "haus-7", code: "A" }, headers);
+      const wrong = await ask(`${API}/street/confirm`, { name: "haus-7", code: "BBBBAAAA" }, headers);
       assert.is(wrong.body.code, "FOUNDING_CODE_WRONG");
       await ask(`${API}/street/confirm`, { name: "haus-7", code: "AAAABBBB" }, headers);
       const wordKey = fromHex((await ask(`${API}/state`, undefined, headers)).body.wordKey);
@@ -219,7 +219,7 @@ test("it goes when nobody looks, but only from a street in which every home has 
       const soon = () => new Promise((resolve) => setTimeout(() => resolve("needed"), 100));
       assert.is(await Promise.race([isIdle, soon()]), "needed");
       const member = { name: "haus-5", member: "meter1a" as never, microgridId: "street", members: [] };
-      founding.place = { kind: "member", ...member };
+      founding.place = { kind: "member", ...member, code: "3RWD-8HTN" };
       assert.is(await Promise.race([isIdle, soon()]), "needed");
       waiting = 0;
       assert.is(await isIdle, "idle");
