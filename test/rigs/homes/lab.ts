@@ -111,6 +111,8 @@ export class Lab {
     await this.#ip(`r${home}`, "addr", "del", `${net}.${1 + moves}/24`, "dev", "wan");
     await this.#ip(`r${home}`, "addr", "add", `${net}.${2 + moves}/24`, "dev", "wan");
     await this.#ip(`r${home}`, "route", "replace", "default", "via", `${net}.1`);
+    // Else the old address leads to the router for half a minute more.
+    await this.#ip("internet", "neigh", "flush", "all");
   }
 
   /** @param place home from 1, or "internet" @returns what passed since it was built */

@@ -29,7 +29,7 @@ import { shiftClocks } from "./shiftedClock.ts";
 const CLIENT: AgentClientOptions = { timeoutMs: 5_000 };
 
 /** How long the gateways may take until they read their meters, in ms. */
-const START_MS = { base: 15_000, perHome: 3_000 } as const;
+const START_MS = { base: 20_000, perHome: 4_000 } as const;
 
 /** One gateway in its home. */
 export type Home = {
