@@ -5,7 +5,6 @@ import { systemClock } from "../adapters/clock/systemClock.ts";
 import { agentClient } from "../adapters/http/client.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { homeRouter } from "../adapters/router/homeRouter.ts";
-import { addressFile } from "../adapters/transport/addressFile.ts";
 import { callInviter } from "../adapters/transport/callInviter.ts";
 import { peerIdOf } from "../adapters/transport/peerId.ts";
 import type { OpenInvitations } from "../cli/dependencies.ts";
@@ -18,9 +17,9 @@ import { type InviteOptions, invite } from "../founding/invitations/invite.ts";
 import { leaveErrand, runErrand } from "../founding/invitations/joinErrand.ts";
 import { type JoinOptions, joinStreet } from "../founding/invitations/joinStreet.ts";
 import type { PageModules } from "../page/pageModules.ts";
-import type { AddressStore } from "../ports/addressStore.ts";
 import type { StartedAgent } from "../services/startAgent.ts";
 import { configIn, gatewayIn, socketOf } from "./founding.ts";
+import { addressesIn } from "./reach.ts";
 
 /** As long as the agent has it opened for; asking again tells the router's present address. */
 const LEASE_SECONDS = 3_600;
@@ -63,11 +62,6 @@ export async function startDesk(
   });
   await desk.start();
   return () => desk.stop();
-}
-
-/** @param dataDirectory of a gateway @returns where it keeps its neighbours' addresses */
-export function addressesIn(dataDirectory: string): AddressStore {
-  return addressFile(join(dataDirectory, "addresses.cbor"));
 }
 
 /** @param socketPath of an agent @returns who is in its street at present @throws ApiError */

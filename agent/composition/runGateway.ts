@@ -8,7 +8,6 @@ import { openClock } from "../adapters/clock/openClock.ts";
 import { systemClock } from "../adapters/clock/systemClock.ts";
 import { ApiServer } from "../adapters/http/server.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
-import { homeRouter } from "../adapters/router/homeRouter.ts";
 import { openSigner } from "../adapters/signer/fileSigner.ts";
 import { loadKeys } from "../adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
@@ -36,9 +35,10 @@ import { type RunStart, superviseRuns } from "../services/supervisor.ts";
 import { renounce } from "../services/voting/renounce.ts";
 import { ledgerDirectory, openDisk } from "./disk.ts";
 import { publicIdentity } from "./identity.ts";
-import { addressesIn, startDesk } from "./invitations.ts";
+import { startDesk } from "./invitations.ts";
 import { withLastUpdate } from "./lastUpdate.ts";
 import { actuatorsOf, meteredMeter, openLines } from "./lines.ts";
+import { doorsOf, waysOf } from "./reach.ts";
 
 const VERSION = manifest.version;
 const verifier = nodeVerifier();
@@ -74,20 +74,12 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   const disk = await outboxesInEpoch(await openDisk(config, closers, { context, logger, ...start }), signing);
   const lines = await openLines(config.lines, clock, logger, closers);
   const meters = (await metersByPlace(self, disk.store, lines)).map((placed) => meteredMeter(placed, logger));
-  const { transport, reception } = networkOf(config, keys.transport, {
-    context,
-    self,
-    clock,
-    logger,
-    ...start,
-  });
+  const ground = { context, self, clock, logger, ...start };
+  const { transport, reception } = networkOf(config, keys.transport, ground);
   const agent = await startAgent({
     version: VERSION,
-    context,
-    self,
     meters,
     actuators: await actuatorsOf(lines, config.dataDirectory, logger),
-    clock,
     signer,
     ...disk,
     transport,
@@ -95,8 +87,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     inviter: await readInviter(config.dataDirectory),
     random: Math.random,
     drawNonce: () => Uint8Array.from(randomBytes(NONCE_BYTES)),
-    logger,
-    ...start,
+    ...ground,
   });
   const { view, stop } = agent;
   closers.push(stop);
@@ -111,20 +102,14 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
 function networkOf(
   config: Config,
   secretKey: Uint8Array,
-  {
-    context,
-    self,
-    clock,
-    logger,
-    onFault,
-  }: Pick<AgentModules, "context" | "self" | "clock" | "logger" | "onFault">,
+  ground: Pick<AgentModules, "context" | "self" | "clock" | "logger" | "onFault">,
 ) {
+  const { context, self, clock, logger, onFault } = ground;
   const reception = new GatewayReception(config.relays, { clock, logger });
   const transport = createTransport({
     secretKey,
     reception,
-    listen: config.listen,
-    relays: config.relays,
+    ...waysOf(config, clock, logger),
     roster: context.roster.members.filter(({ id }) => id !== self.id),
     topicPrefix: `edso/1/${context.roster.chainId}`,
     logger,
@@ -132,12 +117,6 @@ function networkOf(
     onFault,
   });
   return { transport, reception };
-}
-
-/** The router is asked only where the owner has said yes. */
-function doorsOf({ openPort, dataDirectory }: Config) {
-  const addressStore = addressesIn(dataDirectory);
-  return openPort ? { addressStore, router: homeRouter() } : { addressStore };
 }
 
 /** Opens what a start opens, so that every count of starts goes on; takes no part in anything. */

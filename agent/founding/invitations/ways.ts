@@ -51,8 +51,8 @@ async function knownDoors(
   own: EnrolmentBody,
 ): Promise<readonly string[]> {
   const opened = await openedPort();
-  const host = opened?.externalHost ?? "";
-  const mapped = opened !== null && isPublicHost(host) ? [addressAt(host, opened.externalPort)] : [];
+  const hosts = [opened?.externalHost ?? "", opened?.ipv6Host ?? ""].filter(isPublicHost);
+  const mapped = hosts.map((host) => addressAt(host, opened?.externalPort ?? 0));
   const kept = (await addressStore.load()) ?? new Uint8Array();
   const read = decode(kept, list(doorRecord, MAX_MEMBERS), kept.length);
   const records = read.kind === "accept" ? read.value : [];
