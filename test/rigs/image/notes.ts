@@ -45,6 +45,7 @@ export class Notes {
   figure(name: string, value: number | string): void {
     const text = typeof value === "number" && !Number.isInteger(value) ? value.toFixed(1) : String(value);
     this.figures.push({ scenario: this.#scenario, name, value: text });
+    this.say(`${name}: ${text}`);
   }
 
   /** @param text said in passing */

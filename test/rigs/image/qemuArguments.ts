@@ -24,8 +24,9 @@ export const ADAPTER = "adapter";
 const LINE = "line";
 /** Of a Zero 2 W, the smallest board. */
 const MEMORY_MIB = 512;
-/** Page tables that change with every system call cost qemu a third of its time. */
-const FOR_THE_EMULATOR = "kpti=0";
+/** Page tables that change with every system call cost qemu a third of its time; beside other guests, systemd's limits are too short. */
+const FOR_THE_EMULATOR =
+  "kpti=0 systemd.show_status=0 systemd.watchdog_sec=300 systemd.default_timeout_start_sec=600 systemd.default_device_timeout_sec=600";
 
 /** @param machine what to emulate @returns the arguments of qemu-system-aarch64, its console on stdin and stdout */
 export function qemuArguments({ boot, disk, port, linePort, monitorSocket }: Machine): readonly string[] {

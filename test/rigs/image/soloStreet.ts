@@ -8,7 +8,7 @@ import type { Home } from "./home.ts";
 const INTERVAL_SECONDS = 30;
 const STATE = "/var/lib/edso";
 const HOUSEHOLD_LIMIT_MS = 300_000;
-const READY_LIMIT_MS = 300_000;
+const READY_LIMIT_MS = 600_000;
 
 /** @param home that has been started for the first time @param directory for the GridAdmin's things; the genesis is signed there and taken to the gateway */
 export async function foundAlone(home: Home, directory: string): Promise<void> {

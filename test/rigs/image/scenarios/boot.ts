@@ -59,7 +59,7 @@ async function laterStart(home: Home, { notes }: Lab): Promise<void> {
   const startedS = Date.now() / 1000;
   const guest = await home.start();
   await notes.test("it starts again by itself", async () => {
-    notes.figure("login prompts, s", await guest.console.says(/Login Prompts| login: /, LOGIN_LIMIT_MS));
+    notes.figure("login prompts, s", await guest.console.says(/ login: /, LOGIN_LIMIT_MS));
     await home.opens();
     notes.figure("SSH login by key, s", Date.now() / 1000 - startedS);
     await runs(home);
