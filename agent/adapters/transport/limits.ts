@@ -2,6 +2,7 @@
  * Every bound of the transport, as numbers that follow from the size of the street.
  * A frame is one gossipsub RPC with its length prefix; it carries a message and what gossipsub adds to it.
  */
+import { MAX_MEMBERS } from "../../core/membership/genesis.ts";
 import type { Channel } from "../../ports/transport.ts";
 
 /** Up to here every gateway gossips with every other. */
@@ -66,7 +67,8 @@ export type Limits = {
 export function limitsOf(gateways: number): Limits {
   const frameBytes = (gateways < LARGE_STREET_GATEWAYS ? 256 : 1024) * KIB;
   return {
-    maxConnections: gateways + SPARE_CONNECTIONS,
+    // A street grows while its gateways run, and the gater lets no stranger take a place.
+    maxConnections: MAX_MEMBERS + SPARE_CONNECTIONS,
     frameBytes,
     messageBytes: { readings: frameBytes / 4, transactions: frameBytes / 4, votes: (frameBytes / 4) * 3 },
     streamBufferBytes: 4 * frameBytes,
@@ -79,6 +81,7 @@ function meshOf(gateways: number): MeshDegrees {
   if (gateways > FULL_MESH_GATEWAYS) {
     return { D: MESH_DEGREE, Dlo: 6, Dhi: 12, Dout: 3, Dscore: 4, floodPublish: false };
   }
-  const degree = Math.max(1, gateways - 1);
+  // Also for a smaller genesis: a door passes messages on to its mesh alone, and homes join later.
+  const degree = FULL_MESH_GATEWAYS - 1;
   return { D: degree, Dlo: degree, Dhi: degree + 1, Dout: 0, Dscore: degree, floodPublish: true };
 }

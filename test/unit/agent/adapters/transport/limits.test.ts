@@ -7,8 +7,8 @@ const SIZES = Array.from({ length: 200 }, (_, index) => index + 1);
 
 const test = suite("limitsOf");
 
-test("connections are one per gateway and eight to spare", () => {
-  for (const gateways of SIZES) assert.is(limitsOf(gateways).maxConnections, gateways + 8);
+test("connections are one per gateway that the street may come to have, and eight to spare", () => {
+  for (const gateways of SIZES) assert.is(limitsOf(gateways).maxConnections, 208);
 });
 
 test("a frame is 256 KiB up to 64 gateways, 1 MiB above", () => {
@@ -27,9 +27,9 @@ test("a message of full length and the announcements of both channels fit one fr
 });
 
 test("up to 12 gateways everybody is in everybody's mesh and gets every message first hand", () => {
-  for (let gateways = 2; gateways <= 12; gateways += 1) {
+  for (let gateways = 1; gateways <= 12; gateways += 1) {
     const { D, Dlo, Dhi, floodPublish } = limitsOf(gateways).mesh;
-    assert.equal({ D, Dlo, floodPublish }, { D: gateways - 1, Dlo: gateways - 1, floodPublish: true });
+    assert.equal({ D, Dlo, floodPublish }, { D: 11, Dlo: 11, floodPublish: true });
     assert.ok(Dhi > D);
   }
 });
