@@ -85,7 +85,8 @@ function optionsOf(dataDirectory: string): InviteOptions & JoinOptions {
     openedPort: async () => {
       const { openPort, listen } = loadReach(config(), process.env);
       const port = Number(listen[0]?.split("/").at(-1));
-      return openPort && port > 0 ? homeRouter().open(port, LEASE_SECONDS) : null;
+      const opened = openPort && port > 0 ? await homeRouter().open(port, LEASE_SECONDS) : null;
+      return opened === null ? null : { ...opened, ownPort: port };
     },
     callInviter: (plan) => callInviter(plan, { clock, logger }),
     addRelays: (relays) => addRelays(config(), relays),

@@ -4,7 +4,7 @@ import { doorRecord } from "../../core/membership/doorRecord.ts";
 import { type EnrolmentBody, enrolledMember } from "../../core/membership/enrolment.ts";
 import { MAX_MEMBERS } from "../../core/membership/genesis.ts";
 import { isWay, MAX_WAYS } from "../../core/membership/invitationCode.ts";
-import { addressAt, isPublicHost } from "../../core/membership/publicAddress.ts";
+import { addressAt, isPublicAddress } from "../../core/membership/publicAddress.ts";
 import type { AddressStore } from "../../ports/addressStore.ts";
 import type { OpenedPort } from "../../ports/router.ts";
 import { isOutsideAddress } from "../ownAddresses.ts";
@@ -15,7 +15,7 @@ export type OwnReach = {
   /** @returns as configured */
   readonly relays: () => readonly string[];
   /** @returns what the router has opened; null for nothing, and where the owner has not said yes */
-  readonly openedPort: () => Promise<OpenedPort | null>;
+  readonly openedPort: () => Promise<(OpenedPort & { readonly ownPort: number }) | null>;
   readonly addressStore: AddressStore;
 };
 
@@ -51,8 +51,13 @@ async function knownDoors(
   own: EnrolmentBody,
 ): Promise<readonly string[]> {
   const opened = await openedPort();
-  const hosts = [opened?.externalHost ?? "", opened?.ipv6Host ?? ""].filter(isPublicHost);
-  const mapped = hosts.map((host) => addressAt(host, opened?.externalPort ?? 0));
+  const mapped =
+    opened === null
+      ? []
+      : [
+          addressAt(opened.externalHost ?? "", opened.externalPort),
+          addressAt(opened.ipv6Host ?? "", opened.ownPort),
+        ].filter(isPublicAddress);
   const kept = (await addressStore.load()) ?? new Uint8Array();
   const read = decode(kept, list(doorRecord, MAX_MEMBERS), kept.length);
   const records = read.kind === "accept" ? read.value : [];

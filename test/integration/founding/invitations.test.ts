@@ -157,7 +157,8 @@ test("none is made for a bad or taken name, with another key, or where nobody ca
       () => street.invite("bert", { openAdminSecret: async () => new Uint8Array(32).fill(1) }),
       "FOUNDING_KEY_OTHER",
     );
-    const openedPort = async () => ({ externalHost: "100.64.1.2", externalPort: 4001, by: "upnp" }) as const;
+    const openedPort = async () =>
+      ({ externalHost: "100.64.1.2", externalPort: 4001, ownPort: 4001, by: "upnp" }) as const;
     await failsWith(() => street.invite("bert", { relays: () => [], openedPort }), "INVITATION_NO_WAY");
     assert.equal(await halvesOf(street), []);
   }));
