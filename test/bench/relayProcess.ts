@@ -6,6 +6,7 @@ import { startRelay } from "../../agent/adapters/transport/relayServer.ts";
 import { ZERO_HASH } from "../../agent/core/hash.ts";
 import { eventLog } from "../support/eventLog.ts";
 import { liveClock } from "../support/liveClock.ts";
+import { withoutPasses } from "../support/withoutPasses.ts";
 
 const [streets] = await once(process, "message");
 const relay = await startRelay({

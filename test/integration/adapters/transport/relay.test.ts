@@ -15,6 +15,7 @@ import { eventLog } from "../../../support/eventLog.ts";
 import { liveClock } from "../../../support/liveClock.ts";
 import { seedOf } from "../../../support/transportStreet.ts";
 import { until } from "../../../support/until.ts";
+import { withoutPasses } from "../../../support/withoutPasses.ts";
 
 const test = suite("relay");
 const MEGABYTE = 1_000_000;

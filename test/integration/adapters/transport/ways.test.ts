@@ -13,6 +13,7 @@ import { eventLog } from "../../../support/eventLog.ts";
 import { liveClock } from "../../../support/liveClock.ts";
 import { seedOf } from "../../../support/transportStreet.ts";
 import { until } from "../../../support/until.ts";
+import { withoutPasses } from "../../../support/withoutPasses.ts";
 
 const test = suite("ways");
 const [ANNA, BERT] = [peerIdOf(seedOf(1)), peerIdOf(seedOf(2))];
@@ -27,7 +28,7 @@ async function withRelays(
   const common = { listen: ["/ip4/127.0.0.1/tcp/0"], clock: liveClock, logger: eventLog() };
   const relays = await Promise.all(
     kinds.map((streets, index) =>
-      startRelay({ ...common, secretKey: seedOf(9 + index), streets, bytesADay: 1e8 }),
+      startRelay({ ...common, secretKey: seedOf(9 + index), ...withoutPasses(streets), bytesADay: 1e8 }),
     ),
   );
   const gateway = (index: number, peerId: string) =>

@@ -1,9 +1,12 @@
 /** From house to house: each action of the installer, what came of it, and its seconds. */
+
 import { deepEqual, equal, ok } from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readdir, rm, writeFile } from "node:fs/promises";
 import { showInvitation } from "../../../../agent/core/membership/invitationCode.ts";
+import { leaveErrand } from "../../../../agent/founding/invitations/joinErrand.ts";
 import { invitationOf } from "../../../../agent/founding/invitations/joinStreet.ts";
+import { liveClock } from "../../../support/liveClock.ts";
 import type { Ended, Site } from "./site.ts";
 
 export const WAYS = ["door", "relay"] as const;
@@ -39,7 +42,8 @@ export class InvitationRun {
       // Through a relay any member invites, also one that the genesis does not name.
       await this.#invite(this.#way === "relay" ? 2 : 1, 4);
       await rm(site.path("key"));
-      for (const home of [3, 4]) await this.#join(home);
+      await this.#join(3);
+      await this.#joinAsCard(4);
       await this.#step("4 homes vote, and a block lacks no reading", () => this.#settles([1, ...JOINING]));
       await this.#refusals();
       await this.#withoutFounder();
@@ -82,6 +86,20 @@ export class InvitationRun {
       site.edso(home, "street", "join", ...given),
     );
     equal(through, this.#way);
+    await this.#start(home);
+  }
+
+  /** The rig stands in for the page, which leaves the code, and for systemd, which then runs the command. */
+  async #joinAsCard(home: number): Promise<void> {
+    const site = this.#site;
+    await this.#action(`home${home}: init`, () => site.setUp(home));
+    await Promise.all([
+      leaveErrand(site.path(home), this.#codes.get(home) ?? "", [], liveClock),
+      this.#action(`home${home}: street join --from-page`, async () => {
+        await site.until(async () => existsSync(site.path(home, "founding", "join-asked")));
+        return site.edso(home, "street", "join", "--from-page");
+      }),
+    ]);
     await this.#start(home);
   }
 

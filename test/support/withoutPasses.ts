@@ -1,0 +1,15 @@
+/** For a relay whose streets invite nobody. */
+import type { RegisterOptions } from "../../agent/adapters/transport/relayRegister.ts";
+import { ZERO_HASH } from "../../agent/core/hash.ts";
+import type { RelayedStreet } from "../../agent/ports/relay.ts";
+
+/** @returns what a relay needs to serve these members, and to believe no pass */
+export function withoutPasses(
+  streets: readonly Pick<RelayedStreet, "name" | "members">[],
+): Omit<RegisterOptions, "clock"> {
+  return {
+    streets: streets.map((street) => ({ ...street, chainId: ZERO_HASH, gridAdminKey: new Uint8Array() })),
+    passStore: () => ({ load: async () => null, keep: async () => {} }),
+    verify: () => false,
+  };
+}
