@@ -1,17 +1,14 @@
 /** Intervals begin by the clock. So that a run does not wait a quarter of an hour for one, all its clocks go ahead alike. */
 
-/** Between setting the clock and laying out the street. */
-const MARGIN_MS = 3_000;
-
 /**
  * Puts the clock of this process ahead, and that of every Node that it starts; they go at their usual pace.
  *
  * @param intervalMs of the street
- * @param inMs from now, when an interval is to begin
+ * @param inMs from now, when an interval is to begin; less than one lasts
  */
 export function shiftClocks(intervalMs: number, inMs: number): void {
   const { now } = Date;
-  const byMs = intervalMs - ((now() + inMs + MARGIN_MS) % intervalMs);
+  const byMs = intervalMs - ((now() + inMs) % intervalMs);
   Date.now = () => now() + byMs;
   const same = encodeURIComponent(`const { now } = Date; Date.now = () => now() + ${byMs};`);
   const { NODE_OPTIONS = "" } = process.env;

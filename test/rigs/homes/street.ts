@@ -79,7 +79,7 @@ export class HomesStreet {
         addressesOf: (place) => (isUnnamed ? [] : (addresses[numberOf(place) - 1] ?? [])),
       },
       DEPENDENCIES,
-      startMs,
+      options.isIdle ? 0 : startMs,
     );
     const relayData = join(laidOut.dataDir, "relay");
     const relays = options.hasRelay ? [`${lab.relayAddress}/p2p/${await relayPeerId(relayData)}`] : [];
