@@ -6,6 +6,7 @@ import type { Logger } from "../../ports/logger.ts";
 import { hostOf } from "./hosts.ts";
 import type { GossipNode } from "./libp2pNode.ts";
 import { LinkKeeper, type RosterPeer } from "./linkKeeper.ts";
+import { meshRoom } from "./meshRoom.ts";
 import type { PeerLinks } from "./peerLinks.ts";
 import { RelayKeeper, type RelayPlace } from "./relayKeeper.ts";
 import { relayLayer } from "./relayLayer.ts";
@@ -47,7 +48,10 @@ export class Ways {
   }
 
   start(): void {
-    const { node, relays } = this.#options;
+    const { node, relays, members, links } = this.#options;
+    // The library's type does not tell of its options.
+    const makeRoom = meshRoom((node.services.gossip as unknown as { opts: { Dhi: number } }).opts);
+    node.addEventListener("connection:open", () => makeRoom([...members.peerIds.keys()].map(links.linkWith)));
     node.addEventListener("peer:identify", ({ detail: { peerId, observedAddr } }) => {
       const host = observedAddr === undefined ? undefined : hostOf(observedAddr);
       if (host !== undefined && relays.some((relay) => relay.peerId === peerId.toString()))

@@ -64,6 +64,8 @@ export class HomesRun {
       await Promise.all(homes.map((home) => this.#look(home)));
       await sleep(this.#options.isIdle ? IDLE_LOOK_MS : LOOK_MS, undefined, { signal: this.#signal });
     }
+    // The bytes of a block that is slow count, too.
+    if (this.#options.isIdle) await this.#settled(this.#lastInterval());
     const after = await this.#traffic();
     const seconds = (Date.now() - beganMs) / 1000;
     return this.#judge(before ?? after, after, seconds);
@@ -130,8 +132,7 @@ export class HomesRun {
   }
 
   async #judge(before: readonly Traffic[], after: readonly Traffic[], seconds: number): Promise<HomesReport> {
-    const intervalMs = this.#options.intervalSeconds * 1000;
-    const last = intervalAt(unixMs(Date.now()), intervalMs) - 1;
+    const last = this.#lastInterval();
     const { homes, laidOut } = this.#street;
     const expected = Math.max(0, last - laidOut.firstInterval + 1);
     const statuses = await this.#settled(expected > 0 ? last : -1);
@@ -169,14 +170,18 @@ export class HomesRun {
     };
   }
 
+  #lastInterval(): number {
+    return intervalAt(unixMs(Date.now()), this.#options.intervalSeconds * 1000) - 1;
+  }
+
   /** @returns what each says once all have settled that interval, or the time is up */
   async #settled(last: number): Promise<readonly (StatusView | null)[]> {
-    const limitMs = Date.now() + SETTLING_MS;
+    const limitMs = Date.now() + SETTLING_MS * (this.#options.isIdle ? 3 : 1);
     for (;;) {
       const statuses = await Promise.all(this.#street.homes.map((home) => home.status()));
       const isDone = statuses.every((status) => (status?.ledger.lastInterval ?? -1) >= last);
       if (isDone || Date.now() >= limitMs) return statuses;
-      await sleep(LOOK_MS);
+      await sleep(this.#options.isIdle ? IDLE_LOOK_MS : LOOK_MS);
     }
   }
 
