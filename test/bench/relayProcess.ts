@@ -3,7 +3,6 @@ import "../../agent/compat.ts";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { startRelay } from "../../agent/adapters/transport/relayServer.ts";
-import { ZERO_HASH } from "../../agent/core/hash.ts";
 import { eventLog } from "../support/eventLog.ts";
 import { liveClock } from "../support/liveClock.ts";
 import { withoutPasses } from "../support/withoutPasses.ts";
@@ -12,9 +11,7 @@ const [streets] = await once(process, "message");
 const relay = await startRelay({
   secretKey: Uint8Array.from(randomBytes(32)),
   listen: ["/ip4/127.0.0.1/tcp/0"],
-  streets: streets.map((street) => ({ ...street, chainId: ZERO_HASH, gridAdminKey: new Uint8Array() })),
-  passStore: () => ({ load: async () => null, keep: async () => {} }),
-  verify: () => false,
+  ...withoutPasses(streets),
   bytesADay: 2e9,
   clock: liveClock,
   logger: eventLog(),

@@ -8,7 +8,6 @@ import {
 } from "../../../../agent/adapters/transport/libp2pTransport.ts";
 import { peerIdOf } from "../../../../agent/adapters/transport/peerId.ts";
 import { startRelay } from "../../../../agent/adapters/transport/relayServer.ts";
-import { ZERO_HASH } from "../../../../agent/core/hash.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
 import type { Relay } from "../../../../agent/ports/relay.ts";
 import { eventLog } from "../../../support/eventLog.ts";
@@ -28,9 +27,7 @@ async function withRelay(
   const relay = await startRelay({
     secretKey: seedOf(0),
     listen: ["/ip4/127.0.0.1/tcp/0"],
-    streets: [{ name: "our-street", members, chainId: ZERO_HASH, gridAdminKey: new Uint8Array() }],
-    passStore: () => ({ load: async () => null, keep: async () => {} }),
-    verify: () => false,
+    ...withoutPasses([{ name: "our-street", members }]),
     bytesADay,
     clock: liveClock,
     logger: eventLog(),
