@@ -11,7 +11,6 @@ import { tcp } from "@libp2p/tcp";
 import type { YamuxMuxerInit } from "@libp2p/yamux";
 import { createLibp2p, type Libp2pOptions } from "libp2p";
 import type { Clock } from "../../ports/clock.ts";
-import type { GatewayReception } from "./gatewayReception.ts";
 import { gossipOptions } from "./gossipOptions.ts";
 import { type Limits, MAX_STREAMS } from "./limits.ts";
 import { pulsingYamux } from "./linkPulse.ts";
@@ -23,6 +22,14 @@ type Services = { readonly identify: Identify; readonly ping: Ping; readonly gos
 /** A node and its services. */
 export type GossipNode = Libp2p<Services>;
 
+/** Has a node made with a gater that lets more in than the roster's. */
+type NodeReception = {
+  around(
+    gater: Required<ConnectionGater>,
+    create: (gater: ConnectionGater) => Promise<GossipNode>,
+  ): Promise<GossipNode>;
+};
+
 /** What a node is made of. */
 export type NodeSetup = {
   readonly privateKey: PrivateKey;
@@ -33,7 +40,7 @@ export type NodeSetup = {
   readonly limits: Limits;
   readonly gater: Required<ConnectionGater>;
   /** Lets in whom this gateway has invited; absent: members alone. */
-  readonly reception?: GatewayReception | undefined;
+  readonly reception?: NodeReception | undefined;
   readonly register: MetricsRegister;
   readonly clock: Pick<Clock, "after">;
 };
