@@ -24,9 +24,13 @@ export const ADAPTER = "adapter";
 const LINE = "line";
 /** Of a Zero 2 W, the smallest board. */
 const MEMORY_MIB = 512;
-/** Page tables that change with every system call cost qemu a third of its time; beside other guests, systemd's limits are too short. */
-const FOR_THE_EMULATOR =
-  "kpti=0 systemd.show_status=0 systemd.watchdog_sec=300 systemd.default_timeout_start_sec=600 systemd.default_device_timeout_sec=600";
+const FOR_THE_EMULATOR = [
+  // What is cheap on a board and dear in qemu, and no part of edso.
+  "kpti=0 init_on_alloc=0 norandmaps systemd.show_status=0",
+  "systemd.mask=user@1000.service systemd.mask=getty@tty1.service",
+  // Beside other guests, a board's limits are too short.
+  "systemd.watchdog_sec=300 systemd.default_timeout_start_sec=600 systemd.default_device_timeout_sec=600",
+].join(" ");
 
 /** @param machine what to emulate @returns the arguments of qemu-system-aarch64, its console on stdin and stdout */
 export function qemuArguments({ boot, disk, port, linePort, monitorSocket }: Machine): readonly string[] {

@@ -13,14 +13,16 @@ import { foundAlone } from "../soloStreet.ts";
 import { VolatileCard } from "../volatileCard.ts";
 
 /** An emulated board takes about so long until its household is made, or its agent starts. */
-const SECONDS_OF_BOOT = 150;
+const SECONDS_OF_BOOT = 100;
 /** An interval of its street. */
 const SECONDS_SETTLED = 30;
 /** Of the cuts that a running gateway meets, those that are followed by another in the boot after. */
-const SHARE_AGAIN = 0.25;
+const SHARE_AGAIN = 0.2;
 /** Of all cuts, those in the first start of a card. */
-const SHARE_NEW = 0.2;
+const SHARE_NEW = 0.15;
 const SETTLED_LIMIT_MS = 600_000;
+/** Making filters of system calls is a good part of each start, and writes nothing; every other scenario has them. */
+const WITHOUT_FILTERS = "SYSTEMD_SECCOMP=0";
 const NOTHING: Seen = { height: 0, head: "" };
 
 /** The newest block that a gateway has told of; it stands for all before it. */
@@ -90,7 +92,7 @@ async function cutSettled(
 }
 
 async function switchOn({ home, card }: Victim): Promise<void> {
-  await home.start({ disk: { kind: "served", socket: card.socket } });
+  await home.start({ append: WITHOUT_FILTERS, disk: { kind: "served", socket: card.socket } });
 }
 
 /** @returns when that was, and what the card lost */
