@@ -50,7 +50,8 @@ export function qemuArguments({ boot, disk, port, linePort, monitorSocket }: Mac
 
 /** @returns what the monitor's `device_add` takes to plug the adapter in */
 export function adapterDevice(): Readonly<Record<string, string>> {
-  return { driver: "usb-serial", id: ADAPTER, chardev: LINE, bus: "usb.0" };
+  // qemu makes the serial number of the port: in another one it would be another adapter.
+  return { driver: "usb-serial", id: ADAPTER, chardev: LINE, bus: "usb.0", port: "1" };
 }
 
 function lineArguments(port: number): readonly string[] {
