@@ -119,7 +119,11 @@ export class HomesRun {
       saidStuck: 0,
     };
     this.#watched.set(home, watched);
-    const isStuck = watched.firstBlockMs !== null && status.voters.connected < status.voters.quorum;
+    // 0.1.0 tells nothing of reach, and counts only whom it is connected with.
+    const isStuck =
+      status.reach !== undefined &&
+      watched.firstBlockMs !== null &&
+      status.voters.connected < status.voters.quorum;
     watched.stuckSinceMs = isStuck ? (watched.stuckSinceMs ?? nowMs) : null;
     if (nowMs > watched.lastBlockMs)
       watched.longestWaitMs = Math.max(watched.longestWaitMs, nowMs - watched.lastBlockMs);
