@@ -109,9 +109,10 @@ async function updateDso(whole: Street, lab: Lab): Promise<void> {
   await installing;
   notes.figure("update begun to judged good, s", Date.now() / 1000 - startedS);
   await notes.test("no interval of anybody is lost", async () => {
-    await settles(whole, 1, Date.now() / 1000 / INTERVAL_SECONDS);
+    // What a gateway missed is stated once its next reading is in a block, and settled in the block after that.
+    await settles(whole, 3, Date.now() / 1000 / INTERVAL_SECONDS);
     const after = heldIn(await ledgerOf(hosts));
-    notes.figure("readings without a gap", after.readings.size);
+    notes.figure("readings", after.readings.size);
     for (const name of [...guests.map(({ parts }) => parts.name), ...hosts.map((host) => host.name)])
       assert.equal(gapsOf(after, name), [], name);
   });
