@@ -1,7 +1,7 @@
 /** Power cuts while `edso update` works: the next boot finds or makes a whole version, never a mixture. */
 // time limit: 600 s
 import { once } from "node:events";
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -13,7 +13,18 @@ import { BUNDLE, OLD, UPDATER, UpdateWorld, WAY_BACK } from "./updateWorld.ts";
 const NEW = "0.2.0";
 const FILES = "/usr/lib/edso/filler";
 /** Places to cut at: shares of an update's whole time, which is measured first, and what dpkg has written by then. */
-const CUTS = [0.2, 0.4, 0.6, 0.8, "first-file", "first-file", "files-renamed", "files-renamed"] as const;
+const CUTS = [
+  0.2,
+  0.4,
+  0.6,
+  0.8,
+  "first-file",
+  "first-file",
+  "files-renamed",
+  "files-renamed",
+  "postinst",
+  "postinst",
+] as const;
 
 type Cut = (typeof CUTS)[number];
 
@@ -46,6 +57,8 @@ async function cutAndBoot(world: UpdateWorld): Promise<void> {
     if (isOnTrial) {
       await world.judgeFiles(OLD);
       assert.is((await world.result()).code, "UPDATE_INTERRUPTED");
+      await boot(system);
+      assert.is((await world.result()).code, "UPDATE_INTERRUPTED", "the boot after still tells it");
     } else {
       assert.is(await world.installed(), state);
       assert.match(state, / installed$/);
@@ -71,15 +84,32 @@ async function cutWhile(
 
 async function moment(system: SystemCopy, cut: Cut, wholeMs: number): Promise<void> {
   if (typeof cut === "number") return sleep(wholeMs * cut);
+  if (cut === "postinst") {
+    while (!isConfiguring(system));
+    return;
+  }
   const isThere = (name: string) =>
     cut === "first-file" ? name.endsWith(".dpkg-new") : name.endsWith(`-${NEW}`);
   // Without a pause: dpkg is done with all of them within milliseconds.
   while (!readdirSync(system.path(FILES)).some(isThere));
 }
 
-/** What a boot does: /run is empty, then edso-return.service. */
+/** dpkg notes each state in a numbered file before it acts, and clears them away when it likes. */
+function isConfiguring(system: SystemCopy): boolean {
+  const folder = system.path("/var/lib/dpkg/updates");
+  try {
+    return readdirSync(folder)
+      .filter((name) => /^\d+$/.test(name))
+      .map((name) => readFileSync(`${folder}/${name}`, "utf8"))
+      .some((noted) => noted.includes("half-configured") && noted.includes(`\nVersion: ${NEW}\n`));
+  } catch {
+    return false;
+  }
+}
+
+/** What a boot does: /run is empty, tmpfiles.d puts the last result there, then edso-return.service. */
 async function boot(system: SystemCopy): Promise<void> {
-  await system.run("sh", "-c", "rm -rf /run/edso-update");
+  await system.run("sh", "-c", "rm -rf /run/edso-update; systemd-tmpfiles --create edso.conf");
   const { exit, error } = await system.run(...WAY_BACK);
   assert.is(exit, 0, error);
 }
