@@ -62,7 +62,7 @@ const { outputFiles, metafile } = await esbuild.build({
   metafile: true,
   write: false,
 });
-for (const { path, contents } of outputFiles) writeWhole(path, contents);
+for (const { path, text } of outputFiles) writeWhole(path, inAscii(text));
 if (process.argv.length === 2) {
   writeWhole(resolve(root, "dist/THIRD-PARTY-NOTICES"), notices());
   writeWhole(resolve(root, "dist/metafile.json"), JSON.stringify(metafile));
@@ -102,6 +102,14 @@ function withoutEsbuild() {
   const state = existsSync(resolve(root, outfile)) ? "stays as it was built before" : "is not built";
   console.error(`build: ${outfile} ${state}: esbuild is not installed; \`npm ci --include=dev\` installs it`);
   return isInstall ? 0 : EXIT_UNAVAILABLE;
+}
+
+/**
+ * Node keeps the program's text in memory, at two bytes a character if a single one needs them. esbuild escapes all but
+ * those of comments and regular expressions.
+ */
+function inAscii(text) {
+  return text.replace(/[\u0080-\uffff]/g, (wide) => `\\u${wide.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
 /** Whoever starts the program meanwhile finds the old file or the new one. */
