@@ -14,11 +14,12 @@ import { identify } from "@libp2p/identify";
 import type { Stream } from "@libp2p/interface";
 import { noise } from "@libp2p/noise";
 import { tcp } from "@libp2p/tcp";
+import { yamux } from "@libp2p/yamux";
 import { multiaddr } from "@multiformats/multiaddr";
 import { createLibp2p } from "libp2p";
-import { pulsingYamux } from "../../agent/adapters/transport/linkPulse.ts";
 import { peerIdOf, transportKey } from "../../agent/adapters/transport/peerId.ts";
 import { WAYS } from "../../agent/adapters/transport/relayKeeper.ts";
+import { tendConnections } from "../../agent/adapters/transport/tendConnections.ts";
 import { liveClock } from "../support/liveClock.ts";
 
 const MEMBERS = 12;
@@ -51,15 +52,18 @@ async function join(keys: readonly Uint8Array[]): Promise<Stream[]> {
   const streams: Stream[] = [];
   for (const [place, key] of keys.entries()) {
     const node = await createLibp2p({
+      start: false,
       privateKey: transportKey(key),
       addresses: { listen: [`${address}/p2p-circuit`] },
       transports: [tcp(), circuitRelayTransport()],
       connectionEncrypters: [noise()],
-      streamMuxers: [pulsingYamux(liveClock, {})],
+      streamMuxers: [yamux({ enableKeepAlive: false })],
       connectionMonitor: { enabled: false },
       connectionManager: { inboundConnectionThreshold: MEMBERS },
       services: { identify: identify({ runOnConnectionOpen: false }) },
     });
+    tendConnections(node, liveClock);
+    await node.start();
     await node.handle(ECHO, (stream) => stream.addEventListener("message", ({ data }) => stream.send(data)));
     for (const hub of keys.slice(0, Math.min(place, WAYS)))
       streams.push(await node.dialProtocol(multiaddr(`${address}/p2p-circuit/p2p/${peerIdOf(hub)}`), ECHO));

@@ -8,13 +8,13 @@ import type { ConnectionGater, Libp2p, PrivateKey } from "@libp2p/interface";
 import { noise } from "@libp2p/noise";
 import { type Ping, ping } from "@libp2p/ping";
 import { tcp } from "@libp2p/tcp";
-import type { YamuxMuxerInit } from "@libp2p/yamux";
+import { type YamuxMuxerInit, yamux } from "@libp2p/yamux";
 import { createLibp2p, type Libp2pOptions } from "libp2p";
 import type { Clock } from "../../ports/clock.ts";
 import { gossipOptions } from "./gossipOptions.ts";
 import { type Limits, MAX_STREAMS } from "./limits.ts";
-import { pulsingYamux } from "./linkPulse.ts";
 import { lookupInTurn } from "./nameLookup.ts";
+import { tendConnections } from "./tendConnections.ts";
 import { WAITING_CALLERS } from "./waitingRoom.ts";
 
 type Services = { readonly identify: Identify; readonly ping: Ping; readonly gossip: GossipSub };
@@ -62,7 +62,7 @@ export async function createNode(setup: NodeSetup): Promise<GossipNode> {
     addresses: { listen: [...setup.listen] },
     transports: [tcp({ dialOpts: dialling }), ...(setup.relays > 0 ? [circuitRelayTransport(relaying)] : [])],
     connectionEncrypters: [noise()],
-    streamMuxers: [pulsingYamux(setup.clock, muxerOptions(setup.limits))],
+    streamMuxers: [yamux(muxerOptions(setup.limits))],
     connectionManager: connectionOptions(setup.limits, setup.relays),
     connectionMonitor: { enabled: false },
     services: {
@@ -72,11 +72,14 @@ export async function createNode(setup: NodeSetup): Promise<GossipNode> {
     },
   };
   const create = (connectionGater: ConnectionGater) => createLibp2p({ ...options, connectionGater });
-  return setup.reception?.around(setup.gater, create) ?? create(setup.gater);
+  const node = await (setup.reception?.around(setup.gater, create) ?? create(setup.gater));
+  tendConnections(node, setup.clock);
+  return node;
 }
 
 function muxerOptions(limits: Limits): YamuxMuxerInit {
   return {
+    enableKeepAlive: false,
     maxInboundStreams: MAX_STREAMS,
     maxOutboundStreams: MAX_STREAMS,
     streamOptions: {

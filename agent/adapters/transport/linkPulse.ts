@@ -2,8 +2,7 @@
  * Notices that the other end of a connection is gone: a cable, a router or its address may fail without a word, and TCP
  * goes on trying for a quarter of an hour. Yamux pings cost 30 bytes; a stream of libp2p's ping protocol costs a kilobyte.
  */
-import type { MessageStream, StreamMuxer, StreamMuxerFactory } from "@libp2p/interface";
-import { type YamuxMuxerInit, yamux } from "@libp2p/yamux";
+import type { Connection } from "@libp2p/interface";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 
 /** Between two pings. Whoever called can call again, so it looks more often. */
@@ -12,33 +11,14 @@ const PULSE_MS = { outbound: 20_000, inbound: 60_000 } as const;
 const ANSWER_MS = 10_000;
 
 /** A muxer, as far as it is looked at. */
-type Pinged = { ping(options: { readonly signal: AbortSignal }): Promise<number> };
+export type Pinged = { ping(options: { readonly signal: AbortSignal }): Promise<number> };
 /** What is aborted when a ping has no answer. */
-type Watched = Pick<MessageStream, "abort" | "direction" | "addEventListener">;
-
-/** @param clock that wakes the pulse @param init bounds of the streams @returns Yamux whose connections end when nobody answers */
-export function pulsingYamux(
-  clock: Pick<Clock, "after">,
-  init: YamuxMuxerInit,
-): () => StreamMuxerFactory<StreamMuxer> {
-  const factoryOf = yamux({ ...init, enableKeepAlive: false });
-  return () => {
-    const factory = factoryOf();
-    return {
-      protocol: factory.protocol,
-      createStreamMuxer: (connection) => {
-        const muxer = factory.createStreamMuxer(connection);
-        keepPulse(clock, muxer, connection);
-        return muxer;
-      },
-    };
-  };
-}
+type Watched = Pick<Connection, "abort" | "direction" | "addEventListener">;
 
 /**
  * @param clock that wakes it
  * @param muxer of the connection
- * @param connection that is aborted when a ping has no answer; the pulse ends with it
+ * @param connection open; it is aborted when a ping has no answer; the pulse ends with it
  */
 export function keepPulse(clock: Pick<Clock, "after">, muxer: Pinged, connection: Watched): void {
   const closed = new AbortController();

@@ -1,5 +1,5 @@
 /** Relays as libp2p has them: places taken, and calls through them. */
-import type { Libp2p } from "@libp2p/interface";
+import { type Libp2p, stop } from "@libp2p/interface";
 import { peerIdFromString } from "@libp2p/peer-id";
 import { type Multiaddr, multiaddr } from "@multiformats/multiaddr";
 import type { PeerLinks } from "./peerLinks.ts";
@@ -13,7 +13,10 @@ const ATTEMPT_MS = 10_000;
 /** What listens anew; libp2p's own type does not tell of it. */
 type Listening = {
   readonly components: {
-    readonly transportManager: { listen(addresses: readonly Multiaddr[]): Promise<void> };
+    readonly transportManager: {
+      listen(addresses: readonly Multiaddr[]): Promise<void>;
+      getTransports(): unknown[];
+    };
   };
 };
 
@@ -41,6 +44,8 @@ export function relayLayer(node: Libp2p, links: PeerLinks): RelayLayer {
       await node.dial(relay.address, { signal: within(signal) });
       const { transportManager } = (node as unknown as Listening).components;
       await transportManager.listen([multiaddr(`${relay.address}/p2p-circuit`)]);
+      // A place that is given while the node stops would be renewed by a timer that nobody ends.
+      if (signal.aborted) await stop(...transportManager.getTransports());
     },
     callThrough: async (relay, peerId, signal) => {
       await node.dial(multiaddr(`${relay.address}/p2p-circuit/p2p/${peerId}`), { signal: within(signal) });

@@ -12,16 +12,17 @@ import { noise } from "@libp2p/noise";
 import { peerIdFromString } from "@libp2p/peer-id";
 import { type Ping, ping } from "@libp2p/ping";
 import { tcp } from "@libp2p/tcp";
+import { type YamuxMuxerInit, yamux } from "@libp2p/yamux";
 import { createLibp2p } from "libp2p";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Relay, RelayedStreet, RelayUse } from "../../ports/relay.ts";
 import { CONNECTIONS_PER_GATEWAY } from "./limits.ts";
-import { pulsingYamux } from "./linkPulse.ts";
 import { transportKey } from "./peerId.ts";
 import { relayBudget } from "./relayBudget.ts";
 import { relayGater } from "./relayGater.ts";
 import { MAX_PASSES, type RegisterOptions, RelayRegister } from "./relayRegister.ts";
+import { tendConnections } from "./tendConnections.ts";
 import { TransportError } from "./transportError.ts";
 import { WAITING_CALLERS } from "./waitingRoom.ts";
 
@@ -70,6 +71,7 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
     throw new TransportError("TRANSPORT_LISTEN", { addresses: listen.join(" ") }, cause);
   };
   const node: RelayNode = await createNode(options, gater).catch(unheard);
+  tendConnections(node, clock);
   visitors.streams.serve((request) => register.answer(request));
   await visitors.attach(node, [RELAY_V2_HOP_CODEC]);
   await Promise.resolve(node.start()).catch(unheard);
@@ -87,7 +89,7 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
 }
 
 async function createNode(
-  { secretKey, listen, clock, streets }: RelayOptions,
+  { secretKey, listen, streets }: RelayOptions,
   connectionGater: ConnectionGater,
 ): Promise<RelayNode> {
   const members = streets.reduce((sum, street) => sum + street.members.length, 0);
@@ -99,7 +101,7 @@ async function createNode(
     addresses: { listen: [...listen] },
     transports: [tcp()],
     connectionEncrypters: [noise()],
-    streamMuxers: [pulsingYamux(clock, muxerOptions())],
+    streamMuxers: [yamux(muxerOptions())],
     connectionGater,
     connectionManager: {
       maxConnections: places * CONNECTIONS_PER_GATEWAY,
@@ -120,8 +122,9 @@ async function createNode(
   });
 }
 
-function muxerOptions(): Parameters<typeof pulsingYamux>[1] {
+function muxerOptions(): YamuxMuxerInit {
   return {
+    enableKeepAlive: false,
     maxInboundStreams: MAX_STREAMS,
     maxOutboundStreams: MAX_STREAMS,
     streamOptions: {

@@ -1,0 +1,55 @@
+/** Connections that end at an awkward moment leave nothing behind. */
+import "../../../../agent/compat.ts";
+import { multiaddr } from "@multiformats/multiaddr";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { visitorNode } from "../../../../agent/adapters/transport/callInviter.ts";
+import { createTransport } from "../../../../agent/adapters/transport/libp2pTransport.ts";
+import { peerIdOf } from "../../../../agent/adapters/transport/peerId.ts";
+import { accept } from "../../../../agent/core/verdict.ts";
+import { eventLog } from "../../../support/eventLog.ts";
+import { liveClock } from "../../../support/liveClock.ts";
+import { seedOf } from "../../../support/transportStreet.ts";
+import { until } from "../../../support/until.ts";
+
+const test = suite("hanging up");
+
+test("a call that ends within its handshake leaves no timer", async () => {
+  const timers = new Set<unknown>();
+  const after = (_: number, wake: () => void) => {
+    timers.add(wake);
+    return () => void timers.delete(wake);
+  };
+  let isShaken = false;
+  const called = createTransport({
+    secretKey: seedOf(1),
+    listen: ["/ip4/127.0.0.1/tcp/0"],
+    roster: [{ peerId: peerIdOf(seedOf(2)), addresses: [] }],
+    topicPrefix: "edso/1/test",
+    logger: eventLog(),
+    clock: { ...liveClock, after },
+    onFault: (error) => assert.unreachable(String(error)),
+    reception: {
+      around: (gater, create) =>
+        create({
+          ...gater,
+          denyInboundEncryptedConnection: (_, call) => {
+            call.abort(new Error("hung up"));
+            isShaken = true;
+            return false;
+          },
+        }),
+    },
+  });
+  const caller = await visitorNode(seedOf(2), () => {});
+  try {
+    await called.start(() => accept(null));
+    await caller.dial(multiaddr(called.listenAddresses()[0])).catch(() => {});
+    await until("the handshake is over", () => isShaken);
+  } finally {
+    await Promise.all([caller.stop(), called.stop()]);
+  }
+  assert.is(timers.size, 0);
+});
+
+test.run();
