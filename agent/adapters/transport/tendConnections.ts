@@ -26,7 +26,9 @@ export function tendConnections(node: Libp2p, clock: Pick<Clock, "after">): void
 export function writeTogether(socket: Writable): void {
   const write = socket.write.bind(socket);
   socket.write = (bytes: Uint8Array) => {
-    if (socket.writableCorked === 0) {
+    // So much fills packets anyway, and held back it would look like a slow line.
+    if (socket.writableLength + bytes.length >= socket.writableHighWaterMark) socket.uncork();
+    else if (socket.writableCorked === 0) {
       socket.cork();
       setImmediate(() => socket.uncork());
     }
