@@ -57,7 +57,7 @@ export type RequestHandler = (request: PeerRequest) => Promise<Uint8Array | null
 export type RequestLimits = {
   /** From the call until the answer is complete. */
   readonly timeoutMs: number;
-  /** Longest answer that is taken; never above {@link Transport.maxAnswerBytes}. */
+  /** Longest answer that is taken. */
   readonly maxAnswerBytes: number;
 };
 
@@ -101,7 +101,7 @@ export interface Transport {
   relays?(): readonly RelayStatus[];
   /** Links with one more neighbour through a relay; every door is in use anyway. */
   takeOtherWay?(): void;
-  /** Longest answer to a request, in bytes; follows from the size of the street. */
+  /** Longest answer that this gateway gives, in bytes; grows with the roster. */
   readonly maxAnswerBytes: number;
   /** Listens, dials the roster and keeps dialling what is away, with back-off. @throws TransportError */
   start(judge: Judge): Promise<void>;

@@ -185,7 +185,7 @@ class MemoryTransport implements Transport {
       throw new TransportError("TRANSPORT_NOT_CONNECTED", { peerId });
     const answer = await within(this.#clock, limits.timeoutMs, this.#hub.ask(self, peerId, bytes));
     if (answer === null) throw new TransportError("TRANSPORT_UNANSWERED", { peerId });
-    const limitBytes = Math.min(limits.maxAnswerBytes, this.maxAnswerBytes);
+    const limitBytes = limits.maxAnswerBytes;
     if (answer.length > limitBytes)
       throw new TransportError("TRANSPORT_TOO_LONG", { bytes: answer.length, limitBytes });
     return answer;

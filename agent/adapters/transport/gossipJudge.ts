@@ -6,7 +6,7 @@ import type { Limits } from "./limits.ts";
 
 /** What it is made of. */
 export type GossipJudgeModules = {
-  readonly limits: Limits;
+  readonly limits: () => Limits;
   readonly counters: Counters;
   /** @returns null while the transport is stopped */
   readonly judge: () => Judge | null;
@@ -21,7 +21,7 @@ export function gossipJudge(modules: GossipJudgeModules): (received: Received) =
     const { channel, bytes } = received;
     const judging = judge();
     if (judging === null) return TopicValidatorResult.Ignore;
-    if (bytes.length > limits.messageBytes[channel]) {
+    if (bytes.length > limits().messageBytes[channel]) {
       counters[channel].reject += 1;
       return TopicValidatorResult.Reject;
     }

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { type GossipsubOpts, type Message, StrictNoSign } from "@chainsafe/libp2p-gossipsub";
 import type { MetricsRegister } from "@chainsafe/libp2p-gossipsub/metrics";
 import { createTopicScoreParams, type PeerScoreParams } from "@chainsafe/libp2p-gossipsub/score";
-import { type Limits, MESSAGE_ID_BYTES } from "./limits.ts";
+import { type Limits, MAX_MESSAGE_IDS, MESSAGE_ID_BYTES, STREAM_BUFFER_BYTES } from "./limits.ts";
 
 /** Subscriptions and control entries of one frame; two channels need two of each, retries a few more. */
 const MAX_CONTROL_ENTRIES = 16;
@@ -48,12 +48,12 @@ export function gossipOptions(setup: GossipSetup): Partial<GossipsubOpts> {
     allowPublishToZeroTopicPeers: true,
     ignoreDuplicatePublishError: true,
     // Messages that were asked for come together, in one frame as long as what a sender may have waiting.
-    maxInboundDataLength: limits.streamBufferBytes,
-    maxOutboundBufferSize: limits.streamBufferBytes,
+    maxInboundDataLength: STREAM_BUFFER_BYTES,
+    maxOutboundBufferSize: STREAM_BUFFER_BYTES,
     maxTopicBytesPerPeer: MAX_TOPIC_BYTES,
     maxInboundStreams: MAX_GOSSIP_STREAMS,
     maxOutboundStreams: MAX_GOSSIP_STREAMS,
-    decodeRpcLimits: decodeLimits(limits.maxMessageIds),
+    decodeRpcLimits: decodeLimits(MAX_MESSAGE_IDS),
     scoreParams: scoreParams(topics),
     scoreThresholds: { acceptPXThreshold: Number.MAX_SAFE_INTEGER },
     metricsRegister: setup.register,

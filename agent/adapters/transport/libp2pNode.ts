@@ -12,7 +12,13 @@ import { type YamuxMuxerInit, yamux } from "@libp2p/yamux";
 import { createLibp2p, type Libp2pOptions } from "libp2p";
 import type { Clock } from "../../ports/clock.ts";
 import { gossipOptions } from "./gossipOptions.ts";
-import { type Limits, MAX_STREAMS } from "./limits.ts";
+import {
+  type Limits,
+  MAX_CONNECTIONS,
+  MAX_STREAMS,
+  STREAM_BUFFER_BYTES,
+  STREAM_WINDOW_BYTES,
+} from "./limits.ts";
 import { lookupInTurn } from "./nameLookup.ts";
 import { tendConnections } from "./tendConnections.ts";
 import { WAITING_CALLERS } from "./waitingRoom.ts";
@@ -62,8 +68,8 @@ export async function createNode(setup: NodeSetup): Promise<GossipNode> {
     addresses: { listen: [...setup.listen] },
     transports: [tcp({ dialOpts: dialling }), ...(setup.relays > 0 ? [circuitRelayTransport(relaying)] : [])],
     connectionEncrypters: [noise()],
-    streamMuxers: [yamux(muxerOptions(setup.limits))],
-    connectionManager: connectionOptions(setup.limits, setup.relays),
+    streamMuxers: [yamux(muxerOptions())],
+    connectionManager: connectionOptions(setup.relays),
     connectionMonitor: { enabled: false },
     services: {
       identify: identify(),
@@ -77,26 +83,26 @@ export async function createNode(setup: NodeSetup): Promise<GossipNode> {
   return node;
 }
 
-function muxerOptions(limits: Limits): YamuxMuxerInit {
+function muxerOptions(): YamuxMuxerInit {
   return {
     enableKeepAlive: false,
     maxInboundStreams: MAX_STREAMS,
     maxOutboundStreams: MAX_STREAMS,
     streamOptions: {
-      maxStreamWindowSize: limits.streamBufferBytes,
-      maxReadBufferLength: limits.streamBufferBytes,
-      maxWriteBufferLength: limits.streamBufferBytes,
+      maxStreamWindowSize: STREAM_WINDOW_BYTES,
+      maxReadBufferLength: STREAM_BUFFER_BYTES,
+      maxWriteBufferLength: STREAM_BUFFER_BYTES,
     },
   };
 }
 
 /** A whole street may cold-start behind one address: as many connections a second as it has gateways. */
-function connectionOptions(limits: Limits, relays: number): NonNullable<Libp2pOptions["connectionManager"]> {
+function connectionOptions(relays: number): NonNullable<Libp2pOptions["connectionManager"]> {
   return {
-    maxConnections: limits.maxConnections + relays,
+    maxConnections: MAX_CONNECTIONS + relays,
     // The gater's waiting room says who goes; libp2p would turn away whoever comes last.
-    maxIncomingPendingConnections: limits.maxConnections + WAITING_CALLERS,
-    inboundConnectionThreshold: limits.maxConnections,
+    maxIncomingPendingConnections: MAX_CONNECTIONS + WAITING_CALLERS,
+    inboundConnectionThreshold: MAX_CONNECTIONS,
     reconnectRetries: 0,
   };
 }

@@ -82,7 +82,8 @@ class GossipTransport implements Libp2pTransport {
   /** What the gater looks at, too; changed in place. */
   readonly #members = rosterMembers();
   readonly #links: PeerLinks = peerLinks(() => this.#node, this.#members.peerIds);
-  readonly #limits: Limits;
+  /** They never shrink: what was made under wider ones may be under way. */
+  #limits: Limits;
   readonly #refusals: RefusalLedger;
   readonly #counters = zeroCounters();
   readonly #requests: RequestStreams;
@@ -103,7 +104,7 @@ class GossipTransport implements Libp2pTransport {
     this.#limits = limitsOf(options.roster.length + 1);
     this.#refusals = refusalLedger(options.logger);
     const { clock, onFault } = options;
-    const { maxAnswerBytes } = this;
+    const maxAnswerBytes = () => this.maxAnswerBytes;
     this.#requests = new RequestStreams({ clock, refusals: this.#refusals, maxAnswerBytes, onFault });
     const listen = options.listen.map(parseAddress);
     this.doors = new LinkedDoorLine({
@@ -127,7 +128,7 @@ class GossipTransport implements Libp2pTransport {
     const node = await this.#createNode();
     this.#judge = judge;
     this.#node = node;
-    const judging = { limits: this.#limits, counters: this.#counters, judge: () => this.#judge };
+    const judging = { limits: () => this.#limits, counters: this.#counters, judge: () => this.#judge };
     const verdict = gossipJudge({ ...judging, onFault: this.#options.onFault });
     for (const channel of CHANNELS)
       node.services.gossip.topicValidators.set(this.#topic(channel), (peer, message) =>
@@ -179,6 +180,8 @@ class GossipTransport implements Libp2pTransport {
   setRoster(roster: readonly RosterEntry[]): void {
     const before = this.#members.list();
     this.#members.set(parseRoster(this.#selfPeerId, roster));
+    const limits = limitsOf(roster.length + 1);
+    if (limits.frameBytes >= this.#limits.frameBytes) this.#limits = limits;
     this.#ways?.follow();
     for (const { peerId } of before) {
       if (this.#members.peerIds.has(peerId)) continue;

@@ -1,8 +1,10 @@
 /**
- * Every bound of the transport, as numbers that follow from the size of the street.
+ * Every bound of the transport, some of which follow the size of the street. What libp2p reads only once is set for
+ * the largest, since a street grows while its gateways run.
  * A frame is one gossipsub RPC with its length prefix; it carries a message and what gossipsub adds to it.
  */
 import { MAX_MEMBERS } from "../../core/membership/genesis.ts";
+import { LONGEST_ANSWER_BYTES } from "../../core/wire/syncAnswer.ts";
 import type { Channel } from "../../ports/transport.ts";
 
 /** Up to here every gateway gossips with every other. */
@@ -14,10 +16,15 @@ const LARGE_STREET_GATEWAYS = 65;
 const KIB = 1024;
 /** Connections beyond one per gateway: those that cross, and those that wait to be closed. */
 const SPARE_CONNECTIONS = 8;
-/** What one gateway may announce within the three heartbeats of gossip, as message ids. */
-const MIN_MESSAGE_IDS = 1024;
-const MESSAGE_IDS_PER_GATEWAY = 16;
 
+/** The gater lets no stranger take one. */
+export const MAX_CONNECTIONS = MAX_MEMBERS + SPARE_CONNECTIONS;
+/** Bytes that may wait in one stream, either way, before it is broken; gossipsub's own bound of a frame. */
+export const STREAM_BUFFER_BYTES = 4 * LONGEST_ANSWER_BYTES;
+/** Bytes of one stream that are under way; a relay holds as many for a slow member. */
+export const STREAM_WINDOW_BYTES = KIB * KIB;
+/** Messages or ids in one frame: what all gateways may say within the three heartbeats of gossip. */
+export const MAX_MESSAGE_IDS = 16 * MAX_MEMBERS;
 /** Bytes of a message id; with tag and length it costs two more in an announcement. */
 export const MESSAGE_ID_BYTES = 20;
 /** Streams one connection may carry in one direction: gossip, identify and ping use a handful. */
@@ -46,15 +53,10 @@ export type MeshDegrees = {
 
 /** The bounds for a street of one size. */
 export type Limits = {
-  readonly maxConnections: number;
-  /** Longest frame that is read; a longer one breaks its stream. */
+  /** Longest answer to a request, and what the lengths of messages are shares of. */
   readonly frameBytes: number;
   /** Longest message of each channel. */
   readonly messageBytes: Readonly<Record<Channel, number>>;
-  /** Bytes that may wait in one stream, either way, before it is broken. */
-  readonly streamBufferBytes: number;
-  /** Messages or message ids one frame may hold. */
-  readonly maxMessageIds: number;
   readonly mesh: MeshDegrees;
 };
 
@@ -62,17 +64,13 @@ export type Limits = {
  * Derives the bounds.
  *
  * @param gateways size of the roster, this gateway included, ≥ 1
- * @returns the bounds; a frame has room for a message of full length and two channels of announcements
+ * @returns the bounds
  */
 export function limitsOf(gateways: number): Limits {
-  const frameBytes = (gateways < LARGE_STREET_GATEWAYS ? 256 : 1024) * KIB;
+  const frameBytes = gateways < LARGE_STREET_GATEWAYS ? 256 * KIB : LONGEST_ANSWER_BYTES;
   return {
-    // A street grows while its gateways run, and the gater lets no stranger take a place.
-    maxConnections: MAX_MEMBERS + SPARE_CONNECTIONS,
     frameBytes,
     messageBytes: { readings: frameBytes / 4, transactions: frameBytes / 4, votes: (frameBytes / 4) * 3 },
-    streamBufferBytes: 4 * frameBytes,
-    maxMessageIds: Math.max(MIN_MESSAGE_IDS, MESSAGE_IDS_PER_GATEWAY * gateways),
     mesh: meshOf(gateways),
   };
 }

@@ -39,7 +39,7 @@ export class LinkedDoorLine implements DoorLine {
     this.streams = new RequestStreams({
       ...options,
       protocol: DOOR_PROTOCOL,
-      maxAnswerBytes: MAX_REQUEST_BYTES,
+      maxAnswerBytes: () => MAX_REQUEST_BYTES,
     });
   }
 

@@ -3,11 +3,11 @@
  * has called from outside, or through a relay, adds a place.
  */
 import type { PeerLink } from "../../ports/transport.ts";
+import { limitsOf, type MeshDegrees } from "./limits.ts";
 
-/** @param bounds that gossipsub reads at each heartbeat @returns what follows the links of a moment */
-export function meshRoom(bounds: { Dhi: number }): (links: readonly (PeerLink | null)[]) => void {
-  const usual = bounds.Dhi;
-  return (links) => {
-    bounds.Dhi = usual + links.filter((link) => link?.direction === "inbound" && !link.isNear).length;
-  };
+/** @param links with each other member of the street, null for none @returns the degrees for that moment */
+export function meshRoom(links: readonly (PeerLink | null)[]): MeshDegrees {
+  const { mesh } = limitsOf(links.length + 1);
+  const callers = links.filter((link) => link?.direction === "inbound" && !link.isNear);
+  return { ...mesh, Dhi: mesh.Dhi + callers.length };
 }

@@ -17,7 +17,7 @@ import { createLibp2p } from "libp2p";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Relay, RelayedStreet, RelayUse } from "../../ports/relay.ts";
-import { CONNECTIONS_PER_GATEWAY } from "./limits.ts";
+import { CONNECTIONS_PER_GATEWAY, STREAM_WINDOW_BYTES } from "./limits.ts";
 import { transportKey } from "./peerId.ts";
 import { relayBudget } from "./relayBudget.ts";
 import { relayGater } from "./relayGater.ts";
@@ -28,8 +28,6 @@ import { WAITING_CALLERS } from "./waitingRoom.ts";
 
 /** Streams of one member: a link with each neighbour, as caller and as called, and a handful of libp2p's own. */
 const MAX_STREAMS = 512;
-/** Bytes that may wait in one stream until a slow member takes them; a gossip frame fits. */
-const STREAM_BUFFER_BYTES = 1_048_576;
 
 /** What a relay is made of. */
 export type RelayOptions = RegisterOptions & {
@@ -128,9 +126,9 @@ function muxerOptions(): YamuxMuxerInit {
     maxInboundStreams: MAX_STREAMS,
     maxOutboundStreams: MAX_STREAMS,
     streamOptions: {
-      maxStreamWindowSize: STREAM_BUFFER_BYTES,
-      maxReadBufferLength: STREAM_BUFFER_BYTES,
-      maxWriteBufferLength: STREAM_BUFFER_BYTES,
+      maxStreamWindowSize: STREAM_WINDOW_BYTES,
+      maxReadBufferLength: STREAM_WINDOW_BYTES,
+      maxWriteBufferLength: STREAM_WINDOW_BYTES,
     },
   };
 }

@@ -30,7 +30,8 @@ export type RequestStreamsOptions = {
   readonly protocol?: string;
   readonly clock: Clock;
   readonly refusals: RefusalLedger;
-  readonly maxAnswerBytes: number;
+  /** @returns the longest answer that is given; never less than before */
+  readonly maxAnswerBytes: () => number;
   /** Told of a handler that threw: a bug of ours. */
   readonly onFault: (error: unknown) => void;
 };
@@ -55,8 +56,7 @@ export class RequestStreams {
   /** Asks over an open connection. @throws TransportError as {@link Transport.request} */
   async request(connection: Connection, bytes: Uint8Array, limits: RequestLimits): Promise<Uint8Array> {
     const { clock } = this.#options;
-    const maxBytes = Math.min(limits.maxAnswerBytes, this.#options.maxAnswerBytes);
-    const { timeoutMs } = limits;
+    const { timeoutMs, maxAnswerBytes } = limits;
     const abort = new AbortController();
     const cancel = clock.after(timeoutMs, () =>
       abort.abort(new TransportError("TRANSPORT_TIMEOUT", { timeoutMs })),
@@ -66,7 +66,7 @@ export class RequestStreams {
       stream = await connection.newStream(this.#options.protocol ?? SYNC_PROTOCOL, { signal: abort.signal });
       abortWith(stream, abort.signal);
       stream.send(framed(bytes));
-      const answer = await readFrame(stream, maxBytes);
+      const answer = await readFrame(stream, maxAnswerBytes);
       closeSoon(stream);
       return answer;
     } catch (cause) {
@@ -99,7 +99,7 @@ export class RequestStreams {
 
   /** Has room for the longest answer before one is made, and for this one until it is taken. */
   async #give(stream: Stream, peerId: string, request: Uint8Array): Promise<void> {
-    const place = this.#room.take(this.#options.maxAnswerBytes);
+    const place = this.#room.take(this.#options.maxAnswerBytes());
     if (place === null) {
       this.#options.refusals.count("TRANSPORT_REQUEST_CROWDED", peerId);
       return stream.abort(new Error("too many answers"));
@@ -120,8 +120,11 @@ export class RequestStreams {
     const { maxAnswerBytes, onFault } = this.#options;
     try {
       const answer = (await this.#handler?.({ peerId, bytes })) ?? null;
-      if (answer !== null && answer.length > maxAnswerBytes)
-        throw new TransportError("TRANSPORT_TOO_LONG", { bytes: answer.length, limitBytes: maxAnswerBytes });
+      if (answer !== null && answer.length > maxAnswerBytes())
+        throw new TransportError("TRANSPORT_TOO_LONG", {
+          bytes: answer.length,
+          limitBytes: maxAnswerBytes(),
+        });
       return answer === null ? null : framed(answer);
     } catch (error) {
       onFault(error);

@@ -32,7 +32,7 @@ export function visitStreams({ clock, logger }: VisitModules): RequestStreams {
     protocol: VISIT_PROTOCOL,
     clock,
     refusals: refusalLedger(logger),
-    maxAnswerBytes: MAX_VISIT_ANSWER_BYTES,
+    maxAnswerBytes: () => MAX_VISIT_ANSWER_BYTES,
     onFault: (error) => logger.error("invitation.not-answered", error),
   });
 }

@@ -49,9 +49,11 @@ export class Ways {
 
   start(): void {
     const { node, relays, members, links } = this.#options;
-    // The library's type does not tell of its options.
-    const makeRoom = meshRoom((node.services.gossip as unknown as { opts: { Dhi: number } }).opts);
-    node.addEventListener("connection:open", () => makeRoom([...members.peerIds.keys()].map(links.linkWith)));
+    // gossipsub reads its options at each heartbeat; its type does not tell of them.
+    const { opts } = node.services.gossip as unknown as { opts: object };
+    node.addEventListener("connection:open", () => {
+      Object.assign(opts, meshRoom([...members.peerIds.keys()].map(links.linkWith)));
+    });
     node.addEventListener("peer:identify", ({ detail: { peerId, observedAddr } }) => {
       const host = observedAddr === undefined ? undefined : hostOf(observedAddr);
       if (host !== undefined && relays.some((relay) => relay.peerId === peerId.toString()))

@@ -59,6 +59,8 @@ export const MAX_ANSWERED = {
   transactions: 1_024,
   readings: 4_096,
 } as const;
+/** Longest answer of any street. It is taken by all: who is behind does not know how its street has grown. */
+export const LONGEST_ANSWER_BYTES = 1_048_576;
 /** Bytes of an answer beside its entries, rounded up. */
 export const ANSWER_FRAME_BYTES = 80;
 /** Bytes that an entry may cost beyond its own: heads of byte strings and of the pair. */

@@ -9,7 +9,7 @@ import { isAgentError } from "../../core/errors.ts";
 import { SNAPSHOT_EVERY } from "../../core/ledger/chain/snapshotPlan.ts";
 import { type Height, height as heightOf, type IntervalIndex } from "../../core/units.ts";
 import { type Refusal, reject } from "../../core/verdict.ts";
-import { readSyncAnswer } from "../../core/wire/syncAnswer.ts";
+import { LONGEST_ANSWER_BYTES, readSyncAnswer } from "../../core/wire/syncAnswer.ts";
 import { encodeSyncRequest, type SyncSummary } from "../../core/wire/syncRequest.ts";
 import { transactionsHeld } from "../../core/wire/transactionsHeld.ts";
 import type { Cancel } from "../../ports/clock.ts";
@@ -174,10 +174,10 @@ export class SyncService {
 
   /** @returns false when that gateway has none to give */
   async #fetchSnapshot(peerId: string, above: Height): Promise<boolean> {
-    const { context, ledger, transport, logger, clock } = this.#modules;
+    const { context, ledger, logger, clock } = this.#modules;
     const fromMs = clock.monotonicMs();
     const ask = (request: Uint8Array) => this.#ask(peerId, request, () => {});
-    const { maxAnswerBytes } = transport;
+    const maxAnswerBytes = LONGEST_ANSWER_BYTES;
     const fetched = await fetchSnapshot({ context, state: ledger.state, clock, maxAnswerBytes, ask }, above);
     if (fetched.kind === "ignore") return this.#isStopped;
     if (fetched.kind === "reject") this.#refuse(peerId, fetched);
@@ -192,12 +192,12 @@ export class SyncService {
 
   /** @returns until the next exchange, in ms */
   async #exchangeWith(peerId: string): Promise<number> {
-    const { context, ledger, consensus, transport } = this.#modules;
+    const { context, ledger, consensus } = this.#modules;
     const claimed = this.#peers.claimed(peerId) ?? 0;
     const asked = this.#summary();
     const received = await this.#ask(peerId, encodeSyncRequest(asked, ledger.spokenRoster));
     if (received === null || this.#isStopped) return 0;
-    const read = readSyncAnswer(received, context.roster.chainId, transport.maxAnswerBytes);
+    const read = readSyncAnswer(received, context.roster.chainId, LONGEST_ANSWER_BYTES);
     if (read.kind !== "accept") return this.#refuse(peerId, read);
     const { head, lowest } = read.value;
     // [REJECT] asking as if it were further on than it is; a ledger that was lost looks the same and has nothing to give
@@ -219,7 +219,7 @@ export class SyncService {
     onSilent = () => this.#peers.avoid(peerId, AVOID_SILENT_MS),
   ): Promise<Uint8Array | null> {
     const { transport, logger, clock, roundTrips } = this.#modules;
-    const limits = { timeoutMs: REQUEST_TIMEOUT_MS, maxAnswerBytes: transport.maxAnswerBytes };
+    const limits = { timeoutMs: REQUEST_TIMEOUT_MS, maxAnswerBytes: LONGEST_ANSWER_BYTES };
     try {
       return await roundTrips.measured(peerId, clock, transport.request(peerId, bytes, limits));
     } catch (error) {
@@ -234,11 +234,11 @@ export class SyncService {
 
   #handler(): RequestHandler {
     const { context, clock, consensus, transport, refusals, ledger } = this.#modules;
-    const { maxAnswerBytes } = transport;
+    const instance = () => consensus.instance;
     return syncHandler({
       context,
       clock,
-      sources: () => ({ ...this.#modules, maxAnswerBytes, instance: () => consensus.instance }),
+      sources: () => ({ ...this.#modules, maxAnswerBytes: transport.maxAnswerBytes, instance }),
       onHead: (peerId, head) => {
         this.#peers.claim(peerId, head);
         this.#report.refresh();

@@ -148,7 +148,10 @@ test("a frame over the limit breaks only its sender's stream, which is dialled a
     (street) => startRawGateway(street.gateway("c")),
     async (street, raw, heard) => {
       const { transport } = street.gateway("a");
-      await raw.node.services.gossip.publish(TEST_TOPICS.votes, new Uint8Array(1_100 * 1024));
+      // The length of 4 MiB and one byte, which gossipsub itself would not send.
+      for (const stream of raw.node.getConnections().flatMap(({ streams }) => streams))
+        if (stream.direction === "outbound" && stream.protocol.startsWith("/meshsub/"))
+          stream.send(Uint8Array.of(0x81, 0x80, 0x80, 0x02));
       await until("a counts the frame", () => transport.refusals().TRANSPORT_FRAME_BROKEN === 1);
       await streetGoesOn(street, heard, "after the frame");
       await until("c is back at a and b", () => areConnected(street, ["a", "b"]));

@@ -119,7 +119,7 @@ test("a visitor gets no blocks, also once its pass is gone, and is hung up on af
   reception.expect([]);
   const sync = new RequestStreams({
     ...MODULES,
-    ...VISIT_LIMITS,
+    maxAnswerBytes: () => 0,
     refusals: refusalLedger(eventLog()),
     onFault: () => {},
   });

@@ -39,10 +39,10 @@ test("messages are unsigned at gossip level, kept from their sender, and nobody 
 
 test("every bound on what a neighbour may send is set and finite", () => {
   // One answer to many wishes holds several messages of full length.
-  assert.is(options.maxInboundDataLength, 1024 * 1024);
+  assert.is(options.maxInboundDataLength, 4 * 1024 * 1024);
   assert.equal(options.allowedTopics, TOPICS);
   for (const [name, limit] of Object.entries(options.decodeRpcLimits ?? {})) {
-    assert.ok(Number.isInteger(limit) && limit > 0 && limit <= 1024, name);
+    assert.ok(Number.isInteger(limit) && limit > 0 && limit <= 3200, name);
   }
   assert.is(Object.keys(options.decodeRpcLimits ?? {}).length, 7);
   for (const limit of [

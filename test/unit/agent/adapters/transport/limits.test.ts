@@ -1,6 +1,12 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { limitsOf, MESSAGE_ID_BYTES } from "../../../../../agent/adapters/transport/limits.ts";
+import {
+  limitsOf,
+  MAX_CONNECTIONS,
+  MAX_MESSAGE_IDS,
+  MESSAGE_ID_BYTES,
+  STREAM_BUFFER_BYTES,
+} from "../../../../../agent/adapters/transport/limits.ts";
 
 const KIB = 1024;
 const SIZES = Array.from({ length: 200 }, (_, index) => index + 1);
@@ -8,7 +14,7 @@ const SIZES = Array.from({ length: 200 }, (_, index) => index + 1);
 const test = suite("limitsOf");
 
 test("connections are one per gateway that the street may come to have, and eight to spare", () => {
-  for (const gateways of SIZES) assert.is(limitsOf(gateways).maxConnections, 208);
+  assert.is(MAX_CONNECTIONS, 208);
 });
 
 test("a frame is 256 KiB up to 64 gateways, 1 MiB above", () => {
@@ -16,12 +22,12 @@ test("a frame is 256 KiB up to 64 gateways, 1 MiB above", () => {
   assert.is(limitsOf(65).frameBytes, 1024 * KIB);
 });
 
-test("a message of full length and the announcements of both channels fit one frame", () => {
+test("four messages of full length and the announcements of all channels are read as one", () => {
   const tagAndLength = 2;
   for (const gateways of SIZES) {
-    const { frameBytes, messageBytes, maxMessageIds } = limitsOf(gateways);
-    const announcements = 2 * maxMessageIds * (MESSAGE_ID_BYTES + tagAndLength);
-    assert.ok(messageBytes.votes + announcements < frameBytes, `${gateways} gateways`);
+    const { messageBytes } = limitsOf(gateways);
+    const announcements = 3 * MAX_MESSAGE_IDS * (MESSAGE_ID_BYTES + tagAndLength);
+    assert.ok(4 * messageBytes.votes + announcements < STREAM_BUFFER_BYTES, `${gateways} gateways`);
     assert.ok(messageBytes.readings <= messageBytes.votes);
   }
 });

@@ -7,12 +7,13 @@ const test = suite("mesh room");
 const CALLER = { direction: "inbound", isNear: false, isRelayed: false } as const;
 
 test("has a place more for each caller from outside, and for nobody else", () => {
-  const bounds = { Dhi: 12 };
-  const follow = meshRoom(bounds);
-  follow([CALLER, { ...CALLER, isRelayed: true }]);
-  assert.is(bounds.Dhi, 14);
-  follow([null, { ...CALLER, isNear: true }, { ...CALLER, direction: "outbound" }]);
-  assert.is(bounds.Dhi, 12);
+  assert.is(meshRoom([CALLER, { ...CALLER, isRelayed: true }]).Dhi, 14);
+  assert.is(meshRoom([null, { ...CALLER, isNear: true }, { ...CALLER, direction: "outbound" }]).Dhi, 12);
+});
+
+test("a street that grows beyond twelve no longer sends everything to everybody", () => {
+  assert.is(meshRoom(Array(11).fill(null)).floodPublish, true);
+  assert.is(meshRoom(Array(12).fill(null)).floodPublish, false);
 });
 
 test.run();
