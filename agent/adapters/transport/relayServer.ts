@@ -5,6 +5,7 @@
  * @source https://github.com/libp2p/specs/blob/master/relay/circuit-v2.md
  */
 
+import { setMaxListeners } from "node:events";
 import { type CircuitRelayService, circuitRelayServer, RELAY_V2_HOP_CODEC } from "@libp2p/circuit-relay-v2";
 import { type Identify, identify } from "@libp2p/identify";
 import type { ConnectionGater, Libp2p } from "@libp2p/interface";
@@ -70,6 +71,7 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
   };
   const node: RelayNode = await createNode(options, gater).catch(unheard);
   tendConnections(node, clock);
+  keepPlaces(node.services.relay);
   visitors.streams.serve((request) => register.answer(request));
   await visitors.attach(node, [RELAY_V2_HOP_CODEC]);
   await Promise.resolve(node.start()).catch(unheard);
@@ -118,6 +120,21 @@ async function createNode(
       }),
     },
   });
+}
+
+/**
+ * Places do not run out: there is one for each member anyway. The library cannot take back the timer of a renewal, and
+ * would end a place with all its links in the fourth hour, unknown to the gateway that has it.
+ */
+function keepPlaces({ reservations }: CircuitRelayService): void {
+  const set = reservations.set.bind(reservations);
+  reservations.set = (peer, place) => {
+    place.signal.clear();
+    place.signal.reset = () => {};
+    // Each link to that member listens.
+    setMaxListeners(MAX_STREAMS, place.signal);
+    set(peer, place);
+  };
 }
 
 function muxerOptions(): YamuxMuxerInit {

@@ -95,4 +95,29 @@ test("a street that has had its bytes of the day waits for the next", async () =
   });
 });
 
+test("a place that was renewed twice outlasts the two hours of its first renewal", async () => {
+  const { timeout } = AbortSignal;
+  const terms: AbortController[] = [];
+  AbortSignal.timeout = (ms) => {
+    if (ms !== 7_200_000) return timeout(ms);
+    const term = new AbortController();
+    terms.push(term);
+    return term.signal;
+  };
+  await withRelay({ members: [ANNA, BERT] }, async (_relay, gateway) => {
+    const [anna, bert] = [gateway(1, []), gateway(2, [ANNA])];
+    for (let taken = 0; taken < 3; taken += 1) {
+      await anna.transport.stop();
+      await anna.transport.start(() => accept(null));
+      await until("it has its place", () => anna.transport.relays?.()[0]?.hasPlace === true);
+    }
+    assert.ok(terms.length > 0);
+    for (const term of terms.slice(0, 2)) term.abort();
+    await bert.transport.start(() => accept(null));
+    const call = () => bert.log.events.find(({ event }) => event === "relay.link-failed");
+    await until("the call is refused by either", () => call() !== undefined);
+    assert.not.match(JSON.stringify(call()), "NO_RESERVATION");
+  }).finally(() => Object.assign(AbortSignal, { timeout }));
+});
+
 test.run();
