@@ -33,7 +33,9 @@ export function parseRelays(texts: readonly string[]): readonly RelayPlace[] {
 /** @param node running @param links of the node @returns its relays */
 export function relayLayer(node: Libp2p, links: PeerLinks): RelayLayer {
   const circuitOf = ({ peerId }: RelayPlace) => `/p2p/${peerId}/p2p-circuit`;
-  const within = (signal: AbortSignal) => AbortSignal.any([signal, AbortSignal.timeout(ATTEMPT_MS)]);
+  const { transportManager } = (node as unknown as Listening).components;
+  // A place that is given while the node stops would be renewed by a timer that nobody ends.
+  node.addEventListener("stop", () => void stop(...transportManager.getTransports()).catch(() => {}));
   return {
     hasPlace: (relay) => {
       const isConnected = node.getConnections(peerIdFromString(relay.peerId)).length > 0;
@@ -41,17 +43,28 @@ export function relayLayer(node: Libp2p, links: PeerLinks): RelayLayer {
     },
     takePlace: async (relay, signal) => {
       // Listening on a relay that is away would leave a dead listener behind.
-      await node.dial(relay.address, { signal: within(signal) });
-      const { transportManager } = (node as unknown as Listening).components;
+      await dialInTime(node, relay.address, signal);
       await transportManager.listen([multiaddr(`${relay.address}/p2p-circuit`)]);
-      // A place that is given while the node stops would be renewed by a timer that nobody ends.
-      if (signal.aborted) await stop(...transportManager.getTransports());
     },
     callThrough: async (relay, peerId, signal) => {
-      await node.dial(multiaddr(`${relay.address}/p2p-circuit/p2p/${peerId}`), { signal: within(signal) });
+      await dialInTime(node, multiaddr(`${relay.address}/p2p-circuit/p2p/${peerId}`), signal);
     },
     leadsTo: (relay, peerId) =>
       links.connections(peerId).some(({ remoteAddr }) => remoteAddr.toString().includes(circuitOf(relay))),
     linkWith: (peerId) => links.linkWith(peerId),
   };
+}
+
+/** Not `AbortSignal.any`: Node 20 collects a timeout that nothing else holds, and then it never ends. */
+async function dialInTime(node: Libp2p, address: Multiaddr, stopped: AbortSignal): Promise<void> {
+  const attempt = new AbortController();
+  const end = () => attempt.abort();
+  const timer = setTimeout(end, ATTEMPT_MS).unref();
+  stopped.addEventListener("abort", end);
+  try {
+    await node.dial(address, { signal: attempt.signal });
+  } finally {
+    clearTimeout(timer);
+    stopped.removeEventListener("abort", end);
+  }
 }
