@@ -103,6 +103,8 @@ export type RelayPlan = {
   readonly dataDirectory: string;
   readonly listen: readonly string[];
   readonly streets: readonly RelayedStreet[];
+  /** PeerIds that are not served, whatever admitted them. */
+  readonly revoked: readonly string[];
   /** Most that the members of one street get in a day. */
   readonly bytesADay: number;
 };

@@ -22,6 +22,8 @@ export const MAX_PASSES = 2 * MAX_MEMBERS;
 /** What the register is made of. */
 export type RegisterOptions = {
   readonly streets: readonly RelayedStreet[];
+  /** PeerIds that are not served, whatever admitted them. */
+  readonly revoked?: readonly string[];
   /** @returns where the passes of that chain outlive a restart */
   readonly passStore: (chainId: string) => AddressStore;
   readonly verify: Verify;
@@ -56,6 +58,7 @@ export class RelayRegister {
 
   /** @returns the name of that member's street; null for visitors and strangers */
   streetOf(peerId: string): string | null {
+    if (this.#options.revoked?.includes(peerId)) return null;
     const entry = this.#entries.get(peerId);
     return entry !== undefined && (entry.pass?.untilSeconds ?? null) === null ? entry.street.name : null;
   }

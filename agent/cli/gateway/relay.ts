@@ -10,9 +10,10 @@ import {
   signedTransaction,
   transactionSignBytes,
 } from "../../core/ledger/state/transaction.ts";
+import { isPassPeerId } from "../../core/membership/pass.ts";
 import type { Relay, RelayedStreet } from "../../ports/relay.ts";
 import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
+import { CliError, usageError } from "../failures/cliError.ts";
 import { collect, wholeNumber } from "../options/values.ts";
 import { watchParent } from "../terminal/parentWatch.ts";
 
@@ -20,6 +21,7 @@ type Flags = {
   readonly data: string;
   readonly listen: string;
   readonly admitted?: readonly string[];
+  readonly revoked?: readonly string[];
   readonly megabytesADay: string;
   readonly json?: boolean;
 };
@@ -37,6 +39,7 @@ export function relayCommand(dependencies: CliDependencies): Command {
     )
     .option("--listen <multiaddr>", "address to listen on", "/ip4/0.0.0.0/tcp/4001")
     .option("--admitted <file>", "admission that the GridAdmin signed later; repeat for each", collect)
+    .option("--revoked <peer-id>", "gateway that is no longer served; repeat for each", collect)
     .option("--megabytes-a-day <MB>", "most that the members of one street get in a day", "2000")
     .option("--json", "print addresses and streets as JSON")
     .action((genesisFiles: readonly string[], flags: Flags) => serve(genesisFiles, flags, dependencies));
@@ -48,20 +51,14 @@ async function serve(
   dependencies: CliDependencies,
 ): Promise<void> {
   const { terminal, env, verify } = dependencies;
-  const contexts = await Promise.all(genesisFiles.map((path) => readGenesisFile(path, verify)));
-  const later = await Promise.all(
-    (flags.admitted ?? []).map((path) => readAdmission(path, contexts, verify)),
-  );
-  const streets = contexts.map(({ roster, genesis: { gridAdminKey } }): RelayedStreet => {
-    const admitted = later.filter(({ chainId }) => chainId === roster.chainId);
-    const members = [...roster.members, ...admitted].map(({ peerId }) => peerId);
-    return {
-      name: roster.microgridId,
-      chainId: roster.chainId,
-      gridAdminKey,
-      members: [...new Set(members)],
-    };
-  });
+  const streets = await readStreets(genesisFiles, flags.admitted ?? [], verify);
+  const { revoked = [] } = flags;
+  const wrong = revoked.find((peerId) => !isPassPeerId(peerId));
+  if (wrong !== undefined)
+    throw usageError(
+      `--revoked is ${JSON.stringify(wrong.slice(0, 80))}`,
+      "give a PeerId: 12D3KooW and 44 more characters",
+    );
   const megabytes = wholeNumber("--megabytes-a-day", flags.megabytesADay, 1, MAX_MEGABYTES);
   const stopping = new AbortController();
   const stopListening = terminal.onSignal(() => stopping.abort());
@@ -70,6 +67,7 @@ async function serve(
     dataDirectory: flags.data,
     listen: [flags.listen],
     streets,
+    revoked,
     bytesADay: megabytes * MEGABYTE,
   };
   const relay = await dependencies.startRelay(plan);
@@ -80,6 +78,28 @@ async function serve(
   });
   stopListening();
   await relay.stop();
+}
+
+async function readStreets(
+  genesisFiles: readonly string[],
+  admissionFiles: readonly string[],
+  verify: CliDependencies["verify"],
+): Promise<readonly RelayedStreet[]> {
+  const contexts = await Promise.all(genesisFiles.map((path) => readGenesisFile(path, verify)));
+  const later = await Promise.all(admissionFiles.map((path) => readAdmission(path, contexts, verify)));
+  return contexts.map(({ roster: { microgridId, chainId, members }, genesis: { gridAdminKey } }) => {
+    const admitted = later.filter((one) => one.chainId === chainId);
+    // A relay tells its streets apart by name, and many towns have a Lindenweg.
+    const hasNamesake = contexts.some(
+      ({ roster }) => roster.microgridId === microgridId && roster.chainId !== chainId,
+    );
+    return {
+      name: hasNamesake ? `${microgridId} ${chainId}` : microgridId,
+      chainId,
+      gridAdminKey,
+      members: [...new Set([...members, ...admitted].map(({ peerId }) => peerId))],
+    };
+  });
 }
 
 /** Whoever came after the genesis shows the GridAdmin's signature, as the ledger wants it. */

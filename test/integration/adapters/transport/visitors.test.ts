@@ -162,4 +162,18 @@ test("a relay keeps the GridAdmin's passes over a restart, and none that is forg
   assert.is(after.inviterOf(id(VISITOR)), null);
 });
 
+test("a relay serves no revoked home, by genesis or by pass, and nobody whom it invited", async () => {
+  const register = new RelayRegister({
+    ...registerOptions(),
+    clock: new FakeClock(),
+    revoked: [ANNA, 5].map(id),
+  });
+  await register.open();
+  assert.ok(
+    await register.answer({ peerId: id(BERT), bytes: encode([PASS, passOf(5, null)].map(cborPass)) }),
+  );
+  assert.equal(register.membersOf("ours"), [id(BERT)]);
+  assert.is(register.inviterOf(id(VISITOR)), null);
+});
+
 test.run();

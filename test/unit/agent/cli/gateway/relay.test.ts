@@ -64,4 +64,17 @@ test("refuses an admission that is none", async () => {
   assert.equal(plans, []);
 });
 
+test("keeps two streets of one name apart", async () => {
+  const files = { one: GENESIS, other: encodeGenesis(testGenesis([testEnrolment("dep3")])) };
+  const { plans } = await relayWith(files, ["one", "other"]);
+  assert.is(new Set(plans[0]?.streets.map(({ name }) => name)).size, 2);
+});
+
+test("takes a revoked home by its PeerId, and not by its name", async () => {
+  const without = (home: string) => relayWith({ genesis: GENESIS }, ["genesis", "--revoked", home]);
+  const peerId = `12D3KooW${"a".repeat(44)}`;
+  assert.equal((await without(peerId)).plans[0]?.revoked, [peerId]);
+  assert.is((await without("dep2")).run.exit, 64);
+});
+
 test.run();
