@@ -3,7 +3,8 @@
  *
  * @source RFC 6887, sections 7.1, 7.2 and 11.1
  */
-import { createHash } from "node:crypto";
+import { createHmac, randomBytes } from "node:crypto";
+import { readFile } from "node:fs/promises";
 import type { Ipv6Line } from "./ipv6Line.ts";
 import { askRouter } from "./natPmp.ts";
 
@@ -20,6 +21,8 @@ const AT = {
   outerPort: 42,
   outerHost: 44,
 } as const;
+/** For a machine without a number. */
+const DRAWN_SECRET = randomBytes(16);
 
 /** @param line of this gateway @param port on it @param seconds of the lease; 0 closes @returns false when the router refuses or is silent */
 export async function pinholeByPcp(line: Ipv6Line, port: number, seconds: number): Promise<boolean> {
@@ -27,11 +30,7 @@ export async function pinholeByPcp(line: Ipv6Line, port: number, seconds: number
   request.set([VERSION, MAP]);
   request.writeUInt32BE(seconds, AT.lifetime);
   request.set(line.bytes, AT.client);
-  // The same after a restart: a router renews a lease only for the nonce that took it.
-  const nonce = createHash("sha256")
-    .update(line.bytes)
-    .digest()
-    .subarray(0, AT.protocol - AT.nonce);
+  const nonce = await nonceOf(line.bytes);
   request.set(nonce, AT.nonce);
   request.writeUInt8(TCP, AT.protocol);
   request.writeUInt16BE(port, AT.port);
@@ -41,4 +40,17 @@ export async function pinholeByPcp(line: Ipv6Line, port: number, seconds: number
   return (
     answer !== null && answer.length >= MAP_BYTES && nonce.equals(answer.subarray(AT.nonce, AT.protocol))
   );
+}
+
+/**
+ * A router renews or ends a lease for whoever names the nonce that took it. So it is the same after a restart, and
+ * follows from nothing that the network sees.
+ *
+ * @param address of this gateway @param secretFile with the machine's number, which the nonce does not give away
+ * @returns 12 bytes
+ */
+export async function nonceOf(address: Uint8Array, secretFile = "/etc/machine-id"): Promise<Buffer> {
+  const secret = (await readFile(secretFile, "utf8").catch(() => "")).trim() || DRAWN_SECRET;
+  const digest = createHmac("sha256", secret).update("edso pcp").update(address).digest();
+  return digest.subarray(0, AT.protocol - AT.nonce);
 }

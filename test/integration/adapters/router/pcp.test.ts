@@ -1,9 +1,12 @@
 /** PCP with a router of the test's own on loopback; bytes by hand from RFC 6887, sections 7 and 11.1. */
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { pinholeByPcp } from "../../../../agent/adapters/router/pcp.ts";
+import { nonceOf, pinholeByPcp } from "../../../../agent/adapters/router/pcp.ts";
+import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 
 const test = suite("PCP");
 /** IPv4's loopback in IPv6's form: not every machine has ::1. */
@@ -36,5 +39,17 @@ test("takes a refusal, the answer to another or half of one for no", async () =>
   assert.not((await ask((body) => head("00") + "00".repeat(12) + body.slice(24))).isOpen);
   assert.not((await ask(() => head("00"))).isOpen);
 });
+
+test("the nonce stays the same on one machine, and is another on each other at that address", () =>
+  withTemporaryDirectory(async (root) => {
+    for (const machine of ["one", "other"]) await writeFile(join(root, machine), machine);
+    const on = async (machine: string) =>
+      (await nonceOf(Buffer.from(HEX, "hex"), join(root, machine))).toString("hex");
+    const nonces = await Promise.all(["one", "other", "none", "one", "none"].map(on));
+    assert.equal(
+      nonces.map((nonce) => nonces.indexOf(nonce)),
+      [0, 1, 2, 0, 2],
+    );
+  }));
 
 test.run();
