@@ -31,6 +31,7 @@ import {
 } from "../core/membership/pairing.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { Logger } from "../ports/logger.ts";
+import { Turns } from "../turns.ts";
 import { enrolAnew } from "./enrolAnew.ts";
 import { keepOwnFounder, readHomes, readOwnFounder } from "./foundingFiles.ts";
 import { isLocalAddress } from "./localAddress.ts";
@@ -80,7 +81,7 @@ export class AnswerFounder {
   readonly #runs = new Map<string, Run>();
   #door: Door = OPEN_DOOR;
   /** One question after another: each reads and writes the same files. */
-  #turn: Promise<unknown> = Promise.resolve();
+  readonly #turns = new Turns();
 
   constructor(options: AnsweringOptions) {
     this.#options = options;
@@ -94,9 +95,7 @@ export class AnswerFounder {
    * @returns status and body; never throws for what is sent
    */
   handle(method: string, path: string, body: Uint8Array, remote: string): Promise<StreetResponse> {
-    const answered = this.#turn.then(() => this.#answer(method, path, body, remote));
-    this.#turn = answered.catch(() => {});
-    return answered;
+    return this.#turns.take(() => this.#answer(method, path, body, remote));
   }
 
   async #answer(method: string, path: string, body: Uint8Array, remote: string): Promise<StreetResponse> {

@@ -13,6 +13,7 @@ import { CLAIM_CODE_BYTES } from "../core/membership/claimCode.ts";
 import { type Enrolment, enrolledMember } from "../core/membership/enrolment.ts";
 import type { BegunStreet, Founding, Neighbour, StreetTerms } from "../ports/founding.ts";
 import type { Identity } from "../ports/signer.ts";
+import { Turns } from "../turns.ts";
 import { deliver, delivered, outstandingHomes, renewedOrSame } from "./deliver.ts";
 import { enrolAnew } from "./enrolAnew.ts";
 import { forgetFounding, forgetOwnFounder, type Home, keepHome, readHomes } from "./foundingFiles.ts";
@@ -49,19 +50,15 @@ export type Delivering = Founding & {
 /** @param options what it rests on @returns the founding of this gateway */
 export function foundingOf(options: FoundingOptions): Delivering {
   // A button that is pressed twice is two orders: the second one finds what the first has done.
-  let turn: Promise<unknown> = Promise.resolve();
-  const inTurn = <Result>(act: () => Promise<Result>): Promise<Result> => {
-    const done = turn.then(act);
-    turn = done.catch(() => {});
-    return done;
-  };
+  const turns = new Turns();
   return {
     own: () => placeOf(options.gateway),
     neighbours: () => neighbours(options),
-    confirm: (name, code, microgridId) => inTurn(() => confirm(options, name, code, microgridId)),
-    begin: (terms, passphrase, keep) => inTurn(() => begin(options, terms, passphrase, keep)),
-    admit: (name, code, sealed, passphrase) => inTurn(() => admit(options, name, code, sealed, passphrase)),
-    forget: () => inTurn(() => forget(options)),
+    confirm: (name, code, microgridId) => turns.take(() => confirm(options, name, code, microgridId)),
+    begin: (terms, passphrase, keep) => turns.take(() => begin(options, terms, passphrase, keep)),
+    admit: (name, code, sealed, passphrase) =>
+      turns.take(() => admit(options, name, code, sealed, passphrase)),
+    forget: () => turns.take(() => forget(options)),
     deliver: () => deliver(options),
     outstanding: async () => (await outstandingHomes(options)).length,
   };

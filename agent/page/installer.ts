@@ -5,6 +5,7 @@ import { fromHex, toHex } from "../core/bytes.ts";
 import { INVITATION_DAYS } from "../core/membership/invitationCode.ts";
 import { openWord, sealWord, WORD_SECRET_BYTES, wordKeyOf } from "../core/membership/sealedWord.ts";
 import type { StreetTerms } from "../ports/founding.ts";
+import { Turns } from "../turns.ts";
 import type { HouseholdAsked, InviteAsked } from "./asked.ts";
 import { makeHousehold } from "./household.ts";
 import { MeterBench } from "./meterBench.ts";
@@ -22,7 +23,7 @@ export class Installer {
   readonly #bench: MeterBench;
   readonly #wordSecret = randomBytes(WORD_SECRET_BYTES);
   /** What changes something waits for what changed something before. */
-  #last: Promise<unknown> = Promise.resolve();
+  readonly #turns = new Turns();
 
   constructor(modules: PageModules, memory: PageMemory) {
     this.#modules = modules;
@@ -50,7 +51,7 @@ export class Installer {
 
   /** @param port one that is not listed: a meter on the network */
   search(sweep: Sweep, port: string | undefined): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#turns.take(async () => {
       await this.#expect("new", "waiting");
       const ports = port === undefined ? await this.#modules.bench.ports() : [port];
       this.#bench.search(ports, sweep);
@@ -63,7 +64,7 @@ export class Installer {
 
   /** Until it has a street, a household can be made anew: somebody may have mixed up its meters. */
   make(asked: HouseholdAsked): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#turns.take(async () => {
       const { kind } = await this.#expect("new", "waiting");
       const found = this.#bench.watch();
       await this.#bench.forget();
@@ -74,7 +75,7 @@ export class Installer {
 
   /** Whoever was taken in was taken in for a street of that name: another name begins anew. */
   decide(terms: StreetTerms | null): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#turns.take(async () => {
       await this.#expect("waiting");
       const { terms: before } = this.#memory;
       if (before !== null && before.microgridId !== terms?.microgridId) await this.#modules.founding.forget();
@@ -83,7 +84,7 @@ export class Installer {
   }
 
   confirm(name: string, code: string): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#turns.take(async () => {
       const { microgridId } = await this.#terms();
       await this.#modules.founding.confirm(name, code, microgridId);
     });
@@ -91,7 +92,7 @@ export class Installer {
 
   /** @param sealed passphrase of the key that is to be made */
   begin(sealed: Uint8Array, mayBeAlone: boolean): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#turns.take(async () => {
       const passphrase = this.#wordIn(sealed);
       const keep = (sealed: Uint8Array) => this.#memory.keepSealedKey(sealed);
       await this.#modules.founding.begin({ ...(await this.#terms()), mayBeAlone }, passphrase, keep);
@@ -100,7 +101,7 @@ export class Installer {
 
   /** @param sealedKey file with the street's key @param sealed its passphrase */
   admit(name: string, code: string, sealedKey: Uint8Array, sealed: Uint8Array): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#turns.take(async () => {
       const passphrase = this.#wordIn(sealed);
       await this.#expect("member");
       await this.#modules.founding.admit(name, code, sealedKey, passphrase);
@@ -113,7 +114,7 @@ export class Installer {
     sealedKey: Uint8Array,
     sealed: Uint8Array,
   ): Promise<SealedInvitation> {
-    return this.#inTurn(async () => {
+    return this.#turns.take(async () => {
       const passphrase = this.#wordIn(sealed);
       await this.#expect("member");
       const order = { name, addresses, validSeconds: VALID_SECONDS };
@@ -125,7 +126,7 @@ export class Installer {
 
   /** @param sealed code of an invitation @param addresses to call in place of those that it names */
   join(sealed: Uint8Array, addresses: readonly string[]): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#turns.take(async () => {
       const code = this.#wordIn(sealed);
       await this.#expect("waiting");
       await this.#modules.invitations.join(code, addresses);
@@ -148,7 +149,7 @@ export class Installer {
 
   async close(): Promise<void> {
     await this.#bench.stop();
-    await this.#last;
+    await this.#turns.ended();
   }
 
   /** The page was started again meanwhile; the browser learns its new key by itself. */
@@ -169,11 +170,5 @@ export class Installer {
     const place = await this.#modules.founding.own();
     if (kinds.includes(place.kind)) return place;
     throw new PageError("PAGE_NOT_NOW", { place: place.kind });
-  }
-
-  #inTurn<Result>(act: () => Promise<Result>): Promise<Result> {
-    const turn = this.#last.then(act);
-    this.#last = turn.catch(() => {});
-    return turn;
   }
 }

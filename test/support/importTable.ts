@@ -56,6 +56,7 @@ export type Row = {
 /** A package and the one place that may import it. */
 export type Home = { readonly library: RegExp; readonly home: RegExp };
 
+const TURNS = /^agent\/turns\.ts$/;
 const NODE = /^node:/;
 /** Which packages are at home where is the matter of {@link HOMES}. */
 const NPM = /^npm:/;
@@ -85,7 +86,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "adapters-imports",
     from: /^agent\/adapters\//,
-    may: [/^agent\/(core|ports|api|adapters)\//, NODE, NPM],
+    may: [/^agent\/(core|ports|api|adapters)\//, TURNS, NODE, NPM],
   },
   {
     rule: "config-imports",
@@ -95,13 +96,13 @@ export const ROWS: readonly Row[] = [
   {
     rule: "founding-imports",
     from: /^agent\/founding\//,
-    may: [/^agent\/(core|ports|config|founding)\//, NODE, NPM],
+    may: [/^agent\/(core|ports|config|founding)\//, TURNS, NODE, NPM],
     mayTypes: [/^agent\/api\//],
   },
   {
     rule: "page-imports",
     from: /^agent\/page\//,
-    may: [/^agent\/(core|ports|api|config|page)\//, NODE, NPM],
+    may: [/^agent\/(core|ports|api|config|page)\//, TURNS, NODE, NPM],
   },
   {
     rule: "cli-imports",
@@ -282,7 +283,7 @@ export const ROOMS: readonly RegExp[] = [
   /^(README|CONTRIBUTING|SECURITY|BENCHMARKS|CHANGELOG)\.md$/,
   /^(LICENSE|package\.json|package-lock\.json|tsconfig\.json|biome\.json|build\.js|\.gitignore)$/,
   /^(\.ci|docs)\//,
-  /^agent\/(main|compat)\.ts$/,
+  /^agent\/(main|compat|turns)\.ts$/,
   /^agent\/(config|ports|api|services|composition|founding|page)\//,
   /^agent\/cli\/(program|dependencies)\.ts$/,
   /^agent\/cli\/(failures|terminal|options|gateway|meter|ledger|statement|market|admin|backup|street|update|demo)\//,

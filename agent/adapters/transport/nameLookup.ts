@@ -6,6 +6,7 @@
  */
 import { type LookupAddress, type LookupOptions, lookup } from "node:dns";
 import type { LookupFunction } from "node:net";
+import { Turns } from "../../turns.ts";
 
 /** How the system looks a name up, whole: every address of it. */
 export type SystemLookup = (hostname: string, options: LookupOptions) => Promise<readonly LookupAddress[]>;
@@ -13,15 +14,14 @@ export type SystemLookup = (hostname: string, options: LookupOptions) => Promise
 /** @param system by default that of Node @returns what a socket looks names up with */
 export function lookupInTurn(system: SystemLookup = systemLookup): LookupFunction {
   const underWay = new Map<string, Promise<readonly LookupAddress[]>>();
-  let turn: Promise<unknown> = Promise.resolve();
+  const turns = new Turns();
   // Dials that were given up ask again: who waits for one name waits for one lookup.
   const addressesOf = (hostname: string, options: LookupOptions) => {
     const key = `${options.family} ${hostname}`;
     const known = underWay.get(key);
     if (known !== undefined) return known;
-    const found = turn.then(() => system(hostname, options)).finally(() => underWay.delete(key));
+    const found = turns.take(() => system(hostname, options)).finally(() => underWay.delete(key));
     underWay.set(key, found);
-    turn = found.catch(() => {});
     return found;
   };
   return (hostname, options, callback) => {

@@ -14,6 +14,7 @@ import type { AddressStore } from "../../ports/addressStore.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { RelayedStreet } from "../../ports/relay.ts";
 import type { PeerRequest } from "../../ports/transport.ts";
+import { Turns } from "../../turns.ts";
 import { PASSES_AT_ONCE } from "./visitors.ts";
 
 /** Of one street: each home of the largest one, as visitor and as member. */
@@ -38,7 +39,7 @@ export class RelayRegister {
   readonly #entries = new Map<string, Entry>();
   /** Streets with passes that are not on the disk. */
   readonly #unkept = new Set<RelayedStreet>();
-  #turn: Promise<unknown> = Promise.resolve();
+  readonly #turns = new Turns();
 
   constructor(options: RegisterOptions) {
     this.#options = options;
@@ -82,15 +83,13 @@ export class RelayRegister {
     if (inviter !== null) return encode(inviter);
     const street = this.#entries.get(peerId)?.street;
     if (street === undefined || this.streetOf(peerId) === null) return null;
-    const answered = this.#turn.then(async () => {
+    return this.#turns.take(async () => {
       const isTaken = this.#take(street, bytes, PASSES_AT_ONCE);
       if (this.#unkept.has(street))
         await this.#options.passStore(street.chainId).keep(encode(this.#passesOf(street).map(cborPass)));
       this.#unkept.delete(street);
       return isTaken ? encode(true) : null;
     });
-    this.#turn = answered.catch(() => {});
-    return answered;
   }
 
   /** @returns false from the first one on that is forged or finds no room */

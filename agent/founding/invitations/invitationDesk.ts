@@ -19,6 +19,7 @@ import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Reception } from "../../ports/invitations.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { PeerRequest } from "../../ports/transport.ts";
+import { Turns } from "../../turns.ts";
 import {
   type Application,
   hasEffect,
@@ -63,7 +64,7 @@ export class InvitationDesk {
   #waiting: readonly Admission[] = [];
   /** Height at which {@link #waiting} was right; null when files have changed since. */
   #waitingAt: number | null = null;
-  #turn: Promise<unknown> = Promise.resolve();
+  readonly #turns = new Turns();
   #cancel: Cancel = () => {};
   #isStopped = false;
 
@@ -72,7 +73,7 @@ export class InvitationDesk {
   }
 
   async start(): Promise<void> {
-    this.#modules.reception.serve((request) => this.#inTurn(() => this.#serve(request)));
+    this.#modules.reception.serve((request) => this.#turns.take(() => this.#serve(request)));
     await this.#wake();
   }
 
@@ -80,16 +81,18 @@ export class InvitationDesk {
     this.#isStopped = true;
     this.#modules.reception.serve(null);
     this.#cancel();
-    await this.#turn;
+    await this.#turns.ended();
   }
 
   async #wake(): Promise<void> {
     const { clock, logger } = this.#modules;
     let pauseMs = LOOK_MS;
-    await this.#inTurn(() => this.#look()).catch((error: unknown) => {
-      logger.error("invitation.look-failed", error);
-      pauseMs = RETRY_MS;
-    });
+    await this.#turns
+      .take(() => this.#look())
+      .catch((error: unknown) => {
+        logger.error("invitation.look-failed", error);
+        pauseMs = RETRY_MS;
+      });
     if (!this.#isStopped) this.#cancel = clock.after(pauseMs, () => void this.#wake());
   }
 
@@ -174,12 +177,6 @@ export class InvitationDesk {
     logger.info("invitation.used", { name: body.name, sequence: signed.value.signed.transaction.sequence });
     await this.#look();
     return { kind: "admitted" };
-  }
-
-  #inTurn<Result>(act: () => Promise<Result>): Promise<Result> {
-    const done = this.#turn.then(act);
-    this.#turn = done.catch(() => {});
-    return done;
   }
 }
 
