@@ -7,7 +7,7 @@ import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { createKeys, loadKeys } from "../adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import { addressFile } from "../adapters/transport/addressFile.ts";
-import { startRelay } from "../adapters/transport/relayServer.ts";
+import { startRelay } from "../adapters/transport/relay/relayServer.ts";
 import type { RelayPlan } from "../cli/dependencies.ts";
 import type { Relay } from "../ports/relay.ts";
 

@@ -17,9 +17,9 @@ import { tcp } from "@libp2p/tcp";
 import { yamux } from "@libp2p/yamux";
 import { multiaddr } from "@multiformats/multiaddr";
 import { createLibp2p } from "libp2p";
+import { WAYS } from "../../agent/adapters/transport/links/relayKeeper.ts";
+import { tendConnections } from "../../agent/adapters/transport/links/tendConnections.ts";
 import { peerIdOf, transportKey } from "../../agent/adapters/transport/peerId.ts";
-import { WAYS } from "../../agent/adapters/transport/relayKeeper.ts";
-import { tendConnections } from "../../agent/adapters/transport/tendConnections.ts";
 import { liveClock } from "../support/liveClock.ts";
 
 const MEMBERS = 12;

@@ -2,7 +2,7 @@
 import "../../agent/compat.ts";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { startRelay } from "../../agent/adapters/transport/relayServer.ts";
+import { startRelay } from "../../agent/adapters/transport/relay/relayServer.ts";
 import { eventLog } from "../support/eventLog.ts";
 import { liveClock } from "../support/liveClock.ts";
 import { withoutPasses } from "../support/withoutPasses.ts";

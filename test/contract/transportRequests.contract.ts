@@ -1,7 +1,7 @@
 /** What every transport promises of requests: one gateway asks another, and both are bounded. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { REQUEST_BURST } from "../../agent/adapters/transport/requestGate.ts";
+import { REQUEST_BURST } from "../../agent/adapters/transport/requests/requestGate.ts";
 import { isAgentError } from "../../agent/core/errors.ts";
 import type { RequestHandler } from "../../agent/ports/transport.ts";
 import { type Party, partyIn } from "../support/transportParty.ts";

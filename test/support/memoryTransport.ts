@@ -3,8 +3,8 @@
  * and breaks links, loses and delays messages when told to.
  */
 import { limitsOf } from "../../agent/adapters/transport/limits.ts";
-import { type RequestGate, requestGate } from "../../agent/adapters/transport/requestGate.ts";
-import { MAX_REQUEST_BYTES } from "../../agent/adapters/transport/requestStreams.ts";
+import { type RequestGate, requestGate } from "../../agent/adapters/transport/requests/requestGate.ts";
+import { MAX_REQUEST_BYTES } from "../../agent/adapters/transport/requests/requestStreams.ts";
 import { TransportError } from "../../agent/adapters/transport/transportError.ts";
 import { joinBytes } from "../../agent/core/bytes.ts";
 import { type Hash, hashOf } from "../../agent/core/hash.ts";

@@ -1,5 +1,5 @@
 /** For a relay whose streets invite nobody. */
-import type { RegisterOptions } from "../../agent/adapters/transport/relayRegister.ts";
+import type { RegisterOptions } from "../../agent/adapters/transport/relay/relayRegister.ts";
 import { ZERO_HASH } from "../../agent/core/hash.ts";
 import type { RelayedStreet } from "../../agent/ports/relay.ts";
 

@@ -11,7 +11,8 @@ import { tcp } from "@libp2p/tcp";
 import { type YamuxMuxerInit, yamux } from "@libp2p/yamux";
 import { createLibp2p, type Libp2pOptions } from "libp2p";
 import type { Clock } from "../../ports/clock.ts";
-import { gossipOptions } from "./gossipOptions.ts";
+import { WAITING_CALLERS } from "./gate/waitingRoom.ts";
+import { gossipOptions } from "./gossip/gossipOptions.ts";
 import {
   type Limits,
   MAX_CONNECTIONS,
@@ -19,9 +20,8 @@ import {
   STREAM_BUFFER_BYTES,
   STREAM_WINDOW_BYTES,
 } from "./limits.ts";
-import { lookupInTurn } from "./nameLookup.ts";
-import { tendConnections } from "./tendConnections.ts";
-import { WAITING_CALLERS } from "./waitingRoom.ts";
+import { lookupInTurn } from "./links/nameLookup.ts";
+import { tendConnections } from "./links/tendConnections.ts";
 
 type Services = { readonly identify: Identify; readonly ping: Ping; readonly gossip: GossipSub };
 

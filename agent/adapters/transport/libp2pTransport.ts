@@ -19,21 +19,26 @@ import type {
   RosterEntry,
   Transport,
 } from "../../ports/transport.ts";
-import { rosterGater } from "./connectionGater.ts";
-import { zeroCounters } from "./gossipCounters.ts";
-import { gossipJudge } from "./gossipJudge.ts";
+import { rosterGater } from "./gate/connectionGater.ts";
+import { zeroCounters } from "./gossip/gossipCounters.ts";
+import { gossipJudge } from "./gossip/gossipJudge.ts";
 import { createNode, type GossipNode, type NodeSetup } from "./libp2pNode.ts";
 import { type Limits, limitsOf } from "./limits.ts";
-import { DOOR_PROTOCOL, LinkedDoorLine } from "./linkedDoorLine.ts";
+import { DOOR_PROTOCOL, LinkedDoorLine } from "./links/linkedDoorLine.ts";
+import { type PeerLinks, peerLinks } from "./links/peerLinks.ts";
+import type { RelayPlace } from "./links/relayKeeper.ts";
+import { parseRelays } from "./links/relayLayer.ts";
+import { Ways } from "./links/ways.ts";
 import { peerIdOf, transportKey } from "./peerId.ts";
-import { type PeerLinks, peerLinks } from "./peerLinks.ts";
 import { type RefusalCounts, type RefusalLedger, refusalLedger, refusalRegister } from "./refusals.ts";
-import type { RelayPlace } from "./relayKeeper.ts";
-import { parseRelays } from "./relayLayer.ts";
-import { MAX_REQUEST_BYTES, MAX_REQUEST_STREAMS, RequestStreams, SYNC_PROTOCOL } from "./requestStreams.ts";
+import {
+  MAX_REQUEST_BYTES,
+  MAX_REQUEST_STREAMS,
+  RequestStreams,
+  SYNC_PROTOCOL,
+} from "./requests/requestStreams.ts";
 import { parseAddress, parseRoster, rosterMembers } from "./roster.ts";
 import { TransportError } from "./transportError.ts";
-import { Ways } from "./ways.ts";
 
 const CHANNELS: readonly Channel[] = ["readings", "transactions", "votes"];
 

@@ -4,7 +4,7 @@ import { peerIdFromString } from "@libp2p/peer-id";
 import { type Multiaddr, multiaddr } from "@multiformats/multiaddr";
 import type { RosterEntry } from "../../ports/transport.ts";
 import { hostOf } from "./hosts.ts";
-import type { RosterPeer } from "./linkKeeper.ts";
+import type { RosterPeer } from "./links/linkKeeper.ts";
 import { TransportError } from "./transportError.ts";
 
 /**

@@ -7,7 +7,7 @@ import {
   type Libp2pTransport,
 } from "../../../../agent/adapters/transport/libp2pTransport.ts";
 import { peerIdOf } from "../../../../agent/adapters/transport/peerId.ts";
-import { startRelay } from "../../../../agent/adapters/transport/relayServer.ts";
+import { startRelay } from "../../../../agent/adapters/transport/relay/relayServer.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
 import type { Relay } from "../../../../agent/ports/relay.ts";
 import { eventLog } from "../../../support/eventLog.ts";

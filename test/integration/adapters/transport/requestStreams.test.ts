@@ -5,7 +5,10 @@ import { multiaddr } from "@multiformats/multiaddr";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Libp2pTransport } from "../../../../agent/adapters/transport/libp2pTransport.ts";
-import { MAX_REQUEST_BYTES, SYNC_PROTOCOL } from "../../../../agent/adapters/transport/requestStreams.ts";
+import {
+  MAX_REQUEST_BYTES,
+  SYNC_PROTOCOL,
+} from "../../../../agent/adapters/transport/requests/requestStreams.ts";
 import { isAgentError } from "../../../../agent/core/errors.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
 import { type RawGateway, startRawGateway } from "../../../support/rawGateway.ts";

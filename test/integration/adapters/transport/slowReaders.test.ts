@@ -5,7 +5,10 @@ import { multiaddr } from "@multiformats/multiaddr";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MAX_ANSWERS_BYTES } from "../../../../agent/adapters/transport/limits.ts";
-import { MAX_REQUEST_STREAMS, SYNC_PROTOCOL } from "../../../../agent/adapters/transport/requestStreams.ts";
+import {
+  MAX_REQUEST_STREAMS,
+  SYNC_PROTOCOL,
+} from "../../../../agent/adapters/transport/requests/requestStreams.ts";
 import { isAgentError } from "../../../../agent/core/errors.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
 import { type RawGateway, startRawGateway } from "../../../support/rawGateway.ts";

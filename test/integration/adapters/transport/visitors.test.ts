@@ -4,16 +4,20 @@ import type { Connection } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { callInviter, visitorNode } from "../../../../agent/adapters/transport/callInviter.ts";
-import { GatewayReception } from "../../../../agent/adapters/transport/gatewayReception.ts";
 import { createTransport } from "../../../../agent/adapters/transport/libp2pTransport.ts";
 import { peerIdOf } from "../../../../agent/adapters/transport/peerId.ts";
 import { refusalLedger } from "../../../../agent/adapters/transport/refusals.ts";
-import { VISITOR_BYTES_A_DAY } from "../../../../agent/adapters/transport/relayGater.ts";
-import { RelayRegister } from "../../../../agent/adapters/transport/relayRegister.ts";
-import { startRelay } from "../../../../agent/adapters/transport/relayServer.ts";
-import { RequestStreams } from "../../../../agent/adapters/transport/requestStreams.ts";
-import { VISIT_LIMITS, VISIT_MS, visitStreams } from "../../../../agent/adapters/transport/visitors.ts";
+import { VISITOR_BYTES_A_DAY } from "../../../../agent/adapters/transport/relay/relayGater.ts";
+import { RelayRegister } from "../../../../agent/adapters/transport/relay/relayRegister.ts";
+import { startRelay } from "../../../../agent/adapters/transport/relay/relayServer.ts";
+import { RequestStreams } from "../../../../agent/adapters/transport/requests/requestStreams.ts";
+import { callInviter, visitorNode } from "../../../../agent/adapters/transport/visits/callInviter.ts";
+import { GatewayReception } from "../../../../agent/adapters/transport/visits/gatewayReception.ts";
+import {
+  VISIT_LIMITS,
+  VISIT_MS,
+  visitStreams,
+} from "../../../../agent/adapters/transport/visits/visitors.ts";
 import { encode } from "../../../../agent/core/codec.ts";
 import { ZERO_HASH } from "../../../../agent/core/hash.ts";
 import { cborPass, type Pass, signPass } from "../../../../agent/core/membership/pass.ts";

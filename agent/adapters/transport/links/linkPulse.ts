@@ -1,0 +1,46 @@
+/**
+ * Notices that the other end of a connection is gone: a cable, a router or its address may fail without a word, and TCP
+ * goes on trying for a quarter of an hour. Yamux pings cost 30 bytes; a stream of libp2p's ping protocol costs a kilobyte.
+ */
+import type { Connection } from "@libp2p/interface";
+import type { Cancel, Clock } from "../../../ports/clock.ts";
+
+/** Between two pings. Whoever called can call again, so it looks more often. */
+const PULSE_MS = { outbound: 20_000, inbound: 60_000 } as const;
+/** Answer time before a connection counts as dead; a gateway that syncs its card may pause for seconds. */
+const ANSWER_MS = 10_000;
+
+/** A muxer, as far as it is looked at. */
+export type Pinged = { ping(options: { readonly signal: AbortSignal }): Promise<number> };
+/** What is aborted when a ping has no answer. */
+type Watched = Pick<Connection, "abort" | "direction" | "addEventListener">;
+
+/**
+ * @param clock that wakes it
+ * @param muxer of the connection
+ * @param connection open; it is aborted when a ping has no answer; the pulse ends with it
+ */
+export function keepPulse(clock: Pick<Clock, "after">, muxer: Pinged, connection: Watched): void {
+  const closed = new AbortController();
+  let cancel: Cancel = () => {};
+  const ping = () => {
+    const silence = new AbortController();
+    cancel = clock.after(ANSWER_MS, () => silence.abort(new Error("no answer")));
+    muxer
+      .ping({ signal: silence.signal })
+      .then(() => wait())
+      .catch((error: Error) => {
+        if (!closed.signal.aborted) connection.abort(error);
+      });
+  };
+  const wait = () => {
+    cancel();
+    if (!closed.signal.aborted) cancel = clock.after(PULSE_MS[connection.direction], ping);
+  };
+  const end = () => {
+    closed.abort();
+    cancel();
+  };
+  connection.addEventListener("close", end, { once: true });
+  wait();
+}

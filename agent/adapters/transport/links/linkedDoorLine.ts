@@ -1,0 +1,96 @@
+/** Where gateways can be called: what they tell each other of it, and calls that try whether it is so. */
+import type { Connection } from "@libp2p/interface";
+import { type Multiaddr, multiaddr } from "@multiformats/multiaddr";
+import type { Clock } from "../../../ports/clock.ts";
+import type { DoorLine, RequestHandler, RequestLimits, SeenGateway } from "../../../ports/transport.ts";
+import { hostOf } from "../hosts.ts";
+import type { RefusalLedger } from "../refusals.ts";
+import { MAX_REQUEST_BYTES, RequestStreams } from "../requests/requestStreams.ts";
+import { TransportError } from "../transportError.ts";
+import type { PeerLinks } from "./peerLinks.ts";
+
+/** Protocol id of the streams. */
+export const DOOR_PROTOCOL = "/edso/doors/1";
+
+/** Time of one call: several round trips of a slow line. */
+const CALL_MS = 5_000;
+
+/** What it is made of. */
+export type DoorLineOptions = {
+  readonly clock: Clock;
+  readonly refusals: RefusalLedger;
+  readonly onFault: (error: unknown) => void;
+  readonly listen: readonly Multiaddr[];
+  readonly links: PeerLinks;
+  readonly outsideHosts: DoorLine["outsideHosts"];
+  /** Opens a connection whatever others there are. */
+  readonly dial: (address: Multiaddr, signal: AbortSignal) => Promise<Connection>;
+};
+
+/** The door line over libp2p. */
+export class LinkedDoorLine implements DoorLine {
+  readonly streams: RequestStreams;
+  readonly port: number | null;
+  readonly #options: DoorLineOptions;
+
+  constructor(options: DoorLineOptions) {
+    this.#options = options;
+    this.port = portOf(options.listen);
+    this.streams = new RequestStreams({
+      ...options,
+      protocol: DOOR_PROTOCOL,
+      maxAnswerBytes: () => MAX_REQUEST_BYTES,
+    });
+  }
+
+  serve(handler: RequestHandler | null): void {
+    this.streams.serve(handler);
+  }
+
+  async ask(peerId: string, bytes: Uint8Array, limits: RequestLimits): Promise<Uint8Array> {
+    const [connection] = this.#options.links.connections(peerId);
+    if (connection === undefined) throw new TransportError("TRANSPORT_NOT_CONNECTED", { peerId });
+    return this.streams.request(connection, bytes, limits);
+  }
+
+  seen(peerId: string): SeenGateway | null {
+    const [connection] = this.#options.links.connections(peerId);
+    if (connection === undefined || this.#options.links.linkWith(peerId)?.isRelayed) return null;
+    const host = hostOf(connection.remoteAddr);
+    if (host === undefined) return null;
+    return { host, calledPort: connection.direction === "outbound" ? tcpPortOf(connection.remoteAddr) : 0 };
+  }
+
+  outsideHosts(): readonly string[] {
+    return this.#options.outsideHosts();
+  }
+
+  async tryCall(peerId: string, address: string): Promise<boolean> {
+    const { dial, clock } = this.#options;
+    const abort = new AbortController();
+    const cancel = clock.after(CALL_MS, () => abort.abort(new Error("no answer")));
+    try {
+      const connection = await dial(multiaddr(`${address}/p2p/${peerId}`), abort.signal);
+      // libp2p joins a dial to the same gateway that is under way, whose connection proves nothing and is in use.
+      if (!connection.remoteAddr.toString().startsWith(`${address}/`)) return false;
+      await connection.close({ signal: abort.signal }).catch((error: Error) => connection.abort(error));
+      return true;
+    } catch {
+      return false;
+    } finally {
+      cancel();
+    }
+  }
+}
+
+/** Whoever listens on loopback alone is not to be called. */
+function portOf(listen: readonly Multiaddr[]): number | null {
+  const outside = listen.filter((address) => !/^(::1$|127\.)/.test(hostOf(address) ?? ""));
+  const [first] = outside;
+  const port = first === undefined ? 0 : tcpPortOf(first);
+  return port === 0 ? null : port;
+}
+
+function tcpPortOf(address: Multiaddr): number {
+  return Number(address.getComponents().find(({ name }) => name === "tcp")?.value ?? 0);
+}

@@ -1,0 +1,123 @@
+/** The ways of a running node to its neighbours, best first: the own network, their doors, a relay. */
+import { type Multiaddr, multiaddr } from "@multiformats/multiaddr";
+import type { Clock } from "../../../ports/clock.ts";
+import type { Lan } from "../../../ports/lan.ts";
+import type { Logger } from "../../../ports/logger.ts";
+import { meshRoom } from "../gossip/meshRoom.ts";
+import { hostOf } from "../hosts.ts";
+import type { GossipNode } from "../libp2pNode.ts";
+import type { RosterMembers } from "../roster.ts";
+import { LinkKeeper, type RosterPeer } from "./linkKeeper.ts";
+import type { PeerLinks } from "./peerLinks.ts";
+import { RelayKeeper, type RelayPlace } from "./relayKeeper.ts";
+import { relayLayer } from "./relayLayer.ts";
+
+/** What the ways are made of. */
+export type WaysOptions = {
+  readonly node: GossipNode;
+  readonly members: RosterMembers;
+  readonly links: PeerLinks;
+  readonly relays: readonly RelayPlace[];
+  readonly lan?: Lan | undefined;
+  /** On which others can call; null for none. */
+  readonly port: number | null;
+  readonly clock: Clock;
+  readonly logger: Logger;
+};
+
+/** Owns whatever dials. */
+export class Ways {
+  readonly relayed: RelayKeeper;
+  readonly #options: WaysOptions;
+  readonly #direct: LinkKeeper;
+  readonly #near = new Map<string, Multiaddr>();
+  readonly #seenByRelay = new Map<string, string>();
+  #stopSearch: () => void = () => {};
+
+  constructor(options: WaysOptions) {
+    const { node, members, links } = options;
+    this.#options = options;
+    this.#direct = new LinkKeeper({
+      ...options,
+      selfPeerId: node.peerId.toString(),
+      roster: members.list(),
+      links: { ...links, dial: (peer, signal) => this.#dial(peer, signal) },
+    });
+    const roster = () => [...members.peerIds.keys()];
+    this.relayed = new RelayKeeper({ ...options, roster, layer: relayLayer(node, links) });
+  }
+
+  start(): void {
+    const { node, relays, members, links } = this.#options;
+    // gossipsub reads its options at each heartbeat; its type does not tell of them.
+    const { opts } = node.services.gossip as unknown as { opts: object };
+    node.addEventListener("connection:open", () => {
+      Object.assign(opts, meshRoom([...members.peerIds.keys()].map(links.linkWith)));
+    });
+    node.addEventListener("peer:identify", ({ detail: { peerId, observedAddr } }) => {
+      const host = observedAddr === undefined ? undefined : hostOf(observedAddr);
+      if (host !== undefined && relays.some((relay) => relay.peerId === peerId.toString()))
+        this.#seenByRelay.set(peerId.toString(), host);
+    });
+    this.#direct.start();
+    this.relayed.start();
+    this.#search();
+  }
+
+  stop(): void {
+    this.#stopSearch();
+    this.relayed.stop();
+    this.#direct.stop();
+  }
+
+  /** @returns the IP addresses under which the relays say that they see this gateway */
+  outsideHosts(): readonly string[] {
+    return [...this.#seenByRelay.values()];
+  }
+
+  /** Members or their addresses have changed. */
+  follow(): void {
+    const withNear = ({ peerId, addresses }: RosterPeer) => {
+      const near = this.#near.get(peerId);
+      if (near === undefined) return { peerId, addresses };
+      return { peerId, addresses: [near, ...addresses.filter((address) => !address.equals(near))] };
+    };
+    this.#direct.setRoster(this.#options.members.list().map(withNear));
+  }
+
+  #search(): void {
+    const { lan, port, node, members, links } = this.#options;
+    if (lan === undefined || port === null) return;
+    this.#stopSearch = lan({
+      selfPeerId: node.peerId.toString(),
+      port,
+      wanted: () => [...members.peerIds.keys()].filter((peerId) => !links.isDirect(peerId)),
+      onFound: (peerId, address) => {
+        this.#near.set(peerId, multiaddr(`${address}/p2p/${peerId}`));
+        this.follow();
+      },
+    });
+  }
+
+  /** One by one: given all, libp2p sorts them its own way, and two dead ones use up the time of the rest. */
+  async #dial({ peerId, addresses }: RosterPeer, signal: AbortSignal): Promise<void> {
+    let failure: unknown;
+    for (const address of addresses) {
+      if (signal.aborted || this.#options.links.isDirect(peerId)) return;
+      try {
+        return await this.#call(peerId, address, signal);
+      } catch (error) {
+        failure = error;
+      }
+    }
+    throw failure;
+  }
+
+  async #call(peerId: string, address: Multiaddr, signal: AbortSignal): Promise<void> {
+    const { node, links } = this.#options;
+    await node.dial(address, { signal, force: links.linkWith(peerId)?.isRelayed === true });
+    if (!links.isDirect(peerId) || links.linkWith(peerId)?.isRelayed !== true) return;
+    // gossipsub stays on the first connection with a neighbour, and begins anew only once there was none.
+    for (const connection of links.connections(peerId)) connection.abort(new Error("a direct way is open"));
+  }
+}

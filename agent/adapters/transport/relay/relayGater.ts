@@ -1,0 +1,81 @@
+/** Who reaches whom through a relay: members of one street each other, a visitor its inviter, and nobody else anybody. */
+import type { ConnectionGater, MultiaddrConnection } from "@libp2p/interface";
+import { rosterGater } from "../gate/connectionGater.ts";
+import { type VisitModules, Visitors } from "../visits/visitors.ts";
+import { type RelayBudget, relayBudget } from "./relayBudget.ts";
+import type { RelayRegister } from "./relayRegister.ts";
+
+/** What one visitor sends and gets in a day: the longest papers a few times. */
+export const VISITOR_BYTES_A_DAY = 4_000_000;
+
+/** What the gater decides by. */
+export type RelayGaterOptions = VisitModules & {
+  readonly register: RelayRegister;
+  /** Of the streets. */
+  readonly budget: RelayBudget;
+  /** Told once a day at most that a street has had its share. */
+  readonly onSpent: (street: string) => void;
+  readonly connectionsWith: (peerId: string) => number;
+};
+
+/** @returns all hooks of libp2p's gater, and the visitors that it lets in */
+export function relayGater(options: RelayGaterOptions): { gater: ConnectionGater; visitors: Visitors } {
+  const { clock, register, budget, connectionsWith } = options;
+  const visits = relayBudget(clock, VISITOR_BYTES_A_DAY);
+  const isServed = (peerId: string) => budget.isLeft(register.streetOf(peerId));
+  const visitors = new Visitors(
+    options,
+    (peerId) => register.inviterOf(peerId) !== null && visits.isLeft(peerId),
+  );
+  const known = visitors.widen(
+    rosterGater({ roster: { has: isServed }, hosts: new Set(), clock, connectionsWith }),
+  );
+  const mayCall = (from: string, to: string) =>
+    isServed(to) && (register.streetOf(from) === register.streetOf(to) || register.inviterOf(from) === to);
+  const gater: ConnectionGater = {
+    ...known,
+    denyDialPeer: () => true,
+    denyDialMultiaddr: () => true,
+    denyInboundEncryptedConnection: async (peer, caller) => {
+      if (await known.denyInboundEncryptedConnection(peer, caller)) return true;
+      const street = register.streetOf(peer.toString());
+      if (street === null) chargeVisitor(caller, peer.toString(), visits);
+      else chargeStreet(caller, street, options);
+      return false;
+    },
+    denyInboundRelayReservation: (peer) => !isServed(peer.toString()),
+    denyOutboundRelayedConnection: (from, to) => !mayCall(from.toString(), to.toString()),
+  };
+  return { gater, visitors };
+}
+
+function chargeStreet(
+  caller: MultiaddrConnection,
+  street: string,
+  { budget, onSpent }: RelayGaterOptions,
+): void {
+  countSent(caller, (bytes) => {
+    const wasLeft = budget.isLeft(street);
+    budget.add(street, bytes);
+    if (wasLeft && !budget.isLeft(street)) onSpent(street);
+  });
+}
+
+/** Both ways: what a visitor sends is passed on at its street's cost. */
+function chargeVisitor(caller: MultiaddrConnection, peerId: string, visits: RelayBudget): void {
+  const charge = (bytes: number) => {
+    visits.add(peerId, bytes);
+    if (!visits.isLeft(peerId)) queueMicrotask(() => caller.abort(new Error("spent")));
+  };
+  countSent(caller, charge);
+  caller.addEventListener("message", ({ data }) => charge(data.byteLength));
+}
+
+/** Nothing in libp2p counts the bytes of one connection. */
+function countSent(connection: MultiaddrConnection, onSent: (bytes: number) => void): void {
+  const send = connection.send.bind(connection);
+  connection.send = (data) => {
+    onSent(data.byteLength);
+    return send(data);
+  };
+}

@@ -1,0 +1,151 @@
+/**
+ * Circuit relay v2 for the members of known streets. It never dials, keeps passes alone, and reads nothing: what passes is
+ * encrypted between the gateways.
+ *
+ * @source https://github.com/libp2p/specs/blob/master/relay/circuit-v2.md
+ */
+
+import { setMaxListeners } from "node:events";
+import { type CircuitRelayService, circuitRelayServer, RELAY_V2_HOP_CODEC } from "@libp2p/circuit-relay-v2";
+import { type Identify, identify } from "@libp2p/identify";
+import type { ConnectionGater, Libp2p } from "@libp2p/interface";
+import { noise } from "@libp2p/noise";
+import { peerIdFromString } from "@libp2p/peer-id";
+import { type Ping, ping } from "@libp2p/ping";
+import { tcp } from "@libp2p/tcp";
+import { type YamuxMuxerInit, yamux } from "@libp2p/yamux";
+import { createLibp2p } from "libp2p";
+import type { Clock } from "../../../ports/clock.ts";
+import type { Logger } from "../../../ports/logger.ts";
+import type { Relay, RelayedStreet, RelayUse } from "../../../ports/relay.ts";
+import { WAITING_CALLERS } from "../gate/waitingRoom.ts";
+import { CONNECTIONS_PER_GATEWAY, STREAM_WINDOW_BYTES } from "../limits.ts";
+import { tendConnections } from "../links/tendConnections.ts";
+import { transportKey } from "../peerId.ts";
+import { TransportError } from "../transportError.ts";
+import { relayBudget } from "./relayBudget.ts";
+import { relayGater } from "./relayGater.ts";
+import { MAX_PASSES, type RegisterOptions, RelayRegister } from "./relayRegister.ts";
+
+/** Streams of one member: a link with each neighbour, as caller and as called, and a handful of libp2p's own. */
+const MAX_STREAMS = 512;
+
+/** What a relay is made of. */
+export type RelayOptions = RegisterOptions & {
+  /** Ed25519 seed, 32 bytes. */
+  readonly secretKey: Uint8Array;
+  readonly listen: readonly string[];
+  /** Bytes that the members of one street get in a day, altogether. */
+  readonly bytesADay: number;
+  readonly clock: Clock;
+  readonly logger: Logger;
+};
+
+type Services = { readonly identify: Identify; readonly ping: Ping; readonly relay: CircuitRelayService };
+
+type RelayNode = Libp2p<Services>;
+
+/** @param options key, addresses, streets and bounds @returns the relay, listening @throws TransportError `TRANSPORT_LISTEN`, `TRANSPORT_KEY` */
+export async function startRelay(options: RelayOptions): Promise<Relay> {
+  const { streets, listen, clock, logger, bytesADay } = options;
+  const register = new RelayRegister(options);
+  await register.open();
+  const budget = relayBudget(clock, bytesADay);
+  const connectionsWith = (peerId: string) => node.getConnections(peerIdFromString(peerId));
+  const connectionsOf = (street: string) =>
+    node.getConnections().filter(({ remotePeer }) => register.streetOf(remotePeer.toString()) === street);
+  const onSpent = (street: string) => {
+    logger.warn("relay.day-spent", { street, bytesADay });
+    for (const connection of connectionsOf(street)) connection.abort(new Error("spent"));
+  };
+  const { gater, visitors } = relayGater({
+    clock,
+    logger,
+    register,
+    budget,
+    onSpent,
+    connectionsWith: (peerId) => connectionsWith(peerId).length,
+  });
+  const unheard = (cause: unknown): never => {
+    throw new TransportError("TRANSPORT_LISTEN", { addresses: listen.join(" ") }, cause);
+  };
+  const node: RelayNode = await createNode(options, gater).catch(unheard);
+  tendConnections(node, clock);
+  keepPlaces(node.services.relay);
+  visitors.streams.serve((request) => register.answer(request));
+  await visitors.attach(node, [RELAY_V2_HOP_CODEC]);
+  await Promise.resolve(node.start()).catch(unheard);
+  const useOf = ({ name }: RelayedStreet): RelayUse => ({
+    name,
+    members: register.membersOf(name).length,
+    connected: new Set(connectionsOf(name).map(({ remotePeer }) => remotePeer.toString())).size,
+    bytesToday: budget.spent(name),
+  });
+  return {
+    addresses: () => node.getMultiaddrs().map((address) => address.toString()),
+    use: () => streets.map(useOf),
+    stop: async () => node.stop(),
+  };
+}
+
+async function createNode(
+  { secretKey, listen, streets }: RelayOptions,
+  connectionGater: ConnectionGater,
+): Promise<RelayNode> {
+  const members = streets.reduce((sum, street) => sum + street.members.length, 0);
+  const places = members + streets.length * MAX_PASSES;
+  const relayed = { maxInboundHopStreams: MAX_STREAMS, maxOutboundStopStreams: MAX_STREAMS };
+  return createLibp2p<Services>({
+    start: false,
+    privateKey: transportKey(secretKey),
+    addresses: { listen: [...listen] },
+    transports: [tcp()],
+    connectionEncrypters: [noise()],
+    streamMuxers: [yamux(muxerOptions())],
+    connectionGater,
+    connectionManager: {
+      maxConnections: places * CONNECTIONS_PER_GATEWAY,
+      maxIncomingPendingConnections: members + WAITING_CALLERS,
+      inboundConnectionThreshold: members + WAITING_CALLERS,
+      reconnectRetries: 0,
+    },
+    connectionMonitor: { enabled: false },
+    services: {
+      identify: identify(),
+      ping: ping(),
+      // By default a relayed connection ends after two minutes or 128 KiB, and gossip refuses it.
+      relay: circuitRelayServer({
+        ...relayed,
+        reservations: { maxReservations: places, applyDefaultLimit: false },
+      }),
+    },
+  });
+}
+
+/**
+ * Places do not run out: there is one for each member anyway. The library cannot take back the timer of a renewal, and
+ * would end a place with all its links in the fourth hour, unknown to the gateway that has it.
+ */
+function keepPlaces({ reservations }: CircuitRelayService): void {
+  const set = reservations.set.bind(reservations);
+  reservations.set = (peer, place) => {
+    place.signal.clear();
+    place.signal.reset = () => {};
+    // Each link to that member listens.
+    setMaxListeners(MAX_STREAMS, place.signal);
+    set(peer, place);
+  };
+}
+
+function muxerOptions(): YamuxMuxerInit {
+  return {
+    enableKeepAlive: false,
+    maxInboundStreams: MAX_STREAMS,
+    maxOutboundStreams: MAX_STREAMS,
+    streamOptions: {
+      maxStreamWindowSize: STREAM_WINDOW_BYTES,
+      maxReadBufferLength: STREAM_WINDOW_BYTES,
+      maxWriteBufferLength: STREAM_WINDOW_BYTES,
+    },
+  };
+}

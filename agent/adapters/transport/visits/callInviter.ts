@@ -1,0 +1,68 @@
+/** The call of an invited gateway: a node that listens nowhere and lives for one visit. */
+import { circuitRelayTransport } from "@libp2p/circuit-relay-v2";
+import { identify } from "@libp2p/identify";
+import type { Connection, Libp2p } from "@libp2p/interface";
+import { noise } from "@libp2p/noise";
+import { tcp } from "@libp2p/tcp";
+import { yamux } from "@libp2p/yamux";
+import { multiaddr } from "@multiformats/multiaddr";
+import { createLibp2p } from "libp2p";
+import { decode, encode } from "../../../core/codec.ts";
+import { MAX_PASS_BYTES, peerIdText } from "../../../core/membership/pass.ts";
+import type { CallInviter, VisitPlan } from "../../../ports/invitations.ts";
+import { transportKey } from "../peerId.ts";
+import { VISIT_LIMITS, type VisitModules, visitStreams } from "./visitors.ts";
+
+/** Calls by one way. Whoever answers and is not the inviter is taken for its relay, and is told nothing. */
+export async function callInviter(plan: VisitPlan, modules: VisitModules): ReturnType<CallInviter> {
+  const { way, isInviter } = plan;
+  let hasMet = false;
+  const node = await visitorNode(plan.secretKey, () => {
+    hasMet = true;
+  });
+  const streams = visitStreams(modules);
+  const ask = (line: Connection, request: Uint8Array) => streams.request(line, request, VISIT_LIMITS);
+  const signal = AbortSignal.timeout(VISIT_LIMITS.timeoutMs);
+  const beyond = async (relay: Connection): Promise<Connection> => {
+    const named = decode(await ask(relay, encode([])), peerIdText, MAX_PASS_BYTES);
+    if (named.kind !== "accept" || !isInviter(named.value)) throw new Error("another inviter");
+    hasMet = false;
+    return node.dial(multiaddr(`${way}/p2p/${relay.remotePeer}/p2p-circuit/p2p/${named.value}`), { signal });
+  };
+  try {
+    const first = await node.dial(multiaddr(way), { signal });
+    const line = isInviter(first.remotePeer.toString()) ? first : await beyond(first);
+    if (!isInviter(line.remotePeer.toString())) throw new Error("another inviter");
+    return {
+      inviter: line.remotePeer.toString(),
+      way,
+      through: line === first ? "door" : "relay",
+      answer: await ask(line, plan.request),
+      ask: (request) => ask(line, request).catch(() => null),
+      end: async () => node.stop(),
+    };
+  } catch (error) {
+    modules.logger.debug("invitation.call-failed", { way, reason: String(error) });
+    await node.stop();
+    return hasMet && !signal.aborted ? "turned-away" : "unreachable";
+  }
+}
+
+/** @param secretKey Ed25519 seed @param onHandshake told when whoever is called has shown a key @returns a running node */
+export function visitorNode(secretKey: Uint8Array, onHandshake: () => void): Promise<Libp2p> {
+  return createLibp2p({
+    privateKey: transportKey(secretKey),
+    transports: [tcp(), circuitRelayTransport()],
+    connectionEncrypters: [noise()],
+    streamMuxers: [yamux()],
+    connectionGater: {
+      denyInboundRelayedConnection: () => true,
+      denyOutboundEncryptedConnection: () => {
+        onHandshake();
+        return false;
+      },
+    },
+    connectionMonitor: { enabled: false },
+    services: { identify: identify({ runOnConnectionOpen: false }) },
+  });
+}

@@ -1,0 +1,82 @@
+/** A gateway's side of its invitations: lets their visitors in, and shows its relays whom to let through. */
+import type { Connection, ConnectionGater, Libp2p } from "@libp2p/interface";
+import { encode } from "../../../core/codec.ts";
+import { isAgentError } from "../../../core/errors.ts";
+import { cborPass, type Pass } from "../../../core/membership/pass.ts";
+import type { Reception } from "../../../ports/invitations.ts";
+import type { RequestHandler, RosterEntry } from "../../../ports/transport.ts";
+import { parseRelays } from "../links/relayLayer.ts";
+import { parseRoster } from "../roster.ts";
+import { PASSES_AT_ONCE, VISIT_LIMITS, type VisitModules, Visitors } from "./visitors.ts";
+
+/** Until a relay that did not take passes is shown them again. */
+const RETRY_MS = 30_000;
+
+/** What one connection with a relay has carried. */
+type Shown = { readonly peerIds: Set<string>; nextAtMs: number };
+
+/** Lives as long as the node that it is attached to. */
+export class GatewayReception implements Reception {
+  readonly #modules: VisitModules;
+  readonly #relays: ReadonlySet<string>;
+  readonly #visitors: Visitors;
+  readonly #shown = new WeakMap<Connection, Shown>();
+  #expected: ReadonlySet<string> = new Set();
+  #node: Libp2p | null = null;
+
+  /** @param relays as configured */
+  constructor(relays: readonly string[], modules: VisitModules) {
+    this.#modules = modules;
+    this.#relays = new Set(parseRelays(relays).map(({ peerId }) => peerId));
+    this.#visitors = new Visitors(modules, (peerId) => this.#expected.has(peerId));
+  }
+
+  /** @param gater of the roster @param create makes a node that is not started @returns that node, open to visitors */
+  async around<Node extends Libp2p>(
+    gater: Required<ConnectionGater>,
+    create: (gater: Required<ConnectionGater>) => Promise<Node>,
+  ): Promise<Node> {
+    const node = await create(this.#visitors.widen(gater));
+    await this.#visitors.attach(node);
+    this.#node = node;
+    return node;
+  }
+
+  expect(passes: readonly Pass[]): void {
+    this.#expected = new Set(
+      passes.flatMap(({ peerId, untilSeconds }) => (untilSeconds === null ? [] : peerId)),
+    );
+    for (const connection of this.#node?.getConnections() ?? [])
+      if (this.#relays.has(connection.remotePeer.toString())) void this.#show(connection, passes);
+  }
+
+  serve(handler: RequestHandler | null): void {
+    this.#visitors.streams.serve(handler);
+  }
+
+  isCallable(entry: RosterEntry): boolean {
+    try {
+      parseRoster("", [entry]);
+      return !this.#expected.has(entry.peerId) && !this.#relays.has(entry.peerId);
+    } catch (error) {
+      if (isAgentError(error)) return false;
+      throw error;
+    }
+  }
+
+  async #show(relay: Connection, passes: readonly Pass[]): Promise<void> {
+    const { clock, logger } = this.#modules;
+    const shown = this.#shown.get(relay) ?? { peerIds: new Set(), nextAtMs: 0 };
+    this.#shown.set(relay, shown);
+    const news = passes.filter(({ peerId }) => !shown.peerIds.has(peerId)).slice(0, PASSES_AT_ONCE);
+    if (news.length === 0 || clock.monotonicMs() < shown.nextAtMs) return;
+    shown.nextAtMs = clock.monotonicMs() + RETRY_MS;
+    try {
+      await this.#visitors.streams.request(relay, encode(news.map(cborPass)), VISIT_LIMITS);
+      for (const { peerId } of news) shown.peerIds.add(peerId);
+      shown.nextAtMs = 0;
+    } catch {
+      logger.warn("invitation.relay-not-told", { relay: relay.remotePeer.toString() });
+    }
+  }
+}

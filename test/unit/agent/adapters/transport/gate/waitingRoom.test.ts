@@ -1,0 +1,46 @@
+/** Who has to go when more callers wait than there is room for. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import {
+  type Caller,
+  WAITING_CALLERS,
+  waitingRoom,
+} from "../../../../../../agent/adapters/transport/gate/waitingRoom.ts";
+
+const test = suite("waiting room");
+
+function caller(name: string, gone: string[]) {
+  let close = () => {};
+  const made = {
+    abort: () => void gone.push(name),
+    addEventListener: (_: string, listener: () => void) => {
+      close = listener;
+    },
+  };
+  return { caller: made as unknown as Caller, close: () => close() };
+}
+
+test("whoever has waited longest makes place for the next", () => {
+  const gone: string[] = [];
+  const room = waitingRoom();
+  const callers = Array.from({ length: WAITING_CALLERS + 2 }, (_, index) => caller(String(index), gone));
+  for (const { caller: one } of callers) room.enter(one);
+  assert.equal(gone, ["0", "1"]);
+});
+
+test("whoever has shown a key, or hung up, takes no place", () => {
+  const gone: string[] = [];
+  const room = waitingRoom();
+  const [shown, closed, ...others] = Array.from({ length: WAITING_CALLERS + 2 }, (_, index) =>
+    caller(String(index), gone),
+  );
+  if (shown === undefined || closed === undefined) return assert.unreachable();
+  room.enter(shown.caller);
+  room.enter(closed.caller);
+  room.leave(shown.caller);
+  closed.close();
+  for (const { caller: one } of others) room.enter(one);
+  assert.equal(gone, []);
+});
+
+test.run();

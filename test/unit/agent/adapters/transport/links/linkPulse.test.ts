@@ -1,0 +1,65 @@
+/** A connection whose other end is gone without a word. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { keepPulse } from "../../../../../../agent/adapters/transport/links/linkPulse.ts";
+import { FakeClock } from "../../../../../support/fakeClock.ts";
+
+const test = suite("link pulse");
+
+function scene(direction: "inbound" | "outbound") {
+  const clock = new FakeClock();
+  const pings: number[] = [];
+  let isThere = true;
+  let close = () => {};
+  const aborted: string[] = [];
+  const muxer = {
+    ping: ({ signal }: { readonly signal: AbortSignal }) => {
+      pings.push(clock.monotonicMs());
+      if (isThere) return Promise.resolve(1);
+      return new Promise<number>((_, fail) => signal.addEventListener("abort", () => fail(signal.reason)));
+    },
+  };
+  const connection = {
+    direction,
+    abort: (error: Error) => void aborted.push(error.message),
+    addEventListener: (_: string, listener: unknown) => {
+      close = listener as () => void;
+    },
+  };
+  keepPulse(clock, muxer, connection as unknown as Parameters<typeof keepPulse>[2]);
+  const leave = () => {
+    isThere = false;
+  };
+  return { clock, pings, aborted, leave, close: () => close() };
+}
+
+test("whoever called looks three times a minute, whoever was called once", async () => {
+  for (const [direction, expected] of [
+    ["outbound", 6],
+    ["inbound", 2],
+  ] as const) {
+    const { clock, pings, aborted } = scene(direction);
+    await clock.advance(121_000);
+    assert.is(pings.length, expected);
+    assert.equal(aborted, []);
+  }
+});
+
+test("ends the connection ten seconds after a ping that nobody answers", async () => {
+  const { clock, aborted, leave } = scene("outbound");
+  await clock.advance(21_000);
+  leave();
+  await clock.advance(28_000);
+  assert.equal(aborted, []);
+  await clock.advance(2_000);
+  assert.equal(aborted, ["no answer"]);
+});
+
+test("leaves a closed connection alone", async () => {
+  const { clock, pings, aborted, close } = scene("outbound");
+  close();
+  await clock.advance(100_000);
+  assert.equal([pings, aborted], [[], []]);
+});
+
+test.run();

@@ -1,0 +1,27 @@
+import { Writable } from "node:stream";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { writeTogether } from "../../../../../../agent/adapters/transport/links/tendConnections.ts";
+
+const test = suite("writeTogether");
+
+test("what is written in one turn leaves as one, in its order, and an end loses nothing", async () => {
+  const packets: string[] = [];
+  const socket = new Writable({
+    writev: (pieces, done) => {
+      packets.push(pieces.map(({ chunk }) => chunk).join(""));
+      done();
+    },
+  });
+  writeTogether(socket);
+  socket.write("a");
+  await Promise.resolve();
+  socket.write("b");
+  await nextTurn();
+  socket.write("c");
+  socket.end();
+  assert.equal(packets, ["ab", "c"]);
+});
+
+test.run();
