@@ -19,6 +19,7 @@ test("reads an invitation in UTF-8, with its mark or without, and in UTF-16 of e
         return { name: "cora", microgridId: "ours", through: "door" } as const;
       },
     });
+    await writeFile(join(root, "edso.yaml"), "dataDirectory: .\n");
     const file = join(root, "invitation.txt");
     for (const hex of ["4137", "efbbbf4137", "fffe41003700", "feff00410037"]) {
       await writeFile(file, Buffer.from(hex, "hex"));
