@@ -4,7 +4,7 @@
  */
 import type { ConnectionGater, MultiaddrConnection } from "@libp2p/interface";
 import type { Clock } from "../../../ports/clock.ts";
-import { hostOf } from "../hosts.ts";
+import { hostOf, isThroughRelay } from "../hosts.ts";
 import { CONNECTIONS_PER_GATEWAY, STRANGER_CONNECTIONS_PER_SECOND } from "../limits.ts";
 import { waitingRoom } from "./waitingRoom.ts";
 
@@ -46,7 +46,8 @@ export function rosterGater(options: GaterOptions): Required<ConnectionGater> {
       return peerId === undefined || isUnwanted(peerId);
     },
     denyInboundConnection: (caller) => {
-      if (refusesHost(caller)) return true;
+      // A configured relay has named such a caller, and it was found in the roster.
+      if (!isThroughRelay(caller.remoteAddr) && refusesHost(caller)) return true;
       waiting.enter(caller);
       return false;
     },

@@ -2,7 +2,7 @@
 import type { Connection, MessageStreamDirection, PeerId } from "@libp2p/interface";
 import { isPublicHost } from "../../../core/membership/publicAddress.ts";
 import type { PeerLink } from "../../../ports/transport.ts";
-import { hostOf } from "../hosts.ts";
+import { hostOf, isThroughRelay } from "../hosts.ts";
 import type { GossipNode } from "../libp2pNode.ts";
 
 /** @source libp2p/specs, pubsub/gossipsub: protocol ids */
@@ -57,7 +57,7 @@ export function peerLinks(node: () => GossipNode | null, peerIds: ReadonlyMap<st
 }
 
 function linkOf({ remoteAddr, direction }: Connection): PeerLink {
-  const isRelayed = remoteAddr.getComponents().some(({ name }) => name === "p2p-circuit");
+  const isRelayed = isThroughRelay(remoteAddr);
   const host = hostOf(remoteAddr);
   return { direction, isRelayed, isNear: !isRelayed && host !== undefined && !isPublicHost(host) };
 }

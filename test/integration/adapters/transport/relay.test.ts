@@ -17,11 +17,16 @@ import { until } from "../../../support/until.ts";
 import { withoutPasses } from "../../../support/withoutPasses.ts";
 
 const test = suite("relay");
+const LOOPBACK = "/ip4/127.0.0.1";
 const MEGABYTE = 1_000_000;
 const [ANNA, BERT, STRANGER] = [1, 2, 3].map((index) => peerIdOf(seedOf(index))) as [string, string, string];
 
 async function withRelay(
-  { members, bytesADay = 100 * MEGABYTE }: { members: readonly string[]; bytesADay?: number },
+  {
+    members,
+    bytesADay = 100 * MEGABYTE,
+    host = LOOPBACK,
+  }: { members: readonly string[]; host?: string; bytesADay?: number },
   use: (relay: Relay, gateway: (index: number, roster: readonly string[]) => Scene) => Promise<void>,
 ): Promise<void> {
   const relay = await startRelay({
@@ -38,7 +43,7 @@ async function withRelay(
     const transport = createTransport({
       secretKey: seedOf(index),
       listen: [],
-      relays: relay.addresses(),
+      relays: relay.addresses().map((address) => address.replace(LOOPBACK, host)),
       roster: roster.map((peerId) => ({ peerId, addresses: [] })),
       topicPrefix: "edso/1/test",
       logger: log,
@@ -73,6 +78,13 @@ test("two members that nobody can call gossip through it", async () => {
     assert.ok((relay.use()[0]?.bytesToday ?? 0) > 0);
   });
 });
+
+test("they meet, too, where they know it by a name", () =>
+  withRelay({ members: [ANNA, BERT], host: "/dns4/localhost" }, async (_relay, gateway) => {
+    const both = [gateway(1, [BERT]), gateway(2, [ANNA])].map(({ transport }) => transport);
+    for (const one of both) await one.start(() => accept(null));
+    await until("they gossip", () => both.every((one) => one.peers()[0]?.connected));
+  }));
 
 test("a PeerId of no street gets no place", async () => {
   await withRelay({ members: [ANNA, BERT] }, async (_relay, gateway) => {
