@@ -6,7 +6,13 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { loadReach } from "../../../agent/config/places.ts";
-import { encodeVisitAnswer, type Papers, readVisitAnswer } from "../../../agent/core/wire/visit.ts";
+import {
+  encodeVisitAnswer,
+  encodeVisitRequest,
+  type Papers,
+  readVisitAnswer,
+  readVisitRequest,
+} from "../../../agent/core/wire/visit.ts";
 import { foundingPath } from "../../../agent/founding/foundingFiles.ts";
 import {
   invitationFileNames,
@@ -146,10 +152,34 @@ test("papers that are wrong get no half of the key in return", () =>
       });
       await failsWith(() => joinStreet(misled, code), "INVITATION_ANSWER");
     }
+    const byAnother = disturbed(bert, () => ({ inviter: `12D3KooW${"a".repeat(44)}` }));
+    await failsWith(() => joinStreet(byAnother, code), "INVITATION_ANSWER");
     assert.is((await halvesOf(street)).length, 1);
   }));
 
-test("none is made for a bad or taken name, with another key, or where nobody can call", () =>
+test("an enrolment that its key did not sign gets no papers", () =>
+  withInvitingStreet(async (street) => {
+    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const callInviter: JoinOptions["callInviter"] = async (plan) => {
+      const read = readVisitRequest(plan.request);
+      if (read.kind !== "accept") return "unreachable";
+      const { enrolment } = read.value;
+      const altered = { ...enrolment, body: { ...enrolment.body, microgridId: "elsewhere" } };
+      return bert.callInviter({ ...plan, request: encodeVisitRequest({ enrolment: altered, half: null }) });
+    };
+    await failsWith(() => joinStreet({ ...bert, callInviter }, code), "INVITATION_REFUSED");
+  }));
+
+test("a home takes no genesis without an admission, and calls no address that is none", () =>
+  withInvitingStreet(async (street) => {
+    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const putOff = disturbed(bert, ({ answer }) => ({ ask: async () => answer }));
+    await failsWith(() => joinStreet(putOff, code), "INVITATION_ANSWER");
+    await failsWith(() => joinStreet(bert, code, ["nowhere"]), "INVITATION_ADDRESS");
+    assert.not(isInStreet(bert.gateway));
+  }));
+
+test("none is made for a bad or taken name, with another key, by an unset clock, or where nobody can call", () =>
   withInvitingStreet(async (street) => {
     await failsWith(() => street.invite("../bert"), "INVITATION_NAME");
     await failsWith(() => street.invite("anna"), "INVITATION_NAME_TAKEN");
@@ -157,6 +187,8 @@ test("none is made for a bad or taken name, with another key, or where nobody ca
       () => street.invite("bert", { openAdminSecret: async () => new Uint8Array(32).fill(1) }),
       "FOUNDING_KEY_OTHER",
     );
+    const gateway = { ...street.gateway, isClockSet: async () => false };
+    await failsWith(() => street.invite("bert", { gateway }), "FOUNDING_CLOCK");
     const openedPort = async () =>
       ({ externalHost: "100.64.1.2", externalPort: 4001, ownPort: 4001, by: "upnp" }) as const;
     await failsWith(() => street.invite("bert", { relays: () => [], openedPort }), "INVITATION_NO_WAY");
