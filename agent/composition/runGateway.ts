@@ -85,6 +85,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     transport,
     ...doorsOf(config),
     inviter: await readInviter(config.dataDirectory),
+    isUpdateProved: updateReport().isProved,
     random: Math.random,
     drawNonce: () => Uint8Array.from(randomBytes(NONCE_BYTES)),
     ...ground,

@@ -5,9 +5,10 @@
  * @source docs/policy.md
  */
 import * as z from "zod";
+import { SINCE } from "../core/membership/contracts.ts";
 import { FUELS } from "../core/membership/enrolment.ts";
 import { FOSSIL_FUELS } from "../core/membership/judgePolicy.ts";
-import { PRICINGS } from "../core/membership/policy.ts";
+import { KEEP_DAYS, PRICINGS } from "../core/membership/policy.ts";
 import type { SettingSchema } from "./schema.ts";
 
 const MONEY = /^\d{1,12}(\.\d{1,6})?$/;
@@ -119,6 +120,15 @@ export const policyFileSchema = z.strictObject({
     description: "Rating of single connections in place of the enrolled one, by address.",
     unit: "W",
   }),
+  keepDays: z
+    .int()
+    .min(KEEP_DAYS.least)
+    .max(KEEP_DAYS.most)
+    .optional()
+    .meta({
+      description: `For how long gateways keep whole blocks; ${KEEP_DAYS.usual} without it. Needs rules ${SINCE.keepDays}.`,
+      unit: "days",
+    }),
 });
 
 /** A policy file, in its form. */

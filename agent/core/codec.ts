@@ -36,8 +36,11 @@ export type DecodeRefusal = "MESSAGE_TOO_LONG" | "NOT_CBOR" | "NOT_CANONICAL" | 
 /** Deepest nesting that is decoded; a block, the deepest message, has 11 levels. */
 const MAX_DEPTH = 16;
 
-/** No meter, member or street comes near it, and it fits 64 bits. */
-const MAX_WH = 2n ** 62n;
+/** Most energy in a message or block, Wh: no meter, member or street comes near it. */
+export const MAX_WH = 2n ** 62n;
+
+/** What CBOR can say: every integer from `-WORD` to `WORD - 1`. */
+const WORD = 2n ** 64n;
 
 /** A million coins for a kilowatt-hour: no price comes near it. */
 export const MAX_PRICE = 10n ** 12n;
@@ -149,6 +152,29 @@ export function tuple<const T extends readonly unknown[]>(
   };
 }
 
+/**
+ * For a form that later editions have added fields to, and that stays the same bytes without them.
+ *
+ * @param first how many fields it began with
+ * @param items decoder of each place; those that were added take null
+ * @returns decoder of what {@link withAdded} writes
+ */
+export function grownTuple<const T extends readonly unknown[]>(
+  first: number,
+  ...items: { [K in keyof T]: Decoder<T[K]> }
+): Decoder<T> {
+  return (value) => {
+    const fits = Array.isArray(value) && value.length >= first && value.length <= items.length;
+    if (!fits || (value.length > first && value.at(-1) === null)) throw shape(`tuple of ${first}`, value);
+    return items.map((item: Decoder<unknown>, index) => item(value[index] ?? null)) as unknown as T;
+  };
+}
+
+/** @param first fields that a form began with @param added by later editions @returns all, up to the last added one that is not null */
+export function withAdded(first: readonly Cbor[], ...added: readonly Cbor[]): Cbor {
+  return [...first, ...added.slice(0, added.findLastIndex((field) => field !== null) + 1)];
+}
+
 /** @param inner decoder of what is present @returns decoder of that or null */
 export function nullable<T>(inner: Decoder<T>): Decoder<T | null> {
   return (value) => (value === null ? null : inner(value));
@@ -159,6 +185,14 @@ export const energy: Decoder<Wh> = (value) => wh(integer(0n, MAX_WH)(value));
 
 /** Decoder of energy of either sign. */
 export const signedEnergy: Decoder<Wh> = (value) => wh(integer(-MAX_WH, MAX_WH)(value));
+
+/** Decoder of energy in a state, where sums have no bound but that of {@link saturated}. */
+export const keptEnergy: Decoder<Wh> = (value) => wh(integer(-WORD, WORD - 1n)(value));
+
+/** @param amount Wh @returns it, or the nearest that can be encoded */
+export function saturated(amount: bigint): Wh {
+  return wh(amount < -WORD ? -WORD : amount >= WORD ? WORD - 1n : amount);
+}
 
 /** Decoder of a price. */
 export const price: Decoder<PricePerKwh> = (value) => pricePerKwh(integer(0n, MAX_PRICE)(value));

@@ -23,6 +23,7 @@ export type SignedType =
   | "policy"
   | "addresses"
   | "pass"
+  | "deed"
   | "proposal"
   | "prepare"
   | "commit"

@@ -50,6 +50,8 @@ export type AgentModules = {
   readonly inviter?: RosterEntry | null;
   /** Asked to let neighbours in; absent unless the owner has said yes. */
   readonly router?: Router;
+  /** @returns false while this release is on trial; absent where no update is ever taken back */
+  readonly isUpdateProved?: () => Promise<boolean>;
   readonly random: Random;
   /** Blocks behind from which on a snapshot takes their place; the product's own bound when absent. */
   readonly blocksBeforeSnapshot?: number;

@@ -7,9 +7,9 @@ import {
   type Block,
   type BlockBody,
   type BlockHeader,
-  bodyRoot,
   encodeBlock,
 } from "../../agent/core/ledger/blocks/block.ts";
+import { bodyRoot } from "../../agent/core/ledger/blocks/bodyTree.ts";
 import { judgeBlock } from "../../agent/core/ledger/blocks/judgeBlock.ts";
 import type { SettledInterval } from "../../agent/core/ledger/settlement/settledInterval.ts";
 import { seatingOf } from "../../agent/core/ledger/state/context.ts";

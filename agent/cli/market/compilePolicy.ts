@@ -113,6 +113,7 @@ function policyOf(file: PolicyFile, part: number, prices: readonly PriceStep[], 
     mixTarget: byFuel(file.mixTarget),
     carbon: { grams: byFuel(file.carbonGrams), rate: priceOf(file.carbonRate) },
     connectionRatings: byMember(file.connectionRatingsW, (ratingW) => ratingW),
+    ...(file.keepDays === undefined ? {} : { keepDays: file.keepDays }),
   };
 }
 

@@ -1,6 +1,7 @@
 /** `edso explain`: from one line of a statement back to the raw Modbus frames that it rests on. */
 import { Command } from "commander";
-import { type Block, isBound } from "../../core/ledger/blocks/block.ts";
+import type { Block } from "../../core/ledger/blocks/block.ts";
+import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
 import { formatLineRef, type LineRef, parseLineRef } from "../../core/ledger/reports/lineRef.ts";
 import { statementLines } from "../../core/ledger/reports/statementLine.ts";
 import { type StreetBook, supplierFuelIn } from "../../core/ledger/reports/streetBook.ts";

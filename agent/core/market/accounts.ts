@@ -6,6 +6,7 @@
  */
 import { type Cbor, coins, type Decoder, encode, list, MAX_COINS, signedCoins, tuple } from "../codec.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../membership/address.ts";
+import { MAX_KEYS } from "../membership/rosterDelta.ts";
 import { type MicroCoins, microCoins } from "../units.ts";
 
 /** Accounts that belong to no member. The supplier's and the imbalance's may run far below 0: what members owe, they hold. */
@@ -24,8 +25,7 @@ export type Posting = { readonly account: AccountId; readonly amount: MicroCoins
 
 /** Nothing issued, nothing owed. */
 export const NO_MONEY: Money = { issued: microCoins(0n), accounts: new Map() };
-/** Members that are and were; the state's bound of them. */
-const MAX_ACCOUNTS = 10_000;
+const MAX_ACCOUNTS = MAX_KEYS + NAMED_ACCOUNTS.length;
 
 /** @param money any @param account any @returns what it holds, micro-coins of any sign */
 export function balanceOf({ accounts }: Money, account: AccountId): MicroCoins {

@@ -5,7 +5,7 @@
  */
 import type { MemberId } from "../membership/address.ts";
 import type { GenesisBody } from "../membership/genesis.ts";
-import type { Policy, PriceStep, SignedPolicy } from "../membership/policy.ts";
+import { KEEP_DAYS, type Policy, type PriceStep, type SignedPolicy } from "../membership/policy.ts";
 import type { RosterMember } from "../membership/roster.ts";
 import { plausibleWh } from "../metering/energy.ts";
 import { type IntervalIndex, type MicroCoins, microCoins, type Wh } from "../units.ts";
@@ -56,6 +56,18 @@ export function stillDeployed(
   const newest = Math.max(0, ...policies.map(({ policy }) => policy.version));
   const kept = policies.filter(({ policy }) => policy.to > oldest || policy.version === newest);
   return kept.length === policies.length ? policies : kept;
+}
+
+/**
+ * A policy that has ended still says it: a late successor must not cost the street its blocks.
+ *
+ * @param policies deployed
+ * @param interval any
+ * @returns for how many days whole blocks are kept then: by the one that began last, or else by the first to come
+ */
+export function keptDays(policies: readonly SignedPolicy[], interval: IntervalIndex): number {
+  const inOrder = policies.map(({ policy }) => policy).sort((one, other) => one.from - other.from);
+  return (inOrder.findLast(({ from }) => from <= interval) ?? inOrder[0])?.keepDays ?? KEEP_DAYS.usual;
 }
 
 /** Who may buy from others. @source docs/market.md, "Eligibility" */

@@ -12,17 +12,20 @@ import {
   count,
   type Decoder,
   encode,
+  grownTuple,
   hash,
   list,
   nullable,
   oneOf,
   shape,
   tuple,
+  withAdded,
 } from "../codec.ts";
 import { type Hash, hashOf } from "../hash.ts";
 import { signBytes } from "../signature.ts";
 import { type Height, height, type Round, round } from "../units.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "./address.ts";
+import { cborDeed, type Deed, lineDecoder } from "./deed.ts";
 import { chainIdOf, type GenesisBody, MAX_MEMBERS } from "./genesis.ts";
 import { cborRosterDelta, type RosterDelta, rosterDeltaDecoder } from "./rosterDelta.ts";
 
@@ -44,6 +47,8 @@ export type RecoveryBody = {
   readonly lost: readonly MemberId[];
   /** False when fewer reported than prove that every decided block is taken over. */
   readonly isProven: boolean;
+  /** Deeds that lead to the key that signs it; absent or empty for the key of the genesis. */
+  readonly line?: readonly Deed[];
 };
 
 /** One epoch. */
@@ -108,8 +113,8 @@ export function recoverySignBytes(recovery: RecoveryBody): Uint8Array {
 
 /** @param recovery any @returns its place in a file */
 export function cborRecovery(recovery: RecoveryBody): Cbor {
-  const { epoch, previous, head, prepared, roster, reporters, lost, isProven } = recovery;
-  return [
+  const { epoch, previous, head, prepared, roster, reporters, lost, isProven, line = [] } = recovery;
+  const fields = [
     VERSION,
     epoch,
     cborHash(previous),
@@ -120,11 +125,13 @@ export function cborRecovery(recovery: RecoveryBody): Cbor {
     lost.map(memberIdBytes),
     isProven,
   ];
+  return withAdded(fields, line.length === 0 ? null : line.map(cborDeed));
 }
 
 /** Decoder of a recovery. */
 export const recoveryDecoder: Decoder<RecoveryBody> = (value) => {
-  const [, epoch, previous, head, prepared, roster, reporters, lost, isProven] = tuple(
+  const [, epoch, previous, head, prepared, roster, reporters, lost, isProven, line] = grownTuple(
+    9,
     oneOf([VERSION]),
     count(MAX_EPOCHS - 1),
     hash,
@@ -134,7 +141,9 @@ export const recoveryDecoder: Decoder<RecoveryBody> = (value) => {
     members,
     members,
     oneOf([true, false]),
+    nullable(lineDecoder),
   )(value);
+  if (line?.length === 0) throw shape("a deed", line);
   if (epoch === 0) throw shape("an epoch after the first", epoch);
   return {
     epoch,
@@ -145,6 +154,7 @@ export const recoveryDecoder: Decoder<RecoveryBody> = (value) => {
     reporters,
     lost,
     isProven,
+    ...(line === null ? {} : { line }),
   };
 };
 

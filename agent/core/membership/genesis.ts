@@ -25,6 +25,7 @@ import {
   type ContractRefusal,
   cborContracts,
   contractsDecoder,
+  editionOf,
   judgeContracts,
 } from "./contracts.ts";
 import {
@@ -41,7 +42,7 @@ import {
   type PolicyFormRefusal,
   type PolicyPlaceRefusal,
 } from "./judgePolicy.ts";
-import { cborSignedPolicy, MAX_POLICIES, type SignedPolicy, signedPolicy } from "./policy.ts";
+import { cborSignedPolicy, MAX_POLICIES, policyNeeds, type SignedPolicy, signedPolicy } from "./policy.ts";
 
 /** Whether the microgrid has a base-load supplier (`grid-tied`) or only itself (`islanded`). */
 export const GRID_MODES = ["islanded", "grid-tied"] as const;
@@ -149,6 +150,8 @@ export function readGenesis(encoded: Uint8Array, verify: Verify): Verdict<Genesi
     if (judged.kind !== "accept") return reject(judged.code, member.body.name);
   }
   for (const [index, policy] of body.policies.entries()) {
+    if (policyNeeds(policy.policy) > editionOf(body.contracts))
+      return reject("POLICY_RANGE", `it needs rules ${policyNeeds(policy.policy)}`);
     const judged = judgePolicyForm(policy, body, verify);
     if (judged.kind !== "accept") return judged;
     const placed = judgePolicyPlace(policy, body.policies.slice(0, index));

@@ -7,6 +7,7 @@
 import { bytes, type DecodeRefusal, type Decoder, decode, encode, nullable, tuple } from "../codec.ts";
 import { SIGNATURE_BYTES, type Verify } from "../signature.ts";
 import { accept, reject, type Verdict } from "../verdict.ts";
+import { gridAdminAlong } from "./deed.ts";
 import {
   baseHeight,
   cborRecovery,
@@ -97,10 +98,12 @@ export function openGenesisFile(
   const genesis = readGenesis(layers.value.core, verify);
   if (genesis.kind !== "accept") return genesis;
   let before = firstEpoch(genesis.value.body);
+  const street = { chainId: before.chainId, gridAdminKey: genesis.value.body.gridAdminKey };
   for (const { recovery, signature } of layers.value.recoveries) {
     const judged = judgeRecovery(genesis.value, before, recovery);
     if (judged.kind !== "accept") return judged;
-    if (!verify(genesis.value.body.gridAdminKey, recoverySignBytes(recovery), signature))
+    const key = gridAdminAlong(street, recovery.line ?? [], verify);
+    if (key === null || !verify(key, recoverySignBytes(recovery), signature))
       return reject("BAD_SIGNATURE", `recovery of epoch ${recovery.epoch}`);
     before = epochOf(recovery);
   }

@@ -6,7 +6,7 @@
 import type { Verify } from "../signature.ts";
 import { accept, type Refusal, reject, type Verdict } from "../verdict.ts";
 import { FUELS, type Fuel } from "./enrolment.ts";
-import { type Policy, policySignBytes, type SignedPolicy } from "./policy.ts";
+import { KEEP_DAYS, type Policy, policySignBytes, type SignedPolicy } from "./policy.ts";
 
 /** Codes a policy is refused with, whatever else is deployed. */
 export type PolicyFormRefusal =
@@ -83,6 +83,7 @@ function rangeFault(policy: Policy): Refusal<"POLICY_RANGE"> | undefined {
   const faults: Readonly<Record<string, boolean>> = {
     "from and to": policy.to <= policy.from,
     "floor and cap": policy.floor > policy.cap,
+    keepDays: (policy.keepDays ?? KEEP_DAYS.usual) < KEEP_DAYS.least,
     creditLimits: !ascends(creditLimits.map(([member]) => member)),
     connectionRatings: !ascends(connectionRatings.map(([member]) => member)),
     mixTarget:

@@ -12,6 +12,7 @@ import {
   type Decoder,
   encode,
   energy,
+  grownTuple,
   interval,
   list,
   nullable,
@@ -19,11 +20,13 @@ import {
   price,
   text,
   tuple,
+  withAdded,
 } from "../codec.ts";
 import { type Hash, hashOf, ZERO_HASH } from "../hash.ts";
 import { SIGNATURE_BYTES, signBytes } from "../signature.ts";
 import type { IntervalIndex, MicroCoins, PricePerKwh, Wh } from "../units.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "./address.ts";
+import { FIRST_RELEASE, SINCE } from "./contracts.ts";
 import { FUELS, type Fuel } from "./enrolment.ts";
 
 /** How the price of a trade comes about: from the policy's steps, or from bids between its floor and its cap. */
@@ -74,6 +77,8 @@ export type Policy = {
   };
   /** Rating of single connections in W, in place of the one that was enrolled. */
   readonly connectionRatings: readonly (readonly [MemberId, number])[];
+  /** For how long gateways keep whole blocks, within {@link KEEP_DAYS}; absent for the usual time. */
+  readonly keepDays?: number;
 };
 
 /** A policy with the Regulator's signature. */
@@ -81,6 +86,9 @@ export type SignedPolicy = { readonly policy: Policy; readonly signature: Uint8A
 
 /** Most steps of one policy: more than a month of quarters of an hour. */
 export const MAX_PRICE_STEPS = 4_096;
+/** Days for which blocks are kept: well over the 35 of corrections at least, usually those and a year. */
+export const KEEP_DAYS = { least: 60, usual: 400, most: 36_500 } as const;
+
 /** Policies that a genesis and a state hold. */
 export const MAX_POLICIES = 16;
 /** More than a microgrid has members. */
@@ -103,6 +111,11 @@ export function policySignBytes(policy: Policy): Uint8Array {
   return signBytes({ type: "policy", chainId: ZERO_HASH, epoch: 0, height: 0, round: 0 }, policyHash(policy));
 }
 
+/** @param policy any @returns the edition that it needs; {@link FIRST_RELEASE} when every release reads it */
+export function policyNeeds({ keepDays }: Policy): number {
+  return keepDays === undefined ? FIRST_RELEASE : SINCE.keepDays;
+}
+
 /** @param signed any @returns its place in a message */
 export function cborSignedPolicy({ policy, signature }: SignedPolicy): Cbor {
   return [cborPolicy(policy), signature];
@@ -116,7 +129,7 @@ export const signedPolicy: Decoder<SignedPolicy> = (value) => {
 
 function cborPolicy(policy: Policy): Cbor {
   const { carbon } = policy;
-  return [
+  const fields = [
     policy.microgridId,
     policy.version,
     policy.from,
@@ -139,6 +152,7 @@ function cborPolicy(policy: Policy): Cbor {
     [carbon.grams.map(([fuel, grams]) => [fuel, grams]), carbon.rate],
     policy.connectionRatings.map(([member, ratingW]) => [memberIdBytes(member), ratingW]),
   ];
+  return withAdded(fields, policy.keepDays ?? null);
 }
 
 const stepDecoder: Decoder<PriceStep> = (value) => {
@@ -146,27 +160,41 @@ const stepDecoder: Decoder<PriceStep> = (value) => {
   return { from, trade, supplierSells, supplierBuys };
 };
 
+const fieldsDecoder = grownTuple(
+  16,
+  text(63),
+  count(),
+  interval,
+  interval,
+  oneOf(PRICINGS),
+  list(stepDecoder, MAX_PRICE_STEPS),
+  price,
+  price,
+  nullable(energy),
+  coins,
+  list(tuple(memberDecoder, coins), MAX_MEMBERS_NAMED),
+  price,
+  oneOf(FUELS),
+  list(tuple(oneOf(FUELS), count(1_000)), FUELS.length),
+  tuple(list(tuple(oneOf(FUELS), count(MAX_GRAMS)), FUELS.length), price),
+  list(tuple(memberDecoder, count(MAX_RATING_W)), MAX_MEMBERS_NAMED),
+  nullable(count(KEEP_DAYS.most)),
+);
+
 /** Decoder of a policy without its signature. */
 export const policyDecoder: Decoder<Policy> = (value) => {
-  const [microgridId, version, from, to, pricing, prices, floor, cap, feedInLimit, ...rest] = tuple(
-    text(63),
-    count(),
-    interval,
-    interval,
-    oneOf(PRICINGS),
-    list(stepDecoder, MAX_PRICE_STEPS),
-    price,
-    price,
-    nullable(energy),
-    coins,
-    list(tuple(memberDecoder, coins), MAX_MEMBERS_NAMED),
-    price,
-    oneOf(FUELS),
-    list(tuple(oneOf(FUELS), count(1_000)), FUELS.length),
-    tuple(list(tuple(oneOf(FUELS), count(MAX_GRAMS)), FUELS.length), price),
-    list(tuple(memberDecoder, count(MAX_RATING_W)), MAX_MEMBERS_NAMED),
-  )(value);
-  const [creditLimit, creditLimits, fee, supplierFuel, mixTarget, [grams, rate], connectionRatings] = rest;
+  const [microgridId, version, from, to, pricing, prices, floor, cap, feedInLimit, ...rest] =
+    fieldsDecoder(value);
+  const [
+    creditLimit,
+    creditLimits,
+    fee,
+    supplierFuel,
+    mixTarget,
+    [grams, rate],
+    connectionRatings,
+    keepDays,
+  ] = rest;
   return {
     microgridId,
     version,
@@ -184,5 +212,6 @@ export const policyDecoder: Decoder<Policy> = (value) => {
     mixTarget,
     carbon: { grams, rate },
     connectionRatings,
+    ...(keepDays === null ? {} : { keepDays }),
   };
 };

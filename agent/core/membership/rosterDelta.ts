@@ -47,6 +47,9 @@ const KINDS = ["admit", "revoke", "rekey", "suspend", "reinstate"] as const;
 /** Keys that may have left: every member of the largest street, replaced some forty times over. */
 export const MAX_REMOVED = 8_192;
 
+/** Keys that a state can know: those that left, those that each of 15 recoveries declares lost beyond them, and the members. */
+export const MAX_KEYS = MAX_REMOVED + 16 * MAX_MEMBERS;
+
 /** @param delta before @param change judged @returns the delta after it */
 export function withChange(delta: RosterDelta, change: RosterChange): RosterDelta {
   switch (change.kind) {
@@ -142,7 +145,7 @@ export function cborRosterDelta({ added, removed, suspended, guests, meters }: R
 export function rosterDeltaDecoder(value: unknown): RosterDelta {
   const [added, removed, suspended, guests, meters] = tuple(
     list(enrolment, MAX_MEMBERS),
-    list(memberDecoder, MAX_REMOVED),
+    list(memberDecoder, MAX_KEYS),
     list(memberDecoder, MAX_MEMBERS),
     list(memberDecoder, MAX_MEMBERS),
     list(tuple(memberDecoder, count(MAX_METERS - 1), meterSerial), MAX_MEMBERS * MAX_METERS),

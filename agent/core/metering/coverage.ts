@@ -5,7 +5,7 @@
  *
  * @source docs/market.md, "Corrections"
  */
-import { type Cbor, type Decoder, energy, interval, list, nullable, signedEnergy, tuple } from "../codec.ts";
+import { type Cbor, type Decoder, interval, keptEnergy, list, nullable, tuple } from "../codec.ts";
 import { type IntervalIndex, intervalIndex, type Wh, wh } from "../units.ts";
 import { accept, reject, type Verdict } from "../verdict.ts";
 import type { Registers } from "./energy.ts";
@@ -220,7 +220,7 @@ function cborGap({ from, to, before, after, swaps }: Gap): Cbor {
 }
 
 function edgeDecoder(value: unknown): Edge {
-  const [registers, carry] = tuple(list(list(energy, 2), 4), signedEnergy)(value);
+  const [registers, carry] = tuple(list(list(keptEnergy, 2), 4), keptEnergy)(value);
   return { registers: registers.map((meter) => meter.map(wh)), carry };
 }
 

@@ -10,6 +10,7 @@ import type { IntervalIndex, UnixMs, Wh } from "../units.ts";
 import { wh } from "../units.ts";
 import { energyOf, hasFallen, type Registers } from "./energy.ts";
 import { boundaryToleranceMs, intervalEndMs, intervalStartMs } from "./interval.ts";
+import { areInRange } from "./range.ts";
 import type { Measured, Missing, MissingReason } from "./reading.ts";
 
 /** One meter at a boundary: its registers, or why there are none. */
@@ -84,6 +85,7 @@ export function intervalContent(
     start: starts[index]?.registers ?? [],
     end: meter.registers,
   }));
+  if (!spans.every((span) => areInRange(span.start) && areInRange(span.end))) return missing("meter-error");
   if (spans.some(hasFallen)) return missing("register-reset");
   if (starts.some((start, index) => isStuck(start, ends[index], limits))) return missing("counter-stuck");
   const { generated, consumed, carry } = energyOf(spans, carryIn);

@@ -1,4 +1,6 @@
 /** What a reading covers of its member's intervals, and how much energy it settles. */
+
+import { saturated } from "../codec.ts";
 import type { RosterMember } from "../membership/roster.ts";
 import { intervalIndex, type Wh, wh } from "../units.ts";
 import { type Edge, type Gap, isSwapped, type Piece } from "./coverage.ts";
@@ -85,9 +87,10 @@ function spannedEdges({ from, meters }: Spanning, to: number, gap: Gap | null): 
   const before = gap?.from === from ? gap.before : null;
   const after = gap?.to === intervalIndex(to) ? gap.after : null;
   const swaps = gap?.swaps.filter(({ interval }) => interval <= to) ?? [];
+  const shown = uncontinued(registersOf(meters, "end"), swaps).map((meter) => meter.map(saturated));
   return {
     start: { registers: registersOf(meters, "start"), carry: before?.carry ?? wh(0n) },
-    end: { registers: uncontinued(registersOf(meters, "end"), swaps), carry: after?.carry ?? wh(0n) },
+    end: { registers: shown, carry: after?.carry ?? wh(0n) },
   };
 }
 

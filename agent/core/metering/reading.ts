@@ -22,6 +22,7 @@ import {
 } from "../codec.ts";
 import { type Hash, hashOf } from "../hash.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../membership/address.ts";
+import { FIRST_RELEASE } from "../membership/contracts.ts";
 import { SIGNATURE_BYTES, signBytes } from "../signature.ts";
 import type { IntervalIndex, Wh } from "../units.ts";
 import type { Registers } from "./energy.ts";
@@ -94,6 +95,8 @@ export type Reading = {
   readonly sequence: number;
   /** Counts the starts of this gateway: with the sequence it orders readings whatever the clock said. */
   readonly boot: number;
+  /** The newest edition of the rules that its gateway computes with; absent for the first release. */
+  readonly knows?: number;
   readonly time: TimeStatus;
   readonly content: Measured | Missing | Spanning;
 };
@@ -105,6 +108,9 @@ export type SignedReading = { readonly reading: Reading; readonly signature: Uin
 export const MAX_READING_BYTES = 512;
 
 const VERSION = 1;
+
+/** Starts are counted in the lower three bytes of their field. The fourth is `knows`, where the first release reads over it. */
+const BOOTS = 2 ** 24;
 /** A spanning content has as many fields; a measured one has eight. */
 const SPANNING_FIELDS = 2;
 const offset: Decoder<number> = (value) => Number(integer(-86_400_000n, 86_400_000n)(value));
@@ -141,7 +147,7 @@ function cborBody(body: Reading): Cbor {
     memberIdBytes(body.member),
     body.interval,
     body.sequence,
-    body.boot,
+    (body.knows ?? FIRST_RELEASE) * BOOTS + (body.boot % BOOTS),
     TIME_STATUSES.indexOf(body.time),
     cborContent(body.content),
   ];
@@ -191,7 +197,8 @@ function reading(value: unknown): Reading {
     member,
     interval: at,
     sequence,
-    boot,
+    boot: boot % BOOTS,
+    ...(boot < BOOTS ? {} : { knows: Math.floor(boot / BOOTS) }),
     time,
     content,
   };

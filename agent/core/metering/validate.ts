@@ -33,7 +33,8 @@ export type ReadingRefusal =
   | "READING_SETTLED"
   | "READING_CLOSED_INTERVAL"
   | "READING_OPEN_INTERVAL"
-  | "READING_REGISTERS";
+  | "READING_REGISTERS"
+  | "READING_RANGE";
 
 /** What the ledger knows of a member when its reading is judged. */
 export type Standing = {

@@ -4,7 +4,8 @@
  */
 import { type Message, type Proposal, senderOf } from "../../core/consensus/message.ts";
 import { type VerifyRefusal, verifyMessage } from "../../core/consensus/verifyMessage.ts";
-import { blockHash, isBound, readBlock } from "../../core/ledger/blocks/block.ts";
+import { blockHash, readBlock } from "../../core/ledger/blocks/block.ts";
+import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
 import type { BlockRefusal } from "../../core/ledger/blocks/judgeBlock.ts";
 import { judgeForSettlement } from "../../core/ledger/settlement/judgeForSettlement.ts";
 import { type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";

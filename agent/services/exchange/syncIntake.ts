@@ -3,7 +3,8 @@
  * and with its own certificate. What does not hold is refused by code, and blames whoever sent it.
  */
 import { decodeCommitCertificate } from "../../core/consensus/certificateCodec.ts";
-import { blockHash, isBound, readBlock } from "../../core/ledger/blocks/block.ts";
+import { blockHash, readBlock } from "../../core/ledger/blocks/block.ts";
+import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
 import { verifyNext } from "../../core/ledger/chain/chain.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";

@@ -7,7 +7,8 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
-import { type MemberState, readState } from "../../../agent/core/ledger/state/state.ts";
+import type { MemberState } from "../../../agent/core/ledger/state/memberState.ts";
+import { readState } from "../../../agent/core/ledger/state/state.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { publicKeyOf } from "../../../agent/core/signature.ts";
 import type { CounterMeter } from "../../support/counterMeter.ts";

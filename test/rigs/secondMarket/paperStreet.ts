@@ -33,6 +33,7 @@ export type PaperMember = {
 const PLACES = { late: 2, intervals: 3 } as const;
 
 const HEADER = {
+  rules: 1,
   chainId: ZERO_HASH,
   epoch: 0,
   height: height(1),

@@ -7,13 +7,8 @@ import { type MandateClaim, mandateFor } from "../../../agent/core/consensus/man
 import type { Proposal } from "../../../agent/core/consensus/message.ts";
 import type { Hash } from "../../../agent/core/hash.ts";
 import { assembleBlock } from "../../../agent/core/ledger/blocks/assemble.ts";
-import {
-  type Block,
-  blockHash,
-  bodyRoot,
-  encodeBlock,
-  readBlock,
-} from "../../../agent/core/ledger/blocks/block.ts";
+import { type Block, blockHash, encodeBlock, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
+import { bodyRoot } from "../../../agent/core/ledger/blocks/bodyTree.ts";
 import { judgeForSettlement } from "../../../agent/core/ledger/settlement/judgeForSettlement.ts";
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import { settleInterval } from "../../../agent/core/ledger/settlement/settleInterval.ts";

@@ -3,7 +3,7 @@
  * each, and sums that the state's totals must be.
  */
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
-import type { MemberState } from "../../../agent/core/ledger/state/state.ts";
+import type { MemberState } from "../../../agent/core/ledger/state/memberState.ts";
 import type { BalanceInput } from "../../../agent/core/market/balance.ts";
 import type { MemberPosition } from "../../../agent/core/market/position.ts";
 import { tieOrder } from "../../../agent/core/market/tieOrder.ts";

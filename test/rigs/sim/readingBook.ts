@@ -4,7 +4,7 @@
  */
 import type { Hash } from "../../../agent/core/hash.ts";
 import type { LateEntry } from "../../../agent/core/ledger/settlement/lateSection.ts";
-import type { MemberState } from "../../../agent/core/ledger/state/state.ts";
+import type { MemberState } from "../../../agent/core/ledger/state/memberState.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { MeterRole } from "../../../agent/core/membership/enrolment.ts";
 import type { GenesisBody } from "../../../agent/core/membership/genesis.ts";

@@ -11,11 +11,15 @@ import { type LateEntry, settleLate } from "../settlement/lateSection.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
 import { settleInterval } from "../settlement/settleInterval.ts";
 import { beginBlock, type LedgerContext } from "../state/context.ts";
+import { withEncodableTotals } from "../state/memberState.ts";
+import { rulesOf } from "../state/rules.ts";
 import { type LedgerState, type OfficeMandate, type OfficeRecord, stateRoot } from "../state/state.ts";
 import type { SignedTransaction } from "../state/transaction.ts";
 import { absencesAfter } from "../transactions/absences.ts";
+import { withDueRules } from "../transactions/applyRules.ts";
 import { applyTransactions } from "../transactions/applyTransactions.ts";
-import { type Block, type BlockBody, blockHash, bodyRoot } from "./block.ts";
+import { type Block, type BlockBody, blockHash } from "./block.ts";
+import { bodyRoot } from "./bodyTree.ts";
 
 /** What a block is computed from; each part was judged before. */
 export type BlockFacts = {
@@ -48,7 +52,6 @@ export function assembleBlock(
   facts: BlockFacts,
 ): AssembledBlock {
   const { context, state: begun } = beginBlock(anyContext, state);
-  const from = state.nextInterval;
   let after: LedgerState = { ...begun, absences: absencesAfter(context, state, facts.parentCertificate) };
   const late: LateEntry[] = [];
   for (const signed of facts.late) {
@@ -63,7 +66,7 @@ export function assembleBlock(
     after = step.state;
   }
   const applied = applyTransactions(context, withOffice(after, facts.claim), facts.transactions);
-  after = applied.state;
+  after = withDueRules(context, withEncodableTotals(applied.state), facts.intervals.at(-1) ?? []);
   const body: BlockBody = {
     parentCertificate: facts.parentCertificate,
     mandateProof: mandateProof(context, facts.claim),
@@ -72,12 +75,13 @@ export function assembleBlock(
     transactions: applied.settled,
   };
   const header = {
+    rules: rulesOf(context.genesis, state).edition,
     chainId: context.roster.chainId,
     epoch: context.roster.epoch,
     height: after.height,
     parentHash: state.head,
-    from,
-    to: intervals.at(-1)?.interval ?? from,
+    from: state.nextInterval,
+    to: intervals.at(-1)?.interval ?? state.nextInterval,
     dso: facts.claim.dso as MemberId,
     term: facts.claim.term,
     mandate: facts.claim.mandate.kind,

@@ -22,17 +22,11 @@ import type { Mandate } from "../../consensus/mandate.ts";
 import { MAX_BODY_BYTES } from "../../consensus/messageCodec.ts";
 import { type Hash, hashOf } from "../../hash.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/address.ts";
-import { cborReading } from "../../metering/reading.ts";
+import { editionDecoder } from "../../membership/contracts.ts";
 import { type Height, height, type IntervalIndex, type Term, term } from "../../units.ts";
 import type { Verdict } from "../../verdict.ts";
-import { cborCorrection, cborLate, type LateEntry, lateDecoder } from "../settlement/lateSection.ts";
-import {
-  cborInterval,
-  intervalDecoder,
-  intervalLeaves,
-  type SettledInterval,
-} from "../settlement/settledInterval.ts";
-import { merkleRoot } from "../state/merkle.ts";
+import { cborLate, type LateEntry, lateDecoder } from "../settlement/lateSection.ts";
+import { cborInterval, intervalDecoder, type SettledInterval } from "../settlement/settledInterval.ts";
 import { cborSettledTransaction, type SettledTransaction, settledTransaction } from "../state/transaction.ts";
 
 /** How the DSO named in a header came to sign it. */
@@ -43,8 +37,10 @@ const MANDATE_KINDS = [
   "recall",
 ] as const satisfies readonly Mandate["kind"][];
 
-/** What is hashed into a block's identity. */
+/** What is hashed into a block's identity; of one form in every edition. */
 export type BlockHeader = {
+  /** The edition that it is computed by. */
+  readonly rules: number;
   readonly chainId: Hash;
   readonly epoch: number;
   readonly height: Height;
@@ -78,7 +74,6 @@ export type Block = { readonly header: BlockHeader; readonly body: BlockBody };
 export const MAX_INTERVALS_PER_BLOCK = 96;
 /** Most transactions in one block: what every signer of the largest street may have waiting. */
 export const MAX_TRANSACTIONS_PER_BLOCK = 804;
-const VERSION = 1;
 /** @param header of a block @returns its identity */
 export function blockHash(header: BlockHeader): Hash {
   return hashOf(encode(cborHeader(header)));
@@ -104,28 +99,9 @@ export function readBlock(encoded: Uint8Array): Verdict<Block, DecodeRefusal> {
   return decode(encoded, blockDecoder, MAX_BODY_BYTES);
 }
 
-/** @param body of a block @returns the root over each of its facts, one leaf each */
-export function bodyRoot(body: BlockBody): Hash {
-  return merkleRoot([
-    encode(["parent", body.parentCertificate]),
-    encode(["mandate", body.mandateProof]),
-    ...body.late.flatMap(({ signed, correction }) => [
-      encode(["late", cborReading(signed)]),
-      encode(["correction", cborCorrection(correction)]),
-    ]),
-    ...body.intervals.flatMap(intervalLeaves),
-    ...body.transactions.map((settled) => encode(["transaction", cborSettledTransaction(settled)])),
-  ]);
-}
-
-/** @param block as read @returns true when its header commits to its body, so that the header's hash stands for both */
-export function isBound({ header, body }: Block): boolean {
-  return bodyRoot(body) === header.bodyRoot;
-}
-
 function cborHeader(header: BlockHeader): Cbor {
   return [
-    VERSION,
+    header.rules,
     cborHash(header.chainId),
     header.epoch,
     header.height,
@@ -156,8 +132,8 @@ function blockDecoder(value: unknown): Block {
 
 /** Decoder of a header. */
 export function headerDecoder(value: unknown): BlockHeader {
-  const [, chainId, epoch, at, parentHash, from, to, dso, inTerm, mandate, body, state] = tuple(
-    oneOf([VERSION]),
+  const [rules, chainId, epoch, at, parentHash, from, to, dso, inTerm, mandate, body, state] = tuple(
+    editionDecoder,
     hash,
     count(),
     count(),
@@ -171,6 +147,7 @@ export function headerDecoder(value: unknown): BlockHeader {
     hash,
   )(value);
   return {
+    rules,
     chainId,
     epoch,
     height: height(at),

@@ -19,8 +19,9 @@ import {
 } from "../../consensus/mandate.ts";
 import type { CommitCertificate } from "../../consensus/message.ts";
 import type { Hash } from "../../hash.ts";
+import { NEWEST_RULES } from "../../membership/contracts.ts";
 import { type Height, height, type Round } from "../../units.ts";
-import { accept, reject, type Verdict } from "../../verdict.ts";
+import { accept, ignore, reject, type Verdict } from "../../verdict.ts";
 import { judgeLate, type LateRefusal } from "../settlement/lateSection.ts";
 import { type IntervalRefusal, judgeInterval, settleInterval } from "../settlement/settleInterval.ts";
 import {
@@ -32,6 +33,7 @@ import {
   seatingOf,
   type VoterFacts,
 } from "../state/context.ts";
+import { rulesOf } from "../state/rules.ts";
 import type { LedgerState } from "../state/state.ts";
 import { judgeTransactions, type TransactionsRefusal } from "../transactions/judgeTransaction.ts";
 import { type AssembledBlock, assembleBlock } from "./assemble.ts";
@@ -47,6 +49,7 @@ export type BlockRefusal =
   | LateRefusal
   | OwedRefusal
   | TransactionsRefusal
+  | "RULES_UNKNOWN"
   | "BLOCK_WRONG_CHAIN"
   | "BLOCK_WRONG_HEIGHT"
   | "BLOCK_WRONG_PARENT"
@@ -79,7 +82,7 @@ export function judgeBlock(
   encoded: Uint8Array,
   freshRound: Round | null,
 ): Verdict<JudgedBlock, BlockRefusal> {
-  const read = readBlock(encoded);
+  const read = readNext(context, state, encoded);
   if (read.kind !== "accept") return read;
   const block = read.value;
   const place = judgePlace(context, state, block);
@@ -113,6 +116,16 @@ export function judgeBlock(
     blockHash: blockHash(assembled.block.header),
     signatures: certified + readings.value + transactions.length,
   });
+}
+
+function readNext(
+  { genesis }: LedgerContext,
+  state: LedgerState,
+  encoded: Uint8Array,
+): Verdict<Block, BlockRefusal> {
+  const { edition } = rulesOf(genesis, state);
+  // [IGNORE] it may well be right, by rules that this release does not have
+  return edition > NEWEST_RULES ? ignore("RULES_UNKNOWN", `edition ${edition}`) : readBlock(encoded);
 }
 
 function judgePlace(context: LedgerContext, state: LedgerState, block: Block): Verdict<Block, BlockRefusal> {
@@ -236,10 +249,8 @@ function firstDifference(proposed: Block, computed: Block): string {
       if (asText(theirs?.outcome[part]) !== asText(mine.outcome[part]))
         return `interval ${mine.interval}: ${part}`;
     }
-    if (asText(theirs?.compliance) !== asText(mine.compliance))
-      return `interval ${mine.interval}: compliance`;
-    if (asText(theirs?.settlement) !== asText(mine.settlement))
-      return `interval ${mine.interval}: settlement`;
+    for (const part of ["compliance", "settlement", "totals"] as const)
+      if (asText(theirs?.[part]) !== asText(mine[part])) return `interval ${mine.interval}: ${part}`;
   }
   if (asText(proposed.body.transactions) !== asText(computed.body.transactions)) return "transactions";
   const fields = Object.keys(computed.header) as (keyof Block["header"])[];

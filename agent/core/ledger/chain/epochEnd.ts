@@ -15,6 +15,7 @@ import { accept, type Refusal, reject, type Verdict } from "../../verdict.ts";
 import { type BlockRefusal, judgeCertificate } from "../blocks/judgeBlock.ts";
 import { contextAt, type LedgerContext, settledRoster } from "../state/context.ts";
 import { type LedgerState, stateRoot } from "../state/state.ts";
+import { recoveryLine } from "../state/successions.ts";
 
 /** Codes the end of an epoch is refused with. */
 export type EpochRefusal = "RECOVERED_OTHERWISE";
@@ -43,7 +44,7 @@ export function judgeEpochEnd(
 ): Verdict<LedgerState, EpochRefusal> {
   for (const { recovery } of context.epochs) {
     if (recovery === null) continue;
-    const difference = differenceFrom(recovery, state);
+    const difference = differenceFrom(context, recovery, state);
     if (difference !== null) return reject("RECOVERED_OTHERWISE", difference);
   }
   return accept(state);
@@ -85,11 +86,17 @@ function judgeAdopted(
   return verified.kind === "accept" ? accept(decoded.value.signers.length) : refusal;
 }
 
-function differenceFrom(recovery: RecoveryBody, state: LedgerState): string | null {
+function differenceFrom(
+  { genesis }: LedgerContext,
+  recovery: RecoveryBody,
+  state: LedgerState,
+): string | null {
   const { head, lost, roster } = recovery;
   if (state.height === head.height) {
     if (state.head !== head.hash) return `height ${state.height}: head`;
     if (stateRoot(state) !== head.stateRoot) return `height ${state.height}: state`;
+    const signer = recovery.line?.at(-1)?.successor ?? genesis.gridAdminKey;
+    if (recoveryLine(genesis, state, signer) === null) return `height ${state.height}: the GridAdmin's key`;
   }
   const base = baseOf(recovery);
   if (state.height !== base.height) return null;

@@ -1,45 +1,12 @@
-/**
- * What the Regulator is told of a street: totals an interval, no household's own figures. Made from settled intervals
- * alone, and no more than these is needed to check it.
- *
- * @source docs/market.md, "Regulator's report"
- */
-import { curtailedWh } from "../../market/curtail.ts";
-import {
-  claim,
-  excessByFuel,
-  type FuelAmounts,
-  generatedByFuel,
-  PROVENANCES,
-  type Provenance,
-  UNDECLARED,
-} from "../../market/provenance.ts";
+import { PROVENANCES, type Provenance } from "../../market/provenance.ts";
 import type { Policy } from "../../membership/policy.ts";
 import { type IntervalIndex, type Wh, wh } from "../../units.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
+import { fuelMix, type IntervalSums, intervalSums } from "../settlement/streetTotals.ts";
 import type { StreetBook } from "./streetBook.ts";
 
 /** Totals of one interval, Wh ≥ 0. */
-export type ReportedInterval = {
-  readonly interval: IntervalIndex;
-  readonly policyVersion: number | null;
-  readonly generated: Wh;
-  readonly consumed: Wh;
-  readonly traded: Wh;
-  /** What the base-load supplier had to deliver. */
-  readonly baseLoad: Wh;
-  readonly fedIn: Wh;
-  /** Drawn without having been bought: of an islanded street. */
-  readonly uncovered: Wh;
-  readonly unsold: Wh;
-  /** What the orders that follow from this interval take away from the one they bind. */
-  readonly curtailed: Wh;
-  readonly orders: number;
-  /** Of the orders that bound this interval. */
-  readonly complied: number;
-  readonly exceeded: number;
-  readonly missing: number;
-};
+export type ReportedInterval = IntervalSums & { readonly interval: IntervalIndex };
 
 /** One fuel's part of the energy that members sold and fed in, and that the supplier delivered. */
 export type MixShare = {
@@ -71,27 +38,8 @@ export function streetReport(intervals: readonly SettledInterval[], book: Street
   return { intervals: intervals.map(reported), mix: mixOf(intervals, book, newest) };
 }
 
-function reported({ interval, outcome, compliance, settlement }: SettledInterval): ReportedInterval {
-  const { positions, trades, residuals, orders, missing, signal } = outcome;
-  const residual = (kind: "bought" | "fed-in") => total(residuals.filter((entry) => entry.kind === kind));
-  const [baseLoad, fedIn] = [residual("bought"), residual("fed-in")];
-  const isIslanded = baseLoad === 0n && fedIn === 0n;
-  return {
-    interval,
-    policyVersion: settlement?.policyVersion ?? null,
-    generated: wh(positions.reduce((sum, { generated }) => sum + generated, 0n)),
-    consumed: wh(positions.reduce((sum, { consumed }) => sum + consumed, 0n)),
-    traded: total(trades),
-    baseLoad,
-    fedIn,
-    uncovered: wh(isIslanded ? signal.unmet : 0n),
-    unsold: wh(signal.unsold - fedIn),
-    curtailed: wh(orders.reduce((sum, order) => sum + curtailedWh(order), 0n)),
-    orders: orders.length,
-    complied: compliance.filter(({ result }) => result === "complied").length,
-    exceeded: compliance.filter(({ result }) => result === "exceeded").length,
-    missing: missing.length,
-  };
+function reported(settled: SettledInterval): ReportedInterval {
+  return { interval: settled.interval, ...intervalSums(settled) };
 }
 
 function mixOf(
@@ -99,10 +47,9 @@ function mixOf(
   { households, policies }: StreetBook,
   newest: Policy | undefined,
 ): readonly MixShare[] {
-  const shares = intervals.flatMap((settled) => [
-    ...deliveredBy(settled, policies),
-    ...soldBy(settled, households),
-  ]);
+  const shares = intervals.flatMap((settled) =>
+    fuelMix(settled, households, policies.get(settled.settlement?.policyVersion ?? 0) ?? null),
+  );
   const all = shares.reduce((sum, [, amount]) => sum + amount, 0n);
   const targets = new Map<Provenance, number>(newest?.mixTarget ?? []);
   return PROVENANCES.flatMap((fuel): MixShare[] => {
@@ -112,30 +59,4 @@ function mixOf(
     const permille = all === 0n ? 0 : Number((amount * PERMILLE) / all);
     return [{ fuel, wh: wh(amount), permille, targetPermille }];
   });
-}
-
-/** The supplier's energy is of the fuel that the policy names. */
-function deliveredBy(
-  { outcome, settlement }: SettledInterval,
-  policies: ReadonlyMap<number, Policy>,
-): FuelAmounts {
-  if (settlement === null) return [];
-  const fuel = policies.get(settlement.policyVersion)?.supplierFuel ?? UNDECLARED;
-  return [[fuel, total(outcome.residuals.filter(({ kind }) => kind === "bought"))]];
-}
-
-/** What members sold and fed in, by the fuels that their meters are enrolled with. */
-function soldBy({ outcome, readings }: SettledInterval, households: StreetBook["households"]): FuelAmounts {
-  const contents = new Map(readings.map(({ reading }) => [reading.member, reading.content]));
-  const excesses = outcome.positions.flatMap(({ member, position }) => {
-    const [content, household] = [contents.get(member), households.get(member)];
-    if (position <= 0n || content?.kind !== "measured" || household === undefined) return [];
-    return [[member, excessByFuel(position, generatedByFuel(household, content))] as const];
-  });
-  const { trades, residuals } = claim(outcome, new Map(excesses));
-  return [...trades, ...residuals].flat();
-}
-
-function total(entries: readonly { readonly wh: Wh }[]): Wh {
-  return wh(entries.reduce((sum, entry) => sum + entry.wh, 0n));
 }

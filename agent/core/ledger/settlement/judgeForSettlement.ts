@@ -1,8 +1,17 @@
 /** Whether a reading may be settled as things stand: in its interval, or late when that is closed already. */
+
+import { MAX_WH } from "../../codec.ts";
+import { connectionBound } from "../../market/policy.ts";
+import type { RosterMember } from "../../membership/roster.ts";
+import { gapAround } from "../../metering/coverage.ts";
+import { pieceEnergy, pieceOf } from "../../metering/piece.ts";
+import { endsInRange } from "../../metering/range.ts";
 import type { SignedReading } from "../../metering/reading.ts";
 import { judgeReading, judgeSuccession, type ReadingRefusal } from "../../metering/validate.ts";
 import { ignore, type Verdict } from "../../verdict.ts";
 import { beginBlock, type LedgerContext } from "../state/context.ts";
+import { NEW_MEMBER } from "../state/memberState.ts";
+import { isInForce } from "../state/rules.ts";
 import type { LedgerState } from "../state/state.ts";
 
 /**
@@ -59,13 +68,35 @@ function lateCode(context: LedgerContext, state: LedgerState, signed: SignedRead
  */
 export function judgeStanding(
   context: LedgerContext,
-  { members, nextInterval }: LedgerState,
+  state: LedgerState,
   signed: SignedReading,
 ): Verdict<SignedReading, ReadingRefusal> {
+  const { members, nextInterval } = state;
   const { member: id } = signed.reading;
   const member = context.roster.byId.get(id);
   const before = members.get(id);
   // [IGNORE] as in `judgeReading`
   if (member === undefined || before === undefined) return ignore("NOT_IN_ROSTER", id);
-  return judgeSuccession(signed, member, { nextInterval, coverage: before.coverage });
+  const judged = judgeSuccession(signed, member, { nextInterval, coverage: before.coverage });
+  if (judged.kind !== "accept") return judged;
+  // [IGNORE] a gateway that is some blocks behind, or of an older release, passes it on in good faith
+  return isInRange(context, state, signed, member) ? judged : ignore("READING_RANGE", id);
+}
+
+/** No edition has a block with a correction that cannot be read; later ones keep far below that. */
+function isInRange(
+  { genesis }: LedgerContext,
+  state: LedgerState,
+  { reading }: SignedReading,
+  member: RosterMember,
+): boolean {
+  const { content, interval } = reading;
+  const { coverage } = state.members.get(member.id) ?? NEW_MEMBER;
+  const gap = content.kind === "spanning" ? gapAround(coverage, content.from, interval) : null;
+  const piece = pieceOf(reading, member, gap ?? null);
+  if (piece === null) return true;
+  const { consumed } = pieceEnergy(reading, member, piece);
+  if (consumed > MAX_WH || consumed < -MAX_WH) return false;
+  if (!isInForce("boundedRegisters", genesis, state)) return true;
+  return endsInRange(piece, connectionBound(genesis, null, member));
 }

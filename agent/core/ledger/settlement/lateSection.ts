@@ -28,7 +28,8 @@ import type { ReadingRefusal } from "../../metering/validate.ts";
 import { type MicroCoins, microCoins, type PricePerKwh, pricePerKwh, type Wh, wh } from "../../units.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import type { LedgerContext } from "../state/context.ts";
-import type { LedgerState, MemberState } from "../state/state.ts";
+import type { MemberState } from "../state/memberState.ts";
+import type { LedgerState } from "../state/state.ts";
 import { judgeForSettlement } from "./judgeForSettlement.ts";
 
 /** What late energy is set against: the supplier where there is a grid, else what nobody measured in time. */

@@ -10,7 +10,7 @@ import { type Source, type TradedInterval, tradeInterval } from "../../market/tr
 import type { MemberId } from "../../membership/address.ts";
 import type { Policy } from "../../membership/policy.ts";
 import type { RosterMember } from "../../membership/roster.ts";
-import { closeInterval, oldestOpen } from "../../metering/coverage.ts";
+import { closeInterval, NOTHING_CLOSED, oldestOpen } from "../../metering/coverage.ts";
 import { laterInterval } from "../../metering/interval.ts";
 import { isPlausible, pieceOf } from "../../metering/piece.ts";
 import type { Measured, SignedReading } from "../../metering/reading.ts";
@@ -18,10 +18,13 @@ import { isSpanning, type ReadingRefusal } from "../../metering/validate.ts";
 import { type IntervalIndex, wh } from "../../units.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import type { LedgerContext } from "../state/context.ts";
-import type { LedgerState, MemberState, Totals } from "../state/state.ts";
+import type { MemberState, Totals } from "../state/memberState.ts";
+import { isInForce } from "../state/rules.ts";
+import type { LedgerState } from "../state/state.ts";
 import { judgeForSettlement } from "./judgeForSettlement.ts";
 import type { SettledInterval } from "./settledInterval.ts";
 import { complianceIn, ordersAfter, ordersBinding } from "./standingOrders.ts";
+import { streetTotals } from "./streetTotals.ts";
 
 /** Why a member without a reading is missing. */
 const SILENT = "silent";
@@ -114,7 +117,7 @@ export function settleInterval(
   const compliance = complianceIn(state, standingOrders, outcome, readings);
   const oldest = oldestOpen(state.nextInterval, context.genesis.intervalMs);
   return {
-    settled: { interval, readings, outcome, compliance, settlement },
+    settled: withTotals(context, state, { interval, readings, outcome, compliance, settlement }),
     state: {
       ...state,
       nextInterval: laterInterval(interval, 1),
@@ -124,6 +127,18 @@ export function settleInterval(
       bids: openBids(state.bids, laterInterval(interval, 1), (member) => context.roster.byId.has(member)),
       orders: ordersAfter(state, outcome),
     },
+  };
+}
+
+function withTotals(
+  { genesis, roster }: LedgerContext,
+  state: LedgerState,
+  settled: SettledInterval,
+): SettledInterval {
+  if (!isInForce("streetTotals", genesis, state)) return settled;
+  return {
+    ...settled,
+    totals: streetTotals(settled, roster.byId, policyAt(state.policies, settled.interval)),
   };
 }
 
@@ -186,12 +201,13 @@ function membersAfter(
 ): ReadonlyMap<MemberId, MemberState> {
   const oldest = oldestOpen(state.nextInterval, context.genesis.intervalMs);
   const energies = energiesOf(outcome);
+  const doGapsEnd = isInForce("gapsEndWithMember", context.genesis, state);
   const members = new Map<MemberId, MemberState>();
   for (const [id, before] of state.members) {
     const member = context.roster.byId.get(id);
     if (member === undefined) {
       // Who has left has no intervals any more.
-      members.set(id, before);
+      members.set(id, doGapsEnd ? { ...before, coverage: NOTHING_CLOSED } : before);
       continue;
     }
     const signed = readings.get(id);

@@ -2,7 +2,7 @@
  * One interval in a block: the signed readings, and what follows from them, one leaf a fact. Everything but the readings
  * is recomputed by whoever judges the block.
  */
-import { type Cbor, encode, interval, list, oneOf, tuple } from "../../codec.ts";
+import { type Cbor, encode, grownTuple, interval, list, nullable, oneOf, withAdded } from "../../codec.ts";
 import type { IntervalOutcome } from "../../market/balance.ts";
 import type { ComplianceEntry } from "../../market/compliance.ts";
 import { positionOf } from "../../market/position.ts";
@@ -22,6 +22,7 @@ import {
   tradeDecoder,
 } from "./outcomeCodec.ts";
 import { cborSettlement, settlementDecoder, settlementLeaves } from "./settlementCodec.ts";
+import { cborStreetTotals, type StreetTotals, streetTotalsDecoder } from "./streetTotals.ts";
 
 /** One interval: the signed readings, and what the market made of them. */
 export type SettledInterval = {
@@ -33,10 +34,12 @@ export type SettledInterval = {
   readonly compliance: readonly ComplianceEntry[];
   /** Null without a policy in force: then no coin moves. */
   readonly settlement: Settlement | null;
+  /** Absent in edition 1. */
+  readonly totals?: StreetTotals;
 };
 
 /** No reading and no entry of an interval takes more bytes than these, the money of it included. */
-const MOST_BYTES = { reading: 512, entry: 96, money: 192, interval: 128 } as const;
+const MOST_BYTES = { reading: 512, entry: 96, money: 192, interval: 128, totals: 320 } as const;
 
 /** @param settled one interval @returns a bound of the bytes it takes in a block, so that a DSO knows when to stop */
 export function intervalBytesAtMost(settled: SettledInterval): number {
@@ -48,13 +51,14 @@ export function intervalBytesAtMost(settled: SettledInterval): number {
   const paid = settlement === null ? 0 : trades.length + residuals.length;
   return (
     MOST_BYTES.interval +
+    (settled.totals === undefined ? 0 : MOST_BYTES.totals) +
     readings.length * MOST_BYTES.reading +
     entries * MOST_BYTES.entry +
     paid * MOST_BYTES.money
   );
 }
 
-/** @param settled one interval @returns its facts as leaves under the root of the body */
+/** @param settled one interval @returns its facts, but for the totals, as leaves under the root of the body */
 export function intervalLeaves({
   interval: at,
   readings,
@@ -83,8 +87,9 @@ export function cborInterval({
   outcome,
   compliance,
   settlement,
+  totals,
 }: SettledInterval): Cbor {
-  return [
+  const fields = [
     at,
     readings.map(cborReading),
     outcome.missing.map(cborMissing),
@@ -96,11 +101,13 @@ export function cborInterval({
     compliance.map(cborCompliance),
     cborSettlement(settlement),
   ];
+  return withAdded(fields, totals === undefined ? null : cborStreetTotals(totals));
 }
 
 /** Decoder of {@link cborInterval}. */
 export function intervalDecoder(value: unknown): SettledInterval {
-  const [at, readings, missing, trades, signal, stop, orders, residuals, compliance, settlement] = tuple(
+  const [at, readings, missing, trades, signal, stop, orders, residuals, ...rest] = grownTuple(
+    10,
     interval,
     list(signedReading, 1_000),
     list(missingDecoder, 1_000),
@@ -111,7 +118,9 @@ export function intervalDecoder(value: unknown): SettledInterval {
     list(residualDecoder, 1_000),
     list(complianceDecoder, 1_000),
     settlementDecoder,
+    nullable(streetTotalsDecoder),
   )(value);
+  const [compliance, settlement, totals] = rest;
   const absent = new Set(missing.map((entry) => entry.member));
   const positions = readings.flatMap(({ reading: { member: id, content } }) =>
     content.kind === "measured" && !absent.has(id)
@@ -124,5 +133,6 @@ export function intervalDecoder(value: unknown): SettledInterval {
     outcome: { interval: at, positions, missing, trades, signal, stop, orders, residuals },
     compliance,
     settlement,
+    ...(totals === null ? {} : { totals }),
   };
 }

@@ -62,6 +62,9 @@ export const settlementDecoder: Decoder<Settlement | null> = nullable((value) =>
   return { policyVersion, price: traded, ineligible, trades, residuals };
 });
 
+/** Decoder of energy by fuel. */
+export const fuelAmountsDecoder = list(tuple(oneOf(PROVENANCES), energy), PROVENANCES.length);
+
 function cborTradeEntry({ price: at, paid, received, fee, carbon, fuels }: TradeEntry): Cbor {
   return [at, paid, received, fee, carbon, fuels.map(([fuel, wh]) => [fuel, wh])];
 }
@@ -77,7 +80,7 @@ const tradeEntryDecoder: Decoder<TradeEntry> = (value) => {
     coins,
     coins,
     coins,
-    list(tuple(oneOf(PROVENANCES), energy), PROVENANCES.length),
+    fuelAmountsDecoder,
   )(value);
   return { price: at, paid, received, fee, carbon, fuels };
 };

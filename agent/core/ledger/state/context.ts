@@ -17,7 +17,8 @@ import { NO_DELTA, type RosterDelta, withChange } from "../../membership/rosterD
 import type { Verify } from "../../signature.ts";
 import { type Height, height } from "../../units.ts";
 import type { PendingChange } from "./governance.ts";
-import { emptyState, type LedgerState, NEW_MEMBER } from "./state.ts";
+import { NEW_MEMBER } from "./memberState.ts";
+import { emptyState, type LedgerState } from "./state.ts";
 
 /** The facts of a chain, with epoch and roster of one height. */
 export type LedgerContext = {

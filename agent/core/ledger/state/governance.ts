@@ -4,6 +4,7 @@ import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/ad
 import {
   cborRosterChange,
   cborRosterDelta,
+  MAX_KEYS,
   NO_DELTA,
   type RosterChange,
   type RosterDelta,
@@ -46,8 +47,8 @@ export const NO_GOVERNANCE: Governance = {
   offences: new Map(),
 };
 
-/** Entries of a map; a bound above what {@link MAX_MEMBERS} and keys that left can make. */
-const MAX_ENTRIES = 10_000;
+/** Entries of a map: one for each key, and the GridAdmin's. */
+const MAX_ENTRIES = MAX_KEYS + 1;
 
 /** @param state any @returns its leaves under the state root, one a fact */
 export function governanceLeaves(state: Governance): readonly Uint8Array[] {

@@ -4,7 +4,7 @@
  * @source RFC 6962 §2.1: leaves and nodes are hashed under different prefixes
  */
 import { sha256 } from "@noble/hashes/sha2.js";
-import { joinBytes } from "../../bytes.ts";
+import { equalBytes, joinBytes } from "../../bytes.ts";
 import { type Hash, hashFromBytes } from "../../hash.ts";
 
 const LEAF = Uint8Array.of(0);
@@ -13,12 +13,19 @@ const NODE = Uint8Array.of(1);
 /** One step from a leaf towards the root: the node beside it, and on which side that is. */
 export type PathStep = { readonly isLeft: boolean; readonly hash: Uint8Array };
 
+/** A tree by its root. */
+export type MerkleNode = {
+  readonly hash: Uint8Array;
+  /** Null for a leaf. */
+  readonly halves: readonly [MerkleNode, MerkleNode] | null;
+};
+
 /** Steps from a leaf to the root at most: more leaves than any block or state can have. */
 export const MAX_PATH = 32;
 
 /** @param leaves encoded facts, in order @returns the root; of none, the SHA-256 of nothing */
 export function merkleRoot(leaves: readonly Uint8Array[]): Hash {
-  return hashFromBytes(rootOf(leaves.map(leafHash)));
+  return hashFromBytes(merkleTree(leaves).hash);
 }
 
 /**
@@ -28,7 +35,26 @@ export function merkleRoot(leaves: readonly Uint8Array[]): Hash {
  * @source RFC 6962 §2.1.1
  */
 export function merklePath(leaves: readonly Uint8Array[], place: number): readonly PathStep[] {
-  return pathOf(leaves.map(leafHash), place);
+  return pathIn(merkleTree(leaves), leaves[place] ?? new Uint8Array()) ?? [];
+}
+
+/** @param leaves encoded facts, in order @returns the tree over them */
+export function merkleTree(leaves: readonly Uint8Array[]): MerkleNode {
+  const [only] = leaves;
+  if (only === undefined) return { hash: sha256(new Uint8Array()), halves: null };
+  if (leaves.length === 1) return { hash: leafHash(only), halves: null };
+  const middle = largestPowerOfTwoBelow(leaves.length);
+  return nodeOver(merkleTree(leaves.slice(0, middle)), merkleTree(leaves.slice(middle)));
+}
+
+/** @param left a tree @param right another @returns the tree that has them as its halves */
+export function nodeOver(left: MerkleNode, right: MerkleNode): MerkleNode {
+  return { hash: nodeHash(left.hash, right.hash), halves: [left, right] };
+}
+
+/** @param tree any @param leaf an encoded fact @returns the steps from it to the root; null when the tree does not have it */
+export function pathIn(tree: MerkleNode, leaf: Uint8Array): readonly PathStep[] | null {
+  return pathTo(tree, leafHash(leaf));
 }
 
 /** @param leaf an encoded fact @param path claimed, unverified @returns the root that the path leads to from that leaf */
@@ -46,21 +72,13 @@ function nodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
   return sha256(joinBytes(NODE, left, right));
 }
 
-function pathOf(hashes: readonly Uint8Array[], place: number): readonly PathStep[] {
-  if (hashes.length <= 1) return [];
-  const middle = largestPowerOfTwoBelow(hashes.length);
-  const [left, right] = [hashes.slice(0, middle), hashes.slice(middle)];
-  return place < middle
-    ? [...pathOf(left, place), { isLeft: false, hash: rootOf(right) }]
-    : [...pathOf(right, place - middle), { isLeft: true, hash: rootOf(left) }];
-}
-
-function rootOf(hashes: readonly Uint8Array[]): Uint8Array {
-  const [only] = hashes;
-  if (only === undefined) return sha256(new Uint8Array());
-  if (hashes.length === 1) return only;
-  const middle = largestPowerOfTwoBelow(hashes.length);
-  return nodeHash(rootOf(hashes.slice(0, middle)), rootOf(hashes.slice(middle)));
+function pathTo({ hash, halves }: MerkleNode, wanted: Uint8Array): readonly PathStep[] | null {
+  if (halves === null) return equalBytes(hash, wanted) ? [] : null;
+  const [left, right] = halves;
+  const inLeft = pathTo(left, wanted);
+  if (inLeft !== null) return [...inLeft, { isLeft: false, hash: right.hash }];
+  const inRight = pathTo(right, wanted);
+  return inRight === null ? null : [...inRight, { isLeft: true, hash: left.hash }];
 }
 
 function largestPowerOfTwoBelow(size: number): number {

@@ -6,14 +6,14 @@ import {
   type DecodeRefusal,
   decode,
   encode,
-  energy,
+  grownTuple,
   hash,
   interval,
   list,
   nullable,
   oneOf,
-  signedEnergy,
   tuple,
+  withAdded,
 } from "../../codec.ts";
 import { type Hash, ZERO_HASH } from "../../hash.ts";
 import { cborMoney, type Money, moneyDecoder, moneyLeaves, NO_MONEY } from "../../market/accounts.ts";
@@ -32,29 +32,21 @@ import {
   type SignedPolicy,
   signedPolicy,
 } from "../../membership/policy.ts";
-import { type Coverage, cborCoverage, coverageDecoder, NOTHING_CLOSED } from "../../metering/coverage.ts";
-import {
-  type Height,
-  height,
-  type IntervalIndex,
-  type Round,
-  round,
-  type Term,
-  term,
-  type Wh,
-  wh,
-} from "../../units.ts";
+import { MAX_KEYS } from "../../membership/rosterDelta.ts";
+import { type Height, height, type IntervalIndex, type Round, round, type Term, term } from "../../units.ts";
 import type { Verdict } from "../../verdict.ts";
 import {
-  byKey,
   cborGovernance,
   type Governance,
   governanceDecoder,
   governanceLeaves,
   NO_GOVERNANCE,
 } from "./governance.ts";
+import { cborMembers, type MemberState, memberStateDecoder, NEW_MEMBER } from "./memberState.ts";
 import { merkleRoot } from "./merkle.ts";
 import { cborStandingOrder, standingOrderDecoder } from "./orderCodec.ts";
+import { cborRulesRecord, type RulesFacts, rulesRecordDecoder } from "./rules.ts";
+import { cborSuccessions, type KeyFacts, successionsDecoder } from "./successions.ts";
 
 /** How a term began, and whose signatures prove it. */
 export type OfficeMandate = {
@@ -75,64 +67,32 @@ export type OfficeRecord = {
   readonly mandate: OfficeMandate;
 };
 
-/** Generated and consumed energy of one member, in Wh. */
-export type EnergyPair = { readonly generated: Wh; readonly consumed: Wh };
-
-/** Settled energy of one member since the genesis. */
-export type Totals = {
-  readonly generated: Wh;
-  readonly consumed: Wh;
-  readonly sold: Wh;
-  readonly bought: Wh;
-  /** Late energy, set against the supplier or the imbalance; the other totals are without it. */
-  readonly corrected: EnergyPair;
-  /** More than the connection carries: stated, but neither traded nor set against anything. */
-  readonly quarantined: EnergyPair;
-};
-
-/** One member's place in the state. */
-export type MemberState = {
-  readonly coverage: Coverage;
-  readonly totals: Totals;
-  /** Highest sequence number of its settled readings, 0 before the first: a gateway that forgot some goes on above. */
-  readonly sequence: number;
-};
-
 /** Everything the next block is computed from. */
-export type LedgerState = Governance & {
-  readonly height: Height;
-  /** Hash of the block at `height`; the zero hash at the genesis. */
-  readonly head: Hash;
-  /** The interval that the next block begins with. */
-  readonly nextInterval: IntervalIndex;
-  /** Null before block 1. */
-  readonly office: OfficeRecord | null;
-  readonly members: ReadonlyMap<MemberId, MemberState>;
-  /** Curtailment orders that bind intervals not settled yet. */
-  readonly orders: readonly StandingOrder[];
-  readonly money: Money;
-  /** In force, to come, or over but for corrections, and the newest; in the order in which they were deployed. */
-  readonly policies: readonly SignedPolicy[];
-  /** By member, then side: one of each at most, none that is over. */
-  readonly bids: readonly StandingBid[];
-};
+export type LedgerState = Governance &
+  RulesFacts &
+  KeyFacts & {
+    readonly height: Height;
+    /** Hash of the block at `height`; the zero hash at the genesis. */
+    readonly head: Hash;
+    /** The interval that the next block begins with. */
+    readonly nextInterval: IntervalIndex;
+    /** Null before block 1. */
+    readonly office: OfficeRecord | null;
+    readonly members: ReadonlyMap<MemberId, MemberState>;
+    /** Curtailment orders that bind intervals not settled yet. */
+    readonly orders: readonly StandingOrder[];
+    readonly money: Money;
+    /** In force, to come, or over but for corrections, and the newest; in the order in which they were deployed. */
+    readonly policies: readonly SignedPolicy[];
+    /** By member, then side: one of each at most, none that is over. */
+    readonly bids: readonly StandingBid[];
+  };
 
-/** Longest encoded state in bytes: 200 members, each with all its gaps open, need less than half of it. */
+/** Longest state that is fetched, in bytes: 200 members, each with all its gaps open, need less than half of it. */
 export const MAX_STATE_BYTES = 4_194_304;
-/** A member of whom nothing was settled yet. */
-export const NEW_MEMBER: MemberState = {
-  coverage: NOTHING_CLOSED,
-  totals: {
-    generated: wh(0n),
-    consumed: wh(0n),
-    sold: wh(0n),
-    bought: wh(0n),
-    corrected: { generated: wh(0n), consumed: wh(0n) },
-    quarantined: { generated: wh(0n), consumed: wh(0n) },
-  },
-  sequence: 0,
-};
 
+/** Longest that is read: by edition 1, every member that ever left keeps its gaps, 4 KiB of them at most. */
+const MAX_KEPT_STATE_BYTES = MAX_STATE_BYTES + MAX_KEYS * 5_120;
 const MANDATE_KINDS = ["genesis", "term-end", "recall"] as const;
 
 /** @param members of the roster @param firstInterval of the genesis @param policies of the genesis @returns the state before block 1 */
@@ -151,6 +111,8 @@ export function emptyState(
     money: NO_MONEY,
     policies,
     bids: [],
+    rules: null,
+    successions: null,
     ...NO_GOVERNANCE,
   };
 }
@@ -173,12 +135,15 @@ export function stateLeaves(state: LedgerState): readonly Uint8Array[] {
     ),
     ...state.bids.map((standing) => encode(["bid", cborStandingBid(standing)])),
     ...governanceLeaves(state),
+    ...(state.rules === null ? [] : [encode(["rules", cborRulesRecord(state.rules)])]),
+    ...(state.successions === null ? [] : [encode(["successions", cborSuccessions(state.successions)])]),
   ];
 }
 
 /** @param state after a block @returns its canonical bytes, as stored */
 export function encodeState(state: LedgerState): Uint8Array {
-  return encode([
+  const { rules, successions } = state;
+  const fields = [
     state.height,
     cborHash(state.head),
     state.nextInterval,
@@ -189,12 +154,15 @@ export function encodeState(state: LedgerState): Uint8Array {
     state.policies.map(cborSignedPolicy),
     state.bids.map(cborStandingBid),
     cborGovernance(state),
-  ]);
+  ];
+  return encode(
+    withAdded(fields, rules && cborRulesRecord(rules), successions && cborSuccessions(successions)),
+  );
 }
 
 /** @param encoded bytes from the store @returns the state, or why they are not one */
 export function readState(encoded: Uint8Array): Verdict<LedgerState, DecodeRefusal> {
-  return decode(encoded, stateDecoder, MAX_STATE_BYTES);
+  return decode(encoded, stateDecoder, MAX_KEPT_STATE_BYTES);
 }
 
 function cborOffice(office: OfficeRecord | null): Cbor {
@@ -208,34 +176,23 @@ function cborOffice(office: OfficeRecord | null): Cbor {
   ];
 }
 
-function cborMembers(state: LedgerState): readonly Cbor[] {
-  return byKey(state.members).map(([id, { coverage, totals, sequence }]) => [
-    memberIdBytes(id),
-    cborCoverage(coverage),
-    [totals.generated, totals.consumed, totals.sold, totals.bought],
-    cborPair(totals.corrected),
-    cborPair(totals.quarantined),
-    sequence,
-  ]);
-}
-
-function cborPair({ generated, consumed }: EnergyPair): Cbor {
-  return [generated, consumed];
-}
-
 function stateDecoder(value: unknown): LedgerState {
-  const [at, head, nextInterval, office, members, orders, money, policies, bids, governance] = tuple(
+  const [at, head, nextInterval, office, members, orders, money, policies, bids, ...rest] = grownTuple(
+    10,
     count(),
     hash,
     interval,
     nullable(officeDecoder),
-    list(memberStateDecoder, 1_000),
+    list(memberStateDecoder, MAX_KEYS),
     list(standingOrderDecoder, 1_000),
     moneyDecoder,
     list(signedPolicy, MAX_POLICIES),
     list(standingBidDecoder, MAX_STANDING_BIDS),
     governanceDecoder,
+    nullable(rulesRecordDecoder),
+    nullable(successionsDecoder),
   )(value);
+  const [governance, rules, successions] = rest;
   return {
     height: height(at),
     head,
@@ -246,6 +203,8 @@ function stateDecoder(value: unknown): LedgerState {
     money,
     policies,
     bids,
+    rules,
+    successions,
     ...governance,
   };
 }
@@ -268,21 +227,4 @@ function mandateDecoder(value: unknown): OfficeMandate {
     list(memberDecoder, 1_000),
   )(value);
   return { kind, height: height(since), round: mandated === null ? null : round(mandated), signedBy };
-}
-
-function memberStateDecoder(value: unknown): readonly [MemberId, MemberState] {
-  const [id, coverage, [generated, consumed, sold, bought], corrected, quarantined, sequence] = tuple(
-    memberDecoder,
-    coverageDecoder,
-    tuple(energy, energy, energy, energy),
-    pairDecoder,
-    pairDecoder,
-    count(),
-  )(value);
-  return [id, { coverage, totals: { generated, consumed, sold, bought, corrected, quarantined }, sequence }];
-}
-
-function pairDecoder(value: unknown): EnergyPair {
-  const [generated, consumed] = tuple(signedEnergy, signedEnergy)(value);
-  return { generated, consumed };
 }

@@ -23,15 +23,25 @@ import { type Hash, hashOf } from "../../hash.ts";
 import { type Bid, bidDecoder, cborBid } from "../../market/bid.ts";
 import { ORDER_KINDS, type OrderKind } from "../../market/curtail.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/address.ts";
+import { FIRST_RELEASE, SINCE } from "../../membership/contracts.ts";
+import {
+  AUTHORITIES,
+  cborDeed,
+  type Deed,
+  type DeedPurpose,
+  deedDecoder,
+  SUCCESSION_STEPS,
+} from "../../membership/deed.ts";
 import { meterSerial } from "../../membership/enrolment.ts";
-import { cborSignedPolicy, type SignedPolicy, signedPolicy } from "../../membership/policy.ts";
+import { cborSignedPolicy, policyNeeds, type SignedPolicy, signedPolicy } from "../../membership/policy.ts";
 import { cborRosterChange, type RosterChange, rosterChangeDecoder } from "../../membership/rosterDelta.ts";
 import { cborSwap, type MeterSwap, swapDecoder } from "../../metering/swap.ts";
 import { SIGNATURE_BYTES, signBytes } from "../../signature.ts";
 import type { IntervalIndex, MicroCoins, Wh } from "../../units.ts";
 import { cborEvidence, type Evidence, evidenceDecoder } from "./evidence.ts";
+import { cborRulesAt, type RulesAt, rulesAtDecoder } from "./rules.ts";
 
-/** Who signs: a member, or the one GridAdmin that the genesis names. */
+/** Who signs: a member, or the GridAdmin. */
 export type TransactionSigner = MemberId | typeof GRID_ADMIN;
 
 /** What is to change. */
@@ -60,7 +70,11 @@ export type TransactionContent =
       readonly interval: IntervalIndex;
       readonly order: OrderKind;
       readonly max: Wh;
-    };
+    }
+  /** The GridAdmin names newer rules, and the height from which on they may hold. */
+  | ({ readonly kind: "rules" } & RulesAt)
+  /** A step by which the GridAdmin's or the Regulator's key is followed by another. */
+  | ({ readonly kind: "succession"; readonly deed: Deed } & DeedPurpose);
 
 /** What a member states of a swap: both serial numbers, and what both meters showed. */
 export type SwapStatement = {
@@ -159,6 +173,14 @@ const CONTENT: {
       return { kind: "acknowledge", interval: at, order, max };
     },
   },
+  rules: { toCbor: cborRulesAt, decoder: (value) => ({ kind: "rules", ...rulesAtDecoder(value) }) },
+  succession: {
+    toCbor: ({ authority, step, deed }) => [authority, step, cborDeed(deed)],
+    decoder: (value) => {
+      const [authority, step, deed] = tuple(oneOf(AUTHORITIES), oneOf(SUCCESSION_STEPS), deedDecoder)(value);
+      return { kind: "succession", authority, step, deed };
+    },
+  },
 };
 const KINDS = Object.keys(CONTENT) as readonly TransactionContent["kind"][];
 
@@ -186,6 +208,13 @@ export function transactionId(transaction: Transaction): Hash {
 /** @param transaction what is asked for @param chainId of the microgrid @param epoch of the roster @returns the bytes to sign */
 export function transactionSignBytes(transaction: Transaction, chainId: Hash, epoch: number): Uint8Array {
   return signBytes({ type: "transaction", chainId, epoch, height: 0, round: 0 }, transactionId(transaction));
+}
+
+/** @param signed a transaction @returns the edition that a release must know to read it; {@link FIRST_RELEASE} when every one does */
+export function transactionNeeds({ transaction: { content } }: SignedTransaction): number {
+  if (content.kind === "policy") return policyNeeds(content.signed.policy);
+  if (content.kind === "succession") return SINCE.successors;
+  return content.kind === "rules" ? 1 : FIRST_RELEASE;
 }
 
 /** @param left a transaction @param right another @returns negative when `left` stands first in a block: by signer, then sequence */

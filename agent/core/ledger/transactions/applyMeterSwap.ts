@@ -10,13 +10,20 @@ import type { RosterMember } from "../../membership/roster.ts";
 import { withMeter } from "../../membership/rosterDelta.ts";
 import { type SwapRefusal, withSwap } from "../../metering/coverage.ts";
 import { registerCount } from "../../metering/energy.ts";
+import { areInRange } from "../../metering/range.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import { contextAt, type LedgerContext } from "../state/context.ts";
+import { isInForce } from "../state/rules.ts";
 import type { LedgerState } from "../state/state.ts";
 import type { SwapStatement, TransactionSigner } from "../state/transaction.ts";
 
 /** Codes a swap has no effect with. */
-export type SwapEffectRefusal = SwapRefusal | "SWAP_NOT_METER" | "SWAP_REGISTERS" | "SWAP_SERIAL_TAKEN";
+export type SwapEffectRefusal =
+  | SwapRefusal
+  | "SWAP_NOT_METER"
+  | "SWAP_REGISTERS"
+  | "SWAP_RANGE"
+  | "SWAP_SERIAL_TAKEN";
 
 /**
  * @param context of the epoch
@@ -39,6 +46,11 @@ export function applyMeterSwap(
   const fault = meterFault(member, stated);
   if (fault !== null) return reject(fault, stated.oldSerial);
   const { swap, newSerial } = stated;
+  if (
+    isInForce("boundedRegisters", context.genesis, state) &&
+    !areInRange([...swap.oldEnd, ...swap.newStart])
+  )
+    return reject("SWAP_RANGE");
   const claimed = [...members, ...newcomers(state)].flatMap(claimsOf);
   if (claimed.includes(`meter ${newSerial}`)) return reject("SWAP_SERIAL_TAKEN", newSerial);
   const covered = withSwap(before.coverage, swap, state.nextInterval);

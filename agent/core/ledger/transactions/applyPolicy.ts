@@ -16,6 +16,7 @@ import type { MicroCoins } from "../../units.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import type { LedgerContext } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
+import { holderOf } from "../state/successions.ts";
 import { GRID_ADMIN, type TransactionSigner } from "../state/transaction.ts";
 
 /** Codes a policy has no effect with. */
@@ -46,7 +47,8 @@ export function applyPolicy(
   signed: SignedPolicy,
 ): Verdict<LedgerState, PolicyEffectRefusal> {
   if (signer !== GRID_ADMIN) return reject("POLICY_NOT_GRID_ADMIN");
-  const form = judgePolicyForm(signed, genesis, voters.verify);
+  const regulatorKey = holderOf(genesis, state, "regulator");
+  const form = judgePolicyForm(signed, { ...genesis, regulatorKey }, voters.verify);
   if (form.kind !== "accept") return form;
   const place = judgePolicyPlace(signed, state.policies);
   if (place.kind !== "accept") return place;

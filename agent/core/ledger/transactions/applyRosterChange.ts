@@ -1,16 +1,10 @@
-/**
- * What a transaction that changes the roster does: it becomes active two heights after the block that holds it, so
- * that the voters of the next height are always known while one is being agreed on. One change at a time.
- *
- * @source docs/consensus.md, "Members and voters"
- */
-import { officeClaims } from "../../membership/genesis.ts";
 import { judgeRosterChange, type RosterChangeRefusal } from "../../membership/judgeRosterChange.ts";
 import type { RosterChange } from "../../membership/rosterDelta.ts";
 import { height } from "../../units.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import type { LedgerContext } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
+import { reservedClaims } from "../state/successions.ts";
 import { GRID_ADMIN, type TransactionSigner } from "../state/transaction.ts";
 import { ABSENT_CERTIFICATES } from "./absences.ts";
 
@@ -45,7 +39,7 @@ export function applyRosterChange(
     state.roster,
     change,
     context.voters.verify,
-    officeClaims(context.genesis),
+    reservedClaims(context.genesis, state),
   );
   if (judged.kind !== "accept") return judged;
   const activeAt = height(state.height + ACTIVE_AFTER);

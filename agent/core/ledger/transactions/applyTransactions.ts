@@ -15,7 +15,10 @@ import { applyBid, type BidEffectRefusal } from "./applyBid.ts";
 import { applyMeterSwap, type SwapEffectRefusal } from "./applyMeterSwap.ts";
 import { applyIssue, applyPolicy, type IssueEffectRefusal, type PolicyEffectRefusal } from "./applyPolicy.ts";
 import { applyRosterChange, type RosterEffectRefusal } from "./applyRosterChange.ts";
+import { applyRules, type RulesEffectRefusal } from "./applyRules.ts";
+import { applySuccession, type SuccessionRefusal } from "./applySuccession.ts";
 import { type EvidenceRefusal, judgeEvidence, withOffence } from "./judgeEvidence.ts";
+import { isByGridAdmin } from "./judgeTransaction.ts";
 
 /** Codes a transaction has no effect with; part of the block, so a new meaning is a new code. */
 export type EffectRefusal =
@@ -26,6 +29,9 @@ export type EffectRefusal =
   | EvidenceRefusal
   | AcknowledgeRefusal
   | SwapEffectRefusal
+  | RulesEffectRefusal
+  | SuccessionRefusal
+  | "TRANSACTION_OTHER_KEY"
   | "BALLOT_NOT_VOTER"
   | "BALLOT_NO_CANDIDATE"
   | "REJOIN_NOT_VOTER";
@@ -49,19 +55,27 @@ export function applyTransactions(
 ): AppliedTransactions {
   let after = state;
   const settled = transactions.map((signed): SettledTransaction => {
-    const effect = effectOf(context, after, signed.transaction);
-    if (effect.kind === "accept") after = effect.value;
     const { signer, sequence } = signed.transaction;
+    // Signatures were judged by the keys before the block; a key that was followed within it has no say any more.
+    const isFollowed =
+      signer === GRID_ADMIN &&
+      after.successions !== state.successions &&
+      !isByGridAdmin(context, after, signed);
+    const effect = isFollowed
+      ? reject("TRANSACTION_OTHER_KEY")
+      : effectOf(context, after, signed.transaction);
+    if (effect.kind === "accept") after = effect.value;
     after = { ...withPresence(after, signer), sequences: new Map(after.sequences).set(signer, sequence) };
     return { signed, refusal: effect.kind === "accept" ? null : effect.code };
   });
   return { state: after, settled };
 }
 
-function effectOf(
+/** @param context with the roster of the block @param state at its height @param transaction judged @returns the state after it, or why it has no effect */
+export function effectOf(
   context: LedgerContext,
   state: LedgerState,
-  { signer, content }: Transaction,
+  { signer, sequence, content }: Transaction,
 ): Verdict<LedgerState, EffectRefusal> {
   switch (content.kind) {
     case "ballot": {
@@ -93,6 +107,10 @@ function effectOf(
       return applyMeterSwap(context, state, signer, content);
     case "acknowledge":
       return acknowledge(state, signer, content);
+    case "rules":
+      return applyRules(context, state, content);
+    case "succession":
+      return applySuccession(context, state, sequence, content);
     default:
       return content satisfies never;
   }

@@ -10,6 +10,7 @@ import { contradicts } from "../../metering/validate.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import type { LedgerContext } from "../state/context.ts";
 import { type Evidence, NO_OFFENCE, offencePlace, offenderOf } from "../state/evidence.ts";
+import { isInForce } from "../state/rules.ts";
 import type { LedgerState } from "../state/state.ts";
 
 /** Codes evidence has no effect with. */
@@ -18,6 +19,7 @@ export type EvidenceRefusal =
   | "EVIDENCE_NONE"
   | "EVIDENCE_FORGED"
   | "EVIDENCE_OLD"
+  | "EVIDENCE_AHEAD"
   | "EVIDENCE_KNOWN";
 
 /** Blocks, and intervals, back to which a contradiction can be proven: a day of quarters of an hour. */
@@ -39,8 +41,11 @@ export function judgeEvidence(
   const place = offencePlace(evidence);
   const newest = evidence.kind === "votes" ? state.height : state.nextInterval;
   if (place + EVIDENCE_WINDOW < newest) return reject("EVIDENCE_OLD", `${place}`);
-  const known = state.offences.get(offender.id) ?? NO_OFFENCE;
-  if (place <= known[evidence.kind]) return reject("EVIDENCE_KNOWN", offender.id);
+  // Votes are heard of the next height, too. What edition 1 took from beyond that shields nobody.
+  const isAhead = (at: number) => at > newest + 1 && isInForce("evidenceNotAhead", context.genesis, state);
+  if (isAhead(place)) return reject("EVIDENCE_AHEAD", `${place}`);
+  const known = (state.offences.get(offender.id) ?? NO_OFFENCE)[evidence.kind];
+  if (place <= known && !isAhead(known)) return reject("EVIDENCE_KNOWN", offender.id);
   const { chainId, epoch, verify } = context.voters;
   const isSigned =
     evidence.kind === "votes"

@@ -4,7 +4,9 @@
  */
 import { accept, ignore, reject, type Verdict } from "../../verdict.ts";
 import { contextOfNext, type LedgerContext } from "../state/context.ts";
+import { rulesOf } from "../state/rules.ts";
 import type { LedgerState } from "../state/state.ts";
+import { holderOf, successionsOf } from "../state/successions.ts";
 import {
   encodeTransaction,
   GRID_ADMIN,
@@ -12,6 +14,7 @@ import {
   MAX_WAITING_PER_SIGNER,
   type SignedTransaction,
   type TransactionSigner,
+  transactionNeeds,
   transactionOrder,
   transactionSignBytes,
 } from "../state/transaction.ts";
@@ -20,6 +23,9 @@ import {
 export type TransactionRefusal =
   | "TRANSACTION_STRANGER"
   | "TRANSACTION_TOO_LONG"
+  | "TRANSACTION_NOT_GRID_ADMIN"
+  | "TRANSACTION_NEEDS_RULES"
+  | "TRANSACTION_OTHER_KEY"
   | "BAD_SIGNATURE"
   | "TRANSACTION_REPLAYED"
   | "TRANSACTION_AHEAD";
@@ -89,20 +95,63 @@ export function lastSequence(state: LedgerState, signer: TransactionSigner): num
   return state.sequences.get(signer) ?? 0;
 }
 
+/**
+ * @param context with the epoch of the block
+ * @param state that tells whose the GridAdmin's key is
+ * @param signed a transaction of the GridAdmin
+ * @returns true when the holder signed it, or the named successor its own taking over
+ */
+export function isByGridAdmin(
+  { genesis, voters }: LedgerContext,
+  state: LedgerState,
+  { transaction, signature }: SignedTransaction,
+): boolean {
+  const { content } = transaction;
+  const takesOver =
+    content.kind === "succession" && content.authority === GRID_ADMIN && content.step === "take-over";
+  const key = takesOver
+    ? successionsOf(state)[GRID_ADMIN].named?.successor
+    : holderOf(genesis, state, GRID_ADMIN);
+  return (
+    key !== undefined &&
+    voters.verify(key, transactionSignBytes(transaction, voters.chainId, voters.epoch), signature)
+  );
+}
+
 function judgeSignature(
   context: LedgerContext,
   state: LedgerState,
   signed: SignedTransaction,
-): Verdict<SignedTransaction, "TRANSACTION_STRANGER" | "TRANSACTION_TOO_LONG" | "BAD_SIGNATURE"> {
-  const { genesis, roster, voters } = contextOfNext(context, state);
-  const { signer } = signed.transaction;
-  const key = signer === GRID_ADMIN ? genesis.gridAdminKey : roster.byId.get(signer)?.publicKey;
+): Verdict<SignedTransaction, TransactionRefusal> {
+  const next = contextOfNext(context, state);
+  const { roster, voters } = next;
+  const { signer, content } = signed.transaction;
+  const needs = transactionNeeds(signed);
+  // [IGNORE] of rules that are not in force here, or not yet
+  if (needs > rulesOf(next.genesis, state).edition)
+    return ignore("TRANSACTION_NEEDS_RULES", `edition ${needs}`);
+  if (signer === GRID_ADMIN) return judgeGridAdmin(next, state, signed);
+  // [REJECT] even without an effect, the block that held a change of rules would leave the first release behind
+  if (content.kind === "rules" || content.kind === "succession")
+    return reject("TRANSACTION_NOT_GRID_ADMIN", signer);
+  const key = roster.byId.get(signer)?.publicKey;
   // [IGNORE] only members and the GridAdmin sign transactions; another gateway's ledger may know of one that came or left
   if (key === undefined) return ignore("TRANSACTION_STRANGER", signer);
   // [REJECT] what all members may have waiting must fit one block
-  if (signer !== GRID_ADMIN && encodeTransaction(signed).length > MAX_MEMBER_TRANSACTION_BYTES)
+  if (encodeTransaction(signed).length > MAX_MEMBER_TRANSACTION_BYTES)
     return reject("TRANSACTION_TOO_LONG", signer);
   const message = transactionSignBytes(signed.transaction, roster.chainId, roster.epoch);
   // [REJECT] the signature binds chain, epoch, signer, sequence and content
   return voters.verify(key, message, signed.signature) ? accept(signed) : reject("BAD_SIGNATURE", signer);
+}
+
+function judgeGridAdmin(
+  context: LedgerContext,
+  state: LedgerState,
+  signed: SignedTransaction,
+): Verdict<SignedTransaction, TransactionRefusal> {
+  if (isByGridAdmin(context, state, signed)) return accept(signed);
+  // [IGNORE] once keys follow each other, a gateway some blocks ahead or behind knows another one
+  const mayBeOther = state.successions !== null || signed.transaction.content.kind === "succession";
+  return mayBeOther ? ignore("TRANSACTION_OTHER_KEY", GRID_ADMIN) : reject("BAD_SIGNATURE", GRID_ADMIN);
 }

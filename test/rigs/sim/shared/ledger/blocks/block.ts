@@ -6,5 +6,3 @@ export * from "../../../../../../agent/core/ledger/blocks/block.ts";
 export const readBlock: typeof block.readBlock = shared(block.readBlock);
 export const encodeBlock: typeof block.encodeBlock = shared(block.encodeBlock);
 export const blockHash: typeof block.blockHash = shared(block.blockHash);
-export const bodyRoot: typeof block.bodyRoot = shared(block.bodyRoot);
-export const isBound: typeof block.isBound = shared(block.isBound);

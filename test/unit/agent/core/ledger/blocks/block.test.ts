@@ -10,11 +10,11 @@ import {
   type BlockBody,
   type BlockHeader,
   blockHash,
-  bodyRoot,
   encodeBlock,
   MAX_INTERVALS_PER_BLOCK,
   readBlock,
 } from "../../../../../../agent/core/ledger/blocks/block.ts";
+import { bodyRoot } from "../../../../../../agent/core/ledger/blocks/bodyTree.ts";
 import {
   intervalBytesAtMost,
   type SettledInterval,

@@ -9,7 +9,7 @@ import {
   MAX_LATE_PER_BLOCK,
 } from "../../../../../../agent/core/ledger/settlement/lateSection.ts";
 import { ledgerContext } from "../../../../../../agent/core/ledger/state/context.ts";
-import type { MemberState } from "../../../../../../agent/core/ledger/state/state.ts";
+import type { MemberState } from "../../../../../../agent/core/ledger/state/memberState.ts";
 import { NO_LATE_MONEY } from "../../../../../../agent/core/market/settleLate.ts";
 import type { Reading, SignedReading, Spanning } from "../../../../../../agent/core/metering/reading.ts";
 import { intervalIndex, wh } from "../../../../../../agent/core/units.ts";

@@ -5,13 +5,12 @@ import * as assert from "uvu/assert";
 import { encode, MAX_COINS, MAX_PRICE } from "../../../../../../agent/core/codec.ts";
 import { hashOf } from "../../../../../../agent/core/hash.ts";
 import type { PendingChange } from "../../../../../../agent/core/ledger/state/governance.ts";
+import { type MemberState, NEW_MEMBER } from "../../../../../../agent/core/ledger/state/memberState.ts";
 import {
   emptyState,
   encodeState,
   type LedgerState,
   MAX_STATE_BYTES,
-  type MemberState,
-  NEW_MEMBER,
   type OfficeRecord,
   readState,
   stateRoot,
@@ -112,7 +111,12 @@ const bid: Bid = {
 const withBid = (change: Partial<Bid>) => ({ bids: [{ member: A, bid: { ...bid, ...change } }] });
 const pending: PendingChange = { change: { kind: "revoke", member: B }, activeAt: height(7) };
 const newcomer = testEnrolment("newcomer");
+const rules = { inForce: { edition: 2, from: height(3) }, coming: { edition: 3, from: height(9) } };
+const deed = { successor: newcomer.body.publicKey, sequence: 2, signature: newcomer.signature };
+const successions = { "grid-admin": { line: [deed], named: null }, regulator: { line: [], named: deed } };
 const full: LedgerState = {
+  rules,
+  successions,
   height: height(5),
   head: hashOf(Uint8Array.of(1)),
   nextInterval: intervalIndex(1_005),
@@ -241,6 +245,11 @@ const OTHERS: Readonly<Record<string, Partial<LedgerState>>> = {
   "no policy": { policies: [] },
   "the policy": { policies: [signPolicy(testPolicy(1_001))] },
   "the policy's signature": { policies: [{ ...deployed, signature: new Uint8Array(64).fill(1) }] },
+  "the rules of the genesis": { rules: null },
+  "no rules to come": { rules: { ...rules, coming: null } },
+  "the rules in force": { rules: { ...rules, inForce: rules.coming } },
+  "the keys of the genesis": { successions: null },
+  "whether a successor took over": { successions: { ...successions, regulator: successions["grid-admin"] } },
   "no bid": { bids: [] },
   "whose bid it is": { bids: [{ member: B, bid }] },
   "the bid's side": withBid({ side: "sell" }),
@@ -412,6 +421,8 @@ const anyState: fc.Arbitrary<LedgerState> = plainRecord({
       activeAt: fc.maxSafeNat().map(height),
     }),
   ),
+  rules: fc.constantFrom(null, rules),
+  successions: fc.constantFrom(null, successions),
   rosterChanges: fc.maxSafeNat(),
   offences: fc
     .array(

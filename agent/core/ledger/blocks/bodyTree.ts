@@ -1,0 +1,54 @@
+/**
+ * The Merkle tree over a block's body, one leaf a fact. Where a block has the street's totals, they and the certificates
+ * are one half of it and the households' facts the other: the path of a total shows no hash that could be guessed.
+ *
+ * @source docs/consensus.md, "Blocks"
+ */
+
+import { encode } from "../../codec.ts";
+import { type Hash, hashFromBytes } from "../../hash.ts";
+import { cborReading } from "../../metering/reading.ts";
+import { cborCorrection } from "../settlement/lateSection.ts";
+import { intervalLeaves } from "../settlement/settledInterval.ts";
+import { streetLeaf } from "../settlement/streetTotals.ts";
+import { type MerkleNode, merkleTree, nodeOver, type PathStep, pathIn } from "../state/merkle.ts";
+import { cborSettledTransaction } from "../state/transaction.ts";
+import type { Block, BlockBody } from "./block.ts";
+
+/** @param body of a block @returns the root over each of its facts */
+export function bodyRoot(body: BlockBody): Hash {
+  return hashFromBytes(treeOf(body).hash);
+}
+
+/** @param block as read @returns true when its header commits to its body, so that the header's hash stands for both */
+export function isBound({ header, body }: Block): boolean {
+  return bodyRoot(body) === header.bodyRoot;
+}
+
+/** @param body of a block @returns what gives the steps from one of its leaves to the root, and throws a RangeError for any other */
+export function bodyPaths(body: BlockBody): (leaf: Uint8Array) => readonly PathStep[] {
+  const tree = treeOf(body);
+  return (leaf) => {
+    const path = pathIn(tree, leaf);
+    if (path === null) throw new RangeError("no leaf of this block");
+    return path;
+  };
+}
+
+function treeOf(body: BlockBody): MerkleNode {
+  const certificates = [encode(["parent", body.parentCertificate]), encode(["mandate", body.mandateProof])];
+  const street = body.intervals.flatMap(({ interval, totals }) =>
+    totals === undefined ? [] : [streetLeaf(interval, totals)],
+  );
+  const households = [
+    ...body.late.flatMap(({ signed, correction }) => [
+      encode(["late", cborReading(signed)]),
+      encode(["correction", cborCorrection(correction)]),
+    ]),
+    ...body.intervals.flatMap(intervalLeaves),
+    ...body.transactions.map((settled) => encode(["transaction", cborSettledTransaction(settled)])),
+  ];
+  return street.length === 0
+    ? merkleTree([...certificates, ...households])
+    : nodeOver(merkleTree([...certificates, ...street]), merkleTree(households));
+}

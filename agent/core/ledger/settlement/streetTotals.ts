@@ -1,0 +1,185 @@
+/**
+ * What the whole street did in one interval: a leaf that can be proven to outsiders without any household's figures.
+ *
+ * @source docs/market.md, "Street totals"
+ */
+import { type Cbor, count, encode, energy, nullable, price, tuple } from "../../codec.ts";
+import type { IntervalOutcome } from "../../market/balance.ts";
+import type { ComplianceEntry } from "../../market/compliance.ts";
+import { curtailedWh } from "../../market/curtail.ts";
+import {
+  claim,
+  excessByFuel,
+  type FuelAmounts,
+  generatedByFuel,
+  PROVENANCES,
+  UNDECLARED,
+} from "../../market/provenance.ts";
+import type { Settlement } from "../../market/settle.ts";
+import type { MemberId } from "../../membership/address.ts";
+import type { EnrolmentBody } from "../../membership/enrolment.ts";
+import type { Policy } from "../../membership/policy.ts";
+import type { SignedReading } from "../../metering/reading.ts";
+import { type IntervalIndex, type PricePerKwh, type Wh, wh } from "../../units.ts";
+import { fuelAmountsDecoder } from "./settlementCodec.ts";
+
+/** Sums over the street, Wh ≥ 0, and counts. */
+export type IntervalSums = {
+  readonly policyVersion: number | null;
+  readonly generated: Wh;
+  readonly consumed: Wh;
+  readonly traded: Wh;
+  /** What the base-load supplier had to deliver. */
+  readonly baseLoad: Wh;
+  readonly fedIn: Wh;
+  /** Drawn without having been bought: of an islanded street. */
+  readonly uncovered: Wh;
+  readonly unsold: Wh;
+  /** What the orders that follow from this interval take away from the one they bind. */
+  readonly curtailed: Wh;
+  readonly orders: number;
+  /** Of the orders that bound this interval. */
+  readonly complied: number;
+  readonly exceeded: number;
+  readonly missing: number;
+};
+
+/** What the leaf says. */
+export type StreetTotals = IntervalSums & {
+  /** Of every trade; null without a policy, and when an auction traded nothing. */
+  readonly price: PricePerKwh | null;
+  readonly trades: number;
+  /** Households that the sums are made of. */
+  readonly measured: number;
+  /** What members sold and fed in and what the supplier delivered, in the order of the fuels. */
+  readonly fuels: FuelAmounts;
+};
+
+/** What totals are made from. */
+export type IntervalFacts = {
+  readonly readings: readonly SignedReading[];
+  readonly outcome: IntervalOutcome;
+  readonly compliance: readonly ComplianceEntry[];
+  readonly settlement: Settlement | null;
+};
+
+type Households = ReadonlyMap<MemberId, EnrolmentBody>;
+
+/** @param facts of an interval @param households with their meters @param policy in force @returns its totals */
+export function streetTotals(
+  facts: IntervalFacts,
+  households: Households,
+  policy: Policy | null,
+): StreetTotals {
+  const { outcome, settlement } = facts;
+  return {
+    ...intervalSums(facts),
+    price: settlement?.price ?? null,
+    trades: outcome.trades.length,
+    measured: outcome.positions.length,
+    fuels: fuelMix(facts, households, policy),
+  };
+}
+
+/** @param facts of an interval @returns what follows from them alone */
+export function intervalSums({ outcome, compliance, settlement }: IntervalFacts): IntervalSums {
+  const { positions, trades, orders, missing, signal } = outcome;
+  const [baseLoad, fedIn] = [residual(outcome, "bought"), residual(outcome, "fed-in")];
+  const isIslanded = baseLoad === 0n && fedIn === 0n;
+  return {
+    policyVersion: settlement?.policyVersion ?? null,
+    generated: total(positions.map(({ generated }) => generated)),
+    consumed: total(positions.map(({ consumed }) => consumed)),
+    traded: total(trades.map((trade) => trade.wh)),
+    baseLoad,
+    fedIn,
+    uncovered: wh(isIslanded ? signal.unmet : 0n),
+    unsold: wh(signal.unsold - fedIn),
+    curtailed: total(orders.map(curtailedWh)),
+    orders: orders.length,
+    complied: compliance.filter(({ result }) => result === "complied").length,
+    exceeded: compliance.filter(({ result }) => result === "exceeded").length,
+    missing: missing.length,
+  };
+}
+
+/**
+ * @param facts of an interval
+ * @param households with the fuels that their meters are enrolled with
+ * @param policy that it was settled by: it names the supplier's fuel
+ * @returns {@link StreetTotals.fuels}; a fuel without energy is left out
+ */
+export function fuelMix(facts: IntervalFacts, households: Households, policy: Policy | null): FuelAmounts {
+  const delivered: FuelAmounts =
+    facts.settlement === null
+      ? []
+      : [[policy?.supplierFuel ?? UNDECLARED, residual(facts.outcome, "bought")]];
+  const shares = [...delivered, ...soldBy(facts, households)];
+  return PROVENANCES.flatMap((fuel) => {
+    const amount = total(shares.flatMap(([made, part]) => (made === fuel ? [part] : [])));
+    return amount === 0n ? [] : [[fuel, amount] as const];
+  });
+}
+
+/** @param at an interval @param totals of it @returns their leaf under the root of the body */
+export function streetLeaf(at: IntervalIndex, totals: StreetTotals): Uint8Array {
+  return encode(["street", at, cborStreetTotals(totals)]);
+}
+
+/** @param totals of an interval @returns their place in a block and in their leaf */
+export function cborStreetTotals(totals: StreetTotals): Cbor {
+  const { generated, consumed, traded, baseLoad, fedIn, uncovered, unsold, curtailed } = totals;
+  const { measured, missing, trades, orders, complied, exceeded } = totals;
+  return [
+    totals.policyVersion,
+    totals.price,
+    [generated, consumed, traded, baseLoad, fedIn, uncovered, unsold, curtailed],
+    [measured, missing, trades, orders, complied, exceeded],
+    totals.fuels,
+  ];
+}
+
+/** Decoder of {@link cborStreetTotals}. */
+export function streetTotalsDecoder(value: unknown): StreetTotals {
+  const [policyVersion, tradedAt, energies, counts, fuels] = tuple(
+    nullable(count()),
+    nullable(price),
+    tuple(energy, energy, energy, energy, energy, energy, energy, energy),
+    tuple(count(), count(), count(), count(), count(), count()),
+    fuelAmountsDecoder,
+  )(value);
+  const [generated, consumed, traded, baseLoad, fedIn, uncovered, unsold, curtailed] = energies;
+  const [measured, missing, trades, orders, complied, exceeded] = counts;
+  const sums = { generated, consumed, traded, baseLoad, fedIn, uncovered, unsold, curtailed };
+  return {
+    policyVersion,
+    ...sums,
+    orders,
+    complied,
+    exceeded,
+    missing,
+    price: tradedAt,
+    trades,
+    measured,
+    fuels,
+  };
+}
+
+function soldBy({ outcome, readings }: IntervalFacts, households: Households): FuelAmounts {
+  const contents = new Map(readings.map(({ reading }) => [reading.member, reading.content]));
+  const excesses = outcome.positions.flatMap(({ member, position }) => {
+    const [content, household] = [contents.get(member), households.get(member)];
+    if (position <= 0n || content?.kind !== "measured" || household === undefined) return [];
+    return [[member, excessByFuel(position, generatedByFuel(household, content))] as const];
+  });
+  const { trades, residuals } = claim(outcome, new Map(excesses));
+  return [...trades, ...residuals].flat();
+}
+
+function residual({ residuals }: IntervalOutcome, kind: "bought" | "fed-in"): Wh {
+  return total(residuals.flatMap((entry) => (entry.kind === kind ? [entry.wh] : [])));
+}
+
+function total(amounts: readonly bigint[]): Wh {
+  return wh(amounts.reduce((sum, amount) => sum + amount, 0n));
+}

@@ -1,0 +1,73 @@
+/**
+ * What the naming of a successor and its taking over must satisfy, and what they do to the state.
+ *
+ * @source docs/rules.md, "Successors"
+ */
+
+import { equalBytes } from "../../bytes.ts";
+import { deedSignBytes, MAX_SUCCESSORS } from "../../membership/deed.ts";
+import { chainIdOf } from "../../membership/genesis.ts";
+import { rosterOf } from "../../membership/roster.ts";
+import { accept, reject, type Verdict } from "../../verdict.ts";
+import { type LedgerContext, settledRoster } from "../state/context.ts";
+import type { LedgerState } from "../state/state.ts";
+import { holderOf, type Succession, successionsOf } from "../state/successions.ts";
+import type { TransactionContent } from "../state/transaction.ts";
+
+/** Codes a step of a succession has no effect with. */
+export type SuccessionRefusal =
+  | "SUCCESSION_OTHER_SEQUENCE"
+  | "SUCCESSION_BAD_SIGNATURE"
+  | "SUCCESSION_KEY_TAKEN"
+  | "SUCCESSION_TOO_MANY"
+  | "SUCCESSION_NOT_NAMED";
+
+type Step = Extract<TransactionContent, { kind: "succession" }>;
+
+/**
+ * @param context with the roster of the block
+ * @param state before the transaction
+ * @param sequence of the GridAdmin's transaction that brings the step
+ * @param content a naming, signed by the holder, or a taking over, signed by the successor
+ * @returns the state after it, or why it has no effect
+ */
+export function applySuccession(
+  context: LedgerContext,
+  state: LedgerState,
+  sequence: number,
+  content: Step,
+): Verdict<LedgerState, SuccessionRefusal> {
+  const { genesis, voters } = context;
+  const { authority, step, deed } = content;
+  if (deed.sequence !== sequence) return reject("SUCCESSION_OTHER_SEQUENCE", `${deed.sequence}`);
+  const signer = step === "name" ? holderOf(genesis, state, authority) : deed.successor;
+  if (!voters.verify(signer, deedSignBytes(chainIdOf(genesis), content, deed), deed.signature))
+    return reject("SUCCESSION_BAD_SIGNATURE", authority);
+  const after = step === "name" ? withNamed(context, state, content) : takenOver(state, content);
+  if (after.kind !== "accept") return after;
+  return accept({ ...state, successions: { ...successionsOf(state), [authority]: after.value } });
+}
+
+/** No member holds an authority, and no key that held this one comes back to it. */
+function withNamed(
+  { genesis }: LedgerContext,
+  state: LedgerState,
+  { authority, deed }: Step,
+): Verdict<Succession, SuccessionRefusal> {
+  const { line } = successionsOf(state)[authority];
+  if (line.length >= MAX_SUCCESSORS) return reject("SUCCESSION_TOO_MANY");
+  const taken = [
+    holderOf(genesis, { successions: null }, authority),
+    ...line.map(({ successor }) => successor),
+    ...rosterOf(genesis, settledRoster(state)).members.map(({ publicKey }) => publicKey),
+  ];
+  if (taken.some((key) => equalBytes(key, deed.successor))) return reject("SUCCESSION_KEY_TAKEN");
+  return accept({ line, named: deed });
+}
+
+function takenOver(state: LedgerState, { authority, deed }: Step): Verdict<Succession, SuccessionRefusal> {
+  const { line, named } = successionsOf(state)[authority];
+  if (named === null || !equalBytes(named.successor, deed.successor))
+    return reject("SUCCESSION_NOT_NAMED", authority);
+  return accept({ line: [...line, named], named: null });
+}
