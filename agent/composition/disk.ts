@@ -2,14 +2,19 @@
 import { access } from "node:fs/promises";
 import { join } from "node:path";
 import { openOutbox, readLastRelease } from "../adapters/journal/fileOutbox.ts";
+import { readJournal } from "../adapters/journal/journalFile.ts";
+import { OUTBOX_JOURNAL } from "../adapters/journal/outboxRecord.ts";
 import { voteJournalAtStart } from "../adapters/journal/voteJournalAtStart.ts";
+import { VOTE_JOURNAL } from "../adapters/journal/voteRecord.ts";
 import { frameRing } from "../adapters/rings/frameRing.ts";
 import { profileRing } from "../adapters/rings/profileRing.ts";
 import { dataDisk } from "../adapters/store/dataDisk.ts";
+import { refuseNewerLedger } from "../adapters/store/ledgerFormat.ts";
 import { ledgerShelf } from "../adapters/store/ledgerShelf.ts";
 import { openStore } from "../adapters/store/levelStore.ts";
 import type { LedgerReader } from "../cli/dependencies.ts";
 import type { Config } from "../config/schema.ts";
+import { isAgentError } from "../core/errors.ts";
 import type { Closers } from "../services/base/closers.ts";
 import { ServiceError } from "../services/base/serviceError.ts";
 import { type DiskStart, ledgerAtStart } from "../services/ledgerAtStart.ts";
@@ -24,6 +29,18 @@ export function voteJournalIn(dataDirectory: string): string {
 
 export function ledgerDirectory(dataDirectory: string): string {
   return join(dataDirectory, "ledger");
+}
+
+/** Asked before anything is opened for writing, so that a release that is too old leaves every file as it is. */
+export async function refuseNewerDisk(dataDirectory: string): Promise<void> {
+  // Whatever else is wrong with a journal is for its opening to tell.
+  const refuseNewer = (error: unknown) => {
+    if (isAgentError(error) && error.code === "JOURNAL_FORMAT") throw error;
+  };
+  await refuseNewerLedger(ledgerDirectory(dataDirectory));
+  await readJournal(voteJournalIn(dataDirectory), VOTE_JOURNAL).catch(refuseNewer);
+  for (const name of ["outbox.journal", "transactions.journal"])
+    await readJournal(join(dataDirectory, name), OUTBOX_JOURNAL).catch(refuseNewer);
 }
 
 /** The store first: its lock holds the whole directory. The vote journal before the outbox: it counts every start. */

@@ -33,7 +33,7 @@ import { outboxesInEpoch } from "../services/pools/outboxInEpoch.ts";
 import { startAgent } from "../services/startAgent.ts";
 import { type RunStart, superviseRuns } from "../services/supervisor.ts";
 import { renounce } from "../services/voting/renounce.ts";
-import { ledgerDirectory, openDisk } from "./disk.ts";
+import { ledgerDirectory, openDisk, refuseNewerDisk } from "./disk.ts";
 import { publicIdentity } from "./identity.ts";
 import { startDesk } from "./invitations.ts";
 import { withLastUpdate } from "./lastUpdate.ts";
@@ -50,6 +50,7 @@ const verifier = nodeVerifier();
  * @returns how to stop it, and when it has ended: `done` rejects with the failure that ended it
  */
 export async function superviseAgent(config: Config): Promise<RunningAgent> {
+  await refuseNewerDisk(config.dataDirectory);
   const logger = openLogger({ level: config.log.level });
   const clock = systemClock({ trust: "assume" });
   const signs = new LifeSigns(systemd(process.env, process.pid), clock);
@@ -122,6 +123,7 @@ function networkOf(
 
 /** Opens what a start opens, so that every count of starts goes on; takes no part in anything. */
 export async function renounceEpoch(config: Config): Promise<RenouncedEpoch> {
+  await refuseNewerDisk(config.dataDirectory);
   const closers: Closers = [];
   const signer = openSigner((await loadKeys(join(config.dataDirectory, "keys"))).ledger);
   const context = await readGenesisFile(config.genesisFile, verifier.verify);

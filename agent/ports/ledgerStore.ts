@@ -33,6 +33,15 @@ export interface LedgerStore {
   readonly isSound: boolean;
   /** Height of the block that the chain begins with, whose parent is not here; 0 when it begins with the genesis. */
   readonly base: Height;
+  /** Edition of the rules that a release must know to read this ledger; 0 while every release can. */
+  readonly rules: number;
+  /**
+   * Raises {@link rules} durably, and never lowers it. From 1 on the ledger has a newer format than the first, so this is
+   * not asked while an update may still be taken back.
+   *
+   * @throws StoreError `STORE_WRITE`
+   */
+  requireRules(rules: number): Promise<void>;
   /** @returns the head, or null in an empty ledger @throws StoreError `STORE_DAMAGED` */
   head(): Promise<StoredHead | null>;
   /** @returns the block at that height, or null @throws StoreError */

@@ -19,6 +19,7 @@ export type StoreDisk = {
   /** The trail, oldest first. */
   changes?: readonly StoredChange[];
   isSound?: boolean;
+  rules?: number;
 };
 
 /** @returns a disk nothing was written to */
@@ -57,6 +58,12 @@ export function memoryStore(disk: StoreDisk = emptyStoreDisk()): LedgerStore {
     },
     get base() {
       return base();
+    },
+    get rules() {
+      return disk.rules ?? 0;
+    },
+    async requireRules(rules) {
+      if (rules > (disk.rules ?? 0)) disk.rules = rules;
     },
     snapshotHeights: () => snapshots().map((snapshot) => snapshot.height),
     async snapshot(at) {

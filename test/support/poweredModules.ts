@@ -76,6 +76,10 @@ export function powered(modules: AgentModules): Power {
         get base() {
           return store.base;
         },
+        get rules() {
+          return store.rules;
+        },
+        requireRules: guard((rules) => store.requireRules(rules)),
         snapshotHeights: () => store.snapshotHeights(),
         snapshot: guard((at) => store.snapshot(at)),
         changeAbove: guard((at) => store.changeAbove(at)),

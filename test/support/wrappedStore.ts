@@ -10,6 +10,10 @@ export function wrappedStore(store: LedgerStore, changes: Partial<LedgerStore>):
     get base() {
       return store.base;
     },
+    get rules() {
+      return store.rules;
+    },
+    requireRules: (rules) => store.requireRules(rules),
     head: () => store.head(),
     block: (at) => store.block(at),
     heightOf: (blockHash) => store.heightOf(blockHash),

@@ -7,11 +7,10 @@ import type { Outbox, OutboxEntry, Release } from "../../ports/outbox.ts";
 import { JournalError } from "./journalError.ts";
 import { damageError, type JournalFile, openJournal, readJournal, recordBytes } from "./journalFile.ts";
 import type { JournalRecord } from "./journalFormat.ts";
-import { decodeOutboxRecord, encodeOutboxRecord, type OutboxRecord } from "./outboxRecord.ts";
+import { decodeOutboxRecord, encodeOutboxRecord, OUTBOX_JOURNAL, type OutboxRecord } from "./outboxRecord.ts";
 import { type OutboxState, replayOutbox, summariseOutbox } from "./outboxState.ts";
 import { SerialQueue } from "./serialQueue.ts";
 
-const FORMAT = "outbox";
 /** Room for all pending readings at 700 bytes each with a quarter to spare. */
 const CAPACITY_BYTES = 4_194_304;
 /** 35 days of readings every 900 s are 3,360. */
@@ -41,7 +40,7 @@ export type OutboxLimits = {
  */
 export async function openOutbox(path: string, limits: OutboxLimits = {}): Promise<Outbox> {
   const { capacityBytes = CAPACITY_BYTES, maxPending = MAX_PENDING } = limits;
-  const { journal, records, damage } = await openJournal(path, { format: FORMAT, capacityBytes });
+  const { journal, records, damage } = await openJournal(path, { ...OUTBOX_JOURNAL, capacityBytes });
   try {
     if (damage !== null) throw damageError(path, damage);
     const outbox = new FileOutbox(journal, readState(path, records), capacityBytes, maxPending);
@@ -61,7 +60,7 @@ export async function openOutbox(path: string, limits: OutboxLimits = {}): Promi
  * @throws JournalError `JOURNAL_DAMAGED`, `JOURNAL_READ`
  */
 export async function readLastRelease(path: string): Promise<Release | null> {
-  const content = await readJournal(path, FORMAT);
+  const content = await readJournal(path, OUTBOX_JOURNAL);
   if (content === null) return null;
   const { records, damage } = content;
   if (damage !== null) throw damageError(path, damage);

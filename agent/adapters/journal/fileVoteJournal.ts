@@ -18,9 +18,8 @@ import {
   summariseVotes,
   type VoteJournalState,
 } from "./voteJournalState.ts";
-import { decodeVoteRecord, encodeVoteRecord, type VoteRecord } from "./voteRecord.ts";
+import { decodeVoteRecord, encodeVoteRecord, VOTE_JOURNAL, type VoteRecord } from "./voteRecord.ts";
 
-const FORMAT = "votes";
 /** Twice what one height of 8 rounds with the longest bodies and certificates needs. */
 const CAPACITY_BYTES = 8_388_608;
 /** Calls in line; there is one agreement and one guard of the key. */
@@ -42,7 +41,7 @@ export type VoteJournalOptions = {
  */
 export async function openVoteJournal(path: string, options: VoteJournalOptions = {}): Promise<VoteJournal> {
   const { capacityBytes = CAPACITY_BYTES } = options;
-  const { journal, records, damage } = await openJournal(path, { format: FORMAT, capacityBytes });
+  const { journal, records, damage } = await openJournal(path, { ...VOTE_JOURNAL, capacityBytes });
   if (damage !== null) return new FileVoteJournal(journal, `${damage.reason} damaged`);
   const state = readState(records);
   if (state === null) return new FileVoteJournal(journal, "content damaged");
@@ -58,7 +57,7 @@ export async function openVoteJournal(path: string, options: VoteJournalOptions 
 
 /** @param path where no journal is @throws JournalError `JOURNAL_WRITE` */
 export async function openEmptyVoteJournal(path: string): Promise<void> {
-  const { journal } = await openJournal(path, { format: FORMAT, capacityBytes: CAPACITY_BYTES });
+  const { journal } = await openJournal(path, { ...VOTE_JOURNAL, capacityBytes: CAPACITY_BYTES });
   await journal.close();
 }
 

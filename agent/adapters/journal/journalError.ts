@@ -12,6 +12,8 @@ export type JournalErrorCode =
   | "JOURNAL_WRITE"
   /** An acknowledged record is lost or altered. */
   | "JOURNAL_DAMAGED"
+  /** Written by a newer release; nothing was changed. */
+  | "JOURNAL_FORMAT"
   /** Used after close. */
   | "JOURNAL_CLOSED";
 

@@ -10,7 +10,6 @@ import { dirname, resolve } from "node:path";
 import { renameDurably, syncDirectory } from "./durableName.ts";
 import { JournalError } from "./journalError.ts";
 import {
-  decodeJournal,
   encodeHeader,
   encodeRecord,
   HEADER_BYTES,
@@ -19,6 +18,8 @@ import {
   type JournalRecord,
   RECORD_OVERHEAD_BYTES,
 } from "./journalFormat.ts";
+import type { JournalMeaning } from "./knownJournal.ts";
+import { knownJournal } from "./knownJournal.ts";
 
 const FILE_MODE = 0o600;
 const DIRECTORY_MODE = 0o700;
@@ -27,9 +28,7 @@ const MAX_FILE_BYTES = 67_108_864;
 const ZEROS = Buffer.alloc(65_536);
 
 /** What a journal file is for, and how large it is. */
-export type JournalOptions = {
-  /** What its records mean, ASCII, at most 16 characters; a file of another name is refused as damaged. */
-  readonly format: string;
+export type JournalOptions = JournalMeaning & {
   /** Size of the file, constant for its life. */
   readonly capacityBytes: number;
 };
@@ -64,7 +63,7 @@ export function recordBytes(payloadBytes: number): number {
  * @param path of the file; its directory is created when absent
  * @param options format and size; a file that exists keeps its size until it is rewritten
  * @returns the journal, its records, and whether they are all it was given
- * @throws JournalError `JOURNAL_WRITE`
+ * @throws JournalError `JOURNAL_FORMAT`, `JOURNAL_WRITE`
  */
 export async function openJournal(path: string, options: JournalOptions): Promise<OpenedJournal> {
   let file: FileHandle | null = null;
@@ -74,7 +73,7 @@ export async function openJournal(path: string, options: JournalOptions): Promis
     const isNew = file === null;
     file ??= await createFile(path, options, 1, []);
     const bytes = await readWhole(file);
-    const { records, damage, endOffset, nextNumber, tornBytes } = decodeJournal(bytes, options.format);
+    const { records, damage, endOffset, nextNumber, tornBytes } = knownJournal(path, bytes, options);
     if (damage === null) {
       await writeAt(file, Buffer.alloc(tornBytes), endOffset);
       // A record that only reached the page cache before a kill is served from now on: make it durable first.
@@ -92,16 +91,17 @@ export async function openJournal(path: string, options: JournalOptions): Promis
  * Reads a journal that is not to be opened: nothing in it changes.
  *
  * @param path of the file
- * @param format of its records
+ * @param meaning of its records
  * @returns what it holds; null when there is no file
- * @throws JournalError `JOURNAL_READ`
+ * @throws JournalError `JOURNAL_FORMAT`, `JOURNAL_READ`
  */
-export async function readJournal(path: string, format: string): Promise<JournalContent | null> {
+export async function readJournal(path: string, meaning: JournalMeaning): Promise<JournalContent | null> {
   try {
     const file = await openIfPresent(path, constants.O_RDONLY);
     if (file === null) return null;
-    return decodeJournal(await readWhole(file).finally(() => file.close()), format);
+    return knownJournal(path, await readWhole(file).finally(() => file.close()), meaning);
   } catch (cause) {
+    if (cause instanceof JournalError) throw cause;
     throw new JournalError("JOURNAL_READ", { path }, cause);
   }
 }

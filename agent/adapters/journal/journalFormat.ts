@@ -2,7 +2,8 @@
  * The bytes of a journal file, and what can be told from bytes that are not as written.
  *
  * File: a 64-byte header, then records, then zeros to its full capacity. All integers are big-endian.
- *   header  magic 8 · format name 16 · capacity u64 · number of the first record u64 · zeros 20 · CRC-32 u32
+ *   header  magic 8 · format name 16 · capacity u64 · number of the first record u64 · revision u32 · zeros 16 ·
+ *           CRC-32 u32
  *   record  start mark u32 · payload length u32 · number u64 · CRC-32 of length, number and payload u32 ·
  *           payload · end mark u32
  * Records are numbered without a gap. One record at a time is on its way to the disk, so a power cut can
@@ -23,6 +24,9 @@ export const RECORD_OVERHEAD_BYTES = 24;
 const SECTOR_BYTES = 512;
 const RECORD_HEAD_BYTES = 20;
 const FORMAT_NAME_BYTES = 16;
+/** Of what the records mean, from 0. Every later one keeps the magic, this field and the header's CRC in their places. */
+const REVISION = 0;
+const REVISION_OFFSET = 40;
 const MAGIC = Buffer.from("EDSOJRN1", "latin1");
 /** No byte of either mark is zero, so a zeroed place never looks like one. */
 const START_MARK = Buffer.from("ed50a1c3", "hex");
@@ -62,6 +66,7 @@ export function encodeHeader(name: string, capacityBytes: number, firstNumber: n
   header.write(name.slice(0, FORMAT_NAME_BYTES), 8, "latin1");
   header.writeBigUInt64BE(BigInt(capacityBytes), 24);
   header.writeBigUInt64BE(BigInt(firstNumber), 32);
+  header.writeUInt32BE(REVISION, REVISION_OFFSET);
   header.writeUInt32BE(crc32(header.subarray(0, HEADER_BYTES - 4)), HEADER_BYTES - 4);
   return header;
 }
@@ -99,6 +104,14 @@ export function decodeJournal(file: Buffer, name: string): JournalContent {
     nextNumber,
     tornBytes: end - endOffset,
   };
+}
+
+/** @param file the whole file @returns the revision that a sound header names, when this release does not know it; else null */
+export function newerRevision(file: Buffer): number | null {
+  if (file.length < HEADER_BYTES || !MAGIC.equals(file.subarray(0, MAGIC.length))) return null;
+  const isSound = file.readUInt32BE(HEADER_BYTES - 4) === crc32(file.subarray(0, HEADER_BYTES - 4));
+  const revision = file.readUInt32BE(REVISION_OFFSET);
+  return isSound && revision > REVISION ? revision : null;
 }
 
 function readHeader(file: Buffer, name: string): number | null {

@@ -15,6 +15,7 @@ import {
 import { height } from "../../core/units.ts";
 import type { Verdict } from "../../core/verdict.ts";
 import type { OutboxEntry, Release } from "../../ports/outbox.ts";
+import type { JournalMeaning } from "./knownJournal.ts";
 
 /**
  * One step of an outbox: a start counted, a reading added, a reading taken by a block. A rewritten file begins with
@@ -35,6 +36,8 @@ export type OutboxRecord =
   | { readonly kind: "skip"; readonly nextSequence: number };
 
 const KINDS = ["boot", "entry", "release", "summary", "kept", "skip"] as const;
+/** What an outbox holds. */
+export const OUTBOX_JOURNAL: JournalMeaning = { format: "outbox", kinds: KINDS };
 
 /** @param record one step @returns its bytes */
 export function encodeOutboxRecord(record: OutboxRecord): Uint8Array {

@@ -29,6 +29,7 @@ import { MAX_VOTERS } from "../../core/consensus/quorum.ts";
 import { type Height, height } from "../../core/units.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
 import type { Abstention, EnteredEpoch } from "../../ports/voteJournal.ts";
+import type { JournalMeaning } from "./knownJournal.ts";
 
 /** What a vote journal adds up to beside its votes. */
 export type VoteSummary = {
@@ -65,6 +66,8 @@ export type VoteRecord =
 export const MAX_REASON_LENGTH = 200;
 
 const KINDS = ["start", "vote", "kept", "abstain", "resume", "summary", "held", "renounce", "epoch"] as const;
+/** What a vote journal holds. */
+export const VOTE_JOURNAL: JournalMeaning = { format: "votes", kinds: KINDS };
 const CODES = ["AMNESIA", "KEY_CLONED"] as const;
 /** Kind, length and voters of a vote in its record, at most. */
 const VOTE_FIELDS_BYTES = 32_768;

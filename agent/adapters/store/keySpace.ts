@@ -5,7 +5,7 @@
  *
  * | prefix | key            | value                          |
  * |--------|----------------|--------------------------------|
- * | 0x00   | –              | format version, 1 byte         |
+ * | 0x00   | –              | format: see ledgerFormat       |
  * | 0x01   | –              | head: height ‖ hash ‖ state    |
  * | 0x02   | –              | sound: height ‖ hash           |
  * | 0x03   | –              | base: height ‖ hash            |

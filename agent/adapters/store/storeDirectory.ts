@@ -1,9 +1,10 @@
 /** The directory of the ledger: made so that it survives a power cut, and refused when its table of contents is gone. */
-import { mkdir, open, readdir } from "node:fs/promises";
+import { mkdir, open, readdir, rename, writeFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { QUARANTINE_FIX, StoreError } from "./storeError.ts";
 
 const DIRECTORY_MODE = 0o700;
+const FILE_MODE = 0o600;
 
 /**
  * LevelDB would start an empty ledger beside data files whose table of contents is gone.
@@ -29,6 +30,14 @@ export async function prepareDirectory(directory: string): Promise<void> {
 export async function syncDirectory(path: string): Promise<void> {
   const directory = await open(path, "r");
   await directory.sync().finally(() => directory.close());
+}
+
+/** @param path of a file, which after a power cut is as before or has all the bytes; its directory is made when absent */
+export async function writeDurably(path: string, bytes: Uint8Array): Promise<void> {
+  await makeDirectory(dirname(resolve(path)));
+  await writeFile(`${path}.new`, bytes, { mode: FILE_MODE, flush: true });
+  await rename(`${path}.new`, path);
+  await syncDirectory(dirname(path));
 }
 
 /** Makes a directory whose name survives a power cut. */

@@ -9,7 +9,7 @@ export type StoreErrorCode =
   | "STORE_LOCKED"
   /** What is stored is not what was committed; never repaired in place. */
   | "STORE_DAMAGED"
-  /** Made by an agent that stores in another way. */
+  /** Written by a newer release; nothing was changed. */
   | "STORE_FORMAT"
   /** The disk refused; whether the block is durable is known only after the store is opened again. */
   | "STORE_WRITE"

@@ -9,6 +9,7 @@ export const QUARANTINE =
   "start the agent: it sets the ledger aside and fetches it from its neighbours again; keep what it sets aside";
 const CHECK_CONFIG = "run `edso config check` and mend each line it names";
 const STOP_AGENT = "ask the running agent instead, or stop it first";
+const UPDATE = "install that release or a later one, with `sudo edso update FILE`; delete nothing";
 
 /** By code, or by area where all codes of it are alike. */
 export const GATEWAY_FAILURES: Readonly<Record<string, FailureText>> = {
@@ -78,8 +79,13 @@ export const GATEWAY_FAILURES: Readonly<Record<string, FailureText>> = {
   STORE_DAMAGED: { exit: 65, what: "the stored ledger is damaged", next: QUARANTINE },
   STORE_FORMAT: {
     exit: 65,
-    what: "the ledger was stored by another version",
-    next: "use the version that wrote it",
+    what: "this gateway needs an update: a newer release wrote its ledger",
+    next: UPDATE,
+  },
+  JOURNAL_FORMAT: {
+    exit: 65,
+    what: "this gateway needs an update: a newer release wrote its journal",
+    next: UPDATE,
   },
   JOURNAL: { exit: 74, what: "the journal cannot be used", next: CHECK_DISK },
   JOURNAL_DAMAGED: {

@@ -175,7 +175,6 @@ test(
       [encode(["start", 1]), vote({ ...ownCommit(1, 0), basis: null })],
       [encode(["start", 1]), encode(["summary", 1, null, []])],
       [encode(["start", 1]), encode(["vote", Uint8Array.of(1), null])],
-      [encode(["unheard", 1])],
     ];
     for (const payloads of stories) {
       const file = Buffer.alloc(CAPACITY_BYTES);

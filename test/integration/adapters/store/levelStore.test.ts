@@ -148,7 +148,7 @@ test(
 test(
   "a store of another format is refused, not read",
   withLedger(async (directory) => {
-    await alter(directory, (raw) => raw.put(FORMAT_KEY, sealValue(FORMAT_KEY, Uint8Array.of(2))));
+    await alter(directory, (raw) => raw.put(FORMAT_KEY, sealValue(FORMAT_KEY, Uint8Array.of(3))));
     await failsWith(() => openStore(directory), "STORE_FORMAT");
   }),
 );
