@@ -8,6 +8,7 @@ import type { FrameSet } from "../ports/frameStore.ts";
 import type { StoredBlock } from "../ports/ledgerStore.ts";
 import type { ProfilePoint, ProfileQuery } from "../ports/profileStore.ts";
 import type { BidRequest, BidsView } from "./bids.ts";
+import type { CharterView } from "./charter.ts";
 import type { DsoView, EvidenceView, SwapRequest, TransactionView } from "./governance.ts";
 import type { IntervalView } from "./interval.ts";
 import type { AccountsView, PoliciesView } from "./money.ts";
@@ -33,6 +34,7 @@ export interface AgentView {
 /** What the local API asks of the agent about who takes part, who votes and who was chosen. */
 export interface GovernanceApi {
   dso(): Promise<DsoView>;
+  charter(): Promise<CharterView>;
   evidence(): Promise<readonly EvidenceView[]>;
   /**
    * Casts the ballot of this gateway in this term.

@@ -20,6 +20,7 @@ import {
   listedAs,
   toldAs,
 } from "./call.ts";
+import { type CharterView, charterView } from "./charter.ts";
 import { FRAMES } from "./frames.ts";
 import {
   type BallotRequest,
@@ -138,6 +139,12 @@ export const CALLS = {
     says: "Who is DSO, who comes next, and who has no vote.",
     asked: NOTHING,
     answer: toldAs(dsoView),
+  }),
+  charter: get<void, CharterView>({
+    path: "/api/v1/charter",
+    says: "The rules, the keys of GridAdmin and Regulator, and the members, as they are now.",
+    asked: NOTHING,
+    answer: toldAs(charterView),
   }),
   evidence: get<void, readonly EvidenceView[]>({
     path: "/api/v1/evidence",

@@ -23,6 +23,7 @@ export const policyView = z.object({
   creditLimit: microCoinsText,
   creditLimits: z.array(z.object({ member: z.string(), limit: microCoinsText })),
   fee: microCoinsText,
+  keepDays: z.int().optional().describe("For how long whole blocks are kept; absent for the usual time."),
   supplierFuel: z.string(),
   mixTarget: z.array(z.object({ fuel: z.string(), permille: z.int() })),
   carbon: z.object({

@@ -1,5 +1,6 @@
 /** What a running gateway tells of itself: the body of `GET /api/v1/status`. Energies are whole Wh, instants RFC 3339 UTC; null is unknown, never zero. */
 import * as z from "zod";
+import { rulesView } from "./charter.ts";
 import { mandateView } from "./governance.ts";
 import { clockTrust, hash, type Told } from "./parts.ts";
 
@@ -154,6 +155,7 @@ export const statusView = z.object({
   hindrances: z
     .array(hindranceView)
     .describe("Everything that keeps it from voting, worst first; none for a voter."),
+  rules: rulesView.optional().describe("Absent from the first release."),
   bft: z.boolean().describe("False below 4 voters: a crash is survived, a liar is not."),
   voters: z.object({
     total: z.int(),

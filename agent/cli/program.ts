@@ -9,6 +9,7 @@ import { demoCommand } from "./demo/demo.ts";
 import type { CliDependencies } from "./dependencies.ts";
 import { usageError } from "./failures/cliError.ts";
 import { explain, explanationJson, explanationText } from "./failures/failures.ts";
+import { charterCommand } from "./gateway/charter.ts";
 import { configCommand } from "./gateway/config.ts";
 import { dsoCommand, evidenceCommand, submitCommand } from "./gateway/dso.ts";
 import { initCommand } from "./gateway/init.ts";
@@ -33,6 +34,37 @@ const TOLD = ["commander.helpDisplayed", "commander.version"];
 const HELP_INSTEAD = "commander.help";
 const EXIT_USAGE = 64;
 
+/** In the order of `edso --help`. */
+const COMMANDS: readonly ((dependencies: CliDependencies) => Command)[] = [
+  initCommand,
+  startCommand,
+  relayCommand,
+  pageCommand,
+  streetCommand,
+  demoCommand,
+  statusCommand,
+  dsoCommand,
+  charterCommand,
+  evidenceCommand,
+  bidCommand,
+  tradesCommand,
+  statementCommand,
+  explainCommand,
+  policyCommand,
+  accountsCommand,
+  ledgerCommand,
+  meterCommand,
+  configCommand,
+  backupCommand,
+  restoreCommand,
+  resetCommand,
+  adminCommand,
+  renounceCommand,
+  submitCommand,
+  updateCommand,
+  regulatorCommand,
+];
+
 export function createProgram(dependencies: CliDependencies): Command {
   const { terminal, version } = dependencies;
   const program = new Command("edso")
@@ -46,36 +78,7 @@ export function createProgram(dependencies: CliDependencies): Command {
       // Told by `run`, in the form of every other failure.
       outputError: () => {},
     });
-  for (const command of [
-    initCommand(dependencies),
-    startCommand(dependencies),
-    relayCommand(dependencies),
-    pageCommand(dependencies),
-    streetCommand(dependencies),
-    demoCommand(dependencies),
-    statusCommand(dependencies),
-    dsoCommand(dependencies),
-    evidenceCommand(dependencies),
-    bidCommand(dependencies),
-    tradesCommand(dependencies),
-    statementCommand(dependencies),
-    explainCommand(dependencies),
-    policyCommand(dependencies),
-    accountsCommand(dependencies),
-    ledgerCommand(dependencies),
-    meterCommand(dependencies),
-    configCommand(dependencies),
-    backupCommand(dependencies),
-    restoreCommand(dependencies),
-    resetCommand(dependencies),
-    adminCommand(dependencies),
-    renounceCommand(dependencies),
-    submitCommand(dependencies),
-    updateCommand(dependencies),
-    regulatorCommand(dependencies),
-  ]) {
-    program.addCommand(inherit(command, program));
-  }
+  for (const command of COMMANDS) program.addCommand(inherit(command(dependencies), program));
   return program;
 }
 

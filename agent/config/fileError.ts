@@ -8,7 +8,8 @@ export type FileErrorCode =
   | "CLI_FILE_EXISTS"
   | "CLI_FILE_UNWRITABLE"
   | "ENROLMENT_REFUSED"
-  | "GENESIS_REFUSED";
+  | "GENESIS_REFUSED"
+  | "CHARTER_REFUSED";
 
 /** A file that cannot be used; the detail names its path. */
 export class FileError extends AgentError<FileErrorCode> {}

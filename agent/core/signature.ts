@@ -12,6 +12,9 @@ export const SIGNATURE_BYTES = 64;
 /** Length of a compressed public key in bytes. */
 export const PUBLIC_KEY_BYTES = 33;
 
+/** A compressed public key as text. */
+export const PUBLIC_KEY_HEX = /^0[23][0-9a-f]{64}$/;
+
 /** Every kind of thing a key signs; part of the signed bytes, so that none can be read as another. */
 export type SignedType =
   | "reading"
@@ -109,6 +112,11 @@ export function signMessage(secretKey: Uint8Array, message: Uint8Array): Uint8Ar
 /** @param secretKey 32 bytes @returns the compressed public key */
 export function publicKeyOf(secretKey: Uint8Array): Uint8Array {
   return p256.getPublicKey(secretKey, true);
+}
+
+/** @param bytes any @returns true for a compressed point of the curve */
+export function isPublicKey(bytes: Uint8Array): boolean {
+  return p256.utils.isValidPublicKey(bytes, true);
 }
 
 /** Judges a signature: the shape that ports and rules pass around. */

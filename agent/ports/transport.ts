@@ -2,8 +2,8 @@
 import type { Verdict } from "../core/verdict.ts";
 import type { WireChannel } from "../core/wire/envelope.ts";
 
-/** What a message is about; each has its own topic and size limit. */
-export type Channel = WireChannel;
+/** What a message is about, or `newer` for one that not every release reads; each has its own topic and size limit. */
+export type Channel = WireChannel | "newer";
 
 /** One message as it arrived; `peerId` is the neighbour that handed it over, not its author. */
 export type Received = {

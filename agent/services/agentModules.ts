@@ -52,6 +52,8 @@ export type AgentModules = {
   readonly router?: Router;
   /** @returns false while this release is on trial; absent where no update is ever taken back */
   readonly isUpdateProved?: () => Promise<boolean>;
+  /** The newest edition of the rules that it admits to; the product's own when absent. */
+  readonly newestRules?: number;
   readonly random: Random;
   /** Blocks behind from which on a snapshot takes their place; the product's own bound when absent. */
   readonly blocksBeforeSnapshot?: number;

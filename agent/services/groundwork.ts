@@ -13,6 +13,7 @@ import { type SyncPeers, syncPeers } from "./exchange/syncPeers.ts";
 import { openInEpoch } from "./ledger/epochStart.ts";
 import { LedgerService } from "./ledger/ledger.ts";
 import { LedgerAudit } from "./ledger/ledgerAudit.ts";
+import { Releases } from "./ledger/releases.ts";
 import { type OwnReadingsHeard, readingsHeardOf } from "./metering/ownReadingsHeard.ts";
 import { type Profile, profileOf } from "./metering/profile.ts";
 import { type TransactionPool, transactionPool } from "./pools/transactionPool.ts";
@@ -23,6 +24,7 @@ export type Groundwork = Omit<AgentModules, "self" | "profile"> & {
   /** This gateway as it enrolled; admitted or not is the ledger's to say. */
   readonly enrolled: RosterMember;
   readonly ledger: LedgerService;
+  readonly releases: Releases;
   /** Not started: nothing waits for it. */
   readonly audit: LedgerAudit;
   readonly heard: OwnReadingsHeard;
@@ -63,14 +65,9 @@ export async function layGroundwork(modules: AgentModules, closers: Closers): Pr
   const heard = readingsHeardOf(common, ledger);
   await openInEpoch(ledger, { store, entered: voteJournal.epoch() }, context);
   const peers = syncPeers(clock, random);
-  const addressBook = new AddressBook({
-    clock,
-    roster: () => ledger.next.roster,
-    verify: context.voters.verify,
-    addressStore: modules.addressStore,
-    onNotKept: (error) => logger.warn("doors.not-kept", { reason: String(error) }),
-  });
-  await addressBook.open();
+  const releases = new Releases({ ...common, ledger });
+  closers.push(async () => releases.stop());
+  await releases.start();
   const catchUp = catchUpReport({ clock, ledger, logger }, peers);
   const behindBy = () => catchUp.progress().behindBy;
   return {
@@ -80,18 +77,36 @@ export async function layGroundwork(modules: AgentModules, closers: Closers): Pr
     audit,
     heard,
     presence: heardMembers(clock, context.genesis.intervalMs),
-    addressBook,
+    addressBook: await openAddressBook(modules, ledger),
+    releases,
     peers,
     catchUp,
     behindBy,
     isBehind: () => behindBy() > 0,
     profile: profileOf(common),
     publisher: publisher({ ...modules, contextAt: (at) => ledger.contextAt(at) }),
-    transactionPool: transactionPool(context, () => clock.monotonicMs()),
+    transactionPool: transactionPool(
+      context,
+      () => clock.monotonicMs(),
+      (signed) => releases.isReadable(signed),
+    ),
     refusals: refusalCounter(clock, logger),
     faults,
     endAgent: modules.onFault,
   };
+}
+
+async function openAddressBook(modules: AgentModules, ledger: LedgerService): Promise<AddressBook> {
+  const { context, clock, logger } = modules;
+  const addressBook = new AddressBook({
+    clock,
+    roster: () => ledger.next.roster,
+    verify: context.voters.verify,
+    addressStore: modules.addressStore,
+    onNotKept: (error) => logger.warn("doors.not-kept", { reason: String(error) }),
+  });
+  await addressBook.open();
+  return addressBook;
 }
 
 async function leave(

@@ -129,6 +129,7 @@ function registerVerdicts(promise: Promised): void {
         readings: none,
         transactions: none,
         votes: { ...none, accept: 1, [kind]: 1 },
+        newer: none,
       });
     });
   }
@@ -173,6 +174,7 @@ function registerEdges(promise: Promised): void {
       for (const [channel, limitBytes] of [
         ["readings", 64 * 1024],
         ["votes", 192 * 1024],
+        ["newer", 192 * 1024],
       ] as const) {
         const { transport } = party.street.gateway("a");
         assert.is(await transport.publish(channel, new Uint8Array(limitBytes)), 1);

@@ -95,6 +95,7 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     frames: (framesHash) => agent.frames(framesHash),
     dso: () => agent.governance.dso(),
     evidence: () => agent.governance.evidence(),
+    charter: () => agent.governance.charter(),
     policies: () => agent.money.policies(),
     accounts: () => agent.money.accounts(),
     castBallot: never,

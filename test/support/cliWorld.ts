@@ -159,6 +159,7 @@ function fakeDependencies(): Omit<CliDependencies, "terminal"> {
         evidence: unreachable,
         policies: unreachable,
         accounts: unreachable,
+        charter: unreachable,
         castBallot: unreachable,
         bids: unreachable,
         placeBid: unreachable,

@@ -2,11 +2,12 @@
 
 import type { AgentView, BidApi, GovernanceApi, MoneyApi } from "../../agent/api/agentView.ts";
 import type { BidRequest, BidsView } from "../../agent/api/bids.ts";
+import type { CharterView } from "../../agent/api/charter.ts";
 import type { DsoView, EvidenceView, SwapRequest, TransactionView } from "../../agent/api/governance.ts";
 import type { IntervalView } from "../../agent/api/interval.ts";
 import type { AccountsView, PoliciesView } from "../../agent/api/money.ts";
 import type { StatusView } from "../../agent/api/status.ts";
-import type { Hash } from "../../agent/core/hash.ts";
+import { type Hash, ZERO_HASH } from "../../agent/core/hash.ts";
 import type { SignedTransaction } from "../../agent/core/ledger/state/transaction.ts";
 import { type Height, height } from "../../agent/core/units.ts";
 import { accept, type Refusal } from "../../agent/core/verdict.ts";
@@ -92,6 +93,24 @@ export function intervalAtHeight(at: number): IntervalView {
     settlement: null,
   };
 }
+
+/** A street that is about to change its rules. */
+export const CHARTER: CharterView = {
+  schema: "edso.charter/1",
+  chainId: ZERO_HASH,
+  height: 8,
+  rules: {
+    inForce: { edition: 1, fromHeight: 1 },
+    coming: { edition: 2, fromHeight: 20 },
+    known: 2,
+    needsUpdate: false,
+    outdated: [],
+  },
+  gridAdmin: { key: "02".repeat(33), successor: null },
+  regulator: { key: "03".repeat(33), successor: null },
+  nextAdminSequence: 2,
+  members: [],
+};
 
 /** An office in its second term, won by a recall. */
 export const DSO: DsoView = {
@@ -227,6 +246,7 @@ export class FakeAgentView implements AgentView {
   readonly taken: SignedTransaction[] = [];
   readonly governance: GovernanceApi = {
     dso: async () => DSO,
+    charter: async () => CHARTER,
     evidence: async () => EVIDENCE,
     castBallot: async (candidate) => {
       if (this.failure !== null) throw this.failure;

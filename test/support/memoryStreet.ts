@@ -8,7 +8,7 @@ import type { AgentView } from "../../agent/api/agentView.ts";
 import { hashBytes, hashOf } from "../../agent/core/hash.ts";
 import type { LedgerContext } from "../../agent/core/ledger/state/context.ts";
 import { ledgerContext } from "../../agent/core/ledger/state/context.ts";
-import { CONTRACTS } from "../../agent/core/membership/contracts.ts";
+import { contractsOf, NEWEST_RULES } from "../../agent/core/membership/contracts.ts";
 import {
   type Enrolment,
   type EnrolmentBody,
@@ -82,6 +82,10 @@ export type StreetOptions = {
   readonly gateways: number;
   readonly mode?: "islanded" | "grid-tied";
   readonly termMax?: number;
+  /** Edition of the genesis; the newest by default. */
+  readonly rules?: number;
+  /** What a gateway's release differs in from today's; asked again at every restart. */
+  readonly release?: (name: string) => Pick<AgentModules, "newestRules" | "isUpdateProved">;
   /** Policies of the genesis, from its first interval; none by default. */
   readonly policiesFrom?: (firstInterval: IntervalIndex) => readonly SignedPolicy[];
   /** Gateways that the genesis does not know. */
@@ -243,6 +247,7 @@ export class MemoryStreet {
     const store = memoryStore(lasting.storeDisk);
     return powered({
       version: "0.0.0",
+      ...this.#options.release?.(name),
       context: this.context,
       self: memberOfKey(this.context, publicKeyOf(secretKey), enrolmentOf(name)),
       meters: [
@@ -316,7 +321,7 @@ function streetGenesis(
     mode: options.mode ?? "islanded",
     termMax: options.termMax ?? 96,
     members: names.filter((name) => options.newcomers?.includes(name) !== true).map(enrolmentOf),
-    contracts: CONTRACTS,
+    contracts: contractsOf(options.rules ?? NEWEST_RULES),
     policies: options.policiesFrom?.(firstInterval) ?? [],
   };
   return { body, signature: signMessage(adminKey, genesisSignBytes(body)) };

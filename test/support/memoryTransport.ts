@@ -143,6 +143,7 @@ class MemoryTransport implements Transport {
     readings: { accept: 0, ignore: 0, reject: 0 },
     transactions: { accept: 0, ignore: 0, reject: 0 },
     votes: { accept: 0, ignore: 0, reject: 0 },
+    newer: { accept: 0, ignore: 0, reject: 0 },
   };
   #roster: readonly string[];
   #judge: Judge | null = null;

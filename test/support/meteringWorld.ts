@@ -1,6 +1,7 @@
 /** A metering service on a clock that a test moves, with meters whose registers, failures and slowness it sets. */
 import { decode } from "../../agent/core/codec.ts";
 import type { LedgerContext } from "../../agent/core/ledger/state/context.ts";
+import { NEWEST_RULES } from "../../agent/core/membership/contracts.ts";
 import type { MeterRole } from "../../agent/core/membership/enrolment.ts";
 import { intervalAt } from "../../agent/core/metering/interval.ts";
 import {
@@ -115,6 +116,7 @@ export class MeteringWorld {
         ],
         clock,
         readings: ownReadings({
+          releases: { own: NEWEST_RULES },
           context: this.context,
           self,
           signer,

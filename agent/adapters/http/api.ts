@@ -69,6 +69,7 @@ function serveView(api: Hono, view: AgentView): void {
   serveCall(api, CALLS.frames, (framesHash) => view.frames(framesHash));
   serveCall(api, CALLS.profile, (query) => view.profile(query));
   serveCall(api, CALLS.dso, () => governance.dso());
+  serveCall(api, CALLS.charter, () => governance.charter());
   serveCall(api, CALLS.evidence, () => governance.evidence());
   serveCall(api, CALLS.castBallot, async ({ candidate }) => {
     const message = `there is no voter ${candidate}`;

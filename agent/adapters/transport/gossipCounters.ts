@@ -15,5 +15,5 @@ export type Counters = Record<Channel, Record<"accept" | "ignore" | "reject", nu
 /** @returns nothing judged yet */
 export function zeroCounters(): Counters {
   const zero = () => ({ accept: 0, ignore: 0, reject: 0 });
-  return { readings: zero(), transactions: zero(), votes: zero() };
+  return { readings: zero(), transactions: zero(), votes: zero(), newer: zero() };
 }

@@ -35,7 +35,7 @@ import { parseAddress, parseRoster, rosterMembers } from "./roster.ts";
 import { TransportError } from "./transportError.ts";
 import { Ways } from "./ways.ts";
 
-const CHANNELS: readonly Channel[] = ["readings", "transactions", "votes"];
+const CHANNELS: readonly Channel[] = ["readings", "transactions", "votes", "newer"];
 
 /** What a transport is made of. */
 export type TransportOptions = Pick<NodeSetup, "reception"> & {

@@ -70,7 +70,12 @@ export function limitsOf(gateways: number): Limits {
     // A street grows while its gateways run, and the gater lets no stranger take a place.
     maxConnections: MAX_MEMBERS + SPARE_CONNECTIONS,
     frameBytes,
-    messageBytes: { readings: frameBytes / 4, transactions: frameBytes / 4, votes: (frameBytes / 4) * 3 },
+    messageBytes: {
+      readings: frameBytes / 4,
+      transactions: frameBytes / 4,
+      votes: (frameBytes / 4) * 3,
+      newer: (frameBytes / 4) * 3,
+    },
     streamBufferBytes: 4 * frameBytes,
     maxMessageIds: Math.max(MIN_MESSAGE_IDS, MESSAGE_IDS_PER_GATEWAY * gateways),
     mesh: meshOf(gateways),

@@ -2,9 +2,11 @@
 import { Command } from "commander";
 import type { CliDependencies } from "../dependencies.ts";
 import { genesisCommand } from "./genesis.ts";
-import { deployCommand, issueCommand, regulatorKeyCommand } from "./money.ts";
+import { deployCommand, issueCommand } from "./money.ts";
 import { recoverCommand } from "./recover.ts";
 import { admitCommand, reinstateCommand, rekeyCommand, revokeCommand } from "./roster.ts";
+import { rulesCommand } from "./rules.ts";
+import { successionCommands } from "./succession.ts";
 import { unsealCommand } from "./unseal.ts";
 
 export function adminCommand(dependencies: CliDependencies): Command {
@@ -18,7 +20,8 @@ export function adminCommand(dependencies: CliDependencies): Command {
     reinstateCommand(dependencies),
     deployCommand(dependencies),
     issueCommand(dependencies),
-    regulatorKeyCommand(dependencies),
+    rulesCommand(dependencies),
+    ...successionCommands(dependencies),
     unsealCommand(dependencies),
   ])
     admin.addCommand(command);

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
 import { fromHex } from "../../core/bytes.ts";
 import { gridAdminIdOf } from "../../core/membership/address.ts";
-import { CONTRACTS } from "../../core/membership/contracts.ts";
+import { contractsOf, NEWEST_RULES } from "../../core/membership/contracts.ts";
 import { type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import {
   chainIdOf,
@@ -18,6 +18,7 @@ import {
   readGenesis,
 } from "../../core/membership/genesis.ts";
 import { intervalAt, laterInterval } from "../../core/metering/interval.ts";
+import { PUBLIC_KEY_HEX } from "../../core/signature.ts";
 import { type IntervalIndex, intervalIndex, unixMs } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { CliDependencies } from "../dependencies.ts";
@@ -28,7 +29,6 @@ import { textTable } from "../terminal/text.ts";
 import { judgeEnrolmentFile, readSignedPolicy } from "./givenFiles.ts";
 
 const SEED_BYTES = 32;
-const PUBLIC_KEY_HEX = /^0[23][0-9a-f]{64}$/;
 const MAX_TERM = 1_000_000_000;
 const MAX_TIME_LAPSE = 86_400;
 
@@ -42,6 +42,7 @@ type GenesisFlags = {
   readonly termMax: string;
   readonly firstInterval: string;
   readonly timeLapse: string;
+  readonly rules: string;
   readonly regulator?: string;
   readonly policy?: readonly string[];
   readonly json?: boolean;
@@ -63,6 +64,7 @@ export function genesisCommand(dependencies: CliDependencies): Command {
     .option("--term-max <blocks>", "blocks after which a DSO's term ends", "96")
     .option("--first-interval <number>", "interval that block 1 begins with, or now for the next one", "now")
     .option("--time-lapse <factor>", "metered seconds per second; above 1 for simulated meters only", "1")
+    .option("--rules <edition>", "of the rules; 1 where a gateway runs the first release", `${NEWEST_RULES}`)
     .option("--regulator <hex>", "the Regulator's public key; without it the GridAdmin is the Regulator too")
     .option("--policy <file>", "a policy that the Regulator signed; repeat for each, oldest first", collect)
     .option("--json", "print the result as JSON")
@@ -75,6 +77,7 @@ async function signGenesis(
   dependencies: CliDependencies,
 ): Promise<void> {
   const terms = termsOf(flags);
+  const contracts = contractsOf(wholeNumber("--rules", flags.rules, 1, NEWEST_RULES));
   if (existsSync(flags.out)) throw new CliError("CLI_FILE_EXISTS", { path: flags.out });
   const members = await readEnrolments(paths, flags.microgrid, dependencies);
   const policies = await Promise.all((flags.policy ?? []).map((path) => readSignedPolicy(path)));
@@ -87,7 +90,7 @@ async function signGenesis(
     seed: Uint8Array.from(randomBytes(SEED_BYTES)),
     mode: flags.mode,
     members,
-    contracts: CONTRACTS,
+    contracts,
     policies,
   };
   const genesis: Genesis = { body, signature: await admin.sign(genesisSignBytes(body)) };

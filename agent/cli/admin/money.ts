@@ -1,22 +1,22 @@
-/** `edso admin policy|issue|regulator-key`: the GridAdmin's half of policies, and coins. */
+/** `edso admin policy|issue`: the GridAdmin's half of policies, and coins. */
 
-import { existsSync } from "node:fs";
 import { Command } from "commander";
-import { readGenesisFile } from "../../config/genesisFile.ts";
-import { toHex } from "../../core/bytes.ts";
+import { fromHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
-import { MAX_TRANSACTION_BYTES, type TransactionContent } from "../../core/ledger/state/transaction.ts";
+import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
 import { judgePolicyForm } from "../../core/membership/judgePolicy.ts";
-import { cborSignedPolicy } from "../../core/membership/policy.ts";
+import { cborSignedPolicy, policyHash } from "../../core/membership/policy.ts";
 import { microCoins } from "../../core/units.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
 import { coinsOption } from "../options/values.ts";
-import { writeTransaction } from "../terminal/files.ts";
+import { coinsText } from "../terminal/text.ts";
 import { readSignedPolicy } from "./givenFiles.ts";
-import { type AdminFlags, adminOf, memberOf, withSigning } from "./signing.ts";
+import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
 
 type IssueFlags = AdminFlags & { readonly to: string; readonly coins: string };
+
+const OUTCOME = "`edso policy show` and `edso accounts` tell what came of it";
 
 export function deployCommand(dependencies: CliDependencies): Command {
   return withSigning(new Command("policy"))
@@ -33,18 +33,11 @@ export function issueCommand(dependencies: CliDependencies): Command {
     .action((flags: IssueFlags) => issue(flags, dependencies));
 }
 
-export function regulatorKeyCommand(dependencies: CliDependencies): Command {
-  return new Command("regulator-key")
-    .description("print the Regulator's public key for `edso admin genesis --regulator`")
-    .requiredOption("--keys <dir>", "the Regulator's keys; made when absent")
-    .option("--json", "print the result as JSON")
-    .action((flags: { readonly keys: string; readonly json?: boolean }) => tellKey(flags, dependencies));
-}
-
 async function deploy(path: string, flags: AdminFlags, dependencies: CliDependencies): Promise<void> {
-  const context = await readGenesisFile(flags.genesis, dependencies.verify);
+  const signing = await adminOf(flags, dependencies);
+  const regulatorKey = fromHex(signing.charter.keys.regulator.key);
   const signed = await readSignedPolicy(path);
-  const judged = judgePolicyForm(signed, context.genesis, dependencies.verify);
+  const judged = judgePolicyForm(signed, { ...signing.context.genesis, regulatorKey }, dependencies.verify);
   const bytes = encode(cborSignedPolicy(signed)).length;
   const why =
     judged.kind === "accept"
@@ -53,53 +46,30 @@ async function deploy(path: string, flags: AdminFlags, dependencies: CliDependen
         : `${bytes} bytes do not fit a transaction`
       : `${judged.code} ${judged.detail ?? ""}`.trim();
   if (why !== null) throw new CliError("POLICY_REFUSED", { path, why: `${path}: ${why}` });
-  const { version, from, to } = signed.policy;
-  await signContent({ kind: "policy", signed }, `policy ${version}, ${from} to ${to}`, flags, dependencies);
+  const { version, from, to, floor, cap, fee } = signed.policy;
+  const at = (interval: number) => new Date(interval * signing.context.genesis.intervalMs).toJSON();
+  await signDecision(signing, {
+    content: { kind: "policy", signed },
+    what: `policy ${version}, ${from} to ${to}`,
+    shown: [
+      `policy     ${version}, ${policyHash(signed.policy)}`,
+      `holds      ${at(from)} to ${at(to)}`,
+      `a kWh      ${coinsText(`${floor}`)} to ${coinsText(`${cap}`)} coins, and a fee of ${coinsText(`${fee}`)}`,
+    ],
+    outcome: OUTCOME,
+  });
 }
 
 async function issue(flags: IssueFlags, dependencies: CliDependencies): Promise<void> {
   const amount = coinsOption(flags.coins);
   if (amount === null || amount === 0n)
     throw usageError(`--coins is ${JSON.stringify(flags.coins)}`, "give coins above 0, such as 25 or 0.5");
-  const context = await readGenesisFile(flags.genesis, dependencies.verify);
-  const to = memberOf(context, flags.to);
-  await signContent(
-    { kind: "issue", to, amount: microCoins(amount) },
-    `issue ${flags.coins} coins to ${flags.to}`,
-    flags,
-    dependencies,
-  );
-}
-
-async function signContent(
-  content: TransactionContent,
-  what: string,
-  flags: AdminFlags,
-  dependencies: CliDependencies,
-): Promise<void> {
-  const { terminal } = dependencies;
-  const { context, admin, sequence } = await adminOf(flags, dependencies);
-  await writeTransaction(flags.out, admin, context.roster, sequence, content);
-  const told = { schema: "edso.admin-transaction/1", kind: content.kind, sequence, file: flags.out };
-  if (flags.json === true) return terminal.out(`${JSON.stringify(told)}\n`);
-  terminal.out(`wrote ${flags.out}: ${what}, transaction ${sequence} of the GridAdmin\n`);
-  terminal.out(
-    "next: `edso submit FILE` on any gateway; `edso policy show` and `edso accounts` tell what came of it\n",
-  );
-}
-
-async function tellKey(
-  { keys, json }: { readonly keys: string; readonly json?: boolean },
-  dependencies: CliDependencies,
-): Promise<void> {
-  const { terminal } = dependencies;
-  if (!existsSync(keys)) {
-    await dependencies.createKeys(keys);
-    terminal.error(
-      `edso: made the Regulator's keys in ${keys}; keep them off every gateway, and a copy of them\n`,
-    );
-  }
-  const { publicKey } = await dependencies.loadIdentity(keys);
-  const told = { schema: "edso.regulator-key/1", publicKey: toHex(publicKey) };
-  terminal.out(json === true ? `${JSON.stringify(told)}\n` : `${told.publicKey}\n`);
+  const signing = await adminOf(flags, dependencies);
+  const to = memberOf(signing.charter, flags.to);
+  await signDecision(signing, {
+    content: { kind: "issue", to: to.id, amount: microCoins(amount) },
+    what: `issue ${flags.coins} coins to ${flags.to}`,
+    shown: [`issue      ${coinsText(`${amount}`)} coins`, `to         ${to.shown}`],
+    outcome: OUTCOME,
+  });
 }

@@ -1,16 +1,19 @@
 /** `edso admin admit|revoke|rekey|reinstate`: the GridAdmin signs a change of who takes part. */
 import { Command } from "commander";
-import { readGenesisFile } from "../../config/genesisFile.ts";
 import { maxFaulty } from "../../core/consensus/quorum.ts";
-import type { LedgerContext } from "../../core/ledger/state/context.ts";
-import type { MemberId } from "../../core/membership/address.ts";
-import type { Enrolment } from "../../core/membership/enrolment.ts";
+import { type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import type { RosterChange } from "../../core/membership/rosterDelta.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
-import { writeTransaction } from "../terminal/files.ts";
 import { judgeEnrolmentFile } from "./givenFiles.ts";
-import { type AdminFlags, adminOf, memberOf, withSigning } from "./signing.ts";
+import {
+  type AdminFlags,
+  type AdminSigning,
+  adminOf,
+  memberOf,
+  signDecision,
+  withSigning,
+} from "./signing.ts";
 
 type Flags = AdminFlags & { readonly guest?: boolean };
 
@@ -22,7 +25,7 @@ export function admitCommand(dependencies: CliDependencies): Command {
     .action(async (path: string, flags: Flags) => {
       const enrolled = await readEnrolment(path, dependencies);
       const isVoter = flags.guest !== true;
-      await signChange({ kind: "admit", enrolment: enrolled, isVoter }, flags, dependencies);
+      await signChange({ kind: "admit", enrolment: enrolled, isVoter }, await adminOf(flags, dependencies));
     });
 }
 
@@ -33,8 +36,9 @@ export function rekeyCommand(dependencies: CliDependencies): Command {
     .argument("<enrolment>", "enrolment.cbor with the new key")
     .action(async (name: string, path: string, flags: Flags) => {
       const enrolled = await readEnrolment(path, dependencies);
-      const member = await memberNamed(name, flags, dependencies);
-      await signChange({ kind: "rekey", member, enrolment: enrolled }, flags, dependencies);
+      const signing = await adminOf(flags, dependencies);
+      const member = memberOf(signing.charter, name).id;
+      await signChange({ kind: "rekey", member, enrolment: enrolled }, signing);
     });
 }
 
@@ -43,8 +47,9 @@ export function revokeCommand(dependencies: CliDependencies): Command {
     .description("end a household's part in the street")
     .argument("<member>", "name or address")
     .action(async (name: string, flags: Flags) => {
-      const member = await memberNamed(name, flags, dependencies);
-      await signChange({ kind: "revoke", member }, flags, dependencies);
+      const signing = await adminOf(flags, dependencies);
+      const member = memberOf(signing.charter, name).id;
+      await signChange({ kind: "revoke", member }, signing);
     });
 }
 
@@ -53,37 +58,49 @@ export function reinstateCommand(dependencies: CliDependencies): Command {
     .description("give a guest or a suspended voter its vote")
     .argument("<member>", "name or address")
     .action(async (name: string, flags: Flags) => {
-      const member = await memberNamed(name, flags, dependencies);
-      await signChange({ kind: "reinstate", member }, flags, dependencies);
+      const signing = await adminOf(flags, dependencies);
+      const member = memberOf(signing.charter, name).id;
+      await signChange({ kind: "reinstate", member }, signing);
     });
 }
 
-async function memberNamed(name: string, flags: Flags, { verify }: CliDependencies): Promise<MemberId> {
-  return memberOf(await readGenesisFile(flags.genesis, verify), name);
+async function signChange(change: RosterChange, signing: AdminSigning): Promise<void> {
+  const whom =
+    change.kind === "admit"
+      ? change.isVoter
+        ? "with a vote"
+        : "as a guest"
+      : memberOf(signing.charter, change.member).shown;
+  await signDecision(signing, {
+    content: { kind: "roster", change },
+    what: change.kind,
+    shown: [
+      `${change.kind.padEnd(10)} ${whom}`,
+      ...("enrolment" in change ? enrolmentLines(change.enrolment) : []),
+    ],
+    outcome: "active two blocks after the one that takes it",
+  });
+  if (change.kind === "revoke" && signing.flags.json !== true) warnOfFewer(signing);
 }
 
-async function signChange(change: RosterChange, flags: Flags, dependencies: CliDependencies): Promise<void> {
-  const { terminal } = dependencies;
-  const { context, admin, sequence } = await adminOf(flags, dependencies);
-  await writeTransaction(flags.out, admin, context.roster, sequence, { kind: "roster", change });
-  const told = { schema: "edso.roster-change/1", change: change.kind, sequence, file: flags.out };
-  if (flags.json === true) return terminal.out(`${JSON.stringify(told)}\n`);
-  terminal.out(`wrote ${flags.out}: ${change.kind}, transaction ${sequence} of the GridAdmin\n`);
-  terminal.out("next: `edso submit FILE` on any gateway; active two blocks after the one that takes it\n");
-  warnOfFewer(change, context, terminal);
+function enrolmentLines({ body }: Enrolment): readonly string[] {
+  return [
+    `name       ${body.name}, in the area ${body.area}`,
+    `address    ${enrolledMember(body)}: compare it with what that gateway shows`,
+    `rating     ${body.connectionRatingW} W`,
+    ...body.meters.map(
+      ({ serial, role, fuel }) => `meter      ${serial}, ${role}${fuel === null ? "" : ` (${fuel})`}`,
+    ),
+    ...body.addresses.map((address) => `called at  ${address}`),
+  ];
 }
 
 /** Fewer voters may mean that a liar, or one more of them, is no longer survived. */
-function warnOfFewer(
-  change: RosterChange,
-  { voters }: LedgerContext,
-  terminal: CliDependencies["terminal"],
-): void {
-  if (change.kind !== "revoke") return;
-  const before = voters.voters.length;
-  if (maxFaulty(before - 1) >= maxFaulty(before)) return;
+function warnOfFewer({ charter, terminal }: AdminSigning): void {
+  const before = charter.members.filter(({ isVoter }) => isVoter).length;
+  if (before < 2 || maxFaulty(before - 1) >= maxFaulty(before)) return;
   terminal.error(
-    `edso: warning: counted from the genesis, ${before - 1} voters survive ${maxFaulty(before - 1)} liars, ${before} survive ${maxFaulty(before)}\n`,
+    `edso: warning: counted from ${charter.source}, ${before - 1} voters survive ${maxFaulty(before - 1)} liars, ${before} survive ${maxFaulty(before)}\n`,
   );
 }
 

@@ -1,69 +1,91 @@
-/** What every transaction of the GridAdmin is signed with: its keys, the chain, and the number that is due. */
+/** How every transaction of the GridAdmin comes to be: shown first, then signed and written to a file. */
 import type { Command } from "commander";
-import { readGenesisFile } from "../../config/genesisFile.ts";
-import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { Charter } from "../../config/charterFile.ts";
+import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
 import { isMemberId, type MemberId } from "../../core/membership/address.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { wholeNumber } from "../options/values.ts";
+import { usageError } from "../failures/cliError.ts";
+import { inert } from "../failures/inert.ts";
+import { forStreet, keysIn, type Signing, type SigningFlags, signingOf } from "../options/authority.ts";
+import { writeTransaction } from "../terminal/files.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 
 /** Options of every command that signs as the GridAdmin. */
-export type AdminFlags = {
-  readonly genesis: string;
-  readonly adminKeys: string;
-  readonly sequence: string;
-  readonly out: string;
-  readonly json?: boolean;
+export type AdminFlags = SigningFlags & { readonly adminKeys: string };
+
+/** The GridAdmin, ready to sign. */
+export type AdminSigning = Signing & {
+  readonly admin: Identity;
+  readonly flags: AdminFlags;
+  readonly terminal: Terminal;
 };
 
-export function withSigning(command: Command): Command {
-  return command
-    .requiredOption("--genesis <file>", "genesis of the street")
-    .requiredOption("--admin-keys <dir>", "the GridAdmin's keys")
-    .requiredOption("--sequence <n>", "number of this transaction: `edso dso` on any gateway tells the next")
-    .requiredOption("--out <file>", "transaction to write, for `edso submit` on any gateway")
-    .option("--json", "print the result as JSON");
-}
+/** A transaction, and the words for it. */
+export type Decision = {
+  readonly content: TransactionContent;
+  /** In a few words. */
+  readonly what: string;
+  /** All that the GridAdmin is to compare, a line each. */
+  readonly shown: readonly string[];
+  /** What follows `edso submit`. */
+  readonly outcome: string;
+};
 
-/**
- * @param flags of the command
- * @returns the chain, the GridAdmin's keys and the sequence of its transaction
- * @throws CliError `ADMIN_KEYS_OTHER`, `CLI_USAGE`; whatever reading genesis and keys throws
- */
-export async function adminOf(
-  flags: AdminFlags,
-  dependencies: CliDependencies,
-): Promise<{ readonly context: LedgerContext; readonly admin: Identity; readonly sequence: number }> {
-  const sequence = wholeNumber("--sequence", flags.sequence, 1, Number.MAX_SAFE_INTEGER);
-  const context = await readGenesisFile(flags.genesis, dependencies.verify);
-  const admin = await dependencies.loadIdentity(flags.adminKeys);
-  if (!isKeyOf(context, admin.publicKey)) {
-    throw new CliError("ADMIN_KEYS_OTHER", {
-      why: `the keys in ${flags.adminKeys} are not those that signed ${flags.genesis}`,
-    });
-  }
-  return { context, admin, sequence };
-}
-
-/**
- * A member that was admitted after the genesis has no name in it: then its address is asked for.
- *
- * @param context of the genesis
- * @param text name or address
- * @returns the member
- * @throws CliError `CLI_USAGE`
- */
-export function memberOf({ roster }: LedgerContext, text: string): MemberId {
-  if (isMemberId(text)) return text;
-  const found = roster.members.find(({ name }) => name === text);
-  if (found !== undefined) return found.id;
-  throw usageError(
-    `no member of the genesis is called ${text}`,
-    "who was admitted later is named by its address: `edso status` on its gateway shows it",
+export function withSigning(command: Command, keys = "the GridAdmin's keys"): Command {
+  return forStreet(
+    command.requiredOption("--admin-keys <dir>", keys),
+    "transaction to write, for `edso submit` on any gateway",
   );
 }
 
-function isKeyOf({ genesis }: LedgerContext, publicKey: Uint8Array): boolean {
-  return Buffer.from(genesis.gridAdminKey).equals(publicKey);
+/** @throws as {@link signingOf} and {@link keysIn} */
+export async function adminOf(
+  flags: AdminFlags,
+  dependencies: CliDependencies,
+  as: "key" | "successor" = "key",
+): Promise<AdminSigning> {
+  const signing = await signingOf(flags, dependencies);
+  const admin = await keysIn(flags.adminKeys, { ...signing, authority: "grid-admin", as }, dependencies);
+  return { ...signing, admin, flags, terminal: dependencies.terminal };
+}
+
+/** @throws CliError `CLI_FILE_EXISTS`, `CLI_FILE_UNWRITABLE` */
+export async function signDecision(
+  { context, admin, sequence, flags, terminal }: AdminSigning,
+  { content, what, shown, outcome }: Decision,
+): Promise<void> {
+  if (flags.json !== true)
+    terminal.out(
+      `signing for ${context.genesis.microgridId}:\n${shown.map((line) => `  ${inert(line)}\n`).join("")}`,
+    );
+  await writeTransaction(flags.out, admin, context.roster, sequence, content);
+  const kind =
+    content.kind === "roster"
+      ? { schema: "edso.roster-change/1", change: content.change.kind }
+      : { schema: "edso.admin-transaction/1", kind: content.kind };
+  if (flags.json === true)
+    return terminal.out(`${JSON.stringify({ ...kind, sequence, file: flags.out, shown })}\n`);
+  terminal.out(`wrote ${flags.out}: ${what}, transaction ${sequence} of the GridAdmin\n`);
+  terminal.out(`next: \`edso submit FILE\` on any gateway; ${outcome}\n`);
+}
+
+/**
+ * @param charter of the street
+ * @param text name or address
+ * @returns the member, and how it is shown
+ * @throws CliError `CLI_USAGE`
+ */
+export function memberOf(
+  { members, source }: Charter,
+  text: string,
+): { readonly id: MemberId; readonly shown: string } {
+  const found = members.find(({ name, address }) => name === text || address === text);
+  if (found !== undefined)
+    return { id: found.address, shown: `${found.address}, ${found.name} by ${source}` };
+  if (isMemberId(text)) return { id: text, shown: `${text}, no member by ${source}` };
+  throw usageError(
+    `no member of ${source} is called ${text}`,
+    "who was admitted later is named by its address, or with --charter: `edso charter` on any gateway shows all",
+  );
 }

@@ -5,9 +5,11 @@ import { AgentError } from "../../core/errors.ts";
 export type CliErrorCode =
   /** An option or argument is not what the command takes. */
   | "CLI_USAGE"
-  /** A file that would be overwritten. */
   | "ADMIN_KEYS_OTHER"
+  | "REGULATOR_KEYS_OTHER"
+  | "DEED_REFUSED"
   | "TRANSACTION_REFUSED"
+  /** A file that would be overwritten. */
   | "CLI_FILE_EXISTS"
   | "CLI_FILE_MISSING"
   | "CLI_FILE_UNREADABLE"

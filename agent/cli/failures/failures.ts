@@ -4,7 +4,9 @@ import { type ErrorDetail, isAgentError } from "../../core/errors.ts";
 import { BACKUP_FAILURES } from "./backupFailures.ts";
 import { FOUNDING_FAILURES } from "./foundingFailures.ts";
 import { CHECK_DISK, type FailureText, GATEWAY_FAILURES } from "./gatewayFailures.ts";
+import { inert } from "./inert.ts";
 import { STREET_FAILURES } from "./streetFailures.ts";
+import { AFTER_REFUSAL } from "./submitFailures.ts";
 
 /** A failure, told. */
 export type Explanation = {
@@ -74,7 +76,7 @@ export function explain(error: unknown): Explanation {
     code,
     what: subject,
     why: whyOf(error, facts),
-    next: typeof fix === "string" ? fix : known.next,
+    next: typeof fix === "string" ? fix : (AFTER_REFUSAL[String(detail.apiCode)] ?? known.next),
     exit: exitOf(detail, known),
     detail,
     faults: error instanceof ConfigError ? error.faults : [],
@@ -83,9 +85,15 @@ export function explain(error: unknown): Explanation {
 
 export function explanationText(told: Explanation): string {
   const faults = told.faults
-    .map((fault) => `  ${faultText(fault, String(told.detail.path ?? ""))}\n`)
+    .map(
+      (fault) =>
+        `  ${faultText(fault, String(told.detail.path ?? ""))
+          .split("\n")
+          .map(inert)
+          .join("\n")}\n`,
+    )
     .join("");
-  return `edso: ${told.what}\n${faults}  why:  ${told.why}\n  next: ${told.next}\n  code: ${told.code}\n`;
+  return `edso: ${inert(told.what)}\n${faults}  why:  ${inert(told.why)}\n  next: ${inert(told.next)}\n  code: ${told.code}\n`;
 }
 
 export function explanationJson(told: Explanation): string {

@@ -1,6 +1,8 @@
 /** What is told of a failure of what the street has in common: genesis, members, ledger, policies, recovery. */
 import { CHECK_DISK, type FailureText, QUARANTINE } from "./gatewayFailures.ts";
 
+const AS_SUCCESSOR = "a successor adds --charter, with what `edso charter --json` prints on a gateway";
+
 /** By code, or by area where all codes of it are alike. */
 export const STREET_FAILURES: Readonly<Record<string, FailureText>> = {
   LEDGER_ABSENT: {
@@ -81,7 +83,22 @@ export const STREET_FAILURES: Readonly<Record<string, FailureText>> = {
   ADMIN_KEYS_OTHER: {
     exit: 77,
     what: "these are not the keys of this street's GridAdmin",
-    next: "name the keys that signed the genesis",
+    next: `name the keys that signed the genesis; ${AS_SUCCESSOR}`,
+  },
+  REGULATOR_KEYS_OTHER: {
+    exit: 77,
+    what: "these are not the keys of this street's Regulator",
+    next: `name the keys that the genesis has for it; ${AS_SUCCESSOR}`,
+  },
+  CHARTER_REFUSED: {
+    exit: 65,
+    what: "this is no charter of this street",
+    next: "make one on any of its gateways: edso charter --json > charter.json",
+  },
+  DEED_REFUSED: {
+    exit: 65,
+    what: "this deed cannot be brought to the street",
+    next: "have it signed anew, by `edso regulator successor` or `take-over` with the --sequence that is due",
   },
   MEMBER_UNKNOWN: {
     exit: 66,

@@ -7,6 +7,7 @@ import { type AskFlags, agentOf, asking } from "../options/gatewayOption.ts";
 import { print } from "../terminal/answer.ts";
 import { paint } from "../terminal/terminal.ts";
 import { textTable } from "../terminal/text.ts";
+import { rulesLines } from "./charter.ts";
 
 const RIGHT = ["left", "left", "right", "right", "right", "left"] as const;
 
@@ -29,6 +30,7 @@ export function statusText(status: StatusView, hasColour: boolean): string {
     `  microgrid    ${microgrid.id}, ${microgrid.mode}, chain ${microgrid.chainId}`,
     ...epochLines(status, hasColour),
     ...participationLines(status, hasColour),
+    ...(status.rules === undefined ? [] : rulesLines(status.rules, hasColour)),
     ...officeLines(status),
     `  ledger       height ${ledger.height}, head ${ledger.head}, ${last}`,
     ...(ledger.base === 0

@@ -189,6 +189,9 @@ function policyText(policy: PolicyView, view: PoliciesView): string {
     `  supplier ${policy.supplierFuel}`,
     `  mix      ${policy.mixTarget.map(({ fuel, permille }) => `${fuel} ${permille / 10} %`).join(", ") || "no target"}`,
     `  carbon   ${coinsText(policy.carbon.rate)} a kg; ${policy.carbon.grams.map(({ fuel, gramsPerKwh }) => `${fuel} ${gramsPerKwh} g/kWh`).join(", ") || "no fuel counted"}`,
+    ...(policy.keepDays === undefined
+      ? []
+      : [`  ledger   whole blocks are kept for ${policy.keepDays} days`]),
     ...policy.connectionRatings.map(({ member, ratingW }) => `  rating   ${member} ${ratingW} W`),
     ...textTable(columns, rows, ["right", "left", "right", "right", "right"]).map((line) => `  ${line}`),
     "",

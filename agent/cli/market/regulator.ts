@@ -17,6 +17,7 @@ import { firstState } from "../ledger/verify.ts";
 import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { intervalOption } from "../options/values.ts";
 import { csvText, textTable } from "../terminal/text.ts";
+import { deedCommands } from "./regulatorDeeds.ts";
 
 type Flags = GatewayFlags & {
   readonly blocks?: string;
@@ -79,7 +80,9 @@ const ENERGIES = [
 ] as const;
 
 export function regulatorCommand(dependencies: CliDependencies): Command {
-  const regulator = new Command("regulator").description("what the Regulator of a street looks at");
+  const regulator = new Command("regulator").description(
+    "what the Regulator of a street looks at, and who follows it",
+  );
   withGateway(regulator.command("report"))
     .description("print the street's mix, curtailments, feed-in and base load, interval by interval")
     .option(
@@ -92,6 +95,7 @@ export function regulatorCommand(dependencies: CliDependencies): Command {
     .addOption(new Option("--csv", "print the intervals as CSV, with units in the header").conflicts("json"))
     .option("--json", "print it as JSON")
     .action((flags: Flags) => report(flags, dependencies));
+  for (const command of deedCommands(dependencies)) regulator.addCommand(command);
   return regulator;
 }
 

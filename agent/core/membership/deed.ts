@@ -4,7 +4,7 @@
  *
  * @source docs/rules.md, "Successors"
  */
-import { bytes, type Cbor, count, encode, list, tuple } from "../codec.ts";
+import { bytes, type Cbor, count, encode, list, oneOf, tuple } from "../codec.ts";
 import { type Hash, hashOf } from "../hash.ts";
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, signBytes, type Verify } from "../signature.ts";
 
@@ -27,6 +27,9 @@ export type Deed = {
 
 /** What a deed is for. */
 export type DeedPurpose = { readonly authority: Authority; readonly step: SuccessionStep };
+
+/** A deed with what it is for. */
+export type SignedStep = DeedPurpose & { readonly deed: Deed };
 
 /** Successors of one key of the genesis: a new one every year, for longer than a gateway lasts. */
 export const MAX_SUCCESSORS = 64;
@@ -78,3 +81,14 @@ export function deedDecoder(value: unknown): Deed {
 
 /** Decoder of deeds, each by the successor of the one before. */
 export const lineDecoder = list(deedDecoder, MAX_SUCCESSORS);
+
+/** @param signed a step @returns its place in a transaction, and in a file */
+export function cborStep({ authority, step, deed }: SignedStep): Cbor {
+  return [authority, step, cborDeed(deed)];
+}
+
+/** Decoder of {@link cborStep}. */
+export function signedStep(value: unknown): SignedStep {
+  const [authority, step, deed] = tuple(oneOf(AUTHORITIES), oneOf(SUCCESSION_STEPS), deedDecoder)(value);
+  return { authority, step, deed };
+}

@@ -12,14 +12,17 @@ import {
   type DecodeRefusal,
   decode,
   encode,
+  grownTuple,
   list,
   nullable,
   oneOf,
   tuple,
+  withAdded,
 } from "../codec.ts";
 import { MAX_CERTIFICATE_BYTES, roundDecoder } from "../consensus/certificateCodec.ts";
 import { MAX_BODY_BYTES } from "../consensus/messageCodec.ts";
 import type { Hash } from "../hash.ts";
+import { editionDecoder } from "../membership/contracts.ts";
 import { type Height, height, type Round, type UnixMs, unixMs } from "../units.ts";
 import { accept, reject, type Verdict } from "../verdict.ts";
 import { CHAIN_MARK_BYTES, chainMark } from "./chainMark.ts";
@@ -46,6 +49,8 @@ export type SyncAnswer = {
   readonly transactions: readonly Uint8Array[];
   /** Gossip messages of the readings' channel. */
   readonly readings: readonly Uint8Array[];
+  /** The edition that the asker lacks for its next block; only for one that said what it knows. A hint. */
+  readonly needs?: number;
 };
 
 /** Codes an answer is refused with. */
@@ -70,7 +75,7 @@ const MAX_ENTRY_BYTES = MAX_BODY_BYTES + MAX_CERTIFICATE_BYTES;
 
 /** @param answer to send @param chainId of the microgrid @returns its bytes */
 export function encodeSyncAnswer(answer: SyncAnswer, chainId: Hash): Uint8Array {
-  return encode([
+  const fields = [
     VERSION,
     chainMark(chainId),
     answer.head,
@@ -82,7 +87,8 @@ export function encodeSyncAnswer(answer: SyncAnswer, chainId: Hash): Uint8Array 
     answer.votes,
     answer.transactions,
     answer.readings,
-  ]);
+  ];
+  return encode(withAdded(fields, answer.needs ?? null));
 }
 
 /**
@@ -100,7 +106,8 @@ export function readSyncAnswer(
 ): Verdict<SyncAnswer, SyncAnswerRefusal> {
   const decoded = decode(received, answerDecoder, maxBytes);
   if (decoded.kind !== "accept") return decoded;
-  const [, mark, head, round, lowest, nowMs, blocks, bodies, votes, transactions, readings] = decoded.value;
+  const [, mark, head, round, lowest, nowMs, blocks, bodies, votes, transactions, readings, needs] =
+    decoded.value;
   if (!equalBytes(mark, chainMark(chainId))) return reject("WRONG_MICROGRID");
   return accept({
     head: height(head),
@@ -112,11 +119,13 @@ export function readSyncAnswer(
     votes,
     transactions,
     readings,
+    ...(needs === null ? {} : { needs }),
   });
 }
 
 const entry = bytes(0, MAX_ENTRY_BYTES);
-const answerDecoder = tuple(
+const answerDecoder = grownTuple(
+  11,
   oneOf([VERSION]),
   bytes(CHAIN_MARK_BYTES),
   count(),
@@ -128,4 +137,5 @@ const answerDecoder = tuple(
   list(entry, MAX_ANSWERED.votes),
   list(entry, MAX_ANSWERED.transactions),
   list(entry, MAX_ANSWERED.readings),
+  nullable(editionDecoder),
 );

@@ -4,7 +4,7 @@
  *
  * @source docs/sync.md, "What gossip lost"
  */
-import { equalBytes } from "../bytes.ts";
+import { equalBytes, fromHex, toHex } from "../bytes.ts";
 import {
   bytes,
   type Cbor,
@@ -51,6 +51,8 @@ export type SyncSummary = {
   readonly readings: readonly ReadingsHeld[];
   readonly late: readonly LateHeld[];
   readonly transactions: TransactionsHeld;
+  /** The newest edition of the rules that it reads; absent for the first release. */
+  readonly knows?: number;
 };
 
 /** Codes a request is refused with. */
@@ -64,6 +66,12 @@ export const MAX_INTERVALS_TOLD = 98;
 export const MAX_SYNC_REQUEST_BYTES = 16_384;
 
 const VERSION = 1;
+
+/**
+ * `knows` travels as the last of the bodies, a hash of zeros that ends with it: the first release refuses a field more,
+ * and takes this for a block that it has not got.
+ */
+const KNOWS_PREFIX = "00".repeat(31);
 /** Fields that say where the asker stands, and those that say what it holds. */
 const PLACE_FIELDS = 6;
 const HELD_FIELDS = 6;
@@ -80,7 +88,7 @@ export function encodeSyncRequest(summary: SyncSummary, roster: Roster): Uint8Ar
     summary.round,
     summary.nextInterval,
     summary.votes.slice(-MAX_ROUNDS_TOLD).map((held) => cborVotesHeld(held, roster)),
-    summary.bodies.slice(-MAX_BODIES_NAMED).map(cborHash),
+    [...summary.bodies.map(cborHash), ...knowsAsBody(summary)].slice(-MAX_BODIES_NAMED),
     summary.wanted.slice(-MAX_BODIES_NAMED).map(cborHash),
     readings.map(({ interval, members: of }): Cbor => [interval, cborPlaces(of, members)]),
     cborTransactionsHeld(summary.transactions, roster),
@@ -107,6 +115,17 @@ export function readSyncRequest(
   const { mark, epoch, summary } = decoded.value;
   if (!equalBytes(mark, chainMark(roster.chainId))) return reject("WRONG_MICROGRID");
   return epoch === roster.epoch ? accept(summary) : ignore("WRONG_EPOCH", `${epoch}`);
+}
+
+function knowsAsBody({ knows }: SyncSummary): readonly Uint8Array[] {
+  return knows === undefined ? [] : [Uint8Array.of(...fromHex(KNOWS_PREFIX), knows)];
+}
+
+function knowsAmong(bodies: unknown): Pick<SyncSummary, "knows"> {
+  const last: unknown = Array.isArray(bodies) ? bodies.at(-1) : null;
+  const knows =
+    last instanceof Uint8Array && toHex(last.subarray(0, -1)) === KNOWS_PREFIX ? last.at(-1) : undefined;
+  return knows === undefined ? {} : { knows };
 }
 
 function cborVotesHeld({ round, voters }: VotesHeld, { members }: Roster): Cbor {
@@ -139,7 +158,7 @@ function requestDecoder(roster: Roster, ownHead: Height) {
     const [, mark, epoch, head, round, nextInterval] = placeDecoder(value.slice(0, PLACE_FIELDS));
     const place = { head: height(head), round, nextInterval: intervalIndex(nextInterval) };
     const held = head === ownHead ? heldDecoder(value.slice(PLACE_FIELDS), place.nextInterval) : NOTHING_HELD;
-    return { mark, epoch, summary: { ...place, ...held } };
+    return { mark, epoch, summary: { ...place, ...held, ...knowsAmong(value[PLACE_FIELDS + 1]) } };
   };
 }
 
@@ -162,7 +181,7 @@ function heldDecoderOf(roster: Roster): (value: unknown, nextInterval: IntervalI
         round: of,
         voters: { "round-change": roundChanges, proposal: proposals, prepare: prepares, commit: commits },
       })),
-      bodies,
+      bodies: bodies.filter((body) => !body.startsWith(KNOWS_PREFIX)),
       wanted,
       readings: readings.map(([interval, of]) => ({ interval: intervalIndex(interval), members: of })),
       transactions,

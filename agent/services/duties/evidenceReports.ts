@@ -59,7 +59,7 @@ export class EvidenceReports {
     for (const [key, waiting] of this.#waiting) {
       const judged = judgeEvidence(ledger.next, ledger.state, waiting.evidence);
       if (judged.kind !== "accept") {
-        this.#waiting.delete(key);
+        if (judged.code !== "EVIDENCE_AHEAD") this.#waiting.delete(key);
         continue;
       }
       waiting.blocksLeft -= 1;

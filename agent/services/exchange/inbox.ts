@@ -4,7 +4,8 @@
  */
 import { type Message, type Proposal, senderOf } from "../../core/consensus/message.ts";
 import { type VerifyRefusal, verifyMessage } from "../../core/consensus/verifyMessage.ts";
-import { blockHash, readBlock } from "../../core/ledger/blocks/block.ts";
+import { blockHash } from "../../core/ledger/blocks/block.ts";
+import { readKnownBlock } from "../../core/ledger/blocks/blockNeeds.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
 import type { BlockRefusal } from "../../core/ledger/blocks/judgeBlock.ts";
 import { judgeForSettlement } from "../../core/ledger/settlement/judgeForSettlement.ts";
@@ -22,10 +23,12 @@ import { judgeReading, type ReadingRefusal } from "../../core/metering/validate.
 import { type Height, unixMs } from "../../core/units.ts";
 import { accept, ignore, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import { readWire, type WireRefusal } from "../../core/wire/envelope.ts";
+import { readNewer } from "../../core/wire/newer.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Channel, Received } from "../../ports/transport.ts";
 import type { Refusals } from "../base/refusals.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { Releases } from "../ledger/releases.ts";
 import type { OwnReadingsHeard } from "../metering/ownReadingsHeard.ts";
 import type { PoolRefusal } from "../pools/pooled.ts";
 import type { ReadingPool } from "../pools/readingPool.ts";
@@ -51,6 +54,7 @@ export type InboxRefusal =
 export type InboxModules = {
   readonly context: LedgerContext;
   readonly ledger: LedgerService;
+  readonly releases: Pick<Releases, "own">;
   readonly readingPool: ReadingPool;
   readonly transactionPool: TransactionPool;
   readonly clock: Clock;
@@ -78,6 +82,7 @@ const NOTED_AS = {
   readings: "reading",
   transactions: "transaction",
   votes: "vote",
+  newer: "vote",
 } as const satisfies Record<Channel, string>;
 
 /** @param modules of the agent @returns the judge that the transport asks about each message */
@@ -92,7 +97,11 @@ export function inbox(modules: InboxModules): (received: Received) => Verdict<un
 }
 
 function judgeReceived(modules: InboxModules, received: Received): Verdict<unknown, InboxRefusal> {
-  const { context, ledger } = modules;
+  const { context, ledger, releases } = modules;
+  if (received.channel === "newer") {
+    const wrapped = readNewer(received.bytes, releases.own);
+    return wrapped.kind === "accept" ? judgeReceived(modules, { ...received, ...wrapped.value }) : wrapped;
+  }
   // [IGNORE] said in an epoch that this gateway's chain has not come to; its blocks are fetched first
   if (ledger.state.height < baseHeight(newestEpoch(context))) {
     modules.onFarVote();
@@ -149,14 +158,7 @@ function judgeReceivedReading(
   return readingPool.add(signed);
 }
 
-/**
- * Judges a transaction and keeps it for a block, wherever it comes from.
- *
- * @param modules ledger and pool
- * @param signed as decoded
- * @returns the transaction, or why it does not wait for a block
- */
-export function takeTransaction(
+function takeTransaction(
   { context, ledger, transactionPool }: Pick<InboxModules, "context" | "ledger" | "transactionPool">,
   signed: SignedTransaction,
 ): Verdict<SignedTransaction, TransactionRefusal | TransactionPoolRefusal> {
@@ -180,7 +182,7 @@ function judgeVote(modules: InboxModules, message: Message): Verdict<Message, In
   if (isForeign) modules.onForeign(message);
   if (isFar) return farVote(modules, message.height);
   if (message.kind === "proposal") {
-    const bound = judgeBinding(message);
+    const bound = judgeBinding(message, modules.releases.own);
     if (bound.kind !== "accept") return bound;
   }
   modules.presence?.note(senderOf(message), modules.clock.nowMs());
@@ -200,9 +202,9 @@ function farVote({ onFarVote }: InboxModules, height: Height): Refusal<"VOTE_TOO
 }
 
 /** [REJECT] the signature covers the block hash only; the body must be the one that hashes to it. */
-function judgeBinding(proposal: Proposal): Verdict<Proposal, InboxRefusal> {
+function judgeBinding(proposal: Proposal, knows: number): Verdict<Proposal, InboxRefusal> {
   if (proposal.body === null) return accept(proposal);
-  const read = readBlock(proposal.body);
+  const read = readKnownBlock(proposal.body, knows);
   if (read.kind !== "accept") return read;
   const isProposed = blockHash(read.value.header) === proposal.blockHash && isBound(read.value);
   return isProposed ? accept(proposal) : reject("PROPOSAL_BODY_OTHER", proposal.proposer);

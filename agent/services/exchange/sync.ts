@@ -1,17 +1,9 @@
-/**
- * Pull for certainty: every few seconds, and at once when something seems missing, this gateway tells another what it
- * holds and takes what it lacks. So no vote, proposal, reading or block is lost for good, whatever gossip loses.
- *
- * @source docs/sync.md, "What gossip lost"
- */
-import { votesHeld } from "../../core/consensus/missingVotes.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { SNAPSHOT_EVERY } from "../../core/ledger/chain/snapshotPlan.ts";
 import { type Height, height as heightOf, type IntervalIndex } from "../../core/units.ts";
 import { type Refusal, reject } from "../../core/verdict.ts";
 import { readSyncAnswer } from "../../core/wire/syncAnswer.ts";
-import { encodeSyncRequest, type SyncSummary } from "../../core/wire/syncRequest.ts";
-import { transactionsHeld } from "../../core/wire/transactionsHeld.ts";
+import { encodeSyncRequest } from "../../core/wire/syncRequest.ts";
 import type { Cancel } from "../../ports/clock.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -23,10 +15,11 @@ import type { RoundTrips } from "../consensus/roundTrips.ts";
 import type { ReadingPool } from "../pools/readingPool.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
 import type { CatchUpReport } from "./catchUpReport.ts";
+import { ownSummary } from "./ownSummary.ts";
 import { peerIdsOf, silentMembers } from "./silentMembers.ts";
 import { fetchSnapshot } from "./snapshotFetch.ts";
 import { syncHandler } from "./syncHandler.ts";
-import { adoptSnapshot, type IntakeModules, takeAnswer } from "./syncIntake.ts";
+import { adoptSnapshot, type IntakeModules, isBeyond, takeAnswer } from "./syncIntake.ts";
 import { jitteredMs, pauseMs } from "./syncPause.ts";
 import type { SyncPeers } from "./syncPeers.ts";
 
@@ -57,6 +50,8 @@ const REQUEST_TIMEOUT_MS = 10_000;
 /** How long a gateway is not asked that gave no answer, and one that gave a wrong one. */
 const AVOID_SILENT_MS = 5_000;
 const AVOID_WRONG_MS = 60_000;
+/** Between two exchanges while the blocks that are missing cannot be read here. */
+const OUTDATED_PAUSE_MS = 30_000;
 
 /**
  * Blocks that are fetched and recomputed one by one before a snapshot takes their place: more than a month of quarters
@@ -103,6 +98,7 @@ export class SyncService {
 
   /** Something seems missing: asks as soon as it may. */
   kick(): void {
+    if (!this.#modules.releases.canFollow) return;
     this.#isKicked = true;
     if (!this.#isBusy) this.#wakeIn(0);
   }
@@ -153,6 +149,7 @@ export class SyncService {
   /** @returns until the next exchange, in ms */
   async #turnTo(peerId: string, connected: readonly string[]): Promise<number> {
     const { ledger, blocksBeforeSnapshot = BLOCKS_BEFORE_SNAPSHOT } = this.#modules;
+    if (!this.#modules.releases.canFollow) return this.#exchangeWith(peerId);
     const { height } = ledger.state;
     // A snapshot is up to SNAPSHOT_EVERY blocks old, and must still be worth more than the blocks it leaves out.
     const far = height + blocksBeforeSnapshot + SNAPSHOT_EVERY;
@@ -194,7 +191,7 @@ export class SyncService {
   async #exchangeWith(peerId: string): Promise<number> {
     const { context, ledger, consensus, transport } = this.#modules;
     const claimed = this.#peers.claimed(peerId) ?? 0;
-    const asked = this.#summary();
+    const asked = ownSummary(this.#modules);
     const received = await this.#ask(peerId, encodeSyncRequest(asked, ledger.spokenRoster));
     if (received === null || this.#isStopped) return 0;
     const read = readSyncAnswer(received, context.roster.chainId, transport.maxAnswerBytes);
@@ -207,6 +204,7 @@ export class SyncService {
     const intake = await takeAnswer(this.#modules, asked, read.value, peerId);
     this.#report.noteBlocks(this.#nameOf(peerId), intake.blocks, before);
     if (intake.refusal !== null) return this.#refuse(peerId, intake.refusal);
+    if (isBeyond(read.value, asked)) return this.#outgrown(peerId, read.value.needs);
     this.#report.refresh();
     if (this.#peers.aheadBy(ledger.state.height) > 0) return 0;
     return consensus.instance.bodiesWanted.size > 0 ? RETRY_MS : pauseMs(this.#modules);
@@ -254,21 +252,16 @@ export class SyncService {
     if (!this.#isBusy) this.#wakeIn(this.#awaited().inMs);
   }
 
-  #summary(): SyncSummary {
-    const { ledger, consensus, readingPool, transactionPool } = this.#modules;
-    const { instance } = consensus;
-    const { height: head, nextInterval } = ledger.state;
-    return {
-      head,
-      round: instance.round,
-      nextInterval,
-      votes: votesHeld(instance),
-      bodies: [...instance.bodies.keys()],
-      wanted: [...instance.bodiesWanted],
-      readings: readingPool.held(),
-      transactions: transactionsHeld(transactionPool.held()),
-      late: readingPool.heldLate(),
-    };
+  /** Until the own ledger says so too, it is one gateway's word: others are asked. @returns until the next exchange, in ms */
+  #outgrown(peerId: string, needs: number): number {
+    const { releases, refusals } = this.#modules;
+    releases.hint(peerId, needs);
+    if (releases.canFollow) {
+      refusals.note("RULES_UNKNOWN", "sync", this.#nameOf(peerId));
+      this.#peers.avoid(peerId, OUTDATED_PAUSE_MS);
+    }
+    this.#report.refresh();
+    return releases.canFollow ? 0 : OUTDATED_PAUSE_MS;
   }
 
   #refuse(peerId: string, { code, detail }: Refusal): number {

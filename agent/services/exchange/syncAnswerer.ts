@@ -1,8 +1,11 @@
 /** What this gateway gives another that tells what it holds: blocks when that one is behind, else votes and readings. */
 import type { InstanceState } from "../../core/consensus/instanceState.ts";
 import { missingVotes } from "../../core/consensus/missingVotes.ts";
+import { bytesNeed, voteNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { transactionNeeds } from "../../core/ledger/state/transaction.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import { isSpanning } from "../../core/metering/validate.ts";
 import { type Height, height as heightOf } from "../../core/units.ts";
@@ -58,16 +61,32 @@ export async function answerSummary(
   const answer = { head: ledger.state.height, round: instance.round, lowest };
   const nothing = { blocks: [], bodies: [], votes: [], transactions: [], readings: [] };
   if (summary.head < answer.head)
-    return { ...answer, ...nothing, blocks: await blocksAbove(sources, summary.head, budget) };
+    return { ...answer, ...nothing, ...(await forOneBehind(sources, summary, budget)) };
   const isSameHeight = instance.config.height === summary.head + 1;
   const level = isSameHeight ? levelWith(sources, instance, summary, budget) : {};
   return { ...answer, ...nothing, ...level, readings: readingsFor(sources, summary, budget) };
+}
+
+/** Blocks, up to the first that the asker cannot read. */
+async function forOneBehind(
+  sources: AnswerSources,
+  summary: SyncSummary,
+  budget: Budget,
+): Promise<Partial<SyncAnswer>> {
+  const { store } = sources;
+  const knows = summary.knows ?? FIRST_RELEASE;
+  const isRead = (block: Uint8Array) => store.rules <= knows || bytesNeed(block) <= knows;
+  const blocks = await blocksAbove(sources, summary.head, budget, isRead);
+  if (blocks.length > 0 || store.rules <= knows) return { blocks };
+  // The first release blames whoever is ahead and gives nothing, unless it says that it has not got the block.
+  return summary.knows === undefined ? { lowest: heightOf(summary.head + 2) } : { needs: store.rules };
 }
 
 async function blocksAbove(
   { ledger, store }: AnswerSources,
   head: Height,
   budget: Budget,
+  isRead: (block: Uint8Array) => boolean,
 ): Promise<readonly CertifiedBlock[]> {
   const blocks: CertifiedBlock[] = [];
   // What lies below the chain's beginning is no part of it, though it may be stored.
@@ -75,7 +94,7 @@ async function blocksAbove(
   const last = Math.min(ledger.state.height, head + MAX_ANSWERED.blocks);
   for (let at = head + 1; at <= last; at += 1) {
     const stored = await store.block(heightOf(at));
-    if (stored === null) break;
+    if (stored === null || !isRead(stored.block)) break;
     const { block, certificate } = stored;
     if (!budget(block.length + certificate.length + 2 * ENTRY_FRAME_BYTES)) break;
     blocks.push({ block, certificate });
@@ -97,6 +116,7 @@ function levelWith(
 function transactionsFor({ context, transactionPool }: AnswerSources, summary: SyncSummary, budget: Budget) {
   const missing = transactionPool
     .held()
+    .filter((signed) => transactionNeeds(signed) <= (summary.knows ?? FIRST_RELEASE))
     .filter(
       ({ transaction: { signer, sequence } }) =>
         summary.transactions.get(signer)?.includes(sequence) !== true,
@@ -116,10 +136,14 @@ function agreementFor(
 ): Pick<SyncAnswer, "bodies" | "votes"> {
   const { chainId } = context.roster;
   const { voters } = ledger.contextAt(instance.config.height).voters;
+  const knows = summary.knows ?? FIRST_RELEASE;
   const bodies = summary.wanted
     .flatMap((blockHash) => instance.bodies.get(blockHash) ?? [])
+    .filter((body) => bytesNeed(body) <= knows)
     .slice(0, MAX_ANSWERED.bodies);
-  const votes = missingVotes(instance, summary.votes, new Set(summary.bodies)).slice(0, MAX_ANSWERED.votes);
+  const votes = missingVotes(instance, summary.votes, new Set(summary.bodies))
+    .filter((vote) => voteNeeds(vote) <= knows)
+    .slice(0, MAX_ANSWERED.votes);
   return {
     bodies: fitting(bodies, (body) => body, budget),
     votes: fitting(votes, (vote) => encodeVoteMessage(vote, chainId, voters), budget),

@@ -1,5 +1,6 @@
 /** Answers the requests of other gateways: a summary with what is missing from it, a request for a snapshot or for a trail with a piece. */
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
 import type { Height } from "../../core/units.ts";
 import type { Refusal } from "../../core/verdict.ts";
 import {
@@ -29,9 +30,11 @@ export type HandlerModules = {
 
 /** @param modules of the sync service @returns the handler for the transport */
 export function syncHandler(modules: HandlerModules): RequestHandler {
+  // Those whose last summary was of a release that cannot read this ledger; bounded by the roster.
+  const outdated = new Set<string>();
   return async (request) => {
     try {
-      return await answer(modules, request);
+      return await answer(modules, request, outdated);
     } catch (error) {
       // A store that is being closed cannot be read: no fault while this gateway stops.
       if (modules.isStopped()) return null;
@@ -43,20 +46,24 @@ export function syncHandler(modules: HandlerModules): RequestHandler {
 async function answer(
   { context, clock, sources, onHead, onRefused }: HandlerModules,
   { peerId, bytes }: PeerRequest,
+  outdated: Set<string>,
 ): Promise<Uint8Array | null> {
   const { roster } = context;
   if (isSnapshotRequest(bytes)) {
+    if (outdated.has(peerId)) return null;
     const read = readSnapshotRequest(bytes, roster);
     if (read.kind === "accept") return answerFarBehind(sources(), read.value);
     onRefused(peerId, read);
     return null;
   }
-  const { ledger } = sources();
+  const { ledger, store } = sources();
   const read = readSyncRequest(bytes, ledger.spokenRoster, ledger.state.height);
   if (read.kind !== "accept") {
     onRefused(peerId, read);
     return null;
   }
+  if ((read.value.knows ?? FIRST_RELEASE) < store.rules) outdated.add(peerId);
+  else outdated.delete(peerId);
   onHead(peerId, read.value.head);
   const found = await answerSummary(sources(), read.value);
   const nowMs = clock.trust() === "unsynchronised" ? null : clock.nowMs();

@@ -3,10 +3,12 @@
  * and with its own certificate. What does not hold is refused by code, and blames whoever sent it.
  */
 import { decodeCommitCertificate } from "../../core/consensus/certificateCodec.ts";
-import { blockHash, readBlock } from "../../core/ledger/blocks/block.ts";
+import { blockHash } from "../../core/ledger/blocks/block.ts";
+import { readKnownBlock, snapshotNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
 import { verifyNext } from "../../core/ledger/chain/chain.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";
 import { type Height, height as heightOf } from "../../core/units.ts";
 import { accept, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
@@ -17,12 +19,14 @@ import type { Channel, Judge } from "../../ports/transport.ts";
 import type { ConsensusService } from "../consensus/consensus.ts";
 import type { RoundTrips } from "../consensus/roundTrips.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { Releases } from "../ledger/releases.ts";
 import type { ProvenSnapshot } from "./snapshotFetch.ts";
 
 /** Where what was fetched goes. */
 export type IntakeModules = {
   readonly context: LedgerContext;
   readonly ledger: LedgerService;
+  readonly releases: Releases;
   readonly consensus: Pick<ConsensusService, "adopt" | "giveBody">;
   /** The judge of the gossip. */
   readonly judge: Judge;
@@ -52,6 +56,7 @@ export async function takeAnswer(
   peerId: string,
 ): Promise<Intake> {
   hearClock(modules, answer, peerId);
+  if (isBeyond(answer, asked)) return NOTHING;
   // [REJECT] a claim with nothing to show for it; whoever has not got the blocks says so
   if (answer.blocks.length === 0 && answer.head > asked.head && answer.lowest <= asked.head + 1)
     return { blocks: 0, refusal: reject("SYNC_CLAIM_UNPROVEN", `height ${answer.head}`) };
@@ -66,18 +71,26 @@ export async function takeAnswer(
   return { ...adopted, refusal };
 }
 
+/** @param answer decoded @param asked its summary @returns true when it says that what follows is of rules that the asker lacks */
+export function isBeyond(
+  answer: SyncAnswer,
+  { knows = FIRST_RELEASE }: SyncSummary,
+): answer is SyncAnswer & { readonly needs: number } {
+  return answer.needs !== undefined && answer.needs > knows;
+}
+
 /**
  * @param modules of this gateway
  * @param snapshot proven
- * @returns false when the ledger has come further by itself; then nothing was done
+ * @returns false when the ledger has come further by itself, or may not store it; then nothing was done
  */
 export function adoptSnapshot(
-  { ledger, consensus }: Pick<IntakeModules, "ledger" | "consensus">,
+  { ledger, consensus, releases }: Pick<IntakeModules, "ledger" | "consensus" | "releases">,
   { block, state, changes }: ProvenSnapshot,
 ): Promise<boolean> {
   return new Promise((resolve) => {
     consensus.adopt(async () => {
-      const isNewer = state.height > ledger.state.height;
+      const isNewer = state.height > ledger.state.height && snapshotNeeds(block.block, state) <= releases.own;
       if (isNewer) await ledger.adopt(block, state, changes);
       resolve(isNewer);
       return isNewer;
@@ -121,12 +134,12 @@ function adoptBlocks(modules: IntakeModules, askedHead: Height, answer: SyncAnsw
 
 /** @returns false when this gateway has that height by now */
 async function adoptBlock(
-  { context, ledger }: IntakeModules,
+  { context, ledger, releases }: IntakeModules,
   height: Height,
   { block, certificate }: CertifiedBlock,
 ): Promise<Verdict<boolean>> {
   if (height <= ledger.state.height) return accept(false);
-  const read = readBlock(block);
+  const read = readKnownBlock(block, releases.own);
   if (read.kind !== "accept") return read;
   const entry = { height, blockHash: blockHash(read.value.header), block, certificate };
   const verified = verifyNext(context, ledger.state, entry);
@@ -140,12 +153,12 @@ async function adoptBlock(
 
 /** [REJECT] only bodies that were asked for, and only what hashes to that. */
 function takeBodies(
-  { consensus }: IntakeModules,
+  { consensus, releases }: IntakeModules,
   asked: SyncSummary,
   bodies: readonly Uint8Array[],
 ): Refusal | null {
   for (const body of bodies) {
-    const read = readBlock(body);
+    const read = readKnownBlock(body, releases.own);
     if (read.kind !== "accept") return read;
     const hash = blockHash(read.value.header);
     if (!isBound(read.value) || !asked.wanted.includes(hash)) return reject("SYNC_BODY_OTHER", hash);

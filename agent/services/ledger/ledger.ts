@@ -5,6 +5,7 @@ import { encodeCommitCertificate } from "../../core/consensus/certificateCodec.t
 import type { CommitCertificate } from "../../core/consensus/message.ts";
 import type { Hash } from "../../core/hash.ts";
 import { encodeBlock } from "../../core/ledger/blocks/block.ts";
+import { blockNeeds, snapshotNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
 import type { JudgedBlock } from "../../core/ledger/blocks/judgeBlock.ts";
 import { MAX_TRAIL, trailEntry } from "../../core/ledger/chain/trailEntry.ts";
 import { isOver } from "../../core/ledger/settlement/judgeForSettlement.ts";
@@ -126,6 +127,7 @@ export class LedgerService {
     const encodedCertificate = encodeCommitCertificate(certificate, voters);
     this.#checkRelease(header.height, judged.blockHash);
     const block = encodeBlock(judged.block);
+    await store.requireRules(blockNeeds(judged.block));
     await store.commit(
       { height: header.height, blockHash: judged.blockHash, block, certificate: encodedCertificate },
       encodeState(judged.state),
@@ -162,6 +164,7 @@ export class LedgerService {
     const { store, logger } = this.#modules;
     const { height, blockHash } = block;
     this.#checkRelease(height, blockHash);
+    await store.requireRules(snapshotNeeds(block.block, state));
     await store.adopt(block, encodeState(state), changes);
     this.#state = state;
     this.#headCertificate = block.certificate;

@@ -5,6 +5,7 @@
 import { decode } from "../../core/codec.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
 import {
   encodeReading,
   MAX_READING_BYTES,
@@ -15,6 +16,7 @@ import {
 } from "../../core/metering/reading.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { Signer } from "../../ports/signer.ts";
+import type { Releases } from "../ledger/releases.ts";
 import type { OwnReadingsHeard } from "./ownReadingsHeard.ts";
 
 /** A reading before it has its place among the others. */
@@ -38,11 +40,19 @@ export type OwnReadingsModules = {
   readonly self: MemberId;
   readonly outbox: Outbox;
   readonly signer: Signer;
+  readonly releases: Pick<Releases, "own">;
   readonly heard: Pick<OwnReadingsHeard, "withholds" | "firstFree">;
 };
 
 /** @param modules of this gateway @returns its readings */
-export function ownReadings({ context, self, outbox, signer, heard }: OwnReadingsModules): OwnReadings {
+export function ownReadings({
+  context,
+  self,
+  outbox,
+  signer,
+  heard,
+  releases,
+}: OwnReadingsModules): OwnReadings {
   const { chainId, epoch } = context.roster;
   const sign = async (draft: ReadingDraft): Promise<SignedReading | null> => {
     if (heard.withholds(draft)) return null;
@@ -52,6 +62,7 @@ export function ownReadings({ context, self, outbox, signer, heard }: OwnReading
       member: self,
       sequence: outbox.nextSequence(),
       boot: outbox.boot,
+      ...(releases.own === FIRST_RELEASE ? {} : { knows: releases.own }),
     };
     const signature = await signer.sign(readingSignBytes(reading, chainId, epoch));
     const signed = { reading, signature };

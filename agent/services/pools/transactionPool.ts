@@ -9,11 +9,11 @@ import {
   transactionId,
   transactionOrder,
 } from "../../core/ledger/state/transaction.ts";
-import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
+import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
 import { accept, ignore, type Verdict } from "../../core/verdict.ts";
 
 /** Codes a transaction is not pooled with. */
-export type TransactionPoolRefusal = "TRANSACTION_DUPLICATE" | "TRANSACTION_CONTRADICTED";
+export type TransactionPoolRefusal = "TRANSACTION_DUPLICATE" | "TRANSACTION_CONTRADICTED" | "RULES_NOT_READY";
 
 /** Transactions waiting for a block. */
 export type TransactionPool = {
@@ -28,34 +28,30 @@ export type TransactionPool = {
   readonly since: (state: LedgerState) => readonly HeldTransaction[];
   /** @returns all that wait, in the block's order */
   readonly held: () => readonly SignedTransaction[];
-  /** Forgets what the ledger has settled, and what those signed who have left: no key comes back. */
+  /** Forgets what the ledger has settled, what was signed with keys that have left, and what too few can read. */
   readonly forgetSettled: (state: LedgerState) => void;
 };
 
 /**
  * @param context of the chain: with a state it tells who takes part in the next block
  * @param monotonicMs tells when one came
+ * @param isReadable tells whether enough gateways could read a block with it; all can, unless it says otherwise
  * @returns an empty pool; that a signer has only a few waiting is the judge's to see to
  */
-export function transactionPool(context: LedgerContext, monotonicMs: () => number): TransactionPool {
+export function transactionPool(
+  context: LedgerContext,
+  monotonicMs: () => number,
+  isReadable: (signed: SignedTransaction) => boolean = () => true,
+): TransactionPool {
   const waiting = new Map<TransactionSigner, Map<number, HeldTransaction>>();
   const entries = () =>
     [...waiting.values()]
       .flatMap((own) => [...own.values()])
       .sort((left, right) => transactionOrder(left.signed, right.signed));
-  const since = (state: LedgerState) => {
-    const takesPart = partakers(context, state);
-    const reached = new Map<TransactionSigner, number>();
-    return entries().filter(({ signed }) => {
-      const { signer, sequence } = signed.transaction;
-      if (!takesPart(signer) || sequence !== (reached.get(signer) ?? lastSequence(state, signer)) + 1)
-        return false;
-      reached.set(signer, sequence);
-      return true;
-    });
-  };
+  const since = (state: LedgerState) => takenNext(context, state, entries());
   return {
     add: (signed) => {
+      if (!isReadable(signed)) return ignore("RULES_NOT_READY");
       const { signer, sequence } = signed.transaction;
       const own = waiting.get(signer) ?? new Map<number, HeldTransaction>();
       const known = own.get(sequence)?.signed;
@@ -72,16 +68,37 @@ export function transactionPool(context: LedgerContext, monotonicMs: () => numbe
     forgetSettled: (state) => {
       const takesPart = partakers(context, state);
       for (const [signer, own] of waiting) {
-        for (const sequence of own.keys())
-          if (sequence <= lastSequence(state, signer) || !takesPart(signer)) own.delete(sequence);
+        for (const [sequence, { signed }] of own)
+          if (sequence <= lastSequence(state, signer) || !takesPart(signed) || !isReadable(signed))
+            own.delete(sequence);
         if (own.size === 0) waiting.delete(signer);
       }
     },
   };
 }
 
-/** A block takes nothing from whoever is no member at its height. */
-function partakers(context: LedgerContext, state: LedgerState): (signer: TransactionSigner) => boolean {
-  const { byId } = contextOfNext(context, state).roster;
-  return (signer) => signer === GRID_ADMIN || byId.has(signer);
+function takenNext(
+  context: LedgerContext,
+  state: LedgerState,
+  held: readonly HeldTransaction[],
+): readonly HeldTransaction[] {
+  const takesPart = partakers(context, state);
+  const reached = new Map<TransactionSigner, number>();
+  return held.filter(({ signed }) => {
+    const { signer, sequence } = signed.transaction;
+    if (sequence !== (reached.get(signer) ?? lastSequence(state, signer)) + 1 || !takesPart(signed))
+      return false;
+    reached.set(signer, sequence);
+    return true;
+  });
+}
+
+/** A block takes nothing from whoever is no member at its height, nor from a key that is the GridAdmin's no more. */
+function partakers(context: LedgerContext, state: LedgerState): (signed: SignedTransaction) => boolean {
+  const next = contextOfNext(context, state);
+  return (signed) => {
+    const { signer } = signed.transaction;
+    if (signer !== GRID_ADMIN) return next.roster.byId.has(signer);
+    return state.successions === null || isByGridAdmin(next, state, signed);
+  };
 }

@@ -17,6 +17,7 @@ import type { MeteringService } from "../metering/metering.ts";
 import type { Profile } from "../metering/profile.ts";
 import type { VotingRight } from "../voting/votingRight.ts";
 import { bidApi } from "./bidApi.ts";
+import { rulesSeen } from "./charterView.ts";
 import { type GovernanceApiModules, governanceApi } from "./governanceApi.ts";
 import { intervalViews } from "./intervalView.ts";
 import { moneyApi } from "./moneyView.ts";
@@ -88,6 +89,7 @@ function statusOf(modules: AgentViewModules): StatusView {
   return statusView({
     ...modules,
     self: enrolled,
+    rules: rulesSeen(modules),
     state: ledger.state,
     hindrances: votingRight.hindrances(),
     sync: catchUp.progress(),

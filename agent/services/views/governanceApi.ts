@@ -8,16 +8,19 @@ import { accept } from "../../core/verdict.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import { type SwappedMetering, swapMeter } from "../duties/meterSwaps.ts";
-import { takeTransaction } from "../exchange/inbox.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { Releases } from "../ledger/releases.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
+import { charterOf } from "./charterView.ts";
 import { dsoView, evidenceViews, namesOf, transactionView } from "./governanceView.ts";
+import { takeSubmitted } from "./submission.ts";
 
 /** What the answers are made from. */
 export type GovernanceApiModules = {
   readonly context: LedgerContext;
   readonly self: MemberId;
   readonly ledger: LedgerService;
+  readonly releases: Releases;
   readonly store: LedgerStore;
   readonly transactionPool: TransactionPool;
   readonly submit: (content: TransactionContent) => Promise<SignedTransaction>;
@@ -32,6 +35,7 @@ export function governanceApi(modules: GovernanceApiModules): GovernanceApi {
   const { context, self, ledger, store, submit, publish } = modules;
   return {
     dso: async () => dsoView(context, ledger.state, self),
+    charter: async () => charterOf(modules),
     evidence: () => evidenceViews(context, ledger.state, store),
     castBallot: async (candidate) => {
       const { members } = ledger.next.roster;
@@ -45,7 +49,7 @@ export function governanceApi(modules: GovernanceApiModules): GovernanceApi {
       return stated.kind === "accept" ? accept(transactionView(stated.value, namesOf(ledger.next))) : stated;
     },
     take: (signed) => {
-      const taken = takeTransaction(modules, signed);
+      const taken = takeSubmitted(modules, signed);
       if (taken.kind !== "accept") return taken;
       publish(signed);
       return accept(transactionView(signed, namesOf(ledger.next)));

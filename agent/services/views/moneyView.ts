@@ -5,6 +5,7 @@ import type { AccountsView, AccountView, PoliciesView, PolicyView } from "../../
 import { toHex } from "../../core/bytes.ts";
 import { contextOfNext, type LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { holderOf } from "../../core/ledger/state/successions.ts";
 import { balanceOf, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
 import { mayBuy, policyAt } from "../../core/market/policy.ts";
 import type { MemberId } from "../../core/membership/address.ts";
@@ -24,11 +25,11 @@ export function moneyApi(
 /** @param anyContext of the epoch @param state after the head @returns the body of `GET /api/v1/policy` */
 export function policiesView(anyContext: LedgerContext, state: LedgerState): PoliciesView {
   const context = contextOfNext(anyContext, state);
-  const { regulatorKey, intervalMs } = context.genesis;
+  const { intervalMs } = context.genesis;
   const nameOf = namesOf(context);
   return {
     schema: "edso.policies/1",
-    regulator: toHex(regulatorKey),
+    regulator: toHex(holderOf(context.genesis, state, "regulator")),
     intervalMs,
     nextInterval: state.nextInterval,
     inForce: policyAt(state.policies, state.nextInterval)?.version ?? null,
@@ -81,6 +82,7 @@ function policyView(policy: Policy, nameOf: (member: MemberId) => string): Polic
       member: nameOf(member),
       limit: `${limit}`,
     })),
+    ...(policy.keepDays === undefined ? {} : { keepDays: policy.keepDays }),
     fee: `${policy.fee}`,
     supplierFuel: policy.supplierFuel,
     mixTarget: policy.mixTarget.map(([fuel, permille]) => ({ fuel, permille })),

@@ -1,5 +1,6 @@
 /** What a running gateway says of itself, gathered from its services. */
 
+import type { RulesView } from "../../api/charter.ts";
 import type { MeterView, OfficeView, StatusView } from "../../api/status.ts";
 import { maxFaulty, quorum } from "../../core/consensus/quorum.ts";
 import { contextOfNext, type LedgerContext } from "../../core/ledger/state/context.ts";
@@ -28,6 +29,7 @@ export type StatusFacts = {
   readonly context: LedgerContext;
   readonly self: RosterMember;
   readonly state: LedgerState;
+  readonly rules: RulesView;
   readonly hindrances: readonly StandingHindrance[];
   readonly progress: {
     readonly height: Height;
@@ -68,6 +70,7 @@ export function statusView(facts: StatusFacts): StatusView {
       mode: context.genesis.mode,
     },
     epoch: epochView(context),
+    rules: facts.rules,
     now: rfc3339(clock.nowMs()),
     clock: clock.trust(),
     ...participationView(facts.hindrances, seatless(context, state, self)),

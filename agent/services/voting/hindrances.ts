@@ -1,4 +1,6 @@
 /** What people are told when a gateway does not vote: why, and what to do. */
+
+import type { RulesAt } from "../../core/ledger/state/rules.ts";
 import type { Height } from "../../core/units.ts";
 import type { Hindrance } from "./votingHindrances.ts";
 
@@ -42,6 +44,22 @@ export function ledgerBehind(facts: () => FollowFacts): Hindrance {
         ? "no other gateway has these blocks: put a backup of the ledger directory back, or the one that was set aside"
         : "nothing: it votes again by itself. While no gateway has these blocks, put a backup of the ledger back",
   };
+}
+
+/** @param inForce in the street @param newest edition of this release @returns what keeps this gateway from following it */
+export function rulesBeyond({ edition, from }: RulesAt, newest: number): Hindrance {
+  const street = `the street computes by edition ${edition} of the rules since height ${from}`;
+  return edition > newest
+    ? {
+        code: "RULES_UNKNOWN",
+        because: () => `this gateway needs an update: ${street}`,
+        next: "install a newer release (edso update); until then its meters are read and its energy is settled",
+      }
+    : {
+        code: "RULES_ON_TRIAL",
+        because: () => `${street}, and nothing of it is stored before the update has proved itself`,
+        next: "nothing: it catches up by itself then",
+      };
 }
 
 function behindText({ height, until, members, connected, behindBy }: FollowFacts): string {

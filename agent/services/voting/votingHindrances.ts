@@ -4,9 +4,9 @@ import type { Clock } from "../../ports/clock.ts";
 
 /**
  * Where a hindrance comes from, worst first: doubt whether all own votes are known, which no waiting ends; a disk that
- * cannot keep votes; a ledger that ends below what was voted on.
+ * cannot keep votes; rules that it does not compute by; a ledger that ends below what was voted on.
  */
-export type HindranceCause = "doubt" | "disk" | "ledger";
+export type HindranceCause = "doubt" | "disk" | "rules" | "ledger";
 
 /** What keeps this gateway from voting. */
 export type Hindrance = {
@@ -32,7 +32,7 @@ export type VotingHindrances = {
   readonly hindrances: () => readonly StandingHindrance[];
 };
 
-const WORST_FIRST = ["doubt", "disk", "ledger"] as const satisfies readonly HindranceCause[];
+const WORST_FIRST = ["doubt", "disk", "rules", "ledger"] as const satisfies readonly HindranceCause[];
 
 /** @param clock says since when @param onChange hears whether this gateway votes, when that changes @returns a voter */
 export function votingHindrances(

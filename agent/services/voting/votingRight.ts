@@ -4,6 +4,7 @@
  */
 import type { Message } from "../../core/consensus/message.ts";
 import { type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
+import { rulesOf } from "../../core/ledger/state/rules.ts";
 import type { Height } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { DiskSpace } from "../../ports/diskSpace.ts";
@@ -14,10 +15,11 @@ import type { Abstention, VoteJournal } from "../../ports/voteJournal.ts";
 import { ServiceError } from "../base/serviceError.ts";
 import { signal } from "../base/signal.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { Releases } from "../ledger/releases.ts";
 import { abstentionAtStart, heightBeforeVoting } from "./amnesia.ts";
 import { DiskGuard, type DiskGuardModules, isDiskRefusal } from "./diskGuard.ts";
 import { enterEpoch, renunciation } from "./epochEntry.ts";
-import { doubt, ledgerBehind } from "./hindrances.ts";
+import { doubt, ledgerBehind, rulesBeyond } from "./hindrances.ts";
 import { type StandingHindrance, type VotingHindrances, votingHindrances } from "./votingHindrances.ts";
 
 /** What the right to vote hangs on. */
@@ -28,6 +30,7 @@ export type VotingRightModules = {
   readonly voteJournal: VoteJournal;
   readonly outbox: Outbox;
   readonly ledger: LedgerService;
+  readonly releases: Releases;
   readonly transport: Pick<Transport, "peers">;
   readonly disk: DiskSpace;
   readonly spare: DiskGuardModules["spare"];
@@ -74,6 +77,8 @@ export class VotingRight {
     await this.#enter();
     await this.#recall();
     this.#followFirst();
+    this.#modules.releases.onChange(() => this.#judgeRules());
+    this.#judgeRules();
     await this.#guard.start();
   }
 
@@ -170,6 +175,14 @@ export class VotingRight {
       this.#hindrances.lift("ledger");
       logger.info("voting.ledger-caught-up", { height: reached });
     });
+  }
+
+  #judgeRules(): void {
+    const { releases, ledger, context, logger } = this.#modules;
+    if (releases.canFollow) return this.#hindrances.lift("rules");
+    const hindrance = rulesBeyond(rulesOf(context.genesis, ledger.state), releases.newest);
+    if (this.#hindrances.hinder("rules", hindrance))
+      logger.warn("voting.waits-for-rules", { code: hindrance.code, reason: hindrance.because() });
   }
 
   async #record(abstention: Abstention): Promise<void> {

@@ -26,6 +26,7 @@ import type { Signer } from "../../../agent/ports/signer.ts";
 import type { VoteJournal } from "../../../agent/ports/voteJournal.ts";
 import { Duties } from "../../../agent/services/duties/duties.ts";
 import { LedgerService } from "../../../agent/services/ledger/ledger.ts";
+import { Releases } from "../../../agent/services/ledger/releases.ts";
 import { LateReadings } from "../../../agent/services/metering/lateReadings.ts";
 import { type MeteringService, meteringOf } from "../../../agent/services/metering/metering.ts";
 import type { MeteredMeter } from "../../../agent/services/metering/meterReader.ts";
@@ -81,7 +82,8 @@ export class PaperGateway {
     this.self = memberOfKey(context, signer.publicKey);
     this.#disk = disk;
     this.ledger = new LedgerService({ context, store, outbox, logger, self: this.self.id });
-    const common = { ...world, ...disk, self: this.self.id, signer, logger, ledger: this.ledger };
+    const releases = new Releases({ ...world, store, ledger: this.ledger });
+    const common = { ...world, ...disk, releases, self: this.self.id, signer, logger, ledger: this.ledger };
     const alone = { transport: { peers: () => [] }, behindBy: () => 0, isBehind: () => false };
     this.#votingRight = new VotingRight({
       ...common,

@@ -5,7 +5,7 @@ import { loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { createTransport, type Libp2pTransport } from "../../../agent/adapters/transport/libp2pTransport.ts";
 import { pause } from "../../../agent/cli/terminal/terminal.ts";
 import { height as heightOf } from "../../../agent/core/units.ts";
-import { accept, type Verdict } from "../../../agent/core/verdict.ts";
+import { accept, ignore, type Verdict } from "../../../agent/core/verdict.ts";
 import { readWire, type WireMessage } from "../../../agent/core/wire/envelope.ts";
 import type { Received } from "../../../agent/ports/transport.ts";
 import { eventLog } from "../../support/eventLog.ts";
@@ -65,6 +65,7 @@ export class Onlooker {
 
   /** Everything is taken and passed on; whether it may be is the gateways' to judge. */
   #judge({ channel, bytes }: Received): Verdict<unknown> {
+    if (channel === "newer") return ignore("RULES_UNKNOWN");
     const { roster, voters } = this.#street.context;
     const read = readWire(channel, bytes, roster.chainId, () => voters.voters);
     if (read.kind !== "accept") return read;

@@ -30,7 +30,7 @@ export class SilentTransport implements Transport {
   }
 
   counters(): GossipCounters {
-    return { readings: NONE, transactions: NONE, votes: NONE };
+    return { readings: NONE, transactions: NONE, votes: NONE, newer: NONE };
   }
 
   refusals(): Readonly<Record<string, number>> {

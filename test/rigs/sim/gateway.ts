@@ -7,6 +7,7 @@ import {
   type TransactionSigner,
 } from "../../../agent/core/ledger/state/transaction.ts";
 import { lastSequence } from "../../../agent/core/ledger/transactions/judgeTransaction.ts";
+import { NEWEST_RULES } from "../../../agent/core/membership/contracts.ts";
 import { type UnixMs, unixMs } from "../../../agent/core/units.ts";
 import type { Verdict } from "../../../agent/core/verdict.ts";
 import { encodeReadingMessage, encodeTransactionMessage } from "../../../agent/core/wire/envelope.ts";
@@ -216,6 +217,7 @@ export class Gateway {
 
   #newInbox({ ledger, consensus, ...parts }: InboxParts): Life["judge"] {
     return inbox({
+      releases: { own: NEWEST_RULES },
       ...parts,
       context: this.context,
       ledger: ledger as unknown as LedgerService,

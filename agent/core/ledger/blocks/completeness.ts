@@ -21,6 +21,7 @@ import { settleInterval } from "../settlement/settleInterval.ts";
 import { beginBlock, type LedgerContext } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
 import type { SignedTransaction, TransactionSigner } from "../state/transaction.ts";
+import { owable } from "../transactions/firstChange.ts";
 import type { Block } from "./block.ts";
 import { nameOf, readingItem, transactionItem } from "./owedItems.ts";
 
@@ -113,10 +114,10 @@ export function namedAtCutOff(
   const { context, state: begun } = beginBlock(epoch, state);
   const isHeld = ({ sinceMs }: { readonly sinceMs: number }) => sinceMs <= byMs;
   const readings = held.readings.filter((entry) => isHeld(entry) && isOpen(context, begun, entry.signed));
-  const transactions = withoutGap(held.transactions, isHeld);
+  const transactions = withoutGap(held.transactions, isHeld).map(({ signed }) => signed);
   return itemListOf([
     ...readings.map(({ signed }) => readingItem(context, signed)),
-    ...transactions.map(({ signed }) => transactionItem(context, state, signed)),
+    ...owable(context, state, transactions).map((signed) => transactionItem(context, state, signed)),
   ]);
 }
 

@@ -5,8 +5,9 @@
  * @source docs/consensus.md, "No censorship"
  */
 import { bytes, type DecodeRefusal, decode, encode, oneOf, tuple } from "../../codec.ts";
-import { type Holding, ITEM_KINDS, type Item, itemListOf } from "../../consensus/item.ts";
+import { type Holding, ITEM_KINDS, type Item, itemListOf, NO_HOLDING } from "../../consensus/item.ts";
 import { HELD_ITEM_FRAME_BYTES, MAX_HELD_BYTES } from "../../consensus/ownVoteCodec.ts";
+import { NEWEST_RULES } from "../../membership/contracts.ts";
 import {
   encodeReading,
   MAX_READING_BYTES,
@@ -15,6 +16,7 @@ import {
 } from "../../metering/reading.ts";
 import { accept, type Verdict } from "../../verdict.ts";
 import { beginBlock, type LedgerContext } from "../state/context.ts";
+import { rulesOf } from "../state/rules.ts";
 import type { LedgerState } from "../state/state.ts";
 import {
   encodeTransaction,
@@ -22,6 +24,7 @@ import {
   type SignedTransaction,
   signedTransaction,
 } from "../state/transaction.ts";
+import { owable } from "../transactions/firstChange.ts";
 import { isOpen } from "./completeness.ts";
 import { readingItem, transactionItem } from "./owedItems.ts";
 
@@ -50,10 +53,12 @@ export function holdingAfter(
     readonly transactions: readonly SignedTransaction[];
   },
 ): Holding {
+  // What the next block can take is not known to a release that lacks its rules.
+  if (rulesOf(epoch.genesis, after).edition > NEWEST_RULES) return NO_HOLDING;
   const { context, state } = beginBlock(epoch, after);
   const readings = held.readings.filter((signed) => isOpen(context, state, signed));
   const kept = withinBytes([
-    ...held.transactions.map((signed): Named => {
+    ...owable(context, after, held.transactions).map((signed): Named => {
       const bytes = encode([ITEM_KINDS.indexOf("transaction"), encodeTransaction(signed)]);
       return { ...transactionItem(context, after, signed), bytes };
     }),

@@ -91,8 +91,8 @@ export type LedgerState = Governance &
 /** Longest state that is fetched, in bytes: 200 members, each with all its gaps open, need less than half of it. */
 export const MAX_STATE_BYTES = 4_194_304;
 
-/** Longest that is read: by edition 1, every member that ever left keeps its gaps, 4 KiB of them at most. */
-const MAX_KEPT_STATE_BYTES = MAX_STATE_BYTES + MAX_KEYS * 5_120;
+/** Longest that is read: by edition 1, every member that ever left keeps its gaps, 5 KiB of them at most. */
+export const MAX_KEPT_STATE_BYTES = MAX_STATE_BYTES + MAX_KEYS * 5_120;
 const MANDATE_KINDS = ["genesis", "term-end", "recall"] as const;
 
 /** @param members of the roster @param firstInterval of the genesis @param policies of the genesis @returns the state before block 1 */

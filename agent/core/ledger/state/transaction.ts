@@ -24,14 +24,7 @@ import { type Bid, bidDecoder, cborBid } from "../../market/bid.ts";
 import { ORDER_KINDS, type OrderKind } from "../../market/curtail.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/address.ts";
 import { FIRST_RELEASE, SINCE } from "../../membership/contracts.ts";
-import {
-  AUTHORITIES,
-  cborDeed,
-  type Deed,
-  type DeedPurpose,
-  deedDecoder,
-  SUCCESSION_STEPS,
-} from "../../membership/deed.ts";
+import { cborStep, type SignedStep, signedStep } from "../../membership/deed.ts";
 import { meterSerial } from "../../membership/enrolment.ts";
 import { cborSignedPolicy, policyNeeds, type SignedPolicy, signedPolicy } from "../../membership/policy.ts";
 import { cborRosterChange, type RosterChange, rosterChangeDecoder } from "../../membership/rosterDelta.ts";
@@ -74,7 +67,7 @@ export type TransactionContent =
   /** The GridAdmin names newer rules, and the height from which on they may hold. */
   | ({ readonly kind: "rules" } & RulesAt)
   /** A step by which the GridAdmin's or the Regulator's key is followed by another. */
-  | ({ readonly kind: "succession"; readonly deed: Deed } & DeedPurpose);
+  | ({ readonly kind: "succession" } & SignedStep);
 
 /** What a member states of a swap: both serial numbers, and what both meters showed. */
 export type SwapStatement = {
@@ -174,13 +167,7 @@ const CONTENT: {
     },
   },
   rules: { toCbor: cborRulesAt, decoder: (value) => ({ kind: "rules", ...rulesAtDecoder(value) }) },
-  succession: {
-    toCbor: ({ authority, step, deed }) => [authority, step, cborDeed(deed)],
-    decoder: (value) => {
-      const [authority, step, deed] = tuple(oneOf(AUTHORITIES), oneOf(SUCCESSION_STEPS), deedDecoder)(value);
-      return { kind: "succession", authority, step, deed };
-    },
-  },
+  succession: { toCbor: cborStep, decoder: (value) => ({ kind: "succession", ...signedStep(value) }) },
 };
 const KINDS = Object.keys(CONTENT) as readonly TransactionContent["kind"][];
 

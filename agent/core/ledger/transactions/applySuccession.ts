@@ -5,14 +5,13 @@
  */
 
 import { equalBytes } from "../../bytes.ts";
-import { deedSignBytes, MAX_SUCCESSORS } from "../../membership/deed.ts";
+import { deedSignBytes, MAX_SUCCESSORS, type SignedStep } from "../../membership/deed.ts";
 import { chainIdOf } from "../../membership/genesis.ts";
 import { rosterOf } from "../../membership/roster.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import { type LedgerContext, settledRoster } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
 import { holderOf, type Succession, successionsOf } from "../state/successions.ts";
-import type { TransactionContent } from "../state/transaction.ts";
 
 /** Codes a step of a succession has no effect with. */
 export type SuccessionRefusal =
@@ -21,8 +20,6 @@ export type SuccessionRefusal =
   | "SUCCESSION_KEY_TAKEN"
   | "SUCCESSION_TOO_MANY"
   | "SUCCESSION_NOT_NAMED";
-
-type Step = Extract<TransactionContent, { kind: "succession" }>;
 
 /**
  * @param context with the roster of the block
@@ -35,7 +32,7 @@ export function applySuccession(
   context: LedgerContext,
   state: LedgerState,
   sequence: number,
-  content: Step,
+  content: SignedStep,
 ): Verdict<LedgerState, SuccessionRefusal> {
   const { genesis, voters } = context;
   const { authority, step, deed } = content;
@@ -52,7 +49,7 @@ export function applySuccession(
 function withNamed(
   { genesis }: LedgerContext,
   state: LedgerState,
-  { authority, deed }: Step,
+  { authority, deed }: SignedStep,
 ): Verdict<Succession, SuccessionRefusal> {
   const { line } = successionsOf(state)[authority];
   if (line.length >= MAX_SUCCESSORS) return reject("SUCCESSION_TOO_MANY");
@@ -65,7 +62,10 @@ function withNamed(
   return accept({ line, named: deed });
 }
 
-function takenOver(state: LedgerState, { authority, deed }: Step): Verdict<Succession, SuccessionRefusal> {
+function takenOver(
+  state: LedgerState,
+  { authority, deed }: SignedStep,
+): Verdict<Succession, SuccessionRefusal> {
   const { line, named } = successionsOf(state)[authority];
   if (named === null || !equalBytes(named.successor, deed.successor))
     return reject("SUCCESSION_NOT_NAMED", authority);

@@ -39,6 +39,7 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     evidence: async () => EVIDENCE,
     policies: never,
     accounts: never,
+    charter: never,
     castBallot: async ({ candidate }) => {
       asked.push(candidate);
       return waiting;

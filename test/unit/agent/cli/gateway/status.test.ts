@@ -201,6 +201,7 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       evidence: never,
       policies: never,
       accounts: never,
+      charter: never,
       castBallot: never,
       bids: never,
       placeBid: never,

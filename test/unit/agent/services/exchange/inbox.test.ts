@@ -4,6 +4,7 @@ import * as assert from "uvu/assert";
 import { signBytesOf } from "../../../../../agent/core/consensus/message.ts";
 import { hashOf } from "../../../../../agent/core/hash.ts";
 import type { LedgerContext } from "../../../../../agent/core/ledger/state/context.ts";
+import { NEWEST_RULES } from "../../../../../agent/core/membership/contracts.ts";
 import { signMessage } from "../../../../../agent/core/signature.ts";
 import { height, type IntervalIndex, intervalIndex, round } from "../../../../../agent/core/units.ts";
 import { encodeReadingMessage, encodeVoteMessage } from "../../../../../agent/core/wire/envelope.ts";
@@ -34,6 +35,7 @@ function judgeOf(context: LedgerContext, clock: FakeClock, onForeign = () => {},
     self: memberNamed(context, "dep1").id,
   });
   return inbox({
+    releases: { own: NEWEST_RULES },
     context,
     ledger,
     readingPool: readingPool(() => 0),

@@ -3,6 +3,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { JournalError } from "../../../../../agent/adapters/journal/journalError.ts";
 import { judgeBlock } from "../../../../../agent/core/ledger/blocks/judgeBlock.ts";
+import { NEWEST_RULES } from "../../../../../agent/core/membership/contracts.ts";
 import type { Reading, SignedReading } from "../../../../../agent/core/metering/reading.ts";
 import { publicKeyOf, signMessage } from "../../../../../agent/core/signature.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
@@ -48,7 +49,14 @@ async function world(wrapOutbox: (outbox: Outbox) => Outbox = (outbox) => outbox
     publicKey: publicKeyOf(secretKey),
     sign: async (bytes: Uint8Array) => signMessage(secretKey, bytes),
   };
-  const readings = ownReadings({ context, self: self.id, outbox, signer, heard: nothingHeard() });
+  const readings = ownReadings({
+    releases: { own: NEWEST_RULES },
+    context,
+    self: self.id,
+    outbox,
+    signer,
+    heard: nothingHeard(),
+  });
   const pool = readingPool(() => 0);
   const told: SignedReading[] = [];
   const faults: unknown[] = [];

@@ -10,6 +10,7 @@ import {
   emptyState,
   encodeState,
   type LedgerState,
+  MAX_KEPT_STATE_BYTES,
   MAX_STATE_BYTES,
   type OfficeRecord,
   readState,
@@ -473,7 +474,7 @@ states("is refused by value when it is none", () => {
     return read.kind === "accept" ? "accept" : read.code;
   };
   assert.is(codeOf(new Uint8Array()), "NOT_CBOR");
-  assert.is(codeOf(new Uint8Array(MAX_STATE_BYTES + 1)), "MESSAGE_TOO_LONG");
+  assert.is(codeOf(new Uint8Array(MAX_KEPT_STATE_BYTES + 1)), "MESSAGE_TOO_LONG");
   assert.is(codeOf(encode([])), "BAD_SHAPE");
   const encoded = encodeState(full);
   for (let at = 0; at < encoded.length; at += 1) codeOf(encoded.with(at, (encoded[at] ?? 0) ^ 0xff));

@@ -1,0 +1,48 @@
+/** What has become of a street's genesis by now: its rules, the keys of its authorities, its members. */
+import * as z from "zod";
+import { PUBLIC_KEY_HEX } from "../core/signature.ts";
+import type { Told } from "./parts.ts";
+import { hash } from "./parts.ts";
+
+const rulesAt = z.object({ edition: z.int(), fromHeight: z.int() });
+const publicKey = z.string().regex(PUBLIC_KEY_HEX);
+
+/** The rules of the street, and whether its gateways have them. */
+export const rulesView = z.object({
+  inForce: rulesAt.describe("Of the block above this gateway's head."),
+  coming: rulesAt.nullable().describe("Named by the GridAdmin; it waits for that height and for a quorum."),
+  known: z.int().describe("The newest edition that this gateway's release has."),
+  needsUpdate: z.boolean().describe("The street is, or will be, beyond that."),
+  outdated: z.array(z.string()).describe("Other members whose recent readings say that they need an update."),
+});
+export type RulesView = Told<typeof rulesView>;
+
+const authorityView = z.object({
+  key: publicKey.describe("That signs now."),
+  successor: publicKey.nullable().describe("That may take over; null when none is named."),
+});
+
+/** `GET /api/v1/charter` */
+export const charterView = z.object({
+  schema: z.literal("edso.charter/1"),
+  chainId: hash.describe("Of the genesis."),
+  height: z.int(),
+  rules: rulesView,
+  gridAdmin: authorityView,
+  regulator: authorityView,
+  nextAdminSequence: z.int(),
+  members: z
+    .array(
+      z.object({
+        name: z.string(),
+        address: z.string(),
+        isVoter: z.boolean(),
+        knows: z
+          .int()
+          .nullable()
+          .describe("Newest edition; 0 for the first release, null without a recent reading."),
+      }),
+    )
+    .describe("With the change that is on its way."),
+});
+export type CharterView = Told<typeof charterView>;

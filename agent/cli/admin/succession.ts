@@ -1,0 +1,86 @@
+/** `edso admin successor|take-over|deed|successor-key|regulator-key`: keys of the authorities, and who follows them. */
+import { existsSync } from "node:fs";
+import { Command } from "commander";
+import { readInputFile } from "../../config/inputFile.ts";
+import { toHex } from "../../core/bytes.ts";
+import { decode } from "../../core/codec.ts";
+import { type SignedStep, type SuccessionStep, signedStep } from "../../core/membership/deed.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { CliError } from "../failures/cliError.ts";
+import { publicKeyOption, signDeed, stepText } from "../options/authority.ts";
+import { type AdminFlags, type AdminSigning, adminOf, signDecision, withSigning } from "./signing.ts";
+
+/** A signed step is 130 bytes. */
+const MAX_DEED_FILE_BYTES = 256;
+
+export function successionCommands(dependencies: CliDependencies): readonly Command[] {
+  return [
+    keyCommand("regulator-key", "the Regulator's", "`edso admin genesis --regulator`", dependencies),
+    keyCommand(
+      "successor-key",
+      "a successor's",
+      "`edso admin successor` or `edso regulator successor`",
+      dependencies,
+    ),
+    withSigning(new Command("successor"))
+      .description("name the key that may take over as GridAdmin, in place of one named before")
+      .argument("<key>", "as `edso admin successor-key` printed it")
+      .action(async (key: string, flags: AdminFlags) => {
+        const successor = publicKeyOption("the key", key);
+        await signOwn(await adminOf(flags, dependencies), "name", successor);
+      }),
+    withSigning(new Command("take-over"), "the successor's keys")
+      .description("become the GridAdmin, as its named successor; needs --charter")
+      .action(async (flags: AdminFlags) => {
+        const signing = await adminOf(flags, dependencies, "successor");
+        await signOwn(signing, "take-over", signing.admin.publicKey);
+      }),
+    withSigning(new Command("deed"))
+      .description("bring what the Regulator or its successor signed to the street")
+      .argument("<file>", "as `edso regulator successor` or `edso regulator take-over` wrote it")
+      .action(async (path: string, flags: AdminFlags) => {
+        const signing = await adminOf(flags, dependencies);
+        await bring(signing, await readStep(path, signing.sequence));
+      }),
+  ];
+}
+
+function keyCommand(name: string, whose: string, use: string, dependencies: CliDependencies): Command {
+  const { terminal } = dependencies;
+  return new Command(name)
+    .description(`print ${whose} public key for ${use}`)
+    .requiredOption("--keys <dir>", `${whose} keys; made when absent`)
+    .option("--json", "print the result as JSON")
+    .action(async ({ keys, json }: { readonly keys: string; readonly json?: boolean }) => {
+      if (!existsSync(keys)) {
+        await dependencies.createKeys(keys);
+        terminal.error(
+          `edso: made ${whose} keys in ${keys}; keep them off every gateway, and a copy of them\n`,
+        );
+      }
+      const { publicKey } = await dependencies.loadIdentity(keys);
+      const told = { schema: `edso.${name}/1`, publicKey: toHex(publicKey) };
+      terminal.out(json === true ? `${JSON.stringify(told)}\n` : `${told.publicKey}\n`);
+    });
+}
+
+async function signOwn(signing: AdminSigning, step: SuccessionStep, successor: Uint8Array): Promise<void> {
+  await bring(signing, await signDeed(signing.admin, signing, { authority: "grid-admin", step }, successor));
+}
+
+function bring(signing: AdminSigning, step: SignedStep): Promise<void> {
+  return signDecision(signing, {
+    content: { kind: "succession", ...step },
+    what: `a successor ${step.step === "name" ? "is named" : "takes over"}`,
+    shown: [stepText(step)],
+    outcome: "`edso charter` tells what came of it",
+  });
+}
+
+async function readStep(path: string, sequence: number): Promise<SignedStep> {
+  const read = decode(await readInputFile(path, MAX_DEED_FILE_BYTES), signedStep, MAX_DEED_FILE_BYTES);
+  if (read.kind === "accept" && read.value.deed.sequence === sequence) return read.value;
+  const why =
+    read.kind === "accept" ? `it is for transaction ${read.value.deed.sequence}, not ${sequence}` : read.code;
+  throw new CliError("DEED_REFUSED", { path, why: `${path}: ${why}` });
+}

@@ -1,0 +1,62 @@
+/** `edso charter`: the rules, keys and members that a street has by now. */
+import { Command } from "commander";
+import type { CharterView, RulesView } from "../../api/charter.ts";
+import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { type AskFlags, agentOf, asking } from "../options/gatewayOption.ts";
+import { print } from "../terminal/answer.ts";
+import { paint } from "../terminal/terminal.ts";
+import { textTable } from "../terminal/text.ts";
+
+export function charterCommand(dependencies: CliDependencies): Command {
+  return asking(
+    new Command("charter"),
+    "print the street's rules, keys and members as they are now; with --json for `edso admin … --charter`",
+  ).action(async (flags: AskFlags) => {
+    const charter = await agentOf(flags, dependencies).charter();
+    print(flags, dependencies, charter, () => charterText(charter, dependencies.terminal.hasColour));
+  });
+}
+
+/** Lines of `edso status`, too. */
+export function rulesLines(rules: RulesView, hasColour: boolean): readonly string[] {
+  const { inForce, coming, known, needsUpdate, outdated } = rules;
+  const ahead =
+    coming === null
+      ? known > inForce.edition
+        ? `; this release has edition ${known}, too`
+        : ""
+      : `; edition ${coming.edition} from height ${coming.fromHeight} on, once a quorum has it`;
+  const warnings = [
+    ...(needsUpdate ? [`this gateway needs an update: its release ends with edition ${known}`] : []),
+    ...(outdated.length === 0
+      ? []
+      : [`an update is needed by ${outdated.join(", ")}; their readings are settled`]),
+  ];
+  return [
+    `  rules        edition ${inForce.edition} since height ${inForce.fromHeight}${ahead}`,
+    ...warnings.map((warning) => paint(`               ${warning}`, "yellow", hasColour)),
+  ];
+}
+
+function charterText(charter: CharterView, hasColour: boolean): string {
+  const keyLines = (label: string, { key, successor }: CharterView["gridAdmin"]) => [
+    `  ${label}    ${key}`,
+    `    successor  ${successor ?? paint("none is named: if this key is lost, nobody can follow it", "yellow", hasColour)}`,
+  ];
+  const rows = charter.members.map(({ name, address, isVoter, knows }) => [
+    name,
+    address,
+    isVoter ? "yes" : "no",
+    knows === null ? "no recent reading" : knows === FIRST_RELEASE ? "1, and no change of rules" : `${knows}`,
+  ]);
+  return [
+    `after block ${charter.height}; the GridAdmin's next transaction is number ${charter.nextAdminSequence}`,
+    ...rulesLines(charter.rules, hasColour),
+    ...keyLines("GridAdmin", charter.gridAdmin),
+    ...keyLines("Regulator", charter.regulator),
+    "",
+    ...textTable(["member", "address", "votes", "knows edition"], rows),
+    "",
+  ].join("\n");
+}

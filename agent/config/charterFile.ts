@@ -1,0 +1,74 @@
+/** Who bears which name and which key: by the genesis, or by what `edso charter --json` printed on a gateway since. */
+import * as z from "zod";
+import { toHex } from "../core/bytes.ts";
+import type { LedgerContext } from "../core/ledger/state/context.ts";
+import { isMemberId, type MemberId } from "../core/membership/address.ts";
+import type { Authority } from "../core/membership/deed.ts";
+import { MEMBER_NAME } from "../core/membership/enrolment.ts";
+import { chainIdOf } from "../core/membership/genesis.ts";
+import { PUBLIC_KEY_HEX } from "../core/signature.ts";
+import { FileError } from "./fileError.ts";
+import { readInputFile } from "./inputFile.ts";
+
+/** What somebody who signs for a street, away from its gateways, knows of it. */
+export type Charter = {
+  /** For people: "the genesis", or which charter. */
+  readonly source: string;
+  /** Compressed P-256 keys in hex. */
+  readonly keys: Readonly<Record<Authority, { readonly key: string; readonly successor: string | null }>>;
+  readonly members: readonly {
+    readonly name: string;
+    readonly address: MemberId;
+    readonly isVoter: boolean;
+  }[];
+};
+
+/** 200 members, spread over lines and saved with two bytes a character, need a third of it. */
+const MAX_BYTES = 262_144;
+
+const keyHex = z.string().regex(PUBLIC_KEY_HEX);
+const keys = z.object({ key: keyHex, successor: keyHex.nullable() });
+const address = z.custom<MemberId>((text) => typeof text === "string" && isMemberId(text));
+const printed = z.object({
+  schema: z.literal("edso.charter/1"),
+  chainId: z.string(),
+  height: z.int(),
+  gridAdmin: keys,
+  regulator: keys,
+  members: z.array(z.object({ name: z.string().regex(MEMBER_NAME), address, isVoter: z.boolean() })),
+});
+
+/**
+ * @param context of the genesis file
+ * @param path of a charter; without one, the genesis file is all that is known
+ * @returns names and keys
+ * @throws FileError `CHARTER_REFUSED`, `CLI_FILE_MISSING`, `CLI_FILE_UNREADABLE`
+ */
+export async function readCharter(
+  { genesis, roster }: LedgerContext,
+  path: string | undefined,
+): Promise<Charter> {
+  if (path === undefined) {
+    const first = (key: Uint8Array) => ({ key: toHex(key), successor: null });
+    return {
+      source: "the genesis",
+      keys: { "grid-admin": first(genesis.gridAdminKey), regulator: first(genesis.regulatorKey) },
+      members: roster.members.map(({ name, id, isVoter }) => ({ name, address: id, isVoter })),
+    };
+  }
+  const refused = (why: string) => new FileError("CHARTER_REFUSED", { path, why: `${path} ${why}` });
+  const { data } = printed.safeParse(jsonOf(await readInputFile(path, MAX_BYTES)));
+  if (data === undefined) throw refused("is not what `edso charter --json` prints, or not all of it");
+  if (data.chainId !== chainIdOf(genesis)) throw refused("is of another street than the genesis");
+  const { height, gridAdmin, regulator, members } = data;
+  return { source: `the charter of height ${height}`, keys: { "grid-admin": gridAdmin, regulator }, members };
+}
+
+/** A charter is all ASCII: what a shell adds that saves it as UTF-16, or with a byte order mark, can simply go. */
+function jsonOf(saved: Uint8Array): unknown {
+  try {
+    return JSON.parse(new TextDecoder().decode(saved.filter((byte) => byte > 0 && byte < 0x80)));
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,43 @@
+/** What this gateway tells another that it holds. */
+
+import { votesHeld } from "../../core/consensus/missingVotes.ts";
+import type { SyncSummary } from "../../core/wire/syncRequest.ts";
+import { transactionsHeld } from "../../core/wire/transactionsHeld.ts";
+import type { ConsensusService } from "../consensus/consensus.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+import type { Releases } from "../ledger/releases.ts";
+import type { ReadingPool } from "../pools/readingPool.ts";
+import type { TransactionPool } from "../pools/transactionPool.ts";
+
+/** Where it is held. */
+export type SummarySources = {
+  readonly ledger: LedgerService;
+  readonly releases: Releases;
+  readonly consensus: ConsensusService;
+  readonly readingPool: ReadingPool;
+  readonly transactionPool: TransactionPool;
+};
+
+/** @param sources of this gateway @returns its summary at this moment */
+export function ownSummary({
+  ledger,
+  releases,
+  consensus,
+  readingPool,
+  transactionPool,
+}: SummarySources): SyncSummary {
+  const { instance } = consensus;
+  const { height: head, nextInterval } = ledger.state;
+  return {
+    head,
+    round: instance.round,
+    nextInterval,
+    votes: votesHeld(instance),
+    bodies: [...instance.bodies.keys()],
+    wanted: [...instance.bodiesWanted],
+    readings: readingPool.held(),
+    transactions: transactionsHeld(transactionPool.held()),
+    late: readingPool.heldLate(),
+    knows: releases.own,
+  };
+}

@@ -1,0 +1,68 @@
+/** Rules, keys and members of the street as they are now, from the committed state. */
+
+import type { CharterView, RulesView } from "../../api/charter.ts";
+import { toHex } from "../../core/bytes.ts";
+import { editionNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
+import { contextAt } from "../../core/ledger/state/context.ts";
+import { rulesOf } from "../../core/ledger/state/rules.ts";
+import { holderOf, successionsOf } from "../../core/ledger/state/successions.ts";
+import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
+import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
+import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import type { Authority } from "../../core/membership/deed.ts";
+import { chainIdOf } from "../../core/membership/genesis.ts";
+import { height } from "../../core/units.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+import type { Releases } from "../ledger/releases.ts";
+
+/** What they are told from. */
+export type CharterFacts = {
+  readonly self: MemberId;
+  readonly ledger: Pick<LedgerService, "state" | "next">;
+  readonly releases: Pick<Releases, "newest" | "hinted" | "stated">;
+};
+
+/** @param facts of one moment @returns the body of `GET /api/v1/charter` */
+export function charterOf(facts: CharterFacts): CharterView {
+  const { state, next } = facts.ledger;
+  const { genesis } = next;
+  const stated = facts.releases.stated();
+  const keysOf = (authority: Authority) => {
+    const { named } = successionsOf(state)[authority];
+    return { key: toHex(holderOf(genesis, state, authority)), successor: named && toHex(named.successor) };
+  };
+  return {
+    schema: "edso.charter/1",
+    chainId: chainIdOf(genesis),
+    height: state.height,
+    rules: rulesSeen(facts),
+    gridAdmin: keysOf("grid-admin"),
+    regulator: keysOf("regulator"),
+    nextAdminSequence: lastSequence(state, GRID_ADMIN) + 1,
+    members: contextAt(next, state, height(state.height + ACTIVE_AFTER))
+      .roster.members.map(({ name, id, isVoter }) => ({
+        name,
+        address: id,
+        isVoter,
+        knows: stated.get(id) ?? null,
+      }))
+      .sort((one, other) => (one.name < other.name ? -1 : 1)),
+  };
+}
+
+/** @param facts of one moment @returns the rules of the street, and who lacks them */
+export function rulesSeen({ self, ledger: { state, next }, releases }: CharterFacts): RulesView {
+  const inForce = rulesOf(next.genesis, state);
+  const coming = state.rules?.coming ?? null;
+  const needed = state.rules === null ? editionNeeds(inForce.edition) : (coming ?? inForce).edition;
+  const stated = releases.stated();
+  const outdated = next.roster.members.filter(({ id }) => id !== self && (stated.get(id) ?? needed) < needed);
+  return {
+    inForce: { edition: inForce.edition, fromHeight: inForce.from },
+    coming: coming && { edition: coming.edition, fromHeight: coming.from },
+    known: releases.newest,
+    needsUpdate: Math.max(needed, releases.hinted) > releases.newest,
+    outdated: outdated.map(({ name }) => name).sort(),
+  };
+}

@@ -1,0 +1,89 @@
+/**
+ * A transaction that a person hands to this gateway. What is sure to have no effect is refused while they are there
+ * to read why; its number stays free.
+ */
+
+import { quorum } from "../../core/consensus/quorum.ts";
+import { contextAt, type LedgerContext, settledRoster } from "../../core/ledger/state/context.ts";
+import {
+  GRID_ADMIN,
+  type SignedTransaction,
+  type Transaction,
+  type TransactionContent,
+} from "../../core/ledger/state/transaction.ts";
+import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
+import { effectOf } from "../../core/ledger/transactions/applyTransactions.ts";
+import { judgeTransaction, lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
+import { rosterOf } from "../../core/membership/roster.ts";
+import { height } from "../../core/units.ts";
+import { ignore, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+import type { Releases } from "../ledger/releases.ts";
+import type { TransactionPool } from "../pools/transactionPool.ts";
+
+/** What it is judged by, and where it waits. */
+export type SubmissionModules = {
+  readonly context: LedgerContext;
+  readonly ledger: LedgerService;
+  readonly releases: Releases;
+  readonly transactionPool: TransactionPool;
+};
+
+/** @param modules of the agent @param signed as decoded @returns it, waiting for a block, or why not, in words */
+export function takeSubmitted(
+  modules: SubmissionModules,
+  signed: SignedTransaction,
+): Verdict<SignedTransaction> {
+  const { context, ledger, releases, transactionPool } = modules;
+  const judged = judgeTransaction(context, ledger.state, signed);
+  if (judged.kind !== "accept") return judged;
+  const futile = formerKey(ledger, signed.transaction.content) ?? withoutEffect(ledger, signed.transaction);
+  if (futile !== null) return futile;
+  return releases.isReadable(signed)
+    ? transactionPool.add(signed)
+    : ignore("RULES_NOT_READY", unready(modules));
+}
+
+/** No key comes back, so whatever names one that has left can never have an effect. */
+function formerKey({ state, next }: LedgerService, content: TransactionContent): Refusal | null {
+  const member = memberNamedBy(content);
+  const now = contextAt(next, state, height(state.height + ACTIVE_AFTER)).roster;
+  const first = rosterOf(next.genesis).byId;
+  if (member === null || now.byId.has(member)) return null;
+  if (!first.has(member) && !settledRoster(state).removed.includes(member)) return null;
+  const name = first.get(member)?.name;
+  const bearer = now.members.find((one) => one.name === name);
+  const why =
+    bearer === undefined
+      ? `${name ?? member} is no member any more`
+      : `it names a former key of ${name}, who is ${bearer.id} now`;
+  return reject(content.kind === "issue" ? "ISSUE_NOT_MEMBER" : "ROSTER_UNKNOWN_MEMBER", why);
+}
+
+function memberNamedBy(content: TransactionContent): MemberId | null {
+  if (content.kind === "issue") return content.to;
+  return content.kind === "roster" && content.change.kind !== "admit" ? content.change.member : null;
+}
+
+/** Only the GridAdmin's own transactions change rules and keys, so the outcome of its next one is known. */
+function withoutEffect({ state, next }: LedgerService, transaction: Transaction): Refusal | null {
+  const { content, sequence } = transaction;
+  if (content.kind !== "rules" && content.kind !== "succession") return null;
+  if (sequence !== lastSequence(state, GRID_ADMIN) + 1) return null;
+  const effect = effectOf(next, state, transaction);
+  return effect.kind === "accept" ? null : effect;
+}
+
+function unready({ ledger, releases }: SubmissionModules): string {
+  if (releases.own < releases.newest) return "the update of this gateway has not proved itself yet";
+  const stated = releases.stated();
+  const voters = ledger.next.roster.members.filter(({ isVoter }) => isVoter);
+  const lacking = voters.filter(({ id }) => (stated.get(id) ?? FIRST_RELEASE) === FIRST_RELEASE);
+  const names = lacking
+    .map(({ name }) => name)
+    .sort()
+    .join(", ");
+  return `${quorum(voters.length)} of ${voters.length} voters must be able to read a change of rules; no recent reading says so of ${names}`;
+}

@@ -1,0 +1,139 @@
+/** Real agents of different releases in one street, through a change of its rules. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { statusText } from "../../../agent/cli/gateway/status.ts";
+import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
+import { height } from "../../../agent/core/units.ts";
+import { ignore } from "../../../agent/core/verdict.ts";
+import type { AgentModules } from "../../../agent/services/agentModules.ts";
+import { byAdmin, outcomeOf, rulesFrom } from "../../support/governedChain.ts";
+import { memoryStore } from "../../support/memoryStore.ts";
+import { INTERVAL_MS, MemoryStreet } from "../../support/memoryStreet.ts";
+
+const test = suite("releases side by side");
+const ENERGIES = { dep1: [500, 200], dep2: [0, 400], dep3: [0, 100], dep4: [300, 0] } as const;
+const NAMES = Object.keys(ENERGIES);
+type Release = Pick<AgentModules, "newestRules" | "isUpdateProved">;
+
+async function streetWith(releases: Record<string, Release>) {
+  const street = new MemoryStreet({ gateways: 4, rules: 1, release: (name) => releases[name] ?? {} });
+  await street.start();
+  await street.pass(4, ENERGIES);
+  const status = (name: string) => street.gateway(name).agent.status();
+  const install = async (name: string, release: Release) => {
+    street.cutPower(name);
+    releases[name] = release;
+    await street.restart(name);
+  };
+  const submit = (content: TransactionContent, at = "dep1") =>
+    street.gateway(at).agent.governance.take(byAdmin(street.context, 1, content));
+  return { street, status, install, submit, pass: (intervals: number) => street.pass(intervals, ENERGIES) };
+}
+
+/** One chain, on which nobody was blamed and nothing ended. */
+async function endsAsOne(street: MemoryStreet): Promise<void> {
+  await street.clock.advance(INTERVAL_MS / 2);
+  const all = await Promise.all(street.gateways.map(({ agent }) => agent.status()));
+  await street.stop();
+  assert.is(new Set(all.map(({ ledger }) => ledger.head)).size, 1);
+  assert.equal(
+    all.map(({ participation }) => participation),
+    NAMES.map(() => "voter"),
+  );
+  assert.equal(
+    all.flatMap(({ gossip }) =>
+      gossip.filter(({ verdict, messages }) => verdict === "reject" && messages > 0),
+    ),
+    [],
+  );
+  assert.equal(
+    street.gateways.flatMap(({ faults, log }) => [
+      ...faults,
+      ...log.events.filter(({ event }) => event === "sync.peer-avoided"),
+    ]),
+    [],
+  );
+}
+
+test("a gateway without the new rules says so, is settled all the while, and catches up once updated", async () => {
+  const { street, status, install, submit, pass } = await streetWith({ dep4: { newestRules: 1 } });
+  assert.is(outcomeOf(submit(rulesFrom(2, 8))), "accept");
+  await pass(2);
+  const warned = await status("dep4");
+  assert.equal([warned.participation, warned.rules?.needsUpdate], ["voter", true]);
+  await pass(10);
+  const [behind, ahead] = [await status("dep4"), await status("dep1")];
+  assert.equal(
+    [behind.ledger.height, behind.observesCode, behind.settlement.state],
+    [7, "RULES_UNKNOWN", "settling"],
+  );
+  assert.match(statusText(behind, false), "this gateway needs an update");
+  assert.equal(
+    [ahead.rules?.inForce, ahead.rules?.outdated, ahead.rules?.needsUpdate],
+    [{ edition: 2, fromHeight: 8 }, ["dep4"], false],
+  );
+  for (let at = 8; at <= ahead.ledger.height; at += 1) {
+    const intervals = await street.gateway("dep1").agent.intervals(height(at));
+    assert.equal(
+      intervals?.flatMap(({ members }) => members.filter(({ missing }) => missing)),
+      [],
+    );
+  }
+  await install("dep4", {});
+  await pass(4);
+  assert.equal((await status("dep1")).rules?.outdated, []);
+  await endsAsOne(street);
+});
+
+test("the first change is refused while too few could read it, and they are named", async () => {
+  const { street, submit } = await streetWith({ dep3: { newestRules: 0 }, dep4: { newestRules: 0 } });
+  const why = "3 of 4 voters must be able to read a change of rules; no recent reading says so of dep3, dep4";
+  assert.equal(submit(rulesFrom(2, 1)), ignore("RULES_NOT_READY", why));
+  await endsAsOne(street);
+});
+
+test("the street goes on without it when one of its quorum is rolled back meanwhile, and its number is free again", async () => {
+  const { street, status, install, submit, pass } = await streetWith({ dep4: { newestRules: 0 } });
+  await install("dep3", { newestRules: 0 });
+  assert.is(outcomeOf(submit(rulesFrom(2, 1))), "accept");
+  await pass(10);
+  const { rules, settlement } = await status("dep1");
+  assert.equal([rules?.inForce.edition, rules?.coming, settlement.unsettledIntervals <= 1], [1, null, true]);
+  assert.is(outcomeOf(submit({ kind: "present" })), "accept");
+  await endsAsOne(street);
+});
+
+test("a DSO that cannot read it does not hold it up, and hears from the others that it needs an update", async () => {
+  const { street, status, install, submit, pass } = await streetWith({});
+  const dso = (await status("dep1")).office?.dsoName ?? "";
+  const other = NAMES.find((name) => name !== dso) ?? "";
+  await install(dso, { newestRules: 0 });
+  await pass(3);
+  assert.is(outcomeOf(submit(rulesFrom(2, 1), other)), "accept");
+  await pass(6);
+  assert.equal(
+    [(await status(other)).rules?.inForce.edition, (await status(dso)).rules?.needsUpdate],
+    [2, true],
+  );
+  await install(dso, {});
+  await pass(3);
+  await endsAsOne(street);
+});
+
+test("an update on trial stores nothing that the former release could not read", async () => {
+  const { street, status, install, submit, pass } = await streetWith({ dep4: { newestRules: 1 } });
+  submit(rulesFrom(2, 6));
+  await pass(6);
+  let isProved = false;
+  await install("dep4", { isUpdateProved: async () => isProved });
+  await pass(4);
+  const needed = () => memoryStore(street.gateway("dep4").storeDisk).rules;
+  const { observesCode, ledger, rules } = await status("dep4");
+  assert.equal([observesCode, ledger.height, rules?.needsUpdate, needed()], ["RULES_ON_TRIAL", 5, false, 1]);
+  isProved = true;
+  await pass(4);
+  assert.is(needed(), 2);
+  await endsAsOne(street);
+});
+
+test.run();

@@ -1,0 +1,185 @@
+/** When a street takes newer rules, and what they change. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { NO_HOLDING } from "../../../../../../agent/core/consensus/item.ts";
+import { encodeBlock } from "../../../../../../agent/core/ledger/blocks/block.ts";
+import {
+  blockNeeds,
+  bytesNeed,
+  readKnownBlock,
+} from "../../../../../../agent/core/ledger/blocks/blockNeeds.ts";
+import { namedAtCutOff } from "../../../../../../agent/core/ledger/blocks/completeness.ts";
+import { holdingAfter } from "../../../../../../agent/core/ledger/blocks/heldItems.ts";
+import { judgeBlock } from "../../../../../../agent/core/ledger/blocks/judgeBlock.ts";
+import { evidenceOfReadings } from "../../../../../../agent/core/ledger/state/evidence.ts";
+import { GRID_ADMIN } from "../../../../../../agent/core/ledger/state/transaction.ts";
+import {
+  judgeTransactions,
+  lastSequence,
+} from "../../../../../../agent/core/ledger/transactions/judgeTransaction.ts";
+import {
+  contractLabel,
+  contractsOf,
+  judgeContracts,
+  NEWEST_RULES,
+} from "../../../../../../agent/core/membership/contracts.ts";
+import { encodeGenesis, readGenesis } from "../../../../../../agent/core/membership/genesis.ts";
+import { intervalIndex } from "../../../../../../agent/core/units.ts";
+import { reject } from "../../../../../../agent/core/verdict.ts";
+import {
+  ChainBuilder,
+  FIRST_INTERVAL,
+  measured,
+  memberNamed,
+  signTransaction,
+  testContext,
+  testEnrolment,
+  testGenesis,
+  testReading,
+  verify,
+} from "../../../../../support/chainBuilder.ts";
+import { byAdmin, deedOf, nextWith, outcomeOf, rulesFrom } from "../../../../../support/governedChain.ts";
+import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+
+const test = suite("a change of rules");
+const ALL = [2, 2, 2, 2];
+const chainOf = (edition = 1) => new ChainBuilder(testContext(4, { contracts: contractsOf(edition) }));
+const editions = ({ blocks }: ChainBuilder) => blocks.map(({ block }) => block.header.rules);
+const named = (chain: ChainBuilder, edition: number, from: number) =>
+  byAdmin(chain.context, lastSequence(chain.state, GRID_ADMIN) + 1, rulesFrom(edition, from));
+
+test("edition 1 is what the first release names, and edition 2 has three newer rule sets", () => {
+  const labels = (edition: number) => contractsOf(edition).map(contractLabel).join(" ");
+  assert.is(labels(1), "auction/1 balancing/1 curtailment/1 membership/1 policy/1 provenance/1 settlement/1");
+  assert.is(labels(2), "auction/1 balancing/1 curtailment/1 membership/2 policy/2 provenance/1 settlement/2");
+  const mixed = [...contractsOf(1).slice(0, -1), ["settlement", 2] as const];
+  assert.is(outcomeOf(judgeContracts(mixed)), "reject GENESIS_CONTRACT_UNKNOWN");
+});
+
+test("needs the GridAdmin's word, and holds from the height that it names", () => {
+  const chain = chainOf();
+  for (let block = 1; block <= 6; block += 1) nextWith(chain, block === 3 ? [named(chain, 2, 5)] : [], ALL);
+  assert.equal(editions(chain), [1, 1, 1, 1, 2, 2]);
+  assert.equal(
+    chain.blocks.map(({ block }) => blockNeeds(block)),
+    [0, 0, 1, 0, 2, 2],
+  );
+  assert.equal(
+    chain.blocks.map(({ block }) => bytesNeed(encodeBlock(block))),
+    [0, 0, 1, 0, 2, 2],
+  );
+  assert.equal(chain.state.rules, { inForce: { edition: 2, from: 5 }, coming: null });
+});
+
+test("waits beyond it for a quorum that knows them; a guest is no part of one", () => {
+  const chain = chainOf();
+  const guest = { kind: "admit", enrolment: testEnrolment("dep5"), isVoter: false } as const;
+  nextWith(chain, [named(chain, 2, 1), byAdmin(chain.context, 2, { kind: "roster", change: guest })]);
+  for (const knows of [[], [2, 2], [2, 2, 1, 0, 2], [2, 3, 2, 0], []]) nextWith(chain, [], knows);
+  assert.equal(editions(chain), [1, 1, 1, 1, 1, 2]);
+});
+
+test("waits for a change of the voters, and counts those after it", () => {
+  const chain = chainOf();
+  const change = { kind: "admit", enrolment: testEnrolment("dep5"), isVoter: true } as const;
+  nextWith(chain, [named(chain, 2, 1), byAdmin(chain.context, 2, { kind: "roster", change })], [2, 2, 2, 1]);
+  for (const knows of [[2, 2, 2, 1], [2, 2, 2, 1, 1], [2, 2, 2, 1, 2], []]) nextWith(chain, [], knows);
+  assert.equal(editions(chain), [1, 1, 1, 1, 2]);
+});
+
+test("can be taken back until it holds, and never after", () => {
+  const chain = chainOf();
+  const asked = [
+    [1, 1],
+    [2, 4],
+    [1, 1],
+    [2, 5],
+    [1, 6],
+    [2, 9],
+  ] as const;
+  const outcomes = asked.flatMap(([edition, from]) => nextWith(chain, [named(chain, edition, from)], ALL));
+  assert.equal(outcomes, ["RULES_NOT_NEWER", null, null, null, "RULES_NOT_NEWER", "RULES_NOT_NEWER"]);
+  assert.equal(editions(chain), [1, 1, 1, 1, 2, 2]);
+});
+
+test("to an edition unknown here is followed up to its first block, which blames nobody and is owed nothing", () => {
+  const chain = chainOf(NEWEST_RULES);
+  const future = NEWEST_RULES + 1;
+  nextWith(chain, [named(chain, future, 2)], [future, future, future, NEWEST_RULES]);
+  const { context, state } = chain;
+  const readings = chain.readings(state.nextInterval, { dep1: [1, 1] });
+  const block = encodeBlock(chain.assembleOf([readings]).block);
+  assert.is(outcomeOf(judgeBlock(context, state, block, null)), "ignore RULES_UNKNOWN");
+  assert.is(outcomeOf(readKnownBlock(block.subarray(0, -9), NEWEST_RULES)), "ignore RULES_UNKNOWN");
+  assert.equal(holdingAfter(context, state, { readings, transactions: [] }), NO_HOLDING);
+});
+
+test("is not made by a block that says so itself, nor by a member", () => {
+  const chain = chainOf();
+  const { context, state } = chain;
+  const { block } = chain.assembleOf([[]]);
+  const early = encodeBlock({ ...block, header: { ...block.header, rules: 2 } });
+  assert.equal(judgeBlock(context, state, early, null), reject("RECOMPUTED_OTHERWISE", "header: rules"));
+  const own = signTransaction(context, {
+    signer: memberNamed(context, "dep1").id,
+    sequence: 1,
+    content: rulesFrom(2, 1),
+  });
+  assert.is(outcomeOf(judgeTransactions(context, state, [own])), "reject TRANSACTION_NOT_GRID_ADMIN");
+});
+
+test("what edition 2 brings stands in no block and no genesis of edition 1", () => {
+  const signed = signPolicy({ ...testPolicy(intervalIndex(2_000)), keepDays: 90 });
+  const outcomes = [1, 2].map((edition) => {
+    const { context, state } = chainOf(edition);
+    const contents = [
+      { kind: "policy", signed } as const,
+      deedOf(context, 1, "regulator", "regulator", "next"),
+    ];
+    const genesis = testGenesis([testEnrolment("dep1")], {
+      contracts: contractsOf(edition),
+      policies: [signed],
+    });
+    const judged = contents.map((content) =>
+      judgeTransactions(context, state, [byAdmin(context, 1, content)]),
+    );
+    return [...judged, readGenesis(encodeGenesis(genesis), verify)].map(outcomeOf);
+  });
+  const early = "ignore TRANSACTION_NEEDS_RULES";
+  assert.equal(outcomes, [
+    [early, early, "reject POLICY_RANGE"],
+    ["accept", "accept", "accept"],
+  ]);
+});
+
+test("the first of a street is never owed, nor what the GridAdmin signs after it", () => {
+  const held = [1, 2].map((edition) => {
+    const { context, state } = chainOf(edition);
+    const contents = [{ kind: "present" }, rulesFrom(3, 9), { kind: "present" }] as const;
+    const transactions = contents.map((content, place) => byAdmin(context, place + 1, content));
+    const holding = holdingAfter(context, state, { readings: [], transactions });
+    const since = { readings: [], transactions: transactions.map((signed) => ({ signed, sinceMs: 0 })) };
+    assert.equal(namedAtCutOff(context, state, since, 1), holding.list);
+    return holding.items.length;
+  });
+  assert.equal(held, [1, 3]);
+});
+
+test("evidence from the future shields a liar under edition 1, and no longer once edition 2 holds", () => {
+  const chain = chainOf();
+  const { context } = chain;
+  const reporter = memberNamed(context, "dep2").id;
+  const report = (at: number) => {
+    const said = (wattHours: number) =>
+      testReading(context, "dep1", measured([wattHours, 0]), { interval: intervalIndex(at) });
+    const content = { kind: "evidence", evidence: evidenceOfReadings(said(1), said(2)) } as const;
+    const sequence = lastSequence(chain.state, reporter) + 1;
+    return nextWith(chain, [signTransaction(context, { signer: reporter, sequence, content })]);
+  };
+  const attempt = () => [Number.MAX_SAFE_INTEGER, FIRST_INTERVAL, FIRST_INTERVAL].flatMap(report);
+  assert.equal(attempt(), [null, "EVIDENCE_KNOWN", "EVIDENCE_KNOWN"]);
+  nextWith(chain, [named(chain, 2, 1)], ALL);
+  assert.equal(attempt(), ["EVIDENCE_AHEAD", null, "EVIDENCE_KNOWN"]);
+});
+
+test.run();

@@ -1,0 +1,167 @@
+/** Keys of GridAdmin and Regulator that are followed by others. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { judgeEpochEnd } from "../../../../../../agent/core/ledger/chain/epochEnd.ts";
+import { planRecovery } from "../../../../../../agent/core/ledger/chain/recover.ts";
+import { chainContext } from "../../../../../../agent/core/ledger/state/context.ts";
+import { holderOf, successionsOf } from "../../../../../../agent/core/ledger/state/successions.ts";
+import type {
+  SignedTransaction,
+  TransactionContent,
+} from "../../../../../../agent/core/ledger/state/transaction.ts";
+import { applySuccession } from "../../../../../../agent/core/ledger/transactions/applySuccession.ts";
+import { judgeTransaction } from "../../../../../../agent/core/ledger/transactions/judgeTransaction.ts";
+import { type Deed, MAX_SUCCESSORS } from "../../../../../../agent/core/membership/deed.ts";
+import { recoverySignBytes } from "../../../../../../agent/core/membership/epoch.ts";
+import { encodeGenesisFile, openGenesisFile } from "../../../../../../agent/core/membership/genesisFile.ts";
+import { policySignBytes } from "../../../../../../agent/core/membership/policy.ts";
+import { signMessage } from "../../../../../../agent/core/signature.ts";
+import { intervalIndex, microCoins } from "../../../../../../agent/core/units.ts";
+import { transactionPool } from "../../../../../../agent/services/pools/transactionPool.ts";
+import {
+  ChainBuilder,
+  memberNamed,
+  testContext,
+  testEnrolment,
+  testGenesis,
+  verify,
+} from "../../../../../support/chainBuilder.ts";
+import { byAdmin, deedOf, keyOf, nextWith, outcomeOf } from "../../../../../support/governedChain.ts";
+import { secretKeyOf } from "../../../../../support/memoryStreet.ts";
+import { testPolicy } from "../../../../../support/testPolicy.ts";
+
+const test = suite("a succession");
+const context = testContext(4);
+const PRESENT = { kind: "present" } as const;
+const NAMING = byAdmin(context, 1, deedOf(context, 1, "grid-admin", "grid-admin", "heir"));
+const takeOver = (sequence: number, key = "heir") =>
+  byAdmin(context, sequence, deedOf(context, sequence, "grid-admin", key, key), key);
+const judged = ({ state }: ChainBuilder, signed: SignedTransaction) =>
+  outcomeOf(judgeTransaction(context, state, signed));
+
+function after(...blocks: readonly SignedTransaction[]): ChainBuilder {
+  const chain = new ChainBuilder(context);
+  for (const signed of blocks) assert.equal(nextWith(chain, [signed]), [null]);
+  return chain;
+}
+
+test("the named successor takes over without the lost key, which has no say from then on", () => {
+  const chain = after(NAMING, takeOver(2), byAdmin(context, 3, PRESENT, "heir"));
+  assert.equal(holderOf(context.genesis, chain.state, "grid-admin"), keyOf("heir"));
+  assert.is(judged(chain, byAdmin(context, 4, PRESENT)), "ignore TRANSACTION_OTHER_KEY");
+});
+
+test("nobody else takes over, and the successor signs nothing before it has", () => {
+  const renamed = after(NAMING, byAdmin(context, 2, deedOf(context, 2, "grid-admin", "grid-admin", "other")));
+  const tries = [
+    judged(after(), takeOver(1)),
+    judged(after(NAMING), takeOver(2, "thief")),
+    judged(after(NAMING), byAdmin(context, 2, PRESENT, "heir")),
+    judged(renamed, takeOver(3)),
+  ];
+  assert.equal([...new Set(tries)], ["ignore TRANSACTION_OTHER_KEY"]);
+});
+
+test("what the former key signed has no effect in the same block, and waits for no later one", () => {
+  const late = byAdmin(context, 3, {
+    kind: "issue",
+    to: memberNamed(context, "dep1").id,
+    amount: microCoins(5n),
+  });
+  assert.equal(nextWith(after(NAMING), [takeOver(2), late]), [null, "TRANSACTION_OTHER_KEY"]);
+  const pool = transactionPool(context, () => 0);
+  pool.add(late);
+  const { state } = after(NAMING, takeOver(2));
+  assert.equal(pool.next(state), []);
+  pool.forgetSettled(state);
+  assert.equal(pool.held(), []);
+});
+
+test("the Regulator's successor signs the policies once it has taken over", () => {
+  const step = (sequence: number, by: string) =>
+    byAdmin(context, sequence, deedOf(context, sequence, "regulator", by, "heir"));
+  const policy = testPolicy(intervalIndex(2_000));
+  const deployed = (sequence: number, by: string) =>
+    byAdmin(context, sequence, {
+      kind: "policy",
+      signed: { policy, signature: signMessage(secretKeyOf(by), policySignBytes(policy)) },
+    });
+  const outcomes = nextWith(after(step(1, "regulator")), [
+    deployed(2, "heir"),
+    step(3, "heir"),
+    deployed(4, "regulator"),
+    deployed(5, "heir"),
+  ]);
+  assert.equal(outcomes, ["POLICY_BAD_SIGNATURE", null, "POLICY_BAD_SIGNATURE", null]);
+});
+
+const WITHOUT_EFFECT: readonly (readonly [string, string, TransactionContent])[] = [
+  [
+    "the GridAdmin names a Regulator",
+    "SUCCESSION_BAD_SIGNATURE",
+    deedOf(context, 3, "regulator", "heir", "friend"),
+  ],
+  [
+    "a deed of another street",
+    "SUCCESSION_BAD_SIGNATURE",
+    deedOf(testContext(3), 3, "regulator", "regulator", "next"),
+  ],
+  [
+    "a deed that is brought again",
+    "SUCCESSION_OTHER_SEQUENCE",
+    deedOf(context, 1, "regulator", "regulator", "next"),
+  ],
+  [
+    "a Regulator that nobody named",
+    "SUCCESSION_NOT_NAMED",
+    deedOf(context, 3, "regulator", "friend", "friend"),
+  ],
+  ["a member as successor", "SUCCESSION_KEY_TAKEN", deedOf(context, 3, "grid-admin", "heir", "dep1")],
+  [
+    "the former key as successor",
+    "SUCCESSION_KEY_TAKEN",
+    deedOf(context, 3, "grid-admin", "heir", "grid-admin"),
+  ],
+  [
+    "a successor as member",
+    "ROSTER_DUPLICATE",
+    { kind: "roster", change: { kind: "admit", enrolment: testEnrolment("heir"), isVoter: true } },
+  ],
+];
+for (const [what, code, content] of WITHOUT_EFFECT)
+  test(`has no effect: ${what}`, () => {
+    assert.equal(nextWith(after(NAMING, takeOver(2)), [byAdmin(context, 3, content, "heir")]), [code]);
+  });
+
+test("ends where its line could not be read back", () => {
+  const { state } = after();
+  const step = deedOf(context, 1, "grid-admin", "heir", "next");
+  const outcomes = [MAX_SUCCESSORS - 1, MAX_SUCCESSORS].map((length) => {
+    const line = Array.from({ length }, () => ({ ...step.deed, successor: keyOf("heir") }));
+    const successions = { ...successionsOf(state), "grid-admin": { line, named: null } };
+    return outcomeOf(applySuccession(context, { ...state, successions }, 1, step));
+  });
+  assert.equal(outcomes, ["accept", "reject SUCCESSION_TOO_MANY"]);
+});
+
+test("a recovery holds when the holder or the named successor signed it, and no former key or stranger", () => {
+  const genesis = testGenesis(context.genesis.members);
+  const recovered = ({ state }: ChainBuilder, key: string, line: readonly Deed[]) => {
+    const plan = planRecovery({ context, state, hashAt: () => state.head }, [], []);
+    assert.ok(plan.kind === "accept");
+    const recovery = { ...plan.value.recovery, line };
+    const recoveries = [{ recovery, signature: signMessage(secretKeyOf(key), recoverySignBytes(recovery)) }];
+    const file = openGenesisFile(encodeGenesisFile({ genesis, recoveries, adopted: null }), verify);
+    return outcomeOf(file.kind === "accept" ? judgeEpochEnd(chainContext(file.value, verify), state) : file);
+  };
+  const lineTo = (by: string, key: string) => [deedOf(context, 1, "grid-admin", by, key).deed];
+  const [named, taken] = [after(NAMING), after(NAMING, takeOver(2))];
+  assert.is(recovered(named, "grid-admin", []), "accept");
+  assert.is(recovered(named, "heir", lineTo("grid-admin", "heir")), "accept");
+  assert.is(recovered(taken, "heir", lineTo("grid-admin", "heir")), "accept");
+  assert.is(recovered(taken, "grid-admin", []), "reject RECOVERED_OTHERWISE");
+  assert.is(recovered(taken, "thief", lineTo("grid-admin", "thief")), "reject RECOVERED_OTHERWISE");
+  assert.is(recovered(taken, "thief", lineTo("dep1", "thief")), "reject BAD_SIGNATURE");
+});
+
+test.run();
