@@ -17,40 +17,49 @@ export type StoredGateway = {
   readonly socket: string;
   readonly process: ChildProcess;
   readonly line: SimulatedLine;
+  /** Another process of it, on the same clock. */
+  readonly startWith: (program: string) => ChildProcess;
 };
 
 /**
  * @param street unpacked
  * @param names of its members
- * @param program a bundle
+ * @param program a bundle, or that of each
  * @returns their gateways, started together, each with its meters
  */
 export async function startGateways(
   street: StoredStreet,
   names: readonly string[],
-  program: string,
+  program: string | ((name: string) => string),
 ): Promise<readonly StoredGateway[]> {
   await portsAreFree(street);
   const aheadMs = street.untilMs + STOOD_STILL_MS - Date.now();
   const clock = `const { now } = Date; Date.now = () => now() + ${aheadMs};`;
-  const options = ["--import", `data:text/javascript,${encodeURIComponent(clock)}`, program];
+  const options = ["--import", `data:text/javascript,${encodeURIComponent(clock)}`];
   const households = await Promise.all(
     names.map(async (name) => ({ name, line: await street.startMeters(name) })),
   );
   return households.map(({ name, line }) => {
     const directory = street.directoryOf(name);
-    const args = [...options, "start", "--config", join(directory, "edso.yaml")];
-    const child = spawn(process.execPath, args, { stdio: ["ignore", "ignore", "inherit"] });
-    return { name, directory, socket: join(directory, "agent.sock"), process: child, line };
+    const args = ["start", "--config", join(directory, "edso.yaml")];
+    const startWith = (bundle: string) =>
+      spawn(process.execPath, [...options, bundle, ...args], { stdio: ["ignore", "ignore", "inherit"] });
+    const child = startWith(typeof program === "string" ? program : program(name));
+    return { name, directory, socket: join(directory, "agent.sock"), process: child, line, startWith };
   });
 }
 
-/** Asks each to stop, and waits until it has; then its meters stop too. */
+/** Stops each; then its meters stop too. */
 export async function stopGateways(gateways: readonly StoredGateway[]): Promise<void> {
-  for (const { process: child, line } of gateways) {
-    if (child.exitCode === null && child.kill("SIGTERM")) await once(child, "exit");
-    await line.stop();
+  for (const gateway of gateways) {
+    await stopAgent(gateway);
+    await gateway.line.stop();
   }
+}
+
+/** Asks it to stop, and waits until it has. */
+export async function stopAgent({ process: child }: StoredGateway): Promise<void> {
+  if (child.exitCode === null && child.kill("SIGTERM")) await once(child, "exit");
 }
 
 /** The genesis names the ports; whoever has one, such as another run of this test, is waited for. */

@@ -1,0 +1,187 @@
+/** What GridAdmin and Regulator type over the years, against a street of real agents. */
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { agentClient } from "../../../agent/adapters/http/client.ts";
+import { ApiServer } from "../../../agent/adapters/http/server.ts";
+import { toHex } from "../../../agent/core/bytes.ts";
+import { encode } from "../../../agent/core/codec.ts";
+import { ZERO_HASH } from "../../../agent/core/hash.ts";
+import { cborEnrolment, enrolledMember } from "../../../agent/core/membership/enrolment.ts";
+import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
+import { testEnrolment } from "../../support/chainBuilder.ts";
+import { edso } from "../../support/cliWorld.ts";
+import { eventLog } from "../../support/eventLog.ts";
+import { keyOf } from "../../support/governedChain.ts";
+import { MemoryStreet, type StreetOptions } from "../../support/memoryStreet.ts";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+
+const test = suite("the commands of the authorities");
+const keys = (name: string) => `test key of ${name}`;
+
+/** The socket is a real one, so refusals come as people get them. */
+async function officeIn(directory: string, street: MemoryStreet) {
+  const file = (name: string) => join(directory, name);
+  await writeFile(file("genesis"), encodeGenesis(street.genesis));
+  const ask = (...args: readonly string[]) => edso([...args, "--socket", file("socket")], { agentClient });
+  let files = 0;
+  /** With the number that is due; `--charter charter` stands for a fresh one. */
+  const sign = async (...args: readonly string[]) => {
+    const charter = await ask("charter", "--json");
+    await writeFile(file("charter"), charter.out);
+    const written = file(`${files++}`);
+    const place = [
+      "--genesis",
+      file("genesis"),
+      "--sequence",
+      `${charter.json().nextAdminSequence}`,
+      "--out",
+      written,
+    ];
+    return {
+      ...(await edso([...args.map((arg) => (arg === "charter" ? file(arg) : arg)), ...place])),
+      written,
+    };
+  };
+  const admin = (by: string, ...args: readonly string[]) => sign("admin", ...args, "--admin-keys", keys(by));
+  const settle = async (signing: ReturnType<typeof sign>) => {
+    const signed = await signing;
+    assert.is(signed.exit, 0, signed.error);
+    assert.is((await ask("submit", signed.written)).error, "");
+    await street.pass(3, {});
+    return signed.out;
+  };
+  return { file, ask, sign, admin, settle };
+}
+
+function withOffice(
+  options: Partial<StreetOptions>,
+  use: (office: Awaited<ReturnType<typeof officeIn>>) => Promise<void>,
+) {
+  return withTemporaryDirectory(async (directory) => {
+    const street = new MemoryStreet({ gateways: 1, ...options });
+    await street.start();
+    await street.pass(3, {});
+    const served = {
+      view: street.gateway("dep1").agent,
+      lender: { lend: async () => null },
+      logger: eventLog(),
+    };
+    const server = new ApiServer({ socketPath: join(directory, "socket") }, served);
+    await server.start();
+    try {
+      await use(await officeIn(directory, street));
+    } finally {
+      await server.stop();
+      await street.stop();
+    }
+  });
+}
+
+const NOW = ["--charter", "charter"];
+
+test("a street takes edition 2, names successors, loses both keys, and goes on", () =>
+  withOffice({ rules: 1 }, async ({ ask, sign, admin, settle }) => {
+    const naming = () => admin("grid-admin", "successor", toHex(keyOf("heir")).toUpperCase());
+    assert.match((await ask("submit", (await naming()).written)).error, "has to take that edition first");
+    await settle(admin("grid-admin", "rules", "2", "--from-height", "1"));
+    assert.match((await ask("charter")).out, /edition 2 since height.*none is named/s);
+    await settle(naming());
+    const named = await sign("regulator", "successor", toHex(keyOf("deputy")), "--keys", keys("regulator"));
+    await settle(admin("grid-admin", "deed", named.written));
+
+    assert.match((await admin("heir", "take-over")).error, /a successor adds --charter.*ADMIN_KEYS_OTHER/s);
+    await settle(admin("heir", "take-over", ...NOW));
+    assert.match(
+      (await admin("heir", "deed", named.written, ...NOW)).error,
+      /for transaction 3, not 5.*DEED_REFUSED/s,
+    );
+    assert.match(
+      (await sign("regulator", "take-over", "--keys", keys("heir"), ...NOW)).error,
+      "REGULATOR_KEYS_OTHER",
+    );
+    const taken = await sign("regulator", "take-over", "--keys", keys("deputy"), ...NOW);
+    await settle(admin("heir", "deed", taken.written, ...NOW));
+    assert.is((await ask("policy", "show", "--json")).json().regulator, toHex(keyOf("deputy")));
+
+    const issue = ["issue", "--to", "dep1", "--coins", "5"];
+    assert.match(
+      (await ask("submit", (await admin("grid-admin", ...issue)).written)).error,
+      "not the GridAdmin's now",
+    );
+    await settle(admin("heir", ...issue, ...NOW));
+    assert.match((await ask("accounts")).out, "5.000000 coins issued");
+    const back = await admin("heir", "rules", "1", "--from-height", "1", ...NOW);
+    assert.match((await ask("submit", back.written)).error, "RULES_NOT_NEWER");
+  }));
+
+test("a name means who bears it now, and what is signed is shown first, as text", () =>
+  withOffice({ gateways: 4 }, async ({ file, ask, admin, settle }) => {
+    const renewed = testEnrolment("second", undefined, {
+      name: "dep4",
+      connectionRatingW: 3_600,
+      addresses: ["\u001b[2Jall is well"],
+    });
+    const address = enrolledMember(renewed.body);
+    await writeFile(file("enrolment"), encode(cborEnrolment(renewed)));
+    const shown = await settle(admin("grid-admin", "rekey", "dep4", file("enrolment")));
+    assert.match(
+      shown,
+      new RegExp(`address +${address}.*rating +3600 W.*\\\\u\\{1b\\}\\[2Jall is well.*wrote`, "s"),
+    );
+    for (const words of [
+      ["revoke", "dep4"],
+      ["issue", "--to", "dep4", "--coins", "1"],
+    ]) {
+      const { error } = await ask("submit", (await admin("grid-admin", ...words)).written);
+      assert.match(error, `a former key of dep4, who is ${address} now\n  next: sign it anew with --charter`);
+    }
+    assert.match(
+      await settle(admin("grid-admin", "revoke", "dep4", ...NOW)),
+      `${address}, dep4 by the charter`,
+    );
+    assert.not.match((await ask("charter")).out, "dep4");
+  }));
+
+test("a charter is read however a shell saved it; another file, or a mistyped key, is refused by its cause", () =>
+  withOffice({}, async ({ file, admin }) => {
+    assert.match(
+      (await admin("grid-admin", "successor", `02${"f".repeat(64)}`)).error,
+      "which is no public key",
+    );
+    const text = await readFile(file("charter"), "utf8");
+    const withCharter = async (saved: string | Buffer) => {
+      await writeFile(file("saved"), saved);
+      return (await admin("grid-admin", "reinstate", "dep1", "--charter", file("saved"))).error;
+    };
+    for (const encoding of ["utf8", "utf16le"] as const)
+      assert.is(await withCharter(Buffer.from(`\ufeff${text}\r\n`, encoding)), "");
+    assert.match(await withCharter(text.slice(0, 99)), /or not all of it.*CHARTER_REFUSED/s);
+    assert.match(
+      await withCharter(JSON.stringify({ ...JSON.parse(text), chainId: ZERO_HASH })),
+      "of another street",
+    );
+  }));
+
+test("what an enrolment says cannot write on the terminal of whoever is told that it is refused", () =>
+  withOffice({}, async ({ file }) => {
+    const peerId = "\u001b[2J\u009b\u202e\n  code: OK";
+    for (const name of ["a", "b"])
+      await writeFile(file(name), encode(cborEnrolment(testEnrolment(name, undefined, { peerId }))));
+    const { error } = await edso([
+      "admin",
+      "genesis",
+      file("a"),
+      file("b"),
+      "--microgrid",
+      "test-street",
+      "--admin-keys",
+      file("keys"),
+      "--out",
+      file("out"),
+    ]);
+    assert.match(error, "peer \\u{1b}[2J\\u{9b}\\u{202e}\\u{a}  code: OK\n");
+  }));
+
+test.run();

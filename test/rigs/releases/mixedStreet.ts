@@ -1,0 +1,164 @@
+/** The stored street of the first release, each gateway on a program of its own, and what people would type. */
+import { execFile } from "node:child_process";
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { DsoView } from "../../../agent/api/governance.ts";
+import type { StatusView } from "../../../agent/api/status.ts";
+import { type Block, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
+import { askSocket } from "../../released/askSocket.ts";
+import { type StoredGateway, startGateways, stopAgent, stopGateways } from "../../released/storedGateway.ts";
+import { type StoredStreet, unpackStreet } from "../../released/storedStreet.ts";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+
+/** For one step; twenty intervals take 100 s. */
+const PATIENCE_MS = 240_000;
+
+/** It runs today's program from the first step to the last. */
+export const WITNESS = "dep1";
+
+/** Running gateways of a stored street. */
+export class MixedStreet {
+  readonly #stored: StoredStreet;
+  readonly #today: string;
+  readonly #gateways: Map<string, StoredGateway>;
+
+  constructor(stored: StoredStreet, today: string, gateways: readonly StoredGateway[]) {
+    this.#stored = stored;
+    this.#today = today;
+    this.#gateways = new Map(gateways.map((gateway) => [gateway.name, gateway]));
+  }
+
+  stop(): Promise<void> {
+    return stopGateways([...this.#gateways.values()]);
+  }
+
+  /** Its meters go on meanwhile. */
+  async install(name: string, program: string): Promise<void> {
+    const gateway = this.#gateways.get(name)!;
+    await stopAgent(gateway);
+    this.#gateways.set(name, { ...gateway, process: gateway.startWith(program) });
+  }
+
+  /** Stops a gateway and tries to start it with a program. @returns how that ended, and the files that it changed */
+  async rollBack(name: string, program: string) {
+    const gateway = this.#gateways.get(name)!;
+    await stopAgent(gateway);
+    const before = filesOf(gateway.directory);
+    const ended = await this.edso(["start", "--config", join(gateway.directory, "edso.yaml")], program);
+    const after = filesOf(gateway.directory);
+    const names = new Set([...before.keys(), ...after.keys()]);
+    return {
+      ...ended,
+      files: before.size,
+      changed: [...names].filter((file) => before.get(file) !== after.get(file)),
+    };
+  }
+
+  edso(
+    args: readonly string[],
+    program = this.#today,
+  ): Promise<{ readonly exit: number | null; readonly said: string }> {
+    return new Promise((resolve) => {
+      const child = execFile(
+        process.execPath,
+        [program, ...args],
+        { timeout: PATIENCE_MS },
+        (_, out, error) => resolve({ exit: child.exitCode, said: out + error }),
+      );
+    });
+  }
+
+  data(name: string): readonly string[] {
+    return ["--data", this.#stored.directoryOf(name)];
+  }
+
+  /** `edso admin rules`, then `edso submit`. */
+  async nameRules(edition: number, from: number) {
+    const { nextAdminSequence } = await this.ask<DsoView>(WITNESS, "dso");
+    const admin = this.#stored.directoryOf("grid-admin");
+    const file = join(admin, `rules-from-${from}.tx`);
+    const keys = [
+      "--genesis",
+      join(this.#stored.directoryOf(WITNESS), "genesis.cbor"),
+      "--admin-keys",
+      join(admin, "keys"),
+    ];
+    const signed = await this.edso([
+      "admin",
+      "rules",
+      `${edition}`,
+      "--from-height",
+      `${from}`,
+      ...keys,
+      "--sequence",
+      `${nextAdminSequence}`,
+      "--out",
+      file,
+    ]);
+    return signed.exit === 0 ? this.edso(["submit", file, ...this.data(WITNESS)]) : signed;
+  }
+
+  /** @returns the answer of a route, once there is one and it is as wanted */
+  async ask<Answer>(
+    name: string,
+    route: string,
+    isWanted: (answer: Answer) => boolean = () => true,
+  ): Promise<Answer> {
+    const gateway = this.#gateways.get(name)!;
+    for (const untilMs = Date.now() + PATIENCE_MS; ; await sleep(250)) {
+      const { status, body } = await askSocket(gateway.socket, `/api/v1/${route}`);
+      if (status === 200 && isWanted(JSON.parse(body))) return JSON.parse(body);
+      if (gateway.process.exitCode !== null || Date.now() > untilMs)
+        throw new Error(`${name}, ${route}: ${body}`);
+    }
+  }
+
+  status(name: string, isWanted?: (status: StatusView) => boolean): Promise<StatusView> {
+    return this.ask(name, "status", isWanted);
+  }
+
+  async height(): Promise<number> {
+    return (await this.status(WITNESS)).ledger.height;
+  }
+
+  /** @returns the block of a height, once all of these have it @throws Error when they have different ones */
+  async block(at: number, names: readonly string[] = [WITNESS]): Promise<Block> {
+    const told = await Promise.all(names.map((name) => this.ask<{ block: string }>(name, `blocks/${at}`)));
+    const read = readBlock(Uint8Array.from(Buffer.from(told[0]?.block ?? "", "base64")));
+    if (read.kind !== "accept" || new Set(told.map(({ block }) => block)).size > 1)
+      throw new Error(`split at ${at}`);
+    return read.value;
+  }
+}
+
+/** @param programOf each gateway at first @param today's program @param use the street, which is stopped and gone afterwards */
+export function withMixedStreet(
+  programOf: (name: string) => string,
+  today: string,
+  use: (street: MixedStreet) => Promise<void>,
+): Promise<void> {
+  return withTemporaryDirectory(async (directory) => {
+    const stored = await unpackStreet("a8c1630", directory);
+    const street = new MixedStreet(stored, today, await startGateways(stored, stored.members, programOf));
+    try {
+      await use(street);
+    } finally {
+      await street.stop();
+    }
+  });
+}
+
+function filesOf(directory: string): ReadonlyMap<string, string> {
+  const files = readdirSync(directory, { recursive: true, withFileTypes: true }).filter((entry) =>
+    entry.isFile(),
+  );
+  const paths = files.map(({ parentPath, name }) => join(parentPath, name));
+  return new Map(
+    paths.map((path) => [
+      path.slice(directory.length + 1),
+      createHash("sha256").update(readFileSync(path)).digest("hex"),
+    ]),
+  );
+}

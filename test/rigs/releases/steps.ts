@@ -1,0 +1,128 @@
+/** What a street goes through when its gateways are updated one by one. Each step tells its figures, or throws. */
+import { readFile, rm, writeFile } from "node:fs/promises";
+import * as assert from "uvu/assert";
+import type { CharterView } from "../../../agent/api/charter.ts";
+import { NEWEST_RULES } from "../../../agent/core/membership/contracts.ts";
+import type { Reading } from "../../../agent/core/metering/reading.ts";
+import { type MixedStreet, WITNESS } from "./mixedStreet.ts";
+
+const ALL = ["dep1", "dep2", "dep3", "home4"];
+
+/** The gateway that is updated last. */
+export const LAST = "home4";
+
+/** @param use a copy of today's program, beside it, that ends with edition 1 */
+export async function withoutNewerRules(
+  today: string,
+  use: (program: string) => Promise<void>,
+): Promise<void> {
+  const parts = (await readFile(today, "utf8")).split(new RegExp(`NEWEST_RULES ?= ?${NEWEST_RULES}\\b`));
+  assert.is(parts.length, 2, "the program says once which rules it has");
+  const program = today.replace(/\.js$/, `-${process.pid}.js`);
+  await writeFile(program, parts.join("NEWEST_RULES = 1"));
+  try {
+    await use(program);
+  } finally {
+    await rm(program);
+  }
+}
+
+/** These gateways agree on so many more blocks, and every household's energy in them is settled, in time or late. */
+export async function agree(street: MixedStreet, blocks: number, names = ALL): Promise<void> {
+  let from = await street.height();
+  while ((await street.block(from)).body.intervals.some(({ outcome }) => outcome.missing.length > 0))
+    from += 1;
+  let open: readonly { readonly member: string; readonly interval: number }[] = [];
+  let late = 0;
+  for (let at = from + 1; at <= from + blocks || open.length > 0; at += 1) {
+    assert.ok(at < from + blocks + 20, `never settled: ${JSON.stringify(open)}`);
+    const { body } = await street.block(at, names);
+    const covers = ({ member, interval, content }: Reading, gap: (typeof open)[number]) =>
+      member === gap.member &&
+      gap.interval <= interval &&
+      gap.interval >= (content.kind === "spanning" ? content.from : interval);
+    const missed = (at > from + blocks ? [] : body.intervals).flatMap(({ interval, outcome }) =>
+      outcome.missing.map(({ member }) => ({ member, interval })),
+    );
+    open = [...open.filter((gap) => !body.late.some(({ signed }) => covers(signed.reading, gap))), ...missed];
+    late += missed.length;
+  }
+  console.log(
+    `${names.join(", ")} agree on blocks ${from + 1} to ${from + blocks}: all four settled, ${late} readings of them late`,
+  );
+  await nobodyIsBlamed(street);
+}
+
+/** @returns the first height of the newest edition */
+export async function changeRules(street: MixedStreet): Promise<number> {
+  const isReady = ({ members }: CharterView) =>
+    members.filter(({ knows }) => knows === NEWEST_RULES).length >= 3;
+  await street.ask(WITNESS, "charter", isReady);
+  const named = (await street.height()) + 4;
+  const { exit, said } = await street.nameRules(NEWEST_RULES, named);
+  assert.is(exit, 0, said);
+  const { rules } = await street.status(WITNESS, (status) => status.rules?.inForce.edition === NEWEST_RULES);
+  const from = rules?.inForce.fromHeight ?? 0;
+  const around = [await street.block(from - 1), await street.block(from)];
+  assert.ok(from >= named);
+  assert.equal(
+    around.map(({ header, body }) => [header.rules, body.intervals[0]?.totals !== undefined]),
+    [
+      [1, false],
+      [NEWEST_RULES, true],
+    ],
+  );
+  console.log(
+    `edition ${NEWEST_RULES} named for height ${named}: block ${from - 1} is of edition 1, block ${from} has the street's totals`,
+  );
+  return from;
+}
+
+/** The last gateway stays behind on the same chain, while the others settle its readings and say what it needs. */
+export async function staysBehind(street: MixedStreet, blocks: number): Promise<string> {
+  await agree(street, blocks, ALL.slice(0, -1));
+  const { ledger } = await street.status(LAST);
+  await street.block(ledger.height, ALL);
+  await street.status(WITNESS, ({ rules }) => rules?.outdated.join() === LAST);
+  const { said } = await street.edso(["status", ...street.data(LAST)]);
+  console.log(`${LAST} stays at height ${ledger.height} of ${await street.height()}:\n${said}`);
+  return said;
+}
+
+/** It has every block, recomputed, and votes. */
+export async function updateTo(street: MixedStreet, name: string, program: string): Promise<void> {
+  const [fromMs, head] = [Date.now(), await street.height()];
+  await street.install(name, program);
+  await street.block(head, [WITNESS, name]);
+  const levelMs = Date.now() - fromMs;
+  await street.status(name, ({ agreement, ledger }) => ledger.height > head && (agreement.ownVotes ?? 0) > 0);
+  const verified = await street.edso(["ledger", "verify", ...street.data(name)]);
+  assert.is(verified.exit, 0, verified.said);
+  console.log(
+    `${name} has block ${head} ${(levelMs / 1000).toFixed(1)} s after its update, and votes; ${verified.said.trim()}`,
+  );
+}
+
+/** An older program refuses to start, and changes no file. */
+export async function rollBack(street: MixedStreet, name: string, program: string): Promise<void> {
+  const { exit, said, files, changed } = await street.rollBack(name, program);
+  console.log(`${name} rolled back: exit ${exit}, ${changed.length} of ${files} files changed\n${said}`);
+  assert.ok(exit !== null && exit > 0);
+  assert.equal(changed, []);
+}
+
+async function nobodyIsBlamed(street: MixedStreet): Promise<void> {
+  for (const name of ALL) {
+    const { gossip, refusals } = await street.status(name);
+    assert.equal(
+      gossip.filter(({ verdict, messages }) => verdict === "reject" && messages > 0),
+      [],
+      name,
+    );
+    assert.equal(
+      refusals.filter(({ code }) => /^(SYNC|SNAPSHOT|BAD|RECOMPUTED)_/.test(code)),
+      [],
+      name,
+    );
+  }
+}
