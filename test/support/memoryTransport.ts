@@ -3,8 +3,8 @@
  * and breaks links, loses and delays messages when told to.
  */
 import { limitsOf } from "../../agent/adapters/transport/limits.ts";
-import { type RequestGate, requestGate } from "../../agent/adapters/transport/requestGate.ts";
-import { MAX_REQUEST_BYTES } from "../../agent/adapters/transport/requestStreams.ts";
+import { type RequestGate, requestGate } from "../../agent/adapters/transport/requests/requestGate.ts";
+import { MAX_REQUEST_BYTES } from "../../agent/adapters/transport/requests/requestStreams.ts";
 import { TransportError } from "../../agent/adapters/transport/transportError.ts";
 import { joinBytes } from "../../agent/core/bytes.ts";
 import { type Hash, hashOf } from "../../agent/core/hash.ts";
@@ -186,7 +186,7 @@ class MemoryTransport implements Transport {
       throw new TransportError("TRANSPORT_NOT_CONNECTED", { peerId });
     const answer = await within(this.#clock, limits.timeoutMs, this.#hub.ask(self, peerId, bytes));
     if (answer === null) throw new TransportError("TRANSPORT_UNANSWERED", { peerId });
-    const limitBytes = Math.min(limits.maxAnswerBytes, this.maxAnswerBytes);
+    const limitBytes = limits.maxAnswerBytes;
     if (answer.length > limitBytes)
       throw new TransportError("TRANSPORT_TOO_LONG", { bytes: answer.length, limitBytes });
     return answer;

@@ -8,14 +8,20 @@ import type { ConnectionGater, Libp2p, PrivateKey } from "@libp2p/interface";
 import { noise } from "@libp2p/noise";
 import { type Ping, ping } from "@libp2p/ping";
 import { tcp } from "@libp2p/tcp";
-import type { YamuxMuxerInit } from "@libp2p/yamux";
+import { type YamuxMuxerInit, yamux } from "@libp2p/yamux";
 import { createLibp2p, type Libp2pOptions } from "libp2p";
 import type { Clock } from "../../ports/clock.ts";
-import { gossipOptions } from "./gossipOptions.ts";
-import { type Limits, MAX_STREAMS } from "./limits.ts";
-import { pulsingYamux } from "./linkPulse.ts";
-import { lookupInTurn } from "./nameLookup.ts";
-import { WAITING_CALLERS } from "./waitingRoom.ts";
+import { WAITING_CALLERS } from "./gate/waitingRoom.ts";
+import { gossipOptions } from "./gossip/gossipOptions.ts";
+import {
+  type Limits,
+  MAX_CONNECTIONS,
+  MAX_STREAMS,
+  STREAM_BUFFER_BYTES,
+  STREAM_WINDOW_BYTES,
+} from "./limits.ts";
+import { lookupInTurn } from "./links/nameLookup.ts";
+import { tendConnections } from "./links/tendConnections.ts";
 
 type Services = { readonly identify: Identify; readonly ping: Ping; readonly gossip: GossipSub };
 
@@ -62,8 +68,8 @@ export async function createNode(setup: NodeSetup): Promise<GossipNode> {
     addresses: { listen: [...setup.listen] },
     transports: [tcp({ dialOpts: dialling }), ...(setup.relays > 0 ? [circuitRelayTransport(relaying)] : [])],
     connectionEncrypters: [noise()],
-    streamMuxers: [pulsingYamux(setup.clock, muxerOptions(setup.limits))],
-    connectionManager: connectionOptions(setup.limits, setup.relays),
+    streamMuxers: [yamux(muxerOptions())],
+    connectionManager: connectionOptions(setup.relays),
     connectionMonitor: { enabled: false },
     services: {
       identify: identify(),
@@ -72,28 +78,31 @@ export async function createNode(setup: NodeSetup): Promise<GossipNode> {
     },
   };
   const create = (connectionGater: ConnectionGater) => createLibp2p({ ...options, connectionGater });
-  return setup.reception?.around(setup.gater, create) ?? create(setup.gater);
+  const node = await (setup.reception?.around(setup.gater, create) ?? create(setup.gater));
+  tendConnections(node, setup.clock);
+  return node;
 }
 
-function muxerOptions(limits: Limits): YamuxMuxerInit {
+function muxerOptions(): YamuxMuxerInit {
   return {
+    enableKeepAlive: false,
     maxInboundStreams: MAX_STREAMS,
     maxOutboundStreams: MAX_STREAMS,
     streamOptions: {
-      maxStreamWindowSize: limits.streamBufferBytes,
-      maxReadBufferLength: limits.streamBufferBytes,
-      maxWriteBufferLength: limits.streamBufferBytes,
+      maxStreamWindowSize: STREAM_WINDOW_BYTES,
+      maxReadBufferLength: STREAM_BUFFER_BYTES,
+      maxWriteBufferLength: STREAM_BUFFER_BYTES,
     },
   };
 }
 
 /** A whole street may cold-start behind one address: as many connections a second as it has gateways. */
-function connectionOptions(limits: Limits, relays: number): NonNullable<Libp2pOptions["connectionManager"]> {
+function connectionOptions(relays: number): NonNullable<Libp2pOptions["connectionManager"]> {
   return {
-    maxConnections: limits.maxConnections + relays,
+    maxConnections: MAX_CONNECTIONS + relays,
     // The gater's waiting room says who goes; libp2p would turn away whoever comes last.
-    maxIncomingPendingConnections: limits.maxConnections + WAITING_CALLERS,
-    inboundConnectionThreshold: limits.maxConnections,
+    maxIncomingPendingConnections: MAX_CONNECTIONS + WAITING_CALLERS,
+    inboundConnectionThreshold: MAX_CONNECTIONS,
     reconnectRetries: 0,
   };
 }

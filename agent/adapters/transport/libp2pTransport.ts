@@ -19,21 +19,26 @@ import type {
   RosterEntry,
   Transport,
 } from "../../ports/transport.ts";
-import { rosterGater } from "./connectionGater.ts";
-import { zeroCounters } from "./gossipCounters.ts";
-import { gossipJudge } from "./gossipJudge.ts";
+import { rosterGater } from "./gate/connectionGater.ts";
+import { zeroCounters } from "./gossip/gossipCounters.ts";
+import { gossipJudge } from "./gossip/gossipJudge.ts";
 import { createNode, type GossipNode, type NodeSetup } from "./libp2pNode.ts";
 import { type Limits, limitsOf } from "./limits.ts";
-import { DOOR_PROTOCOL, LinkedDoorLine } from "./linkedDoorLine.ts";
+import { DOOR_PROTOCOL, LinkedDoorLine } from "./links/linkedDoorLine.ts";
+import { type PeerLinks, peerLinks } from "./links/peerLinks.ts";
+import type { RelayPlace } from "./links/relayKeeper.ts";
+import { parseRelays } from "./links/relayLayer.ts";
+import { Ways } from "./links/ways.ts";
 import { peerIdOf, transportKey } from "./peerId.ts";
-import { type PeerLinks, peerLinks } from "./peerLinks.ts";
 import { type RefusalCounts, type RefusalLedger, refusalLedger, refusalRegister } from "./refusals.ts";
-import type { RelayPlace } from "./relayKeeper.ts";
-import { parseRelays } from "./relayLayer.ts";
-import { MAX_REQUEST_BYTES, MAX_REQUEST_STREAMS, RequestStreams, SYNC_PROTOCOL } from "./requestStreams.ts";
+import {
+  MAX_REQUEST_BYTES,
+  MAX_REQUEST_STREAMS,
+  RequestStreams,
+  SYNC_PROTOCOL,
+} from "./requests/requestStreams.ts";
 import { parseAddress, parseRoster, rosterMembers } from "./roster.ts";
 import { TransportError } from "./transportError.ts";
-import { Ways } from "./ways.ts";
 
 const CHANNELS: readonly Channel[] = ["readings", "transactions", "votes", "newer"];
 
@@ -82,7 +87,8 @@ class GossipTransport implements Libp2pTransport {
   /** What the gater looks at, too; changed in place. */
   readonly #members = rosterMembers();
   readonly #links: PeerLinks = peerLinks(() => this.#node, this.#members.peerIds);
-  readonly #limits: Limits;
+  /** They never shrink: what was made under wider ones may be under way. */
+  #limits: Limits;
   readonly #refusals: RefusalLedger;
   readonly #counters = zeroCounters();
   readonly #requests: RequestStreams;
@@ -103,7 +109,7 @@ class GossipTransport implements Libp2pTransport {
     this.#limits = limitsOf(options.roster.length + 1);
     this.#refusals = refusalLedger(options.logger);
     const { clock, onFault } = options;
-    const { maxAnswerBytes } = this;
+    const maxAnswerBytes = () => this.maxAnswerBytes;
     this.#requests = new RequestStreams({ clock, refusals: this.#refusals, maxAnswerBytes, onFault });
     const listen = options.listen.map(parseAddress);
     this.doors = new LinkedDoorLine({
@@ -127,7 +133,7 @@ class GossipTransport implements Libp2pTransport {
     const node = await this.#createNode();
     this.#judge = judge;
     this.#node = node;
-    const judging = { limits: this.#limits, counters: this.#counters, judge: () => this.#judge };
+    const judging = { limits: () => this.#limits, counters: this.#counters, judge: () => this.#judge };
     const verdict = gossipJudge({ ...judging, onFault: this.#options.onFault });
     for (const channel of CHANNELS)
       node.services.gossip.topicValidators.set(this.#topic(channel), (peer, message) =>
@@ -179,6 +185,8 @@ class GossipTransport implements Libp2pTransport {
   setRoster(roster: readonly RosterEntry[]): void {
     const before = this.#members.list();
     this.#members.set(parseRoster(this.#selfPeerId, roster));
+    const limits = limitsOf(roster.length + 1);
+    if (limits.frameBytes >= this.#limits.frameBytes) this.#limits = limits;
     this.#ways?.follow();
     for (const { peerId } of before) {
       if (this.#members.peerIds.has(peerId)) continue;

@@ -1,3 +1,10 @@
+/**
+ * What the Regulator is told of a street: totals an interval, no household's own figures. Made from settled intervals
+ * alone, and no more than these is needed to check it.
+ *
+ * @source docs/market.md, "Regulator's report"
+ */
+
 import { PROVENANCES, type Provenance } from "../../market/provenance.ts";
 import type { Policy } from "../../membership/policy.ts";
 import { type IntervalIndex, type Wh, wh } from "../../units.ts";

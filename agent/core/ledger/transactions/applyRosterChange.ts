@@ -1,3 +1,10 @@
+/**
+ * What a transaction that changes the roster does: it becomes active two heights after the block that holds it, so
+ * that the voters of the next height are always known while one is being agreed on. One change at a time.
+ *
+ * @source docs/consensus.md, "Members and voters"
+ */
+
 import { judgeRosterChange, type RosterChangeRefusal } from "../../membership/judgeRosterChange.ts";
 import type { RosterChange } from "../../membership/rosterDelta.ts";
 import { height } from "../../units.ts";
