@@ -70,7 +70,12 @@ export function limitsOf(gateways: number): Limits {
   const frameBytes = gateways < LARGE_STREET_GATEWAYS ? 256 * KIB : LONGEST_ANSWER_BYTES;
   return {
     frameBytes,
-    messageBytes: { readings: frameBytes / 4, transactions: frameBytes / 4, votes: (frameBytes / 4) * 3 },
+    messageBytes: {
+      readings: frameBytes / 4,
+      transactions: frameBytes / 4,
+      votes: (frameBytes / 4) * 3,
+      newer: (frameBytes / 4) * 3,
+    },
     mesh: meshOf(gateways),
   };
 }
