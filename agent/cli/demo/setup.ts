@@ -9,7 +9,7 @@ import { join, resolve } from "node:path";
 import { MAX_SOCKET_PATH_BYTES } from "../../config/load.ts";
 import type { ConfigInput } from "../../config/schema.ts";
 import { fromHex } from "../../core/bytes.ts";
-import { CONTRACTS } from "../../core/membership/contracts.ts";
+import { CONTRACTS, contractsOf } from "../../core/membership/contracts.ts";
 import { type Enrolment, type EnrolmentBody, enrolmentSignBytes } from "../../core/membership/enrolment.ts";
 import {
   encodeGenesis,
@@ -68,6 +68,8 @@ export type StreetOptions = {
   readonly plan: StreetPlanOptions;
   /** Null for a fresh temporary directory. */
   readonly dataDir: string | null;
+  /** Of the rules; by default the newest. */
+  readonly edition?: number | undefined;
   /** @returns the addresses that a household enrols; by default its port on this computer */
   readonly addressesOf?: (place: GatewayPlace) => readonly string[];
 };
@@ -279,7 +281,7 @@ async function signGenesis(
     mode: options.mode,
     termMax: TERM_INTERVALS,
     members,
-    contracts: CONTRACTS,
+    contracts: options.edition === undefined ? CONTRACTS : contractsOf(options.edition),
     policies: [signed],
   };
   return encodeGenesis({ body, signature: await gridAdmin.sign(genesisSignBytes(body)) });

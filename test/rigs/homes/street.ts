@@ -63,24 +63,8 @@ export class HomesStreet {
 
   /** @param options of the run @param lab built @param program that the homes run @returns the street; nothing runs but its meters */
   static async layOut(options: HomesOptions, lab: Lab, program: string): Promise<HomesStreet> {
-    const { intervalSeconds, kinds, isUnnamed } = options;
-    const numberOf = ({ household }: GatewayPlace) => Number(/\d+$/.exec(household.name));
-    const addresses = await Promise.all(kinds.map((_, index) => addressesOf(index + 1, lab, program)));
-    const startMs = START_MS.base + START_MS.perHome * kinds.length;
-    if (options.isIdle) shiftClocks(intervalSeconds * 1000, startMs);
-    const laidOut = await layOutStreet(
-      {
-        gateways: kinds.length,
-        intervalSeconds,
-        seed: "homes",
-        mode: "islanded",
-        plan: USUAL_STREET,
-        dataDir: options.dataDir,
-        addressesOf: (place) => (isUnnamed ? [] : (addresses[numberOf(place) - 1] ?? [])),
-      },
-      DEPENDENCIES,
-      options.isIdle ? 0 : startMs,
-    );
+    const { intervalSeconds, kinds } = options;
+    const laidOut = await layOutFiles(options, lab, program);
     const relayData = join(laidOut.dataDir, "relay");
     const relays = options.hasRelay ? [`${lab.relayAddress}/p2p/${await relayPeerId(relayData)}`] : [];
     const lines: SimulatedLine[] = [];
@@ -111,6 +95,31 @@ export class HomesStreet {
     await Promise.allSettled(this.#lines.map((line) => line.stop()));
     await this.laidOut.removeSockets();
   }
+}
+
+async function layOutFiles(options: HomesOptions, lab: Lab, program: string): Promise<Street> {
+  const { intervalSeconds, kinds, isUnnamed } = options;
+  const addresses = await Promise.all(kinds.map((_, index) => addressesOf(index + 1, lab, program)));
+  const startMs = START_MS.base + START_MS.perHome * kinds.length;
+  if (options.isIdle) shiftClocks(intervalSeconds * 1000, startMs);
+  return layOutStreet(
+    {
+      gateways: kinds.length,
+      intervalSeconds,
+      seed: "homes",
+      mode: "islanded",
+      plan: USUAL_STREET,
+      dataDir: options.dataDir,
+      edition: options.older === null ? undefined : 1,
+      addressesOf: (place) => (isUnnamed ? [] : (addresses[numberOf(place) - 1] ?? [])),
+    },
+    DEPENDENCIES,
+    options.isIdle ? 0 : startMs,
+  );
+}
+
+function numberOf({ household }: GatewayPlace): number {
+  return Number(/\d+$/.exec(household.name));
 }
 
 async function configure(place: GatewayPlace, linePath: string, kind: Kind, relays: string[]): Promise<void> {
