@@ -22,7 +22,7 @@ import { run } from "./cli/program.ts";
 import { processTerminal } from "./cli/terminal/terminal.ts";
 import { openLedger, voteJournalIn } from "./composition/disk.ts";
 import { openFounding } from "./composition/founding.ts";
-import { unsealAdminKeys } from "./composition/gridAdminKeys.ts";
+import { sealAdminKeys, unsealAdminKeys } from "./composition/gridAdminKeys.ts";
 import { identityOf } from "./composition/identity.ts";
 import { openInvitations } from "./composition/invitations.ts";
 import { openLineForCommand, ownDefinition } from "./composition/lines.ts";
@@ -58,6 +58,7 @@ const dependencies: CliDependencies = {
   startSimulatedLine: (plan) => startPlannedLine(plan, systemClock({ trust: "assume" }).nowMs),
   agentClient,
   openFounding,
+  sealAdminKeys,
   unsealAdminKeys,
 };
 

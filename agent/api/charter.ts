@@ -22,6 +22,12 @@ const authorityView = z.object({
   successor: publicKey.nullable().describe("That may take over; null when none is named."),
 });
 
+const deedView = z.object({
+  successor: publicKey,
+  sequence: z.int(),
+  signature: z.string().regex(/^[0-9a-f]{128}$/),
+});
+
 /** `GET /api/v1/charter` */
 export const charterView = z.object({
   schema: z.literal("edso.charter/1"),
@@ -30,6 +36,9 @@ export const charterView = z.object({
   rules: rulesView,
   gridAdmin: authorityView,
   regulator: authorityView,
+  gridAdminLine: z
+    .array(deedView)
+    .describe("Deeds that lead from the GridAdmin's key of the genesis to today's."),
   nextAdminSequence: z.int(),
   members: z
     .array(

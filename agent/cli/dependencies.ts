@@ -161,4 +161,6 @@ export interface CliDependencies {
    * @throws CliError `ADMIN_KEY_…`; SignerError
    */
   unsealAdminKeys(sealed: Uint8Array, passphrase: string, directory: string): Promise<void>;
+  /** @returns the keys of that directory as one sealed file */
+  sealAdminKeys(directory: string, passphrase: string): Promise<Uint8Array>;
 }

@@ -12,6 +12,7 @@ import { openAdminKey } from "../cli/street/sealedAdminKey.ts";
 import { addRelays } from "../config/addRelays.ts";
 import { loadReach } from "../config/places.ts";
 import type { Config } from "../config/schema.ts";
+import { gridAdminLine } from "../founding/gridAdminLine.ts";
 import { type DeskModules, InvitationDesk } from "../founding/invitations/invitationDesk.ts";
 import { type InviteOptions, invite } from "../founding/invitations/invite.ts";
 import { leaveErrand, runErrand } from "../founding/invitations/joinErrand.ts";
@@ -81,6 +82,7 @@ function optionsOf(dataDirectory: string): InviteOptions & JoinOptions {
     addressStore: addressesIn(dataDirectory),
     openAdminSecret: async (sealed, passphrase) => (await openAdminKey(sealed, passphrase)).ledger,
     memberNames: () => memberNames(socketOf(dataDirectory)),
+    gridAdminLine: () => gridAdminLine(agentClient(socketOf(dataDirectory))),
     relays: () => loadReach(config(), process.env).relays,
     openedPort: async () => {
       const { openPort, listen } = loadReach(config(), process.env);

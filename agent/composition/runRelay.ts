@@ -7,8 +7,10 @@ import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { createKeys, loadKeys } from "../adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import { addressFile } from "../adapters/transport/addressFile.ts";
+import { MAX_PASSES } from "../adapters/transport/relay/relayRegister.ts";
 import { startRelay } from "../adapters/transport/relay/relayServer.ts";
 import type { RelayPlan } from "../cli/dependencies.ts";
+import { MAX_PASS_BYTES } from "../core/membership/pass.ts";
 import type { Relay } from "../ports/relay.ts";
 
 /** @param plan what the command was given @returns the relay, listening; its keys are made at the first start */
@@ -20,7 +22,8 @@ export async function runRelay({ dataDirectory, ...plan }: RelayPlan): Promise<R
   return startRelay({
     ...plan,
     secretKey: transport,
-    passStore: (chainId) => addressFile(join(dataDirectory, `passes-${chainId}.cbor`)),
+    passStore: (chainId) =>
+      addressFile(join(dataDirectory, `passes-${chainId}.cbor`), MAX_PASSES * MAX_PASS_BYTES),
     verify: nodeVerifier().verify,
     clock: systemClock({ trust: "assume" }),
     logger,

@@ -18,6 +18,7 @@ import { deliver, delivered, outstandingHomes, renewedOrSame } from "./deliver.t
 import { enrolAnew } from "./enrolAnew.ts";
 import { forgetFounding, forgetOwnFounder, type Home, keepHome, readHomes } from "./foundingFiles.ts";
 import type { FoundingOptions } from "./foundingOptions.ts";
+import { gridAdminLine, refuseOtherKey } from "./gridAdminLine.ts";
 import { findNeighbour, seenNeighbours } from "./neighbours.ts";
 import { genesisPath, isInStreet, placeOf } from "./ownGateway.ts";
 import { proveCode } from "./proveCode.ts";
@@ -27,7 +28,6 @@ import {
   codeOf,
   inStreet,
   memberHousehold,
-  refuseOtherKey,
   refuseOtherStreet,
   refuseStreetName,
   refuseTaken,
@@ -152,7 +152,7 @@ async function admit(
   const code = codeOf(typed);
   const { street, household } = await memberHousehold(gateway);
   const admin = await options.openAdmin(sealed, passphrase);
-  refuseOtherKey(admin.publicKey, street);
+  refuseOtherKey(admin.publicKey, street.genesis, await gridAdminLine(options.agent()));
   const neighbour = await findNeighbour(options, name);
   const { microgridId } = street.roster;
   const home = await proveCode(
@@ -174,7 +174,7 @@ async function tellStreet(
   admin: Identity,
   enrolment: Enrolment,
 ): Promise<void> {
-  const { nextAdminSequence } = await agent().dso();
+  const { nextAdminSequence } = await agent().charter();
   const change = { kind: "admit", enrolment, isVoter: true } as const;
   const transaction: Transaction = {
     signer: GRID_ADMIN,

@@ -33,7 +33,8 @@ export type FoundingErrorCode =
   /** What the neighbour says is not what a gateway says. */
   | "FOUNDING_MALFORMED"
   /** The key opens, but it is another street's. */
-  | "FOUNDING_KEY_OTHER";
+  | "FOUNDING_KEY_OTHER"
+  | "FOUNDING_KEY_FORMER";
 
 /** A street that is not founded, or a home that does not join. */
 export class FoundingError extends AgentError<FoundingErrorCode> {

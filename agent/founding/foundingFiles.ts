@@ -19,6 +19,7 @@ import {
 } from "../core/membership/enrolment.ts";
 import { MAX_MEMBERS } from "../core/membership/genesis.ts";
 import { type Founder, founderData, NOTE_KEY_BYTES, readFounder } from "../core/membership/pairing.ts";
+import { MAX_PASS_BYTES } from "../core/membership/pass.ts";
 
 /** Whoever proved to know this gateway's code, and the key for what comes from there. */
 export type OwnFounder = Founder & { readonly key: Uint8Array };
@@ -37,7 +38,7 @@ export type Home = {
 const DIRECTORY = "founding";
 const FOUNDER_FILE = "founder.cbor";
 const HOME_FILE = /^home-meter1[a-z0-9]+\.cbor$/;
-const MAX_FILE_BYTES = MAX_ENROLMENT_BYTES + 512;
+const MAX_FILE_BYTES = MAX_ENROLMENT_BYTES + MAX_PASS_BYTES + 512;
 
 /** @param dataDirectory of a gateway @returns who confirmed it; null when nobody did */
 export function readOwnFounder(dataDirectory: string): Promise<OwnFounder | null> {

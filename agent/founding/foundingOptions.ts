@@ -23,7 +23,7 @@ export type FoundingOptions = {
   /** @throws CliError `BACKUP_…` */
   readonly openAdmin: (sealed: Uint8Array, passphrase: string) => Promise<Identity>;
   /** The agent of this gateway. */
-  readonly agent: () => Pick<LocalApi, "dso" | "submit">;
+  readonly agent: () => Pick<LocalApi, "charter" | "submit">;
   /** Which addresses are asked; by default those of the own network. */
   readonly mayReach?: (host: string) => boolean;
 };

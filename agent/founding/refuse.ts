@@ -1,5 +1,4 @@
 /** What is refused before a neighbour is asked, or before it is kept. */
-import { equalBytes } from "../core/bytes.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import { isMicrogridId } from "../core/membership/address.ts";
 import { type ClaimCode, readClaimCode } from "../core/membership/claimCode.ts";
@@ -107,13 +106,4 @@ export async function memberHousehold(
       "confirm neighbours on this network with `edso street confirm`, then `edso street begin`",
     );
   return { street, household };
-}
-
-export function refuseOtherKey(publicKey: Uint8Array, street: LedgerContext): void {
-  if (!equalBytes(publicKey, street.genesis.gridAdminKey))
-    throw new FoundingError(
-      "FOUNDING_KEY_OTHER",
-      `this key is not that of ${street.roster.microgridId}`,
-      "name the file that was written when this street began",
-    );
 }

@@ -175,6 +175,7 @@ function fakeDependencies(): Omit<CliDependencies, "terminal"> {
     openFounding: () => {
       throw new Error("openFounding was not expected");
     },
+    sealAdminKeys: never("sealAdminKeys"),
     unsealAdminKeys: never("unsealAdminKeys"),
   };
 }

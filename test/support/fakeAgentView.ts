@@ -108,6 +108,7 @@ export const CHARTER: CharterView = {
   },
   gridAdmin: { key: "02".repeat(33), successor: null },
   regulator: { key: "03".repeat(33), successor: null },
+  gridAdminLine: [],
   nextAdminSequence: 2,
   members: [],
 };

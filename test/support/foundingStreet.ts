@@ -168,7 +168,7 @@ export function optionsOf(directory: string, board: Board): FoundingOptions {
   };
 }
 
-function noAgent(): Pick<LocalApi, "dso" | "submit"> {
+function noAgent(): Pick<LocalApi, "charter" | "submit"> {
   throw new Error("no agent was expected");
 }
 

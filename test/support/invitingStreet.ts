@@ -1,6 +1,6 @@
 /** A street of one home that invites: real files, keys and ledger rules; calls pass in memory, and blocks come when a test says. */
 
-import { readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { drawKeys } from "../../agent/adapters/signer/keyFiles.ts";
 import { addressFile } from "../../agent/adapters/transport/addressFile.ts";
@@ -8,6 +8,7 @@ import { peerIdOf } from "../../agent/adapters/transport/peerId.ts";
 import { GatewayReception } from "../../agent/adapters/transport/visits/gatewayReception.ts";
 import { addRelays } from "../../agent/config/addRelays.ts";
 import { contextOfNext, type LedgerContext } from "../../agent/core/ledger/state/context.ts";
+import { successionsOf } from "../../agent/core/ledger/state/successions.ts";
 import type { SignedTransaction } from "../../agent/core/ledger/state/transaction.ts";
 import { foundingOf } from "../../agent/founding/founding.ts";
 import { InvitationDesk } from "../../agent/founding/invitations/invitationDesk.ts";
@@ -21,6 +22,7 @@ import { ChainBuilder } from "./chainBuilder.ts";
 import { eventLog } from "./eventLog.ts";
 import { FakeClock } from "./fakeClock.ts";
 import { Board, type InitOptions, initGateway, optionsOf } from "./foundingStreet.ts";
+import { secretKeyOf } from "./memoryStreet.ts";
 import { identityOf } from "./realDisk.ts";
 import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 
@@ -28,10 +30,13 @@ export const VALID_SECONDS = 3_600;
 export const RELAY =
   "/dns4/relay.example.org/tcp/4001/p2p/12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA";
 export const ADDRESSES = Uint8Array.of(0x80);
-export const ADMIN = drawKeys();
+export const ADMIN = { ...drawKeys(), ledger: secretKeyOf("grid-admin") };
 
-/** @param use with the street, whose desk is open */
-export function withInvitingStreet(use: (street: InvitingStreet) => Promise<void>): Promise<void> {
+/** @param use with the street, whose desk is open @param changed makes its genesis file of the one that it began with */
+export function withInvitingStreet(
+  use: (street: InvitingStreet) => Promise<void>,
+  changed = (genesis: Uint8Array) => genesis,
+): Promise<void> {
   return withTemporaryDirectory(async (parent) => {
     const options = optionsOf(await initGateway(parent, "anna"), new Board());
     const drawAdmin = () => ({ identity: identityOf(ADMIN), seal: async () => new Uint8Array(1) });
@@ -39,6 +44,8 @@ export function withInvitingStreet(use: (street: InvitingStreet) => Promise<void
       { microgridId: "lindenweg", mode: "islanded", mayBeAlone: true },
       "",
     );
+    const path = genesisPath(options.gateway.dataDirectory);
+    await writeFile(path, changed(Uint8Array.from(await readFile(path))));
     const street = new InvitingStreet(
       parent,
       options.gateway,
@@ -95,9 +102,9 @@ export class InvitingStreet {
     await this.#desk?.stop();
   }
 
-  /** The next block, with what the desk has handed in. */
-  commit(): void {
-    this.#chain.state = this.#chain.assembleOf([[]], 0, [...this.#pool.values()]).state;
+  /** The next block, with what the desk has handed in, and with `others`. */
+  commit(...others: readonly SignedTransaction[]): void {
+    this.#chain.state = this.#chain.assembleOf([[]], 0, [...this.#pool.values(), ...others]).state;
     this.#pool.clear();
   }
 
@@ -109,6 +116,7 @@ export class InvitingStreet {
       peerIdOf,
       openAdminSecret: async () => Uint8Array.from(ADMIN.ledger),
       memberNames: async () => this.next.roster.members.map((member) => member.name),
+      gridAdminLine: async () => successionsOf(this.state)["grid-admin"].line,
       relays: () => [RELAY],
       openedPort: async () => null,
       addressStore: addressFile(join(this.#parent, "none")),

@@ -5,12 +5,12 @@ import type { AddressStore } from "../../ports/addressStore.ts";
 /** Every member of the largest street with a full record. */
 const MAX_FILE_BYTES = 256 * 1024;
 
-/** @param path of the file; need not exist @returns the store; a torn write leaves what was there before */
-export function addressFile(path: string): AddressStore {
+/** @param path of the file; need not exist @param maxBytes that are read @returns the store; a torn write leaves what was there before */
+export function addressFile(path: string, maxBytes = MAX_FILE_BYTES): AddressStore {
   return {
     load: async () => {
       try {
-        return (await stat(path)).size > MAX_FILE_BYTES ? null : await readFile(path);
+        return (await stat(path)).size > maxBytes ? null : await readFile(path);
       } catch {
         return null;
       }

@@ -6,6 +6,7 @@ import { deployCommand, issueCommand } from "./money.ts";
 import { recoverCommand } from "./recover.ts";
 import { admitCommand, reinstateCommand, rekeyCommand, revokeCommand } from "./roster.ts";
 import { rulesCommand } from "./rules.ts";
+import { sealCommand } from "./seal.ts";
 import { successionCommands } from "./succession.ts";
 import { unsealCommand } from "./unseal.ts";
 
@@ -22,6 +23,7 @@ export function adminCommand(dependencies: CliDependencies): Command {
     issueCommand(dependencies),
     rulesCommand(dependencies),
     ...successionCommands(dependencies),
+    sealCommand(dependencies),
     unsealCommand(dependencies),
   ])
     admin.addCommand(command);

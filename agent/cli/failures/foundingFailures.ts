@@ -20,6 +20,11 @@ export const FOUNDING_FAILURES: Readonly<Record<string, FailureText>> = {
     what: "this is another street's GridAdmin",
     next: "name the file that was written when this street began",
   },
+  FOUNDING_KEY_FORMER: {
+    exit: 77,
+    what: "this key is no longer the GridAdmin's",
+    next: "name the file that `edso admin seal` makes of the successor's keys",
+  },
   INVITATION: { exit: 65, what: "the invitation cannot be used", next: TRY_AGAIN },
   INVITATION_MISTYPED: { exit: 64, what: "the invitation is mistyped", next: TRY_AGAIN },
   INVITATION_EXPIRED: { exit: 77, what: "the invitation has expired", next: TRY_AGAIN },

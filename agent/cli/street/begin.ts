@@ -106,7 +106,10 @@ function begunText(
     `  1. take ${path} off this gateway, and its passphrase with it: without them no home can join later`,
     ...(waiting.length === 0
       ? []
-      : [`  2. switch on ${names}: the page of this gateway (\`edso page\`) takes the genesis there`]),
+      : [
+          `  2. switch on ${names}: the page of this gateway (\`edso page\`) takes the genesis there`,
+          "     one that is on and runs an older release takes it after its update",
+        ]),
     `  ${waiting.length === 0 ? 2 : 3}. the agents start by themselves where edso is a service; elsewhere, \`edso start\``,
     ...(members.length === 1
       ? ["  3. `edso street invite NAME --admin-key FILE` for each home that is to join"]

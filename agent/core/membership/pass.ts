@@ -7,6 +7,7 @@
 import { bytes, type Cbor, count, encode, nullable, text, tuple } from "../codec.ts";
 import { type Hash, hashOf } from "../hash.ts";
 import { SIGNATURE_BYTES, signBytes, signMessage, type Verify } from "../signature.ts";
+import { cborDeed, type Deed, gridAdminAlong, lineDecoder, MAX_SUCCESSORS } from "./deed.ts";
 import { MEMBER_NAME } from "./enrolment.ts";
 
 /** Who may come. */
@@ -20,16 +21,16 @@ export type PassBody = {
   readonly untilSeconds: number | null;
 };
 
-/** Signed by the GridAdmin. */
-export type Pass = PassBody & { readonly signature: Uint8Array };
+/** Signed by the GridAdmin; `line` leads to its key from that of the genesis. */
+export type Pass = PassBody & { readonly signature: Uint8Array; readonly line: readonly Deed[] };
 
-/** What a street's passes are judged by. */
+/** What a street's passes are judged by: both as its genesis has them. */
 export type PassIssuer = { readonly chainId: Hash; readonly gridAdminKey: Uint8Array };
 
 const PEER_ID = /^12D3KooW[1-9A-HJ-NP-Za-km-z]{44}$/;
 
-/** Longest encoded pass. */
-export const MAX_PASS_BYTES = 256;
+/** Longest encoded pass: its own fields, and a deed for each successor. */
+export const MAX_PASS_BYTES = 256 + 112 * MAX_SUCCESSORS;
 /** Decoder of the PeerId of an Ed25519 key. */
 export const peerIdText = text(52, PEER_ID);
 
@@ -41,14 +42,20 @@ export function isPassPeerId(peerId: string): boolean {
   return PEER_ID.test(peerId);
 }
 
-/** @param body who may come @param chainId of the street @param secretKey of its GridAdmin @returns the pass */
-export function signPass(body: PassBody, chainId: Hash, secretKey: Uint8Array): Pass {
-  return { ...body, signature: signMessage(secretKey, passSignBytes(body, chainId)) };
+/** @param body who may come @param chainId of the genesis @param secretKey of its GridAdmin @param line that leads to that key @returns the pass */
+export function signPass(
+  body: PassBody,
+  chainId: Hash,
+  secretKey: Uint8Array,
+  line: readonly Deed[] = [],
+): Pass {
+  return { ...body, line, signature: signMessage(secretKey, passSignBytes(body, chainId)) };
 }
 
-/** @param shown untrusted @param issuer a street @param verify judges signatures @returns true when its GridAdmin signed it */
-export function isPassOf(shown: Pass, { chainId, gridAdminKey }: PassIssuer, verify: Verify): boolean {
-  return verify(gridAdminKey, passSignBytes(shown, chainId), shown.signature);
+/** @param shown untrusted @param issuer a street @param verify judges signatures @returns true when a GridAdmin of it, of today or before, signed it */
+export function isPassOf(shown: Pass, issuer: PassIssuer, verify: Verify): boolean {
+  const key = gridAdminAlong(issuer, shown.line, verify);
+  return key !== null && verify(key, passSignBytes(shown, issuer.chainId), shown.signature);
 }
 
 /** @param body of a pass @param nowMs wall clock @returns true once it admits nobody */
@@ -63,19 +70,20 @@ export function isHeard(body: PassBody, nowMs: number): boolean {
 
 /** @param signed a pass @returns its place in a message */
 export function cborPass(signed: Pass): Cbor {
-  return [...cborBody(signed), signed.signature];
+  return [...cborBody(signed), signed.signature, signed.line.map(cborDeed)];
 }
 
 /** Decoder of a pass. */
 export function passDecoder(value: unknown): Pass {
-  const [name, peerId, inviter, untilSeconds, signature] = tuple(
+  const [name, peerId, inviter, untilSeconds, signature, line] = tuple(
     text(32, MEMBER_NAME),
     peerIdText,
     peerIdText,
     nullable(count(2 ** 32)),
     bytes(SIGNATURE_BYTES),
+    lineDecoder,
   )(value);
-  return { name, peerId, inviter, untilSeconds, signature };
+  return { name, peerId, inviter, untilSeconds, signature, line };
 }
 
 function passSignBytes(body: PassBody, chainId: Hash): Uint8Array {

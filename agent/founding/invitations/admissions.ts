@@ -2,11 +2,12 @@
 import { equalBytes } from "../../core/bytes.ts";
 import { contextAt, type LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { holderOf, reservedClaims, successionsOf } from "../../core/ledger/state/successions.ts";
 import { GRID_ADMIN, type Transaction, transactionSignBytes } from "../../core/ledger/state/transaction.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
 import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
 import { claimsOf, type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
-import { MAX_MEMBERS, officeClaims } from "../../core/membership/genesis.ts";
+import { chainIdOf, MAX_MEMBERS } from "../../core/membership/genesis.ts";
 import { judgeRosterChange } from "../../core/membership/judgeRosterChange.ts";
 import { type Pass, signPass } from "../../core/membership/pass.ts";
 import { publicKeyOf, signMessage } from "../../core/signature.ts";
@@ -30,10 +31,10 @@ export function waitingAdmissions(
   kept: readonly KeptInvitation[],
 ): readonly Admission[] {
   const { genesis, roster, voters } = next;
-  // A recovery voids what was signed before it.
+  // A recovery or a take-over voids what was signed before it.
   const isOfEpoch = ({ signed: { transaction, signature } }: Admission) =>
     voters.verify(
-      genesis.gridAdminKey,
+      holderOf(genesis, state, "grid-admin"),
       transactionSignBytes(transaction, roster.chainId, roster.epoch),
       signature,
     );
@@ -55,10 +56,17 @@ export function signAdmission(
   { visitor, enrolment, adminSecret }: Application,
 ): Verdict<Admission> {
   const { genesis, roster, voters } = ahead(street);
-  if (!isKeyOf(adminSecret, genesis.gridAdminKey)) return reject("ADMIN_KEY_DAMAGED");
+  const { line } = successionsOf(street.state)["grid-admin"];
+  if (visitor.line.length < line.length)
+    return reject("ADMIN_KEY_FORMER", "a successor has taken over, and has to invite again");
+  if (!isKeyOf(adminSecret, holderOf(genesis, street.state, "grid-admin")))
+    return reject("ADMIN_KEY_DAMAGED");
   if (roster.members.length + waiting.length >= MAX_MEMBERS) return reject("ROSTER_FULL");
   const change = { kind: "admit", enrolment, isVoter: true } as const;
-  const reserved = [...officeClaims(genesis), ...waiting.flatMap((other) => claimsOf(other.enrolment.body))];
+  const reserved = [
+    ...reservedClaims(genesis, street.state),
+    ...waiting.flatMap((other) => claimsOf(other.enrolment.body)),
+  ];
   const judged = judgeRosterChange(roster, street.state.roster, change, voters.verify, reserved);
   if (judged.kind !== "accept") return judged;
   const sequence = Math.max(lastSequence(street.state, GRID_ADMIN), ...waiting.map(sequenceOf)) + 1;
@@ -67,8 +75,9 @@ export function signAdmission(
   const { name, peerId } = enrolment.body;
   const pass = signPass(
     { name, peerId, inviter: visitor.inviter, untilSeconds: null },
-    roster.chainId,
+    chainIdOf(genesis),
     adminSecret,
+    line,
   );
   return accept({ signed: { transaction, signature }, enrolment, pass });
 }

@@ -1,5 +1,8 @@
 /** Makes an invitation: the GridAdmin's key is open for that moment, signs the pass, and is split between code and card. */
+
+import type { Deed } from "../../core/membership/deed.ts";
 import { MEMBER_NAME } from "../../core/membership/enrolment.ts";
+import { chainIdOf } from "../../core/membership/genesis.ts";
 import {
   INVITATION_SECRET_BYTES,
   invitationKeys,
@@ -10,8 +13,9 @@ import { signPass } from "../../core/membership/pass.ts";
 import { publicKeyOf } from "../../core/signature.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { InvitationOrder, MadeInvitation } from "../../ports/invitations.ts";
+import { refuseOtherKey } from "../gridAdminLine.ts";
 import type { OwnGateway } from "../ownGateway.ts";
-import { clockUnset, memberHousehold, refuseOtherKey } from "../refuse.ts";
+import { clockUnset, memberHousehold } from "../refuse.ts";
 import { InvitationError, momentOf } from "./invitationError.ts";
 import {
   combined,
@@ -31,9 +35,11 @@ export type InviteOptions = OwnReach & {
   readonly peerIdOf: (secretKey: Uint8Array) => string;
   /** @returns names of the members at present @throws ApiError while no agent runs, which is to answer the visitor */
   readonly memberNames: () => Promise<readonly string[]>;
+  /** @returns the deeds that lead to the GridAdmin's key of today @throws ApiError */
+  readonly gridAdminLine: () => Promise<readonly Deed[]>;
 };
 
-/** @throws InvitationError, FoundingError `FOUNDING_NO_STREET`, `FOUNDING_KEY_OTHER`, `FOUNDING_CLOCK` */
+/** @throws InvitationError, FoundingError `FOUNDING_NO_STREET`, `FOUNDING_KEY_…`, `FOUNDING_CLOCK` */
 export async function invite(
   options: InviteOptions,
   { name, validSeconds, addresses }: InvitationOrder,
@@ -50,16 +56,22 @@ export async function invite(
   if (before.length >= MAX_INVITATIONS) throw new InvitationError("INVITATION_TOO_MANY", `${before.length}`);
   if (!(await gateway.isClockSet())) throw clockUnset(clock.nowMs());
   const ways = await waysTo(options, household.enrolment.body, addresses);
+  const line = await options.gridAdminLine();
   const adminSecret = await options.openAdminSecret(sealed, passphrase);
-  refuseOtherKey(publicKeyOf(adminSecret), street);
+  refuseOtherKey(publicKeyOf(adminSecret), street.genesis, line);
   const inviter = household.identity.peerId;
   const untilSeconds = Math.ceil(clock.nowMs() / 1000) + validSeconds;
   const secret = gateway.drawBytes(INVITATION_SECRET_BYTES);
   const invitation = { secret, untilSeconds, mark: inviterMark(inviter), ways };
   const { transport, half } = invitationKeys(invitation);
-  const { chainId, microgridId } = street.roster;
+  const { microgridId } = street.roster;
   const peerId = options.peerIdOf(transport);
-  const pass = signPass({ name, peerId, inviter, untilSeconds }, chainId, adminSecret);
+  const pass = signPass(
+    { name, peerId, inviter, untilSeconds },
+    chainIdOf(street.genesis),
+    adminSecret,
+    line,
+  );
   for (const old of before) if (old.pass.name === name) await destroyHalf(dataDirectory, old.pass);
   await keepInvitation(dataDirectory, pass, combined(adminSecret, half));
   adminSecret.fill(0);

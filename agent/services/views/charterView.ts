@@ -39,6 +39,11 @@ export function charterOf(facts: CharterFacts): CharterView {
     rules: rulesSeen(facts),
     gridAdmin: keysOf("grid-admin"),
     regulator: keysOf("regulator"),
+    gridAdminLine: successionsOf(state)["grid-admin"].line.map(({ successor, sequence, signature }) => ({
+      successor: toHex(successor),
+      sequence,
+      signature: toHex(signature),
+    })),
     nextAdminSequence: lastSequence(state, GRID_ADMIN) + 1,
     members: contextAt(next, state, height(state.height + ACTIVE_AFTER))
       .roster.members.map(({ name, id, isVoter }) => ({

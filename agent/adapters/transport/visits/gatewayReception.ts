@@ -6,6 +6,7 @@ import { cborPass, type Pass } from "../../../core/membership/pass.ts";
 import type { Reception } from "../../../ports/invitations.ts";
 import type { RequestHandler, RosterEntry } from "../../../ports/transport.ts";
 import { parseRelays } from "../links/relayLayer.ts";
+import { MAX_REQUEST_BYTES } from "../requests/requestStreams.ts";
 import { parseRoster } from "../roster.ts";
 import { PASSES_AT_ONCE, VISIT_LIMITS, type VisitModules, Visitors } from "./visitors.ts";
 
@@ -70,6 +71,7 @@ export class GatewayReception implements Reception {
     this.#shown.set(relay, shown);
     const news = passes.filter(({ peerId }) => !shown.peerIds.has(peerId)).slice(0, PASSES_AT_ONCE);
     if (news.length === 0 || clock.monotonicMs() < shown.nextAtMs) return;
+    while (encode(news.map(cborPass)).length > MAX_REQUEST_BYTES) news.pop();
     shown.nextAtMs = clock.monotonicMs() + RETRY_MS;
     try {
       await this.#visitors.streams.request(relay, encode(news.map(cborPass)), VISIT_LIMITS);

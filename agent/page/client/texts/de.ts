@@ -220,6 +220,7 @@ export const de: Texts = {
     FOUNDING_LEFT: "Ein Haus ist inzwischen mit einer anderen Straße gegangen.",
     FOUNDING_ALONE: "Eine Straße braucht mindestens zwei Häuser.",
     FOUNDING_OTHER_STREET: "Häuser sind für eine Straße mit anderem Namen aufgenommen.",
+    FOUNDING_KEY_FORMER: "Dieser Schlüssel wurde abgelöst. Nötig ist die Datei mit seinem Nachfolger.",
     FOUNDING_KEY_OTHER: "Dieser Schlüssel gehört zu einer anderen Straße.",
     ADMIN_KEY_PASSPHRASE: "Das ist nicht die Passphrase dieser Datei.",
     ADMIN_KEY_FOREIGN: "Diese Datei ist kein Schlüssel einer Straße.",

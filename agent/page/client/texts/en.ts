@@ -215,6 +215,7 @@ export const en = {
     FOUNDING_LEFT: "One home has gone with another street meanwhile.",
     FOUNDING_ALONE: "A street needs at least two homes.",
     FOUNDING_OTHER_STREET: "Homes are taken in for a street of another name.",
+    FOUNDING_KEY_FORMER: "A successor has taken over from this key. Choose the file with the new one.",
     FOUNDING_KEY_OTHER: "This key belongs to another street.",
     ADMIN_KEY_PASSPHRASE: "That is not the passphrase of this file.",
     ADMIN_KEY_FOREIGN: "This file is no key of a street.",

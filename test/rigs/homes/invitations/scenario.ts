@@ -8,6 +8,7 @@ import { leaveErrand } from "../../../../agent/founding/invitations/joinErrand.t
 import { invitationOf } from "../../../../agent/founding/invitations/joinStreet.ts";
 import { liveClock } from "../../../support/liveClock.ts";
 import type { Ended, Site } from "./site.ts";
+import { takeOver } from "./takeOver.ts";
 
 export const WAYS = ["door", "relay"] as const;
 export type Way = (typeof WAYS)[number];
@@ -35,12 +36,15 @@ export class InvitationRun {
     const site = this.#site;
     try {
       await this.#begin();
-      for (const home of [2, 3]) await this.#invite(1, home);
+      await this.#invite(1, 2);
       await this.#invite(1, REFUSED_HOME, "--valid", "1s");
       await this.#join(2);
       await this.#step("2 homes vote, and a block lacks no reading", () => this.#settles([1, 2]));
       // Through a relay any member invites, also one that the genesis does not name.
-      await this.#invite(this.#way === "relay" ? 2 : 1, 4);
+      const inviter = this.#way === "relay" ? 2 : 1;
+      await this.#step("a successor takes over as GridAdmin", () => takeOver(site, inviter));
+      await this.#invite(1, 3);
+      await this.#invite(inviter, 4);
       await rm(site.path("key"));
       await this.#join(3);
       await this.#joinAsCard(4);

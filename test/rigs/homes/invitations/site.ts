@@ -43,20 +43,20 @@ export class Site {
 
   /** Runs one command in a home, on its data directory. */
   edso(home: number, ...args: readonly string[]): Promise<Ended> {
+    return this.run(home, ...args, "--data", this.path(home), "--json");
+  }
+
+  /** Runs one command in a home, as it is given. */
+  run(home: number, ...args: readonly string[]): Promise<Ended> {
     const [command = "", ...rest] = [...this.#lab.inside(home), process.execPath, PROGRAM, ...args];
     return new Promise((resolve) =>
-      execFile(
-        command,
-        [...rest, "--data", this.path(home), "--json"],
-        { timeout: GIVE_UP_MS },
-        (error, out, said) => {
-          const json = `${out}\n${said}`.split("\n").find((line) => line.startsWith('{"schema"'));
-          resolve({
-            exit: error === null ? 0 : Number(error.code ?? -1),
-            told: json ? JSON.parse(json) : { said },
-          });
-        },
-      ),
+      execFile(command, rest, { timeout: GIVE_UP_MS }, (error, out, said) => {
+        const json = `${out}\n${said}`.split("\n").find((line) => line.startsWith('{"schema"'));
+        resolve({
+          exit: error === null ? 0 : Number(error.code ?? -1),
+          told: json ? JSON.parse(json) : { said },
+        });
+      }),
     );
   }
 

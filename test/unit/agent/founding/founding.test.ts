@@ -372,8 +372,9 @@ test("whatever is sent is answered, and changes nothing", () =>
 test("a home that comes later is admitted with the GridAdmin's key, and that key alone", () =>
   onNetwork(async ({ add }) => {
     const submitted: Uint8Array[] = [];
+    const gridAdminLine: unknown[] = [];
     const agent = () => ({
-      dso: async () => ({ nextAdminSequence: 7 }),
+      charter: async () => ({ gridAdminLine, nextAdminSequence: 7 }),
       submit: async (bytes: Uint8Array) => void submitted.push(bytes),
     });
     const founder = await add("haus1", {
@@ -401,6 +402,11 @@ test("a home that comes later is admitted with the GridAdmin's key, and that key
     if (content.kind !== "roster" || content.change.kind !== "admit") throw new Error(content.kind);
     const { member } = (await late.running.founding.own()) as { readonly member: string };
     assert.equal([sequence, enrolledMember(content.change.enrolment.body)], [7, member]);
+    gridAdminLine.push({ successor: "02".repeat(33), sequence: 8, signature: "00".repeat(64) });
+    await failsWith(
+      () => founding.admit("haus8", "K7QM-2X9F", sealedAdminKey, PASSPHRASE),
+      "FOUNDING_KEY_FORMER",
+    );
   }));
 
 test.run();

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { RelayPlan } from "../../../../../agent/cli/dependencies.ts";
+import { toHex } from "../../../../../agent/core/bytes.ts";
 import {
   encodeTransaction,
   GRID_ADMIN,
@@ -17,6 +18,8 @@ import {
   testGenesis,
 } from "../../../../support/chainBuilder.ts";
 import { edso } from "../../../../support/cliWorld.ts";
+import { CHARTER } from "../../../../support/fakeAgentView.ts";
+import { byAdmin, keyOf } from "../../../../support/governedChain.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
 const test = suite("edso relay");
@@ -55,6 +58,22 @@ test("serves the members of the genesis, and whom the GridAdmin admitted later",
   assert.equal(plans[0]?.streets[0]?.members.toSorted(), ["peer-dep1", "peer-dep2", "peer-dep3"]);
   assert.is(plans[0]?.bytesADay, 2_000_000_000);
   assert.match(run.out, "/ip4/44.128.9.9/tcp/4001/p2p/x");
+});
+
+test("takes a successor's admission with the charter that names it", async () => {
+  const context = testContext(2);
+  const change = { kind: "admit", enrolment: testEnrolment("dep3"), isVoter: true } as const;
+  const gridAdmin = { key: toHex(keyOf("next")), successor: null };
+  const files = {
+    genesis: GENESIS,
+    dep3: encodeTransaction(byAdmin(context, 3, { kind: "roster", change }, "next")),
+    ours: Buffer.from(JSON.stringify({ ...CHARTER, gridAdmin, chainId: context.roster.chainId })),
+    foreign: Buffer.from(JSON.stringify({ ...CHARTER, gridAdmin })),
+  };
+  const given = (...more: string[]) => relayWith(files, ["genesis", "--admitted", "dep3", ...more]);
+  assert.match((await given()).run.error, "ENROLMENT_REFUSED");
+  assert.match((await given("--charter", "foreign")).run.error, "CHARTER_REFUSED");
+  assert.is((await given("--charter", "ours")).plans[0]?.streets[0]?.members.length, 3);
 });
 
 test("refuses an admission that is none", async () => {

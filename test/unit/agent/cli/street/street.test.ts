@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { createKeys, loadKeys } from "../../../../../agent/adapters/signer/keyFiles.ts";
-import { openAdminKey } from "../../../../../agent/cli/street/sealedAdminKey.ts";
+import { openAdminKey, sealAdminKey } from "../../../../../agent/cli/street/sealedAdminKey.ts";
 import { type CliOverrides, edso } from "../../../../support/cliWorld.ts";
 import {
   Board,
@@ -119,6 +119,20 @@ test("`edso admin unseal` makes a keys directory of the sealed key", () =>
     });
     assert.is(opened.exit, 0, opened.error);
     assert.equal(await loadKeys(out), await openAdminKey(await readFile(file), PASSPHRASE));
+  }));
+
+test("`edso admin seal` makes the sealed key of a keys directory, for its owner alone and over no other file", () =>
+  withTemporaryDirectory(async (root) => {
+    const [keys, out] = [join(root, "next"), join(root, "next.sealed")];
+    await createKeys(keys);
+    const sealAdminKeys: CliOverrides["sealAdminKeys"] = async (directory, passphrase) =>
+      sealAdminKey(await loadKeys(directory), passphrase);
+    const seal = (answers: string) => edso(["admin", "seal", keys, "--out", out], { answers, sealAdminKeys });
+    assert.match((await seal("short")).error, "BACKUP_PASSPHRASE_WEAK");
+    assert.is((await seal(PASSPHRASE)).exit, 0);
+    assert.equal(await openAdminKey(await readFile(out), PASSPHRASE), await loadKeys(keys));
+    assert.is((await stat(out)).mode & 0o777, 0o600);
+    assert.match((await seal(PASSPHRASE)).error, "CLI_FILE_EXISTS");
   }));
 
 test.run();

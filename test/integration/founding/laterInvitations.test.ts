@@ -1,0 +1,90 @@
+/** Invitations years on: after a successor has taken over, and after a recovery. */
+import "../../../agent/compat.ts";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { readStreets } from "../../../agent/cli/gateway/relayedStreets.ts";
+import { ZERO_HASH } from "../../../agent/core/hash.ts";
+import { recoverySignBytes } from "../../../agent/core/membership/epoch.ts";
+import { chainIdOf, readGenesis } from "../../../agent/core/membership/genesis.ts";
+import { encodeGenesisFile } from "../../../agent/core/membership/genesisFile.ts";
+import { isPassOf } from "../../../agent/core/membership/pass.ts";
+import { NO_DELTA } from "../../../agent/core/membership/rosterDelta.ts";
+import { signMessage, verifySignature } from "../../../agent/core/signature.ts";
+import { height } from "../../../agent/core/units.ts";
+import { readInvitations } from "../../../agent/founding/invitations/invitationFiles.ts";
+import { joinStreet } from "../../../agent/founding/invitations/joinStreet.ts";
+import { genesisPath } from "../../../agent/founding/ownGateway.ts";
+import { failsWith } from "../../support/failure.ts";
+import { byAdmin, deedOf } from "../../support/governedChain.ts";
+import { ADMIN, type InvitingStreet, withInvitingStreet } from "../../support/invitingStreet.ts";
+import { secretKeyOf } from "../../support/memoryStreet.ts";
+
+const test = suite("later invitations");
+const AS_SUCCESSOR = { openAdminSecret: async () => Uint8Array.from(secretKeyOf("next")) };
+
+function takeOver(street: InvitingStreet): void {
+  for (const [sequence, by] of [
+    [1, "grid-admin"],
+    [2, "next"],
+  ] as const)
+    street.commit(
+      byAdmin(street.next, sequence, deedOf(street.next, sequence, "grid-admin", by, "next"), by),
+    );
+}
+
+/** The home becomes a member, and a relay that was given the inviter's genesis file takes both of its passes. */
+async function joins(street: InvitingStreet, code: string): Promise<void> {
+  await joinStreet(await street.home("bert"), code);
+  for (let block = 0; block < 3; block++) street.commit();
+  assert.is(street.next.roster.members.length, 2);
+  const { dataDirectory, verify } = street.gateway;
+  const [relayed] = await readStreets([genesisPath(dataDirectory)], {}, verify);
+  const [kept] = await readInvitations(dataDirectory);
+  for (const pass of [kept?.pass, kept?.admission?.pass])
+    assert.ok(pass && relayed && isPassOf(pass, relayed, verify));
+}
+
+function recovered(encoded: Uint8Array): Uint8Array {
+  const read = readGenesis(encoded, verifySignature);
+  if (read.kind !== "accept") throw new Error(read.code);
+  const recovery = {
+    epoch: 1,
+    previous: chainIdOf(read.value.body),
+    head: { height: height(0), hash: ZERO_HASH, stateRoot: ZERO_HASH },
+    prepared: null,
+    roster: NO_DELTA,
+    reporters: [],
+    lost: [],
+    isProven: false,
+  };
+  const signature = signMessage(ADMIN.ledger, recoverySignBytes(recovery));
+  return encodeGenesisFile({ genesis: read.value, recoveries: [{ recovery, signature }], adopted: null });
+}
+
+test("a successor invites once it has taken over", () =>
+  withInvitingStreet(async (street) => {
+    await failsWith(() => street.invite("bert", AS_SUCCESSOR), "FOUNDING_KEY_OTHER");
+    takeOver(street);
+    await joins(street, await street.invite("bert", AS_SUCCESSOR));
+  }));
+
+test("the former key invites no more, and its open invitations are void", () =>
+  withInvitingStreet(async (street) => {
+    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    takeOver(street);
+    await failsWith(() => street.invite("cora"), "FOUNDING_KEY_FORMER");
+    const { detail } = await failsWith(() => joinStreet(bert, code), "INVITATION_REFUSED");
+    assert.match(String(detail.fact), "ADMIN_KEY_FORMER");
+  }));
+
+test("a home does not believe a key that no GridAdmin has named", () =>
+  withInvitingStreet(async (street) => {
+    const gridAdminLine = async () => [deedOf(street.next, 1, "grid-admin", "thief", "next").deed];
+    const code = await street.invite("bert", { ...AS_SUCCESSOR, gridAdminLine });
+    await failsWith(async () => joinStreet(await street.home("bert"), code), "INVITATION_ANSWER");
+  }));
+
+test("a recovered street invites", () =>
+  withInvitingStreet(async (street) => joins(street, await street.invite("bert")), recovered));
+
+test.run();

@@ -1,0 +1,33 @@
+/** A successor takes the GridAdmin's place by the commands of docs/rules.md. */
+import { equal } from "node:assert/strict";
+import { rm, writeFile } from "node:fs/promises";
+import type { Ended, Site } from "./site.ts";
+
+/** Afterwards the file "key" is the successor's. @param inviter home that has heard of it by then */
+export async function takeOver(site: Site, inviter: number): Promise<void> {
+  const passphrase = ["--passphrase-file", site.path("passphrase")];
+  const admin = (...args: string[]) => toldBy(site.run(1, "admin", ...args));
+  const charter = () => toldBy(site.edso(inviter, "charter"));
+  const decide = async (keys: string, ...what: string[]) => {
+    const before = await charter();
+    const [sequence, out] = [`${before.nextAdminSequence}`, site.path(`${keys}.tx`)];
+    await writeFile(site.path("charter"), JSON.stringify(before));
+    const street = ["--genesis", site.path(1, "genesis.cbor"), "--charter", site.path("charter")];
+    await admin(...what, ...street, "--admin-keys", site.path(keys), "--sequence", sequence, "--out", out);
+    await toldBy(site.edso(1, "submit", out));
+    await site.until(async () => `${(await charter()).nextAdminSequence}` !== sequence);
+  };
+  await admin("unseal", site.path("key"), "--out", site.path("first"), ...passphrase);
+  const { publicKey = "" } = await admin("successor-key", "--keys", site.path("next"), "--json");
+  await decide("first", "successor", publicKey);
+  await decide("next", "take-over");
+  await rm(site.path("key"));
+  await admin("seal", site.path("next"), "--out", site.path("key"), ...passphrase);
+  for (const keys of ["first", "next"]) await rm(site.path(keys), { recursive: true });
+}
+
+async function toldBy(command: Promise<Ended>): Promise<Ended["told"]> {
+  const { exit, told } = await command;
+  equal(exit, 0, JSON.stringify(told));
+  return told;
+}
