@@ -1,7 +1,9 @@
 /** Both markets beside each other: where their bytes differ, the case and how each of them read it. */
+
 import * as dagCbor from "@ipld/dag-cbor";
 import fc from "fast-check";
 import { equalBytes, toHex } from "../../../agent/core/bytes.ts";
+import { NEWEST_RULES } from "../../../agent/core/membership/contracts.ts";
 import { claimsOfFirst, drawnClaims, lineOfClaims } from "./drawClaims.ts";
 import { type DrawnInterval, drawnInterval } from "./drawInterval.ts";
 import { type DrawnLate, drawnLate } from "./drawLate.ts";
@@ -17,12 +19,12 @@ const NOTHING = new Uint8Array();
 
 /** @param count of intervals @param seed of the draw @returns the same intervals for the same two */
 export function drawIntervals(count: number, seed: number): readonly DrawnInterval[] {
-  return fc.sample(drawnInterval(), { numRuns: count, seed });
+  return fc.sample(drawnInterval(), { numRuns: count, seed }).map(inEdition);
 }
 
 /** @param count of late readings @param seed of the draw @returns the same readings for the same two */
 export function drawLate(count: number, seed: number): readonly DrawnLate[] {
-  return fc.sample(drawnLate(), { numRuns: count, seed });
+  return fc.sample(drawnLate(), { numRuns: count, seed }).map(inEdition);
 }
 
 /** @param drawn an interval @returns its case */
@@ -65,4 +67,9 @@ export function readable(encoded: Uint8Array): string {
       return typeof value === "bigint" ? String(value) : value;
     },
   );
+}
+
+/** Cases take the editions of the rules in turn. */
+function inEdition<Drawn>(drawn: Drawn, index: number): Drawn {
+  return { ...drawn, edition: 1 + (index % NEWEST_RULES) };
 }

@@ -12,6 +12,7 @@ from policy import is_eligible, policy_at, step_at
 from provenance import excess_by_fuel, fuels_of_trades
 from settlement import residual_entry, trade_entry
 from split import tie_order
+from totals import street_totals
 
 
 def settled_interval(given):
@@ -140,6 +141,7 @@ class Interval:
             self.residuals(),
             self.compliance(),
             self.settlement,
+            *([street_totals(self)] if self.given["edition"] >= 2 else []),
         ]
 
 

@@ -8,8 +8,10 @@ from provenance import generated_by_fuel
 class Measured:
     """Figures of one measured member."""
 
-    def __init__(self, position, by_fuel, resolution_milli_wh):
-        self.position = position
+    def __init__(self, generated, consumed, by_fuel, resolution_milli_wh):
+        self.generated = generated
+        self.consumed = consumed
+        self.position = generated - consumed
         self.by_fuel = by_fuel
         self.resolution_milli_wh = resolution_milli_wh
 
@@ -29,4 +31,4 @@ def judge(given, policy, member):
         return "quarantined"
     generation = [(meter["fuel"], advance["generation"][0]) for meter in member["meters"] if meter["role"] == "generation"]
     resolution = sum(meter["resolutionMilliWh"] for meter in stated["meters"])
-    return Measured(generated - consumed, generated_by_fuel(generation, generated), resolution)
+    return Measured(generated, consumed, generated_by_fuel(generation, generated), resolution)

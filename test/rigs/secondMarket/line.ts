@@ -13,6 +13,7 @@ import { readingsOf } from "./settleFirst.ts";
 export function lineOf(drawn: DrawnInterval): string {
   return JSON.stringify({
     interval: drawn.interval,
+    edition: drawn.edition ?? 1,
     mode: drawn.mode,
     seed: toHex(drawn.seed),
     intervalMs: drawn.intervalMs,

@@ -1,4 +1,5 @@
 /** The product's side of a comparison: contexts and states that were never signed, and parts of blocks as they are encoded. */
+
 import * as dagCbor from "@ipld/dag-cbor";
 import { equalBytes } from "../../../agent/core/bytes.ts";
 import type { Cbor } from "../../../agent/core/codec.ts";
@@ -7,6 +8,7 @@ import { type BlockBody, encodeBlock, readBlock } from "../../../agent/core/ledg
 import type { LedgerContext } from "../../../agent/core/ledger/state/context.ts";
 import { tieOrder } from "../../../agent/core/market/tieOrder.ts";
 import { type MemberId, memberIdFromBytes } from "../../../agent/core/membership/address.ts";
+import { contractsOf } from "../../../agent/core/membership/contracts.ts";
 import type { EnrolledMeter } from "../../../agent/core/membership/enrolment.ts";
 import type { GridMode } from "../../../agent/core/membership/genesis.ts";
 import { SIGNATURE_BYTES } from "../../../agent/core/signature.ts";
@@ -14,6 +16,8 @@ import { height, intervalIndex, term } from "../../../agent/core/units.ts";
 
 /** What a street and its genesis say. */
 export type PaperStreet = {
+  /** Of the rules; the first when absent. */
+  readonly edition?: number;
   readonly mode: GridMode;
   readonly seed: Uint8Array;
   readonly intervalMs: number;
@@ -58,10 +62,11 @@ const EMPTY: BlockBody = {
 export const NO_SIGNATURE = new Uint8Array(SIGNATURE_BYTES);
 
 /** @param street any @returns only what settling looks at: nothing here was signed, so no whole genesis could be */
-export function paperContext({ mode, seed, intervalMs, timeLapse, members }: PaperStreet): LedgerContext {
+export function paperContext(street: PaperStreet): LedgerContext {
+  const { mode, seed, intervalMs, timeLapse, members, edition = 1 } = street;
   const roster = byId(members).map(({ ratingW, ...member }) => ({ ...member, connectionRatingW: ratingW }));
   const context = {
-    genesis: { mode, intervalMs, timeLapse },
+    genesis: { mode, intervalMs, timeLapse, contracts: contractsOf(edition) },
     roster: { members: roster, byId: new Map(roster.map((member) => [member.id, member])) },
     tieOrder: tieOrder(
       seed,

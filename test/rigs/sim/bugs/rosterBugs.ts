@@ -160,8 +160,8 @@ export const ROSTER_BUGS: readonly PlantedBug[] = [
     patches: [
       {
         file: "agent/services/pools/transactionPool.ts",
-        from: "return (signer) => signer === GRID_ADMIN || byId.has(signer);",
-        to: "return (signer) => signer === GRID_ADMIN || byId.size > 0;",
+        from: "return next.roster.byId.has(signer);",
+        to: "return true;",
       },
     ],
     hunts: [
