@@ -84,6 +84,11 @@ export class Adversary {
     return this.#tells("false-sync") ? uncertifiedBlock(gateway, gateway.context) : undefined;
   }
 
+  /** @returns true when it puts a message on the topic that every release listens to, whatever it needs */
+  takesWrongTopic(): boolean {
+    return this.#tells("wrong-topic");
+  }
+
   /** Some places hear bytes that are not what was signed. */
   #mutated(outgoing: Outgoing): readonly Outgoing[] {
     const { wire } = outgoing;

@@ -2,9 +2,11 @@
  * An onlooker of the ledger: takes each height's first decided block, has the product verify it as stored, and then
  * enters it into books of its own, which say what must never happen to energy, readings, money and office.
  */
+
 import { decodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
 import { type Block, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { type ChainEntry, verifyNext } from "../../../agent/core/ledger/chain/chain.ts";
+import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import { genesisState } from "../../../agent/core/ledger/state/context.ts";
 import type { LedgerState } from "../../../agent/core/ledger/state/state.ts";
 import type { SettledTransaction } from "../../../agent/core/ledger/state/transaction.ts";
@@ -13,23 +15,32 @@ import type { SignedReading } from "../../../agent/core/metering/reading.ts";
 import { type Height, height as heightOf } from "../../../agent/core/units.ts";
 import { BidBook, fuelOf } from "./bidBook.ts";
 import { ComplianceBook } from "./complianceBook.ts";
+import type { Counts } from "./counts.ts";
 import type { EpochBooks } from "./epochBooks.ts";
 import { MoneyBook } from "./moneyBook.ts";
 import { OfficeWatch } from "./officeWatch.ts";
 import { OutcomeBook } from "./outcomeBook.ts";
 import { type Forgotten, ReadingBook } from "./readingBook.ts";
 import type { RosterByHand } from "./rosterBook.ts";
+import { KeyBook } from "./rules/keyBook.ts";
+import { RulesBook } from "./rules/rulesBook.ts";
+import { NEWEST, type RulesPlan } from "./rules/rulesPlan.ts";
+import { wrongTotals } from "./rules/totalsByHand.ts";
 
 /** What the onlooker is told of the run. */
 export type ChainWatchModules = {
   /** Know who takes part in which block and what was voted, and hear of every block. */
   readonly books: EpochBooks;
   readonly liars: ReadonlySet<string>;
+  readonly counts: Counts;
+  readonly rules: RulesPlan | null;
 };
 
 /** Books of one run's chain. */
 export class ChainWatch {
   readonly faults: string[] = [];
+  readonly rules: RulesBook;
+  readonly #keys: KeyBook;
   readonly #modules: ChainWatchModules;
   readonly #readings: ReadingBook;
   readonly #outcomes: OutcomeBook;
@@ -47,8 +58,11 @@ export class ChainWatch {
     this.#state = genesisState(context);
     const present = () => this.#roster;
     const say = (fault: string) => void this.faults.push(fault);
+    this.rules = new RulesBook({ ...modules, say }, modules.rules?.edition ?? NEWEST);
+    this.#keys = new KeyBook({ ...modules, say });
     this.#money = new MoneyBook({
       ...genesis,
+      regulatorKey: () => this.#keys.holder("regulator"),
       isMember: (member) => this.#roster.members.has(member),
       fuelOf: (member) => fuelOf(books.newest.roster.enrolled(member)!),
       verify: context.voters.verify,
@@ -58,7 +72,7 @@ export class ChainWatch {
     const nextInterval = () => this.#state.nextInterval;
     this.#readings = new ReadingBook({ ...modules, genesis, present, nextInterval, money, say });
     this.#outcomes = new OutcomeBook({ genesis, present, money, bids, orders, say });
-    this.#offices = new OfficeWatch({ ...modules, genesis, say });
+    this.#offices = new OfficeWatch({ ...modules, genesis, demoted: this.rules.demoted, say });
   }
 
   get height(): Height {
@@ -101,6 +115,7 @@ export class ChainWatch {
     const { late, intervals, transactions } = read.value.body;
     this.#succeed();
     this.#offices.sawBlock(entry, read.value);
+    this.rules.begin(read.value);
     this.#money.beginBlock();
     for (const lateEntry of late) this.#readings.enterLate(lateEntry);
     let next: number = this.#state.nextInterval;
@@ -113,9 +128,12 @@ export class ChainWatch {
         this.faults.push(`readings of ${settled.interval} out of order`);
       for (const signed of settled.readings) this.#readings.enter(signed, settled.interval);
       this.#outcomes.enter(settled, entry.height);
+      this.#checkTotals(settled);
     }
     this.#enterAbsences(read.value);
     this.#enterTransactions(entry.height, transactions, next);
+    this.rules.end(read.value, this.#state, verified.value.state);
+    if (this.#modules.rules !== null) this.rules.checkReadBack(read.value, verified.value.state);
     this.#state = verified.value.state;
     this.#compare();
   }
@@ -132,6 +150,16 @@ export class ChainWatch {
     if (succession === null || from !== this.#state.height + 1) return;
     for (const book of [this.#readings, this.#outcomes, this.#money])
       book.succeed(succession.from, succession.to);
+  }
+
+  #checkTotals(settled: SettledInterval): void {
+    const wrong = wrongTotals(settled, {
+      edition: this.rules.edition,
+      isIslanded: this.#modules.books.newest.context.genesis.mode === "islanded",
+      roster: this.#roster,
+      policy: this.#money.policyAt(settled.interval),
+    });
+    if (wrong.length > 0) this.faults.push(`TOTALS of ${settled.interval}: ${wrong.join(", ")}`);
   }
 
   /** One certificate a block, of however many intervals. */
@@ -152,13 +180,16 @@ export class ChainWatch {
     nextInterval: number,
   ): void {
     this.faults.push(...this.#orders.acknowledge(transactions));
-    for (const settled of transactions)
+    for (const settled of transactions) {
+      if (!this.#keys.enter(height, settled)) continue;
+      this.rules.enter(settled, nextInterval);
       this.faults.push(
         ...this.#money.enterTransaction(settled, nextInterval),
         ...this.#bids.enterTransaction(settled, nextInterval),
       );
-    for (const what of this.#modules.books.at(height).roster.enter(height, transactions))
-      this.faults.push(`ROSTER at height ${height}: ${what}`);
+      for (const what of this.#modules.books.at(height).roster.enter(height, [settled]))
+        this.faults.push(`ROSTER at height ${height}: ${what}`);
+    }
   }
 
   /** What the state after the block says, and what the books do. */

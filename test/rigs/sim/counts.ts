@@ -1,5 +1,30 @@
+/** What mode "rules" is there to bring about. */
+export const RULES_CASES = [
+  "updates",
+  "updates of the left behind",
+  "rollbacks",
+  "changes in force",
+  "changes in force after a recovery",
+  "changes taken back",
+  "blocks that wait for the height",
+  "blocks that wait for a quorum",
+  "blocks that wait for the roster",
+  "mixed streets that go on",
+  "mixed streets that wait for updates",
+  "successors in office",
+  "transactions of a former key",
+  "policies with keepDays",
+  "extreme readings in edition 1",
+  "extreme spans in edition 1",
+  "extremes refused",
+  "evidence ahead in edition 1",
+  "evidence ahead in edition 2",
+  "gaps ended with their member",
+] as const;
+type RulesCounts = Record<(typeof RULES_CASES)[number], number>;
+
 /** What happened often enough to be worth counting: a campaign shows with it that its faults were real. */
-export type Counts = {
+export type Counts = RulesCounts & {
   messages: number;
   highestRound: number;
   recalls: number;
@@ -12,6 +37,7 @@ export type Counts = {
 /** @returns nothing yet */
 export function noCounts(): Counts {
   return {
+    ...(Object.fromEntries(RULES_CASES.map((name) => [name, 0])) as RulesCounts),
     messages: 0,
     highestRound: 0,
     recalls: 0,

@@ -1,4 +1,5 @@
 /** Blocks that a lying DSO makes up: hashes fit, signatures fit, and yet they are not what the readings give. */
+
 import {
   decodeCommitCertificate,
   encodeCommitCertificate,
@@ -12,6 +13,7 @@ import { bodyRoot } from "../../../agent/core/ledger/blocks/bodyTree.ts";
 import { judgeForSettlement } from "../../../agent/core/ledger/settlement/judgeForSettlement.ts";
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import { settleInterval } from "../../../agent/core/ledger/settlement/settleInterval.ts";
+import { streetTotals } from "../../../agent/core/ledger/settlement/streetTotals.ts";
 import {
   beginBlock,
   contextAt,
@@ -97,8 +99,23 @@ export function falseBlock(facts: FalseBlockFacts): FalseBlock | null {
       });
     }
     default:
-      return null;
+      return byOtherRules(facts, block, first);
   }
+}
+
+/** With totals that are off, or that its edition has not; named as of another edition, or computed by the other. */
+function byOtherRules(facts: FalseBlockFacts, block: Block, first: SettledInterval): FalseBlock | null {
+  const { context, state, lie, draw } = facts;
+  const { header } = block;
+  if (lie === "wrong-totals") {
+    const totals = first.totals ?? streetTotals(first, beginBlock(context, state).context.roster.byId, null);
+    return withFirst(block, { totals: { ...totals, traded: wh(totals.traded + 1n) } });
+  }
+  if (lie !== "wrong-edition") return null;
+  const edition = header.rules === 1 ? 2 : 1;
+  if (draw.chance(0.5)) return finished({ ...block, header: { ...header, rules: draw.one([edition, 3]) } });
+  const rules = { inForce: { edition, from: header.height }, coming: null };
+  return assembled({ ...facts, state: { ...state, rules } }, block, {});
 }
 
 /** The parent's certificate with a signer too few, or with one that never signed. */

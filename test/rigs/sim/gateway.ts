@@ -1,4 +1,5 @@
 /** A whole simulated gateway: the product's core, inbox and proposal builder around a simulated disk and clock. */
+
 import { isForeignVote, keepHeld } from "../../../agent/core/consensus/ownVote.ts";
 import { type LedgerContext, newestEpoch } from "../../../agent/core/ledger/state/context.ts";
 import {
@@ -6,7 +7,7 @@ import {
   type SignedTransaction,
   type TransactionSigner,
 } from "../../../agent/core/ledger/state/transaction.ts";
-import { lastSequence } from "../../../agent/core/ledger/transactions/judgeTransaction.ts";
+import { judgeTransaction, lastSequence } from "../../../agent/core/ledger/transactions/judgeTransaction.ts";
 import { NEWEST_RULES } from "../../../agent/core/membership/contracts.ts";
 import { type UnixMs, unixMs } from "../../../agent/core/units.ts";
 import type { Verdict } from "../../../agent/core/verdict.ts";
@@ -27,7 +28,9 @@ import { GatewayDisk } from "./gatewayDisk.ts";
 import type { ConsensusParts, InboxParts, Life, MeteringParts, Pools } from "./gatewayLife.ts";
 import type { GatewayOptions, GatewayWorld } from "./gatewayWorld.ts";
 import { startOwnRequests } from "./ownRequests.ts";
+import { simReleases } from "./rules/simReleases.ts";
 import type { DiskFault } from "./scenario.ts";
+import { simClock } from "./simClock.ts";
 import { SimConsensus } from "./simConsensus.ts";
 import { entersEpoch, mayVote } from "./simEpoch.ts";
 import { SimLedger } from "./simLedger.ts";
@@ -44,6 +47,8 @@ export class Gateway {
   mostClockOffsetMs = 0;
   /** It has lost its votes: it follows, and does not vote until the ledger gives its vote back, if it asks for it. */
   isObserver = false;
+  /** The newest edition of the rules that it knows from its next start on. */
+  release = NEWEST_RULES;
   readonly #world: GatewayWorld;
   #context: LedgerContext;
   #life: Life | null = null;
@@ -103,9 +108,11 @@ export class Gateway {
     if (!entersEpoch(this.disk, newestEpoch(this.context))) return false;
     this.#lives += 1;
     this.isObserver = !mayVote(this.disk);
-    const ledger = this.#openedLedger();
+    const ledger = new SimLedger(this.context, this.disk.blocks);
+    const releases = simReleases(this, ledger, this.#newClock());
+    this.#open(ledger);
     const outbox = new SimOutbox(this.disk.outbox, this.context, this.options.member);
-    const parts = this.#newPools(ledger, outbox);
+    const parts = { releases, ...this.#newPools(ledger, outbox, releases) };
     const measured = roundTrips(() => ledger.next.roster.members, this.options.member.name);
     const heard = simHeard(outbox, ledger, this.#newClock());
     const metering = this.#newMetering({ ledger, outbox, boot, heard, ...parts });
@@ -120,7 +127,7 @@ export class Gateway {
     return true;
   }
 
-  /** Signs a transaction under the next free sequence and publishes it. @returns false while as many wait as may */
+  /** Signs a transaction under the next free sequence and publishes it. @returns false when it is not taken */
   submit(
     signedAs: (sequence: number) => SignedTransaction,
     id: TransactionSigner = this.options.member.id,
@@ -136,7 +143,8 @@ export class Gateway {
         ) + 1;
     if (sequence > lastSequence(ledger.state, id) + MAX_WAITING_PER_SIGNER) return false;
     const signed = signedAs(sequence);
-    transactionPool.add(signed);
+    if (judgeTransaction(this.context, ledger.state, signed).kind !== "accept") return false;
+    if (transactionPool.add(signed).kind !== "accept") return false;
     const { chainId } = this.context.roster;
     this.#world.publish(this, { channel: "transactions", signed }, encodeTransactionMessage(signed, chainId));
     return true;
@@ -156,27 +164,26 @@ export class Gateway {
   }
 
   /** The chain as stored, and the block that the newest epoch takes over when that is the next one. */
-  #openedLedger(): SimLedger {
-    const ledger = new SimLedger(this.context, this.disk.blocks);
+  #open(ledger: SimLedger): void {
     const damage = ledger.open();
     if (damage !== null)
       this.#world.onFault(`${this.options.name}: stored chain does not verify at ${damage}`);
     const next = adoptedAbove(this.context, ledger.state);
-    if (next === null) return ledger;
+    if (next === null) return;
     this.#world.onAdopted(this, next.entry);
     ledger.write(next.entry);
     ledger.commit(next.entry, next.verified.state);
     this.disk.forgetVotesBelow(next.entry.height);
-    return ledger;
   }
 
   /** What waits for a block, as the disk has it. */
-  #newPools(ledger: SimLedger, outbox: SimOutbox): Pools {
+  #newPools(ledger: SimLedger, outbox: SimOutbox, releases: Life["releases"]): Pools {
     const pool = readingPool(
       () => this.#world.trueMs(),
       (signed) => this.#world.onContradiction(this, signed),
     );
-    const transactions = transactionPool(this.context, () => this.#world.trueMs());
+    const isReadable = (signed: SignedTransaction) => releases.isReadable(signed);
+    const transactions = transactionPool(this.context, () => this.#world.trueMs(), isReadable);
     const pools = { readingPool: pool, transactionPool: transactions };
     const { records } = this.disk.votes.read();
     for (const { message } of records) this.#world.onDurable(this, { channel: "votes", message });
@@ -217,7 +224,6 @@ export class Gateway {
 
   #newInbox({ ledger, consensus, ...parts }: InboxParts): Life["judge"] {
     return inbox({
-      releases: { own: NEWEST_RULES },
       ...parts,
       context: this.context,
       ledger: ledger as unknown as LedgerService,
@@ -281,19 +287,7 @@ export class Gateway {
   /** Callbacks of a life that is over never come. */
   #newClock(): Clock {
     const born = this.#lives;
-    return {
-      nowMs: () => this.nowMs(),
-      monotonicMs: () => this.#world.trueMs(),
-      trust: () => "synchronised",
-      after: (delayMs, callback) => {
-        let isCancelled = false;
-        this.#world.after(delayMs, () => {
-          if (!isCancelled && this.#lives === born) callback();
-        });
-        return () => {
-          isCancelled = true;
-        };
-      },
-    };
+    const isAlive = () => this.#lives === born;
+    return simClock(this.#world, () => this.nowMs(), isAlive);
   }
 }

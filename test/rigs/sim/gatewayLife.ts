@@ -2,6 +2,7 @@
 
 import type { RoundTrips } from "../../../agent/services/consensus/roundTrips.ts";
 import type { inbox } from "../../../agent/services/exchange/inbox.ts";
+import type { Releases } from "../../../agent/services/ledger/releases.ts";
 import type { OwnReadingsHeard } from "../../../agent/services/metering/ownReadingsHeard.ts";
 import type { ReadingPool } from "../../../agent/services/pools/readingPool.ts";
 import type { TransactionPool } from "../../../agent/services/pools/transactionPool.ts";
@@ -13,6 +14,7 @@ import type { SimOutbox } from "./simOutbox.ts";
 /** Everything that a power cut takes. */
 export type Life = {
   readonly ledger: SimLedger;
+  readonly releases: Releases;
   readonly outbox: SimOutbox;
   readonly readingPool: ReadingPool;
   readonly transactionPool: TransactionPool;
@@ -24,11 +26,12 @@ export type Life = {
 /** What waits for a block. */
 export type Pools = Pick<Life, "readingPool" | "transactionPool">;
 /** What its metering is made of. */
-export type MeteringParts = Pick<Life, "ledger" | "outbox" | "readingPool"> & {
+export type MeteringParts = Pick<Life, "ledger" | "releases" | "outbox" | "readingPool"> & {
   readonly boot: number;
   readonly heard: OwnReadingsHeard;
 };
 /** What its agreement is made of. */
 export type ConsensusParts = Omit<Life, "consensus" | "judge"> & { readonly metering: SimMetering };
 /** What its inbox is made of. */
-export type InboxParts = Pick<Life, "ledger" | "consensus"> & Pools & { readonly heard: OwnReadingsHeard };
+export type InboxParts = Pick<Life, "ledger" | "releases" | "consensus"> &
+  Pools & { readonly heard: OwnReadingsHeard };

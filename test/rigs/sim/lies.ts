@@ -5,6 +5,16 @@ import type { Draw } from "./draw.ts";
 import type { Mode, SeedSpec } from "./scenario.ts";
 import { liesApart } from "./scenarioApart.ts";
 
+/** Told in mode "rules" alone. */
+export const RULES_LIES = [
+  "false-knows",
+  "extreme-registers",
+  "evidence-ahead",
+  "wrong-totals",
+  "wrong-edition",
+  "wrong-topic",
+] as const;
+
 /** Ways to lie; a liar has a few of them. */
 export const LIES = [
   "equivocate",
@@ -39,6 +49,7 @@ export const LIES = [
   "false-late",
   "forged-reading",
   "overlapping-span",
+  ...RULES_LIES,
 ] as const;
 export type Lie = (typeof LIES)[number];
 const ONLY_CENSOR: ReadonlySet<Lie> = new Set([
@@ -50,7 +61,7 @@ const ONLY_CENSOR: ReadonlySet<Lie> = new Set([
 ]);
 
 /** Drawn by streams of their own. */
-const ONLY_APART: ReadonlySet<Lie> = new Set(["forged-reading", "overlapping-span"]);
+const ONLY_APART: ReadonlySet<Lie> = new Set(["forged-reading", "overlapping-span", ...RULES_LIES]);
 
 /** Lies that a DSO tells with its block. */
 const DSO_LIES = [

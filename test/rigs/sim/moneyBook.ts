@@ -15,7 +15,7 @@ import type { Wh } from "../../../agent/core/units.ts";
 
 /** Who signs what in the street, and who is in it when the block is made that is entered. */
 export type MoneyBookModules = {
-  readonly regulatorKey: Uint8Array;
+  readonly regulatorKey: () => Uint8Array;
   readonly verify: Verify;
   readonly isMember: (member: MemberId) => boolean;
   readonly policies: readonly SignedPolicy[];
@@ -173,8 +173,9 @@ export class MoneyBook {
     const { policy, signature } = content.signed;
     const isDue =
       isAdmin &&
-      this.#modules.verify(this.#modules.regulatorKey, policySignBytes(policy), signature) &&
+      this.#modules.verify(this.#modules.regulatorKey(), policySignBytes(policy), signature) &&
       policy.version === this.#policies.reduce((most, { version }) => Math.max(most, version), 0) + 1 &&
+      (policy.keepDays === undefined || policy.keepDays >= 60) &&
       policy.from >= nextInterval + 2 &&
       this.#policies.every(({ from, to }) => to <= policy.from || policy.to <= from);
     if (isDue) this.#policies.push(policy);

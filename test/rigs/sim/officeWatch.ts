@@ -22,6 +22,8 @@ export type OfficeWatchModules = {
   /** Know who takes part in which block, and what was voted. */
   readonly books: EpochBooks;
   readonly liars: ReadonlySet<string>;
+  /** Whom evidence in the parent names. */
+  readonly demoted: ReadonlySet<string>;
   readonly say: (fault: string) => void;
 };
 
@@ -81,11 +83,14 @@ export class OfficeWatch {
   #checkOffice(block: Block): void {
     const { header, body } = block;
     const before = this.#office;
-    const { genesis, say } = this.#modules;
+    const { genesis, demoted, say } = this.#modules;
     const { members } = this.#rosterAt(header.height);
     const isNewTerm = header.term === (before?.term ?? 0) + 1;
     const isTermServed =
-      before !== null && (before.blocks >= genesis.termMax || members.get(before.dso)?.isVoter !== true);
+      before !== null &&
+      (before.blocks >= genesis.termMax ||
+        demoted.has(before.dso) ||
+        members.get(before.dso)?.isVoter !== true);
     const rightful = {
       genesis: () => before === null && isNewTerm,
       continued: () => before?.dso === header.dso && header.term === before.term && !isTermServed,
@@ -106,7 +111,7 @@ export class OfficeWatch {
     const decoded = proof === null ? null : decodeRoundChangeCertificate(proof, header.height, voters);
     const round = decoded?.kind === "accept" ? decoded.value.round : 0;
     const ids = voters.map(({ id }) => id);
-    const seats = seatsByHand(ids, this.#office, termMax, seed);
+    const seats = seatsByHand(ids, this.#office, termMax, seed, this.#modules.demoted);
     return seats[round % seats.length] === header.dso;
   }
 

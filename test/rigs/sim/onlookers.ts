@@ -1,4 +1,5 @@
 /** Everybody who watches a run and keeps books of their own: votes, chain, timers, and what sound gateways may expect of each other. */
+
 import { decodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
 import type {
   InstanceInput,
@@ -15,12 +16,14 @@ import type { SignedReading } from "../../../agent/core/metering/reading.ts";
 import type { Height } from "../../../agent/core/units.ts";
 import { CensorWatch } from "./censorship.ts";
 import { ChainWatch } from "./chainWatch.ts";
+import type { Counts } from "./counts.ts";
 import { type BooksOfEpoch, EpochBooks } from "./epochBooks.ts";
 import { EpochWatch } from "./epochWatch.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Said } from "./gatewayWorld.ts";
 import type { Forgotten } from "./readingBook.ts";
 import type { RosterBook } from "./rosterBook.ts";
+import { ReleaseWatch } from "./rules/releaseWatch.ts";
 import type { Scenario } from "./scenario.ts";
 import type { SimStreet } from "./street.ts";
 
@@ -33,6 +36,7 @@ const LONGEST_ROUND_MS = 60_000;
 export type OnlookersModules = {
   readonly scenario: Scenario;
   readonly street: SimStreet;
+  readonly counts: Counts;
   /** On the wall clock. */
   readonly startMs: number;
   readonly nowMs: () => number;
@@ -44,6 +48,7 @@ export type OnlookersModules = {
 export class Onlookers {
   readonly chain: ChainWatch;
   readonly epochs: EpochWatch;
+  readonly releases = new ReleaseWatch();
   readonly #epochBooks: EpochBooks;
   /** In mode "censor" alone. */
   readonly #censors: CensorWatch | null;
@@ -63,7 +68,7 @@ export class Onlookers {
     const books = new EpochBooks(context, this.#liars);
     this.#epochBooks = books;
     this.epochs = new EpochWatch(books);
-    this.chain = new ChainWatch({ books, liars: this.#liars });
+    this.chain = new ChainWatch({ books, liars: this.#liars, counts: modules.counts, rules: scenario.rules });
   }
 
   /** Who takes part, in the newest epoch. */
@@ -82,7 +87,8 @@ export class Onlookers {
 
   get #books(): readonly (readonly string[])[] {
     const censored = this.#censors?.faults ?? [];
-    return [this.#faults, ...this.#epochBooks.faults, this.chain.faults, this.epochs.faults, censored];
+    const { chain, epochs, releases } = this;
+    return [this.#faults, ...this.#epochBooks.faults, chain.faults, epochs.faults, releases.faults, censored];
   }
 
   fault(what: string): void {
@@ -105,6 +111,7 @@ export class Onlookers {
 
   /** What stands on a gateway's disk, or leaves it. */
   sawSaid(at: Gateway, said: Said): void {
+    if (this.#modules.scenario.rules !== null) this.releases.sawSaid(at, said);
     if (!at.options.isSound) return;
     if (said.channel === "votes") {
       this.#booksOf(at).votes.sawVote(at.options.member.id, said.message);
@@ -142,6 +149,7 @@ export class Onlookers {
     else votes.sawDecision(at.options.name, certificate);
     this.epochs.sawDecided(at, entry.height, entry.blockHash);
     this.chain.sawBlock(entry);
+    if (this.#modules.scenario.rules !== null) this.releases.sawStored(at, entry);
     const read = this.#censors === null ? null : readBlock(entry.block);
     if (read?.kind === "accept") this.#censors?.sawBlock(read.value);
   }

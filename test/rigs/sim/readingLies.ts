@@ -1,11 +1,14 @@
 /** Lies of a member about its own readings, and about those of others. */
+
 import type { Coverage } from "../../../agent/core/metering/coverage.ts";
 import { type Reading, readingSignBytes, type SignedReading } from "../../../agent/core/metering/reading.ts";
 import { encodeReadingMessage } from "../../../agent/core/wire/envelope.ts";
 import { middleOfGraceMs } from "../../../agent/services/consensus/blockJudge.ts";
+import { simTransaction } from "./censorship.ts";
 import { falseLate, falseReadings, falseSpans, inventedReading, overlappingSpan } from "./falseStatements.ts";
 import type { Gateway } from "./gateway.ts";
 import { type LiarModules, type Outgoing, TO_ALL } from "./outgoing.ts";
+import { edgeReadings, evidenceAhead } from "./rules/rulesLies.ts";
 
 /** Before the middle of the grace. */
 const LAST_MOMENT_MS = 3;
@@ -20,6 +23,18 @@ export class ReadingLies {
 
   /** @param gateway that lies @param signed as its code states it @param honest the same as it would leave @returns what leaves instead */
   told(gateway: Gateway, signed: SignedReading, honest: Outgoing): readonly Outgoing[] {
+    if (!gateway.isUp) return this.#usual(gateway, signed, honest);
+    if (this.#modules.tells("evidence-ahead")) {
+      const evidence = evidenceAhead(this.#modules.draw, gateway);
+      gateway.submit((sequence) => simTransaction(gateway, sequence, { kind: "evidence", evidence }));
+    }
+    const told = edgeReadings(this.#modules, gateway, signed.reading).map((reading) =>
+      this.#stated(gateway, reading),
+    );
+    return told.length > 0 ? told : this.#usual(gateway, signed, honest);
+  }
+
+  #usual(gateway: Gateway, signed: SignedReading, honest: Outgoing): readonly Outgoing[] {
     const { content } = signed.reading;
     if (this.#modules.lies.includes("overlapping-span"))
       return this.#overlapping(gateway, signed.reading, honest);

@@ -43,11 +43,11 @@ const MORE_INTERVALS = 4;
 const CUT_SHARE = 0.3;
 const CRASH_SHARE = 0.3;
 
-/** @param plan of mode "safety" or "liveness" @returns the same, or with a roster that changes */
-export function withRosterChanges(plan: Scenario): Scenario {
+/** @param plan of mode "safety" or "liveness" @param share of the seeds @returns the same, or with a roster that changes */
+export function withRosterChanges(plan: Scenario, share = ROSTER_SHARE): Scenario {
   const { seed, mode, members, intervalMs } = plan;
   const draw = drawFor(seed, `roster ${mode}/${members}`);
-  if (!draw.chance(ROSTER_SHARE)) return plan;
+  if (!draw.chance(share)) return plan;
   const faultsEndMs = plan.faultsEndMs + (mode === "safety" ? MORE_INTERVALS * intervalMs : 0);
   const roster = rosterPlan(plan, draw, faultsEndMs);
   const outsiders = Array.from(

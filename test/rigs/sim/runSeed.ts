@@ -1,8 +1,11 @@
 /** Runs one seed to its end and says what came of it. */
+
 import { graceMs, roundTimeoutMs } from "../../../agent/core/consensus/timing.ts";
 import { round } from "../../../agent/core/units.ts";
 import type { Counts } from "./counts.ts";
 import type { Gateway } from "./gateway.ts";
+import { NEWEST } from "./rules/rulesPlan.ts";
+import { SimRules } from "./rules/simRules.ts";
 import { type Scenario, type SeedSpec, scenarioOf } from "./scenario.ts";
 import { forgetSharedWork } from "./shared/sharedWork.ts";
 import type { SimRecovery } from "./simRecovery.ts";
@@ -21,6 +24,8 @@ export type SeedResult = {
 
 /** A late reading is pooled after one block and settled by the next; a gap of a liar's making takes its spans one more. */
 const INTERVALS_TO_CATCH_UP = 4;
+/** One that may have been under way at the heal, and one more. */
+const MIXED_BLOCKS = 2;
 const FAULTS_SAID = 4;
 /** For the blocks of a suspension, where each exchange brings one. */
 const INTERVALS_TO_FETCH = 40;
@@ -41,7 +46,6 @@ export function playSeed(spec: SeedSpec): { readonly result: SeedResult; readonl
   const world = new World(scenario);
   const unexpected: string[] = [];
   try {
-    world.begin();
     play(world);
   } catch (error) {
     unexpected.push(`thrown: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
@@ -59,11 +63,21 @@ export function playSeed(spec: SeedSpec): { readonly result: SeedResult; readonl
 
 function play(world: World): void {
   const { scenario } = world;
+  const rules = scenario.rules === null ? null : new SimRules(world, scenario.rules);
+  rules?.start();
+  world.begin();
   world.runUntil(scenario.faultsEndMs, () => world.recovery?.isOver === true);
   if (scenario.mode === "safety") return;
   if (world.recovery !== null && !outlivesLoss(world, world.recovery)) return;
   world.heal();
+  if (rules !== null) {
+    rules.calm();
+    checkMixedGoesOn(world);
+    rules.updateAll();
+    world.onlookers.healed();
+  }
   checkLiveness(world);
+  if (rules !== null) checkNewestRules(world);
   checkNothingLost(world);
   if (scenario.suspension !== null) checkVotesAreBack(world);
 }
@@ -118,6 +132,34 @@ function checkNothingLost(world: World): void {
     INTERVALS_TO_CATCH_UP * patienceMs(world.scenario, world.scenario.liars.length + goneIn(world.scenario));
   if (world.runUntil(untilMs, () => unsettled().length === 0) || world.onlookers.hasFault) return;
   for (const what of unsettled().slice(0, FAULTS_SAID)) world.onlookers.fault(`LOST: ${what}`);
+}
+
+/** Before anybody is updated: as long as a quorum of sound voters can read what the chain has come to, it grows. */
+function checkMixedGoesOn(world: World): void {
+  const { scenario, onlookers, gateways, counts } = world;
+  const { chain, releases } = onlookers;
+  if (gateways.every(({ release }) => release === NEWEST)) return;
+  const wanted = chain.height + MIXED_BLOCKS;
+  const areTooFew = () => {
+    const { members, quorum } = onlookers.roster.at(chain.height + 1);
+    const needed = Math.max(chain.rules.needed, releases.releaseForPrepared(chain.height + 1));
+    const isAble = ({ isUp, isObserver, release, options }: Gateway) =>
+      isUp && !isObserver && release >= needed && options.isSound && members.get(options.member.id)?.isVoter;
+    return gateways.filter(isAble).length < quorum;
+  };
+  const untilMs = world.nowMs + MIXED_BLOCKS * patienceMs(scenario, gateways.length);
+  if (world.runUntil(untilMs, () => chain.height >= wanted || areTooFew()))
+    counts[chain.height >= wanted ? "mixed streets that go on" : "mixed streets that wait for updates"] += 1;
+  else if (!onlookers.hasFault)
+    onlookers.fault(`STALL: releases ${gateways.map(({ release }) => release)} at height ${chain.height}`);
+}
+
+/** Once all are updated, a GridAdmin that keeps asking gets the newest rules. */
+function checkNewestRules(world: World): void {
+  const { scenario, onlookers, gateways } = world;
+  const untilMs = world.nowMs + INTERVALS_TO_CATCH_UP * patienceMs(scenario, gateways.length);
+  if (world.runUntil(untilMs, () => onlookers.chain.rules.edition === NEWEST) || onlookers.hasFault) return;
+  onlookers.fault("RULES: all are updated, and the newest edition does not come");
 }
 
 /** Whoever was suspended asks for its vote as soon as it has caught up. */

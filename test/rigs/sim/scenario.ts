@@ -1,10 +1,12 @@
 /** Everything that a seed decides: the street, its network, its disks, its clocks, its liars and when what breaks. */
+
 import { steadyNetwork } from "./censorship.ts";
 import { type Draw, drawFor } from "./draw.ts";
 import { USUAL_MANNERS } from "./household.ts";
 import { type Liar, liarsOf } from "./lies.ts";
 import { type RecoveryPlan, withRecovery } from "./recoveryPlan.ts";
 import { type RosterPlan, withRosterChanges } from "./rosterPlan.ts";
+import { type RulesPlan, withRules } from "./rules/rulesPlan.ts";
 import { hasReturns, withRareFaults } from "./scenarioApart.ts";
 import { clockStepsOf, crashesOf, cutsOf } from "./scenarioFaults.ts";
 import { type SuspensionPlan, withSuspension } from "./suspensionPlan.ts";
@@ -14,9 +16,19 @@ import { type SuspensionPlan, withSuspension } from "./suspensionPlan.ts";
  * pass without one gateway and without one kind of message; then it is needed, since another one is gone for good.
  * Censor: members that keep items out of blocks, or depose DSOs by what they send when, on a sound network. Recovery:
  * faults, then more voters are gone for good than the street can spare, and what is left goes on in a new epoch.
- * Suspension: voters are away for a hundred blocks, lose their vote to that, and come back.
+ * Suspension: voters are away for a hundred blocks, lose their vote to that, and come back. Rules: a seed of
+ * liveness or recovery, in a street of several releases that changes its rules and its keys.
  */
-export const MODES = ["safety", "liveness", "liar", "straggler", "censor", "recovery", "suspension"] as const;
+export const MODES = [
+  "safety",
+  "liveness",
+  "liar",
+  "straggler",
+  "censor",
+  "recovery",
+  "suspension",
+  "rules",
+] as const;
 export type Mode = (typeof MODES)[number];
 
 /** What is asked for; with the same spec everything repeats. */
@@ -85,6 +97,8 @@ export type Scenario = SeedSpec & {
   readonly recovery: RecoveryPlan | null;
   /** Null but in suspension mode. */
   readonly suspension: SuspensionPlan | null;
+  /** Null but for a seed of mode "rules", whose scenario has the mode of its faults. */
+  readonly rules: RulesPlan | null;
 };
 
 /** Until the heal one gateway is alone and one kind of vote reaches nobody; from then on another one is gone. */
@@ -103,13 +117,25 @@ const INTERVALS_TO_HEAL = 5;
 /** So many longest rounds that a straggler which climbs them one by one is seen to come late. */
 const ROUNDS_TO_STRAGGLE = 20;
 const LONGEST_ROUND_MS = 60_000;
+/** For a change of rules to be named and to hold, and for a successor to be named and to take over. */
+const INTERVALS_FOR_RULES = 6;
+const RULES_RECOVERY_SHARE = 0.2;
+const RULES_ROSTER_SHARE = 0.5;
 
 /** @param spec asked for @returns the whole plan of the seed */
 export function scenarioOf(spec: SeedSpec): Scenario {
+  if (spec.mode !== "rules") return planOf(spec);
+  const isLost = spec.members >= 4 && drawFor(spec.seed, "rules faults").chance(RULES_RECOVERY_SHARE);
+  return withRules(
+    planOf({ ...spec, mode: isLost ? "recovery" : "liveness" }, INTERVALS_FOR_RULES, RULES_ROSTER_SHARE),
+  );
+}
+
+function planOf(spec: SeedSpec, moreIntervals = 0, rosterShare?: number): Scenario {
   const draw = drawFor(spec.seed, `${spec.mode}/${spec.members}`);
   const drawnMs = draw.one([5_000, 5_000, 5_000, 5_000, 60_000, 900_000]);
   const intervalMs = spec.mode === "censor" || spec.mode === "suspension" ? SHORT_INTERVAL_MS : drawnMs;
-  const faultsEndMs = faultsEnd(spec, intervalMs);
+  const faultsEndMs = faultsEnd(spec, intervalMs) + moreIntervals * intervalMs;
   const liars = liarsOf(spec, draw);
   const isPlain = spec.mode === "safety" || spec.mode === "liveness";
   const isRough = isPlain || spec.mode === "recovery";
@@ -134,10 +160,11 @@ export function scenarioOf(spec: SeedSpec): Scenario {
     roster: null,
     recovery: null,
     suspension: null,
+    rules: null,
   };
   if (spec.mode === "suspension") return withSuspension(plan);
   if (spec.mode === "recovery") return withRecovery(plan);
-  return isPlain ? withRosterChanges(withRareFaults(plan)) : plan;
+  return isPlain ? withRosterChanges(withRareFaults(plan), rosterShare) : plan;
 }
 
 function straggleOf({ members }: SeedSpec, draw: Draw): Straggle {

@@ -10,6 +10,7 @@ export type OfficeByHand = { readonly dso: string; readonly term: number; readon
  * @param before the office that the parent left, null before the first block
  * @param termMax blocks of a term
  * @param seed of the genesis
+ * @param demoted by evidence: they come after all others
  * @returns the incumbent unless its term is served, the others by hash, a served incumbent last, and one that is no voter any more nowhere; ballots are not cast here
  */
 export function seatsByHand(
@@ -17,6 +18,7 @@ export function seatsByHand(
   before: OfficeByHand | null,
   termMax: number,
   seed: Uint8Array,
+  demoted: ReadonlySet<string>,
 ): readonly string[] {
   const term = before?.term ?? 1;
   const draws = voters.map((voter) => ({
@@ -26,10 +28,9 @@ export function seatsByHand(
       .update(dagCbor.encode([term, voter]))
       .digest("hex"),
   }));
-  const others = draws
-    .filter(({ voter }) => voter !== before?.dso)
-    .sort((left, right) => (left.draw < right.draw ? -1 : 1))
-    .map(({ voter }) => voter);
-  if (before === null || !voters.includes(before.dso)) return others;
-  return before.blocks >= termMax ? [...others, before.dso] : [before.dso, ...others];
+  const byHash = draws.sort((left, right) => (left.draw < right.draw ? -1 : 1)).map(({ voter }) => voter);
+  const last = byHash.filter((voter) => demoted.has(voter));
+  const others = byHash.filter((voter) => voter !== before?.dso && !demoted.has(voter));
+  if (before === null || !voters.includes(before.dso) || demoted.has(before.dso)) return [...others, ...last];
+  return before.blocks >= termMax ? [...others, before.dso, ...last] : [before.dso, ...others, ...last];
 }

@@ -2,6 +2,7 @@
  * The agreement of a simulated gateway: performs what the product's core answers, in the order the product's service
  * does, but without promises. Only the disk takes time; what a power cut finds unfinished never happens.
  */
+
 import { encodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
 import { apply } from "../../../agent/core/consensus/instance.ts";
 import type {
@@ -29,6 +30,7 @@ import { Proposals } from "../../../agent/services/consensus/proposals.ts";
 import { type RoundClock, roundClock } from "../../../agent/services/consensus/roundClock.ts";
 import type { RoundTrips } from "../../../agent/services/consensus/roundTrips.ts";
 import type { LedgerService } from "../../../agent/services/ledger/ledger.ts";
+import type { Releases } from "../../../agent/services/ledger/releases.ts";
 import type { ReadingPool } from "../../../agent/services/pools/readingPool.ts";
 import type { TransactionPool } from "../../../agent/services/pools/transactionPool.ts";
 import type { GatewayDisk } from "./gatewayDisk.ts";
@@ -45,6 +47,7 @@ export type SimConsensusModules = {
   readonly kept: readonly OwnVote[];
   readonly disk: GatewayDisk;
   readonly ledger: SimLedger;
+  readonly releases: Releases;
   readonly readingPool: ReadingPool;
   readonly transactionPool: TransactionPool;
   readonly clock: Clock;

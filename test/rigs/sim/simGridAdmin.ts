@@ -2,6 +2,7 @@
  * The GridAdmin of a street without a quorum: what `edso admin recover` does with blocks and reports, by the product's
  * rules, and the genesis file that it signs.
  */
+
 import { isProvenBy } from "../../../agent/core/consensus/recoveryCount.ts";
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
 import { type ChainEntry, verifyNext } from "../../../agent/core/ledger/chain/chain.ts";
@@ -22,6 +23,7 @@ import {
   genesisState,
   type LedgerContext,
 } from "../../../agent/core/ledger/state/context.ts";
+import { holderOf, recoveryLine, successionsOf } from "../../../agent/core/ledger/state/successions.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import { type RecoveryBody, recoverySignBytes } from "../../../agent/core/membership/epoch.ts";
 import { genesisSignBytes } from "../../../agent/core/membership/genesis.ts";
@@ -72,8 +74,12 @@ export class SimGridAdmin {
     const plan = planRecovery(chain, judged, this.#lost);
     if (plan.kind !== "accept") return { kind: "refused", code: plan.code, members };
     if (!isProvenBy(plan.value.count)) return { kind: "refused", code: "RECOVERY_TOO_FEW", members };
-    const { recovery, adopted } = plan.value;
-    return { kind: "signed", recovery, chain, context: this.#signed(recovery, adopted) };
+    const { genesis } = chain.context;
+    const key =
+      successionsOf(chain.state)["grid-admin"].named?.successor ??
+      holderOf(genesis, chain.state, "grid-admin");
+    const recovery = { ...plan.value.recovery, line: recoveryLine(genesis, chain.state, key) ?? [] };
+    return { kind: "signed", recovery, chain, context: this.#signed(recovery, plan.value.adopted, key) };
   }
 
   /** @returns how many vote at the height in progress of a chain */
@@ -96,11 +102,11 @@ export class SimGridAdmin {
   }
 
   /** Written as a file, and read as every gateway reads it. */
-  #signed(recovery: RecoveryBody, adopted: GenesisFile["adopted"]): LedgerContext {
-    const { context, signAsAdmin } = this.#street;
+  #signed(recovery: RecoveryBody, adopted: GenesisFile["adopted"], key: Uint8Array): LedgerContext {
+    const { context, signAsAdmin, signWith } = this.#street;
     const body = context.genesis;
     const genesis = { body, signature: signAsAdmin(genesisSignBytes(body)) };
-    const recoveries = [{ recovery, signature: signAsAdmin(recoverySignBytes(recovery)) }];
+    const recoveries = [{ recovery, signature: signWith(key, recoverySignBytes(recovery)) }];
     const { verify } = context.voters;
     const opened = openGenesisFile(encodeGenesisFile({ genesis, recoveries, adopted }), verify);
     if (opened.kind !== "accept")

@@ -1,9 +1,11 @@
 /** The instance of a simulated gateway's next height, as the product's service starts it. */
+
 import type { InstanceState } from "../../../agent/core/consensus/instanceState.ts";
 import type { OwnVote } from "../../../agent/core/consensus/ownVote.ts";
 import type { LedgerContext } from "../../../agent/core/ledger/state/context.ts";
 import type { Height } from "../../../agent/core/units.ts";
 import { nextInstance } from "../../../agent/services/consensus/nextInstance.ts";
+import type { Releases } from "../../../agent/services/ledger/releases.ts";
 import type { SimLedger } from "./simLedger.ts";
 import type { SimMember } from "./street.ts";
 
@@ -11,6 +13,7 @@ import type { SimMember } from "./street.ts";
 export type SimInstanceFacts = {
   readonly context: LedgerContext;
   readonly ledger: SimLedger;
+  readonly releases: Pick<Releases, "canFollow">;
   readonly member: SimMember;
   readonly isVoter: boolean;
 };
@@ -18,7 +21,7 @@ export type SimInstanceFacts = {
 /** @param facts of the gateway @param kept own votes @returns the instance after the head, where the own votes left it */
 export function resumedInstance(facts: SimInstanceFacts, kept: readonly OwnVote[]): InstanceState {
   const ownVotes = { at: (height: Height) => ownVotesAt(height, kept) };
-  return nextInstance({ ...facts, ownVotes }, facts.member.id, facts.isVoter);
+  return nextInstance({ ...facts, ownVotes }, facts.member.id, facts.isVoter && facts.releases.canFollow);
 }
 
 /** @param height of them @param kept own votes @returns those of that height, as the journal gives them */

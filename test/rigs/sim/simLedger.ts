@@ -32,6 +32,7 @@ export class SimLedger {
       if (verified.kind !== "accept") return `height ${entry.height}: ${verified.code}`;
       this.state = verified.value.state;
       this.#headCertificate = entry.certificate;
+      for (const listener of this.#listeners) listener(entry);
     }
     return null;
   }
@@ -62,7 +63,7 @@ export class SimLedger {
     for (const listener of this.#listeners) listener(entry);
   }
 
-  /** @param listener called after each commit with its block @returns stops the calls */
+  /** @param listener called with each block that is opened or committed @returns stops the calls */
   onCommit(listener: (entry: ChainEntry) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

@@ -2,6 +2,7 @@
  * The metering of a simulated gateway: what the product's metering and late-reading services do, without waiting on
  * promises. Statements come from the product's core and are durable in the outbox before anybody hears of them.
  */
+
 import { beginBlock, type LedgerContext } from "../../../agent/core/ledger/state/context.ts";
 import type { LedgerState } from "../../../agent/core/ledger/state/state.ts";
 import { plausibleWh } from "../../../agent/core/metering/energy.ts";
@@ -15,6 +16,7 @@ import {
 import { type BoundarySample, intervalContent } from "../../../agent/core/metering/intervalContent.ts";
 import { type Reading, readingSignBytes, type SignedReading } from "../../../agent/core/metering/reading.ts";
 import { type IntervalIndex, intervalIndex, type UnixMs, unixMs, wh } from "../../../agent/core/units.ts";
+import type { Releases } from "../../../agent/services/ledger/releases.ts";
 import type { OwnReadingsHeard } from "../../../agent/services/metering/ownReadingsHeard.ts";
 import { awaited } from "../../../agent/services/pools/pendingReadings.ts";
 import type { ReadingPool } from "../../../agent/services/pools/readingPool.ts";
@@ -30,6 +32,7 @@ export type SimMeteringModules = {
   readonly household: Household;
   readonly outbox: SimOutbox;
   readonly readingPool: ReadingPool;
+  readonly releases: Pick<Releases, "own">;
   readonly boot: number;
   readonly firstUnsigned: () => IntervalIndex;
   readonly heard: Pick<OwnReadingsHeard, "withholds" | "firstFree">;
@@ -126,7 +129,9 @@ export class SimMetering {
     if (heard.withholds({ interval, content })) return;
     this.#sequence = Math.max(this.#sequence + 1, heard.firstFree);
     const sequence = this.#sequence;
-    const reading: Reading = { member: member.id, interval, sequence, boot, time: "synchronised", content };
+    const { own: knows } = this.#modules.releases;
+    const stated: Reading = { member: member.id, interval, sequence, boot, time: "synchronised", content };
+    const reading = knows === 0 ? stated : { ...stated, knows };
     const signature = member.sign(readingSignBytes(reading, chainId, epoch));
     outbox.append({ reading, signature });
     after(fsyncMs, () => {

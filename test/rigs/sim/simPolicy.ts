@@ -70,7 +70,8 @@ export function drawnDeployment(
   }
 }
 
-function drawnPolicy(
+/** @returns a policy of that version for those intervals, which may single out one of the members */
+export function drawnPolicy(
   draw: Draw,
   members: readonly MemberId[],
   version: number,

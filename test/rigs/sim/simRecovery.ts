@@ -2,6 +2,7 @@
  * How a simulated street is lost and goes on: voters are gone for good, those that are left give the epoch up and
  * report, the GridAdmin signs the next one as soon as it is proven, and each gateway hears of it in its own time.
  */
+
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
 import type { ChainEntry } from "../../../agent/core/ledger/chain/chain.ts";
 import { reportSignBytes, type SignedReport } from "../../../agent/core/ledger/chain/recoveryReport.ts";
@@ -12,6 +13,7 @@ import type { EpochWatch, ReportsSeen } from "./epochWatch.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Said } from "./gatewayWorld.ts";
 import type { Leaver, RecoveryPlan } from "./recoveryPlan.ts";
+import { releaseForBlock } from "./rules/needsByHand.ts";
 import { renounceEpoch } from "./simEpoch.ts";
 import { type RecoveryTry, SimGridAdmin } from "./simGridAdmin.ts";
 import type { SimStreet } from "./street.ts";
@@ -166,6 +168,9 @@ export class SimRecovery {
     // Only whoever has given the old epoch up is forgiven what it forgot of it.
     if (abstention !== null && !isRenounced) this.#renounce(leaver, false);
     this.#waiting -= 1;
+    // A release refuses a genesis file with a block that it cannot read, so its owner updates first.
+    if (context.adopted !== null)
+      gateway.release = Math.max(gateway.release, releaseForBlock(context.adopted.block));
     if (gateway.restartWith(context, draw)) word(gateway, `enters epoch ${context.epoch.number}`);
     else if (gateway.options.isSound) watch.sawRefusal(gateway);
     if (leaver.isTempted !== null)

@@ -1,15 +1,13 @@
 /** The GridAdmin of a simulated street, and whoever would like to be: hands in the changes that a seed has planned. */
-import {
-  GRID_ADMIN,
-  type Transaction,
-  transactionSignBytes,
-} from "../../../agent/core/ledger/state/transaction.ts";
+
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { RosterChange } from "../../../agent/core/membership/rosterDelta.ts";
+import { simTransaction } from "./censorship.ts";
 import type { Draw } from "./draw.ts";
 import type { Gateway } from "./gateway.ts";
 import type { RosterPlan, RosterWish } from "./rosterPlan.ts";
 import type { SimMember, SimStreet } from "./street.ts";
+import { submitAsAdmin } from "./submitAsAdmin.ts";
 
 /** What changes are handed in with. */
 export type SimRosterModules = {
@@ -55,15 +53,9 @@ export class SimRoster {
   }
 
   #submit(gateway: Gateway, { change, isOwn = false }: Wished): void {
-    const { street } = this.#modules;
-    const { chainId, epoch } = gateway.context.roster;
-    const { id, sign } = gateway.options.member;
-    const signer = isOwn ? id : GRID_ADMIN;
-    gateway.submit((sequence) => {
-      const transaction: Transaction = { signer, sequence, content: { kind: "roster", change } };
-      const message = transactionSignBytes(transaction, chainId, epoch);
-      return { transaction, signature: isOwn ? sign(message) : street.signAsAdmin(message) };
-    }, signer);
+    const content = { kind: "roster", change } as const;
+    if (isOwn) gateway.submit((sequence) => simTransaction(gateway, sequence, content));
+    else submitAsAdmin(this.#modules.street, gateway, () => content);
   }
 
   #wished(wish: RosterWish, gateway: Gateway): readonly Wished[] {

@@ -3,7 +3,9 @@
  * links. A gateway that is behind gets the next block with its certificate, one at the same height gets the votes
  * that the other has sent, and unsettled readings.
  */
+
 import type { Hash } from "../../../agent/core/hash.ts";
+import { readKnownBlock } from "../../../agent/core/ledger/blocks/blockNeeds.ts";
 import type { ChainEntry } from "../../../agent/core/ledger/chain/chain.ts";
 import { isOpenLate } from "../../../agent/core/ledger/settlement/judgeForSettlement.ts";
 import { transactionId } from "../../../agent/core/ledger/state/transaction.ts";
@@ -70,7 +72,9 @@ export class SimSync {
     const missing =
       from.life.ledger.block(to.life.ledger.state.height + 1) ?? this.#modules.uncertified(from);
     if (missing !== undefined)
-      this.#modules.after(delayMs, () => (to.isUp ? to.life.consensus.catchUp(missing) : undefined));
+      this.#modules.after(delayMs, () =>
+        to.isUp && reads(to, missing.block) ? to.life.consensus.catchUp(missing) : undefined,
+      );
     else if (from.options.isSound) {
       this.#pullVotes(to, from);
       this.#pullReadings(to, from);
@@ -130,8 +134,12 @@ export class SimSync {
     for (const from of this.#modules.gateways) {
       if (!from.isUp || this.#modules.isCut(from, at)) continue;
       const body = from.life.consensus.instance.bodies.get(blockHash);
-      if (body !== undefined) return body;
+      if (body !== undefined && reads(at, body)) return body;
     }
     return undefined;
   }
+}
+
+function reads(at: Gateway, block: Uint8Array): boolean {
+  return readKnownBlock(block, at.life.releases.own).kind !== "ignore";
 }

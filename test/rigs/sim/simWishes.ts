@@ -1,10 +1,6 @@
 /** What members and the GridAdmin, or whoever poses as it, hand in while a street runs: roster changes, policies, bids. */
-import {
-  GRID_ADMIN,
-  MAX_WAITING_PER_SIGNER,
-  type Transaction,
-  transactionSignBytes,
-} from "../../../agent/core/ledger/state/transaction.ts";
+
+import { MAX_WAITING_PER_SIGNER } from "../../../agent/core/ledger/state/transaction.ts";
 import { simTransaction, wantedContent } from "./censorship.ts";
 import { type Draw, drawFor } from "./draw.ts";
 import type { Gateway } from "./gateway.ts";
@@ -14,6 +10,7 @@ import { drawnDeployment } from "./simPolicy.ts";
 import { SimRoster } from "./simRoster.ts";
 import { SimSuspension } from "./simSuspension.ts";
 import type { SimStreet } from "./street.ts";
+import { submitAsAdmin } from "./submitAsAdmin.ts";
 
 /** What wishes are handed in with. */
 export type SimWishesModules = {
@@ -59,14 +56,8 @@ export class SimWishes {
     const gateway = draw.one(gateways);
     if (gateway.isAdmitted) {
       const { content, isOwn } = drawnDeployment(street, draw, gateway.life.ledger.state);
-      const { chainId, epoch } = gateway.context.roster;
-      const { id, sign } = gateway.options.member;
-      const signer = isOwn ? id : GRID_ADMIN;
-      gateway.submit((sequence) => {
-        const transaction: Transaction = { signer, sequence, content };
-        const message = transactionSignBytes(transaction, chainId, epoch);
-        return { transaction, signature: isOwn ? sign(message) : street.signAsAdmin(message) };
-      }, signer);
+      if (isOwn) gateway.submit((sequence) => simTransaction(gateway, sequence, content));
+      else submitAsAdmin(street, gateway, () => content);
     }
     after(draw.within(0.5, 2) * scenario.intervalMs, () => this.#deploy(draw));
   }

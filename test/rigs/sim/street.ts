@@ -5,7 +5,7 @@ import { equalBytes, joinBytes } from "../../../agent/core/bytes.ts";
 import { hashBytes, hashOf } from "../../../agent/core/hash.ts";
 import { type LedgerContext, ledgerContext } from "../../../agent/core/ledger/state/context.ts";
 import { type MemberId, memberIdOf } from "../../../agent/core/membership/address.ts";
-import { CONTRACTS } from "../../../agent/core/membership/contracts.ts";
+import { contractsOf, NEWEST_RULES } from "../../../agent/core/membership/contracts.ts";
 import {
   type EnrolledMeter,
   type Enrolment,
@@ -26,6 +26,8 @@ export type StreetPlan = {
   readonly intervalMs: number;
   readonly mode: "islanded" | "grid-tied";
   readonly termMax: number;
+  /** Of the genesis; the newest without it. */
+  readonly rules?: { readonly edition: number } | null;
   /** Real P-256 instead of a keyed hash. */
   readonly hasRealSignatures: boolean;
   /** Households that the genesis does not have. */
@@ -50,7 +52,9 @@ export type SimStreet = {
   readonly members: readonly SimMember[];
   /** Gateways that wait to be let in: households that are new, and then a known one's second gateway. */
   readonly outsiders: readonly SimMember[];
-  /** Signs as the GridAdmin. */
+  /** Signs with any key that {@link keyOf} gave. */
+  readonly signWith: (publicKey: Uint8Array, message: Uint8Array) => Uint8Array;
+  /** Signs as the GridAdmin of the genesis. */
   readonly signAsAdmin: (message: Uint8Array) => Uint8Array;
   /** @returns a policy with the Regulator's signature, or with the GridAdmin's where the Regulator's belongs */
   readonly signPolicy: (policy: Policy, as?: "regulator" | "grid-admin") => SignedPolicy;
@@ -81,12 +85,8 @@ const textBytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 /** @param plan of the seed @returns its street */
 export function simStreet(plan: StreetPlan): SimStreet {
-  const signAs = (name: string): SimMember["sign"] => {
-    const { publicKey, secretKey } = keyPairOf(name);
-    return plan.hasRealSignatures
-      ? (message) => signMessage(secretKey, message)
-      : (message) => keyedHash(publicKey, message);
-  };
+  const signAs = (name: string) => signerOf(plan, keyPairOf(name));
+  const signWith: SimStreet["signWith"] = (key, message) => signerOf(plan, pairWith(key))(message);
   const signPolicy: SimStreet["signPolicy"] = (policy, as = "regulator") => ({
     policy,
     signature: signAs(as)(policySignBytes(policy)),
@@ -114,12 +114,25 @@ export function simStreet(plan: StreetPlan): SimStreet {
     mode: plan.mode,
     termMax: plan.termMax,
     members: members.map(({ enrolment }) => enrolment),
-    contracts: CONTRACTS,
+    contracts: contractsOf(plan.rules?.edition ?? NEWEST_RULES),
     policies: policy === null ? [] : [signPolicy(policy)],
   };
   const verify = plan.hasRealSignatures ? realVerifier.verify : verifyKeyed;
   const context = ledgerContext({ body, signature: new Uint8Array(SIGNATURE_BYTES) }, verify);
-  return { context, members, outsiders, signAsAdmin: signAs("grid-admin"), signPolicy };
+  return { context, members, outsiders, signWith, signAsAdmin: signAs("grid-admin"), signPolicy };
+}
+
+/** @param name of anybody @returns its public key */
+export function keyOf(name: string): Uint8Array {
+  return keyPairOf(name).publicKey;
+}
+
+function pairWith(key: Uint8Array): KeyPair {
+  return [...keyPairs.values()].find(({ publicKey }) => equalBytes(publicKey, key))!;
+}
+
+function signerOf({ hasRealSignatures }: StreetPlan, { publicKey, secretKey }: KeyPair): SimMember["sign"] {
+  return (message) => (hasRealSignatures ? signMessage(secretKey, message) : keyedHash(publicKey, message));
 }
 
 function nameOf(household: number): string {

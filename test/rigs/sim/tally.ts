@@ -1,6 +1,6 @@
 /** What many seeds came to, by mode and number of members; tallies add up. */
 
-import type { Counts } from "./counts.ts";
+import { type Counts, RULES_CASES } from "./counts.ts";
 import type { SeedResult } from "./runSeed.ts";
 import type { Mode } from "./scenario.ts";
 
@@ -82,8 +82,16 @@ export function tallyLines(tallies: readonly Tally[]): readonly string[] {
   const widths = head.map((title, column) =>
     Math.max(title.length, ...rows.map((row) => String(row[column]).length)),
   );
-  return [head, ...rows].map((row) =>
+  const table = [head, ...rows].map((row) =>
     row.map((cell, column) => String(cell).padStart(widths[column]!)).join("  "),
+  );
+  return [...table, ...caseLines(tallies.filter(({ mode }) => mode === "rules"))];
+}
+
+function caseLines(tallies: readonly Tally[]): readonly string[] {
+  if (tallies.length === 0) return [];
+  return RULES_CASES.map(
+    (name) => `rules: ${tallies.reduce((sum, { counts }) => sum + counts[name], 0)} ${name}`,
   );
 }
 

@@ -1,4 +1,5 @@
 /** What gateways say to each other in a run: links, liars between code and link, delivery, and what gossip passes on. */
+
 import type { Message } from "../../../agent/core/consensus/message.ts";
 import type { Hash } from "../../../agent/core/hash.ts";
 import type { Adversary } from "./adversary.ts";
@@ -9,6 +10,8 @@ import type { Said } from "./gatewayWorld.ts";
 import type { SimNetwork } from "./network.ts";
 import type { Onlookers } from "./onlookers.ts";
 import type { Outgoing } from "./outgoing.ts";
+import { offendsFirstRelease } from "./rules/needsByHand.ts";
+import { type Posted, posted } from "./rules/simReleases.ts";
 import type { Scenario } from "./scenario.ts";
 import { areLinked } from "./simLinks.ts";
 import type { Timeline, TimelineEvent } from "./timeline.ts";
@@ -69,6 +72,18 @@ export class Traffic {
 
   /** Over the network, which may lose, double and delay it. */
   carry(from: Gateway, to: Gateway, said: Said, wire: Uint8Array): void {
+    this.#carry(from, to, said, this.#posted(from, said, wire));
+  }
+
+  #posted(from: Gateway, said: Said, wire: Uint8Array): Posted {
+    const { scenario, onlookers } = this.#modules;
+    const plain = { channel: said.channel, bytes: wire };
+    if (scenario.rules === null) return plain;
+    if (said.channel === "votes" && said.message.kind === "proposal") onlookers.releases.sawSaid(from, said);
+    return this.#adversaryAt(from)?.takesWrongTopic() ? plain : posted(from, said, wire);
+  }
+
+  #carry(from: Gateway, to: Gateway, said: Said, wire: Posted): void {
     const { network, memberOf, nowMs, after } = this.#modules;
     const delays = this.#isLost(said) ? [] : network.delays(memberOf(from), memberOf(to), nowMs());
     if (said.channel === "votes") {
@@ -97,12 +112,14 @@ export class Traffic {
 
   #send(from: Gateway, outgoing: readonly Outgoing[]): void {
     const { gateways, after } = this.#modules;
-    for (const { said, wire, to, arrivesInMs } of outgoing)
+    for (const { said, wire: bytes, to, arrivesInMs } of outgoing) {
+      const wire = this.#posted(from, said, bytes);
       for (const gateway of gateways()) {
         if (!to(gateway.options.place) || !this.#talksTo(from, gateway)) continue;
-        if (arrivesInMs === undefined) this.carry(from, gateway, said, wire);
+        if (arrivesInMs === undefined) this.#carry(from, gateway, said, wire);
         else after(arrivesInMs, () => this.#deliver(from, gateway, said, wire, from.context.roster.chainId));
       }
+    }
   }
 
   /** Twins are one member: each talks to half of the street, mostly, and not to the other. */
@@ -128,20 +145,27 @@ export class Traffic {
   }
 
   /** @param chainId of the epoch that it was said in; topics and marks of messages are those of an epoch */
-  #deliver(from: Gateway, to: Gateway, said: Said, wire: Uint8Array, chainId: Hash): void {
+  #deliver(from: Gateway, to: Gateway, said: Said, wire: Posted, chainId: Hash): void {
     if (!to.isUp || !this.#areLinked(from, to) || to.context.roster.chainId !== chainId) return;
     const { scenario, counts, onlookers } = this.#modules;
+    // The first release does not listen to the topic of newer ones, and takes what it cannot read for a lie.
+    const isOffence =
+      scenario.rules?.edition === 1 && wire.channel !== "newer" && offendsFirstRelease(said, to.context);
+    if (isOffence && from.options.isSound)
+      onlookers.fault(`TOPIC: the first release blames ${from.options.name} for its ${said.channel}`);
+    if (to.release === 0 && (isOffence || wire.channel === "newer")) return;
     counts.messages += 1;
-    const verdict = to.receive(said.channel, wire, from.options.name);
+    const verdict = to.receive(wire.channel, wire.bytes, from.options.name);
     const message = said.channel === "votes" ? said.message : null;
     if (verdict.kind === "accept") {
-      if (scenario.mode === "censor" && message === null) this.#forward(to, said, wire);
+      if (isOffence || (scenario.mode === "censor" && message === null)) this.#forward(to, said, wire);
       else if (scenario.roster !== null) this.#passOn(from, to, said, wire);
       if (message !== null) this.#note(to, { kind: "taken", message, to: from.options.name });
       return;
     }
     counts.refusals += 1;
     const { code } = verdict;
+    if (code === "READING_RANGE") counts["extremes refused"] += 1;
     this.#note(to, { kind: "refused", code, from: from.options.name, message });
     if (verdict.kind === "reject" && from.options.isSound && to.options.isSound)
       onlookers.fault(
@@ -154,15 +178,15 @@ export class Traffic {
   }
 
   /** Gossip also takes what is said to those who do not let its sender in, or not any more. */
-  #passOn(from: Gateway, by: Gateway, said: Said, wire: Uint8Array): void {
+  #passOn(from: Gateway, by: Gateway, said: Said, wire: Posted): void {
     for (const gateway of this.#modules.gateways())
       if (gateway !== by && gateway !== from && !this.#areLinked(from, gateway) && this.#talksTo(by, gateway))
-        this.carry(by, gateway, said, wire);
+        this.#carry(by, gateway, said, wire);
   }
 
   /** Gossip passes an item on when it comes first; among sound gateways everybody has sent to everybody already. */
-  #forward(from: Gateway, said: Said, wire: Uint8Array): void {
+  #forward(from: Gateway, said: Said, wire: Posted): void {
     for (const gateway of this.#modules.gateways())
-      if (from.options.isSound && gateway !== from) this.carry(from, gateway, said, wire);
+      if (from.options.isSound && gateway !== from) this.#carry(from, gateway, said, wire);
   }
 }

@@ -29,6 +29,8 @@ const BLOCK_LIES: ReadonlySet<Lie> = new Set([
   "false-parent",
   "skip-interval",
   "forged-reading",
+  "wrong-totals",
+  "wrong-edition",
 ]);
 
 /** Lies of one member. */

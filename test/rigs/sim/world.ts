@@ -54,6 +54,7 @@ export class World {
     this.onlookers = new Onlookers({
       scenario,
       street: this.street,
+      counts: this.counts,
       startMs: this.#startMs,
       nowMs: () => this.nowMs,
       gateways: () => this.gateways,

@@ -1,0 +1,65 @@
+/** The product's view of releases, and its choice of a topic, for a simulated gateway. */
+import { readBlock } from "../../../../agent/core/ledger/blocks/block.ts";
+import { editionOf } from "../../../../agent/core/membership/contracts.ts";
+import type { Clock } from "../../../../agent/ports/clock.ts";
+import type { Received } from "../../../../agent/ports/transport.ts";
+import { type PublisherModules, publisher } from "../../../../agent/services/exchange/publisher.ts";
+import { Releases, type ReleasesModules } from "../../../../agent/services/ledger/releases.ts";
+import type { Gateway } from "../gateway.ts";
+import type { Said } from "../gatewayWorld.ts";
+import type { SimLedger } from "../simLedger.ts";
+
+/** A message on its topic. */
+export type Posted = Pick<Received, "channel" | "bytes">;
+
+/**
+ * @param gateway that starts
+ * @param ledger of it, not opened yet: with no block to read the service starts without waiting, and hears of each as it is opened
+ * @param clock of its life
+ */
+export function simReleases({ context, release }: Gateway, ledger: SimLedger, clock: Clock): Releases {
+  const followed: ReleasesModules["ledger"] = {
+    get state() {
+      return ledger.state;
+    },
+    get next() {
+      return ledger.next;
+    },
+    onHeight: () => () => {},
+    onCommit: (listener) =>
+      ledger.onCommit(({ block }) => {
+        const read = readBlock(block);
+        if (read.kind === "accept") listener({ block: read.value } as Parameters<typeof listener>[0]);
+      }),
+  };
+  const store = { rules: 0, block: async () => null };
+  const releases = new Releases({
+    context,
+    ledger: followed,
+    store,
+    clock,
+    newestRules: release,
+    onFault: () => {},
+  });
+  // What others know matters for a first change alone.
+  if (editionOf(context.genesis.contracts) === 1) void releases.start();
+  return releases;
+}
+
+/** @param from a gateway that is up @param said by it @param wire the same in bytes @returns it as the product publishes it */
+export function posted(from: Gateway, said: Said, wire: Uint8Array): Posted {
+  let found: Posted = { channel: said.channel, bytes: wire };
+  const publish = (channel: Posted["channel"], bytes: Uint8Array) => {
+    if (channel === "newer") found = { channel, bytes };
+    return { catch: () => {} };
+  };
+  const contextAt: PublisherModules["contextAt"] = (at) => from.life.ledger.contextAt(at);
+  const own = publisher({
+    context: from.context,
+    contextAt,
+    transport: { publish },
+  } as unknown as PublisherModules);
+  if (said.channel === "transactions") own.transaction(said.signed);
+  if (said.channel === "votes" && said.message.kind === "proposal") own.vote(said.message);
+  return found;
+}

@@ -1,0 +1,159 @@
+/** Owners who update and roll back, and a GridAdmin who changes rules and keys, while a street runs. */
+import { rulesOf } from "../../../../agent/core/ledger/state/rules.ts";
+import { holderOf, successionsOf } from "../../../../agent/core/ledger/state/successions.ts";
+import { GRID_ADMIN, type TransactionContent } from "../../../../agent/core/ledger/state/transaction.ts";
+import {
+  type Authority,
+  deedSignBytes,
+  type SuccessionStep,
+} from "../../../../agent/core/membership/deed.ts";
+import { policySignBytes } from "../../../../agent/core/membership/policy.ts";
+import { height, microCoins } from "../../../../agent/core/units.ts";
+import { type Draw, drawFor } from "../draw.ts";
+import type { Gateway } from "../gateway.ts";
+import { drawnPolicy } from "../simPolicy.ts";
+import { keyOf } from "../street.ts";
+import { submitAsAdmin } from "../submitAsAdmin.ts";
+import type { World } from "../world.ts";
+import { releaseForBlock } from "./needsByHand.ts";
+import { NEWEST, type RulesPlan } from "./rulesPlan.ts";
+
+/** Few, so that some are named twice; the last is a member's. */
+const HEIRS = ["heir 1", "heir 2", "heir 3", "heir 4", "heir 5", "dep1"];
+const WRONG_KEY_SHARE = 0.15;
+
+/** Those of one run. */
+export class SimRules {
+  readonly #world: World;
+  readonly #plan: RulesPlan;
+  readonly #draw: Draw;
+  #retreating: readonly number[];
+  #isCalm = false;
+
+  /** @param world that has not begun @param plan of its seed */
+  constructor(world: World, plan: RulesPlan) {
+    this.#world = world;
+    this.#plan = plan;
+    this.#draw = drawFor(world.scenario.seed, "rules wishes");
+    this.#retreating = plan.retreating;
+  }
+
+  start(): void {
+    const world = this.#world;
+    for (const [place, release] of this.#plan.releases.entries()) world.gateways[place]!.release = release;
+    for (const { atMs, place, release } of this.#plan.installs)
+      world.after(atMs, () => {
+        if (!this.#isCalm) this.#install(world.gateways[place]!, release);
+      });
+    this.#wish();
+  }
+
+  /** Nobody installs anything any more, and the GridAdmin asks for the newest rules alone. */
+  calm(): void {
+    this.#isCalm = true;
+  }
+
+  updateAll(): void {
+    for (const gateway of this.#world.gateways) this.#install(gateway, NEWEST);
+  }
+
+  /** No release is put on a disk with a block that it cannot read, in the ledger or under an own vote. */
+  #install(gateway: Gateway, release: number): void {
+    const { counts, onlookers } = this.#world;
+    const { disk, context } = gateway;
+    if (release === gateway.release) return;
+    const blocks = [...disk.blocks.read().records, ...(context.adopted === null ? [] : [context.adopted])];
+    const isBarred = () =>
+      blocks.some(({ block }) => releaseForBlock(block) > release) ||
+      disk.ownVotes.some(({ message }) => onlookers.releases.releaseForVote(message) > release);
+    if (release < gateway.release && isBarred()) return;
+    counts[release < gateway.release ? "rollbacks" : "updates"] += 1;
+    if (gateway.release < onlookers.chain.rules.needed && release === NEWEST)
+      counts["updates of the left behind"] += 1;
+    gateway.release = release;
+    this.#world.word(gateway, `runs release ${release}`);
+    if (gateway.isUp) gateway.restartWith(context, this.#draw);
+  }
+
+  #wish(): void {
+    const { gateways, scenario } = this.#world;
+    this.#world.after(this.#draw.within(0.2, 1) * scenario.intervalMs, () => this.#wish());
+    const able = gateways.filter(
+      (gateway) => gateway.isAdmitted && gateway.release > 0 && gateway.life.releases.canFollow,
+    );
+    if (able.length === 0) return;
+    const at = this.#draw.one(able);
+    const { state } = at.life.ledger;
+    const isNewest = rulesOf(at.context.genesis, state).edition === NEWEST;
+    const isAsked =
+      state.rules?.coming?.edition === NEWEST ||
+      at.life.transactionPool.held().some(({ transaction }) => transaction.content.kind === "rules");
+    if (!isNewest && !isAsked) this.#change(at, NEWEST);
+    else if (this.#isCalm) return;
+    else if (this.#draw.chance(0.15)) this.#change(at, this.#draw.one([1, 1, NEWEST, NEWEST + 1]));
+    else if (this.#draw.chance(0.2)) this.#deploy(at);
+    else this.#succeed(at, this.#draw.one([GRID_ADMIN, GRID_ADMIN, "regulator"]));
+  }
+
+  #change(at: Gateway, edition: number): void {
+    const from = height(Math.max(0, at.life.ledger.state.height + this.#draw.one([-3, 1, 2, 3, 4])));
+    if (!this.#submit(at, () => ({ kind: "rules", edition, from })) || this.#isCalm) return;
+    this.#world.word(at, `is asked for edition ${edition} from height ${from}`);
+    for (const place of this.#retreating) this.#install(this.#world.gateways[place]!, 0);
+    this.#retreating = [];
+  }
+
+  #deploy(at: Gateway): void {
+    const { street } = this.#world;
+    const { policies, nextInterval } = at.life.ledger.state;
+    const version = 1 + Math.max(0, ...policies.map(({ policy }) => policy.version));
+    const from = Math.max(nextInterval + 4, ...policies.map(({ policy }) => policy.to));
+    const policy = {
+      ...drawnPolicy(this.#draw, [], version, from, from + 3),
+      keepDays: this.#draw.one([59, 60, 400]),
+    };
+    const signature = street.signWith(this.#holder(at, "regulator"), policySignBytes(policy));
+    this.#submit(at, () => ({ kind: "policy", signed: { policy, signature } }));
+  }
+
+  /** What the former key signs behind a taking over comes in the same block, or too late for it. */
+  #succeed(at: Gateway, authority: Authority): void {
+    const { street, scenario } = this.#world;
+    const { named } = successionsOf(at.life.ledger.state)[authority];
+    if (named === null || this.#draw.chance(0.15))
+      return this.#step(at, authority, "name", keyOf(this.#draw.one(HEIRS)));
+    this.#step(at, authority, "take-over", named.successor);
+    const issue = { kind: "issue", to: this.#draw.one(street.members).id, amount: microCoins(7n) } as const;
+    const intervals = this.#draw.one([0, this.#draw.within(0, 1)]);
+    this.#world.after(intervals * scenario.intervalMs, () => at.isAdmitted && this.#submit(at, () => issue));
+  }
+
+  #step(at: Gateway, authority: Authority, step: SuccessionStep, successor: Uint8Array): void {
+    const { street } = this.#world;
+    const signer = step === "name" ? this.#holder(at, authority) : successor;
+    const contentAt = (sequence: number): TransactionContent => {
+      const message = deedSignBytes(
+        street.context.roster.chainId,
+        { authority, step },
+        { successor, sequence },
+      );
+      return {
+        kind: "succession",
+        authority,
+        step,
+        deed: { successor, sequence, signature: street.signWith(signer, message) },
+      };
+    };
+    this.#submit(at, contentAt, authority === GRID_ADMIN && step === "take-over" ? successor : undefined);
+  }
+
+  /** Now and then somebody else: the key of the genesis, or one that waits for its turn. */
+  #holder(at: Gateway, authority: Authority): Uint8Array {
+    if (this.#draw.chance(WRONG_KEY_SHARE)) return keyOf(this.#draw.one([authority, "heir 1"]));
+    return holderOf(at.context.genesis, at.life.ledger.state, authority);
+  }
+
+  #submit(at: Gateway, contentAt: (sequence: number) => TransactionContent, key?: Uint8Array): boolean {
+    return submitAsAdmin(this.#world.street, at, contentAt, key);
+  }
+}
