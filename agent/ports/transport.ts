@@ -10,6 +10,8 @@ export type Received = {
   readonly channel: Channel;
   readonly bytes: Uint8Array;
   readonly peerId: string;
+  /** True for one that came in an answer: it is not forwarded. */
+  readonly isFetched?: boolean;
 };
 
 /**

@@ -24,15 +24,15 @@ export function encodeNewer(needs: number, wrapped: Wrapped): Uint8Array {
   return encode([needs, wrapped.channel, wrapped.bytes]);
 }
 
-/** @param received untrusted @param knows the newest edition here @returns the message in it, unread, or why not */
+/** @param received untrusted @param knows the newest edition here @returns the message in it, unread, and what it is said to need; or why not */
 export function readNewer(
   received: Uint8Array,
   knows: number,
-): Verdict<Wrapped, DecodeRefusal | "RULES_UNKNOWN"> {
+): Verdict<Wrapped & { readonly needs: number }, DecodeRefusal | "RULES_UNKNOWN"> {
   const decoded = decode(received, newerDecoder, MAX_BYTES);
   if (decoded.kind !== "accept") return decoded;
   const [needs, named, message] = decoded.value;
   if (needs > knows) return ignore("RULES_UNKNOWN", `edition ${needs}`);
   if (named !== "votes" && named !== "transactions") return reject("BAD_SHAPE", "channel");
-  return accept({ channel: named, bytes: message });
+  return accept({ needs, channel: named, bytes: message });
 }

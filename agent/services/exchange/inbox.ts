@@ -2,6 +2,7 @@
  * Judges every message of the gossip. Each refusal has a code and is counted; a throw here is a bug of ours
  * and never becomes an ignore.
  */
+
 import { type Message, type Proposal, senderOf } from "../../core/consensus/message.ts";
 import { type VerifyRefusal, verifyMessage } from "../../core/consensus/verifyMessage.ts";
 import { blockHash } from "../../core/ledger/blocks/block.ts";
@@ -10,7 +11,7 @@ import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
 import type { BlockRefusal } from "../../core/ledger/blocks/judgeBlock.ts";
 import { judgeForSettlement } from "../../core/ledger/settlement/judgeForSettlement.ts";
 import { type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
-import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
+import { GRID_ADMIN, type SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import {
   judgeTransaction,
   type TransactionRefusal,
@@ -33,6 +34,7 @@ import type { OwnReadingsHeard } from "../metering/ownReadingsHeard.ts";
 import type { PoolRefusal } from "../pools/pooled.ts";
 import type { ReadingPool } from "../pools/readingPool.ts";
 import type { TransactionPool, TransactionPoolRefusal } from "../pools/transactionPool.ts";
+import { gossipNeeds, knownToAll } from "./gossipNeeds.ts";
 import type { HeardMembers } from "./heardMembers.ts";
 
 /** Codes a received message is refused with. */
@@ -45,6 +47,7 @@ export type InboxRefusal =
   | VerifyRefusal
   | BlockRefusal
   | "EPOCH_NOT_REACHED"
+  | "WRONG_TOPIC"
   | "READING_EARLY"
   | "VOTE_STALE"
   | "VOTE_TOO_FAR"
@@ -88,7 +91,7 @@ const NOTED_AS = {
 /** @param modules of the agent @returns the judge that the transport asks about each message */
 export function inbox(modules: InboxModules): (received: Received) => Verdict<unknown, InboxRefusal> {
   return (received) => {
-    const verdict = judgeReceived(modules, received);
+    const verdict = judgeReceived(modules, received, knownToAll(modules.context));
     if (verdict.kind !== "accept" && !isEcho(verdict.code)) {
       modules.refusals.note(verdict.code, NOTED_AS[received.channel], verdict.detail);
     }
@@ -96,11 +99,17 @@ export function inbox(modules: InboxModules): (received: Received) => Verdict<un
   };
 }
 
-function judgeReceived(modules: InboxModules, received: Received): Verdict<unknown, InboxRefusal> {
+/** @param readersKnow the least that those know who will read it, if it is forwarded as it came */
+function judgeReceived(
+  modules: InboxModules,
+  received: Received,
+  readersKnow: number,
+): Verdict<unknown, InboxRefusal> {
   const { context, ledger, releases } = modules;
   if (received.channel === "newer") {
     const wrapped = readNewer(received.bytes, releases.own);
-    return wrapped.kind === "accept" ? judgeReceived(modules, { ...received, ...wrapped.value }) : wrapped;
+    if (wrapped.kind !== "accept") return wrapped;
+    return judgeReceived(modules, { ...received, ...wrapped.value }, wrapped.value.needs);
   }
   // [IGNORE] said in an epoch that this gateway's chain has not come to; its blocks are fetched first
   if (ledger.state.height < baseHeight(newestEpoch(context))) {
@@ -115,6 +124,9 @@ function judgeReceived(modules: InboxModules, received: Received): Verdict<unkno
   const read = readWire(received.channel, received.bytes, context.roster.chainId, electorsAt);
   const [votedAt] = asked;
   if (read.kind !== "accept") return votedAt === undefined ? read : unreadableVote(modules, read, votedAt);
+  // [IGNORE] forwarded, it would come to older releases, and they would blame this gateway
+  const reachesOlder = received.isFetched !== true && readersKnow < releases.own;
+  if (reachesOlder && gossipNeeds(context, read.value) > readersKnow) return ignore("WRONG_TOPIC");
   switch (read.value.kind) {
     case "reading":
       return judgeReceivedReading(modules, read.value.signed);
@@ -163,7 +175,10 @@ function takeTransaction(
   signed: SignedTransaction,
 ): Verdict<SignedTransaction, TransactionRefusal | TransactionPoolRefusal> {
   const judged = judgeTransaction(context, ledger.state, signed);
-  return judged.kind === "accept" ? transactionPool.add(signed) : judged;
+  if (judged.kind === "accept") return transactionPool.add(signed);
+  // [IGNORE] a successor may have been named, and have taken over, in blocks that this gateway has not got
+  const mayBeSuccessor = judged.code === "BAD_SIGNATURE" && signed.transaction.signer === GRID_ADMIN;
+  return mayBeSuccessor ? ignore("TRANSACTION_OTHER_KEY", GRID_ADMIN) : judged;
 }
 
 function judgeVote(modules: InboxModules, message: Message): Verdict<Message, InboxRefusal> {

@@ -1,9 +1,7 @@
 /** Hands what this gateway says to the gossip. What does not go out is made up for by the sync stream. */
 import type { Message } from "../../core/consensus/message.ts";
-import { editionNeeds, voteNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
-import { type SignedTransaction, transactionNeeds } from "../../core/ledger/state/transaction.ts";
-import { editionOf } from "../../core/membership/contracts.ts";
+import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import type { Height } from "../../core/units.ts";
 import {
@@ -15,6 +13,7 @@ import {
 import { encodeNewer } from "../../core/wire/newer.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Channel, Transport } from "../../ports/transport.ts";
+import { gossipNeeds, knownToAll } from "./gossipNeeds.ts";
 
 /** What a publisher is made of. */
 export type PublisherModules = {
@@ -40,17 +39,20 @@ export function publisher({ context, contextAt, transport, logger }: PublisherMo
       .publish(channel, bytes)
       .catch((error: unknown) => logger.error("publish.failed", error, { channel }));
   };
-  // No gateway runs that cannot read the genesis.
-  const allKnow = editionNeeds(editionOf(context.genesis.contracts));
   const publishTo = (needs: number, channel: WireChannel, bytes: Uint8Array) =>
-    needs > allKnow ? publish("newer", encodeNewer(needs, { channel, bytes })) : publish(channel, bytes);
+    needs > knownToAll(context)
+      ? publish("newer", encodeNewer(needs, { channel, bytes }))
+      : publish(channel, bytes);
   return {
     vote: (message) => {
       const { voters } = contextAt(message.height).voters;
-      publishTo(voteNeeds(message), "votes", encodeVoteMessage(message, roster.chainId, voters));
+      const needs = gossipNeeds(context, { kind: "vote", message });
+      publishTo(needs, "votes", encodeVoteMessage(message, roster.chainId, voters));
     },
-    transaction: (signed) =>
-      publishTo(transactionNeeds(signed), "transactions", encodeTransactionMessage(signed, roster.chainId)),
+    transaction: (signed) => {
+      const needs = gossipNeeds(context, { kind: "transaction", signed });
+      publishTo(needs, "transactions", encodeTransactionMessage(signed, roster.chainId));
+    },
     reading: (signed) => publish("readings", encodeReadingMessage(signed, roster.chainId)),
   };
 }

@@ -176,7 +176,7 @@ async function takeMessages(
   for (const [index, bytes] of messages.entries()) {
     if (index % MESSAGES_AT_ONCE === MESSAGES_AT_ONCE - 1)
       await new Promise<void>((resolve) => void clock.after(0, resolve));
-    const verdict = judge({ channel, bytes, peerId });
+    const verdict = judge({ channel, bytes, peerId, isFetched: true });
     if (verdict.kind === "reject") return reject("SYNC_MESSAGE_REJECTED", verdict.code);
   }
   return null;

@@ -7,7 +7,7 @@
 
 import type { DecodeRefusal } from "../../codec.ts";
 import type { Message } from "../../consensus/message.ts";
-import { FIRST_RELEASE } from "../../membership/contracts.ts";
+import { FIRST_RELEASE, SINCE } from "../../membership/contracts.ts";
 import { ignore, type Verdict } from "../../verdict.ts";
 import type { RulesFacts } from "../state/rules.ts";
 import { transactionNeeds } from "../state/transaction.ts";
@@ -23,6 +23,8 @@ export function editionNeeds(edition: number): number {
 export function blockNeeds({ header, body }: Block): number {
   return Math.max(
     editionNeeds(header.rules),
+    // A proposal may have more than its header admits to.
+    body.intervals.some(({ totals }) => totals !== undefined) ? SINCE.streetTotals : FIRST_RELEASE,
     ...body.transactions.map(({ signed }) => transactionNeeds(signed)),
   );
 }

@@ -1,21 +1,31 @@
 /** Received readings at the edges of time, and votes far ahead: nothing that a member can sign makes a gateway stop. */
+
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { signBytesOf } from "../../../../../agent/core/consensus/message.ts";
 import { hashOf } from "../../../../../agent/core/hash.ts";
+import { blockHash, encodeBlock } from "../../../../../agent/core/ledger/blocks/block.ts";
 import type { LedgerContext } from "../../../../../agent/core/ledger/state/context.ts";
-import { NEWEST_RULES } from "../../../../../agent/core/membership/contracts.ts";
+import { contractsOf, NEWEST_RULES } from "../../../../../agent/core/membership/contracts.ts";
 import { signMessage } from "../../../../../agent/core/signature.ts";
 import { height, type IntervalIndex, intervalIndex, round } from "../../../../../agent/core/units.ts";
-import { encodeReadingMessage, encodeVoteMessage } from "../../../../../agent/core/wire/envelope.ts";
+import {
+  encodeReadingMessage,
+  encodeTransactionMessage,
+  encodeVoteMessage,
+} from "../../../../../agent/core/wire/envelope.ts";
+import { encodeNewer } from "../../../../../agent/core/wire/newer.ts";
+import type { Received, Transport } from "../../../../../agent/ports/transport.ts";
 import { refusalCounter } from "../../../../../agent/services/base/refusals.ts";
 import { inbox } from "../../../../../agent/services/exchange/inbox.ts";
+import { publisher } from "../../../../../agent/services/exchange/publisher.ts";
 import { LedgerService } from "../../../../../agent/services/ledger/ledger.ts";
 import { readingPool } from "../../../../../agent/services/pools/readingPool.ts";
 import { transactionPool } from "../../../../../agent/services/pools/transactionPool.ts";
-import { memberNamed, testContext, testReading } from "../../../../support/chainBuilder.ts";
+import { ChainBuilder, memberNamed, testContext, testReading } from "../../../../support/chainBuilder.ts";
 import { eventLog } from "../../../../support/eventLog.ts";
 import { FakeClock } from "../../../../support/fakeClock.ts";
+import { byAdmin, outcomeOf, rulesFrom } from "../../../../support/governedChain.ts";
 import { memoryOutbox } from "../../../../support/memoryOutbox.ts";
 import { memoryStore } from "../../../../support/memoryStore.ts";
 import { secretKeyOf } from "../../../../support/memoryStreet.ts";
@@ -156,3 +166,61 @@ far("rejects a place that nobody has at a height of which it knows every voter",
 });
 
 far.run();
+
+const older = suite("inbox, beside older releases");
+const FIRST = testContext(4, { contracts: contractsOf(1) });
+const judged = (received: Omit<Received, "peerId">) =>
+  outcomeOf(judgeOf(FIRST, new FakeClock(0))({ ...received, peerId: "peer" }));
+
+older("passes a change of rules on only where the first release does not listen", () => {
+  const bytes = encodeTransactionMessage(byAdmin(FIRST, 1, rulesFrom(2, 1)), FIRST.roster.chainId);
+  const plain = { channel: "transactions", bytes } as const;
+  assert.is(judged(plain), "ignore WRONG_TOPIC");
+  assert.is(judged({ channel: "newer", bytes: encodeNewer(1, plain) }), "accept");
+  assert.is(judged({ ...plain, isFetched: true }), "accept");
+});
+
+older(
+  "does not pass on a proposal with totals to those who cannot read them, whatever its header says",
+  () => {
+    const { chainId, epoch, voters } = FIRST.voters;
+    const { header: made, body } = new ChainBuilder(testContext(4)).assemble([{}]).block;
+    for (const rules of [1, 2]) {
+      const header = { ...made, rules };
+      const unsigned = {
+        kind: "proposal",
+        height: height(1),
+        round: round(0),
+        blockHash: blockHash(header),
+        proposer: memberNamed(FIRST, "dep2").id,
+        body: encodeBlock({ header, body }),
+        justification: null,
+      } as const;
+      const signature = signMessage(secretKeyOf("dep2"), signBytesOf(unsigned, chainId, epoch));
+      const plain = {
+        channel: "votes",
+        bytes: encodeVoteMessage({ ...unsigned, signature }, chainId, voters),
+      } as const;
+      assert.is(judged(plain), "ignore WRONG_TOPIC");
+      assert.is(judged({ channel: "newer", bytes: encodeNewer(1, plain) }), "ignore WRONG_TOPIC");
+      assert.is(judged({ channel: "newer", bytes: encodeNewer(2, plain) }), "accept");
+    }
+  },
+);
+
+older(
+  "blames nobody for what a successor signs of whom it has not heard, and the first release is spared it",
+  () => {
+    const seen: string[] = [];
+    const publish: Transport["publish"] = (channel, bytes) => {
+      seen.push(`${channel}: ${judged({ channel, bytes })}`);
+      return new Promise(() => {});
+    };
+    const transport = { publish } as Transport;
+    const own = publisher({ context: FIRST, contextAt: () => FIRST, transport, logger: eventLog() });
+    for (const key of ["grid-admin", "heir"]) own.transaction(byAdmin(FIRST, 1, { kind: "present" }, key));
+    assert.equal(seen, ["transactions: accept", "newer: ignore TRANSACTION_OTHER_KEY"]);
+  },
+);
+
+older.run();
