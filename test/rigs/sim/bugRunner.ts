@@ -1,4 +1,5 @@
 /** Plants one bug after another in a copy of the sources and runs seeds until one of them shows it. */
+
 import { withPlantedBug } from "../../support/plantedBug.ts";
 import { AGREEMENT_BUGS } from "./bugs/agreementBugs.ts";
 import { AUCTION_BUGS } from "./bugs/auctionBugs.ts";
@@ -10,6 +11,7 @@ import { PROOF_BUGS } from "./bugs/proofBugs.ts";
 import { RECOVERY_BUGS } from "./bugs/recoveryBugs.ts";
 import { RESTART_BUGS } from "./bugs/restartBugs.ts";
 import { ROSTER_BUGS } from "./bugs/rosterBugs.ts";
+import { RULES_BUGS } from "./bugs/rulesBugs.ts";
 import { SETTLEMENT_BUGS } from "./bugs/settlementBugs.ts";
 import { SUSPENSION_BUGS } from "./bugs/suspensionBugs.ts";
 import type { PlantedBug } from "./plantedBugSpec.ts";
@@ -34,6 +36,7 @@ export const BUGS: readonly PlantedBug[] = [
   ...ROSTER_BUGS,
   ...RECOVERY_BUGS,
   ...SUSPENSION_BUGS,
+  ...RULES_BUGS,
 ];
 
 const FAULT_CHARACTERS = 90;
@@ -44,7 +47,8 @@ type RunSeedModule = { readonly runSeed: (spec: SeedSpec) => SeedResult };
 export function catchBug(bug: PlantedBug, most: number): Promise<Catch | null> {
   const hunt = ({ runSeed }: RunSeedModule): Catch | null => {
     let seedsTried = 0;
-    for (let seed = 0; seed < most; seed += 1) {
+    const { firstSeed = 0 } = bug;
+    for (let seed = firstSeed; seed < firstSeed + most; seed += 1) {
       for (const { mode, members } of bug.hunts) {
         seedsTried += 1;
         const { spec, faults } = runSeed({

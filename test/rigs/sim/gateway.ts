@@ -2,12 +2,8 @@
 
 import { isForeignVote, keepHeld } from "../../../agent/core/consensus/ownVote.ts";
 import { type LedgerContext, newestEpoch } from "../../../agent/core/ledger/state/context.ts";
-import {
-  MAX_WAITING_PER_SIGNER,
-  type SignedTransaction,
-  type TransactionSigner,
-} from "../../../agent/core/ledger/state/transaction.ts";
-import { judgeTransaction, lastSequence } from "../../../agent/core/ledger/transactions/judgeTransaction.ts";
+import type { SignedTransaction, TransactionSigner } from "../../../agent/core/ledger/state/transaction.ts";
+import { judgeTransaction } from "../../../agent/core/ledger/transactions/judgeTransaction.ts";
 import { NEWEST_RULES } from "../../../agent/core/membership/contracts.ts";
 import { type UnixMs, unixMs } from "../../../agent/core/units.ts";
 import type { Verdict } from "../../../agent/core/verdict.ts";
@@ -24,6 +20,7 @@ import { poolHeld, poolPending } from "../../../agent/services/pools/pendingRead
 import { readingPool } from "../../../agent/services/pools/readingPool.ts";
 import { type TransactionPool, transactionPool } from "../../../agent/services/pools/transactionPool.ts";
 import type { Draw } from "./draw.ts";
+import { freeSequence } from "./freeSequence.ts";
 import { GatewayDisk } from "./gatewayDisk.ts";
 import type { ConsensusParts, InboxParts, Life, MeteringParts, Pools } from "./gatewayLife.ts";
 import type { GatewayOptions, GatewayWorld } from "./gatewayWorld.ts";
@@ -133,16 +130,7 @@ export class Gateway {
     id: TransactionSigner = this.options.member.id,
   ): boolean {
     const { transactionPool, ledger } = this.life;
-    const sequence =
-      transactionPool
-        .held()
-        .reduce(
-          (last, { transaction }) =>
-            transaction.signer === id ? Math.max(last, transaction.sequence) : last,
-          lastSequence(ledger.state, id),
-        ) + 1;
-    if (sequence > lastSequence(ledger.state, id) + MAX_WAITING_PER_SIGNER) return false;
-    const signed = signedAs(sequence);
+    const signed = signedAs(freeSequence(this.life, id));
     if (judgeTransaction(this.context, ledger.state, signed).kind !== "accept") return false;
     if (transactionPool.add(signed).kind !== "accept") return false;
     const { chainId } = this.context.roster;

@@ -12,6 +12,8 @@ export type PlantedBug = {
   readonly patches: readonly Patch[];
   /** False plants a disk without fsync. */
   readonly hasFsync?: boolean;
+  /** Where the hunts begin, for a bug that few seeds show; 0 when absent. */
+  readonly firstSeed?: number;
   /** Taken in turns, seed by seed. */
   readonly hunts: readonly Hunt[];
 };

@@ -29,6 +29,8 @@ const MIXED_BLOCKS = 2;
 const FAULTS_SAID = 4;
 /** For the blocks of a suspension, where each exchange brings one. */
 const INTERVALS_TO_FETCH = 40;
+/** The same for the dozen blocks that a gateway could not read before its update. */
+const INTERVALS_TO_FETCH_UPDATED = 4;
 /** A round that is surely as long as rounds get. */
 const CAPPED = round(60);
 /** Capped rounds within which the street commits after a heal. */
@@ -176,8 +178,9 @@ function patienceMs({ intervalMs }: Scenario, failing: number): number {
   return intervalMs + graceMs(intervalMs) + (ROUNDS_TO_COMMIT + failing) * cappedMs + intervalMs / 3;
 }
 
-/** Whoever was away fetches a hundred blocks one by one; meanwhile the street goes on. */
-function fetchingMs({ suspension, intervalMs }: Scenario): number {
+/** Whoever was away or outdated fetches its blocks one by one; meanwhile the street goes on. */
+function fetchingMs({ suspension, rules, intervalMs }: Scenario): number {
+  if (rules !== null) return INTERVALS_TO_FETCH_UPDATED * intervalMs;
   return suspension === null ? 0 : INTERVALS_TO_FETCH * intervalMs;
 }
 

@@ -1,7 +1,9 @@
 /** A large street on a sound network, and what each height costs its gateways. */
+
 import type { Message } from "../../../agent/core/consensus/message.ts";
 import { intervalStartMs } from "../../../agent/core/metering/interval.ts";
 import { ChainWatch } from "./chainWatch.ts";
+import { noCounts } from "./counts.ts";
 import { type Draw, drawFor } from "./draw.ts";
 import { EpochBooks } from "./epochBooks.ts";
 import { Gateway } from "./gateway.ts";
@@ -65,7 +67,7 @@ export class ScaleStreet {
     const liars = new Set<string>();
     const books = new EpochBooks(context, liars);
     this.#votes = books.newest.votes;
-    this.#chain = new ChainWatch({ books, liars });
+    this.#chain = new ChainWatch({ counts: noCounts(), rules: null, books, liars });
     this.#gateways = this.#street.members.map((_, place) => this.#newGateway(place));
   }
 

@@ -53,8 +53,14 @@ export class SimRules {
     this.#isCalm = true;
   }
 
+  /** The GridAdmin signs something just then: those who were left behind hear it before they have caught up. */
   updateAll(): void {
     for (const gateway of this.#world.gateways) this.#install(gateway, NEWEST);
+    const { gateways, onlookers } = this.#world;
+    const at = gateways.find(
+      (one) => one.isAdmitted && one.life.ledger.state.height >= onlookers.chain.height - 1,
+    );
+    if (at !== undefined) this.#submit(at, () => ({ kind: "present" }));
   }
 
   /** No release is put on a disk with a block that it cannot read, in the ledger or under an own vote. */
@@ -87,7 +93,7 @@ export class SimRules {
     const isNewest = rulesOf(at.context.genesis, state).edition === NEWEST;
     const isAsked =
       state.rules?.coming?.edition === NEWEST ||
-      at.life.transactionPool.held().some(({ transaction }) => transaction.content.kind === "rules");
+      at.life.transactionPool.since(state).some(({ signed }) => signed.transaction.content.kind === "rules");
     if (!isNewest && !isAsked) this.#change(at, NEWEST);
     else if (this.#isCalm) return;
     else if (this.#draw.chance(0.15)) this.#change(at, this.#draw.one([1, 1, NEWEST, NEWEST + 1]));

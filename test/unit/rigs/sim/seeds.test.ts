@@ -22,6 +22,14 @@ for (const mode of SHORT_MODES) {
     assert.ok((tally?.heights ?? 0) >= SEEDS, "heights were committed");
     assert.ok((tally?.settledReadings ?? 0) > SEEDS, "readings were settled");
     assert.ok((tally?.counts.recalls ?? 0) > 0, "some DSO was recalled");
+    if (mode === "rules")
+      for (const name of [
+        "rollbacks",
+        "updates of the left behind",
+        "changes in force",
+        "successors in office",
+      ] as const)
+        assert.ok(tally!.counts[name] > 0, name);
     if (mode === "safety") {
       const { equivocations, proposedAgain, highestRound } = tally!.counts;
       assert.ok(equivocations > 0, "someone was caught");

@@ -1,0 +1,30 @@
+/** Each rule of editions, releases and successors is broken once, and a simulated street shows it. */
+// time limit: 600 s
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { SINCE } from "../../../../agent/core/membership/contracts.ts";
+import { catchBug } from "../../../rigs/sim/bugRunner.ts";
+import { RULES_BUGS } from "../../../rigs/sim/bugs/rulesBugs.ts";
+
+const caught = suite("simulated changes of rules");
+
+/** The first seed shows it; the others are for when a change elsewhere has moved the draws. */
+const SEEDS = 100;
+
+caught("have a planted bug for each rule of a later edition", () => {
+  const broken = RULES_BUGS.flatMap(({ patches }) => patches.map(({ from }) => from));
+  assert.equal(
+    Object.entries(SINCE).filter(([rule, edition]) => !broken.includes(`${rule}: ${edition}`)),
+    [],
+  );
+});
+
+for (const bug of RULES_BUGS) {
+  caught(`catch "${bug.name}"`, async () => {
+    const found = await catchBug(bug, SEEDS);
+    assert.ok(found, "not caught");
+    assert.not.match(found.fault, /^thrown/);
+  });
+}
+
+caught.run();
