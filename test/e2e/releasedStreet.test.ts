@@ -60,7 +60,7 @@ released(
           await changeRules(street);
           assert.match(await staysBehind(street, 1), "this gateway needs an update");
           await updateTo(street, LAST, PROGRAM);
-          await rollBack(street, LAST, older);
+          assert.equal(await rollBack(street, LAST, older), []);
         },
       ),
     ),

@@ -6,7 +6,7 @@ import { FOUNDING_FAILURES } from "./foundingFailures.ts";
 import { CHECK_DISK, type FailureText, GATEWAY_FAILURES } from "./gatewayFailures.ts";
 import { inert } from "./inert.ts";
 import { STREET_FAILURES } from "./streetFailures.ts";
-import { AFTER_REFUSAL } from "./submitFailures.ts";
+import { refusedTransaction } from "./submitFailures.ts";
 
 /** A failure, told. */
 export type Explanation = {
@@ -76,7 +76,8 @@ export function explain(error: unknown): Explanation {
     code,
     what: subject,
     why: whyOf(error, facts),
-    next: typeof fix === "string" ? fix : (AFTER_REFUSAL[String(detail.apiCode)] ?? known.next),
+    next: typeof fix === "string" ? fix : known.next,
+    ...refusedTransaction(detail),
     exit: exitOf(detail, known),
     detail,
     faults: error instanceof ConfigError ? error.faults : [],

@@ -1,10 +1,11 @@
 /** What to do about a transaction that a gateway does not take, by the code that it refuses it with. */
+import type { ErrorDetail } from "../../core/errors.ts";
 
 const BY_CHARTER = "sign it anew with --charter, and what `edso charter --json` prints now";
 const RENUMBER = "`edso dso` tells the number that is due; sign it anew with that --sequence";
 
 /** Its number stays free in every case. */
-export const AFTER_REFUSAL: Readonly<Record<string, string>> = {
+const AFTER_REFUSAL: Readonly<Record<string, string>> = {
   ROSTER_UNKNOWN_MEMBER: BY_CHARTER,
   ISSUE_NOT_MEMBER: BY_CHARTER,
   TRANSACTION_OTHER_KEY: `the key that signed it is not the GridAdmin's now: ${BY_CHARTER}`,
@@ -19,3 +20,14 @@ export const AFTER_REFUSAL: Readonly<Record<string, string>> = {
   SUCCESSION_KEY_TAKEN:
     "name a key that is no member's and never held this authority: edso admin successor-key",
 };
+
+/** @param detail of a failure @returns better words for it, if it is such a refusal */
+export function refusedTransaction({
+  apiCode,
+  reason,
+}: ErrorDetail): { readonly what: string; readonly why: string; readonly next: string } | null {
+  const next = AFTER_REFUSAL[String(apiCode)];
+  return next === undefined
+    ? null
+    : { what: "the gateway does not take this transaction", why: `${apiCode}: ${reason}`, next };
+}

@@ -1,9 +1,10 @@
 /** The stored street of the first release, each gateway on a program of its own, and what people would type. */
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { Level } from "level";
 import type { DsoView } from "../../../agent/api/governance.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
 import { type Block, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
@@ -45,13 +46,14 @@ export class MixedStreet {
   async rollBack(name: string, program: string) {
     const gateway = this.#gateways.get(name)!;
     await stopAgent(gateway);
-    const before = filesOf(gateway.directory);
+    const [before, entries] = [filesOf(gateway.directory), await entriesOf(gateway.directory)];
     const ended = await this.edso(["start", "--config", join(gateway.directory, "edso.yaml")], program);
     const after = filesOf(gateway.directory);
     const names = new Set([...before.keys(), ...after.keys()]);
     return {
       ...ended,
       files: before.size,
+      isLedgerSame: entries === (await entriesOf(gateway.directory)),
       changed: [...names].filter((file) => before.get(file) !== after.get(file)),
     };
   }
@@ -161,4 +163,15 @@ function filesOf(directory: string): ReadonlyMap<string, string> {
       createHash("sha256").update(readFileSync(path)).digest("hex"),
     ]),
   );
+}
+
+/** Of a copy: to open a LevelDB is to write its files anew. @returns every key and value of the ledger */
+function entriesOf(directory: string): Promise<string> {
+  return withTemporaryDirectory(async (copy) => {
+    cpSync(join(directory, "ledger"), copy, { recursive: true });
+    const database = new Level(copy, { keyEncoding: "hex", valueEncoding: "hex" });
+    const entries = await database.iterator().all();
+    await database.close();
+    return entries.join();
+  });
 }

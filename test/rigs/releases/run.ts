@@ -31,7 +31,9 @@ await withoutNewerRules(PROGRAM, (older) =>
       await changeRules(street);
       assert.match(await staysBehind(street, 5), "this gateway needs an update");
       await updateTo(street, LAST, PROGRAM);
-      for (const program of [older, first]) await rollBack(street, "dep3", program);
+      assert.equal(await rollBack(street, "dep3", older), []);
+      // The first release opens LevelDB before it reads the format.
+      assert.ok((await rollBack(street, "dep3", first)).every((file) => file.startsWith("ledger/")));
       await updateTo(street, "dep3", PROGRAM);
     },
   ),

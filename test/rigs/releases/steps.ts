@@ -29,7 +29,7 @@ export async function withoutNewerRules(
 
 /** These gateways agree on so many more blocks, and every household's energy in them is settled, in time or late. */
 export async function agree(street: MixedStreet, blocks: number, names = ALL): Promise<void> {
-  let from = await street.height();
+  let from = (await street.height()) + 1;
   while ((await street.block(from)).body.intervals.some(({ outcome }) => outcome.missing.length > 0))
     from += 1;
   let open: readonly { readonly member: string; readonly interval: number }[] = [];
@@ -99,16 +99,21 @@ export async function updateTo(street: MixedStreet, name: string, program: strin
   const verified = await street.edso(["ledger", "verify", ...street.data(name)]);
   assert.is(verified.exit, 0, verified.said);
   console.log(
-    `${name} has block ${head} ${(levelMs / 1000).toFixed(1)} s after its update, and votes; ${verified.said.trim()}`,
+    `${name} has block ${head} ${(levelMs / 1000).toFixed(1)} s after its update, and votes; ${verified.said.split("\n")[0]}`,
   );
 }
 
-/** An older program refuses to start, and changes no file. */
-export async function rollBack(street: MixedStreet, name: string, program: string): Promise<void> {
-  const { exit, said, files, changed } = await street.rollBack(name, program);
+/** An older program refuses to start, and changes nothing that is stored. @returns the files whose bytes differ */
+export async function rollBack(
+  street: MixedStreet,
+  name: string,
+  program: string,
+): Promise<readonly string[]> {
+  const { exit, said, files, changed, isLedgerSame } = await street.rollBack(name, program);
   console.log(`${name} rolled back: exit ${exit}, ${changed.length} of ${files} files changed\n${said}`);
-  assert.ok(exit !== null && exit > 0);
-  assert.equal(changed, []);
+  assert.match(said, "STORE_FORMAT");
+  assert.ok(isLedgerSame);
+  return changed;
 }
 
 async function nobodyIsBlamed(street: MixedStreet): Promise<void> {
