@@ -1,12 +1,9 @@
 /** A whole simulated gateway: the product's core, inbox and proposal builder around a simulated disk and clock. */
+
 import { isForeignVote, keepHeld } from "../../../agent/core/consensus/ownVote.ts";
 import { type LedgerContext, newestEpoch } from "../../../agent/core/ledger/state/context.ts";
-import {
-  MAX_WAITING_PER_SIGNER,
-  type SignedTransaction,
-  type TransactionSigner,
-} from "../../../agent/core/ledger/state/transaction.ts";
-import { lastSequence } from "../../../agent/core/ledger/transactions/judgeTransaction.ts";
+import type { SignedTransaction, TransactionSigner } from "../../../agent/core/ledger/state/transaction.ts";
+import { judgeTransaction } from "../../../agent/core/ledger/transactions/judgeTransaction.ts";
 import { NEWEST_RULES } from "../../../agent/core/membership/contracts.ts";
 import { type UnixMs, unixMs } from "../../../agent/core/units.ts";
 import type { Verdict } from "../../../agent/core/verdict.ts";
@@ -23,11 +20,14 @@ import { poolHeld, poolPending } from "../../../agent/services/pools/pendingRead
 import { readingPool } from "../../../agent/services/pools/readingPool.ts";
 import { type TransactionPool, transactionPool } from "../../../agent/services/pools/transactionPool.ts";
 import type { Draw } from "./draw.ts";
+import { freeSequence } from "./freeSequence.ts";
 import { GatewayDisk } from "./gatewayDisk.ts";
 import type { ConsensusParts, InboxParts, Life, MeteringParts, Pools } from "./gatewayLife.ts";
 import type { GatewayOptions, GatewayWorld } from "./gatewayWorld.ts";
 import { startOwnRequests } from "./ownRequests.ts";
+import { simReleases } from "./rules/simReleases.ts";
 import type { DiskFault } from "./scenario.ts";
+import { simClock } from "./simClock.ts";
 import { SimConsensus } from "./simConsensus.ts";
 import { entersEpoch, mayVote } from "./simEpoch.ts";
 import { SimLedger } from "./simLedger.ts";
@@ -44,6 +44,8 @@ export class Gateway {
   mostClockOffsetMs = 0;
   /** It has lost its votes: it follows, and does not vote until the ledger gives its vote back, if it asks for it. */
   isObserver = false;
+  /** The newest edition of the rules that it knows from its next start on. */
+  release = NEWEST_RULES;
   readonly #world: GatewayWorld;
   #context: LedgerContext;
   #life: Life | null = null;
@@ -103,9 +105,11 @@ export class Gateway {
     if (!entersEpoch(this.disk, newestEpoch(this.context))) return false;
     this.#lives += 1;
     this.isObserver = !mayVote(this.disk);
-    const ledger = this.#openedLedger();
+    const ledger = new SimLedger(this.context, this.disk.blocks);
+    const releases = simReleases(this, ledger, this.#newClock());
+    this.#open(ledger);
     const outbox = new SimOutbox(this.disk.outbox, this.context, this.options.member);
-    const parts = this.#newPools(ledger, outbox);
+    const parts = { releases, ...this.#newPools(ledger, outbox, releases) };
     const measured = roundTrips(() => ledger.next.roster.members, this.options.member.name);
     const heard = simHeard(outbox, ledger, this.#newClock());
     const metering = this.#newMetering({ ledger, outbox, boot, heard, ...parts });
@@ -120,23 +124,15 @@ export class Gateway {
     return true;
   }
 
-  /** Signs a transaction under the next free sequence and publishes it. @returns false while as many wait as may */
+  /** Signs a transaction under the next free sequence and publishes it. @returns false when it is not taken */
   submit(
     signedAs: (sequence: number) => SignedTransaction,
     id: TransactionSigner = this.options.member.id,
   ): boolean {
     const { transactionPool, ledger } = this.life;
-    const sequence =
-      transactionPool
-        .held()
-        .reduce(
-          (last, { transaction }) =>
-            transaction.signer === id ? Math.max(last, transaction.sequence) : last,
-          lastSequence(ledger.state, id),
-        ) + 1;
-    if (sequence > lastSequence(ledger.state, id) + MAX_WAITING_PER_SIGNER) return false;
-    const signed = signedAs(sequence);
-    transactionPool.add(signed);
+    const signed = signedAs(freeSequence(this.life, id));
+    if (judgeTransaction(this.context, ledger.state, signed).kind !== "accept") return false;
+    if (transactionPool.add(signed).kind !== "accept") return false;
     const { chainId } = this.context.roster;
     this.#world.publish(this, { channel: "transactions", signed }, encodeTransactionMessage(signed, chainId));
     return true;
@@ -156,27 +152,26 @@ export class Gateway {
   }
 
   /** The chain as stored, and the block that the newest epoch takes over when that is the next one. */
-  #openedLedger(): SimLedger {
-    const ledger = new SimLedger(this.context, this.disk.blocks);
+  #open(ledger: SimLedger): void {
     const damage = ledger.open();
     if (damage !== null)
       this.#world.onFault(`${this.options.name}: stored chain does not verify at ${damage}`);
     const next = adoptedAbove(this.context, ledger.state);
-    if (next === null) return ledger;
+    if (next === null) return;
     this.#world.onAdopted(this, next.entry);
     ledger.write(next.entry);
     ledger.commit(next.entry, next.verified.state);
     this.disk.forgetVotesBelow(next.entry.height);
-    return ledger;
   }
 
   /** What waits for a block, as the disk has it. */
-  #newPools(ledger: SimLedger, outbox: SimOutbox): Pools {
+  #newPools(ledger: SimLedger, outbox: SimOutbox, releases: Life["releases"]): Pools {
     const pool = readingPool(
       () => this.#world.trueMs(),
       (signed) => this.#world.onContradiction(this, signed),
     );
-    const transactions = transactionPool(this.context, () => this.#world.trueMs());
+    const isReadable = (signed: SignedTransaction) => releases.isReadable(signed);
+    const transactions = transactionPool(this.context, () => this.#world.trueMs(), isReadable);
     const pools = { readingPool: pool, transactionPool: transactions };
     const { records } = this.disk.votes.read();
     for (const { message } of records) this.#world.onDurable(this, { channel: "votes", message });
@@ -217,7 +212,6 @@ export class Gateway {
 
   #newInbox({ ledger, consensus, ...parts }: InboxParts): Life["judge"] {
     return inbox({
-      releases: { own: NEWEST_RULES },
       ...parts,
       context: this.context,
       ledger: ledger as unknown as LedgerService,
@@ -281,19 +275,7 @@ export class Gateway {
   /** Callbacks of a life that is over never come. */
   #newClock(): Clock {
     const born = this.#lives;
-    return {
-      nowMs: () => this.nowMs(),
-      monotonicMs: () => this.#world.trueMs(),
-      trust: () => "synchronised",
-      after: (delayMs, callback) => {
-        let isCancelled = false;
-        this.#world.after(delayMs, () => {
-          if (!isCancelled && this.#lives === born) callback();
-        });
-        return () => {
-          isCancelled = true;
-        };
-      },
-    };
+    const isAlive = () => this.#lives === born;
+    return simClock(this.#world, () => this.nowMs(), isAlive);
   }
 }
