@@ -255,9 +255,12 @@ async function createFile(
 async function readWhole(file: FileHandle): Promise<Buffer> {
   const size = Math.min((await file.stat()).size, MAX_FILE_BYTES);
   const bytes = Buffer.alloc(size);
+  const piece = Buffer.alloc(ZEROS.length);
   for (let offset = 0; offset < size; ) {
-    const { bytesRead } = await file.read(bytes, offset, size - offset, offset);
+    const { bytesRead } = await file.read(piece, 0, Math.min(piece.length, size - offset), offset);
     if (bytesRead === 0) return bytes.subarray(0, offset);
+    // Most of a journal is zeros, and memory that nobody writes to is not resident.
+    if (!piece.equals(ZEROS)) piece.copy(bytes, offset, 0, bytesRead);
     offset += bytesRead;
   }
   return bytes;
