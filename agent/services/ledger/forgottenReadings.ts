@@ -11,6 +11,9 @@ import type { Outbox } from "../../ports/outbox.ts";
 /** Readings that may have been published and forgotten without being in a block: as many as an outbox keeps. */
 export const MOST_FORGOTTEN = 4_096;
 
+/** No gateway counts so far. A thief of a key may, and the household's next key would have no numbers left. */
+const BEYOND_COUNTING = 2 ** 52;
+
 /**
  * Makes the outbox go on with a number that was never given, durably.
  *
@@ -28,7 +31,7 @@ export async function skipForgotten(
 ): Promise<void> {
   const settled = state.members.get(member)?.sequence ?? 0;
   const next = outbox.nextSequence();
-  if (settled < next) return;
+  if (settled < next || settled > BEYOND_COUNTING) return;
   const goesOn = settled + MOST_FORGOTTEN + 1;
   await outbox.skipTo(goesOn);
   logger.warn("outbox.forgot-readings", { settledSequence: settled, nextSequence: next, goesOnWith: goesOn });

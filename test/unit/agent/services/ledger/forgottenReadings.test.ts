@@ -34,4 +34,12 @@ forgotten(
     assert.equal(await numberAfter(1, 40), { next: 40 + 4_096 + 1, events: ["outbox.forgot-readings"] });
   },
 );
+
+forgotten(
+  "a new key does not go on from the highest number there is, which a thief of the former one signed",
+  async () => {
+    assert.equal(await numberAfter(1, Number.MAX_SAFE_INTEGER), { next: 1, events: [] });
+  },
+);
+
 forgotten.run();
