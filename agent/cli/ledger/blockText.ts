@@ -3,6 +3,7 @@
 import { paint } from "../terminal/terminal.ts";
 import { coinsText, spentOn, textTable } from "../terminal/text.ts";
 import type { BlockView, ComplianceView, LateView, ReadingView, SettledView } from "./blockView.ts";
+import { totalsLine } from "./totalsView.ts";
 
 const RIGHT = ["left", "right", "right", "right", "left"] as const;
 
@@ -13,6 +14,7 @@ export function blockText(view: BlockView, hasColour: boolean): string {
     `  hash     ${view.blockHash}`,
     `  parent   ${view.parentHash}`,
     `  DSO      ${view.dso} (${view.dsoAddress}), term ${view.term}, mandate ${view.mandate}`,
+    `  rules    edition ${view.rules}`,
     `  body     ${view.bodyRoot}`,
     `  state    ${view.stateRoot}`,
     ...view.late.map(lateLine),
@@ -47,6 +49,7 @@ function intervalLines(settled: SettledView, hasColour: boolean): readonly strin
         `supplier ${member} ${kind} ${wh} Wh${money === null ? "" : `, ${coinsText(`${BigInt(money.amount) + BigInt(money.carbon)}`)}`}`,
     ),
     ...(settled.settlement?.ineligible ?? []).map((member) => `credit   ${member} may not buy from others`),
+    ...(settled.totals === null ? [] : [totalsLine(settled.totals)]),
   ];
 }
 

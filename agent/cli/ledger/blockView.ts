@@ -9,6 +9,7 @@ import type { Roster } from "../../core/membership/roster.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import type { Wh } from "../../core/units.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
+import { type TotalsView, totalsView } from "./totalsView.ts";
 
 /** One reading of a block; energies are null when nothing was measured. */
 export type ReadingView = {
@@ -77,6 +78,8 @@ export type SettledView = {
     readonly unsoldWh: number;
   };
   readonly stop: string;
+  /** Null in edition 1. */
+  readonly totals: TotalsView | null;
   /** Null without a policy in force. */
   readonly settlement: { readonly policyVersion: number; readonly ineligible: readonly string[] } | null;
 };
@@ -109,6 +112,8 @@ export type BlockView = {
   readonly dsoAddress: string;
   readonly term: number;
   readonly mandate: string;
+  /** The edition that it is computed by. */
+  readonly rules: number;
   readonly bodyRoot: string;
   readonly stateRoot: string;
   readonly late: readonly LateView[];
@@ -130,6 +135,7 @@ export function blockView({ blockHash }: StoredBlock, { header, body }: Block, r
     dsoAddress: header.dso,
     term: header.term,
     mandate: header.mandate,
+    rules: header.rules,
     bodyRoot: header.bodyRoot,
     stateRoot: header.stateRoot,
     late: body.late.map((entry) => lateView(entry, nameOf)),
@@ -138,7 +144,7 @@ export function blockView({ blockHash }: StoredBlock, { header, body }: Block, r
 }
 
 function settledView(
-  { interval, readings, outcome, compliance, settlement }: SettledInterval,
+  { interval, readings, outcome, compliance, settlement, totals }: SettledInterval,
   nameOf: NameOf,
 ): SettledView {
   const { signal } = outcome;
@@ -180,6 +186,7 @@ function settledView(
       unsoldWh: whole(signal.unsold),
     },
     stop: outcome.stop,
+    totals: totals === undefined ? null : totalsView(totals),
     settlement:
       settlement === null
         ? null

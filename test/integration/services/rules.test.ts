@@ -2,9 +2,15 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { statusText } from "../../../agent/cli/gateway/status.ts";
-import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
-import { height } from "../../../agent/core/units.ts";
-import { ignore } from "../../../agent/core/verdict.ts";
+import { voteNeeds } from "../../../agent/core/ledger/blocks/blockNeeds.ts";
+import { type TransactionContent, transactionNeeds } from "../../../agent/core/ledger/state/transaction.ts";
+import { height, intervalIndex, round } from "../../../agent/core/units.ts";
+import { accept, ignore } from "../../../agent/core/verdict.ts";
+import { readWire } from "../../../agent/core/wire/envelope.ts";
+import { encodeSnapshotRequest } from "../../../agent/core/wire/snapshotRequest.ts";
+import { readSyncAnswer } from "../../../agent/core/wire/syncAnswer.ts";
+import { encodeSyncRequest } from "../../../agent/core/wire/syncRequest.ts";
+import type { Received, Transport } from "../../../agent/ports/transport.ts";
 import type { AgentModules } from "../../../agent/services/agentModules.ts";
 import { byAdmin, outcomeOf, rulesFrom } from "../../support/governedChain.ts";
 import { memoryStore } from "../../support/memoryStore.ts";
@@ -134,6 +140,57 @@ test("an update on trial stores nothing that the former release could not read",
   await pass(4);
   assert.is(needed(), 2);
   await endsAsOne(street);
+});
+
+test("the first release is sent no block, state or gossip that it cannot read, and has nobody to blame for it", async () => {
+  const transports = new Map<string, Transport>();
+  const heard: Received[] = [];
+  const wrapTransport = (name: string, transport: Transport) => transports.set(name, transport) && transport;
+  const street = new MemoryStreet({ gateways: 4, rules: 1, wrapTransport });
+  const { roster, voters } = street.context;
+  const first = transports.get("dep4")!;
+  await first.start((message) => accept(heard.push(message)));
+  await street.start(["dep4"]);
+  await street.pass(4, ENERGIES);
+  const { agent } = street.gateway("dep1");
+  const readable = (await agent.status()).ledger.height;
+  assert.is(outcomeOf(agent.governance.take(byAdmin(street.context, 1, rulesFrom(2, 1)))), "accept");
+  const ask = async (request: Uint8Array) => {
+    const answer = first
+      .request("dep1", request, { timeoutMs: 100, maxAnswerBytes: 200_000 })
+      .catch(() => null);
+    await street.clock.advance(100);
+    return answer;
+  };
+  const answerAt = async (head: number) => {
+    const held = { votes: [], bodies: [], wanted: [], readings: [], late: [], transactions: new Map() };
+    const summary = { head: height(head), round: round(0), nextInterval: intervalIndex(0), ...held };
+    const read = readSyncAnswer((await ask(encodeSyncRequest(summary, roster)))!, roster.chainId, 200_000);
+    assert.ok(read.kind === "accept" && !("needs" in read.value));
+    return read.value;
+  };
+  assert.equal((await answerAt(readable)).transactions, []);
+  await street.pass(4, ENERGIES);
+  assert.is((await answerAt(0)).blocks.length, readable);
+  const { blocks, lowest } = await answerAt(readable);
+  assert.equal([blocks, lowest], [[], readable + 2]);
+  assert.is(
+    await ask(encodeSnapshotRequest({ kind: "trail", above: height(0), until: height(readable) }, roster)),
+    null,
+  );
+  await street.stop();
+  const needed = heard.map(({ channel, bytes }) => {
+    if (channel === "newer") return channel;
+    const read = readWire(channel, bytes, roster.chainId, () => voters.voters);
+    assert.ok(read.kind === "accept");
+    const said = read.value;
+    return said.kind === "vote"
+      ? voteNeeds(said.message)
+      : said.kind === "reading"
+        ? 0
+        : transactionNeeds(said.signed);
+  });
+  assert.equal([...new Set(needed)], [0, "newer"]);
 });
 
 test.run();

@@ -130,6 +130,12 @@ missing("when any register fell: reset or rollover", () => {
   assert.is(reasonOf([sampled(START_MS), sampled(START_MS)], [sampled(END_MS), lower]), "register-reset");
 });
 
+missing("when a register is beyond all that a meter can have counted, at either end", () => {
+  const beyond = { registers: [wh(2n ** 40n + 1n)] };
+  assert.is(reasonOf([sampled(START_MS)], [sampled(END_MS, beyond)]), "meter-error");
+  assert.is(reasonOf([sampled(START_MS, beyond)], [sampled(END_MS)]), "meter-error");
+});
+
 missing("when two meters disagree by more than the connection can carry, and the carry begins anew", () => {
   const both = (atMs: number, exported: bigint, generated: bigint) => [
     sampled(atMs, { role: "grid", registers: [wh(0n), wh(exported)] }),

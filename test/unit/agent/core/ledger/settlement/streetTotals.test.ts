@@ -1,6 +1,8 @@
 /** The leaf with the street's totals. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { blockText } from "../../../../../../agent/cli/ledger/blockText.ts";
+import { blockView } from "../../../../../../agent/cli/ledger/blockView.ts";
 import { encodeBlock } from "../../../../../../agent/core/ledger/blocks/block.ts";
 import { bodyPaths, bodyRoot, isBound } from "../../../../../../agent/core/ledger/blocks/bodyTree.ts";
 import { judgeBlock } from "../../../../../../agent/core/ledger/blocks/judgeBlock.ts";
@@ -38,6 +40,16 @@ test("are what three households did, while the fourth was silent", () => {
       ["grid-mix", 200n],
     ],
   });
+});
+
+test("are shown with the block", () => {
+  const chain = chainOf(2);
+  const view = blockView(chain.settle([DID]), chain.blocks[0]!.block, chain.context.roster);
+  assert.match(
+    blockText(view, false),
+    /rules {4}edition 2.*street {3}3 measured: E_G 1000, E_C 1200, traded 700 Wh/s,
+  );
+  assert.match(JSON.stringify(view), '"baseLoadWh":200');
 });
 
 test("are not in a block of edition 1", () => {

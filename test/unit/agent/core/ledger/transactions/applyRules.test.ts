@@ -17,6 +17,7 @@ import {
   judgeTransactions,
   lastSequence,
 } from "../../../../../../agent/core/ledger/transactions/judgeTransaction.ts";
+import { keptDays } from "../../../../../../agent/core/market/policy.ts";
 import {
   contractLabel,
   contractsOf,
@@ -24,6 +25,7 @@ import {
   NEWEST_RULES,
 } from "../../../../../../agent/core/membership/contracts.ts";
 import { encodeGenesis, readGenesis } from "../../../../../../agent/core/membership/genesis.ts";
+import { policyFault } from "../../../../../../agent/core/membership/judgePolicy.ts";
 import { intervalIndex } from "../../../../../../agent/core/units.ts";
 import { reject } from "../../../../../../agent/core/verdict.ts";
 import {
@@ -150,6 +152,18 @@ test("what edition 2 brings stands in no block and no genesis of edition 1", () 
     [early, early, "reject POLICY_RANGE"],
     ["accept", "accept", "accept"],
   ]);
+});
+
+test("blocks are kept as the policy says that began last, also when it has ended, and never for less than 60 days", () => {
+  const keeping = (from: number, keepDays: number) =>
+    signPolicy({ ...testPolicy(intervalIndex(from)), to: intervalIndex(from + 5), keepDays });
+  const policies = [keeping(20, 60), keeping(10, 3_650)];
+  assert.equal(
+    [5, 19, 20].map((at) => keptDays(policies, intervalIndex(at))),
+    [3_650, 3_650, 60],
+  );
+  assert.is(keptDays([], FIRST_INTERVAL), 400);
+  assert.equal(policyFault(keeping(10, 59).policy), reject("POLICY_RANGE", "keepDays"));
 });
 
 test("the first of a street is never owed, nor what the GridAdmin signs after it", () => {
