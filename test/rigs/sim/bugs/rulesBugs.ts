@@ -111,13 +111,6 @@ const TABLE = [
     1,
   ],
   [
-    "whoever is behind takes a successor for a forger",
-    "agent/services/exchange/inbox.ts",
-    "return mayBeSuccessor ?",
-    "return false ?",
-    0,
-  ],
-  [
     "what a liar puts on the wrong topic is passed on",
     "agent/services/exchange/inbox.ts",
     "if (reachesOlder &&",
