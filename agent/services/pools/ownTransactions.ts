@@ -45,7 +45,7 @@ type Waiting = { readonly signed: SignedTransaction; readonly outboxSequence: nu
 export class OwnTransactions {
   readonly #modules: OwnTransactionsModules;
   #submitting: Promise<unknown> = Promise.resolve();
-  #stopListening: () => void = () => {};
+  readonly #stops: (() => void)[] = [];
 
   constructor(modules: OwnTransactionsModules) {
     this.#modules = modules;
@@ -55,12 +55,16 @@ export class OwnTransactions {
   async start(): Promise<void> {
     const { ledger } = this.#modules;
     this.#offerWaiting();
-    this.#stopListening = ledger.onCommit((block) => void this.#inTurn(() => this.#settle(block)));
+    this.#stops.push(
+      ledger.onCommit((block) => void this.#inTurn(() => this.#settle(block))),
+      // A snapshot passes over the blocks that took a sequence.
+      ledger.onHeight(() => void this.#inTurn(() => this.#releaseStale())),
+    );
     await this.#inTurn(() => this.#releaseStale());
   }
 
   stop(): void {
-    this.#stopListening();
+    for (const stop of this.#stops) stop();
   }
 
   /** @returns own transactions that no block contains, oldest first */
