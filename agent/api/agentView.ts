@@ -10,6 +10,7 @@ import type { ProfilePoint, ProfileQuery } from "../ports/profileStore.ts";
 import type { BidRequest, BidsView } from "./bids.ts";
 import type { CharterView } from "./charter.ts";
 import type { DsoView, EvidenceView, SwapRequest, TransactionView } from "./governance.ts";
+import type { LedgerHistory } from "./history.ts";
 import type { IntervalView } from "./interval.ts";
 import type { AccountsView, PoliciesView } from "./money.ts";
 import type { StatusView } from "./status.ts";
@@ -24,6 +25,7 @@ export interface AgentView {
   frames(framesHash: Hash): Promise<FrameSet | null>;
   /** @returns points of the own profile, oldest first; null where none is kept */
   profile(query: ProfileQuery): Promise<readonly ProfilePoint[] | null>;
+  readonly history: LedgerHistory;
   readonly governance: GovernanceApi;
   readonly bids: BidApi;
   readonly money: MoneyApi;

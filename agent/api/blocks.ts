@@ -37,10 +37,12 @@ export const STORED_BLOCK: AnswerForm<StoredBlock, unknown> = {
   },
 };
 
-function base64(bytes: Uint8Array): string {
+/** @returns bytes as JSON carries them */
+export function base64(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString("base64");
 }
 
-function bytesOf(text: string): Uint8Array {
+/** @returns the bytes of {@link base64} */
+export function bytesOf(text: string): Uint8Array {
   return Uint8Array.from(Buffer.from(text, "base64"));
 }

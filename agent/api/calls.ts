@@ -7,8 +7,9 @@ import type { Hash } from "../core/hash.ts";
 import { MAX_TRANSACTION_BYTES } from "../core/ledger/state/transaction.ts";
 import { type Height, height } from "../core/units.ts";
 import type { FrameSet } from "../ports/frameStore.ts";
-import type { StoredBlock } from "../ports/ledgerStore.ts";
+import type { StoredBlock, StoredChange } from "../ports/ledgerStore.ts";
 import type { ProfilePoint, ProfileQuery } from "../ports/profileStore.ts";
+import type { VolumeSpan } from "../ports/statementShelf.ts";
 import { type BidRequest, type BidsView, bidRequest, bidsView } from "./bids.ts";
 import { STORED_BLOCK } from "./blocks.ts";
 import {
@@ -34,6 +35,7 @@ import {
   type TransactionView,
   transactionView,
 } from "./governance.ts";
+import { encodedAs, STORED_CHANGE, VOLUME_SPANS } from "./history.ts";
 import { type IntervalView, intervalView } from "./interval.ts";
 import { type AccountsView, accountsView, type PoliciesView, policiesView } from "./money.ts";
 import { hash, type Told } from "./parts.ts";
@@ -119,6 +121,36 @@ export const CALLS = {
     asked: HEIGHT,
     answer: listedAs(z.array(intervalView)),
     absent: noBlock,
+  }),
+  stateAfter: get<Height, Uint8Array | null>({
+    path: "/api/v1/states/:height",
+    says: "The state after a block, where one is kept.",
+    asked: HEIGHT,
+    answer: encodedAs("edso.stored-state/1"),
+    absent: (at) => ({ code: "API_NO_SUCH_STATE", message: `no state is kept of height ${at}` }),
+  }),
+  changeAbove: get<Height, StoredChange | null>({
+    path: "/api/v1/trail/:height",
+    says: "The next change of the roster above a height, with what proves it.",
+    asked: HEIGHT,
+    answer: STORED_CHANGE,
+    absent: (at) => ({ code: "API_NO_SUCH_CHANGE", message: `the trail has nothing above height ${at}` }),
+  }),
+  volumes: get<void, readonly VolumeSpan[]>({
+    path: "/api/v1/volumes",
+    says: "Of which dropped blocks the own statements are kept.",
+    asked: NOTHING,
+    answer: VOLUME_SPANS,
+  }),
+  volume: get<Height, Uint8Array | null>({
+    path: "/api/v1/volumes/:height",
+    says: "The volume of own statements that begins with a block.",
+    asked: HEIGHT,
+    answer: encodedAs("edso.volume/1"),
+    absent: (at) => ({
+      code: "API_NO_SUCH_VOLUME",
+      message: `no volume that can be read begins at height ${at}`,
+    }),
   }),
   frames: get<Hash, FrameSet | null>({
     path: "/api/v1/frames/:hash",

@@ -2,6 +2,7 @@
 import * as z from "zod";
 import { rulesView } from "./charter.ts";
 import { mandateView } from "./governance.ts";
+import { roomView } from "./history.ts";
 import { clockTrust, hash, type Told } from "./parts.ts";
 
 /** The epoch in progress; every recovery of the street begins another. */
@@ -180,6 +181,10 @@ export const statusView = z.object({
       .int()
       .describe("Height of the block that the chain here begins with; 0 when it begins with the genesis."),
   }),
+  room: roomView
+    .nullable()
+    .optional()
+    .describe("Measured once a minute; null while the disk cannot be looked at."),
   agreement: z.object({
     height: z.int(),
     round: z.int(),

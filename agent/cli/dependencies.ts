@@ -1,6 +1,7 @@
 /** What the composition root gives the commands: the agent, keys, the ledger on disk, meters, and the local API. */
 
 import type { LocalApi } from "../api/calls.ts";
+import type { LedgerHistory } from "../api/history.ts";
 import type { Environment } from "../config/environment.ts";
 import type { Config, LineConfig, MeterConfig } from "../config/schema.ts";
 import type { Hash } from "../core/hash.ts";
@@ -19,7 +20,7 @@ import type {
 import type { Founding } from "../ports/founding.ts";
 import type { FrameSet } from "../ports/frameStore.ts";
 import type { Invitations } from "../ports/invitations.ts";
-import type { StoredBlock, StoredChange, StoredHead, StoredSnapshot } from "../ports/ledgerStore.ts";
+import type { StoredBlock, StoredHead } from "../ports/ledgerStore.ts";
 import type { DeviceCounters, MeterReadOut } from "../ports/meter.ts";
 import type { Release } from "../ports/outbox.ts";
 import type { Relay, RelayedStreet } from "../ports/relay.ts";
@@ -44,10 +45,7 @@ export interface LedgerReader {
   readonly base: Height;
   head(): Promise<StoredHead | null>;
   block(height: Height): Promise<StoredBlock | null>;
-  /** @returns the state after that block, where one is kept */
-  snapshot(height: Height): Promise<StoredSnapshot | null>;
-  /** @returns the trail's entry of the lowest block above that height that has one */
-  changeAbove(height: Height): Promise<StoredChange | null>;
+  readonly history: LedgerHistory;
   /** @returns what an own reading was decoded from; null when it is not kept any more */
   frames(framesHash: Hash): Promise<FrameSet | null>;
   /** @returns the newest release of the outbox, or null when there is none */

@@ -12,11 +12,14 @@ import { dataDisk } from "../adapters/store/dataDisk.ts";
 import { refuseNewerLedger } from "../adapters/store/ledgerFormat.ts";
 import { ledgerShelf } from "../adapters/store/ledgerShelf.ts";
 import { openStore } from "../adapters/store/levelStore.ts";
+import { statementFiles } from "../adapters/store/statementFiles.ts";
 import type { LedgerReader } from "../cli/dependencies.ts";
 import type { Config } from "../config/schema.ts";
 import { isAgentError } from "../core/errors.ts";
+import type { StatementShelf } from "../ports/statementShelf.ts";
 import type { Closers } from "../services/base/closers.ts";
 import { ServiceError } from "../services/base/serviceError.ts";
+import { ledgerHistory } from "../services/ledger/ledgerHistory.ts";
 import { type DiskStart, ledgerAtStart } from "../services/ledgerAtStart.ts";
 
 /** Few own transactions wait for a block at a time. */
@@ -60,7 +63,12 @@ export async function openDisk({ dataDirectory, profile }: Config, closers: Clos
   const { everySeconds } = profile;
   const points = { store: profileRing(join(dataDirectory, "profile"), profile), everySeconds };
   const frames = frameRing(join(dataDirectory, "frames"));
-  const beside = { disk: dataDisk(dataDirectory), frames, profile: points };
+  const beside = {
+    disk: dataDisk(dataDirectory),
+    statements: statementsIn(dataDirectory),
+    frames,
+    profile: points,
+  };
   return { store, voteJournal, outbox, transactionOutbox, ledgersSetAside: await shelf.count(), ...beside };
 }
 
@@ -74,10 +82,13 @@ export async function openLedger(dataDirectory: string): Promise<LedgerReader> {
     base: store.base,
     head: () => store.head(),
     block: (height) => store.block(height),
-    snapshot: (height) => store.snapshot(height),
-    changeAbove: (height) => store.changeAbove(height),
+    history: ledgerHistory(store, statementsIn(dataDirectory)),
     frames: (framesHash) => frameRing(join(dataDirectory, "frames")).find(framesHash),
     lastRelease: () => readLastRelease(join(dataDirectory, "outbox.journal")),
     close: () => store.close(),
   };
+}
+
+function statementsIn(dataDirectory: string): StatementShelf {
+  return statementFiles(join(dataDirectory, "statements"));
 }

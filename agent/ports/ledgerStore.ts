@@ -27,6 +27,15 @@ export type StoredSnapshot = {
 /** What proves the change of the roster that the block of a height holds. */
 export type StoredChange = { readonly height: Height; readonly entry: Uint8Array };
 
+/** Blocks that lead up to the one that a chain begins with. */
+export type StoredPast = {
+  /** Without a gap; the last is the base itself. */
+  readonly blocks: readonly StoredBlock[];
+  /** After the first of them; null when they follow the genesis. */
+  readonly snapshot: StoredSnapshot | null;
+  readonly changes: readonly StoredChange[];
+};
+
 /** The ledger of one gateway. */
 export interface LedgerStore {
   /** True when the chain up to the present head was found sound and noted by `markSound`; false in an empty ledger. */
@@ -50,7 +59,7 @@ export interface LedgerStore {
   heightOf(blockHash: Hash): Promise<Height | null>;
   /**
    * Makes a block the head: block, certificate, state, indexes and entry in one atomic batch that survives a power cut.
-   * At every `SNAPSHOT_EVERY`th height the state is kept as a snapshot too, and the oldest snapshot goes.
+   * At every `SNAPSHOT_EVERY`th height the state is kept as a snapshot too.
    *
    * @param block the next block
    * @param state the state after it
@@ -66,7 +75,7 @@ export interface LedgerStore {
   changeAbove(height: Height): Promise<StoredChange | null>;
   /**
    * Makes a block the head whose parent is not here: the chain begins with it from now on. Blocks below stay readable
-   * and are no part of the chain.
+   * with their snapshots until they are dropped, and are no part of the chain.
    *
    * @param block above the head
    * @param state the state after it, kept as a snapshot
@@ -74,6 +83,21 @@ export interface LedgerStore {
    * @throws StoreError `STORE_NOT_NEXT` when it is not above the head, `STORE_WRITE`
    */
   adopt(block: StoredBlock, state: Uint8Array, changes: readonly StoredChange[]): Promise<void>;
+  /** @returns height of the lowest stored block above that one, part of the chain or not; or null @throws StoreError */
+  blockAbove(height: Height): Promise<Height | null>;
+  /**
+   * Drops all blocks and snapshots below a block in one atomic batch, and gives their space back; the trail stays. A
+   * chain that began lower begins with that block then. The format rises as by {@link requireRules}.
+   *
+   * @param height of a stored block
+   * @param state after it, kept as a snapshot; needed above the base
+   * @throws StoreError `STORE_NOT_NEXT` when block or state is lacking, `STORE_WRITE`
+   */
+  dropBelow(height: Height, state: Uint8Array | null): Promise<void>;
+  /** Lets the chain begin earlier, atomically; does nothing when it has another base by now. @throws StoreError */
+  prepend(past: StoredPast): Promise<void>;
+  /** @returns what the ledger takes on its disk */
+  sizeBytes(): Promise<number>;
   /** Notes durably that everything from the base to the head was found sound; the next commit ends that. @throws StoreError */
   markSound(): Promise<void>;
   close(): Promise<void>;

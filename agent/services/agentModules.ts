@@ -11,6 +11,7 @@ import type { Outbox } from "../ports/outbox.ts";
 import type { Random } from "../ports/random.ts";
 import type { Router } from "../ports/router.ts";
 import type { Signer } from "../ports/signer.ts";
+import type { StatementShelf } from "../ports/statementShelf.ts";
 import type { RosterEntry, Transport } from "../ports/transport.ts";
 import type { VoteJournal } from "../ports/voteJournal.ts";
 import type { LimitedDevice } from "./curtailment/curtailment.ts";
@@ -38,6 +39,8 @@ export type AgentModules = {
   /** Own transactions; counts by itself. */
   readonly transactionOutbox: Outbox;
   readonly store: LedgerStore;
+  /** Takes the own part of blocks that are dropped; absent where none is to be dropped. */
+  readonly statements?: StatementShelf;
   /** Ledgers of this data directory that were found damaged and set aside. */
   readonly ledgersSetAside: number;
   readonly disk: DiskSpace;

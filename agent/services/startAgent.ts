@@ -9,6 +9,7 @@ import type { AgentModules } from "./agentModules.ts";
 import { type Closers, closeAll } from "./base/closers.ts";
 import { CurtailmentService, putBackLimits } from "./curtailment/curtailment.ts";
 import { Duties } from "./duties/duties.ts";
+import { LedgerKeeper } from "./duties/ledgerKeeper.ts";
 import { layGroundwork } from "./groundwork.ts";
 import type { LedgerService } from "./ledger/ledger.ts";
 import { readingPool } from "./pools/readingPool.ts";
@@ -70,11 +71,14 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   curtailment.start();
   closers.push(async () => audit.stop());
   audit.start(ledger.unaudited);
+  const keeper = new LedgerKeeper(ground);
+  closers.push(async () => keeper.stop());
+  await keeper.start();
   logger.info("agent.started", {
     name: ground.enrolled.name,
     participation: votingRight.isVoter ? "voter" : "observer",
     height: ledger.state.height,
   });
-  const view = agentView({ ...ground, votingRight, duties, agreement, metering, curtailment });
+  const view = agentView({ ...ground, votingRight, duties, agreement, metering, curtailment, keeper });
   return { view, ledger };
 }

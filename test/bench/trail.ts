@@ -5,7 +5,7 @@
  *     npx tsx test/bench/trail.ts [changes] [voters]
  */
 import { limitsOf } from "../../agent/adapters/transport/limits.ts";
-import { MAX_TRAIL, readTrailEntry } from "../../agent/core/ledger/chain/trailEntry.ts";
+import { readTrailEntry } from "../../agent/core/ledger/chain/trailEntry.ts";
 import { genesisState, type LedgerContext } from "../../agent/core/ledger/state/context.ts";
 import type { Verify } from "../../agent/core/signature.ts";
 import { height } from "../../agent/core/units.ts";
@@ -21,6 +21,8 @@ import { memoryStore } from "../support/memoryStore.ts";
 
 const CHANGES = 256;
 const VOTERS = 200;
+/** Changes of some years, which the sizes are projected to. */
+const LONG_TRAIL = 2_048;
 const ROUNDS = 5;
 
 const changes = Number(process.argv[2] ?? CHANGES);
@@ -114,8 +116,8 @@ for (const [what, found] of [
   ["of that its certificate", told(certificates)],
   ["pages", `${pages} of at most ${maxAnswerBytes} B, ${totalBytes} B altogether`],
   [
-    `${MAX_TRAIL} such entries`,
-    `${Math.round(meanBytes * MAX_TRAIL)} B, ${Math.ceil(MAX_TRAIL / ofPage)} pages`,
+    `${LONG_TRAIL} such entries`,
+    `${Math.round(meanBytes * LONG_TRAIL)} B, ${Math.ceil(LONG_TRAIL / ofPage)} pages`,
   ],
   ["signatures alone", `${Math.round(median(rounds.map(({ raw }) => raw)))} ms of CPU`],
   ["followed", times("follow")],

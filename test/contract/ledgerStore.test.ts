@@ -1,4 +1,5 @@
 /** What every ledger store does: the fake that services are tested with, and LevelDB. */
+import { randomBytes } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -170,18 +171,17 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "keeps the state of every 256th block, the newest six, also when opened again",
+    "keeps the state of every 256th block, also when opened again",
     withStore(async (store, reopen) => {
-      await commitUpTo(store, 256 * 8 + 3);
+      await commitUpTo(store, 256 * 3 + 3);
       const again = await reopen();
       assert.equal(
         again.snapshotHeights(),
-        [8, 7, 6, 5, 4, 3].map((count) => height(256 * count)),
+        [3, 2, 1].map((count) => height(256 * count)),
       );
       const { blockHash } = storedBlock(768);
       const snapshot = { height: height(768), blockHash, state: stateAfter(768) };
       assert.equal(await again.snapshot(height(768)), snapshot);
-      assert.is(await again.snapshot(height(512)), null);
       assert.is(await again.snapshot(height(767)), null);
       assert.is(again.base, height(0));
     }),
@@ -200,8 +200,8 @@ for (const [name, withDisk] of subjects) {
       assert.equal(await again.block(height(512)), storedBlock(512));
       assert.equal(await again.block(height(3)), storedBlock(3), "stays readable");
       assert.is(await again.block(height(4)), null);
-      for (let at = 513; at <= 512 + 256 * 7; at += 1) await again.commit(storedBlock(at), stateAfter(at));
-      const kept = [9, 8, 7, 6, 5, 4, 2].map((count) => height(256 * count));
+      for (let at = 513; at <= 768; at += 1) await again.commit(storedBlock(at), stateAfter(at));
+      const kept = [3, 2].map((count) => height(256 * count));
       assert.equal((await reopen()).snapshotHeights(), kept);
     }),
   );
@@ -278,6 +278,75 @@ for (const [name, withDisk] of subjects) {
       assert.is(store.rules, 2);
       await commitUpTo(await reopen(), 1);
       assert.is((await reopen()).rules, 2);
+    }),
+  );
+
+  test(
+    "drops what is below a block, begins with that one, and keeps the trail",
+    withStore(async (store, reopen) => {
+      await store.adopt(storedBlock(2), stateAfter(2), [{ height: height(1), entry: Uint8Array.of(1) }]);
+      for (const at of [3, 4, 5]) await store.commit(storedBlock(at), stateAfter(at));
+      await failsWith(() => store.dropBelow(height(9), stateAfter(9)), "STORE_NOT_NEXT");
+      await failsWith(() => store.dropBelow(height(4), null), "STORE_NOT_NEXT");
+      await Promise.all([
+        store.dropBelow(height(4), stateAfter(4)),
+        store.commit(storedBlock(6), stateAfter(6)),
+      ]);
+      for (const open of [async () => store, reopen]) {
+        const one = await open();
+        assert.equal([one.base, one.snapshotHeights(), await one.blockAbove(height(0))], [4, [4], 4]);
+        assert.equal(
+          [await one.block(height(3)), await one.heightOf(storedBlock(3).blockHash)],
+          [null, null],
+        );
+        assert.equal((await one.snapshot(height(4)))?.state, stateAfter(4));
+        assert.is((await one.changeAbove(height(0)))?.height, 1);
+      }
+    }),
+  );
+
+  test(
+    "begins with an adopted block, whatever is dropped at the same time",
+    withStore(async (store, reopen) => {
+      await commitUpTo(store, 3);
+      await Promise.all([
+        store.adopt(storedBlock(9), stateAfter(9), []),
+        store.dropBelow(height(2), stateAfter(2)),
+      ]);
+      const again = await reopen();
+      assert.equal([again.base, again.snapshotHeights(), await again.blockAbove(height(3))], [9, [9, 2], 9]);
+    }),
+  );
+
+  test(
+    "gives the space of dropped blocks back",
+    withStore(async (store) => {
+      for (let at = 1; at <= 20; at += 1)
+        await store.commit({ ...storedBlock(at), block: randomBytes(500_000) }, stateAfter(at));
+      assert.ok((await store.sizeBytes()) >= 10_000_000);
+      await store.dropBelow(height(19), stateAfter(19));
+      assert.ok((await store.sizeBytes()) < 2_000_000, `${await store.sizeBytes()}`);
+    }),
+  );
+
+  test(
+    "begins earlier by blocks that lead up to its base, and by no others",
+    withStore(async (store, reopen) => {
+      const blocksOf = (...heights: number[]) => heights.map((at) => storedBlock(at));
+      const first = { blocks: blocksOf(1, 2), snapshot: null, changes: [] };
+      await store.adopt(storedBlock(4), stateAfter(4), []);
+      await store.prepend(first);
+      assert.is(store.base, 4);
+      await store.prepend({
+        blocks: blocksOf(2, 3, 4),
+        snapshot: { ...storedBlock(2), state: stateAfter(2) },
+        changes: [],
+      });
+      const again = await reopen();
+      assert.equal([again.base, again.snapshotHeights(), (await again.head())?.height], [2, [4, 2], 4]);
+      await again.prepend(first);
+      const whole = await reopen();
+      assert.equal([whole.base, await whole.block(height(1))], [0, storedBlock(1)]);
     }),
   );
 

@@ -1,10 +1,9 @@
 /** Chains whose voters change, with the trail that a gateway would have kept of them. */
-import { isSnapshotHeight, snapshotsToDrop } from "../../agent/core/ledger/chain/snapshotPlan.ts";
+import { isSnapshotHeight } from "../../agent/core/ledger/chain/snapshotPlan.ts";
 import { trailEntry } from "../../agent/core/ledger/chain/trailEntry.ts";
 import { encodeState } from "../../agent/core/ledger/state/state.ts";
 import { GRID_ADMIN, type TransactionSigner } from "../../agent/core/ledger/state/transaction.ts";
 import type { RosterChange } from "../../agent/core/membership/rosterDelta.ts";
-import { height } from "../../agent/core/units.ts";
 import type { StoredChange, StoredSnapshot } from "../../agent/ports/ledgerStore.ts";
 import { type ChainBuilder, signTransaction } from "./chainBuilder.ts";
 import type { StoreDisk } from "./memoryStore.ts";
@@ -43,12 +42,7 @@ export function settleWith(
     const entry = trailEntry(block, certificate, chain.state);
     if (entry !== null) changes = [...changes, { height: at, entry }];
     if (!isSnapshotHeight(at)) continue;
-    const all = [{ height: at, blockHash, state: encodeState(chain.state) }, ...snapshots];
-    const gone = snapshotsToDrop(
-      all.map((one) => one.height),
-      height(0),
-    );
-    snapshots = all.filter((one) => !gone.includes(one.height));
+    snapshots = [{ height: at, blockHash, state: encodeState(chain.state) }, ...snapshots];
   }
   return { changes, snapshots };
 }

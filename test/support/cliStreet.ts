@@ -7,12 +7,16 @@ import type { LedgerReader } from "../../agent/cli/dependencies.ts";
 import { AgentError } from "../../agent/core/errors.ts";
 import { encodeGenesis } from "../../agent/core/membership/genesis.ts";
 import type { FrameStore } from "../../agent/ports/frameStore.ts";
+import type { LedgerStore } from "../../agent/ports/ledgerStore.ts";
 import type { Release } from "../../agent/ports/outbox.ts";
+import type { StatementShelf } from "../../agent/ports/statementShelf.ts";
+import { ledgerHistory } from "../../agent/services/ledger/ledgerHistory.ts";
 import { type CliOverrides, writeConfig } from "./cliWorld.ts";
 import { memoryFrames } from "./memoryFrames.ts";
 import { memoryStore, type StoreDisk } from "./memoryStore.ts";
 import { MemoryStreet } from "./memoryStreet.ts";
 import { signPolicy, testPolicy } from "./testPolicy.ts";
+import { wrappedStore } from "./wrappedStore.ts";
 
 /** The ledger of one gateway, and what its surroundings are like. */
 export type CliStreet = {
@@ -71,8 +75,7 @@ export function stopped(
         base: store.base,
         head: () => store.head(),
         block: (at) => store.block(at),
-        snapshot: (at) => store.snapshot(at),
-        changeAbove: (at) => store.changeAbove(at),
+        history: ledgerHistory(store, disk.statements),
         frames: (framesHash) => frames.find(framesHash),
         lastRelease: async () => release,
         close: async () => {
@@ -93,6 +96,7 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     intervals: (at) => agent.intervals(at),
     block: (at) => memoryStore(disk).block(at),
     frames: (framesHash) => agent.frames(framesHash),
+    ...ledgerHistory(memoryStore(disk), disk.statements),
     dso: () => agent.governance.dso(),
     evidence: () => agent.governance.evidence(),
     charter: () => agent.governance.charter(),
@@ -111,5 +115,16 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
   return {
     openLedger: () => Promise.reject(new StoreError("STORE_LOCKED", { directory: "x" })),
     agentClient: () => client,
+  };
+}
+
+/** @returns what commands read that store and its statements by, without frames or an outbox */
+export function readerOf(store: LedgerStore, statements: StatementShelf): LedgerReader {
+  const nothing = async () => null;
+  return {
+    ...wrappedStore(store, {}),
+    history: ledgerHistory(store, statements),
+    frames: nothing,
+    lastRelease: nothing,
   };
 }

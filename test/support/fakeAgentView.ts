@@ -4,6 +4,7 @@ import type { AgentView, BidApi, GovernanceApi, MoneyApi } from "../../agent/api
 import type { BidRequest, BidsView } from "../../agent/api/bids.ts";
 import type { CharterView } from "../../agent/api/charter.ts";
 import type { DsoView, EvidenceView, SwapRequest, TransactionView } from "../../agent/api/governance.ts";
+import type { LedgerHistory } from "../../agent/api/history.ts";
 import type { IntervalView } from "../../agent/api/interval.ts";
 import type { AccountsView, PoliciesView } from "../../agent/api/money.ts";
 import type { StatusView } from "../../agent/api/status.ts";
@@ -304,6 +305,13 @@ export class FakeAgentView implements AgentView {
   async intervals(at: Height): Promise<readonly IntervalView[] | null> {
     return this.#has(at) ? [intervalAtHeight(at)] : null;
   }
+
+  readonly history: LedgerHistory = {
+    stateAfter: async (at) => (this.#has(at) ? Uint8Array.of(2, at) : null),
+    changeAbove: async (at) => (at < 2 ? { height: height(2), entry: Uint8Array.of(3) } : null),
+    volumes: async () => [{ first: 1, last: 2, from: 101, to: 103 }],
+    volume: async (first) => (first === 1 ? Uint8Array.of(4) : null),
+  };
 
   async block(at: Height): Promise<StoredBlock | null> {
     if (!this.#has(at)) return null;

@@ -1,7 +1,6 @@
 /** Chains of hundreds of blocks on the disks of a street, as if it had run for days. */
-import { isSnapshotHeight, snapshotsToDrop } from "../../agent/core/ledger/chain/snapshotPlan.ts";
+import { isSnapshotHeight } from "../../agent/core/ledger/chain/snapshotPlan.ts";
 import { encodeState } from "../../agent/core/ledger/state/state.ts";
-import { height } from "../../agent/core/units.ts";
 import type { StoredSnapshot } from "../../agent/ports/ledgerStore.ts";
 import { ChainBuilder, type Did } from "./chainBuilder.ts";
 import type { StoreDisk } from "./memoryStore.ts";
@@ -23,12 +22,7 @@ export function longChain(
   while (chain.entries.length < blocks) {
     const { height: at, blockHash } = chain.settle([did]);
     if (!isSnapshotHeight(at)) continue;
-    const kept = [{ height: at, blockHash, state: encodeState(chain.state) }, ...snapshots];
-    const gone = snapshotsToDrop(
-      kept.map((one) => one.height),
-      height(0),
-    );
-    snapshots = kept.filter((one) => !gone.includes(one.height));
+    snapshots = [{ height: at, blockHash, state: encodeState(chain.state) }, ...snapshots];
   }
   return { blocks: [...chain.entries], state: encodeState(chain.state), snapshots };
 }

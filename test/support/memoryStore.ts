@@ -1,6 +1,6 @@
 /** A ledger store whose disk is an array: opened again on the same disk it stands where it stood. */
 import { StoreError } from "../../agent/adapters/store/storeError.ts";
-import { isSnapshotHeight, snapshotsToDrop } from "../../agent/core/ledger/chain/snapshotPlan.ts";
+import { isSnapshotHeight } from "../../agent/core/ledger/chain/snapshotPlan.ts";
 import { type Height, height } from "../../agent/core/units.ts";
 import type {
   LedgerStore,
@@ -8,6 +8,7 @@ import type {
   StoredChange,
   StoredSnapshot,
 } from "../../agent/ports/ledgerStore.ts";
+import type { StatementShelf } from "../../agent/ports/statementShelf.ts";
 
 /** What survives between two openings; block of height h is at index h − 1. */
 export type StoreDisk = {
@@ -20,6 +21,8 @@ export type StoreDisk = {
   changes?: readonly StoredChange[];
   isSound?: boolean;
   rules?: number;
+  /** What lies beside the ledger; without it an agent drops nothing. */
+  statements?: StatementShelf;
 };
 
 /** @returns a disk nothing was written to */
@@ -45,6 +48,10 @@ export function memoryStore(disk: StoreDisk = emptyStoreDisk()): LedgerStore {
     disk.state = copy(state);
     disk.isSound = false;
     return { height: block.height, blockHash: block.blockHash, state: copy(state) };
+  };
+  const keepSnapshot = (added: StoredSnapshot) => {
+    const others = snapshots().filter((one) => one.height !== added.height);
+    disk.snapshots = [added, ...others].sort((left, right) => right.height - left.height);
   };
   const keep = (changes: readonly StoredChange[]) => {
     const added = changes.map(({ height: at, entry }) => ({ height: at, entry: Uint8Array.from(entry) }));
@@ -79,7 +86,7 @@ export function memoryStore(disk: StoreDisk = emptyStoreDisk()): LedgerStore {
       const headHeight = height(disk.blocks.length);
       if (block.height <= headHeight)
         throw new StoreError("STORE_NOT_NEXT", { height: block.height, headHeight });
-      disk.snapshots = [put(block, state)];
+      keepSnapshot(put(block, state));
       disk.base = block.height;
       keep(changes);
     },
@@ -99,7 +106,7 @@ export function memoryStore(disk: StoreDisk = emptyStoreDisk()): LedgerStore {
     },
     async heightOf(blockHash) {
       check();
-      return disk.blocks.find((block) => block.blockHash === blockHash)?.height ?? null;
+      return disk.blocks.find((block) => block?.blockHash === blockHash)?.height ?? null;
     },
     async commit(block, state, entry = null) {
       check();
@@ -108,14 +115,31 @@ export function memoryStore(disk: StoreDisk = emptyStoreDisk()): LedgerStore {
         throw new StoreError("STORE_NOT_NEXT", { height: block.height, headHeight });
       const snapshot = put(block, state);
       if (entry !== null) keep([{ height: block.height, entry }]);
-      if (!isSnapshotHeight(block.height)) return;
-      const kept = [snapshot, ...snapshots()];
-      const gone = snapshotsToDrop(
-        kept.map((one) => one.height),
-        base(),
-      );
-      disk.snapshots = kept.filter((one) => !gone.includes(one.height));
+      if (isSnapshotHeight(block.height)) keepSnapshot(snapshot);
     },
+    async blockAbove(at) {
+      check();
+      return disk.blocks.find((block) => block?.height > at)?.height ?? null;
+    },
+    async dropBelow(at, state) {
+      check();
+      const first = disk.blocks[at - 1];
+      if (first === undefined || (at > base() && state === null))
+        throw new StoreError("STORE_NOT_NEXT", { height: at });
+      for (let index = 0; index < at - 1; index += 1) delete disk.blocks[index];
+      disk.snapshots = snapshots().filter((one) => one.height >= at);
+      if (state !== null) keepSnapshot({ height: at, blockHash: first.blockHash, state });
+      if (at > base()) disk.base = at;
+    },
+    async prepend({ blocks, snapshot, changes }) {
+      check();
+      if (blocks.at(-1)?.height !== base()) return;
+      for (const block of blocks) disk.blocks[block.height - 1] = block;
+      if (snapshot !== null) keepSnapshot(snapshot);
+      disk.base = snapshot?.height ?? height(0);
+      keep(changes);
+    },
+    sizeBytes: async () => disk.blocks.reduce((sum, stored) => sum + (stored?.block.length ?? 0), 0),
     async close() {
       isClosed = true;
     },

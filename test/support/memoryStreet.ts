@@ -260,6 +260,7 @@ export class MemoryStreet {
       voteJournal: wrapJournal?.(name, voteJournal, this) ?? voteJournal,
       ...outboxes,
       store: wrapStore?.(name, store, this) ?? store,
+      ...(lasting.storeDisk.statements && { statements: lasting.storeDisk.statements }),
       frames: lasting.frames,
       ledgersSetAside: this.#options.ledgersSetAside?.(name) ?? 0,
       disk: { look: async () => ({ ...lasting.space }), makeRoom: async () => 0 },

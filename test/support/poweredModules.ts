@@ -84,6 +84,10 @@ export function powered(modules: AgentModules): Power {
         snapshot: guard((at) => store.snapshot(at)),
         changeAbove: guard((at) => store.changeAbove(at)),
         adopt: guard((block, state, changes) => store.adopt(block, state, changes)),
+        blockAbove: guard((at) => store.blockAbove(at)),
+        dropBelow: guard((at, state) => store.dropBelow(at, state)),
+        prepend: guard((past) => store.prepend(past)),
+        sizeBytes: guard(() => store.sizeBytes()),
         // Asked at a stop, which a test also asks of a run that was cut.
         markSound: async () => (isOn ? store.markSound() : undefined),
         close: () => store.close(),

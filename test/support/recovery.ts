@@ -22,8 +22,10 @@ const { verify } = nodeVerifier();
 export type RecoverArguments = {
   /** Reports by file name, which need not be those of the gateways' names. */
   readonly reports: Readonly<Record<string, Uint8Array>>;
-  /** Chain that is given as blocks; none when null. */
-  readonly blocks: StoreDisk | null;
+  /** Chain that is given as blocks, or its export; none when null. */
+  readonly blocks: StoreDisk | Uint8Array | null;
+  /** Name of the key that signs; the GridAdmin's by default. */
+  readonly key?: string;
   readonly rest?: readonly string[];
 };
 
@@ -61,7 +63,7 @@ export async function reportsOf(
 export async function adminRecover(
   street: MemoryStreet,
   directory: string,
-  { reports, blocks, rest = [] }: RecoverArguments,
+  { reports, blocks, rest = [], key = "grid-admin" }: RecoverArguments,
 ): Promise<CliRun & { readonly genesis: () => Promise<Uint8Array> }> {
   const genesis = join(directory, "genesis.cbor");
   const out = join(directory, `next-${Math.random()}.cbor`);
@@ -71,10 +73,13 @@ export async function adminRecover(
     await writeFile(join(directory, `${name}.report`), report);
   const args = ["admin", "recover", ...paths, "--genesis", genesis, "--out", out, "--admin-keys", "admin"];
   if (blocks !== null) {
-    await writeFile(join(directory, "blocks.cbor"), blocksFile(blocks));
+    await writeFile(
+      join(directory, "blocks.cbor"),
+      blocks instanceof Uint8Array ? blocks : blocksFile(blocks),
+    );
     args.push("--blocks", join(directory, "blocks.cbor"));
   }
-  const loadIdentity = async () => ({ ...identityOf("admin"), ...signerOf("grid-admin") });
+  const loadIdentity = async () => ({ ...identityOf("admin"), ...signerOf(key) });
   const run = await edso([...args, ...rest], { verify, loadIdentity });
   return { ...run, genesis: async () => Uint8Array.from(await readFile(out)) };
 }

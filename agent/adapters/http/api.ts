@@ -3,6 +3,7 @@ import { type Context, Hono } from "hono";
 import { type SSEStreamingApi, streamSSE } from "hono/streaming";
 import type { AgentView } from "../../api/agentView.ts";
 import { CALLS, type CommitEvent, HEIGHT, STREAMS } from "../../api/calls.ts";
+import type { LedgerHistory } from "../../api/history.ts";
 import { decode } from "../../core/codec.ts";
 import { isAgentError } from "../../core/errors.ts";
 import {
@@ -44,6 +45,7 @@ export function createApi(modules: ApiModules): Hono {
     return context.json({ status: "ready" });
   });
   serveView(api, view);
+  serveHistory(api, view.history);
   api.on(STREAMS.commits.method, STREAMS.commits.path, commitsRoute(modules));
   api.on(STREAMS.lineLoan.method, STREAMS.lineLoan.path, loanRoute(modules));
   api.notFound((context) =>
@@ -59,6 +61,13 @@ export function createApi(modules: ApiModules): Hono {
     return refuse(context, { status: 500, code, message: error.message });
   });
   return api;
+}
+
+function serveHistory(api: Hono, history: LedgerHistory): void {
+  serveCall(api, CALLS.stateAfter, history.stateAfter);
+  serveCall(api, CALLS.changeAbove, history.changeAbove);
+  serveCall(api, CALLS.volumes, history.volumes);
+  serveCall(api, CALLS.volume, history.volume);
 }
 
 function serveView(api: Hono, view: AgentView): void {

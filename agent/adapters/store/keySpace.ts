@@ -88,6 +88,17 @@ export function changesAbove(at: Height): KeyRange {
   return { gte: joinBytes(changeKey(at), Uint8Array.of(0)), lt: CHANGE_RANGE.lt };
 }
 
+/** @param at any height @returns keys of the blocks above it */
+export function blocksAbove(at: Height): KeyRange {
+  return { gte: blockKey(height(at + 1)), lt: BLOCK_RANGE.lt };
+}
+
+/** @param at any height @returns keys of what is dropped below it, but for the index of hashes */
+export function rangesBelow(at: Height): Readonly<Record<"blocks" | "certificates" | "snapshots", KeyRange>> {
+  const below = (keyOf: (at: Height) => Uint8Array) => ({ gte: keyOf(height(0)), lt: keyOf(at) });
+  return { blocks: below(blockKey), certificates: below(certificateKey), snapshots: below(snapshotKey) };
+}
+
 /** Keys from the first that may be, to before the first that may not. */
 export type KeyRange = { readonly gte: Uint8Array; readonly lt: Uint8Array };
 

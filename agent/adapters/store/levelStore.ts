@@ -2,21 +2,22 @@
  * The ledger in LevelDB: one atomic, synced batch per block. LevelDB drops damaged parts of its log without a word,
  * so every value is sealed and the newest block must be the head; the hash links between are the ledger's to check.
  */
-import { Level } from "level";
 import { equalBytes } from "../../core/bytes.ts";
 import type { Hash } from "../../core/hash.ts";
-import { isSnapshotHeight, snapshotsToDrop } from "../../core/ledger/chain/snapshotPlan.ts";
+import { isSnapshotHeight } from "../../core/ledger/chain/snapshotPlan.ts";
 import { type Height, height } from "../../core/units.ts";
 import type {
   LedgerStore,
   StoredBlock,
   StoredChange,
   StoredHead,
+  StoredPast,
   StoredSnapshot,
 } from "../../ports/ledgerStore.ts";
 import {
   BASE_KEY,
   BLOCK_RANGE,
+  blocksAbove,
   CHANGE_RANGE,
   changeKey,
   changesAbove,
@@ -25,6 +26,7 @@ import {
   HEAD_KEY,
   HEIGHT_BYTES,
   heightOfHashKey,
+  rangesBelow,
   SNAPSHOT_RANGE,
   SOUND_KEY,
   snapshotKey,
@@ -37,17 +39,19 @@ import {
   noteFormat,
   refuseNewerLedger,
 } from "./ledgerFormat.ts";
-import { openFault } from "./levelFault.ts";
-import { makeDatabase } from "./newDatabase.ts";
 import { clearOpening, refuseFatal } from "./openingMark.ts";
-import type { Database } from "./sealedDatabase.ts";
-import { SealedDatabase } from "./sealedDatabase.ts";
-import { blockChanges, type Change, placeOf, snapshotChange, trailChange } from "./storeChanges.ts";
-import { prepareDirectory } from "./storeDirectory.ts";
-import { blockOf, headOf, snapshotOf } from "./storedValues.ts";
+import { openDatabase, type SealedDatabase } from "./sealedDatabase.ts";
+import {
+  adoptionChanges,
+  blockChanges,
+  pastChanges,
+  placeOf,
+  snapshotChange,
+  trailChange,
+} from "./storeChanges.ts";
+import { directoryBytes, prepareDirectory } from "./storeDirectory.ts";
+import { headOf, snapshotOf } from "./storedValues.ts";
 import { StoreError } from "./storeError.ts";
-
-const ENCODING = { keyEncoding: "view", valueEncoding: "view" } as const;
 
 /**
  * Opens or creates the ledger of one gateway, and holds it against every other process.
@@ -60,15 +64,10 @@ export async function openStore(directory: string): Promise<LedgerStore> {
   await refuseNewerLedger(directory);
   await prepareDirectory(directory);
   await refuseFatal(directory);
-  let database: Database | null = null;
+  let database: SealedDatabase | null = null;
   try {
-    await makeDatabase(directory);
-    // It begins to open by itself as soon as it is made.
-    database = new Level(directory, ENCODING);
-    await database.open().catch((cause: unknown) => {
-      throw openFault(directory, cause);
-    });
-    const store = new LevelStore(directory, new SealedDatabase(directory, database));
+    database = await openDatabase(directory);
+    const store = new LevelStore(directory, database);
     await store.checkEnds();
     return store;
   } catch (error) {
@@ -149,14 +148,8 @@ class LevelStore implements LedgerStore {
     return value === null ? null : headOf(value);
   }
 
-  async block(at: Height): Promise<StoredBlock | null> {
-    const [block, certificate] = await this.#database.readCertified(at);
-    if (block === null && certificate === null) return null;
-    if (block === null) throw this.#database.damaged("block", "missing", at);
-    if (certificate === null) throw this.#database.damaged("certificate", "missing", at);
-    const stored = blockOf(at, block, certificate);
-    if (stored === null) throw this.#database.damaged("certificate", "of another block", at);
-    return stored;
+  block(at: Height): Promise<StoredBlock | null> {
+    return this.#database.block(at);
   }
 
   async heightOf(blockHash: Hash): Promise<Height | null> {
@@ -183,29 +176,62 @@ class LevelStore implements LedgerStore {
   async commit(block: StoredBlock, state: Uint8Array, entry: Uint8Array | null = null): Promise<void> {
     await this.#advance(block, block.height === this.#headHeight + 1, async () => {
       const isKept = isSnapshotHeight(block.height);
-      const gone = isKept ? snapshotsToDrop([block.height, ...this.#snapshots], this.#base) : [];
       await this.#database.write([
         ...blockChanges(block, state),
         ...(entry === null ? [] : [trailChange({ height: block.height, entry })]),
         ...(isKept ? [snapshotChange(block, state)] : []),
-        ...gone.map((at): Change => [snapshotKey(at), null]),
       ]);
-      if (isKept) this.#snapshots = [block.height, ...this.#snapshots.filter((at) => !gone.includes(at))];
+      if (isKept) this.#noteSnapshot(block.height);
     });
   }
 
   async adopt(block: StoredBlock, state: Uint8Array, changes: readonly StoredChange[]): Promise<void> {
-    await this.#advance(block, block.height > this.#headHeight, async () => {
-      await this.#database.write([
-        ...blockChanges(block, state),
-        snapshotChange(block, state),
-        [BASE_KEY, placeOf(block)],
-        ...changes.map(trailChange),
-        ...this.#snapshots.map((at): Change => [snapshotKey(at), null]),
-      ]);
-      this.#base = block.height;
-      this.#snapshots = [block.height];
+    const batch = adoptionChanges(block, state, changes);
+    await this.#advance(block, block.height > this.#headHeight, () =>
+      this.#inTurn(async () => {
+        await this.#database.write(batch);
+        this.#base = block.height;
+        this.#noteSnapshot(block.height);
+      }),
+    );
+  }
+
+  async blockAbove(at: Height): Promise<Height | null> {
+    const [found = null] = await this.#database.heights(blocksAbove(at), { limit: 1 });
+    return found;
+  }
+
+  async dropBelow(at: Height, state: Uint8Array | null): Promise<void> {
+    await this.#inTurn(async () => {
+      const first = await this.block(at);
+      const isBase = at > this.#base;
+      if (first === null || (isBase && state === null))
+        throw new StoreError("STORE_NOT_NEXT", { height: at, headHeight: this.#headHeight });
+      const batch = await this.#database.removalsBelow(at);
+      if (state !== null) batch.push(snapshotChange(first, state));
+      if (isBase) batch.push([BASE_KEY, placeOf(first)]);
+      await this.#raiseFormat(this.rules);
+      // Before the blocks go: whoever misses one must find that the chain begins above it.
+      if (isBase) this.#base = at;
+      await this.#database.write(batch);
+      this.#snapshots = this.#snapshots.filter((kept) => kept >= at);
+      if (state !== null) this.#noteSnapshot(at);
     });
+    for (const range of Object.values(rangesBelow(at))) await this.#database.compact(range);
+  }
+
+  prepend(past: StoredPast): Promise<void> {
+    const { blocks, snapshot } = past;
+    return this.#inTurn(async () => {
+      if (blocks.at(-1)?.height !== this.#base) return;
+      await this.#database.write(pastChanges(past));
+      this.#base = snapshot?.height ?? height(0);
+      if (snapshot !== null) this.#noteSnapshot(snapshot.height);
+    });
+  }
+
+  sizeBytes(): Promise<number> {
+    return directoryBytes(this.#directory);
   }
 
   async requireRules(rules: number): Promise<void> {
@@ -222,6 +248,10 @@ class LevelStore implements LedgerStore {
   async close(): Promise<void> {
     await this.#database.close();
     await this.#clearMark();
+  }
+
+  #noteSnapshot(at: Height): void {
+    this.#snapshots = [...new Set([at, ...this.#snapshots])].sort((left, right) => right - left);
   }
 
   /** The note first: it is what keeps an older release from opening the database. */

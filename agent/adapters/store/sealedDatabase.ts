@@ -1,16 +1,41 @@
 /** LevelDB as the ledger uses it: every value sealed, every batch synced, every failure told as a StoreError. */
-import type { Level } from "level";
+import { Level } from "level";
 import type { Height } from "../../core/units.ts";
+import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import type { KeyRange } from "./keySpace.ts";
-import { blockKey, certificateKey, heightOfKey } from "./keySpace.ts";
-import { readFault, writeFault } from "./levelFault.ts";
+import {
+  blockKey,
+  certificateKey,
+  heightOfHashKey,
+  heightOfKey,
+  rangesBelow,
+  snapshotKey,
+} from "./keySpace.ts";
+import { openFault, readFault, writeFault } from "./levelFault.ts";
+import { makeDatabase } from "./newDatabase.ts";
 import { openValue } from "./sealedValue.ts";
 import type { Change } from "./storeChanges.ts";
 import { operationOf } from "./storeChanges.ts";
+import { blockOf } from "./storedValues.ts";
 import { QUARANTINE_FIX, StoreError } from "./storeError.ts";
 
-/** LevelDB with bytes for keys and values. */
-export type Database = Level<Uint8Array, Uint8Array>;
+const ENCODING = { keyEncoding: "view", valueEncoding: "view" } as const;
+
+/** The types of `level` leave out what only its LevelDB has, and browsers lack. */
+type Database = Level<Uint8Array, Uint8Array> & {
+  compactRange(start: Uint8Array, end: Uint8Array): Promise<void>;
+};
+
+/** @param directory of the ledger; exists @returns its database, made when there is none @throws StoreError */
+export async function openDatabase(directory: string): Promise<SealedDatabase> {
+  await makeDatabase(directory);
+  // It begins to open by itself as soon as it is made.
+  const database = new Level<Uint8Array, Uint8Array>(directory, ENCODING) as Database;
+  await database.open().catch((cause: unknown) => {
+    throw openFault(directory, cause);
+  });
+  return new SealedDatabase(directory, database);
+}
 
 /** One open database. `what` and `at` name a value in the failure that it causes. */
 export class SealedDatabase {
@@ -24,12 +49,38 @@ export class SealedDatabase {
   }
 
   /** Block and certificate as of one moment: a commit between two reads would look like damage. */
-  async readCertified(at: Height): Promise<readonly [Uint8Array | null, Uint8Array | null]> {
+  async block(at: Height): Promise<StoredBlock | null> {
     const keys = [blockKey(at), certificateKey(at)] as const;
     const sealed = await this.#database.getMany([...keys]).catch((cause: unknown) => {
       throw this.#readError(cause, "block", at);
     });
-    return [this.#open(keys[0], sealed[0], "block", at), this.#open(keys[1], sealed[1], "certificate", at)];
+    const block = this.#open(keys[0], sealed[0], "block", at);
+    const certificate = this.#open(keys[1], sealed[1], "certificate", at);
+    if (block === null && certificate === null) return null;
+    if (block === null) throw this.damaged("block", "missing", at);
+    if (certificate === null) throw this.damaged("certificate", "missing", at);
+    const stored = blockOf(at, block, certificate);
+    if (stored === null) throw this.damaged("certificate", "of another block", at);
+    return stored;
+  }
+
+  /** @returns what takes away every block and snapshot below that height */
+  async removalsBelow(at: Height): Promise<Change[]> {
+    const { blocks, snapshots } = rangesBelow(at);
+    const keys = (await this.heights(snapshots, {})).map(snapshotKey);
+    for (const below of await this.heights(blocks, {})) {
+      const stored = await this.block(below);
+      if (stored !== null)
+        keys.push(blockKey(below), certificateKey(below), heightOfHashKey(stored.blockHash));
+    }
+    return keys.map((key) => [key, null]);
+  }
+
+  /** A removal only adds a note; the space comes back when the tables that hold those keys are written anew. */
+  async compact({ gte, lt }: KeyRange): Promise<void> {
+    await this.#database.compactRange(gte, lt).catch((cause: unknown) => {
+      throw writeFault(this.#directory, cause);
+    });
   }
 
   /** @throws StoreError `STORE_WRITE` of the write that failed, if one did */

@@ -1,8 +1,15 @@
 /** What a batch of the ledger changes; pure. */
 import { joinBytes } from "../../core/bytes.ts";
 import { hashBytes } from "../../core/hash.ts";
-import type { StoredBlock, StoredChange, StoredHead } from "../../ports/ledgerStore.ts";
+import type {
+  StoredBlock,
+  StoredChange,
+  StoredHead,
+  StoredPast,
+  StoredSnapshot,
+} from "../../ports/ledgerStore.ts";
 import {
+  BASE_KEY,
   blockKey,
   certificateKey,
   changeKey,
@@ -29,17 +36,25 @@ export function operationOf([key, value]: Change) {
  * @returns block, certificate, index and head
  */
 export function blockChanges(block: StoredBlock, state: Uint8Array): readonly Change[] {
-  const hash = hashBytes(block.blockHash);
-  return [
-    [blockKey(block.height), joinBytes(hash, block.block)],
-    [certificateKey(block.height), joinBytes(hash, block.certificate)],
-    [heightOfHashKey(block.blockHash), encodeHeight(block.height)],
-    [HEAD_KEY, joinBytes(placeOf(block), state)],
-  ];
+  return [...certifiedChanges(block), [HEAD_KEY, joinBytes(placeOf(block), state)]];
+}
+
+/** @returns what makes a block both head and base, with the trail that leads to it */
+export function adoptionChanges(
+  block: StoredBlock,
+  state: Uint8Array,
+  trail: readonly StoredChange[],
+): readonly Change[] {
+  return [...blockChanges(block, state), ...baseChanges({ ...block, state }), ...trail.map(trailChange)];
+}
+
+/** @returns what lets a chain begin with that past */
+export function pastChanges({ blocks, snapshot, changes }: StoredPast): readonly Change[] {
+  return [...blocks.flatMap(certifiedChanges), ...baseChanges(snapshot), ...changes.map(trailChange)];
 }
 
 /** @param block stored @param state after it @returns how it is kept as a snapshot */
-export function snapshotChange(block: StoredBlock, state: Uint8Array): Change {
+export function snapshotChange(block: Pick<StoredBlock, "height" | "blockHash">, state: Uint8Array): Change {
   return [snapshotKey(block.height), joinBytes(hashBytes(block.blockHash), state)];
 }
 
@@ -51,4 +66,21 @@ export function trailChange({ height: at, entry }: StoredChange): Change {
 /** @param place of a block @returns height ‖ hash, as the notes have it */
 export function placeOf({ height: at, blockHash }: Pick<StoredHead, "height" | "blockHash">): Uint8Array {
   return joinBytes(encodeHeight(at), hashBytes(blockHash));
+}
+
+/** @param first the state that the chain begins with; null for the genesis @returns its snapshot and the note of it */
+function baseChanges(first: StoredSnapshot | null): readonly Change[] {
+  return first === null
+    ? [[BASE_KEY, null]]
+    : [snapshotChange(first, first.state), [BASE_KEY, placeOf(first)]];
+}
+
+/** @param block any @returns block, certificate and index */
+function certifiedChanges(block: StoredBlock): readonly Change[] {
+  const hash = hashBytes(block.blockHash);
+  return [
+    [blockKey(block.height), joinBytes(hash, block.block)],
+    [certificateKey(block.height), joinBytes(hash, block.certificate)],
+    [heightOfHashKey(block.blockHash), encodeHeight(block.height)],
+  ];
 }

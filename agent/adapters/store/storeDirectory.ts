@@ -1,6 +1,6 @@
 /** The directory of the ledger: made so that it survives a power cut, and refused when its table of contents is gone. */
-import { mkdir, open, readdir, rename, writeFile } from "node:fs/promises";
-import { dirname, resolve } from "node:path";
+import { mkdir, open, readdir, rename, stat, writeFile } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
 import { QUARANTINE_FIX, StoreError } from "./storeError.ts";
 
 const DIRECTORY_MODE = 0o700;
@@ -38,6 +38,14 @@ export async function writeDurably(path: string, bytes: Uint8Array): Promise<voi
   await writeFile(`${path}.new`, bytes, { mode: FILE_MODE, flush: true });
   await rename(`${path}.new`, path);
   await syncDirectory(dirname(path));
+}
+
+/** @param path of a directory, whose files may come and go meanwhile @returns their sizes together; 0 when it is absent */
+export async function directoryBytes(path: string): Promise<number> {
+  let bytes = 0;
+  for (const name of await readdir(path).catch(() => []))
+    bytes += (await stat(join(path, name)).catch(() => null))?.size ?? 0;
+  return bytes;
 }
 
 /** Makes a directory whose name survives a power cut. */

@@ -15,6 +15,10 @@ export type StoreErrorCode =
   | "STORE_WRITE"
   /** The disk refused to answer. */
   | "STORE_READ"
+  /** Of the files of own statements; the ledger is not affected. */
+  | "STATEMENTS_READ"
+  | "STATEMENTS_WRITE"
+  | "STATEMENTS_DAMAGED"
   /** Used after close. */
   | "STORE_CLOSED";
 

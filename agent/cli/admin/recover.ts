@@ -2,12 +2,10 @@
 import { existsSync } from "node:fs";
 import { Command } from "commander";
 import { readInputFile } from "../../config/inputFile.ts";
-import { equalBytes } from "../../core/bytes.ts";
 import { isProvenBy } from "../../core/consensus/recoveryCount.ts";
-import { ZERO_HASH } from "../../core/hash.ts";
-import { verifyNext } from "../../core/ledger/chain/chain.ts";
 import { type JudgedReport, judgeReport, type ReportedChain } from "../../core/ledger/chain/judgeReport.ts";
 import { planRecovery, type RecoveryPlan } from "../../core/ledger/chain/recover.ts";
+import type { SignedReport } from "../../core/ledger/chain/recoveryReport.ts";
 import { MAX_REPORT_BYTES, readReport } from "../../core/ledger/chain/recoveryReport.ts";
 import {
   chainContext,
@@ -15,6 +13,7 @@ import {
   genesisState,
   type LedgerContext,
 } from "../../core/ledger/state/context.ts";
+import { recoveryLine } from "../../core/ledger/state/successions.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { baseOf, recoveryHash, recoverySignBytes } from "../../core/membership/epoch.ts";
 import {
@@ -24,10 +23,11 @@ import {
   openGenesisFile,
 } from "../../core/membership/genesisFile.ts";
 import { memberNames } from "../../core/membership/memberNames.ts";
+import type { Verdict } from "../../core/verdict.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
-import { readBlocksFile } from "../ledger/blocks.ts";
+import { exportedChain } from "../ledger/exportedChain.ts";
 import { collect } from "../options/values.ts";
 import { writeNewFile } from "../terminal/files.ts";
 
@@ -41,6 +41,8 @@ type RecoverFlags = {
   readonly force?: boolean;
   readonly json?: boolean;
 };
+
+type ReportFile = { readonly path: string; readonly read: Verdict<SignedReport> };
 
 /** A signed recovery. */
 type ToldRecovery = {
@@ -117,12 +119,14 @@ async function recover(
 ): Promise<void> {
   if (existsSync(flags.out)) throw new CliError("CLI_FILE_EXISTS", { path: flags.out });
   const file = await presentGenesis(flags.genesis, dependencies);
-  const admin = await adminOf(file, flags.adminKeys, dependencies);
-  const chain = await walkBlocks(chainContext(file, dependencies.verify), flags.blocks);
-  const reports = await readReports(paths, chain);
-  const plan = planFor(chain, reports, flags.lost ?? []);
+  const admin = await dependencies.loadIdentity(flags.adminKeys);
+  const reports = await Promise.all(paths.map(readReportFile));
+  const chain = await walkBlocks(chainContext(file, dependencies.verify), flags.blocks, reports);
+  const line = entitlement(chain, admin, flags.adminKeys);
+  const plan = planFor(chain, judgeReports(reports, chain), flags.lost ?? []);
   if (!isProvenBy(plan.count) && flags.force !== true) throw tooFew(plan);
-  const { recovery, adopted } = plan;
+  const { adopted } = plan;
+  const recovery = { ...plan.recovery, line };
   const signed = { recovery, signature: await admin.sign(recoverySignBytes(recovery)) };
   const next: GenesisFile = { genesis: file.genesis, recoveries: [...file.recoveries, signed], adopted };
   const encoded = encodeGenesisFile(next);
@@ -131,7 +135,7 @@ async function recover(
   await writeNewFile(flags.out, encoded);
   const context = chainContext(next, dependencies.verify);
   const text = flags.json === true ? recoveryJson : recoveryText;
-  dependencies.terminal.out(text({ plan, context, file: flags.out }));
+  dependencies.terminal.out(text({ plan: { ...plan, recovery }, context, file: flags.out }));
 }
 
 async function presentGenesis(path: string, { verify }: CliDependencies): Promise<GenesisFile> {
@@ -140,44 +144,46 @@ async function presentGenesis(path: string, { verify }: CliDependencies): Promis
   throw new CliError("GENESIS_REFUSED", { path, why: `${path}: ${read.code} ${read.detail ?? ""}`.trim() });
 }
 
-async function adminOf(
-  { genesis }: GenesisFile,
-  directory: string,
-  dependencies: CliDependencies,
-): Promise<Identity> {
-  const admin = await dependencies.loadIdentity(directory);
-  if (equalBytes(admin.publicKey, genesis.body.gridAdminKey)) return admin;
+/** @returns what leads from the key of the genesis to this one */
+function entitlement({ context, state }: ReportedChain, admin: Identity, directory: string) {
+  const line = recoveryLine(context.genesis, state, admin.publicKey);
+  if (line !== null) return line;
   throw new CliError("RECOVERY_NOT_ADMIN", {
     directory,
-    why: "its key is not the one that signed the genesis",
+    why: "by the blocks that are given, its key is neither the GridAdmin's nor that of a named successor",
   });
 }
 
-/** Nothing of a chain is believed: every block is recomputed, and by that who votes at its head. */
-async function walkBlocks(context: LedgerContext, path: string | undefined): Promise<ReportedChain> {
+/** Nothing of a chain is believed, and of its hashes only those are remembered that a report names. */
+async function walkBlocks(
+  context: LedgerContext,
+  path: string | undefined,
+  reports: readonly ReportFile[],
+): Promise<ReportedChain> {
+  const named = reports.flatMap(({ read }) =>
+    read.kind === "accept" ? [read.value.report.head.height] : [],
+  );
   let state = genesisState(context);
-  const hashes = [ZERO_HASH];
-  for (const entry of path === undefined ? [] : await readBlocksFile(path)) {
-    const verified = verifyNext(context, state, entry);
-    if (verified.kind !== "accept") {
-      const { code: reason, detail } = verified;
-      const why = `${path}: height ${entry.height}: ${reason} ${detail ?? ""}`.trim();
-      throw new CliError("RECOVERY_BLOCKS_DAMAGED", { height: entry.height, reason, why });
-    }
-    state = verified.value.state;
-    hashes.push(state.head);
+  const hashes = new Map([[state.height, state.head]]);
+  for await (const step of path === undefined
+    ? []
+    : exportedChain(context, path, "RECOVERY_BLOCKS_DAMAGED")) {
+    state = step.state;
+    if (named.includes(state.height)) hashes.set(state.height, state.head);
   }
-  return { context, state, hashAt: (height) => hashes[height] ?? ZERO_HASH };
+  return { context, state, hashAt: (height) => hashes.get(height) ?? null };
+}
+
+async function readReportFile(path: string): Promise<ReportFile> {
+  return { path, read: readReport(await readInputFile(path, MAX_REPORT_BYTES)) };
 }
 
 /** Every report is judged, so that one run names all that are refused; none is passed over in silence. */
-async function readReports(paths: readonly string[], chain: ReportedChain): Promise<readonly JudgedReport[]> {
-  const judged = await Promise.all(
-    paths.map(async (path) => {
-      const read = readReport(await readInputFile(path, MAX_REPORT_BYTES));
-      return { path, verdict: read.kind === "accept" ? judgeReport(chain, read.value) : read };
-    }),
-  );
+function judgeReports(files: readonly ReportFile[], chain: ReportedChain): readonly JudgedReport[] {
+  const judged = files.map(({ path, read }) => ({
+    path,
+    verdict: read.kind === "accept" ? judgeReport(chain, read.value) : read,
+  }));
   const faults = judged.flatMap(({ path, verdict }) =>
     verdict.kind === "accept"
       ? []

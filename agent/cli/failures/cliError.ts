@@ -25,6 +25,9 @@ export type CliErrorCode =
   /** The outbox knows of a block that the ledger has not. */
   | "LEDGER_BEHIND_OUTBOX"
   | "LEDGER_BEGINS_LATER"
+  /** A volume of own statements does not hold, or is of a later format. */
+  | "STATEMENTS_DAMAGED"
+  | "STATEMENTS_NEWER"
   /** No block holds a measured reading of this gateway for the interval asked for. */
   | "LEDGER_NO_READING"
   | "FRAMES_NOT_KEPT"

@@ -87,6 +87,17 @@ export const GATEWAY_FAILURES: Readonly<Record<string, FailureText>> = {
     what: "this gateway needs an update: a newer release wrote its journal",
     next: UPDATE,
   },
+  STATEMENTS: { exit: 74, what: "the files of own statements cannot be used", next: CHECK_DISK },
+  STATEMENTS_DAMAGED: {
+    exit: 65,
+    what: "a file of own statements is damaged, or of another street",
+    next: "put back a copy of it, or move it out of the data directory; the ledger and the other files do not need it",
+  },
+  STATEMENTS_NEWER: {
+    exit: 65,
+    what: "this gateway needs an update: a newer release wrote a file of own statements",
+    next: UPDATE,
+  },
   JOURNAL: { exit: 74, what: "the journal cannot be used", next: CHECK_DISK },
   JOURNAL_DAMAGED: {
     exit: 65,

@@ -19,8 +19,8 @@ export const STREET_FAILURES: Readonly<Record<string, FailureText>> = {
   },
   LEDGER_BEGINS_LATER: {
     exit: 75,
-    what: "the ledger begins with a certified state, which the running agent holds",
-    next: "stop the agent, then verify",
+    what: "the running agent dropped old blocks while they were read",
+    next: "try again, or stop the agent first",
   },
   LEDGER_CONTRADICTS_OUTBOX: {
     exit: 65,

@@ -10,6 +10,11 @@ import { textTable } from "../terminal/text.ts";
 import { rulesLines } from "./charter.ts";
 
 const RIGHT = ["left", "left", "right", "right", "right", "left"] as const;
+/** With less left, the room is a warning: time enough to get another card. */
+const FEW_YEARS = 1;
+/** No card lasts longer. */
+const MANY_YEARS = 50;
+const MIB = 1_048_576;
 
 export function statusCommand(dependencies: CliDependencies): Command {
   return asking(new Command("status"), "print what the running agent does").action((flags: AskFlags) =>
@@ -35,7 +40,8 @@ export function statusText(status: StatusView, hasColour: boolean): string {
     `  ledger       height ${ledger.height}, head ${ledger.head}, ${last}`,
     ...(ledger.base === 0
       ? []
-      : [`               begins with block ${ledger.base}, fetched as a certified state`]),
+      : [`               begins with block ${ledger.base}, whose state a quorum certified`]),
+    ...roomLines(status, hasColour),
     `  agreement    height ${agreement.height}, round ${agreement.round} since ${agreement.since}`,
     `  voters       ${hasQuorum ? reach : paint(`${reach}: nothing can be agreed`, "red", hasColour)}`,
     ...reachLines(status, hasColour),
@@ -69,6 +75,19 @@ export function mandateText({ kind, height, round, signedBy }: MandateView): str
 async function printStatus(flags: AskFlags, dependencies: CliDependencies): Promise<void> {
   const status = await agentOf(flags, dependencies).status();
   print(flags, dependencies, status, () => statusText(status, dependencies.terminal.hasColour));
+}
+
+function roomLines({ room }: StatusView, hasColour: boolean): readonly string[] {
+  if (room === null || room === undefined) return [];
+  const { freeBytes, ledgerBytes, statementsBytes, heldDays, keptDays, yearsLeft } = room;
+  const mib = (bytes: number) => `${Math.round(bytes / MIB)} MiB`;
+  const years = (yearsLeft ?? 0) > MANY_YEARS ? `more than ${MANY_YEARS}` : `about ${yearsLeft}`;
+  const free = `${mib(freeBytes)} free, ${yearsLeft === null ? "for how long is known after a day of blocks" : `enough for ${years} years`}`;
+  const isShort = yearsLeft !== null && yearsLeft < FEW_YEARS;
+  return [
+    `  room         ${isShort ? paint(`${free}: make room, or get a larger card`, "yellow", hasColour) : free}`,
+    `               blocks of ${heldDays} days ${mib(ledgerBytes)}, dropped after ${keptDays} days; older own statements ${mib(statementsBytes)}`,
+  ];
 }
 
 /** Nothing in the first epoch: a street that was never recovered need not know the word. */

@@ -1,11 +1,6 @@
-/** Blocks in order of height, read and named for people: those of a source, and those of an exported file. */
+/** Blocks in order of height, read and named for people. */
 
-import { readInputFile } from "../../config/inputFile.ts";
-import { bytes, count, decode, hash, tuple } from "../../core/codec.ts";
-import { MAX_CERTIFICATE_BYTES } from "../../core/consensus/certificateCodec.ts";
-import { MAX_BODY_BYTES } from "../../core/consensus/messageCodec.ts";
 import { type Block, readBlock } from "../../core/ledger/blocks/block.ts";
-import type { ChainEntry } from "../../core/ledger/chain/chain.ts";
 import { openStreetBook, type StreetBook, withBlock } from "../../core/ledger/reports/streetBook.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { Roster } from "../../core/membership/roster.ts";
@@ -13,19 +8,14 @@ import { height } from "../../core/units.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import { CliError } from "../failures/cliError.ts";
 import { type BlockView, blockView } from "./blockView.ts";
+import { firstState, goneBelow } from "./history.ts";
 import type { LedgerSource } from "./source.ts";
-import { firstState } from "./verify.ts";
 
 /** A block as stored and as read. */
 export type ReadBlock = { readonly stored: StoredBlock; readonly block: Block };
 
 /** A block as stored and as people see it. */
 export type NamedBlock = { readonly stored: StoredBlock; readonly view: BlockView };
-
-/** Longest file: years of a street's blocks, and still in memory. */
-const MAX_BLOCKS_FILE_BYTES = 1_073_741_824;
-const MAX_ITEM_BYTES = MAX_BODY_BYTES + MAX_CERTIFICATE_BYTES + 128;
-const item = tuple(count(), hash, bytes(0, MAX_BODY_BYTES), bytes(0, MAX_CERTIFICATE_BYTES));
 
 /**
  * @param source of the blocks
@@ -41,7 +31,7 @@ export async function* readBlocks(
 ): AsyncGenerator<ReadBlock, void> {
   for (let at = from; at <= to; at++) {
     const stored = await source.block(height(at));
-    if (stored === null) throw new CliError("LEDGER_NO_BLOCK", { height: at });
+    if (stored === null) throw await noBlock(source, at);
     const read = readBlock(stored.block);
     if (read.kind !== "accept")
       throw new CliError("LEDGER_DAMAGED", {
@@ -82,7 +72,8 @@ export async function* bookedBlocks(
  */
 export async function heightOfInterval(source: LedgerSource, interval: number): Promise<number> {
   const head = await source.head();
-  let [low, high] = [(head?.base ?? 0) + 1, head?.height ?? 0];
+  const base = head?.base ?? 0;
+  let [low, high] = [Math.max(1, base), head?.height ?? 0];
   while (low <= high) {
     const middle = Math.floor((low + high) / 2);
     for await (const { block } of readBlocks(source, middle, middle)) {
@@ -91,7 +82,11 @@ export async function heightOfInterval(source: LedgerSource, interval: number): 
       else low = middle + 1;
     }
   }
-  throw new CliError("LEDGER_NO_INTERVAL", { interval, newestHeight: head?.height ?? 0 });
+  throw new CliError("LEDGER_NO_INTERVAL", {
+    interval,
+    newestHeight: head?.height ?? 0,
+    ...(high < base ? goneBelow(base) : {}),
+  });
 }
 
 /** As {@link readBlocks}. @param roster names their members */
@@ -105,49 +100,8 @@ export async function* namedBlocks(
     yield { stored, view: blockView(stored, block, roster) };
 }
 
-/**
- * @param path of the file
- * @returns its blocks in their order; nothing is verified
- * @throws CliError `CLI_FILE_MISSING`, `CLI_FILE_UNREADABLE`
- */
-export async function readBlocksFile(path: string): Promise<readonly ChainEntry[]> {
-  const content = await readInputFile(path, MAX_BLOCKS_FILE_BYTES);
-  const entries: ChainEntry[] = [];
-  for (let at = 0; at < content.length; ) {
-    const end = at + itemBytes(content, at);
-    const read = decode(content.slice(at, end), item, MAX_ITEM_BYTES);
-    if (read.kind !== "accept") {
-      const why = `${path}: item ${entries.length + 1} is no block (${read.code})`;
-      throw new CliError("CLI_FILE_UNREADABLE", {
-        path,
-        why,
-        fix: "make it with `edso ledger export --format cbor > FILE`",
-      });
-    }
-    const [reached, blockHash, block, certificate] = read.value;
-    entries.push({ height: height(reached), blockHash, block, certificate });
-    at = end;
-  }
-  return entries;
-}
-
-/** An array head, then integers and byte strings; anything else is left for the decoder to refuse. */
-function itemBytes(content: Uint8Array, start: number): number {
-  let [at, left] = [start, 1];
-  while (left > 0 && at < content.length) {
-    const { major, argument, headBytes } = headAt(content, at);
-    at += headBytes + (major === 2 ? argument : 0);
-    left += (major === 4 ? argument : 0) - 1;
-  }
-  return Math.max(1, at - start);
-}
-
-/** @source RFC 8949, section 3 */
-function headAt(content: Uint8Array, at: number) {
-  const first = content[at] ?? 0;
-  const short = first & 31;
-  const argumentBytes = short < 24 || short > 27 ? 0 : 2 ** (short - 24);
-  const digits = content.subarray(at + 1, at + 1 + argumentBytes);
-  const argument = argumentBytes === 0 ? short : digits.reduce((value, digit) => value * 256 + digit, 0);
-  return { major: first >> 5, argument, headBytes: 1 + argumentBytes };
+/** @returns the failure for a block that a source has not got */
+export async function noBlock(source: LedgerSource, at: number): Promise<CliError> {
+  const base = (await source.head())?.base ?? 0;
+  return new CliError("LEDGER_NO_BLOCK", { height: at, ...(at <= base && base > 0 ? goneBelow(base) : {}) });
 }

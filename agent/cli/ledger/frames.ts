@@ -11,6 +11,7 @@ import { type Height, height, type IntervalIndex } from "../../core/units.ts";
 import type { KeptFrame } from "../../ports/frameStore.ts";
 import { CliError } from "../failures/cliError.ts";
 import { hexText } from "../terminal/text.ts";
+import { goneBelow } from "./history.ts";
 import type { LedgerSource } from "./source.ts";
 
 /** What is shown: frames in hex, and both hashes. */
@@ -117,7 +118,8 @@ async function signedReadingOf(
   const newest = (await source.head())?.height ?? 0;
   for (let at = newest; at > 0; at -= 1) {
     const stored = await source.block(height(at));
-    if (stored === null) break;
+    if (stored === null)
+      throw new CliError("LEDGER_NO_READING", { interval, newestHeight: newest, ...goneBelow(at + 1) });
     const read = readBlock(stored.block);
     if (read.kind !== "accept") throw new CliError("LEDGER_DAMAGED", { height: at, reason: read.code });
     const content = measuredIn(read.value, self, interval);

@@ -1,18 +1,23 @@
 /** `edso ledger`: shows, verifies and exports the chain of blocks of this gateway. */
+
 import { Command, Option } from "commander";
 import { readGenesisFile } from "../../config/genesisFile.ts";
-import { encode } from "../../core/codec.ts";
 import { type ErrorDetail, isAgentError } from "../../core/errors.ts";
-import { hashBytes } from "../../core/hash.ts";
+import { SNAPSHOT_EVERY } from "../../core/ledger/chain/snapshotPlan.ts";
+import { beginWalk } from "../../core/ledger/chain/trailWalk.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
-import { intervalIndex } from "../../core/units.ts";
+import type { Height } from "../../core/units.ts";
+import { height as heightOf, intervalIndex } from "../../core/units.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
 import { type GatewayFlags, nameOf, placesOf, withGateway } from "../options/gatewayOption.ts";
 import { wholeNumber } from "../options/values.ts";
-import { type NamedBlock, namedBlocks } from "./blocks.ts";
+import { type NamedBlock, namedBlocks, readBlocks } from "./blocks.ts";
 import { blockText } from "./blockText.ts";
+import type { ExportItem } from "./exportFile.ts";
+import { encodeExportItem } from "./exportFile.ts";
 import { framesText, ownFrames, ownMember } from "./frames.ts";
+import { certifiedBase, goneBelow, trailOf } from "./history.ts";
 import { type LedgerSource, openLedgerSource, type SourceOrder } from "./source.ts";
 import { type VerifyReport, verifyLedger } from "./verify.ts";
 
@@ -21,8 +26,10 @@ type FramesFlags = Flags & { readonly interval: string };
 type ExportFlags = GatewayFlags & {
   readonly from: string;
   readonly to?: string;
+  readonly short?: boolean;
   readonly format: "json" | "cbor";
 };
+type ExportRange = { readonly from: number; readonly to: number; readonly base: Height };
 
 export function ledgerCommand(dependencies: CliDependencies): Command {
   const ledger = new Command("ledger").description("show, verify and export this gateway's ledger");
@@ -33,7 +40,7 @@ export function ledgerCommand(dependencies: CliDependencies): Command {
     .action((height: string | undefined, flags: Flags) => show(height, flags, dependencies));
   withGateway(ledger.command("verify"))
     .description(
-      "recompute every block from the genesis, check every signature, follow the trail of the voters",
+      "recompute every block that is kept, check every signature and own statement, follow the trail of the voters",
     )
     .option("--json", "print the result as JSON")
     .action((flags: Flags) => verify(flags, dependencies));
@@ -41,6 +48,12 @@ export function ledgerCommand(dependencies: CliDependencies): Command {
     .description("print blocks for other programs: JSON lines, or a CBOR sequence")
     .option("--from <height>", "first block", "1")
     .option("--to <height>", "last block (default: the newest)")
+    .addOption(
+      new Option("--short", "begin with the newest certified state: all that a recovery needs").conflicts([
+        "from",
+        "to",
+      ]),
+    )
     .addOption(
       new Option("--format <format>", "json lines, or cbor").choices(["json", "cbor"]).default("json"),
     )
@@ -130,14 +143,22 @@ async function exportBlocks(flags: ExportFlags, dependencies: CliDependencies): 
     const fix = "redirect it: `edso ledger export --format cbor > FILE`";
     throw usageError("stdout is a terminal, and cbor is binary", fix);
   }
-  const format = flags.format === "cbor" ? cborItem : jsonLine;
   const from = wholeNumber("--from", flags.from, 1, Number.MAX_SAFE_INTEGER);
   const last = flags.to === undefined ? null : wholeNumber("--to", flags.to, 1, Number.MAX_SAFE_INTEGER);
-  await withLedger(flags, "agent-first", dependencies, async (source, { roster }) => {
-    const newest = await newestHeight(source);
+  await withLedger(flags, "agent-first", dependencies, async (source, context) => {
+    const { height: newest = 0, base: begin = 0 } = (await source.head()) ?? {};
     const to = last ?? newest;
     if (to > newest) throw new CliError("LEDGER_NO_BLOCK", { height: to, newestHeight: newest });
-    for await (const block of namedBlocks(source, roster, from, to)) await terminal.write(format(block));
+    // Blocks from before a snapshot was taken may still be there, and are given to who asks for just those.
+    const lowest = heightOf(to < begin ? 0 : begin);
+    const base = flags.short === true ? heightOf(Math.max(begin, to - (to % SNAPSHOT_EVERY))) : lowest;
+    if (from < base && flags.short !== true) terminal.error(`edso: ${goneBelow(base).why}\n`);
+    if (flags.format === "cbor")
+      for await (const item of exportItems(source, context, { from, to, base }))
+        await terminal.write(encodeExportItem(item));
+    else
+      for await (const block of namedBlocks(source, context.roster, Math.max(from, base), to))
+        await terminal.write(jsonLine(block));
   });
 }
 
@@ -147,9 +168,19 @@ function jsonLine({ stored, view }: NamedBlock): string {
   return `${JSON.stringify({ ...view, ...bytes })}\n`;
 }
 
-/** One item of a sequence: height, hash, block, certificate. @source RFC 8742 */
-function cborItem({ stored }: NamedBlock): Uint8Array {
-  return encode([stored.height, hashBytes(stored.blockHash), stored.block, stored.certificate]);
+/** From a block that is gone means from the beginning: the certified state there, and the trail to its voters. */
+async function* exportItems(
+  source: LedgerSource,
+  context: LedgerContext,
+  { from, to, base }: ExportRange,
+): AsyncGenerator<ExportItem, void> {
+  if (from < base) {
+    const { known } = beginWalk(context, base);
+    for await (const change of trailOf(source, known.height, base)) yield { kind: "change", ...change };
+    yield { kind: "state", ...(await certifiedBase(source, base)) };
+  }
+  for await (const { stored } of readBlocks(source, from < base ? base + 1 : from, to))
+    yield { kind: "block", ...stored };
 }
 
 function verifyText(report: VerifyReport): string {
@@ -165,6 +196,9 @@ function verifyText(report: VerifyReport): string {
   return [
     `ledger is sound: height ${report.height}, head ${report.head}, ${report.signatures} signatures checked`,
     ...begins,
+    ...(report.statementBlocks === 0
+      ? []
+      : [`  own     statements of ${report.statementBlocks} blocks before it, each line proven`]),
     `  state   ${isStore ? "stored and recomputed state are equal" : "not compared: the agent holds it"}`,
     `  trail   ${isStore ? trailText(report) : "not followed: the agent holds it"}`,
     `  outbox  ${isStore ? own : "not compared: the agent holds it"}`,
@@ -173,7 +207,8 @@ function verifyText(report: VerifyReport): string {
 }
 
 function trailText({ trail, base }: VerifyReport): string {
-  if (trail === null) return "none that anybody follows: nothing settled in this epoch, or too many changes";
+  if (trail === null)
+    return "none that anybody follows: nothing settled in this epoch, or an older release cut it short";
   const { changes, changesToBase } = trail;
   const toHead =
     changes === 0

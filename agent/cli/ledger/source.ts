@@ -1,6 +1,7 @@
 /** Where a command gets blocks from: the store on disk, or the agent that holds it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import type { LedgerHistory } from "../../api/history.ts";
 import type { Places } from "../../config/places.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Hash } from "../../core/hash.ts";
@@ -23,6 +24,7 @@ export type LedgerSource = {
   readonly kind: "store" | "agent";
   /** State and outbox on disk; null when an agent holds them. */
   readonly reader: LedgerReader | null;
+  readonly history: LedgerHistory;
   head(): Promise<SourceHead>;
   block(at: Height): Promise<StoredBlock | null>;
   frames(framesHash: Hash): Promise<FrameSet | null>;
@@ -66,6 +68,7 @@ async function storeSource(places: Places, dependencies: CliDependencies): Promi
   return {
     kind: "store",
     reader,
+    history: reader.history,
     head: async () => {
       const head = await reader.head();
       return head === null ? null : { ...head, base: reader.base };
@@ -81,6 +84,7 @@ function agentSource(places: Places, dependencies: CliDependencies): LedgerSourc
   return {
     kind: "agent",
     reader: null,
+    history: client,
     head: async () => {
       const { ledger } = await client.status();
       if (ledger.height === 0) return null;

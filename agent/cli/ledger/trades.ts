@@ -81,7 +81,8 @@ async function rangeOf(wanted: Wanted, source: LedgerSource): Promise<readonly [
     return [at, at];
   }
   const newest = await newestHeight(source);
-  if ("last" in wanted) return [Math.max(1, newest - wanted.last + 1), newest];
+  if ("last" in wanted)
+    return [Math.max(1, (await source.head())?.base ?? 0, newest - wanted.last + 1), newest];
   if (wanted.height > newest) {
     throw new CliError("LEDGER_NO_BLOCK", { height: wanted.height, newestHeight: newest });
   }

@@ -4,14 +4,18 @@
  */
 import { equalBytes } from "../../core/bytes.ts";
 import type { Hash } from "../../core/hash.ts";
-import { proveState } from "../../core/ledger/chain/certifiedState.ts";
 import { verifyNext } from "../../core/ledger/chain/chain.ts";
-import { judgeTrailEnd, storedTrailBegin, votersAlongStored } from "../../core/ledger/chain/votersAlong.ts";
-import { genesisState, type LedgerContext } from "../../core/ledger/state/context.ts";
+import { beginWalk, isTrailCutShort } from "../../core/ledger/chain/trailWalk.ts";
+import { judgeTrailEnd, votersAlongStored } from "../../core/ledger/chain/votersAlong.ts";
+import { judgeVolume } from "../../core/ledger/reports/volume.ts";
+import { type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
 import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts";
+import { baseHeight } from "../../core/membership/epoch.ts";
 import { type Height, height } from "../../core/units.ts";
+import type { Refusal } from "../../core/verdict.ts";
 import type { LedgerReader } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
+import { damaged, firstState, trailOf, volumeOf, volumeRefused, volumesUpTo } from "./history.ts";
 import type { LedgerSource, SourceHead } from "./source.ts";
 
 /** Certified changes of the roster that lead to the voters of the head. */
@@ -33,10 +37,12 @@ export type VerifyReport = {
   readonly signatures: number;
   /** Whether the stored state equals the recomputed one; null when an agent holds it. */
   readonly stateEqual: true | null;
-  /** Null when an agent holds it, and where nobody follows one: see `storedTrailBegin`. */
+  /** Null when an agent holds it, below the newest epoch, and where an older release cut it short. */
   readonly trail: VerifiedTrail | null;
   /** Newest own reading that the outbox knows to be in a block: its block's height; null when there is none. */
   readonly outboxHeight: number | null;
+  /** Dropped blocks of which the own statement is kept, and proven. */
+  readonly statementBlocks: number;
 };
 
 type Walk = {
@@ -67,8 +73,9 @@ export async function verifyLedger(source: LedgerSource, context: LedgerContext)
     head: walk.state.head,
     signatures: walk.signatures,
     stateEqual: stored === null ? null : true,
-    trail: reader === null ? null : await followTrail(reader, context, walk.state),
+    trail: reader === null ? null : await followTrail(source, context, walk.state, reader.base),
     outboxHeight: stored?.outboxHeight ?? null,
+    statementBlocks: await verifyStatements(source, context, head?.base ?? 0),
   };
 }
 
@@ -79,6 +86,8 @@ async function walkTo(head: SourceHead, source: LedgerSource, context: LedgerCon
   while (state.height < (head?.height ?? 0)) {
     const at = height(state.height + 1);
     const stored = await source.block(at);
+    if (stored === null && at < ((await source.head())?.base ?? 0))
+      throw new CliError("LEDGER_BEGINS_LATER", { height: at });
     if (stored === null) throw damaged(at, "BLOCK_MISSING");
     const verdict = verifyNext(context, state, stored);
     if (verdict.kind !== "accept") throw damaged(at, verdict.code, verdict.detail);
@@ -87,21 +96,6 @@ async function walkTo(head: SourceHead, source: LedgerSource, context: LedgerCon
     hashes.set(at, stored.blockHash);
   }
   return { state, signatures, hashes };
-}
-
-export async function firstState(
-  head: SourceHead,
-  { reader }: LedgerSource,
-  context: LedgerContext,
-): Promise<LedgerState> {
-  if (head === null || head.base === 0) return genesisState(context);
-  const base = height(head.base);
-  if (reader === null) throw new CliError("LEDGER_BEGINS_LATER", { base });
-  const [stored, snapshot] = [await reader.block(base), await reader.snapshot(base)];
-  if (stored === null || snapshot === null) throw damaged(base, "SNAPSHOT_MISSING");
-  const proven = proveState(context, stored, snapshot.state);
-  if (proven.kind !== "accept") throw damaged(base, proven.code, proven.detail);
-  return proven.value;
 }
 
 /** The outbox remembers the last block with an own reading: a ledger that went back is behind it. */
@@ -129,28 +123,40 @@ async function compareStored(
 
 /** What leads to the voters by whom the first block at hand is believed, and what another gateway would be given. */
 async function followTrail(
-  reader: LedgerReader,
+  source: LedgerSource,
   context: LedgerContext,
   state: LedgerState,
+  base: number,
 ): Promise<VerifiedTrail | null> {
-  let known = storedTrailBegin(context, state);
-  if (known === null) return null;
-  let [changes, changesToBase] = [0, 0];
-  for (;;) {
-    const change = await reader.changeAbove(known.height);
-    if (change === null) break;
+  if (state.height <= baseHeight(newestEpoch(context))) return null;
+  let { known } = beginWalk(context, state.height);
+  let changesToBase = 0;
+  const endBy = (at: Height, { code, detail }: Refusal) => {
+    if (isTrailCutShort(known, code)) return null;
+    throw damaged(at, code, detail);
+  };
+  for await (const change of trailOf(source, known.height, state.height)) {
     const followed = votersAlongStored(context, known, change);
-    if (followed.kind !== "accept") throw damaged(change.height, followed.code, followed.detail);
+    if (followed.kind !== "accept") return endBy(change.height, followed);
     known = followed.value;
-    changes += 1;
-    if (change.height <= reader.base) changesToBase += 1;
+    if (change.height <= base) changesToBase += 1;
   }
   const end = judgeTrailEnd(known, state);
-  if (end.kind !== "accept") throw damaged(state.height, end.code, end.detail);
-  return { changes, changesToBase };
+  return end.kind === "accept" ? { changes: known.rosterChanges, changesToBase } : endBy(state.height, end);
 }
 
-function damaged(at: Height, reason: string, seen?: string): CliError {
-  const why = `height ${at}: ${reason}${seen === undefined ? "" : ` (${seen})`}`;
-  return new CliError("LEDGER_DAMAGED", { height: at, reason, why });
+/** Each volume proves itself, and must end with the very block that the next one, or the ledger, begins with. */
+async function verifyStatements(source: LedgerSource, context: LedgerContext, base: number): Promise<number> {
+  let next = { height: base, head: base === 0 ? undefined : (await source.block(height(base)))?.blockHash };
+  let blocks = 0;
+  for (const span of (await volumesUpTo(source, base)).toReversed()) {
+    const judged = judgeVolume(await volumeOf(source, context, span));
+    if (judged.kind !== "accept") throw volumeRefused(span, judged.code);
+    const { opening, excerpts, closing } = judged.value;
+    if (closing.height === next.height && closing.head !== next.head)
+      throw volumeRefused(span, "BLOCK_WRONG_HASH");
+    next = opening;
+    blocks += excerpts.length;
+  }
+  return blocks;
 }

@@ -1,19 +1,23 @@
 /** `edso regulator report`: what the Regulator is told of a street, from a gateway's ledger or from an export of it. */
 import { Command, Option } from "commander";
 import { readGenesisFile } from "../../config/genesisFile.ts";
-import { readBlock } from "../../core/ledger/blocks/block.ts";
-import { verifyNext } from "../../core/ledger/chain/chain.ts";
-import { openStreetBook, type StreetBook, withBlock } from "../../core/ledger/reports/streetBook.ts";
+import {
+  openStreetBook,
+  type StreetBook,
+  withBlock,
+  withState,
+} from "../../core/ledger/reports/streetBook.ts";
 import { type StreetReport, streetReport } from "../../core/ledger/reports/streetReport.ts";
 import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
 import { genesisState, type LedgerContext } from "../../core/ledger/state/context.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";
 import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { bookedBlocks, readBlocksFile } from "../ledger/blocks.ts";
+import { usageError } from "../failures/cliError.ts";
+import { bookedBlocks } from "../ledger/blocks.ts";
+import { exportedChain } from "../ledger/exportedChain.ts";
+import { firstState } from "../ledger/history.ts";
 import { withLedger } from "../ledger/ledger.ts";
-import { firstState } from "../ledger/verify.ts";
 import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { intervalOption } from "../options/values.ts";
 import { csvText, textTable } from "../terminal/text.ts";
@@ -196,6 +200,11 @@ async function report(flags: Flags, dependencies: CliDependencies): Promise<void
     return text === undefined ? otherwise : intervalOption(`--${option}`, text, intervalMs);
   };
   const [from, to] = [bound("from", 0), bound("to", Number.MAX_SAFE_INTEGER)];
+  const first = intervals[0]?.interval ?? 0;
+  if (Math.max(from, context.genesis.firstInterval) < first)
+    terminal.error(
+      `edso: the blocks before interval ${first} are not here any more, and no part of this report\n`,
+    );
   const inPeriod = intervals.filter(({ interval }) => interval >= from && interval < to);
   const view = reportView(streetReport(inPeriod, book), context.genesis);
   if (flags.json === true) terminal.out(`${JSON.stringify(view)}\n`);
@@ -227,20 +236,11 @@ async function exportedStreet(
 ): Promise<Street> {
   if (genesis === undefined) throw usageError("--blocks needs --genesis", "name the street's genesis.cbor");
   const context = await readGenesisFile(genesis, verify);
-  let state = genesisState(context);
-  let book = openStreetBook(context.genesis, state);
+  let book = openStreetBook(context.genesis, genesisState(context));
   const intervals: SettledInterval[] = [];
-  for (const entry of await readBlocksFile(blocks)) {
-    const verified = verifyNext(context, state, entry);
-    const read = readBlock(entry.block);
-    if (verified.kind !== "accept" || read.kind !== "accept") {
-      const reason = verified.kind === "accept" ? "BAD_SHAPE" : verified.code;
-      const why = `${blocks}: height ${entry.height}: ${reason}`;
-      throw new CliError("LEDGER_DAMAGED", { height: entry.height, reason, why });
-    }
-    state = verified.value.state;
-    book = withBlock(book, read.value);
-    intervals.push(...read.value.body.intervals);
+  for await (const { state, block } of exportedChain(context, blocks, "LEDGER_DAMAGED")) {
+    book = block === null ? withState(book, state) : withBlock(book, block);
+    intervals.push(...(block?.body.intervals ?? []));
   }
   return { context, book, intervals };
 }

@@ -1,19 +1,24 @@
 /** `edso explain`: from one line of a statement back to the raw Modbus frames that it rests on. */
 import { Command } from "commander";
 import type { Block } from "../../core/ledger/blocks/block.ts";
+import { blockHash } from "../../core/ledger/blocks/block.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
+import { refWithin } from "../../core/ledger/reports/excerpt.ts";
 import { formatLineRef, type LineRef, parseLineRef } from "../../core/ledger/reports/lineRef.ts";
+import { isExcerptBound } from "../../core/ledger/reports/provenExcerpt.ts";
 import { statementLines } from "../../core/ledger/reports/statementLine.ts";
-import { type StreetBook, supplierFuelIn } from "../../core/ledger/reports/streetBook.ts";
+import { openStreetBook, type StreetBook, supplierFuelIn } from "../../core/ledger/reports/streetBook.ts";
+import { withVolume } from "../../core/ledger/reports/volume.ts";
 import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
-import { bookedBlocks, type ReadBlock } from "../ledger/blocks.ts";
+import { bookedBlocks, noBlock } from "../ledger/blocks.ts";
 import { frameText } from "../ledger/frames.ts";
-import { newestHeight, withLedger } from "../ledger/ledger.ts";
+import { volumeOf, volumeRefused, volumesUpTo } from "../ledger/history.ts";
+import { withLedger } from "../ledger/ledger.ts";
 import type { LedgerSource } from "../ledger/source.ts";
 import { type GatewayFlags, nameOf, withGateway } from "../options/gatewayOption.ts";
 import { coinsText } from "../terminal/text.ts";
@@ -24,6 +29,13 @@ type Flags = GatewayFlags & { readonly json?: boolean };
 
 /** What a reference stands for. */
 type Fact = { readonly members: readonly MemberId[]; readonly readings: readonly SignedReading[] };
+
+/** A block or the own excerpt of it, and the reference as it is there. */
+type Found = Pick<ExplainedLine["block"], "isBound" | "isDropped"> & {
+  readonly block: Block;
+  readonly ref: LineRef;
+  readonly book: StreetBook;
+};
 
 /** A line, explained. */
 type ExplainedLine = {
@@ -36,6 +48,8 @@ type ExplainedLine = {
     readonly term: number;
     /** False when the header commits to another body: then nothing below counts. */
     readonly isBound: boolean;
+    /** True when only this household's part of it is kept. */
+    readonly isDropped: boolean;
   };
   /** The same fact as each household's statement has it: of a trade the seller's and the buyer's. */
   readonly lines: readonly (Omit<StatementLineView, "balanceMicroCoins"> & { readonly member: string })[];
@@ -65,6 +79,9 @@ function explainedText({ reference, block, lines, readings }: ExplainedLine): st
     `${reference}`,
     `  block    ${block.height}, proposed by ${block.dso} in term ${block.term}, hash ${block.blockHash}`,
     `           ${block.isBound ? "its hash commits to what follows; `edso ledger verify` checks the votes" : "its hash does NOT commit to what follows"}`,
+    ...(block.isDropped
+      ? ["           it is dropped: kept is this household's part with its proof, and no neighbour's reading"]
+      : []),
     ...lines.flatMap(lineText),
     ...readings.flatMap(readingText),
     "",
@@ -80,13 +97,14 @@ async function explainLine(text: string, flags: Flags, dependencies: CliDependen
     );
   const self = nameOf(flags, dependencies);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
-    const { found, book } = await blockAt(source, context, ref);
-    const fact = factOf(found.block, ref);
+    const found = await blockAt(source, context, ref);
+    const { book } = found;
+    const fact = factOf(found.block, found.ref);
     if (fact === null) throw new CliError("LINE_UNKNOWN", { reference: text, height: ref.height });
     const proofs = fact.readings.map((signed) =>
       readingProof({ source, verify: dependencies.verify, book, self }, found.block.header, signed),
     );
-    const explained = explainedLine(ref, found, book, fact, await Promise.all(proofs), context);
+    const explained = explainedLine(text, found, fact, await Promise.all(proofs), context);
     dependencies.terminal.out(
       flags.json === true ? `${JSON.stringify(explained)}\n` : explainedText(explained),
     );
@@ -94,16 +112,33 @@ async function explainLine(text: string, flags: Flags, dependencies: CliDependen
   });
 }
 
-async function blockAt(
+async function blockAt(source: LedgerSource, context: LedgerContext, ref: LineRef): Promise<Found> {
+  const { height: newest = 0, base = 0 } = (await source.head()) ?? {};
+  if (base > 0 && ref.height <= base) return excerptAt(source, context, ref, base);
+  if (ref.height <= newest)
+    for await (const { book, block } of bookedBlocks(source, context, ref.height))
+      if (block.header.height === ref.height)
+        return { block, ref, book, isBound: isBound(block), isDropped: false };
+  throw new CliError("LEDGER_NO_BLOCK", { height: ref.height, newestHeight: newest });
+}
+
+async function excerptAt(
   source: LedgerSource,
   context: LedgerContext,
-  { height: wanted }: LineRef,
-): Promise<{ readonly found: ReadBlock; readonly book: StreetBook }> {
-  const newest = await newestHeight(source);
-  if (wanted <= newest)
-    for await (const { book, ...found } of bookedBlocks(source, context, wanted))
-      if (found.block.header.height === wanted) return { found, book };
-  throw new CliError("LEDGER_NO_BLOCK", { height: wanted, newestHeight: newest });
+  ref: LineRef,
+  base: number,
+): Promise<Found> {
+  const span = (await volumesUpTo(source, base)).find(
+    ({ first, last }) => first <= ref.height && ref.height <= last,
+  );
+  if (span === undefined) throw await noBlock(source, ref.height);
+  const volume = await volumeOf(source, context, span);
+  const excerpt = volume.excerpts[ref.height - span.first];
+  const within = excerpt === undefined ? null : refWithin(excerpt, ref);
+  if (excerpt === undefined || within === null) throw await noBlock(source, ref.height);
+  if (!isExcerptBound(excerpt)) throw volumeRefused(span, "VOLUME_UNPROVEN");
+  const book = withVolume(openStreetBook(context.genesis, volume.opening), volume);
+  return { block: excerpt.block, ref: within, book, isBound: true, isDropped: true };
 }
 
 function factOf({ body }: Block, { section, interval, place }: LineRef): Fact | null {
@@ -136,25 +171,27 @@ function residualOf({ outcome }: SettledInterval, place: number): readonly Membe
 }
 
 function explainedLine(
-  ref: LineRef,
-  { stored, block }: ReadBlock,
-  book: StreetBook,
+  reference: string,
+  { block, ref, book, ...standing }: Found,
   { members }: Fact,
   readings: readonly ReadingProof[],
   { genesis }: LedgerContext,
 ): ExplainedLine {
   const nameOf = (member: MemberId) => book.households.get(member)?.name ?? member;
-  const reference = formatLineRef(ref);
   const lines = members.flatMap((member) =>
     statementLines(block, new Set([member]), supplierFuelIn(book))
-      .filter((line) => formatLineRef(line.ref) === reference)
-      .map((line) => ({ member: nameOf(member), ...statementLineView(line, book, genesis.intervalMs) })),
+      .filter((line) => formatLineRef(line.ref) === formatLineRef(ref))
+      .map((line) => ({
+        member: nameOf(member),
+        ...statementLineView(line, book, genesis.intervalMs),
+        reference,
+      })),
   );
   const { height, dso, term } = block.header;
   return {
     schema: "edso.explain/1",
     reference,
-    block: { height, blockHash: stored.blockHash, dso: nameOf(dso), term, isBound: isBound(block) },
+    block: { height, blockHash: blockHash(block.header), dso: nameOf(dso), term, ...standing },
     lines,
     readings,
   };

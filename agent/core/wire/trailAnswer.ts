@@ -6,7 +6,7 @@
 import { equalBytes } from "../bytes.ts";
 import { bytes, type DecodeRefusal, decode, encode, list, oneOf, tuple } from "../codec.ts";
 import type { Hash } from "../hash.ts";
-import { MAX_TRAIL, MAX_TRAIL_ENTRY_BYTES } from "../ledger/chain/trailEntry.ts";
+import { MAX_TRAIL_ENTRY_BYTES } from "../ledger/chain/trailEntry.ts";
 import { accept, reject, type Verdict } from "../verdict.ts";
 import { CHAIN_MARK_BYTES, chainMark } from "./chainMark.ts";
 
@@ -27,6 +27,8 @@ export const PAGE_FRAME_BYTES = 32;
 export const ENTRY_HEAD_BYTES = 5;
 /** Shortest page before the last: a liar cannot make one trail a thousand requests. */
 export const MIN_PAGE_BYTES = 4_096;
+/** Entries of one page: as many as every release reads. */
+export const MAX_PAGE_ENTRIES = 2_048;
 
 const KIND = 3;
 
@@ -60,6 +62,6 @@ export function readTrailPage(
 const pageDecoder = tuple(
   oneOf([KIND]),
   bytes(CHAIN_MARK_BYTES),
-  list(bytes(0, MAX_TRAIL_ENTRY_BYTES), MAX_TRAIL),
+  list(bytes(0, MAX_TRAIL_ENTRY_BYTES), MAX_PAGE_ENTRIES),
   oneOf([true, false]),
 );

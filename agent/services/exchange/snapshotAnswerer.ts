@@ -1,9 +1,8 @@
 /** Gives another gateway a piece of a certified state. */
 
-import { MAX_TRAIL } from "../../core/ledger/chain/trailEntry.ts";
 import { type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
-import { readState } from "../../core/ledger/state/state.ts";
 import { baseHeight } from "../../core/membership/epoch.ts";
+import type { Height } from "../../core/units.ts";
 import {
   encodeSnapshotPiece,
   PIECE_FRAME_BYTES,
@@ -32,10 +31,9 @@ export async function answerSnapshot(
   { context, store, maxAnswerBytes }: SnapshotSources,
   { height, offset }: PieceRequest,
 ): Promise<Uint8Array | null> {
-  const at = height ?? store.snapshotHeights()[0];
+  const at = height ?? newestToGive(context, store);
   const snapshot = at === undefined ? null : await store.snapshot(at);
   if (at === undefined || snapshot === null || offset >= snapshot.state.length) return null;
-  if (offset === 0 && !isProvable(context, snapshot.state)) return null;
   const proof = offset === 0 ? await proofOf(store, at) : null;
   const proofBytes = proof === null ? 0 : proof.block.length + proof.certificate.length + PROOF_FRAME_BYTES;
   const roomBytes = maxAnswerBytes - PIECE_FRAME_BYTES - proofBytes;
@@ -45,12 +43,16 @@ export async function answerSnapshot(
   return encodeSnapshotPiece({ height: at, totalBytes, offset, bytes, proof }, context.roster.chainId);
 }
 
-/** Of the newest epoch, and not behind more changes than anybody follows. */
-function isProvable(context: LedgerContext, encoded: Uint8Array): boolean {
-  const read = readState(encoded);
-  if (read.kind !== "accept") return false;
-  const { height, rosterChanges } = read.value;
-  return height > baseHeight(newestEpoch(context)) && rosterChanges <= MAX_TRAIL;
+/**
+ * Of an earlier epoch only where the blocks are no way any more, since older releases refuse it; and never that of a
+ * block which a recovery adopted without COMMITs.
+ */
+function newestToGive(context: LedgerContext, store: LedgerStore): Height | undefined {
+  const lowest = store.base === 0 ? baseHeight(newestEpoch(context)) + 1 : store.base;
+  const adopted = context.epochs
+    .filter(({ recovery }) => recovery !== null && recovery.prepared !== null)
+    .map(baseHeight);
+  return store.snapshotHeights().find((at) => at >= lowest && !adopted.includes(at));
 }
 
 async function proofOf(store: LedgerStore, at: PieceRequest["height"] & {}): Promise<SnapshotProof | null> {

@@ -5,7 +5,9 @@
 import { joinBytes } from "../../core/bytes.ts";
 import { readHeader } from "../../core/ledger/blocks/header.ts";
 import { judgeCertificate } from "../../core/ledger/blocks/judgeBlock.ts";
+import type { ChainPlace } from "../../core/ledger/chain/certifiedState.ts";
 import { judgeLink, proveState } from "../../core/ledger/chain/certifiedState.ts";
+import { judgeEpochEnd } from "../../core/ledger/chain/epochEnd.ts";
 import { judgeTrailEnd, type KnownVoters } from "../../core/ledger/chain/votersAlong.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { type LedgerState, MAX_STATE_BYTES } from "../../core/ledger/state/state.ts";
@@ -25,9 +27,11 @@ export type ProvenSnapshot = {
 
 /** Shortest piece that is taken before the last: a liar cannot make one state a million requests. */
 const MIN_PIECE_BYTES = 4_096;
+/** Each byte that comes is given its time at this rate, so that a trail is never too long for a line of 600 kbit/s. */
+const SLOWEST_BYTES_PER_MS = 75;
 /**
- * Waiting for the answers of one gateway altogether, during which nobody else is asked anything: the longest trail and
- * state there are, 22 MB, at 75 kB/s. Who is slower is no liar, but the blocks come from others meanwhile.
+ * Waiting for the answers of one gateway beyond that, during which nobody else is asked anything. Who is slower is no
+ * liar, but the blocks come from others meanwhile.
  */
 export const MAX_WAIT_MS = 300_000;
 
@@ -54,9 +58,30 @@ export async function fetchSnapshot(from: FetchModules, above: Height): Promise<
   if (encoded.value.length !== totalBytes) return reject("SNAPSHOT_PIECE_OTHER", "length");
   const proven = proveState(modules.context, block.value, encoded.value);
   if (proven.kind !== "accept") return proven;
+  const inEpoch = judgeEpochEnd(modules.context, proven.value);
+  if (inEpoch.kind !== "accept") return inEpoch;
   // [REJECT] voters that only the snapshot itself speaks for
   const state = judgeTrailEnd(voters, proven.value);
   return state.kind === "accept" ? accept({ block: block.value, state: state.value, changes }) : state;
+}
+
+/**
+ * @param modules of this gateway, and whom to ask
+ * @param place of a block that is known to be of the chain, so that no trail is needed
+ * @returns that block and the state after it; refusals as of {@link fetchSnapshot}
+ */
+export async function fetchKnownSnapshot(
+  modules: FetchModules,
+  { height, head }: ChainPlace,
+): Promise<Verdict<Omit<ProvenSnapshot, "changes">>> {
+  const first = await askPiece(modules, height, 0);
+  if (first.kind !== "accept") return first;
+  if (first.value.proof === null) return reject("SNAPSHOT_UNPROVEN");
+  const encoded = await fetchRest(modules, first.value);
+  if (encoded.kind !== "accept") return encoded;
+  const block = { height, blockHash: head, ...first.value.proof };
+  const proven = proveState(modules.context, block, encoded.value);
+  return proven.kind === "accept" ? accept({ block, state: proven.value }) : proven;
 }
 
 /** Asks until all answers together have taken too long: short ones, each just in time, would otherwise never end. */
@@ -66,7 +91,7 @@ function patientAsk({ ask, clock }: FetchModules): FetchModules["ask"] {
     if (waitedMs >= MAX_WAIT_MS) return null;
     const fromMs = clock.monotonicMs();
     const received = await ask(request);
-    waitedMs += clock.monotonicMs() - fromMs;
+    waitedMs += clock.monotonicMs() - fromMs - (received?.length ?? 0) / SLOWEST_BYTES_PER_MS;
     return received;
   };
 }

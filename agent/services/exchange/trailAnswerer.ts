@@ -1,9 +1,14 @@
 /** Gives another gateway a page of the trail: changes of the roster, each with what proves it. */
-import { type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
-import { baseHeight } from "../../core/membership/epoch.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { baseHeight, epochAt } from "../../core/membership/epoch.ts";
 import { height } from "../../core/units.ts";
 import type { TrailRequest } from "../../core/wire/snapshotRequest.ts";
-import { ENTRY_HEAD_BYTES, encodeTrailPage, PAGE_FRAME_BYTES } from "../../core/wire/trailAnswer.ts";
+import {
+  ENTRY_HEAD_BYTES,
+  encodeTrailPage,
+  MAX_PAGE_ENTRIES,
+  PAGE_FRAME_BYTES,
+} from "../../core/wire/trailAnswer.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 
 /** What is answered from. */
@@ -25,12 +30,12 @@ export async function answerTrail(
 ): Promise<Uint8Array | null> {
   const entries: Uint8Array[] = [];
   let roomBytes = maxAnswerBytes - PAGE_FRAME_BYTES;
-  let at = height(Math.max(above, baseHeight(newestEpoch(context))));
+  let at = height(Math.max(above, baseHeight(epochAt(context.epochs, until))));
   for (;;) {
     const next = await store.changeAbove(at);
     const isLast = next === null || next.height > until;
     const costBytes = isLast ? 0 : next.entry.length + ENTRY_HEAD_BYTES;
-    if (isLast || costBytes > roomBytes) {
+    if (isLast || costBytes > roomBytes || entries.length === MAX_PAGE_ENTRIES) {
       if (!isLast && entries.length === 0) return null;
       return encodeTrailPage({ entries, hasMore: !isLast }, context.roster.chainId);
     }

@@ -3,7 +3,8 @@
  * comes: nothing is asked for, or kept, behind an entry that does not hold.
  */
 
-import { type KnownVoters, knownVoters, votersAlong } from "../../core/ledger/chain/votersAlong.ts";
+import { beginWalk } from "../../core/ledger/chain/trailWalk.ts";
+import { type KnownVoters, votersAlong } from "../../core/ledger/chain/votersAlong.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { Height } from "../../core/units.ts";
@@ -13,6 +14,9 @@ import { readTrailPage } from "../../core/wire/trailAnswer.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { StoredChange } from "../../ports/ledgerStore.ts";
 
+/** A trail waits in memory for its snapshot. With 60 voters this is ten changes a day for ten years of one epoch. */
+const MAX_TRAIL_BYTES = 134_217_728;
+
 /** What fetching from one gateway needs. */
 export type FetchModules = {
   readonly context: LedgerContext;
@@ -20,6 +24,8 @@ export type FetchModules = {
   readonly state: LedgerState;
   readonly clock: Pick<Clock, "after" | "monotonicMs">;
   readonly maxAnswerBytes: number;
+  /** {@link MAX_TRAIL_BYTES} unless a test says. */
+  readonly maxTrailBytes?: number;
   /** Sends one request to the gateway that is asked. @returns null when it gives no answer */
   readonly ask: (request: Uint8Array) => Promise<Uint8Array | null>;
 };
@@ -33,15 +39,20 @@ export type FollowedTrail = { readonly voters: KnownVoters; readonly changes: re
  * @returns the voters as of that height; an ignore when nobody answers; a reject that blames whoever was asked
  */
 export async function fetchTrail(modules: FetchModules, until: Height): Promise<Verdict<FollowedTrail>> {
-  const { context, state, maxAnswerBytes, ask } = modules;
-  let followed: FollowedTrail = { voters: knownVoters(context, state), changes: [] };
+  const { state, maxAnswerBytes, ask, maxTrailBytes = MAX_TRAIL_BYTES } = modules;
+  const { context, known } = beginWalk(modules.context, until, state);
+  let bytes = 0;
+  let followed: FollowedTrail = { voters: known, changes: [] };
   for (;;) {
     const request = { kind: "trail", above: followed.voters.height, until } as const;
     const received = await ask(encodeSnapshotRequest(request, context.roster));
     if (received === null) return ignore("SNAPSHOT_UNANSWERED");
+    bytes += received.length;
+    // [REJECT] without an end
+    if (bytes > maxTrailBytes) return reject("TRAIL_TOO_LONG", `${bytes} bytes`);
     const page = readTrailPage(received, context.roster.chainId, maxAnswerBytes);
     if (page.kind !== "accept") return page;
-    const along = await followPage(modules, followed, page.value.entries, until);
+    const along = await followPage({ ...modules, context }, followed, page.value.entries, until);
     if (along.kind !== "accept" || !page.value.hasMore) return along;
     followed = along.value;
   }

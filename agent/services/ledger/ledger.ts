@@ -7,7 +7,7 @@ import type { Hash } from "../../core/hash.ts";
 import { encodeBlock } from "../../core/ledger/blocks/block.ts";
 import { blockNeeds, snapshotNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
 import type { JudgedBlock } from "../../core/ledger/blocks/judgeBlock.ts";
-import { MAX_TRAIL, trailEntry } from "../../core/ledger/chain/trailEntry.ts";
+import { trailEntry } from "../../core/ledger/chain/trailEntry.ts";
 import { isOver } from "../../core/ledger/settlement/judgeForSettlement.ts";
 import {
   contextAt,
@@ -147,7 +147,6 @@ export class LedgerService {
       late: body.late.length,
       missing: body.intervals.reduce((sum, { outcome }) => sum + outcome.missing.length, 0),
     });
-    this.#noteTrail();
     for (const listener of this.#listeners) listener({ ...judged, certificate });
     for (const listener of this.#heightListeners) listener(header.height);
   }
@@ -205,13 +204,6 @@ export class LedgerService {
         throw ledgerDamaged(released.height, "OUTBOX_NAMES_ANOTHER");
     }
     await this.#releaseOver();
-  }
-
-  /** Others that are far behind get blocks then, and no snapshot. */
-  #noteTrail(): void {
-    const { height, rosterChanges, pendingChange } = this.#state;
-    if (rosterChanges > MAX_TRAIL && pendingChange !== null)
-      this.#modules.logger.warn("ledger.trail-full", { height, rosterChanges, maxChanges: MAX_TRAIL });
   }
 
   /** A ledger that is fetched again must come to the block that this gateway has seen committed before. */

@@ -3,7 +3,14 @@ import { equalBytes } from "../../core/bytes.ts";
 import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { type ChainModules, ledgerDamaged, recomputeNext, type Unaudited } from "./ledgerOpening.ts";
+import {
+  type ChainModules,
+  firstState,
+  ledgerDamaged,
+  recomputeNext,
+  type Unaudited,
+} from "./ledgerOpening.ts";
+import { faultOfTrail } from "./storedTrail.ts";
 
 /** What an audit is made of. */
 export type AuditModules = ChainModules & {
@@ -16,7 +23,7 @@ export type AuditModules = ChainModules & {
 /** Time between two blocks at least, in ms. */
 const PAUSE_MS = 25;
 /** A pause is so many times as long as the block before it took: a tenth of one core, whatever the size of the street. */
-const PAUSE_SHARE = 9;
+export const PAUSE_SHARE = 9;
 
 /** One walk over blocks that were believed at the opening for their hash links alone. */
 export class LedgerAudit {
@@ -38,7 +45,7 @@ export class LedgerAudit {
   /** @param unaudited what the opening left to recompute; null when nothing */
   start(unaudited: Unaudited | null): void {
     if (unaudited === null) this.#isDone = true;
-    else this.#goOn(unaudited, PAUSE_MS);
+    else this.#goOn(() => this.#followTrail(unaudited), PAUSE_MS);
   }
 
   /** Ends it where it is; the next opening begins anew. */
@@ -47,23 +54,34 @@ export class LedgerAudit {
     this.#cancel();
   }
 
-  #goOn(unaudited: Unaudited, pauseMs: number): void {
+  #goOn(step: () => Promise<void>, pauseMs: number): void {
     if (this.#isStopped) return;
     this.#cancel = this.#modules.clock.after(pauseMs, () => {
-      this.#step(unaudited).catch((error: unknown) => {
+      step().catch((error: unknown) => {
         if (!this.#isStopped) this.#modules.onDamage(error);
       });
     });
   }
 
+  /** The part of the trail that grows with the years, which no start waits for. */
+  async #followTrail({ from, until }: Unaudited): Promise<void> {
+    const fault = await faultOfTrail(this.#modules, from);
+    if (fault !== null) throw ledgerDamaged(fault.height, fault.code, fault.detail);
+    await (from.height < until ? this.#step({ from, until }) : this.#finish(from));
+  }
+
   async #step({ from, until }: Unaudited): Promise<void> {
     const { clock } = this.#modules;
     const fromMs = clock.monotonicMs();
-    const state = await recomputeNext(this.#modules, from);
+    const state = await recomputeNext(this.#modules, from).catch((error: unknown) => {
+      // What was dropped meanwhile is not missing.
+      if (from.height >= this.#modules.store.base) throw error;
+      return firstState(this.#modules);
+    });
     const tookMs = clock.monotonicMs() - fromMs;
     this.#blocks += 1;
     if (state.height >= until) return this.#finish(state);
-    this.#goOn({ from: state, until }, Math.max(PAUSE_MS, PAUSE_SHARE * tookMs));
+    this.#goOn(() => this.#step({ from: state, until }), Math.max(PAUSE_MS, PAUSE_SHARE * tookMs));
   }
 
   /** The snapshot that the opening went on from must be what this walk comes to. */

@@ -20,7 +20,7 @@ import { faultOfTrail } from "./storedTrail.ts";
 /** Where a chain is stored, and what it is judged by. */
 export type ChainModules = { readonly context: LedgerContext; readonly store: LedgerStore };
 
-/** Blocks that are still to be recomputed, from the one after the state on; `until` is the last. */
+/** What is still to be checked: the trail up to a state, and the blocks after it; `until` is the last. */
 export type Unaudited = { readonly from: LedgerState; readonly until: Height };
 
 /** A chain as it was found. */
@@ -39,6 +39,8 @@ export type OpenedChain = {
 const DAMAGE: readonly string[] = ["STORE_DAMAGED", "LEDGER_DAMAGED"];
 /** Newest blocks that are recomputed before this gateway takes part, after an unclean stop. */
 export const RECOMPUTED_AT_OPEN = 1_024;
+/** Changes of the roster below the base that a start follows; a longer trail is left to the audit. */
+const FOLLOWED_AT_OPEN = 256;
 
 /**
  * @param modules of this gateway
@@ -55,14 +57,16 @@ export async function openChain(modules: ChainModules): Promise<OpenedChain> {
   const start = store.isSound ? proven(context, headBlock, head.state) : await startBelow(modules, head);
   const state = await recompute(modules, start, head.height);
   if (!equalBytes(encodeState(state), head.state)) throw ledgerDamaged(head.height, "STATE_DIFFERS");
-  const trail = await faultOfTrail(modules, state);
-  if (trail !== null) throw ledgerDamaged(trail.height, trail.code, trail.detail);
   const first = await firstState(modules);
+  const isTrailLong = first.rosterChanges > FOLLOWED_AT_OPEN;
+  const until = store.isSound ? first.height : start.height;
+  const trail = await faultOfTrail(modules, state, isTrailLong ? first : genesisState(context));
+  if (trail !== null) throw ledgerDamaged(trail.height, trail.code, trail.detail);
   return {
     state,
     headCertificate: headBlock.certificate,
     recomputed: state.height - start.height,
-    unaudited: store.isSound || start.height === first.height ? null : { from: first, until: start.height },
+    unaudited: until > first.height || isTrailLong ? { from: first, until } : null,
   };
 }
 
@@ -111,12 +115,14 @@ async function startBelow(modules: ChainModules, head: StoredHead): Promise<Ledg
   return provenSnapshot({ context, store }, at);
 }
 
-async function firstState(modules: ChainModules): Promise<LedgerState> {
+/** @returns the state that the chain begins with, proven @throws ServiceError `LEDGER_DAMAGED` */
+export async function firstState(modules: ChainModules): Promise<LedgerState> {
   const { context, store } = modules;
   return store.base === 0 ? genesisState(context) : provenSnapshot(modules, store.base);
 }
 
-async function provenSnapshot({ context, store }: ChainModules, at: Height): Promise<LedgerState> {
+/** @returns the state that is kept of that height, proven @throws ServiceError `LEDGER_DAMAGED` */
+export async function provenSnapshot({ context, store }: ChainModules, at: Height): Promise<LedgerState> {
   const snapshot = await store.snapshot(at);
   if (snapshot === null) throw ledgerDamaged(at, "SNAPSHOT_MISSING");
   return proven(context, await storedBlock(store, at), snapshot.state);
@@ -128,18 +134,21 @@ function proven(context: LedgerContext, block: StoredBlock, state: Uint8Array): 
   return verdict.value;
 }
 
-async function recompute(modules: ChainModules, start: LedgerState, to: Height): Promise<LedgerState> {
+/** @returns the state at that height, by {@link recomputeNext} */
+export async function recompute(modules: ChainModules, start: LedgerState, to: Height): Promise<LedgerState> {
   let state = start;
   while (state.height < to) state = await recomputeNext(modules, state);
   return state;
 }
 
-async function storedBlock(store: LedgerStore, at: Height): Promise<StoredBlock> {
+/** @returns a block that must be there @throws ServiceError `LEDGER_DAMAGED` */
+export async function storedBlock(store: LedgerStore, at: Height): Promise<StoredBlock> {
   const stored = await store.block(at);
   if (stored === null) throw ledgerDamaged(at, "BLOCK_MISSING");
   return stored;
 }
 
-function damagedBy(at: Height, { code, detail }: Refusal): ServiceError {
+/** @returns the failure of a ledger whose block of that height is refused */
+export function damagedBy(at: Height, { code, detail }: Refusal): ServiceError {
   return ledgerDamaged(at, code, detail);
 }

@@ -1,10 +1,12 @@
 /** Whether the trail of a ledger is whole: what another gateway could not follow is damage, and is never given to it. */
 
-import { judgeTrailEnd, storedTrailBegin, votersAlongStored } from "../../core/ledger/chain/votersAlong.ts";
+import { beginWalk, isTrailCutShort } from "../../core/ledger/chain/trailWalk.ts";
+import { judgeTrailEnd, votersAlongStored } from "../../core/ledger/chain/votersAlong.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { Height } from "../../core/units.ts";
-import type { LedgerStore } from "../../ports/ledgerStore.ts";
+import type { Refusal } from "../../core/verdict.ts";
+import type { LedgerStore, StoredChange } from "../../ports/ledgerStore.ts";
 
 /** Where a trail is stored, and what it is judged by. */
 export type TrailModules = {
@@ -16,30 +18,41 @@ export type TrailModules = {
 export type TrailFault = { readonly height: Height; readonly code: string; readonly detail?: string };
 
 /**
- * Follows the stored trail from the beginning of the newest epoch to the voters of the head. Signatures of a ledger that
- * was found sound before are believed.
+ * Follows the stored trail to the voters of a state. Signatures of a ledger that was found sound before are believed.
  *
  * @param modules of this gateway
- * @param state after the head, proven
- * @returns the first fault, or null; also null below the newest epoch and behind more changes than anybody follows: then
- *   nothing is given
+ * @param state after a block, proven
+ * @param from a proven state before it; the beginning of its epoch when left out
+ * @returns the first fault, or null
  * @throws StoreError
  */
 export async function faultOfTrail(
   { context, store }: TrailModules,
   state: LedgerState,
+  from?: LedgerState,
 ): Promise<TrailFault | null> {
-  let known = storedTrailBegin(context, state);
-  if (known === null) return null;
   const { voters } = context;
   const judging = store.isSound ? { ...context, voters: { ...voters, verify: () => true } } : context;
-  for (;;) {
-    const change = await store.changeAbove(known.height);
-    if (change === null) break;
-    const followed = votersAlongStored(judging, known, change);
-    if (followed.kind !== "accept") return { ...followed, height: change.height };
+  const walk = beginWalk(judging, state.height, from);
+  let { known } = walk;
+  const faultAt = (height: Height, refusal: Refusal) =>
+    isTrailCutShort(known, refusal.code) ? null : { ...refusal, height };
+  for await (const change of changesBetween(store, known.height, state.height)) {
+    const followed = votersAlongStored(walk.context, known, change);
+    if (followed.kind !== "accept") return faultAt(change.height, followed);
     known = followed.value;
   }
   const end = judgeTrailEnd(known, state);
-  return end.kind === "accept" ? null : { ...end, height: state.height };
+  return end.kind === "accept" ? null : faultAt(state.height, end);
+}
+
+/** @returns the entries of a store's trail above one height and up to another, oldest first @throws StoreError */
+export async function* changesBetween(
+  store: Pick<LedgerStore, "changeAbove">,
+  above: Height,
+  until: Height,
+): AsyncGenerator<StoredChange, void> {
+  let change = await store.changeAbove(above);
+  for (; change !== null && change.height <= until; change = await store.changeAbove(change.height))
+    yield change;
 }

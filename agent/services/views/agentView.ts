@@ -7,11 +7,14 @@ import type { RosterMember } from "../../core/membership/roster.ts";
 import type { Height } from "../../core/units.ts";
 import type { FrameStore } from "../../ports/frameStore.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
+import type { StatementShelf } from "../../ports/statementShelf.ts";
 import { ServiceError } from "../base/serviceError.ts";
 import type { CurtailmentService } from "../curtailment/curtailment.ts";
 import type { Duties } from "../duties/duties.ts";
+import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
 import type { CatchUpReport } from "../exchange/catchUpReport.ts";
 import type { Publisher } from "../exchange/publisher.ts";
+import { ledgerHistory } from "../ledger/ledgerHistory.ts";
 import { isLedgerDamage } from "../ledger/ledgerOpening.ts";
 import type { MeteringService } from "../metering/metering.ts";
 import type { Profile } from "../metering/profile.ts";
@@ -40,6 +43,8 @@ export type AgentViewModules = Pick<
     readonly metering: MeteringService;
     readonly profile: Profile | null;
     readonly frames: FrameStore;
+    readonly statements?: StatementShelf;
+    readonly keeper: Pick<LedgerKeeper, "room">;
     readonly duties: Duties;
     readonly curtailment: CurtailmentService;
     readonly publisher: Publisher;
@@ -55,7 +60,8 @@ export function agentView(modules: AgentViewModules): AgentView {
     governance: governanceApi({ ...modules, submit, publish: publisher.transaction }),
     bids: bidApi({ ...modules, submit }),
     money: moneyApi(() => ({ context, state: ledger.state })),
-    status: async () => statusOf(modules),
+    status: async () => ({ ...statusOf(modules), room: modules.keeper.room }),
+    history: ledgerHistory(modules.store, modules.statements),
     block,
     intervals: async (height) => {
       const stored = await block(height);

@@ -155,7 +155,7 @@ export class SimRecovery {
   #sign(tried: Extract<RecoveryTry, { kind: "signed" }>, seen: ReportsSeen): void {
     const { plan, watch, after, onEpoch } = this.#modules;
     const { recovery, chain, context } = tried;
-    watch.sawSigned(recovery, seen, (height) => chain.hashAt(heightOf(height)));
+    watch.sawSigned(recovery, seen, (height) => chain.hashAt(heightOf(height)) ?? ZERO_HASH);
     this.#next = context;
     onEpoch(context);
     for (const leaver of plan.left) after(leaver.hearsAfterMs, () => this.#enter(leaver, context));

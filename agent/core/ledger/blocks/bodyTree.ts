@@ -8,10 +8,12 @@
 import { encode } from "../../codec.ts";
 import { type Hash, hashFromBytes } from "../../hash.ts";
 import { cborReading } from "../../metering/reading.ts";
+import type { LateEntry } from "../settlement/lateSection.ts";
 import { cborCorrection } from "../settlement/lateSection.ts";
 import { intervalLeaves } from "../settlement/settledInterval.ts";
 import { streetLeaf } from "../settlement/streetTotals.ts";
 import { type MerkleNode, merkleTree, nodeOver, type PathStep, pathIn } from "../state/merkle.ts";
+import type { SettledTransaction } from "../state/transaction.ts";
 import { cborSettledTransaction } from "../state/transaction.ts";
 import type { Block, BlockBody } from "./block.ts";
 
@@ -35,18 +37,25 @@ export function bodyPaths(body: BlockBody): (leaf: Uint8Array) => readonly PathS
   };
 }
 
+/** @param entry of a block's late section @returns the leaves of its reading and of its correction */
+export function lateLeaves({ signed, correction }: LateEntry): readonly Uint8Array[] {
+  return [encode(["late", cborReading(signed)]), encode(["correction", cborCorrection(correction)])];
+}
+
+/** @param settled a transaction of a block @returns its leaf */
+export function transactionLeaf(settled: SettledTransaction): Uint8Array {
+  return encode(["transaction", cborSettledTransaction(settled)]);
+}
+
 function treeOf(body: BlockBody): MerkleNode {
   const certificates = [encode(["parent", body.parentCertificate]), encode(["mandate", body.mandateProof])];
   const street = body.intervals.flatMap(({ interval, totals }) =>
     totals === undefined ? [] : [streetLeaf(interval, totals)],
   );
   const households = [
-    ...body.late.flatMap(({ signed, correction }) => [
-      encode(["late", cborReading(signed)]),
-      encode(["correction", cborCorrection(correction)]),
-    ]),
+    ...body.late.flatMap(lateLeaves),
     ...body.intervals.flatMap(intervalLeaves),
-    ...body.transactions.map((settled) => encode(["transaction", cborSettledTransaction(settled)])),
+    ...body.transactions.map(transactionLeaf),
   ];
   return street.length === 0
     ? merkleTree([...certificates, ...households])

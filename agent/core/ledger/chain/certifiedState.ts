@@ -3,15 +3,19 @@
  *
  * @source docs/sync.md, "A ledger that is not trusted" and "Snapshots"
  */
-import type { DecodeRefusal } from "../../codec.ts";
+import type { Cbor, DecodeRefusal } from "../../codec.ts";
+import { bytes, cborHash, count, hash, tuple } from "../../codec.ts";
+import { MAX_CERTIFICATE_BYTES } from "../../consensus/certificateCodec.ts";
+import { MAX_BODY_BYTES } from "../../consensus/messageCodec.ts";
 import type { Hash } from "../../hash.ts";
 import { epochAt } from "../../membership/epoch.ts";
 import type { Height } from "../../units.ts";
+import { height } from "../../units.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import { readHeader } from "../blocks/header.ts";
 import type { BlockRefusal } from "../blocks/judgeBlock.ts";
 import type { LedgerContext } from "../state/context.ts";
-import { type LedgerState, readState, stateRoot } from "../state/state.ts";
+import { type LedgerState, MAX_STATE_BYTES, readState, stateRoot } from "../state/state.ts";
 import type { ChainEntry } from "./chain.ts";
 import { judgeDecided } from "./epochEnd.ts";
 
@@ -80,4 +84,24 @@ export function proveState(
   if (!isOfBlock || stateRoot(state) !== header.value.header.stateRoot) return reject("STATE_DIFFERS");
   const certified = judgeDecided(context, state, entry.certificate);
   return certified.kind === "accept" ? accept(state) : certified;
+}
+
+/** A block, what decided it, and the encoded state after it: what {@link proveState} takes. */
+export type CertifiedState = ChainEntry & { readonly state: Uint8Array };
+
+/** @param certified any @returns its place in a file */
+export function cborCertifiedState({ height, blockHash, block, certificate, state }: CertifiedState): Cbor {
+  return [height, cborHash(blockHash), block, certificate, state];
+}
+
+/** Decoder of {@link cborCertifiedState}. */
+export function certifiedStateDecoder(value: unknown): CertifiedState {
+  const [at, blockHash, block, certificate, state] = tuple(
+    count(),
+    hash,
+    bytes(0, MAX_BODY_BYTES),
+    bytes(0, MAX_CERTIFICATE_BYTES),
+    bytes(0, MAX_STATE_BYTES),
+  )(value);
+  return { height: height(at), blockHash, block, certificate, state };
 }

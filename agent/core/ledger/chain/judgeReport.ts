@@ -31,8 +31,8 @@ export type ReportedChain = {
   readonly context: LedgerContext;
   /** After its newest certified block. */
   readonly state: LedgerState;
-  /** @returns the hash of the block at a height up to that; the zero hash at 0 */
-  readonly hashAt: (height: Height) => Hash;
+  /** @returns the hash of the block at a height up to that; the zero hash at 0, null for one that was dropped */
+  readonly hashAt: (height: Height) => Hash | null;
 };
 
 /** A block that a quorum prepared above the newest certified one. */
@@ -68,7 +68,9 @@ export function judgeReport(
     return reject("BAD_SIGNATURE", report.member);
   const { head, prepared } = report;
   if (head.height > state.height) return reject("REPORT_AHEAD", `height ${head.height}`);
-  if (chain.hashAt(head.height) !== head.hash) return reject("REPORT_OTHER_CHAIN", `height ${head.height}`);
+  // Who stands below the first block at hand has voted for nothing near the head, which is all that it is counted for.
+  if ((chain.hashAt(head.height) ?? head.hash) !== head.hash)
+    return reject("REPORT_OTHER_CHAIN", `height ${head.height}`);
   if (prepared === null || prepared.height <= state.height) return accept({ ...signed, prepared: null });
   const judged = judgePrepared(chain, prepared);
   return judged.kind === "accept" ? accept({ ...signed, prepared: judged.value }) : judged;

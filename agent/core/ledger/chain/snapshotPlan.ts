@@ -1,23 +1,24 @@
-/** At which heights the state is kept, and for how long; the same on every gateway, so that several can give it. */
+/** At which heights the state is kept, for as long as its block; the same on every gateway, so that several can give it. */
 import type { Height } from "../../units.ts";
+import { height } from "../../units.ts";
 
 /**
  * Blocks from one snapshot to the next. Fewer would cost more disk than they save time: what lies between two is
  * recomputed in seconds.
  */
 export const SNAPSHOT_EVERY = 256;
-/**
- * Snapshots that are kept beside the one the chain begins with: the newest 1,024 blocks always begin at one of five,
- * and the sixth lets who is fetching the fifth finish.
- */
-export const SNAPSHOTS_KEPT = 6;
 
 /** @param height of a block @returns true when the state after it is kept */
 export function isSnapshotHeight(height: Height): boolean {
   return height > 0 && height % SNAPSHOT_EVERY === 0;
 }
 
-/** @param heights of the snapshots, newest first @param base that the chain begins with @returns those that go */
-export function snapshotsToDrop(heights: readonly Height[], base: Height): readonly Height[] {
-  return heights.slice(SNAPSHOTS_KEPT).filter((at) => at !== base);
+/** @param at any height @returns the next above it at which the state is kept */
+export function snapshotAbove(at: Height): Height {
+  return height(at - (at % SNAPSHOT_EVERY) + SNAPSHOT_EVERY);
+}
+
+/** @param at height of a block @returns the next below it at which the state is kept; 0 for the genesis */
+export function snapshotBelow(at: Height): Height {
+  return height(snapshotAbove(height(at - 1)) - SNAPSHOT_EVERY);
 }

@@ -28,11 +28,6 @@ export type TrailEntry = ReadHeader & {
   readonly path: readonly PathStep[];
 };
 
-/**
- * Changes that one epoch's trail may have. So many hold fewer signatures than the blocks that an opening recomputes, and
- * at 200 voters some 20 MB.
- */
-export const MAX_TRAIL = 2_048;
 /** Bytes of an entry beside its header, its certificate and an enrolment: heads, and 35 bytes for each step. */
 const FRAME_BYTES = 2_048;
 /** Longest entry. */
@@ -44,7 +39,7 @@ const HASH_BYTES = 32;
  * @param block its bytes
  * @param certificate that decided it
  * @param state after it
- * @returns the entry for the change that the block holds; null when it holds none, or more came before than anybody follows
+ * @returns the entry for the change that the block holds; null when it holds none
  */
 export function trailEntry(
   block: Uint8Array,
@@ -53,7 +48,7 @@ export function trailEntry(
 ): Uint8Array | null {
   const change = changeHeldBy(state);
   const header = headerBytes(block);
-  if (change === null || header === null || state.rosterChanges > MAX_TRAIL) return null;
+  if (change === null || header === null) return null;
   const leaves = stateLeaves(state);
   const leaf = changeLeaf(state);
   const place = leaves.findIndex((one) => equalBytes(one, leaf));

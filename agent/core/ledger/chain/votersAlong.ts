@@ -8,13 +8,12 @@
 import { equalBytes } from "../../bytes.ts";
 import { type DecodeRefusal, encode } from "../../codec.ts";
 import { MAX_VOTERS } from "../../consensus/quorum.ts";
-import { baseHeight } from "../../membership/epoch.ts";
+import { baseHeight, epochAt } from "../../membership/epoch.ts";
 import { cborRosterDelta } from "../../membership/rosterDelta.ts";
 import { type Height, height } from "../../units.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import { type BlockRefusal, judgeCertificateOf } from "../blocks/judgeBlock.ts";
 import {
-  genesisState,
   type LedgerContext,
   newestEpoch,
   settledRoster,
@@ -25,7 +24,7 @@ import { changeLeaf } from "../state/governance.ts";
 import { rootAlong } from "../state/merkle.ts";
 import type { LedgerState } from "../state/state.ts";
 import { ACTIVE_AFTER } from "../transactions/applyRosterChange.ts";
-import { MAX_TRAIL, readTrailEntry, type TrailEntry } from "./trailEntry.ts";
+import { readTrailEntry, type TrailEntry } from "./trailEntry.ts";
 
 /** How far the voters are known: those of a height, the change on its way, and how many there were in the epoch. */
 export type KnownVoters = VoterFacts & Pick<LedgerState, "rosterChanges">;
@@ -36,7 +35,6 @@ export type TrailRefusal =
   | BlockRefusal
   | "TRAIL_ORDER"
   | "TRAIL_GAP"
-  | "TRAIL_TOO_LONG"
   | "TRAIL_UNPROVEN"
   | "TRAIL_NO_VOTERS";
 
@@ -92,14 +90,15 @@ export function votersAlong(
 }
 
 /**
+ * A trail stays within one epoch, so that of an earlier one is followed as it was before the recovery.
+ *
  * @param context of the chain
- * @param state after the head of a ledger
- * @returns the voters that its stored trail begins with; null where nobody follows one: below the newest epoch, and
- *   behind more changes than {@link MAX_TRAIL}
+ * @param at height of a block
+ * @returns the facts without the epochs that begin above that block
  */
-export function storedTrailBegin(context: LedgerContext, state: LedgerState): KnownVoters | null {
-  const isFollowed = state.height > baseHeight(newestEpoch(context)) && state.rosterChanges <= MAX_TRAIL;
-  return isFollowed ? knownVoters(context, genesisState(context)) : null;
+export function contextUpTo(context: LedgerContext, at: Height): LedgerContext {
+  const { number } = epochAt(context.epochs, at);
+  return { ...context, epochs: context.epochs.filter((epoch) => epoch.number <= number) };
 }
 
 /**
@@ -151,8 +150,6 @@ function judgePlace(
   const isAbove = header.height > known.height && header.height >= first;
   if (!isAbove || !Number.isSafeInteger(header.height + ACTIVE_AFTER))
     return reject("TRAIL_ORDER", `height ${header.height}`);
-  // [REJECT] without an end
-  if (number > MAX_TRAIL) return reject("TRAIL_TOO_LONG", `change ${number}`);
   // [REJECT] one left out before it
   if (number !== known.rosterChanges + 1) return reject("TRAIL_GAP", `change ${number}`);
   return accept(header.height);

@@ -6,7 +6,9 @@ import type { MemberId } from "../../membership/address.ts";
 import { type EnrolmentBody, enrolledMember, type Fuel } from "../../membership/enrolment.ts";
 import type { GenesisBody } from "../../membership/genesis.ts";
 import type { Policy } from "../../membership/policy.ts";
+import type { RosterChange } from "../../membership/rosterDelta.ts";
 import type { Block } from "../blocks/block.ts";
+import { readTrailEntry } from "../chain/trailEntry.ts";
 import type { LedgerState } from "../state/state.ts";
 
 /** Everybody that ever took part, and every policy. */
@@ -22,13 +24,28 @@ export type StreetBook = {
  * @param state that the blocks at hand begin after; what was exchanged before it is not known
  * @returns its book at that state
  */
-export function openStreetBook({ members }: GenesisBody, { roster, policies }: LedgerState): StreetBook {
-  const enrolled = [...members, ...roster.added];
-  return {
-    households: new Map(enrolled.map(({ body }) => [enrolledMember(body), body])),
-    successors: new Map(),
-    policies: new Map(policies.map(({ policy }) => [policy.version, policy])),
+export function openStreetBook({ members }: GenesisBody, state: LedgerState): StreetBook {
+  const households = new Map(members.map(({ body }) => [enrolledMember(body), body]));
+  return withState({ households, successors: new Map(), policies: new Map() }, state);
+}
+
+/** @param book of any time @param state of any other @returns the book with the members and policies of that state too */
+export function withState(book: StreetBook, { roster, policies, pendingChange }: LedgerState): StreetBook {
+  const after = {
+    ...book,
+    households: new Map([
+      ...book.households,
+      ...roster.added.map(({ body }) => [enrolledMember(body), body] as const),
+    ]),
+    policies: new Map([...book.policies, ...policies.map(({ policy }) => [policy.version, policy] as const)]),
   };
+  return pendingChange === null ? after : withRosterChange(after, pendingChange.change);
+}
+
+/** @param book of any time @param entry of the trail, unverified @returns the book with whom that change brings */
+export function withTrailEntry(book: StreetBook, entry: Uint8Array): StreetBook {
+  const read = readTrailEntry(entry);
+  return read.kind === "accept" ? withRosterChange(book, read.value.change) : book;
 }
 
 /** @param book before @param block the next one, verified or not @returns the book after it: the same when it brings nothing new */
@@ -41,14 +58,7 @@ export function withBlock(book: StreetBook, { body }: Block): StreetBook {
       const { policy } = content.signed;
       after = { ...after, policies: new Map(after.policies).set(policy.version, policy) };
     }
-    if (content.kind !== "roster") continue;
-    const { change } = content;
-    if (change.kind !== "admit" && change.kind !== "rekey") continue;
-    const { body: enrolled } = change.enrolment;
-    const member = enrolledMember(enrolled);
-    after = { ...after, households: new Map(after.households).set(member, enrolled) };
-    if (change.kind === "rekey")
-      after = { ...after, successors: new Map(after.successors).set(change.member, member) };
+    if (content.kind === "roster") after = withRosterChange(after, content.change);
   }
   return after;
 }
@@ -72,4 +82,13 @@ export function keysOf({ households, successors }: StreetBook, name: string): Re
 /** @param book of the street @returns what tells the fuel of the supplier's energy by the version of a policy; null for one that is not known */
 export function supplierFuelIn({ policies }: StreetBook): (policyVersion: number) => Fuel | null {
   return (version) => policies.get(version)?.supplierFuel ?? null;
+}
+
+function withRosterChange(book: StreetBook, change: RosterChange): StreetBook {
+  if (change.kind !== "admit" && change.kind !== "rekey") return book;
+  const { body } = change.enrolment;
+  const member = enrolledMember(body);
+  const successors =
+    change.kind === "rekey" ? new Map(book.successors).set(change.member, member) : book.successors;
+  return { ...book, households: new Map(book.households).set(member, body), successors };
 }

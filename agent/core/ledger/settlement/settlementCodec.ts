@@ -33,19 +33,30 @@ export function cborSettlement(settlement: Settlement | null): Cbor {
   ];
 }
 
-/** @param interval that was settled @param settlement of it @returns one leaf a fact: the price, and the money of each trade and residual in their order */
+/** Where some of an interval's trades and residuals stand among all of them. */
+export type EntryPlaces = { readonly trades: readonly number[]; readonly residuals: readonly number[] };
+
+/**
+ * @param interval that was settled
+ * @param settlement of it
+ * @param places of its entries, where it has only some
+ * @returns one leaf a fact: the price, and the money of each trade and residual in their order
+ */
 export function settlementLeaves(
   interval: IntervalIndex,
   settlement: Settlement | null,
+  places?: EntryPlaces,
 ): readonly Uint8Array[] {
   if (settlement === null) return [];
   const { policyVersion, price: traded, ineligible, trades, residuals } = settlement;
   return [
     encode(["price", interval, [policyVersion, traded]]),
     ...ineligible.map((member) => encode(["ineligible", interval, memberIdBytes(member)])),
-    ...trades.map((entry, index) => encode(["trade-money", interval, [index, cborTradeEntry(entry)]])),
+    ...trades.map((entry, index) =>
+      encode(["trade-money", interval, [places?.trades[index] ?? index, cborTradeEntry(entry)]]),
+    ),
     ...residuals.map((entry, index) =>
-      encode(["residual-money", interval, [index, cborResidualEntry(entry)]]),
+      encode(["residual-money", interval, [places?.residuals[index] ?? index, cborResidualEntry(entry)]]),
     ),
   ];
 }

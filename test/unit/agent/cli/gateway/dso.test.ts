@@ -12,9 +12,11 @@ import {
 import { cborEnrolment } from "../../../../../agent/core/membership/enrolment.ts";
 import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
 import { publicKeyOf, signMessage } from "../../../../../agent/core/signature.ts";
+import { ledgerHistory } from "../../../../../agent/services/ledger/ledgerHistory.ts";
 import { testEnrolment, testGenesis, verify } from "../../../../support/chainBuilder.ts";
 import { edso } from "../../../../support/cliWorld.ts";
 import { DSO, EVIDENCE, hashAt } from "../../../../support/fakeAgentView.ts";
+import { memoryStore } from "../../../../support/memoryStore.ts";
 import { secretKeyOf } from "../../../../support/memoryStreet.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
@@ -35,6 +37,7 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     intervals: never,
     block: never,
     frames: never,
+    ...ledgerHistory(memoryStore()),
     dso: async () => DSO,
     evidence: async () => EVIDENCE,
     policies: never,

@@ -5,8 +5,10 @@ import * as assert from "uvu/assert";
 import type { LocalApi } from "../../../../../agent/api/calls.ts";
 import type { StatusView } from "../../../../../agent/api/status.ts";
 import { statusText } from "../../../../../agent/cli/gateway/status.ts";
+import { ledgerHistory } from "../../../../../agent/services/ledger/ledgerHistory.ts";
 import { edso, writeConfig } from "../../../../support/cliWorld.ts";
 import { statusAt } from "../../../../support/fakeAgentView.ts";
+import { memoryStore } from "../../../../support/memoryStore.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
 const test = suite("edso status");
@@ -172,7 +174,7 @@ test("says why a gateway has no vote", () => {
 test("says when the ledger begins with a certified state", () => {
   assert.not.match(statusText(statusAt(7), false), "certified state");
   const based = { ...statusAt(7), ledger: { ...statusAt(7).ledger, base: 5 } };
-  assert.match(statusText(based, false), "begins with block 5, fetched as a certified state");
+  assert.match(statusText(based, false), "begins with block 5, whose state a quorum certified");
 });
 
 test("shows each meter with its age, and never a number for what is unknown", () => {
@@ -197,6 +199,7 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       intervals: never,
       block: never,
       frames: never,
+      ...ledgerHistory(memoryStore()),
       dso: never,
       evidence: never,
       policies: never,

@@ -62,6 +62,7 @@ verify(
         signatures: perBlock * top + 2 * (top - 1),
         stateEqual: true,
         trail: { changes: 0, changesToBase: 0 },
+        statementBlocks: 0,
         outboxHeight: agreed.release?.height,
       });
     });

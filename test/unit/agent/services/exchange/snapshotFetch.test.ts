@@ -123,7 +123,8 @@ test("silence blames nobody, at the first piece or a later one", async () => {
 test("right answers that take too long altogether end it, and blame nobody", async () => {
   const slowly = await fetch(short, 0, 1_000);
   assert.is(slowly.fetched.kind, "accept");
-  const { fetched, requests } = await fetch(short, 0, MAX_WAIT_MS / 3);
+  assert.is((await fetch(short, 0, MAX_WAIT_MS / 3)).fetched.kind, "accept", "its bytes earn time");
+  const { fetched, requests } = await fetch(short, 0, 0.4 * MAX_WAIT_MS);
   assert.equal(fetched.kind === "accept" ? "accept" : [fetched.kind, fetched.code], [
     "ignore",
     "SNAPSHOT_UNANSWERED",

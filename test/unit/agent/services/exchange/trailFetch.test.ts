@@ -2,7 +2,6 @@
 /** A snapshot across changes of the voters, from gateways that tell the truth about the trail and from others. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { MAX_TRAIL } from "../../../../../agent/core/ledger/chain/trailEntry.ts";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
 import { encodeState, type LedgerState } from "../../../../../agent/core/ledger/state/state.ts";
 import { height } from "../../../../../agent/core/units.ts";
@@ -15,8 +14,9 @@ import {
 import { answerSnapshot } from "../../../../../agent/services/exchange/snapshotAnswerer.ts";
 import { fetchSnapshot } from "../../../../../agent/services/exchange/snapshotFetch.ts";
 import { answerTrail } from "../../../../../agent/services/exchange/trailAnswerer.ts";
+import { askerOf } from "../../../../support/askerOf.ts";
 import { ChainBuilder, memberNamed, testContext, testEnrolment } from "../../../../support/chainBuilder.ts";
-import { type PlannedChange, settleWith } from "../../../../support/changedChain.ts";
+import { diskOf, type PlannedChange, settleWith } from "../../../../support/changedChain.ts";
 import { memoryStore } from "../../../../support/memoryStore.ts";
 
 const context = testContext(5);
@@ -168,16 +168,32 @@ test("nothing is asked for behind an entry that does not hold", async () => {
   assert.is(pages.length, 1);
 });
 
-test("no entry fits an answer: none is given; nor a snapshot behind more changes than anybody follows", async () => {
+test("no entry fits an answer: none is given", async () => {
   const store = gatewayWith(64);
   const request = { kind: "trail", above: height(0), until: height(64) } as const;
   assert.is(await answerTrail({ context, store, maxAnswerBytes: 400 }, request), null);
-  const full = encodeState({ ...chain.state, rosterChanges: MAX_TRAIL + 1 });
-  const [entry] = chain.entries.slice(-1);
-  const snapshots = [{ height: height(64), blockHash: entry!.blockHash, state: full }];
-  const behind = memoryStore({ blocks: [...chain.entries], state: full, snapshots, changes });
-  const sources = { context, store: behind, maxAnswerBytes: MAX_ANSWER_BYTES };
-  assert.is(await answerSnapshot(sources, { kind: "piece", height: null, offset: 0 }), null);
+});
+
+test("a trail that would not fit the memory is refused", async () => {
+  const asker = askerOf(context, gatewayWith(64));
+  const fetched = await fetchSnapshot(
+    { ...asker, state: stateAt(0), maxTrailBytes: SHORT_ANSWER_BYTES },
+    height(0),
+  );
+  assert.is(codeOf({ fetched, pages: [] }), "reject TRAIL_TOO_LONG");
+});
+
+test("leads across the 2,048th change of an epoch", async () => {
+  const long = new ChainBuilder(context);
+  const state = { ...long.state, rosterChanges: 2_046 };
+  long.state = state;
+  const disk = diskOf(long, settleWith(long, 9, PLANS));
+  const snapshots = [{ height: long.state.height, blockHash: long.state.head, state: disk.state }];
+  const fetched = await fetchSnapshot(
+    { ...askerOf(context, memoryStore({ ...disk, snapshots })), state },
+    height(0),
+  );
+  assert.is(fetched.kind === "accept" ? fetched.value.state.rosterChanges : fetched.code, 2_050);
 });
 
 test.run();

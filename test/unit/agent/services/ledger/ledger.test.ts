@@ -4,7 +4,6 @@ import * as assert from "uvu/assert";
 import { StoreError } from "../../../../../agent/adapters/store/storeError.ts";
 import { hashOf } from "../../../../../agent/core/hash.ts";
 import { judgeBlock } from "../../../../../agent/core/ledger/blocks/judgeBlock.ts";
-import { MAX_TRAIL } from "../../../../../agent/core/ledger/chain/trailEntry.ts";
 import { encodeState } from "../../../../../agent/core/ledger/state/state.ts";
 import { encodeReading, type Reading } from "../../../../../agent/core/metering/reading.ts";
 import { height, intervalIndex } from "../../../../../agent/core/units.ts";
@@ -290,34 +289,19 @@ committing("takes no other block in the place of one that the outbox saw committ
   assert.is(disk.blocks.length, 3);
 });
 
-committing(
-  "keeps what proves a change of the roster with its block, and says when nobody follows so many",
-  async () => {
-    const change = { kind: "revoke", member: memberNamed(context, "dep2").id } as const;
-    for (const [rosterChanges, isKept] of [
-      [1, true],
-      [MAX_TRAIL, true],
-      [MAX_TRAIL + 1, false],
-    ] as const) {
-      const { chain, disk } = builtChain();
-      const { ledger, log } = service(disk, { ...emptyOutboxDisk(), nextSequence: 99 });
-      await ledger.start();
-      const { judged, certificate, entry } = judgedNext(chain);
-      const pendingChange = { change, activeAt: height(entry.height + 2) };
-      await ledger.commit(
-        { ...judged, state: { ...judged.state, pendingChange, rosterChanges } },
-        certificate,
-      );
-      const kept = disk.changes?.map((one) => one.height) ?? [];
-      assert.equal(kept, isKept ? [entry.height] : [], `${rosterChanges}`);
-      assert.is(
-        log.events.some(({ event }) => event === "ledger.trail-full"),
-        !isKept,
-        `${rosterChanges}`,
-      );
-    }
-  },
-);
+committing("keeps what proves a change of the roster with its block, however many there were", async () => {
+  const change = { kind: "revoke", member: memberNamed(context, "dep2").id } as const;
+  for (const rosterChanges of [1, 100_000]) {
+    const { chain, disk } = builtChain();
+    const { ledger } = service(disk, { ...emptyOutboxDisk(), nextSequence: 99 });
+    await ledger.start();
+    const { judged, certificate, entry } = judgedNext(chain);
+    const pendingChange = { change, activeAt: height(entry.height + 2) };
+    await ledger.commit({ ...judged, state: { ...judged.state, pendingChange, rosterChanges } }, certificate);
+    const kept = disk.changes?.map((one) => one.height) ?? [];
+    assert.equal(kept, [entry.height]);
+  }
+});
 
 committing("changes nothing when the store fails", async () => {
   const { chain, disk } = builtChain();

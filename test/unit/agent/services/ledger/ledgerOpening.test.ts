@@ -2,7 +2,7 @@
 /** How much of a stored chain is believed, how much recomputed, and what the walk beside the agent still finds. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { isSnapshotHeight, snapshotsToDrop } from "../../../../../agent/core/ledger/chain/snapshotPlan.ts";
+import { isSnapshotHeight } from "../../../../../agent/core/ledger/chain/snapshotPlan.ts";
 import { encodeState } from "../../../../../agent/core/ledger/state/state.ts";
 import { type Height, height } from "../../../../../agent/core/units.ts";
 import type { StoredBlock, StoredSnapshot } from "../../../../../agent/ports/ledgerStore.ts";
@@ -23,12 +23,7 @@ let snapshots: readonly StoredSnapshot[] = [];
 while (chain.entries.length < BLOCKS) {
   const { height: at, blockHash } = chain.settle([{}]);
   if (!isSnapshotHeight(at)) continue;
-  const kept = [{ height: at, blockHash, state: encodeState(chain.state) }, ...snapshots];
-  const gone = snapshotsToDrop(
-    kept.map((one) => one.height),
-    height(0),
-  );
-  snapshots = kept.filter((one) => !gone.includes(one.height));
+  snapshots = [{ height: at, blockHash, state: encodeState(chain.state) }, ...snapshots];
 }
 
 type Made = StoreDisk & { blocks: StoredBlock[]; snapshots: readonly StoredSnapshot[] };

@@ -1,7 +1,6 @@
 /** What is found wrong with a stored trail when a ledger is opened, and what is believed. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { MAX_TRAIL } from "../../../../../agent/core/ledger/chain/trailEntry.ts";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
 import { encodeState } from "../../../../../agent/core/ledger/state/state.ts";
 import { height } from "../../../../../agent/core/units.ts";
@@ -87,10 +86,27 @@ test("with an altered signature is damage, unless the ledger was found sound", a
   await openChain({ context, store: memoryStore(disk({ ...damaged, isSound: true })) });
 });
 
-test("is not looked at in an empty ledger, nor behind more changes than anybody follows", async () => {
+test("lacks nothing in an empty ledger, nor where the first release stopped keeping it", async () => {
   const store = memoryStore(disk({ changes: [] }));
   assert.is(await faultOfTrail({ context, store }, genesisState(context)), null);
-  assert.is(await faultOfTrail({ context, store }, { ...chain.state, rosterChanges: MAX_TRAIL + 1 }), null);
+  const faultAfter = (rosterChanges: number) =>
+    faultOfTrail(
+      { context, store },
+      { ...chain.state, rosterChanges: 2_049 },
+      { ...genesisState(context), rosterChanges },
+    );
+  assert.is(await faultAfter(2_048), null);
+  assert.is((await faultAfter(2_047))?.code, "TRAIL_INCOMPLETE");
+});
+
+test("of years is left to the audit, also after a clean stop", async () => {
+  const old = new ChainBuilder(context);
+  old.state = { ...old.state, rosterChanges: 257 };
+  const first = old.settle([{}]);
+  const store = memoryStore();
+  await store.adopt(first, encodeState(old.state), []);
+  await store.markSound();
+  assert.is((await openChain({ context, store })).unaudited?.from.rosterChanges, 257);
 });
 
 test.run();

@@ -7,11 +7,7 @@ import { type Cbor, decode, encode } from "../../../../../../agent/core/codec.ts
 import { encodeCommitCertificate } from "../../../../../../agent/core/consensus/certificateCodec.ts";
 import { type Block, blockHash, encodeBlock } from "../../../../../../agent/core/ledger/blocks/block.ts";
 import { rosterAfterRecovery } from "../../../../../../agent/core/ledger/chain/epochEnd.ts";
-import {
-  MAX_TRAIL,
-  MAX_TRAIL_ENTRY_BYTES,
-  trailEntry,
-} from "../../../../../../agent/core/ledger/chain/trailEntry.ts";
+import { MAX_TRAIL_ENTRY_BYTES, trailEntry } from "../../../../../../agent/core/ledger/chain/trailEntry.ts";
 import {
   judgeTrailEnd,
   type KnownVoters,
@@ -137,9 +133,6 @@ test("a block that holds no change has no entry, nor has one whose change had no
     const { block, certificate } = chain.entries[at - 1]!;
     assert.is(trailEntry(block, certificate, stateAt(at)), null, `height ${at}`);
   }
-  const { block, certificate } = chain.entries[1]!;
-  const full = { ...stateAt(2), rosterChanges: MAX_TRAIL + 1 };
-  assert.is(trailEntry(block, certificate, full), null, "nobody would follow it");
 });
 
 test("a trail that leaves out a change leads nowhere, whichever it is", () => {
@@ -225,14 +218,6 @@ const REFUSED: readonly (readonly [what: string, code: string, from: KnownVoters
     start,
     altered(first, (fields) => {
       fields[2] = 2;
-    }),
-  ],
-  [
-    "a number that has no end",
-    "TRAIL_TOO_LONG",
-    { ...start, rosterChanges: MAX_TRAIL },
-    altered(first, (fields) => {
-      fields[2] = MAX_TRAIL + 1;
     }),
   ],
   [

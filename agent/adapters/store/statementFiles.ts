@@ -1,0 +1,55 @@
+/** Volumes of statements as files that are written once: `FIRST-LAST.FROM-TO.cbor.gz`, by blocks and intervals. */
+
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { gunzip, gzip } from "node:zlib";
+import { MAX_VOLUME_BYTES } from "../../core/ledger/reports/volume.ts";
+import type { StatementShelf, VolumeSpan } from "../../ports/statementShelf.ts";
+import { directoryBytes, writeDurably } from "./storeDirectory.ts";
+import { StoreError } from "./storeError.ts";
+
+const NAME = /^([1-9]\d{0,14})-([1-9]\d{0,14})\.(\d{1,15})-(\d{1,15})\.cbor\.gz$/;
+
+/** @param directory of the files; made with the first of them @returns the shelf */
+export function statementFiles(directory: string): StatementShelf {
+  const pathOf = ({ first, last, from, to }: VolumeSpan) =>
+    join(directory, `${first}-${last}.${from}-${to}.cbor.gz`);
+  return {
+    spans: () => spansIn(directory),
+    volume: async (first) => {
+      const span = (await spansIn(directory)).find((one) => one.first === first);
+      return span === undefined ? null : unpacked(pathOf(span));
+    },
+    keep: async (span, volume) => {
+      await writeDurably(pathOf(span), await promisify(gzip)(volume)).catch((cause: unknown) => {
+        throw new StoreError("STATEMENTS_WRITE", { directory }, cause);
+      });
+    },
+    sizeBytes: () => directoryBytes(directory),
+  };
+}
+
+async function spansIn(directory: string): Promise<readonly VolumeSpan[]> {
+  const names = await readdir(directory).catch((cause: NodeJS.ErrnoException) => {
+    if (cause.code === "ENOENT") return [];
+    throw new StoreError("STATEMENTS_READ", { directory }, cause);
+  });
+  return names
+    .flatMap((name) => {
+      const [, first, last = 0, from = 0, to = 0] = NAME.exec(name)?.map(Number) ?? [];
+      return first === undefined ? [] : [{ first, last, from, to }];
+    })
+    .sort((left, right) => left.first - right.first || right.last - left.last);
+}
+
+async function unpacked(path: string): Promise<Uint8Array> {
+  const packed = await readFile(path).catch((cause: unknown) => {
+    throw new StoreError("STATEMENTS_READ", { path }, cause);
+  });
+  try {
+    return new Uint8Array(await promisify(gunzip)(packed, { maxOutputLength: MAX_VOLUME_BYTES }));
+  } catch (cause) {
+    throw new StoreError("STATEMENTS_DAMAGED", { path, why: `${path} is not as it was written` }, cause);
+  }
+}

@@ -1,0 +1,98 @@
+/** What a ledger has in the place of its old blocks: the state that it begins with, the trail, and own statements. */
+import type { CertifiedState } from "../../core/ledger/chain/certifiedState.ts";
+import { proveState } from "../../core/ledger/chain/certifiedState.ts";
+import type { OpenedVolume } from "../../core/ledger/reports/volume.ts";
+import { openVolume } from "../../core/ledger/reports/volume.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { genesisState } from "../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import type { Height } from "../../core/units.ts";
+import { height } from "../../core/units.ts";
+import { reject } from "../../core/verdict.ts";
+import type { StoredChange } from "../../ports/ledgerStore.ts";
+import type { VolumeSpan } from "../../ports/statementShelf.ts";
+import { CliError } from "../failures/cliError.ts";
+import type { LedgerSource, SourceHead } from "./source.ts";
+
+const WHAT_IS_LEFT =
+  "`edso statement` and `edso explain` keep this household's own lines; for the rest ask a neighbour, or use an earlier `edso ledger export`";
+
+/** @param base that a ledger begins with @returns why and what next, for a failure about something before it */
+export function goneBelow(base: number): {
+  readonly base: number;
+  readonly why: string;
+  readonly fix: string;
+} {
+  const why = `this ledger begins with block ${base}; older ones were dropped for their age, or are not fetched yet`;
+  return { base, why, fix: WHAT_IS_LEFT };
+}
+
+/** @returns the block that a ledger begins with and its state, unverified @throws CliError `LEDGER_DAMAGED`, `LEDGER_BEGINS_LATER` */
+export async function certifiedBase(source: LedgerSource, base: Height): Promise<CertifiedState> {
+  const [stored, state] = [await source.block(base), await source.history.stateAfter(base)];
+  if (stored !== null && state !== null) return { ...stored, state };
+  throw source.kind === "agent"
+    ? new CliError("LEDGER_BEGINS_LATER", { base })
+    : damaged(base, "SNAPSHOT_MISSING");
+}
+
+/** @returns the state that a ledger begins with, proven @throws CliError as {@link certifiedBase} */
+export async function firstState(
+  head: SourceHead,
+  source: LedgerSource,
+  context: LedgerContext,
+): Promise<LedgerState> {
+  if (head === null || head.base === 0) return genesisState(context);
+  const certified = await certifiedBase(source, height(head.base));
+  const proven = proveState(context, certified, certified.state);
+  if (proven.kind !== "accept") throw damaged(certified.height, proven.code, proven.detail);
+  return proven.value;
+}
+
+/** @returns the entries of the trail above one height and up to another, oldest first, unverified */
+export async function* trailOf(
+  { history }: LedgerSource,
+  above: Height,
+  until: Height,
+): AsyncGenerator<StoredChange, void> {
+  for (let at = above; at < until; ) {
+    const change = await history.changeAbove(at);
+    if (change === null || change.height > until) return;
+    yield change;
+    at = change.height;
+  }
+}
+
+/** @returns the volumes up to the base, oldest first; a ledger that was fetched anew may have left some twice */
+export async function volumesUpTo({ history }: LedgerSource, base: number): Promise<readonly VolumeSpan[]> {
+  const spans: VolumeSpan[] = [];
+  for (const span of base === 0 ? [] : await history.volumes())
+    if (span.last <= base && span.first > (spans.at(-1)?.last ?? 0)) spans.push(span);
+  return spans;
+}
+
+/** @returns a volume that is listed @throws CliError `STATEMENTS_DAMAGED`, `STATEMENTS_NEWER` */
+export async function volumeOf(
+  { history }: LedgerSource,
+  context: LedgerContext,
+  span: VolumeSpan,
+): Promise<OpenedVolume> {
+  const encoded = await history.volume(height(span.first));
+  const opened = encoded === null ? reject("VOLUME_UNREADABLE") : openVolume(context, encoded);
+  if (opened.kind !== "accept") throw volumeRefused(span, opened.code);
+  const { opening, closing } = opened.value;
+  const isOfBlocks = opening.height + 1 === span.first && closing.height === span.last;
+  if (isOfBlocks && opening.nextInterval === span.from && closing.nextInterval === span.to)
+    return opened.value;
+  throw volumeRefused(span, "VOLUME_MISNAMED");
+}
+
+export function volumeRefused({ first, last }: VolumeSpan, reason: string): CliError {
+  const detail = { height: first, reason, why: `statements/${first}-${last}.*: ${reason}` };
+  return new CliError(reason === "VOLUME_NEWER" ? "STATEMENTS_NEWER" : "STATEMENTS_DAMAGED", detail);
+}
+
+export function damaged(at: Height, reason: string, seen?: string): CliError {
+  const why = `height ${at}: ${reason}${seen === undefined ? "" : ` (${seen})`}`;
+  return new CliError("LEDGER_DAMAGED", { height: at, reason, why });
+}

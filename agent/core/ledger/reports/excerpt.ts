@@ -1,0 +1,125 @@
+/**
+ * One household's part of a block: all that its statement is made of, and no neighbour's reading.
+ *
+ * @source docs/ledger.md, "Own statements"
+ */
+
+import type { MemberId } from "../../membership/address.ts";
+import type { Block } from "../blocks/block.ts";
+import { lateLeaves, transactionLeaf } from "../blocks/bodyTree.ts";
+import type { SettledInterval } from "../settlement/settledInterval.ts";
+import { intervalLeaves } from "../settlement/settledInterval.ts";
+import type { EntryPlaces } from "../settlement/settlementCodec.ts";
+import { settlementLeaves } from "../settlement/settlementCodec.ts";
+import type { SettledTransaction } from "../state/transaction.ts";
+import type { LineRef } from "./lineRef.ts";
+import { SECTIONS } from "./lineRef.ts";
+import type { StatementLine } from "./statementLine.ts";
+import { statementLines } from "./statementLine.ts";
+import type { StreetBook } from "./streetBook.ts";
+import { supplierFuelIn } from "./streetBook.ts";
+
+/** Where the facts of an excerpt stand in the whole block. */
+export type ExcerptPlaces = {
+  readonly late: readonly number[];
+  readonly intervals: readonly EntryPlaces[];
+  readonly transactions: readonly number[];
+};
+
+/** The header of a block over some of its facts. */
+export type Excerpt = { readonly block: Block; readonly places: ExcerptPlaces };
+
+type Keys = ReadonlySet<MemberId>;
+
+/** @param block whole @param keys that a household has had @returns its part */
+export function excerptOf({ header, body }: Block, keys: Keys): Excerpt {
+  const late = placesWhere(body.late, ({ correction }) => keys.has(correction.member));
+  const transactions = placesWhere(body.transactions, (settled) => concerns(settled, keys));
+  const parts = body.intervals.map((settled) => partOf(settled, keys));
+  const own = {
+    parentCertificate: null,
+    mandateProof: null,
+    late: picked(body.late, late),
+    intervals: parts.map(({ settled }) => settled),
+    transactions: picked(body.transactions, transactions),
+  };
+  return {
+    block: { header, body: own },
+    places: { late, intervals: parts.map(({ places }) => places), transactions },
+  };
+}
+
+/** @param excerpt any @returns each of its facts as the leaf that it is under the root of the whole body */
+export function excerptLeaves({ block: { body }, places }: Excerpt): readonly Uint8Array[] {
+  return [
+    ...body.late.flatMap(lateLeaves),
+    ...body.intervals.flatMap((settled, index) => [
+      ...intervalLeaves({ ...settled, settlement: null }),
+      ...settlementLeaves(settled.interval, settled.settlement, places.intervals[index]),
+    ]),
+    ...body.transactions.map(transactionLeaf),
+  ];
+}
+
+/** As `statementLines` of the whole block, with the same references. */
+export function excerptLines(excerpt: Excerpt, keys: Keys, book: StreetBook): readonly StatementLine[] {
+  return statementLines(excerpt.block, keys, supplierFuelIn(book)).map((line) => {
+    const place = sectionPlaces(excerpt, line.ref)[line.ref.place] ?? line.ref.place;
+    return { ...line, ref: { ...line.ref, place } };
+  });
+}
+
+/** @param excerpt any @param ref of a fact of the whole block @returns that of the same fact in the excerpt; null when it is not there */
+export function refWithin(excerpt: Excerpt, ref: LineRef): LineRef | null {
+  const place = sectionPlaces(excerpt, ref).indexOf(ref.place);
+  return place < 0 ? null : { ...ref, place };
+}
+
+function sectionPlaces({ block, places }: Excerpt, { section, interval }: LineRef): readonly number[] {
+  if (section === SECTIONS.correction) return places.late;
+  if (section === SECTIONS.transaction) return places.transactions;
+  const ofInterval = places.intervals[interval - block.header.from];
+  return (section === SECTIONS.trade ? ofInterval?.trades : ofInterval?.residuals) ?? [];
+}
+
+function partOf({ interval, readings, outcome, compliance, settlement }: SettledInterval, keys: Keys) {
+  const isOwn = ({ member }: { readonly member: MemberId }) => keys.has(member);
+  const trades = placesWhere(outcome.trades, ({ from, to }) => keys.has(from) || keys.has(to));
+  const residuals = placesWhere(outcome.residuals, isOwn);
+  const settled: SettledInterval = {
+    interval,
+    readings: readings.filter(({ reading }) => isOwn(reading)),
+    outcome: {
+      ...outcome,
+      positions: outcome.positions.filter(isOwn),
+      missing: outcome.missing.filter(isOwn),
+      orders: outcome.orders.filter(isOwn),
+      trades: picked(outcome.trades, trades),
+      residuals: picked(outcome.residuals, residuals),
+    },
+    compliance: compliance.filter(isOwn),
+    settlement: settlement && {
+      ...settlement,
+      ineligible: settlement.ineligible.filter((member) => keys.has(member)),
+      trades: picked(settlement.trades, trades),
+      residuals: picked(settlement.residuals, residuals),
+    },
+  };
+  return { settled, places: { trades, residuals } };
+}
+
+/** Own coins, and what gives names and fuels to the lines. */
+function concerns({ signed, refusal }: SettledTransaction, keys: Keys): boolean {
+  const { content } = signed.transaction;
+  if (refusal !== null) return false;
+  if (content.kind === "issue") return keys.has(content.to);
+  return content.kind === "policy" || (content.kind === "roster" && "enrolment" in content.change);
+}
+
+function placesWhere<Item>(items: readonly Item[], isWanted: (item: Item) => boolean): readonly number[] {
+  return items.flatMap((item, place) => (isWanted(item) ? [place] : []));
+}
+
+function picked<Item>(items: readonly Item[], places: readonly number[]): readonly Item[] {
+  return items.filter((_, place) => places.includes(place));
+}

@@ -1,0 +1,83 @@
+/**
+ * An excerpt with the Merkle path of each of its facts, so that the block's hash stands for them when the block is gone.
+ *
+ *     [block with these facts only, [late, [[trades, residuals] …], transactions], [[is left, hash] …], paths]
+ *
+ * Paths share most of their steps, so each is a list of places in the list of steps.
+ *
+ * @source docs/ledger.md, "Own statements"
+ */
+
+import { toHex } from "../../bytes.ts";
+import type { Cbor, DecodeRefusal } from "../../codec.ts";
+import { bytes, count, decode, encode, list, oneOf, tuple } from "../../codec.ts";
+import { MAX_BODY_BYTES } from "../../consensus/messageCodec.ts";
+import type { MemberId } from "../../membership/address.ts";
+import type { Verdict } from "../../verdict.ts";
+import { accept } from "../../verdict.ts";
+import type { Block } from "../blocks/block.ts";
+import { encodeBlock, MAX_INTERVALS_PER_BLOCK, readBlock } from "../blocks/block.ts";
+import { bodyPaths } from "../blocks/bodyTree.ts";
+import type { PathStep } from "../state/merkle.ts";
+import { MAX_PATH, rootAlong } from "../state/merkle.ts";
+import type { Excerpt } from "./excerpt.ts";
+import { excerptLeaves, excerptOf } from "./excerpt.ts";
+
+/** An excerpt, and a path for each of its leaves, in their order. */
+export type ProvenExcerpt = Excerpt & { readonly paths: readonly (readonly PathStep[])[] };
+
+/** Longest encoded one: a household may have a part in every fact, and a path is longer than a short fact. */
+export const MAX_EXCERPT_BYTES = 4 * MAX_BODY_BYTES;
+/** No fact is shorter than eight bytes. */
+const MAX_FACTS = MAX_BODY_BYTES / 8;
+const HASH_BYTES = 32;
+
+/** @param block whole @param keys that a household has had @returns its part, with the paths */
+export function provenExcerptOf(block: Block, keys: ReadonlySet<MemberId>): ProvenExcerpt {
+  const excerpt = excerptOf(block, keys);
+  return { ...excerpt, paths: excerptLeaves(excerpt).map(bodyPaths(block.body)) };
+}
+
+/** @param excerpt as read @returns true when its header commits to each of its facts */
+export function isExcerptBound(excerpt: ProvenExcerpt): boolean {
+  const { block, paths } = excerpt;
+  return excerptLeaves(excerpt).every(
+    (leaf, index) => rootAlong(leaf, paths[index] ?? []) === block.header.bodyRoot,
+  );
+}
+
+/** @param excerpt any @returns its bytes */
+export function encodeExcerpt({ block, places, paths }: ProvenExcerpt): Uint8Array {
+  const steps: Cbor[] = [];
+  const known = new Map<string, number>();
+  const placeOf = ({ isLeft, hash }: PathStep) => {
+    const key = `${isLeft} ${toHex(hash)}`;
+    const place = known.get(key) ?? steps.push([isLeft, hash]) - 1;
+    known.set(key, place);
+    return place;
+  };
+  const placed = paths.map((path) => path.map(placeOf));
+  const intervals = places.intervals.map(({ trades, residuals }) => [trades, residuals]);
+  return encode([encodeBlock(block), [places.late, intervals, places.transactions], steps, placed]);
+}
+
+/** @param encoded bytes from a disk @returns the excerpt, or why they are none; nothing is verified */
+export function readExcerpt(encoded: Uint8Array): Verdict<ProvenExcerpt, DecodeRefusal> {
+  const decoded = decode(encoded, excerptDecoder, MAX_EXCERPT_BYTES);
+  if (decoded.kind !== "accept") return decoded;
+  const [thinned, [late, pairs, transactions], sides, placed] = decoded.value;
+  const block = readBlock(thinned);
+  if (block.kind !== "accept") return block;
+  const steps = sides.map(([isLeft, hash]) => ({ isLeft, hash }));
+  const intervals = pairs.map(([trades, residuals]) => ({ trades, residuals }));
+  const paths = placed.map((path) => path.flatMap((place) => steps[place] ?? []));
+  return accept({ block: block.value, places: { late, intervals, transactions }, paths });
+}
+
+const placeList = list(count(), MAX_FACTS);
+const excerptDecoder = tuple(
+  bytes(0, MAX_BODY_BYTES),
+  tuple(placeList, list(tuple(placeList, placeList), MAX_INTERVALS_PER_BLOCK), placeList),
+  list(tuple(oneOf([true, false]), bytes(HASH_BYTES)), 2 * MAX_FACTS),
+  list(list(count(), MAX_PATH), MAX_FACTS),
+);

@@ -1,0 +1,139 @@
+/**
+ * What a household keeps of a run of blocks: its excerpt of each, between two certified states. The headers hang on each
+ * other up to the closing certificate, and the two balances show that no line is left out.
+ *
+ *     [format, keys, opening or null for the genesis, excerpts, closing]
+ *
+ * @source docs/ledger.md, "Own statements"
+ */
+import type { Cbor } from "../../codec.ts";
+import { bytes, count, decode, encode, list, nullable, oneOf, tuple } from "../../codec.ts";
+import { balanceOf } from "../../market/accounts.ts";
+import type { MemberId } from "../../membership/address.ts";
+import { memberDecoder, memberIdBytes } from "../../membership/address.ts";
+import { MAX_REMOVED } from "../../membership/rosterDelta.ts";
+import type { MicroCoins } from "../../units.ts";
+import { microCoins } from "../../units.ts";
+import type { Verdict } from "../../verdict.ts";
+import { accept, ignore, reject } from "../../verdict.ts";
+import { blockHash } from "../blocks/block.ts";
+import { headerBytes } from "../blocks/header.ts";
+import type { CertifiedState, CertifiedStateRefusal } from "../chain/certifiedState.ts";
+import { cborCertifiedState, certifiedStateDecoder, proveState } from "../chain/certifiedState.ts";
+import { SNAPSHOT_EVERY } from "../chain/snapshotPlan.ts";
+import type { LedgerContext } from "../state/context.ts";
+import { genesisState } from "../state/context.ts";
+import type { LedgerState } from "../state/state.ts";
+import { MAX_STATE_BYTES } from "../state/state.ts";
+import type { ProvenExcerpt } from "./provenExcerpt.ts";
+import { isExcerptBound, MAX_EXCERPT_BYTES, readExcerpt } from "./provenExcerpt.ts";
+import { changeOf, statementLines } from "./statementLine.ts";
+import type { StreetBook } from "./streetBook.ts";
+import { withBlock, withState } from "./streetBook.ts";
+
+/** A volume as it is stored. Of the blocks at its ends only the headers are kept. */
+export type Volume = {
+  readonly keys: ReadonlySet<MemberId>;
+  /** Before the first excerpt; null for the genesis. */
+  readonly opening: CertifiedState | null;
+  readonly excerpts: readonly Uint8Array[];
+  readonly closing: CertifiedState;
+};
+
+/** A volume whose ends are proven, and whose headers lead from one to the other. */
+export type OpenedVolume = {
+  readonly keys: ReadonlySet<MemberId>;
+  readonly opening: LedgerState;
+  readonly excerpts: readonly ProvenExcerpt[];
+  readonly closing: LedgerState;
+};
+
+/** Codes a volume is refused with. */
+export type VolumeRefusal = CertifiedStateRefusal | "VOLUME_NEWER" | "VOLUME_UNPROVEN" | "VOLUME_UNBALANCED";
+
+/** Excerpts with which a volume ends early; an ordinary household has a fifth of it between two snapshots. */
+export const FULL_VOLUME_BYTES = 2_097_152;
+/** Longest encoded one. */
+export const MAX_VOLUME_BYTES = FULL_VOLUME_BYTES + 2 * (MAX_EXCERPT_BYTES + MAX_STATE_BYTES);
+const FORMAT = 1;
+
+/** @param volume any @returns its bytes */
+export function encodeVolume({ keys, opening, excerpts, closing }: Volume): Uint8Array {
+  return encode([
+    FORMAT,
+    [...keys].sort().map(memberIdBytes),
+    opening && cborEnd(opening),
+    excerpts,
+    cborEnd(closing),
+  ]);
+}
+
+/** @param context of the chain @param encoded bytes from a disk @returns the volume, or why it is none of this chain */
+export function openVolume(
+  context: LedgerContext,
+  encoded: Uint8Array,
+): Verdict<OpenedVolume, VolumeRefusal> {
+  const decoded = decode(encoded, volumeDecoder, MAX_VOLUME_BYTES);
+  if (decoded.kind !== "accept") return decoded;
+  const volume = decoded.value;
+  if (volume === null) return ignore("VOLUME_NEWER");
+  const prove = (end: CertifiedState | null) =>
+    end === null ? accept(genesisState(context)) : proveState(context, end, end.state);
+  const [opening, closing] = [prove(volume.opening), prove(volume.closing)];
+  if (opening.kind !== "accept") return opening;
+  if (closing.kind !== "accept") return closing;
+  const excerpts: ProvenExcerpt[] = [];
+  let { head } = opening.value;
+  for (const excerpt of volume.excerpts) {
+    const read = readExcerpt(excerpt);
+    if (read.kind !== "accept") return read;
+    const { header } = read.value.block;
+    if (header.parentHash !== head) return reject("BLOCK_WRONG_PARENT", `height ${header.height}`);
+    head = blockHash(header);
+    excerpts.push(read.value);
+  }
+  if (head !== closing.value.head) return reject("BLOCK_WRONG_HASH", head);
+  return accept({ keys: volume.keys, opening: opening.value, excerpts, closing: closing.value });
+}
+
+/** @param volume opened @returns it, when each fact is its block's and the lines lead from one balance to the other */
+export function judgeVolume(volume: OpenedVolume): Verdict<OpenedVolume, VolumeRefusal> {
+  const { keys, opening, excerpts, closing } = volume;
+  const unbound = excerpts.find((excerpt) => !isExcerptBound(excerpt));
+  if (unbound !== undefined) return reject("VOLUME_UNPROVEN", `height ${unbound.block.header.height}`);
+  const lines = excerpts.flatMap(({ block }) => statementLines(block, keys));
+  const change = lines.reduce((sum, line) => sum + changeOf(line), 0n);
+  const isBalanced = householdBalance(opening, keys) + change === householdBalance(closing, keys);
+  return isBalanced ? accept(volume) : reject("VOLUME_UNBALANCED");
+}
+
+/** @param book of any time @param volume opened @returns the book with the members and policies of its time too */
+export function withVolume(book: StreetBook, { opening, excerpts }: OpenedVolume): StreetBook {
+  return excerpts.reduce((before, { block }) => withBlock(before, block), withState(book, opening));
+}
+
+/** @param state any @param keys that a household has had @returns what its accounts hold together */
+export function householdBalance({ money }: LedgerState, keys: ReadonlySet<MemberId>): MicroCoins {
+  return microCoins([...keys].reduce((sum, key) => sum + balanceOf(money, key), 0n));
+}
+
+/** The block is cut behind its header, which one byte stands before. */
+function cborEnd(end: CertifiedState): Cbor {
+  return cborCertifiedState({
+    ...end,
+    block: end.block.subarray(0, 1 + (headerBytes(end.block)?.length ?? 0)),
+  });
+}
+
+/** Null for a later format. */
+function volumeDecoder(value: unknown): Volume | null {
+  if (Array.isArray(value) && count()(value[0]) > FORMAT) return null;
+  const [, keys, opening, excerpts, closing] = tuple(
+    oneOf([FORMAT]),
+    list(memberDecoder, MAX_REMOVED),
+    nullable(certifiedStateDecoder),
+    list(bytes(0, MAX_EXCERPT_BYTES), SNAPSHOT_EVERY),
+    certifiedStateDecoder,
+  )(value);
+  return { keys: new Set(keys), opening, excerpts, closing };
+}

@@ -1,0 +1,187 @@
+/**
+ * Holds the ledger at the length that the policy asks for, beside the running agent: drops what is older, fetches what a
+ * snapshot has left out, and measures the room that is left.
+ *
+ * @source docs/ledger.md
+ */
+
+import type { RoomView } from "../../api/history.ts";
+import { isAgentError } from "../../core/errors.ts";
+import { blockHash } from "../../core/ledger/blocks/block.ts";
+import { bytesNeed } from "../../core/ledger/blocks/blockNeeds.ts";
+import { daysOf, isExpired, keptDaysAt, yearsLeft } from "../../core/ledger/chain/keeping.ts";
+import type { Cancel, Clock } from "../../ports/clock.ts";
+import type { DiskSpace } from "../../ports/diskSpace.ts";
+import type { Logger } from "../../ports/logger.ts";
+import type { Random } from "../../ports/random.ts";
+import type { StatementShelf } from "../../ports/statementShelf.ts";
+import type { Transport } from "../../ports/transport.ts";
+import type { Refusals } from "../base/refusals.ts";
+import type { PastModules } from "../exchange/pastFetch.ts";
+import { fetchPast } from "../exchange/pastFetch.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+import type { ChainModules } from "../ledger/ledgerOpening.ts";
+import type { PruningModules } from "../ledger/pruning.ts";
+import { pruneOldest, storedHeader } from "../ledger/pruning.ts";
+import type { Releases } from "../ledger/releases.ts";
+import { MIN_FREE_BYTES } from "../voting/diskGuard.ts";
+
+/** What the keeper is made of. */
+export type KeeperModules = ChainModules & {
+  readonly enrolled: PruningModules["enrolled"];
+  /** Without it nothing is dropped. */
+  readonly statements?: StatementShelf;
+  readonly isUpdateProved?: () => Promise<boolean>;
+  readonly isBehind: () => boolean;
+  readonly ledger: Pick<LedgerService, "state">;
+  readonly releases: Pick<Releases, "own">;
+  readonly disk: DiskSpace;
+  readonly transport: Transport;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly refusals: Refusals;
+  readonly onFault: (error: unknown) => void;
+};
+
+/** From one look to the next. Each moves one end by a snapshot at most: a year of quarters of an hour in 137 looks. */
+export const KEEPER_LOOK_MS = 60_000;
+/** Until the past is asked for, after a start and after a neighbour that did not give it: the present comes first. */
+export const PAST_WAIT_MS = 600_000;
+/** Nothing of the past is fetched onto a disk with less: votes need the room more. */
+const PAST_FREE_BYTES = 4 * MIN_FREE_BYTES;
+const REQUEST_TIMEOUT_MS = 10_000;
+
+/** The care of one ledger. */
+export class LedgerKeeper {
+  readonly #modules: KeeperModules;
+  #cancel: Cancel = () => {};
+  #isStopped = false;
+  #pastDueMs = 0;
+  #room: RoomView | null = null;
+
+  constructor(modules: KeeperModules) {
+    this.#modules = modules;
+  }
+
+  /** As of the last look; null while the disk cannot be looked at. */
+  get room(): RoomView | null {
+    return this.#room;
+  }
+
+  /** Measures before it returns, and changes nothing before the first look. */
+  async start(): Promise<void> {
+    this.#pastDueMs = this.#modules.clock.monotonicMs() + PAST_WAIT_MS;
+    await this.#measureAndWait();
+  }
+
+  /** A step that is under way ends with the store; it is atomic there. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#cancel();
+  }
+
+  async #measureAndWait(): Promise<void> {
+    this.#room = await roomOf(this.#modules).catch(() => null);
+    if (this.#isStopped) return;
+    this.#cancel = this.#modules.clock.after(KEEPER_LOOK_MS, () => void this.#look());
+  }
+
+  async #look(): Promise<void> {
+    const { logger, onFault } = this.#modules;
+    try {
+      await this.#prune();
+      await this.#refill();
+    } catch (error) {
+      if (this.#isStopped) return;
+      if (!isAgentError(error) || error.code !== "STATEMENTS_WRITE") return onFault(error);
+      logger.error("ledger.not-pruned", error);
+    }
+    await this.#measureAndWait();
+  }
+
+  async #prune(): Promise<void> {
+    const { statements, isUpdateProved, ledger, logger } = this.#modules;
+    if (statements === undefined || (await isUpdateProved?.()) === false) return;
+    const lowest = await pruneOldest({ ...this.#modules, statements }, ledger.state);
+    if (lowest !== null) logger.info("ledger.pruned", { lowest, keptDays: keptDaysAt(ledger.state) });
+  }
+
+  async #refill(): Promise<void> {
+    const { context, store, ledger, transport, clock, logger, refusals, releases } = this.#modules;
+    const peerId = this.#giver();
+    if (peerId === null) return;
+    const header = await storedHeader(store, store.base);
+    if (isExpired(header, ledger.state, context.genesis.intervalMs)) return;
+    const ask = (request: Uint8Array) => this.#ask(peerId, request);
+    const fetching = {
+      context,
+      clock: this.#stoppable(),
+      maxAnswerBytes: transport.maxAnswerBytes,
+      ask,
+      knows: releases.own,
+    };
+    const past = await fetchPast(fetching, { height: header.height, head: blockHash(header) });
+    if (past.kind === "reject") refusals.note(past.code, "sync", peerId);
+    if (past.kind === "accept") {
+      await store.requireRules(Math.max(...past.value.blocks.map(({ block }) => bytesNeed(block))));
+      await store.prepend(past.value);
+      logger.info("ledger.refilled", { base: store.base });
+    } else this.#pastDueMs = clock.monotonicMs() + PAST_WAIT_MS;
+  }
+
+  /** Whom to ask for the past now, if anybody. Never through a relay, whose bytes of a day the whole street shares. */
+  #giver(): string | null {
+    const { store, transport, clock, random, isBehind } = this.#modules;
+    const hasRoom = (this.#room?.freeBytes ?? 0) >= PAST_FREE_BYTES;
+    if (store.base === 0 || !hasRoom || isBehind() || clock.monotonicMs() < this.#pastDueMs) return null;
+    const direct = transport.peers().filter(({ connected, link }) => connected && link?.isRelayed !== true);
+    return direct[Math.floor(random() * direct.length)]?.peerId ?? null;
+  }
+
+  /** A clock whose pause never ends once the keeper is stopped. */
+  #stoppable(): PastModules["clock"] {
+    const { clock } = this.#modules;
+    return {
+      monotonicMs: () => clock.monotonicMs(),
+      after: (delayMs, callback) => {
+        if (!this.#isStopped) this.#cancel = clock.after(delayMs, callback);
+        return this.#cancel;
+      },
+    };
+  }
+
+  async #ask(peerId: string, request: Uint8Array): Promise<Uint8Array | null> {
+    const { transport } = this.#modules;
+    try {
+      return await transport.request(peerId, request, {
+        timeoutMs: REQUEST_TIMEOUT_MS,
+        maxAnswerBytes: transport.maxAnswerBytes,
+      });
+    } catch (error) {
+      if (isAgentError(error)) return null;
+      throw error;
+    }
+  }
+}
+
+async function roomOf({ context, store, statements, ledger, disk }: KeeperModules): Promise<RoomView> {
+  const { intervalMs, firstInterval } = context.genesis;
+  const { freeBytes } = await disk.look();
+  const first = store.base === 0 ? firstInterval : (await storedHeader(store, store.base)).from;
+  const stated = ((await statements?.spans()) ?? []).reduce((sum, { from, to }) => sum + to - from, 0);
+  const room = {
+    spareBytes: freeBytes - MIN_FREE_BYTES,
+    keptDays: keptDaysAt(ledger.state),
+    ledger: { bytes: await store.sizeBytes(), days: daysOf(ledger.state.nextInterval - first, intervalMs) },
+    statements: { bytes: (await statements?.sizeBytes()) ?? 0, days: daysOf(stated, intervalMs) },
+  };
+  return {
+    freeBytes,
+    ledgerBytes: room.ledger.bytes,
+    statementsBytes: room.statements.bytes,
+    heldDays: Math.floor(room.ledger.days),
+    keptDays: room.keptDays,
+    yearsLeft: yearsLeft(room, intervalMs),
+  };
+}

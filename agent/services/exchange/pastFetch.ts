@@ -1,0 +1,154 @@
+/**
+ * Fetches the blocks below the one that a ledger begins with, down to the next snapshot. Their hashes must lead up to
+ * that block before anything else of them is looked at; then they are recomputed like all others.
+ *
+ * @source docs/ledger.md, "A replaced card"
+ */
+
+import { readBlock } from "../../core/ledger/blocks/block.ts";
+import { bytesNeed } from "../../core/ledger/blocks/blockNeeds.ts";
+import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
+import { readHeader } from "../../core/ledger/blocks/header.ts";
+import type { ChainPlace } from "../../core/ledger/chain/certifiedState.ts";
+import { verifyNext } from "../../core/ledger/chain/chain.ts";
+import { snapshotBelow } from "../../core/ledger/chain/snapshotPlan.ts";
+import { trailEntry } from "../../core/ledger/chain/trailEntry.ts";
+import { judgeTrailEnd } from "../../core/ledger/chain/votersAlong.ts";
+import { genesisState } from "../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { encodeState } from "../../core/ledger/state/state.ts";
+import { epochAt } from "../../core/membership/epoch.ts";
+import type { Height } from "../../core/units.ts";
+import { height, intervalIndex, round } from "../../core/units.ts";
+import type { Verdict } from "../../core/verdict.ts";
+import { accept, ignore, reject } from "../../core/verdict.ts";
+import type { CertifiedBlock } from "../../core/wire/syncAnswer.ts";
+import { readSyncAnswer } from "../../core/wire/syncAnswer.ts";
+import { encodeSyncRequest } from "../../core/wire/syncRequest.ts";
+import type { StoredBlock, StoredChange, StoredPast } from "../../ports/ledgerStore.ts";
+import { PAUSE_SHARE } from "../ledger/ledgerAudit.ts";
+import { fetchKnownSnapshot } from "./snapshotFetch.ts";
+import type { FetchModules } from "./trailFetch.ts";
+import { fetchTrail } from "./trailFetch.ts";
+
+/** What fetching the past from one gateway needs. */
+export type PastModules = Omit<FetchModules, "state"> & {
+  /** The newest edition of the rules that this gateway may store. */
+  readonly knows: number;
+};
+
+/** Blocks that wait in memory for their proof: twice what the largest street has between two snapshots. */
+const MAX_STRETCH_BYTES = 33_554_432;
+/** Between two requests: the sync must have enough left of the 16 a second that a gateway answers. */
+const REQUEST_GAP_MS = 250;
+const NOTHING_HELD = {
+  round: round(0),
+  nextInterval: intervalIndex(0),
+  votes: [],
+  bodies: [],
+  wanted: [],
+  readings: [],
+  transactions: new Map(),
+  late: [],
+};
+
+/**
+ * @param modules of this gateway, and whom to ask
+ * @param base place of the block that the ledger begins with
+ * @returns what leads up to it; an ignore when that gateway has not got it; a reject that blames it
+ */
+export async function fetchPast(modules: PastModules, base: ChainPlace): Promise<Verdict<StoredPast>> {
+  const { context } = modules;
+  const fetching = { ...modules, state: genesisState(context) };
+  const linked = await fetchLinked(modules, snapshotBelow(base.height), base);
+  if (linked.kind !== "accept") return linked;
+  const { parent, blocks } = linked.value;
+  if (parent.height === 0) return recomputed(fetching, blocks);
+  const first = await fetchKnownSnapshot(fetching, parent);
+  if (first.kind !== "accept") return first;
+  const { block, state } = first.value;
+  const read = readBlock(block.block);
+  // [REJECT] the right header on another body
+  if (read.kind !== "accept" || !isBound(read.value)) return reject("SYNC_BODY_OTHER", block.blockHash);
+  const hasTrail = epochAt(context.epochs, parent.height) === epochAt(context.epochs, base.height);
+  const trail = hasTrail ? accept([]) : await trailTo(fetching, state);
+  if (trail.kind !== "accept") return trail;
+  const above = await recomputed({ ...modules, state }, blocks);
+  if (above.kind !== "accept") return above;
+  const snapshot = { height: block.height, blockHash: block.blockHash, state: encodeState(state) };
+  return accept({ blocks: [block, ...blocks], snapshot, changes: [...trail.value, ...above.value.changes] });
+}
+
+async function fetchLinked(
+  modules: PastModules,
+  above: Height,
+  base: ChainPlace,
+): Promise<Verdict<{ readonly parent: ChainPlace; readonly blocks: readonly StoredBlock[] }>> {
+  const fetched = await fetchBlocks(modules, above, base.height);
+  if (fetched.kind !== "accept") return fetched;
+  const blocks: StoredBlock[] = [];
+  let parent = base;
+  for (const certified of fetched.value.toReversed()) {
+    const read = readHeader(certified.block);
+    if (read.kind !== "accept") return read;
+    const { header, blockHash } = read.value;
+    // [REJECT] a past that is not this chain's
+    if (blockHash !== parent.head) return reject("BLOCK_WRONG_HASH", blockHash);
+    blocks.unshift({ ...certified, height: header.height, blockHash });
+    parent = { height: height(header.height - 1), head: header.parentHash };
+  }
+  return accept({ parent, blocks });
+}
+
+/** Asks as a gateway would whose head is down there. */
+async function fetchBlocks(
+  { context: { roster }, clock, maxAnswerBytes, ask, knows }: PastModules,
+  above: Height,
+  until: Height,
+): Promise<Verdict<readonly CertifiedBlock[]>> {
+  const blocks: CertifiedBlock[] = [];
+  for (let bytes = 0; above + blocks.length < until; ) {
+    await pause(clock, REQUEST_GAP_MS);
+    const received = await ask(
+      encodeSyncRequest({ ...NOTHING_HELD, knows, head: height(above + blocks.length) }, roster),
+    );
+    if (received === null) return ignore("PAST_NOT_GIVEN");
+    const read = readSyncAnswer(received, roster.chainId, maxAnswerBytes);
+    if (read.kind !== "accept") return read;
+    bytes += received.length;
+    if (read.value.blocks.length === 0 || bytes > MAX_STRETCH_BYTES) return ignore("PAST_NOT_GIVEN");
+    if (read.value.blocks.some(({ block }) => bytesNeed(block) > knows)) return ignore("PAST_NOT_GIVEN");
+    blocks.push(...read.value.blocks);
+  }
+  return accept(blocks.slice(0, until - above));
+}
+
+/** A ledger has the trail of each epoch that it has a state of. */
+async function trailTo(modules: FetchModules, state: LedgerState): Promise<Verdict<readonly StoredChange[]>> {
+  const trail = await fetchTrail(modules, state.height);
+  if (trail.kind !== "accept") return trail;
+  const end = judgeTrailEnd(trail.value.voters, state);
+  return end.kind === "accept" ? accept(trail.value.changes) : end;
+}
+
+async function recomputed(
+  { context, clock, state: from }: FetchModules,
+  blocks: readonly StoredBlock[],
+): Promise<Verdict<StoredPast>> {
+  const changes: StoredChange[] = [];
+  let state = from;
+  for (const stored of blocks) {
+    const fromMs = clock.monotonicMs();
+    const verified = verifyNext(context, state, stored);
+    if (verified.kind !== "accept") return verified;
+    state = verified.value.state;
+    const entry = trailEntry(stored.block, stored.certificate, state);
+    if (entry !== null) changes.push({ height: stored.height, entry });
+    await pause(clock, PAUSE_SHARE * (clock.monotonicMs() - fromMs));
+  }
+  return accept({ blocks, snapshot: null, changes });
+}
+
+function pause(clock: PastModules["clock"], delayMs: number): Promise<void> {
+  return new Promise((resolve) => void clock.after(delayMs, resolve));
+}

@@ -1,0 +1,22 @@
+/** What commands read of a ledger beside its blocks, the same from a running agent and from its disk. */
+import type { LedgerHistory } from "../../api/history.ts";
+import { isAgentError } from "../../core/errors.ts";
+import type { LedgerStore } from "../../ports/ledgerStore.ts";
+import type { StatementShelf } from "../../ports/statementShelf.ts";
+
+/** @param store of a gateway @param statements of it; absent where none are kept @returns their history; a damaged volume is listed, and not given */
+export function ledgerHistory(
+  store: Pick<LedgerStore, "snapshot" | "changeAbove">,
+  statements?: StatementShelf,
+): LedgerHistory {
+  const unlessDamaged = (error: unknown) => {
+    if (isAgentError(error) && error.code === "STATEMENTS_DAMAGED") return null;
+    throw error;
+  };
+  return {
+    stateAfter: async (at) => (await store.snapshot(at))?.state ?? null,
+    changeAbove: (at) => store.changeAbove(at),
+    volumes: async () => statements?.spans() ?? [],
+    volume: async (first) => statements?.volume(first).catch(unlessDamaged) ?? null,
+  };
+}

@@ -1,0 +1,145 @@
+/**
+ * Drops the oldest blocks of a ledger, up to the next snapshot. The household's part of them is durable first, so a power
+ * cut between the two only makes the same step happen again.
+ *
+ * @source docs/ledger.md, "What is kept"
+ */
+import type { BlockHeader } from "../../core/ledger/blocks/block.ts";
+import { readBlock } from "../../core/ledger/blocks/block.ts";
+import { readHeader } from "../../core/ledger/blocks/header.ts";
+import type { CertifiedState, ChainPlace } from "../../core/ledger/chain/certifiedState.ts";
+import { judgeLink } from "../../core/ledger/chain/certifiedState.ts";
+import { isExpired } from "../../core/ledger/chain/keeping.ts";
+import { snapshotAbove } from "../../core/ledger/chain/snapshotPlan.ts";
+import { encodeExcerpt, isExcerptBound, provenExcerptOf } from "../../core/ledger/reports/provenExcerpt.ts";
+import { keysOf, openStreetBook, withTrailEntry } from "../../core/ledger/reports/streetBook.ts";
+import { encodeVolume, FULL_VOLUME_BYTES } from "../../core/ledger/reports/volume.ts";
+import { genesisState } from "../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { encodeState } from "../../core/ledger/state/state.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import type { RosterMember } from "../../core/membership/roster.ts";
+import type { Height } from "../../core/units.ts";
+import { height } from "../../core/units.ts";
+import type { LedgerStore } from "../../ports/ledgerStore.ts";
+import type { StatementShelf } from "../../ports/statementShelf.ts";
+import type { ChainModules } from "./ledgerOpening.ts";
+import { damagedBy, ledgerDamaged, provenSnapshot, recompute, storedBlock } from "./ledgerOpening.ts";
+import { changesBetween } from "./storedTrail.ts";
+
+/** What is pruned, and for whom. */
+export type PruningModules = ChainModules & {
+  readonly statements: StatementShelf;
+  readonly enrolled: Pick<RosterMember, "id" | "name">;
+};
+
+/**
+ * @param modules of this gateway
+ * @param head state after its newest block
+ * @returns the lowest block that is left; null when nothing is old enough
+ * @throws ServiceError `LEDGER_DAMAGED`; StoreError. Nothing is dropped then
+ */
+export async function pruneOldest(modules: PruningModules, head: LedgerState): Promise<Height | null> {
+  const { context, store } = modules;
+  const lowest = await store.blockAbove(height(0));
+  if (lowest === null || snapshotAbove(lowest) > head.height) return null;
+  const last = await lastOfRun(store, lowest);
+  if (!isExpired(await storedHeader(store, last), head, context.genesis.intervalMs)) return null;
+  const opening = await stateToBeginWith(modules, lowest);
+  if (opening === null || opening.height === last) {
+    const next = await store.blockAbove(last);
+    if (next !== null) await store.dropBelow(next, null);
+    return next;
+  }
+  const closing = await keepVolume(modules, opening, last, await ownKeys(modules, opening, head));
+  await store.dropBelow(closing.height, closing.state);
+  return closing.height;
+}
+
+/** @returns the header of a block that must be there @throws ServiceError `LEDGER_DAMAGED` */
+export async function storedHeader(store: LedgerStore, at: Height): Promise<BlockHeader> {
+  const read = readHeader((await storedBlock(store, at)).block);
+  if (read.kind !== "accept") throw damagedBy(at, read);
+  return read.value.header;
+}
+
+/** Below the base, blocks end where this gateway stood when it took a snapshot. */
+async function lastOfRun(store: LedgerStore, lowest: Height): Promise<Height> {
+  const bound = snapshotAbove(lowest);
+  if (lowest >= store.base) return bound;
+  let last = lowest;
+  while (last < bound && last < store.base && (await store.blockAbove(last)) === last + 1)
+    last = height(last + 1);
+  return last;
+}
+
+/** Null for blocks below the base whose state an older release has not kept: no statement was ever made of them again. */
+async function stateToBeginWith(modules: ChainModules, lowest: Height): Promise<LedgerState | null> {
+  const { context, store } = modules;
+  if (store.snapshotHeights().includes(lowest)) return provenSnapshot(modules, lowest);
+  if (lowest === 1) return genesisState(context);
+  if (lowest < store.base) return null;
+  throw ledgerDamaged(lowest, "SNAPSHOT_MISSING");
+}
+
+/** The household may have had another key and another name then; the trail since leads to those of today. */
+async function ownKeys(
+  { context, store, enrolled }: PruningModules,
+  opening: LedgerState,
+  head: LedgerState,
+): Promise<ReadonlySet<MemberId>> {
+  let book = openStreetBook(context.genesis, opening);
+  for await (const { entry } of changesBetween(store, opening.height, head.height))
+    book = withTrailEntry(book, entry);
+  return new Set([enrolled.id, ...keysOf(book, enrolled.id), ...keysOf(book, enrolled.name)]);
+}
+
+/** @returns where the volume ends: at `last`, or before when it is full */
+async function keepVolume(
+  modules: PruningModules,
+  opening: LedgerState,
+  last: Height,
+  keys: ReadonlySet<MemberId>,
+): Promise<CertifiedState> {
+  const { store, statements } = modules;
+  const excerpts: Uint8Array[] = [];
+  let place: ChainPlace = opening;
+  for (let bytes = 0; place.height < last && bytes < FULL_VOLUME_BYTES; ) {
+    const next = await excerptAbove(modules, place, keys);
+    excerpts.push(next.excerpt);
+    bytes += next.excerpt.length;
+    place = next.place;
+  }
+  const state = store.snapshotHeights().includes(place.height)
+    ? await provenSnapshot(modules, place.height)
+    : await recompute(modules, opening, place.height);
+  const certified = async (end: LedgerState) => ({
+    ...(await storedBlock(store, end.height)),
+    state: encodeState(end),
+  });
+  const closing = await certified(state);
+  const volume = { keys, opening: opening.height === 0 ? null : await certified(opening), excerpts, closing };
+  const span = {
+    first: opening.height + 1,
+    last: state.height,
+    from: opening.nextInterval,
+    to: state.nextInterval,
+  };
+  await statements.keep(span, encodeVolume(volume));
+  return closing;
+}
+
+async function excerptAbove(
+  { context, store }: ChainModules,
+  parent: ChainPlace,
+  keys: ReadonlySet<MemberId>,
+) {
+  const stored = await storedBlock(store, height(parent.height + 1));
+  const linked = judgeLink(context, parent, stored);
+  if (linked.kind !== "accept") throw damagedBy(stored.height, linked);
+  const read = readBlock(stored.block);
+  if (read.kind !== "accept") throw damagedBy(stored.height, read);
+  const excerpt = provenExcerptOf(read.value, keys);
+  if (!isExcerptBound(excerpt)) throw ledgerDamaged(stored.height, "BODY_OTHER");
+  return { excerpt: encodeExcerpt(excerpt), place: linked.value };
+}

@@ -1,0 +1,42 @@
+/** What every shelf of statements does: the fake, and the files. */
+
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { statementFiles } from "../../agent/adapters/store/statementFiles.ts";
+import { failsWith } from "../support/failure.ts";
+import { memoryStatements } from "../support/memoryStatements.ts";
+import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+
+const spanOf = (first: number, last: number) => ({ first, last, from: 1_000 + first, to: 1_001 + last });
+
+const test = suite("statement shelf");
+
+for (const [name, shelfIn] of [
+  ["in memory", memoryStatements],
+  ["in files", statementFiles],
+] as const)
+  test(`${name}: lists by first block, gives the longest, and takes the same span twice`, () =>
+    withTemporaryDirectory(async (directory) => {
+      const shelf = shelfIn(join(directory, "statements"));
+      assert.equal([await shelf.spans(), await shelf.volume(1), await shelf.sizeBytes()], [[], null, 0]);
+      const spans = [spanOf(9, 99), spanOf(9, 20), spanOf(100, 200)];
+      for (const span of [...spans.toReversed(), ...spans]) await shelf.keep(span, Uint8Array.of(span.last));
+      assert.equal(await shelf.spans(), spans);
+      assert.equal(await shelf.volume(9), Uint8Array.of(99));
+      assert.ok((await shelf.sizeBytes()) > 0);
+    }));
+
+test("a file that a power cut left unfinished is none; a damaged one and a disk that refuses are told", () =>
+  withTemporaryDirectory(async (directory) => {
+    const path = join(directory, "1-2.1001-1003.cbor.gz");
+    await writeFile(`${path}.new`, "half");
+    assert.equal(await statementFiles(directory).spans(), []);
+    await writeFile(path, "half");
+    await failsWith(() => statementFiles(directory).volume(1), "STATEMENTS_DAMAGED");
+    await failsWith(() => statementFiles(path).keep(spanOf(1, 2), new Uint8Array()), "STATEMENTS_WRITE");
+    await failsWith(() => statementFiles(path).spans(), "STATEMENTS_READ");
+  }));
+
+test.run();

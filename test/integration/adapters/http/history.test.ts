@@ -1,0 +1,23 @@
+/** States, the trail and volumes of statements over the local API. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { agentClient } from "../../../../agent/adapters/http/client.ts";
+import { height } from "../../../../agent/core/units.ts";
+import { withServer } from "../../../support/apiWorld.ts";
+import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+
+const test = suite("history over the local API");
+
+test("gives what the agent has byte for byte, and null where it has nothing", () =>
+  withTemporaryDirectory((directory) =>
+    withServer(directory, { head: 1 }, async ({ view, socketPath }) => {
+      const client = agentClient(socketPath);
+      assert.equal(await client.volumes(), await view.history.volumes());
+      for (const call of ["stateAfter", "changeAbove", "volume"] as const) {
+        assert.equal(await client[call](height(1)), await view.history[call](height(1)));
+        assert.is(await client[call](height(9)), null);
+      }
+    }),
+  ));
+
+test.run();

@@ -1,0 +1,36 @@
+/** A ledger of format 2 and volumes of format 1, as the files that were first written: later releases read them. */
+import { execFileSync } from "node:child_process";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { openStore } from "../../../agent/adapters/store/levelStore.ts";
+import { statementFiles } from "../../../agent/adapters/store/statementFiles.ts";
+import { exportedChain } from "../../../agent/cli/ledger/exportedChain.ts";
+import { readGenesisFile } from "../../../agent/config/genesisFile.ts";
+import { verify } from "../../support/chainBuilder.ts";
+import { readerOf } from "../../support/cliStreet.ts";
+import { edso } from "../../support/cliWorld.ts";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+
+const PACKED = join(import.meta.dirname, "../../released/formats/prunedLedger.tar.gz");
+
+const test = suite("a stored pruned ledger");
+
+test("opens, verifies, and gives the statement that its whole chain gave", () =>
+  withTemporaryDirectory(async (data) => {
+    execFileSync("tar", ["-xzf", PACKED, "--no-same-owner", "-C", data]);
+    const openLedger = async () =>
+      readerOf(await openStore(join(data, "ledger")), statementFiles(join(data, "statements")));
+    const asked = (...args: string[]) => edso([...args, "--data", data], { verify, openLedger });
+    const { base, height, statementBlocks } = (await asked("ledger", "verify", "--json")).json();
+    assert.equal([base, height, statementBlocks], [512, 527, 512]);
+    assert.is((await asked("statement", "--csv")).out, await readFile(join(data, "expected.csv"), "latin1"));
+    const context = await readGenesisFile(join(data, "genesis.cbor"), verify);
+    let reached = 0;
+    for await (const { state } of exportedChain(context, join(data, "export.cbor"), "LEDGER_DAMAGED"))
+      reached = state.height;
+    assert.is(reached, height);
+  }));
+
+test.run();

@@ -1,0 +1,361 @@
+/** A ledger with an end: what is dropped, what a household keeps, and that a street goes on where nobody has the first block. */
+
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { StoreError } from "../../../agent/adapters/store/storeError.ts";
+import { statusText } from "../../../agent/cli/gateway/status.ts";
+import { encodeExportItem } from "../../../agent/cli/ledger/exportFile.ts";
+import type { ReadingProof } from "../../../agent/cli/statement/readingProof.ts";
+import type { StatementView } from "../../../agent/cli/statement/view.ts";
+import { encode } from "../../../agent/core/codec.ts";
+import { encodeBlock, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
+import type { ProvenExcerpt } from "../../../agent/core/ledger/reports/provenExcerpt.ts";
+import { encodeExcerpt, provenExcerptOf } from "../../../agent/core/ledger/reports/provenExcerpt.ts";
+import { encodeVolume, openVolume } from "../../../agent/core/ledger/reports/volume.ts";
+import { genesisState } from "../../../agent/core/ledger/state/context.ts";
+import { encodeState } from "../../../agent/core/ledger/state/state.ts";
+import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
+import { height, intervalIndex } from "../../../agent/core/units.ts";
+import { KEEPER_LOOK_MS } from "../../../agent/services/duties/ledgerKeeper.ts";
+import { fetchPast } from "../../../agent/services/exchange/pastFetch.ts";
+import { LedgerAudit } from "../../../agent/services/ledger/ledgerAudit.ts";
+import type { Unaudited } from "../../../agent/services/ledger/ledgerOpening.ts";
+import { firstState, openChain } from "../../../agent/services/ledger/ledgerOpening.ts";
+import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
+import { startAgent } from "../../../agent/services/startAgent.ts";
+import { AGED_BLOCKS, agedLedger, agedStreet, headStateOf, withShelf } from "../../support/agedStreet.ts";
+import { askerOf } from "../../support/askerOf.ts";
+import { verify } from "../../support/chainBuilder.ts";
+import { running, stopped, writeStreet } from "../../support/cliStreet.ts";
+import type { CliOverrides } from "../../support/cliWorld.ts";
+import { edso, SOUND_CONFIG, writeConfig } from "../../support/cliWorld.ts";
+import { eventLog } from "../../support/eventLog.ts";
+import { failsWith } from "../../support/failure.ts";
+import { FakeClock } from "../../support/fakeClock.ts";
+import { outcomeOf } from "../../support/governedChain.ts";
+import { giveLedger } from "../../support/longChain.ts";
+import type { StoreDisk } from "../../support/memoryStore.ts";
+import { emptyStoreDisk, memoryStore } from "../../support/memoryStore.ts";
+import type { StreetGateway } from "../../support/memoryStreet.ts";
+import { enrolmentOf, type MemoryStreet } from "../../support/memoryStreet.ts";
+import { adminRecover, adoptGenesis, loseVoteJournal, reportsOf } from "../../support/recovery.ts";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { wrappedStore } from "../../support/wrappedStore.ts";
+
+const paper = agedStreet();
+const { context } = paper;
+const whole = await agedLedger();
+const head = headStateOf(whole);
+const enrolled = { name: "dep5", id: enrolledMember(enrolmentOf("dep5").body) };
+const MEMBERS = ["dep1", "dep2", "dep4", "dep5"];
+
+const modulesOf = (disk = withShelf(whole)) => ({
+  context,
+  enrolled,
+  store: memoryStore(disk),
+  statements: disk.statements,
+});
+
+async function prunedOf(from: StoreDisk) {
+  const disk = withShelf(from);
+  while ((await pruneOldest(modulesOf(disk), head)) !== null);
+  return disk;
+}
+
+const pruned = await prunedOf(whole);
+
+const asked = (disk: StoreDisk, args: readonly string[], surroundings: CliOverrides = stopped(disk, null)) =>
+  withTemporaryDirectory(async (data) => {
+    await writeStreet({ street: paper, disk, release: null }, data);
+    await writeConfig(data, SOUND_CONFIG.replace("dep1", "dep5"));
+    return edso([...args, "--data", data], { ...surroundings, verify });
+  });
+
+const statementOf = async (disk: StoreDisk, ...args: readonly string[]) =>
+  (await asked(disk, ["statement", "--json", ...args])).json() as StatementView;
+const hour = (count: number) => String(context.genesis.firstInterval + count);
+const exported = Buffer.from((await asked(pruned, ["ledger", "export", "--format", "cbor"])).out, "latin1");
+
+/** A street just after its last block, every member with that ledger. */
+async function streetWith(disk: StoreDisk): Promise<MemoryStreet> {
+  const street = agedStreet();
+  for (const name of MEMBERS)
+    Object.assign(street.gateway(name).storeDisk, withShelf(disk), { isSound: true });
+  await street.clock.advance(head.nextInterval * context.genesis.intervalMs - street.clock.nowMs());
+  return street;
+}
+
+function emptyLedger({ storeDisk }: StreetGateway): void {
+  Object.assign(storeDisk, emptyStoreDisk(), { base: 0, snapshots: [], changes: [], isSound: false });
+}
+
+const pruning = suite("pruning");
+
+pruning(
+  "drops up to a snapshot once all below it is 60 days behind the head, and not an hour before",
+  async () => {
+    const modules = modulesOf();
+    const earlier = { ...head, nextInterval: intervalIndex(head.nextInterval - 1) };
+    const steps: (number | null)[] = [];
+    for (const state of [earlier, earlier, head, head]) steps.push(await pruneOldest(modules, state));
+    assert.equal(steps, [256, null, 512, null]);
+    assert.is((await openChain(modules)).recomputed, AGED_BLOCKS - 512);
+  },
+);
+
+pruning("comes to the same where an older release kept no old snapshots", async () => {
+  const disk = await prunedOf({ ...whole, snapshots: whole.snapshots?.slice(0, 1) ?? [] });
+  assert.equal(await disk.statements.volume(1), await pruned.statements.volume(1));
+});
+
+pruning("loses and doubles nothing when either of its two writes fails", async () => {
+  const disk = withShelf(whole);
+  const modules = modulesOf(disk);
+  const fail = () => Promise.reject(new StoreError("STORE_WRITE"));
+  for (const broken of [
+    { statements: { ...disk.statements, keep: fail } },
+    { store: wrappedStore(modules.store, { dropBelow: fail }) },
+  ])
+    await failsWith(() => pruneOldest({ ...modules, ...broken }, head), "STORE_WRITE");
+  assert.equal(await statementOf(disk), await statementOf(whole));
+  assert.is(await pruneOldest(modules, head), 256);
+  assert.equal(await statementOf(disk), await statementOf(whole));
+});
+
+/** The ledger with a block whose body is not its header's. */
+function withOtherBody(at: number) {
+  const disk = withShelf(whole);
+  const stored = whole.blocks[at - 1]!;
+  const read = readBlock(stored.block);
+  if (read.kind !== "accept") throw new Error(read.code);
+  disk.blocks[at - 1] = {
+    ...stored,
+    block: encodeBlock({ ...read.value, body: { ...read.value.body, parentCertificate: null } }),
+  };
+  return disk;
+}
+
+pruning("keeps no statement of a damaged block", async () => {
+  const { detail } = await failsWith(() => pruneOldest(modulesOf(withOtherBody(9)), head), "LEDGER_DAMAGED");
+  assert.equal([detail.height, detail.reason], [9, "BODY_OTHER"]);
+});
+
+pruning(
+  "keeps the statement of blocks from before a snapshot was taken, and says where the gap is",
+  async () => {
+    const away = { ...withShelf(whole), base: height(512) };
+    for (let at = 261; at < 512; at += 1) delete away.blocks[at - 1];
+    const disk = await prunedOf(away);
+    assert.is(await memoryStore(disk).blockAbove(height(0)), 512);
+    assert.equal(await statementOf(disk, "--to", hour(300)), await statementOf(whole, "--to", hour(260)));
+    assert.match((await asked(disk, ["statement"])).error, "stated is only");
+  },
+);
+
+pruning("is no damage to an audit that is under way; a broken trail below the base is", async () => {
+  const audited = async (disk: StoreDisk, unaudited: Unaudited | null) => {
+    const [clock, faults] = [new FakeClock(), [] as unknown[]];
+    const audit = new LedgerAudit({
+      context,
+      store: memoryStore(disk),
+      clock,
+      logger: eventLog(),
+      onDamage: (error) => faults.push(error),
+    });
+    audit.start(unaudited);
+    await clock.advance(1_000);
+    return [audit.isDone, faults.length];
+  };
+  assert.equal(await audited(pruned, { from: genesisState(context), until: height(256) }), [true, 0]);
+  const broken = { ...pruned, changes: [] };
+  const unaudited = { from: await firstState(modulesOf(broken)), until: height(512) };
+  assert.equal(await audited(broken, unaudited), [false, 1]);
+});
+
+pruning(
+  "waits in a running agent until its update has proved itself; status and statement follow",
+  async () => {
+    const street = await streetWith(whole);
+    const gateway = street.gateway("dep5");
+    let isProved = false;
+    const agent = await startAgent({
+      ...gateway.power.modules,
+      statements: gateway.storeDisk.statements!,
+      isUpdateProved: async () => isProved,
+    });
+    await street.clock.advance(3 * KEEPER_LOOK_MS);
+    assert.is((await agent.view.status()).ledger.base, 0);
+    isProved = true;
+    await street.clock.advance(3 * KEEPER_LOOK_MS);
+    const status = await agent.view.status();
+    assert.equal([status.ledger.base, status.room?.heldDays, status.room?.keptDays], [512, 60, 60]);
+    assert.match(statusText(status, false), /room +954 MiB free, enough for .+ years/);
+    street.gateway("dep1").agent = agent.view;
+    const viaAgent = await asked(
+      pruned,
+      ["statement", "--json"],
+      running({ street, disk: gateway.storeDisk, release: null }),
+    );
+    await agent.stop();
+    assert.equal(viaAgent.json(), await statementOf(whole));
+  },
+);
+
+pruning.run();
+
+const commands = suite("commands on a pruned ledger");
+
+commands("the own statement is what it was, of any period and across a new key", async () => {
+  for (const period of [[], ["--from", hour(9), "--to", hour(259)], ["--from", hour(511)]])
+    assert.equal(await statementOf(pruned, ...period), await statementOf(whole, ...period));
+});
+
+commands("each kind of own line is explained as before, without the neighbour's reading", async () => {
+  const ofKind = new Map(
+    (await statementOf(whole, "--to", hour(256))).lines.map((line) => [line.kind, line.reference]),
+  );
+  for (const kind of ["sold", "supplier-bought", "correction", "issued"]) {
+    const args = ["explain", "--json", ofKind.get(kind) ?? kind];
+    const before = (await asked(whole, args)).json();
+    const readings = (before.readings as ReadingProof[]).filter(({ member }) => member === "dep3");
+    assert.equal((await asked(pruned, args)).json(), {
+      ...before,
+      block: { ...(before.block as object), isDropped: true },
+      readings,
+    });
+  }
+});
+
+commands("say what is gone", async () => {
+  const foreign = (await statementOf(whole, "--member", "dep2")).lines[0]?.reference ?? "";
+  for (const args of [
+    ["ledger", "show", "9"],
+    ["ledger", "export", "--to", "9"],
+    ["trades", "--interval", hour(9)],
+    ["explain", foreign],
+    ["statement", "--member", "dep2", "--to", hour(9)],
+  ]) {
+    const run = await asked(pruned, args);
+    assert.is(run.exit, 66, String(args));
+    assert.match(run.error, "this ledger begins with block 512");
+  }
+  assert.match((await asked(pruned, ["regulator", "report"])).error, "not here any more");
+  assert.is((await asked(pruned, ["trades", "--last", "100"])).exit, 0);
+});
+
+commands("verify proves the statements, and finds a line that was changed or left out", async () => {
+  assert.is((await asked(pruned, ["ledger", "verify", "--json"])).json().statementBlocks, 512);
+  const [span] = await pruned.statements.spans();
+  const sound = (await pruned.statements.volume(1))!;
+  const opened = openVolume(context, sound);
+  const ninth = readBlock(whole.blocks[8]!.block);
+  if (opened.kind !== "accept" || ninth.kind !== "accept") return assert.unreachable();
+  const { keys, excerpts, closing } = opened.value;
+  const volumeOf = (others: readonly ProvenExcerpt[]) =>
+    encodeVolume({
+      keys,
+      opening: null,
+      excerpts: others.map(encodeExcerpt),
+      closing: { ...whole.blocks[255]!, state: encodeState(closing) },
+    });
+  const changed = { ...excerpts[9]!, block: { ...excerpts[9]!.block, header: ninth.value.header } };
+  for (const [reason, volume] of [
+    ["VOLUME_UNPROVEN", volumeOf(excerpts.with(8, changed))],
+    ["VOLUME_UNBALANCED", volumeOf(excerpts.with(8, provenExcerptOf(ninth.value, new Set())))],
+    ["BLOCK_WRONG_PARENT", volumeOf(excerpts.toSpliced(8, 1))],
+    ["BLOCK_WRONG_HASH", volumeOf(excerpts.slice(0, -1))],
+    ["VOLUME_MISNAMED", (await pruned.statements.volume(257))!],
+    ["VOLUME_NEWER", encode([2])],
+  ] as const) {
+    const disk = withShelf(pruned);
+    await disk.statements.keep(span!, volume);
+    const run = await asked(disk, ["ledger", "verify", "--json"]);
+    assert.equal([run.exit, run.json().reason], [65, reason]);
+  }
+});
+
+commands("a short export of a whole ledger is that of a pruned one", async () => {
+  const run = await asked(whole, ["ledger", "export", "--format", "cbor", "--short"]);
+  assert.equal([run.error, run.out === exported.toString("latin1")], ["", true]);
+});
+
+commands.run();
+
+const goingOn = suite("a street without its first blocks");
+
+goingOn(
+  "is recovered by the GridAdmin's successor, and an empty ledger that the quorum needs catches up",
+  () =>
+    withTemporaryDirectory(async (directory) => {
+      const street = await streetWith(pruned);
+      const left = ["dep1", "dep2", "dep5"];
+      emptyLedger(street.gateway("dep2"));
+      const given = {
+        reports: await reportsOf(street, left),
+        blocks: exported,
+        rest: ["--lost", "dep4", "--json"],
+      };
+      assert.is(
+        (await adminRecover(street, directory, { ...given, key: "stranger" })).errorJson().code,
+        "RECOVERY_NOT_ADMIN",
+      );
+      const run = await adminRecover(street, directory, { ...given, key: "heir" });
+      assert.is(run.exit, 0, run.error);
+      adoptGenesis(street, await run.genesis());
+      assert.equal([run.json().proven, run.json().chainId], [true, street.context.roster.chainId]);
+      for (const name of ["dep1", "dep2"]) await street.restart(name);
+      await street.pass(2, {});
+      await street.stop();
+      assert.ok(street.gateway("dep2").storeDisk.blocks.length > AGED_BLOCKS);
+    }),
+);
+
+goingOn("is not recovered from a state without its trail, another state, or a file that is cut short", () =>
+  withTemporaryDirectory(async (directory) => {
+    const street = await streetWith(pruned);
+    const reports = await reportsOf(street, ["dep1"]);
+    const trail = encodeExportItem({ kind: "change", ...whole.changes![0]! });
+    const other = encodeExportItem({ kind: "state", ...whole.blocks[511]!, state: whole.state });
+    for (const [why, blocks] of [
+      ["TRAIL_INCOMPLETE", exported.subarray(trail.length)],
+      ["STATE_DIFFERS", Buffer.concat([trail, other])],
+      ["a second beginning", Buffer.concat([exported, exported])],
+      ["is no block", exported.subarray(0, -1)],
+    ] as const)
+      assert.match((await adminRecover(street, directory, { reports, blocks })).error, why);
+  }),
+);
+
+goingOn(
+  "gives a card that is replaced a second time its vote back, and the blocks that its neighbours have",
+  async () => {
+    const young = { ...whole, blocks: whole.blocks.slice(0, 512), state: whole.snapshots![0]!.state };
+    await memoryStore(young).dropBelow(height(256), whole.snapshots![1]!.state);
+    const street = agedStreet();
+    for (const name of ["dep1", "dep4", "dep5"]) giveLedger(street, name, young);
+    const replaced = street.gateway("dep2");
+    loseVoteJournal(replaced);
+    await street.clock.advance(513 * context.genesis.intervalMs);
+    for (const name of MEMBERS) await street.restart(name);
+    await street.clock.advance(KEEPER_LOOK_MS);
+    assert.is(replaced.storeDisk.base, 512);
+    await street.pass(3, {});
+    const { participation, ledger } = await replaced.agent.status();
+    await street.stop();
+    assert.equal([participation, ledger.base], ["voter", 256]);
+    assert.equal(replaced.storeDisk.blocks.slice(255, 512), young.blocks.slice(255));
+  },
+);
+
+goingOn("takes no past that does not lead to its own first block", async () => {
+  const base = { height: height(260), head: whole.blocks[259]!.blockHash };
+  const from = async (disk: StoreDisk, place = base) =>
+    outcomeOf(await fetchPast(askerOf(context, memoryStore(disk)), place));
+  assert.is(await from(whole), "accept");
+  assert.is(await from(pruned), "ignore PAST_NOT_GIVEN");
+  assert.is(await from(whole, { ...base, head: head.head }), "reject BLOCK_WRONG_HASH");
+  assert.is(await from(withOtherBody(256)), "reject SYNC_BODY_OTHER");
+  assert.match(await from(withOtherBody(258)), "reject");
+});
+
+goingOn.run();

@@ -1,0 +1,84 @@
+/** A street of four whose first 512 blocks are older than the 60 days that its policy keeps. */
+
+import type { LedgerState } from "../../agent/core/ledger/state/state.ts";
+import { readState } from "../../agent/core/ledger/state/state.ts";
+import { laterInterval } from "../../agent/core/metering/interval.ts";
+import type { SignedReading } from "../../agent/core/metering/reading.ts";
+import type { IntervalIndex } from "../../agent/core/units.ts";
+import { microCoins } from "../../agent/core/units.ts";
+import type { StatementShelf } from "../../agent/ports/statementShelf.ts";
+import { memberNamed } from "./chainBuilder.ts";
+import { deedOf } from "./governedChain.ts";
+import { memoryStatements } from "./memoryStatements.ts";
+import type { StoreDisk } from "./memoryStore.ts";
+import { emptyStoreDisk, memoryStore } from "./memoryStore.ts";
+import type { StreetOptions } from "./memoryStreet.ts";
+import { enrolmentOf, MemoryStreet } from "./memoryStreet.ts";
+import type { Wish } from "./paperLedger.ts";
+import { commitPaper, PaperHouseholds, paperLedger, paperReadings } from "./paperLedger.ts";
+import { signPolicy, testPolicy } from "./testPolicy.ts";
+
+/** Blocks of the chain; the last 15 settle 96 hours each. */
+export const AGED_BLOCKS = 527;
+const HOUR_MS = 3_600_000;
+/** Blocks in which the households speak; to sign for all of them would take long. */
+const LIVELY = [
+  [1, 16],
+  [250, 262],
+  [510, 512],
+] as const;
+
+/** @param options beside those of the chain @returns the street, none of whose gateways has started */
+export function agedStreet(options: Partial<StreetOptions> = {}): MemoryStreet {
+  const policiesFrom = (from: IntervalIndex) => [
+    signPolicy(testPolicy(from, { to: laterInterval(from, 9_000), keepDays: 60 })),
+  ];
+  return new MemoryStreet({
+    gateways: 5,
+    newcomers: ["dep5"],
+    intervalMs: HOUR_MS,
+    mode: "grid-tied",
+    policiesFrom,
+    ...options,
+  });
+}
+
+/** @returns its whole ledger: dep3 gets coins, is late once, and becomes dep5 across the first snapshot; "heir" may follow the GridAdmin */
+export async function agedLedger(): Promise<StoreDisk> {
+  const { context } = agedStreet();
+  const disk = emptyStoreDisk();
+  const ledger = await paperLedger(context, memoryStore(disk));
+  const households = new PaperHouseholds();
+  households.handOver("dep3", "dep5");
+  const [dep2, dep3] = [memberNamed(context, "dep2").id, memberNamed(context, "dep3").id];
+  const wishes: Readonly<Record<number, Wish>> = {
+    2: { content: deedOf(context, 1, "grid-admin", "grid-admin", "heir") },
+    3: { content: { kind: "issue", to: dep3, amount: microCoins(7_000_000n) } },
+    4: { signer: dep2, content: { kind: "rejoin", nonce: new Uint8Array(32) } },
+    256: {
+      content: { kind: "roster", change: { kind: "rekey", member: dep3, enrolment: enrolmentOf("dep5") } },
+    },
+  };
+  let late: readonly SignedReading[] = [];
+  for (let at = 1; at <= AGED_BLOCKS; at += 1) {
+    const readings = LIVELY.some(([from, to]) => from <= at && at <= to)
+      ? paperReadings(ledger, households)
+      : [];
+    const intervals = at > 512 ? Array.from({ length: 96 }, () => []) : [at === 16 ? [] : readings];
+    await commitPaper(ledger, { intervals, late, wish: wishes[at] });
+    late = at === 16 ? readings : [];
+  }
+  return disk;
+}
+
+/** @returns a disk of its own with the same ledger, and no statements yet */
+export function withShelf(disk: StoreDisk): StoreDisk & { readonly statements: StatementShelf } {
+  return { ...disk, blocks: disk.blocks.slice(), statements: memoryStatements() };
+}
+
+/** @returns the state after the head of that disk */
+export function headStateOf({ state }: StoreDisk): LedgerState {
+  const read = readState(state);
+  if (read.kind !== "accept") throw new Error(read.code);
+  return read.value;
+}

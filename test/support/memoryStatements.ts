@@ -1,0 +1,17 @@
+/** A shelf of statements in memory. */
+import type { StatementShelf, VolumeSpan } from "../../agent/ports/statementShelf.ts";
+
+/** @returns an empty one */
+export function memoryStatements(): StatementShelf {
+  const kept = new Map<string, { readonly span: VolumeSpan; readonly volume: Uint8Array }>();
+  const sorted = () =>
+    [...kept.values()].sort(
+      (left, right) => left.span.first - right.span.first || right.span.last - left.span.last,
+    );
+  return {
+    spans: async () => sorted().map(({ span }) => span),
+    volume: async (first) => sorted().find(({ span }) => span.first === first)?.volume ?? null,
+    keep: async (span, volume) => void kept.set(`${span.first}-${span.last}`, { span, volume }),
+    sizeBytes: async () => sorted().reduce((sum, { volume }) => sum + volume.length, 0),
+  };
+}

@@ -1,0 +1,158 @@
+/** One gateway's ledger service in a street on paper: the readings, transactions and votes of all are made here. */
+
+import { encode } from "../../agent/core/codec.ts";
+import { mandateFor } from "../../agent/core/consensus/mandate.ts";
+import { quorum } from "../../agent/core/consensus/quorum.ts";
+import { hashOf } from "../../agent/core/hash.ts";
+import { assembleBlock } from "../../agent/core/ledger/blocks/assemble.ts";
+import type { LedgerContext } from "../../agent/core/ledger/state/context.ts";
+import { beginBlock, seatingOf } from "../../agent/core/ledger/state/context.ts";
+import type {
+  SignedTransaction,
+  TransactionContent,
+  TransactionSigner,
+} from "../../agent/core/ledger/state/transaction.ts";
+import { GRID_ADMIN } from "../../agent/core/ledger/state/transaction.ts";
+import type { MemberId } from "../../agent/core/membership/address.ts";
+import { NEWEST_RULES } from "../../agent/core/membership/contracts.ts";
+import { enrolledMember } from "../../agent/core/membership/enrolment.ts";
+import type { SignedReading } from "../../agent/core/metering/reading.ts";
+import { height, round } from "../../agent/core/units.ts";
+import type { LedgerStore, StoredBlock, StoredChange } from "../../agent/ports/ledgerStore.ts";
+import { openInEpoch } from "../../agent/services/ledger/epochStart.ts";
+import { LedgerService } from "../../agent/services/ledger/ledger.ts";
+import { storedBlock } from "../../agent/services/ledger/ledgerOpening.ts";
+import { changesBetween } from "../../agent/services/ledger/storedTrail.ts";
+import { seededRandom } from "../../drivers/simulator/seededRandom.ts";
+import { measuredFrom, signReading, signTransaction } from "./chainBuilder.ts";
+import { eventLog } from "./eventLog.ts";
+import { memoryOutbox } from "./memoryOutbox.ts";
+import type { StoreDisk } from "./memoryStore.ts";
+import { enrolmentOf } from "./memoryStreet.ts";
+import { commitCertificate } from "./testCertificates.ts";
+
+/** Of the generation and the consumption meter, in Wh. */
+export type Registers = readonly [generation: bigint, consumption: bigint];
+
+/** A transaction before it is numbered and signed; the GridAdmin's unless another is named. */
+export type Wish = { readonly content: TransactionContent; readonly signer?: TransactionSigner };
+
+/** Where the counters of test meters begin. */
+export const FIRST_REGISTER_WH = 1_000_000n;
+
+/** What the meters of every household show. Every second one has a roof, which gives most at noon. */
+export class PaperHouseholds {
+  readonly #registers = new Map<string, Registers>();
+  readonly #firstNames = new Map<string, string>();
+  readonly #random = seededRandom(1);
+
+  /** The gateway with a household's new key reads the same meters. */
+  handOver(name: string, successor: string): void {
+    this.#firstNames.set(successor, this.#firstNames.get(name) ?? name);
+  }
+
+  of(name: string): Registers {
+    return this.#registers.get(this.#firstNames.get(name) ?? name) ?? [FIRST_REGISTER_WH, FIRST_REGISTER_WH];
+  }
+
+  /** @param name `dep` and a number @param hour since the epoch @returns what it generated and consumed, now on its meters */
+  live(name: string, hour: number): readonly [number, number] {
+    const sun = Math.max(0, Math.sin((((hour % 24) - 6) * Math.PI) / 12)) * (Number(name.slice(3)) % 2);
+    const did = [Math.round(3_000 * sun * this.#random()), 100 + Math.round(700 * this.#random())] as const;
+    const [generation, consumption] = this.of(name);
+    this.#registers.set(this.#firstNames.get(name) ?? name, [
+      generation + BigInt(did[0]),
+      consumption + BigInt(did[1]),
+    ]);
+    return did;
+  }
+}
+
+/** @returns the service of dep1 on that store, started */
+export async function paperLedger(context: LedgerContext, store: LedgerStore): Promise<LedgerService> {
+  const self = enrolledMember(enrolmentOf("dep1").body);
+  const logger = { ...eventLog(), info: () => {} };
+  const ledger = new LedgerService({ context, store, self, logger, outbox: memoryOutbox() });
+  await openInEpoch(ledger, { store, entered: null }, context);
+  return ledger;
+}
+
+/** @returns the readings of all members of the next interval */
+export function paperReadings(
+  { next, state }: LedgerService,
+  households: PaperHouseholds,
+): readonly SignedReading[] {
+  const { members, nextInterval: interval } = beginBlock(next, state).state;
+  return next.roster.members.map(({ id: member, name }) => {
+    const framesHash = hashOf(encode([name, interval]));
+    const content = measuredFrom(households.of(name), households.live(name, interval), { framesHash });
+    const sequence = (members.get(member)?.sequence ?? 0) + 1;
+    return signReading(next, {
+      member,
+      interval,
+      sequence,
+      boot: 1,
+      time: "synchronised",
+      content,
+      knows: NEWEST_RULES,
+    });
+  });
+}
+
+/** @returns the wish as its signer's next transaction */
+export function signedWish(
+  { next, state }: Pick<LedgerService, "next" | "state">,
+  { content, signer = GRID_ADMIN }: Wish,
+): SignedTransaction {
+  return signTransaction(next, { signer, sequence: (state.sequences.get(signer) ?? 0) + 1, content });
+}
+
+/** What the next block holds; its quorum is taken in turns from the voters that are not `away`. */
+export type PaperBlock = {
+  readonly intervals: readonly (readonly SignedReading[])[];
+  readonly late?: readonly SignedReading[];
+  readonly wish?: Wish | undefined;
+  readonly away?: readonly string[];
+};
+
+/** Computes a block and commits it. @throws Error when its transaction has no effect */
+export async function commitPaper(
+  ledger: LedgerService,
+  { intervals, late = [], wish, away = [] }: PaperBlock,
+): Promise<void> {
+  const { next, state, headCertificate: parentCertificate } = ledger;
+  const claim = mandateFor(seatingOf(next, state), round(0), null);
+  const transactions = wish === undefined ? [] : [signedWish(ledger, wish)];
+  const assembled = assembleBlock(next, state, { parentCertificate, claim, late, intervals, transactions });
+  const { height: at, head } = assembled.state;
+  for (const { refusal } of assembled.block.body.transactions)
+    if (refusal !== null) throw new Error(`block ${at}: ${refusal}`);
+  const voters = next.voters.voters.map(({ id }) => id as MemberId);
+  const signers = voters
+    .filter((id) => !away.includes(id))
+    .filter((_, place, there) => (place + at) % there.length < quorum(voters.length));
+  await ledger.commit(
+    { ...assembled, blockHash: head, signatures: 0 },
+    commitCertificate(next, at, head, { signers }),
+  );
+}
+
+/** @returns a disk with the trail of that store, its newest snapshot and the blocks above, as after a catch-up */
+export async function snapshotDisk(from: LedgerStore): Promise<StoreDisk> {
+  const [base = height(0)] = from.snapshotHeights();
+  const [head, snapshot] = [await from.head(), await from.snapshot(base)];
+  if (head === null || snapshot === null) throw new Error("no snapshot yet");
+  const blocks: StoredBlock[] = [];
+  for (let at = base; at <= head.height; at = height(at + 1)) blocks[at - 1] = await storedBlock(from, at);
+  const changes: StoredChange[] = [];
+  for await (const change of changesBetween(from, height(0), head.height)) changes.push(change);
+  return {
+    blocks,
+    state: head.state,
+    snapshots: [snapshot],
+    base,
+    changes,
+    rules: from.rules,
+    isSound: true,
+  };
+}
