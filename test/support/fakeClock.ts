@@ -5,15 +5,16 @@ import type { Cancel, Clock, ClockTrust } from "../../agent/ports/clock.ts";
 /** 2026-01-01T00:00:00Z: a whole quarter of an hour, day and year. */
 const START_MS = Date.UTC(2026, 0, 1);
 
-type Wake = { readonly dueMs: number; readonly order: number; readonly callback: () => void };
+type Wake = { readonly dueMs: number; readonly callback: () => void };
 
 /** Time in a test: wall and monotonic move together unless the wall clock is stepped. */
 export class FakeClock implements Clock {
   #wallMs: number;
   #monotonicMs = 0;
   #trust: ClockTrust = "synchronised";
-  #order = 0;
-  readonly #wakes = new Set<Wake>();
+  /** The next one last; of those that are due together, the one asked for first. */
+  readonly #wakes: Wake[] = [];
+  readonly #held = new Set<Promise<unknown>>();
 
   constructor(startMs: number = START_MS) {
     this.#wallMs = startMs;
@@ -33,10 +34,11 @@ export class FakeClock implements Clock {
 
   after(delayMs: number, callback: () => void): Cancel {
     if (!(delayMs >= 0)) throw new RangeError(`a delay is ≥ 0 ms, not ${delayMs}`);
-    const wake: Wake = { dueMs: this.#monotonicMs + delayMs, order: this.#order++, callback };
-    this.#wakes.add(wake);
+    const wake: Wake = { dueMs: this.#monotonicMs + delayMs, callback };
+    this.#wakes.splice(this.#placeOf(wake.dueMs), 0, wake);
     return () => {
-      this.#wakes.delete(wake);
+      const place = this.#wakes.indexOf(wake, this.#placeOf(wake.dueMs));
+      if (place >= 0) this.#wakes.splice(place, 1);
     };
   }
 
@@ -49,19 +51,19 @@ export class FakeClock implements Clock {
    */
   async advance(spanMs: number): Promise<void> {
     const endMs = this.#monotonicMs + spanMs;
-    await settle();
+    await this.#settle();
     for (let wake = this.#nextUntil(endMs); wake !== undefined; wake = this.#nextUntil(endMs)) {
-      this.#wakes.delete(wake);
-      this.#moveTo(wake.dueMs);
+      this.#wakes.pop();
+      this.#moveTo(Math.max(wake.dueMs, this.#monotonicMs));
       wake.callback();
-      await settle();
+      await this.#settle();
     }
     this.#moveTo(endMs);
   }
 
   /** @returns how many callbacks are still to come: 0 after everything was cancelled */
   pendingCount(): number {
-    return this.#wakes.size;
+    return this.#wakes.length;
   }
 
   /** @param offsetMs steps the wall clock, either way, as NTP may; the monotonic clock does not notice */
@@ -73,10 +75,37 @@ export class FakeClock implements Clock {
     this.#trust = trust;
   }
 
+  /** @param instantMs to go to at once, unless it is past: what falls due by then runs late, at the next {@link advance} */
+  leapTo(instantMs: number): void {
+    this.#moveTo(this.#monotonicMs + Math.max(0, instantMs - this.#wallMs));
+  }
+
+  /** @param work of a real disk, during which no time passes @returns the same */
+  hold<T>(work: Promise<T>): Promise<T> {
+    const done = () => this.#held.delete(work);
+    this.#held.add(work);
+    work.then(done, done);
+    return work;
+  }
+
+  async #settle(): Promise<void> {
+    for (await settle(); this.#held.size > 0; await settle()) await Promise.allSettled(this.#held);
+  }
+
   #nextUntil(endMs: number): Wake | undefined {
-    return [...this.#wakes]
-      .filter((wake) => wake.dueMs <= endMs)
-      .sort((left, right) => left.dueMs - right.dueMs || left.order - right.order)[0];
+    const next = this.#wakes.at(-1);
+    return next !== undefined && next.dueMs <= endMs ? next : undefined;
+  }
+
+  /** @returns the place behind all that are due later */
+  #placeOf(dueMs: number): number {
+    let [low, high] = [0, this.#wakes.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((this.#wakes[middle]?.dueMs ?? 0) > dueMs) low = middle + 1;
+      else high = middle;
+    }
+    return low;
   }
 
   #moveTo(instantMs: number): void {
