@@ -11,7 +11,7 @@ import { answerSnapshot } from "../../agent/services/exchange/snapshotAnswerer.t
 import { answerTrail } from "../../agent/services/exchange/trailAnswerer.ts";
 
 const MAX_ANSWER_BYTES = 262_144;
-const BLOCKS_AN_ANSWER = 50;
+const BLOCKS_AN_ANSWER = 10;
 
 /** @param context of the chain @param store that answers @returns what snapshots, trails and the past are fetched with */
 export function askerOf(context: LedgerContext, store: LedgerStore): PastModules {

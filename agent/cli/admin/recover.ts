@@ -57,7 +57,7 @@ export function recoverCommand(dependencies: CliDependencies): Command {
     .description("sign the next epoch of a street that has lost its quorum for good")
     .argument("<reports...>", "report of every gateway that renounced the present one")
     .requiredOption("--genesis <file>", "genesis of the present epoch")
-    .option("--blocks <file>", "blocks of the longest chain, from `edso ledger export --format cbor`")
+    .option("--blocks <file>", "blocks of the longest chain, from `edso ledger export --format cbor --short`")
     .requiredOption("--out <file>", "genesis of the next epoch to write")
     .requiredOption("--admin-keys <dir>", "the GridAdmin's keys")
     .option("--lost <name>", "voter that is lost for good and leaves; repeat for each", collect)
@@ -165,9 +165,8 @@ async function walkBlocks(
   );
   let state = genesisState(context);
   const hashes = new Map([[state.height, state.head]]);
-  for await (const step of path === undefined
-    ? []
-    : exportedChain(context, path, "RECOVERY_BLOCKS_DAMAGED")) {
+  const steps = path === undefined ? [] : exportedChain(context, path, "RECOVERY_BLOCKS_DAMAGED");
+  for await (const step of steps) {
     state = step.state;
     if (named.includes(state.height)) hashes.set(state.height, state.head);
   }

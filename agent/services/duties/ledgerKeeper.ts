@@ -47,7 +47,9 @@ export type KeeperModules = ChainModules & {
 /** From one look to the next. Each moves one end by a snapshot at most: a year of quarters of an hour in 137 looks. */
 export const KEEPER_LOOK_MS = 60_000;
 /** Until the past is asked for, after a start and after a neighbour that did not give it: the present comes first. */
-export const PAST_WAIT_MS = 600_000;
+const PAST_WAIT_MS = 600_000;
+/** That wait doubles with each failure in a row, up to about a day. */
+const MAX_DOUBLINGS = 7;
 /** Nothing of the past is fetched onto a disk with less: votes need the room more. */
 const PAST_FREE_BYTES = 4 * MIN_FREE_BYTES;
 const REQUEST_TIMEOUT_MS = 10_000;
@@ -58,6 +60,7 @@ export class LedgerKeeper {
   #cancel: Cancel = () => {};
   #isStopped = false;
   #pastDueMs = 0;
+  #pastFailures = 0;
   #room: RoomView | null = null;
 
   constructor(modules: KeeperModules) {
@@ -127,7 +130,11 @@ export class LedgerKeeper {
       await store.requireRules(Math.max(...past.value.blocks.map(({ block }) => bytesNeed(block))));
       await store.prepend(past.value);
       logger.info("ledger.refilled", { base: store.base });
-    } else this.#pastDueMs = clock.monotonicMs() + PAST_WAIT_MS;
+      this.#pastFailures = 0;
+    } else {
+      this.#pastDueMs = clock.monotonicMs() + PAST_WAIT_MS * 2 ** Math.min(this.#pastFailures, MAX_DOUBLINGS);
+      this.#pastFailures += 1;
+    }
   }
 
   /** Whom to ask for the past now, if anybody. Never through a relay, whose bytes of a day the whole street shares. */

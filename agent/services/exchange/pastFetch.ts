@@ -10,13 +10,14 @@ import { bytesNeed } from "../../core/ledger/blocks/blockNeeds.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
 import { readHeader } from "../../core/ledger/blocks/header.ts";
 import type { ChainPlace } from "../../core/ledger/chain/certifiedState.ts";
+import { proveState } from "../../core/ledger/chain/certifiedState.ts";
 import { verifyNext } from "../../core/ledger/chain/chain.ts";
 import { snapshotBelow } from "../../core/ledger/chain/snapshotPlan.ts";
 import { trailEntry } from "../../core/ledger/chain/trailEntry.ts";
 import { judgeTrailEnd } from "../../core/ledger/chain/votersAlong.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { genesisState } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
-import { encodeState } from "../../core/ledger/state/state.ts";
 import { epochAt } from "../../core/membership/epoch.ts";
 import type { Height } from "../../core/units.ts";
 import { height, intervalIndex, round } from "../../core/units.ts";
@@ -27,7 +28,7 @@ import { readSyncAnswer } from "../../core/wire/syncAnswer.ts";
 import { encodeSyncRequest } from "../../core/wire/syncRequest.ts";
 import type { StoredBlock, StoredChange, StoredPast } from "../../ports/ledgerStore.ts";
 import { PAUSE_SHARE } from "../ledger/ledgerAudit.ts";
-import { fetchKnownSnapshot } from "./snapshotFetch.ts";
+import { fetchUnproven } from "./snapshotFetch.ts";
 import type { FetchModules } from "./trailFetch.ts";
 import { fetchTrail } from "./trailFetch.ts";
 
@@ -60,23 +61,31 @@ const NOTHING_HELD = {
 export async function fetchPast(modules: PastModules, base: ChainPlace): Promise<Verdict<StoredPast>> {
   const { context } = modules;
   const fetching = { ...modules, state: genesisState(context) };
-  const linked = await fetchLinked(modules, snapshotBelow(base.height), base);
+  const lowest = snapshotBelow(base.height);
+  // The state first: no block is fetched in vain from who has not kept it.
+  const unproven = lowest === 0 ? accept(null) : await fetchUnproven(fetching, lowest);
+  if (unproven.kind !== "accept") return unproven;
+  const linked = await fetchLinked(modules, lowest, base);
   if (linked.kind !== "accept") return linked;
   const { parent, blocks } = linked.value;
-  if (parent.height === 0) return recomputed(fetching, blocks);
-  const first = await fetchKnownSnapshot(fetching, parent);
-  if (first.kind !== "accept") return first;
-  const { block, state } = first.value;
-  const read = readBlock(block.block);
-  // [REJECT] the right header on another body
-  if (read.kind !== "accept" || !isBound(read.value)) return reject("SYNC_BODY_OTHER", block.blockHash);
-  const hasTrail = epochAt(context.epochs, parent.height) === epochAt(context.epochs, base.height);
-  const trail = hasTrail ? accept([]) : await trailTo(fetching, state);
+  if (unproven.value === null) return recomputed(fetching, blocks);
+  const { state, ...first } = { ...unproven.value, blockHash: parent.head };
+  const proven = proveFirst(context, first, state);
+  if (proven.kind !== "accept") return proven;
+  const hasTrail = epochAt(context.epochs, lowest) === epochAt(context.epochs, base.height);
+  const trail = hasTrail ? accept([]) : await trailTo(fetching, proven.value);
   if (trail.kind !== "accept") return trail;
-  const above = await recomputed({ ...modules, state }, blocks);
+  const above = await recomputed({ ...modules, state: proven.value }, blocks);
   if (above.kind !== "accept") return above;
-  const snapshot = { height: block.height, blockHash: block.blockHash, state: encodeState(state) };
-  return accept({ blocks: [block, ...blocks], snapshot, changes: [...trail.value, ...above.value.changes] });
+  const snapshot = { height: lowest, blockHash: parent.head, state };
+  return accept({ blocks: [first, ...blocks], snapshot, changes: [...trail.value, ...above.value.changes] });
+}
+
+function proveFirst(context: LedgerContext, first: StoredBlock, state: Uint8Array): Verdict<LedgerState> {
+  const read = readBlock(first.block);
+  // [REJECT] a header on another body
+  if (read.kind !== "accept" || !isBound(read.value)) return reject("SYNC_BODY_OTHER", first.blockHash);
+  return proveState(context, first, state);
 }
 
 async function fetchLinked(

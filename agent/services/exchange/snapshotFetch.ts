@@ -5,7 +5,7 @@
 import { joinBytes } from "../../core/bytes.ts";
 import { readHeader } from "../../core/ledger/blocks/header.ts";
 import { judgeCertificate } from "../../core/ledger/blocks/judgeBlock.ts";
-import type { ChainPlace } from "../../core/ledger/chain/certifiedState.ts";
+import type { CertifiedState } from "../../core/ledger/chain/certifiedState.ts";
 import { judgeLink, proveState } from "../../core/ledger/chain/certifiedState.ts";
 import { judgeEpochEnd } from "../../core/ledger/chain/epochEnd.ts";
 import { judgeTrailEnd, type KnownVoters } from "../../core/ledger/chain/votersAlong.ts";
@@ -67,21 +67,19 @@ export async function fetchSnapshot(from: FetchModules, above: Height): Promise<
 
 /**
  * @param modules of this gateway, and whom to ask
- * @param place of a block that is known to be of the chain, so that no trail is needed
- * @returns that block and the state after it; refusals as of {@link fetchSnapshot}
+ * @param height of a snapshot
+ * @returns its block, certificate and state, for whoever knows the block's hash to prove; nothing is verified
  */
-export async function fetchKnownSnapshot(
+export async function fetchUnproven(
   modules: FetchModules,
-  { height, head }: ChainPlace,
-): Promise<Verdict<Omit<ProvenSnapshot, "changes">>> {
+  height: Height,
+): Promise<Verdict<Omit<CertifiedState, "blockHash">>> {
   const first = await askPiece(modules, height, 0);
   if (first.kind !== "accept") return first;
-  if (first.value.proof === null) return reject("SNAPSHOT_UNPROVEN");
-  const encoded = await fetchRest(modules, first.value);
-  if (encoded.kind !== "accept") return encoded;
-  const block = { height, blockHash: head, ...first.value.proof };
-  const proven = proveState(modules.context, block, encoded.value);
-  return proven.kind === "accept" ? accept({ block, state: proven.value }) : proven;
+  const { proof } = first.value;
+  if (proof === null) return reject("SNAPSHOT_UNPROVEN");
+  const state = await fetchRest(modules, first.value);
+  return state.kind === "accept" ? accept({ height, ...proof, state: state.value }) : state;
 }
 
 /** Asks until all answers together have taken too long: short ones, each just in time, would otherwise never end. */

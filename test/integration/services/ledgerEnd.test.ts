@@ -38,6 +38,7 @@ import type { StoreDisk } from "../../support/memoryStore.ts";
 import { emptyStoreDisk, memoryStore } from "../../support/memoryStore.ts";
 import type { StreetGateway } from "../../support/memoryStreet.ts";
 import { enrolmentOf, type MemoryStreet } from "../../support/memoryStreet.ts";
+import { commitPaper, paperLedger } from "../../support/paperLedger.ts";
 import { adminRecover, adoptGenesis, loseVoteJournal, reportsOf } from "../../support/recovery.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { wrappedStore } from "../../support/wrappedStore.ts";
@@ -352,10 +353,27 @@ goingOn("takes no past that does not lead to its own first block", async () => {
   const from = async (disk: StoreDisk, place = base) =>
     outcomeOf(await fetchPast(askerOf(context, memoryStore(disk)), place));
   assert.is(await from(whole), "accept");
-  assert.is(await from(pruned), "ignore PAST_NOT_GIVEN");
+  assert.is(await from(pruned), "ignore SNAPSHOT_UNANSWERED");
+  assert.is(await from({ ...whole, blocks: whole.blocks.slice(0, 258) }), "ignore PAST_NOT_GIVEN");
   assert.is(await from(whole, { ...base, head: head.head }), "reject BLOCK_WRONG_HASH");
   assert.is(await from(withOtherBody(256)), "reject SYNC_BODY_OTHER");
   assert.match(await from(withOtherBody(258)), "reject");
 });
+
+goingOn("fetches the trail of the epoch before with the first blocks from there", () =>
+  withTemporaryDirectory(async (directory) => {
+    const street = await streetWith(pruned);
+    const run = await adminRecover(street, directory, {
+      reports: await reportsOf(street, MEMBERS),
+      blocks: exported,
+    });
+    adoptGenesis(street, await run.genesis());
+    const store = memoryStore({ ...withShelf(pruned), isSound: true });
+    const ledger = await paperLedger(street.context, store);
+    await commitPaper(ledger, { intervals: [[]] });
+    const past = await fetchPast(askerOf(street.context, store), ledger.state);
+    assert.equal(past.kind === "accept" ? past.value.changes : past.code, whole.changes);
+  }),
+);
 
 goingOn.run();
