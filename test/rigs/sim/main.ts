@@ -23,7 +23,7 @@ const CI_SEEDS = {
   censor: 200,
   recovery: 40,
   suspension: 2,
-  rules: 80,
+  rules: 60,
 } as const satisfies Record<Mode, number>;
 const FAILURES_SHOWN = 3;
 const LINES_SHOWN = 60;

@@ -212,10 +212,11 @@ export class Onlookers {
       this.fault(`JUDGE: ${at.options.name} finds the block of sound ${proposer} invalid: ${detail}`);
   }
 
-  /** After the heal nobody holds a mandate to propose a prepared block for a whole round, and lets it pass. */
-  #checkIdle(at: Gateway, { building, round }: InstanceState): void {
+  /** After the heal nobody holds a mandate to propose a prepared block that it can read for a whole round, and lets it pass. */
+  #checkIdle(at: Gateway, { building, round, config }: InstanceState): void {
     const prepared = building?.justification?.prepared ?? null;
     if (prepared === null || (this.#enteredAtMs.get(at) ?? 0) < this.#healedAtMs) return;
+    if (at.release < this.releases.releaseForPrepared(config.height)) return;
     const isToBeHad = this.#modules
       .gateways()
       .some((other) => other.isUp && other.life.consensus.instance.bodies.has(prepared.blockHash));
