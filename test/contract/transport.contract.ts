@@ -183,7 +183,7 @@ function registerEdges(promise: Promised): void {
           "TRANSPORT_TOO_LONG",
         );
       }
-      await party.street.until("both of full length arrive", () => party.arrived("b").length === 2);
+      await party.street.until("all of full length arrive", () => party.arrived("b").length === 3);
     },
   );
 

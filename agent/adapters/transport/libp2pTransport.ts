@@ -40,7 +40,9 @@ import {
 import { parseAddress, parseRoster, rosterMembers } from "./roster.ts";
 import { TransportError } from "./transportError.ts";
 
-const CHANNELS: readonly Channel[] = ["readings", "transactions", "votes", "newer"];
+/** A neighbour that listens to these is connected: 0.1.0 knows no other. */
+const FIRST_CHANNELS: readonly Channel[] = ["readings", "transactions", "votes"];
+const CHANNELS: readonly Channel[] = [...FIRST_CHANNELS, "newer"];
 
 /** What a transport is made of. */
 export type TransportOptions = Pick<NodeSetup, "reception"> & {
@@ -202,7 +204,7 @@ class GossipTransport implements Libp2pTransport {
   peers(): readonly PeerStatus[] {
     const gossip = this.#node?.services.gossip;
     const gossiping = this.#links.gossiping();
-    const subscribers = CHANNELS.map(
+    const subscribers = FIRST_CHANNELS.map(
       (channel) => new Set(gossip?.getSubscribers(this.#topic(channel)).map((peer) => peer.toString())),
     );
     return this.#members.list().map(({ peerId, addresses }) => ({
