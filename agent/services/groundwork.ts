@@ -63,10 +63,11 @@ export async function layGroundwork(modules: AgentModules, closers: Closers): Pr
   closers.push(() => leave(modules, ledger, audit));
   // By the outbox as it was found: opening the ledger may take it to a later number.
   const heard = readingsHeardOf(common, ledger);
-  await openInEpoch(ledger, { store, entered: voteJournal.epoch() }, context);
-  const peers = syncPeers(clock, random);
   const releases = new Releases({ ...common, ledger });
   closers.push(async () => releases.stop());
+  await releases.watchTrial();
+  await openInEpoch(ledger, { store, entered: voteJournal.epoch() }, context, releases.own);
+  const peers = syncPeers(clock, random);
   await releases.start();
   const catchUp = catchUpReport({ clock, ledger, logger }, peers);
   const behindBy = () => catchUp.progress().behindBy;

@@ -8,10 +8,13 @@
 import { decodeCommitCertificate } from "../../core/consensus/certificateCodec.ts";
 import type { CommitCertificate } from "../../core/consensus/message.ts";
 import { type BlockHeader, blockHash, readBlock } from "../../core/ledger/blocks/block.ts";
+import { bytesNeed } from "../../core/ledger/blocks/blockNeeds.ts";
 import { readHeader } from "../../core/ledger/blocks/header.ts";
 import { type ChainEntry, type VerifiedBlock, verifyNext } from "../../core/ledger/chain/chain.ts";
 import { contextAt, type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
-import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { type LedgerState, readState } from "../../core/ledger/state/state.ts";
+import { isByEntitled } from "../../core/ledger/state/successions.ts";
+import { NEWEST_RULES } from "../../core/membership/contracts.ts";
 import { baseOf, type Epoch, epochAt } from "../../core/membership/epoch.ts";
 import type { LedgerStore, StoredBlock } from "../../ports/ledgerStore.ts";
 import type { EnteredEpoch } from "../../ports/voteJournal.ts";
@@ -38,6 +41,7 @@ const OTHER_LEDGER =
  * @param ledger of this gateway
  * @param own its stored blocks, and the epoch it entered last
  * @param context of the chain
+ * @param knows the newest edition that may be stored; an adopted block beyond it is fetched later
  * @throws ServiceError as {@link refuseOtherGenesis}, `GENESIS_REFUSED` when the adopted block does not follow, and as
  *   `LedgerService.start`; StoreError
  */
@@ -45,10 +49,12 @@ export async function openInEpoch(
   ledger: LedgerService,
   own: OwnChain,
   context: LedgerContext,
+  knows: number = NEWEST_RULES,
 ): Promise<void> {
   await refuseOtherGenesis(own, context);
   await ledger.start();
-  await commitAdopted(ledger, context);
+  if (context.adopted !== null && bytesNeed(context.adopted.block) <= knows)
+    await commitAdopted(ledger, context);
 }
 
 /**
@@ -57,7 +63,8 @@ export async function openInEpoch(
  * @param own chain of this gateway
  * @param context of the file
  * @throws ServiceError `EPOCH_LEFT` or `EPOCH_OTHER_GENESIS` when journal or ledger are of another epoch than the file
- *   knows, `LEDGER_GIVEN_UP` when the ledger holds other blocks than an epoch goes on from; StoreError
+ *   knows, `LEDGER_GIVEN_UP` when the ledger holds other blocks than an epoch goes on from, `GENESIS_REFUSED` for a
+ *   recovery by a former key; StoreError
  */
 export async function refuseOtherGenesis(
   { store, entered }: OwnChain,
@@ -66,6 +73,7 @@ export async function refuseOtherGenesis(
   refuseEntry(entered, newestEpoch(context));
   await refuseOtherChain(store, context);
   await refuseGivenUp(store, context);
+  await refuseFormerKey(store, context);
 }
 
 /**
@@ -128,6 +136,28 @@ async function refuseGivenUp(store: LedgerStore, context: LedgerContext): Promis
     const last = await store.block(base.height);
     if (last !== null && last.blockHash !== base.hash) throw givenUp(context);
   }
+}
+
+/** Who is below the recovery's head finds out on the way there; who stands on it recomputes nothing. */
+async function refuseFormerKey(store: LedgerStore, context: LedgerContext): Promise<void> {
+  const { recovery } = newestEpoch(context);
+  const head = recovery === null ? null : await store.head();
+  if (recovery === null || head === null) return;
+  const hasSameKeys =
+    head.blockHash === recovery.head.hash ||
+    (head.blockHash === recovery.prepared?.hash && !changesKeys(await store.block(head.height)));
+  const state = hasSameKeys ? readState(head.state) : null;
+  if (state?.kind !== "accept" || isByEntitled(context.genesis, state.value, recovery)) return;
+  throw new ServiceError("GENESIS_REFUSED", {
+    why: "its recovery is signed with a key that is no longer the GridAdmin's",
+    fix: "put back the genesis from before, and tell the GridAdmin",
+  });
+}
+
+function changesKeys(stored: StoredBlock | null): boolean {
+  const read = stored === null ? null : readBlock(stored.block);
+  const settled = read?.kind === "accept" ? read.value.body.transactions : [];
+  return settled.some(({ signed }) => signed.transaction.content.kind === "succession");
 }
 
 function givenUp(context: LedgerContext): ServiceError {

@@ -75,6 +75,15 @@ export class Releases {
     return [...this.#hints.values()].sort((one, other) => other - one)[liars] ?? FIRST_RELEASE;
   }
 
+  /** Before anything is stored; it looks again until the update has proved itself. */
+  async watchTrial(): Promise<void> {
+    const { isUpdateProved, clock, onFault } = this.#modules;
+    this.#isOnTrial = isUpdateProved !== undefined && !(await isUpdateProved());
+    if (this.#isStopped) return;
+    if (!this.#isOnTrial) return this.#changes.send();
+    this.#cancelLook = clock.after(TRIAL_LOOK_MS, () => void this.watchTrial().catch(onFault));
+  }
+
   /** Once the ledger is open. @throws StoreError */
   async start(): Promise<void> {
     const { ledger, store } = this.#modules;
@@ -91,7 +100,6 @@ export class Releases {
         this.#changes.send();
       }),
     );
-    await this.#lookAtTrial();
   }
 
   stop(): void {
@@ -126,13 +134,5 @@ export class Releases {
       ...body.intervals.flatMap((one) => one.readings),
     ];
     this.#recent = [...this.#recent, editionsStated(readings)].slice(-RECENT_BLOCKS);
-  }
-
-  async #lookAtTrial(): Promise<void> {
-    const { isUpdateProved, clock, onFault } = this.#modules;
-    this.#isOnTrial = isUpdateProved !== undefined && !(await isUpdateProved());
-    if (this.#isStopped) return;
-    if (!this.#isOnTrial) return this.#changes.send();
-    this.#cancelLook = clock.after(TRIAL_LOOK_MS, () => void this.#lookAtTrial().catch(onFault));
   }
 }

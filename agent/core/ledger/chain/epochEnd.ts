@@ -15,7 +15,7 @@ import { accept, type Refusal, reject, type Verdict } from "../../verdict.ts";
 import { type BlockRefusal, judgeCertificate } from "../blocks/judgeBlock.ts";
 import { contextAt, type LedgerContext, settledRoster } from "../state/context.ts";
 import { type LedgerState, stateRoot } from "../state/state.ts";
-import { recoveryLine } from "../state/successions.ts";
+import { isByEntitled } from "../state/successions.ts";
 
 /** Codes the end of an epoch is refused with. */
 export type EpochRefusal = "RECOVERED_OTHERWISE";
@@ -95,8 +95,7 @@ function differenceFrom(
   if (state.height === head.height) {
     if (state.head !== head.hash) return `height ${state.height}: head`;
     if (stateRoot(state) !== head.stateRoot) return `height ${state.height}: state`;
-    const signer = recovery.line?.at(-1)?.successor ?? genesis.gridAdminKey;
-    if (recoveryLine(genesis, state, signer) === null) return `height ${state.height}: the GridAdmin's key`;
+    if (!isByEntitled(genesis, state, recovery)) return `height ${state.height}: the GridAdmin's key`;
   }
   const base = baseOf(recovery);
   if (state.height !== base.height) return null;

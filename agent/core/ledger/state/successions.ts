@@ -15,6 +15,7 @@ import {
   deedDecoder,
   lineDecoder,
 } from "../../membership/deed.ts";
+import type { RecoveryBody } from "../../membership/epoch.ts";
 import { type GenesisBody, officeClaims } from "../../membership/genesis.ts";
 
 /** What has become of one key of the genesis. */
@@ -71,6 +72,11 @@ export function recoveryLine(
   const { line, named } = successionsOf(state)["grid-admin"];
   if (equalBytes(publicKey, holderOf(genesis, state, "grid-admin"))) return line;
   return named !== null && equalBytes(publicKey, named.successor) ? [...line, named] : null;
+}
+
+/** @param genesis of the street @param state as of {@link recoveryLine} @param recovery verified by its own line @returns true when its key may sign it */
+export function isByEntitled(genesis: GenesisBody, state: KeyFacts, { line }: RecoveryBody): boolean {
+  return recoveryLine(genesis, state, line?.at(-1)?.successor ?? genesis.gridAdminKey) !== null;
 }
 
 /** @param successions of a state @returns their place in it */

@@ -1,6 +1,7 @@
 /** A start with the genesis of a later epoch: a chain that was given up is refused, the adopted block is committed. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import type { AssembledBlock } from "../../../../../agent/core/ledger/blocks/assemble.ts";
 import { judgeReport } from "../../../../../agent/core/ledger/chain/judgeReport.ts";
 import { planRecovery } from "../../../../../agent/core/ledger/chain/recover.ts";
 import {
@@ -9,6 +10,7 @@ import {
   ledgerContext,
 } from "../../../../../agent/core/ledger/state/context.ts";
 import { encodeState } from "../../../../../agent/core/ledger/state/state.ts";
+import { NEWEST_RULES } from "../../../../../agent/core/membership/contracts.ts";
 import { recoveryHash } from "../../../../../agent/core/membership/epoch.ts";
 import type { AdoptedBlock } from "../../../../../agent/core/membership/genesisFile.ts";
 import { height } from "../../../../../agent/core/units.ts";
@@ -24,6 +26,7 @@ import {
 } from "../../../../support/chainBuilder.ts";
 import { eventLog } from "../../../../support/eventLog.ts";
 import { failsWith } from "../../../../support/failure.ts";
+import { byAdmin, deedOf, nextWith } from "../../../../support/governedChain.ts";
 import { memoryOutbox } from "../../../../support/memoryOutbox.ts";
 import { memoryStore } from "../../../../support/memoryStore.ts";
 import { preparedOf, reportBy, reportedChain, signRecovery } from "../../../../support/recoveryCases.ts";
@@ -56,8 +59,8 @@ function recovered(
 }
 
 /** Opens a gateway that has so many blocks of the first epoch. @returns its height and head then */
-async function opened(next: LedgerContext, blocks: number) {
-  const chain = chainOf(blocks);
+async function opened(next: LedgerContext, blocks: number | ChainBuilder, knows = NEWEST_RULES) {
+  const chain = typeof blocks === "number" ? chainOf(blocks) : blocks;
   const store = memoryStore();
   for (const [index, entry] of chain.entries.entries()) {
     const state = chain.blocks[index]?.state;
@@ -71,7 +74,7 @@ async function opened(next: LedgerContext, blocks: number) {
     logger: eventLog(),
     self,
   });
-  await openInEpoch(ledger, { store, entered: null }, next);
+  await openInEpoch(ledger, { store, entered: null }, next, knows);
   const { height: reached, head } = ledger.state;
   return { height: Number(reached), head, certificate: ledger.headCertificate };
 }
@@ -87,6 +90,38 @@ test("the adopted block is committed at once", async () => {
   const { height, head } = await opened(next, 2);
   assert.is(height, 3);
   assert.is(head, next.epoch.recovery?.prepared?.hash);
+});
+
+test("but not by a release that may not store it: that one starts, and waits below", async () => {
+  assert.is((await opened(recovered(true), 2, 1)).height, 2);
+});
+
+test("a recovery by a key that its successor has followed is the wrong file, and no damage", async () => {
+  const chain = chainOf(0);
+  nextWith(chain, [byAdmin(context, 1, deedOf(context, 1, "grid-admin", "grid-admin", "heir"))]);
+  const byFirstKey = (next: AssembledBlock) => {
+    const judged = judgeReport(
+      reportedChain(chain),
+      reportBy(chain, "dep1", { prepared: preparedOf(context, next) }),
+    );
+    const plan = planRecovery(reportedChain(chain), judged.kind === "accept" ? [judged.value] : [], []);
+    assert.ok(plan.kind === "accept");
+    return chainContext(
+      { genesis, recoveries: [signRecovery(plan.value.recovery)], adopted: plan.value.adopted },
+      verify,
+    );
+  };
+  const takingOver = chain.assembleOf([[]], 0, [
+    byAdmin(context, 2, deedOf(context, 2, "grid-admin", "heir", "heir"), "heir"),
+  ]);
+  const inTime = byFirstKey(takingOver);
+  chain.append(takingOver);
+  assert.is((await opened(inTime, chain)).height, 2);
+  const next = chain.assemble([{}]);
+  const tooLate = byFirstKey(next);
+  await failsWith(() => opened(tooLate, chain), "GENESIS_REFUSED");
+  chain.append(next);
+  await failsWith(() => opened(tooLate, chain), "GENESIS_REFUSED");
 });
 
 test("a gateway that had decided it goes on, and one that is behind waits for the others' blocks", async () => {
