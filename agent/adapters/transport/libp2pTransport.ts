@@ -241,7 +241,7 @@ class GossipTransport implements Libp2pTransport {
         hosts: this.#members.hosts,
         relays: new Set(this.#relays.map(({ peerId }) => peerId)),
         clock: this.#options.clock,
-        connectionsWith: (peerId) => this.#links.connections(peerId).length,
+        connectionsWith: this.#links.count,
       }),
       register: refusalRegister(this.#refusals, () => queueMicrotask(() => this.#onStreamError())),
     });
@@ -273,7 +273,7 @@ class GossipTransport implements Libp2pTransport {
       addresses: this.listenAddresses().join(" "),
     });
     const parts = { node, members: this.#members, links: this.#links, relays: this.#relays };
-    this.#ways = new Ways({ ...parts, port: this.doors.port, lan, clock, logger });
+    this.#ways = new Ways({ ...parts, peers: () => this.peers(), port: this.doors.port, lan, clock, logger });
     this.#ways.start();
   }
 

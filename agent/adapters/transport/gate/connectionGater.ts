@@ -21,8 +21,8 @@ export type GaterOptions = {
   /** PeerIds of the configured relays: they are called, for relaying alone, and never let in. */
   readonly relays?: ReadonlySet<string>;
   readonly clock: Clock;
-  /** @returns how many connections with that gateway are open */
-  readonly connectionsWith: (peerId: string) => number;
+  /** @returns how many connections with that gateway are open, through relays or directly */
+  readonly connectionsWith: (peerId: string, isRelayed: boolean) => number;
 };
 
 /**
@@ -35,8 +35,9 @@ export function rosterGater(options: GaterOptions): Required<ConnectionGater> {
   const isStranger = (peer: { toString(): string }) => !options.roster.has(peer.toString());
   const isRelay = (peer: { toString(): string }) => options.relays?.has(peer.toString()) === true;
   const isUnwanted = (peer: { toString(): string }) => isStranger(peer) && !isRelay(peer);
-  const isCrowded = (peer: { toString(): string }) =>
-    options.connectionsWith(peer.toString()) >= CONNECTIONS_PER_GATEWAY;
+  // Each way by itself: two calls that crossed at a relay must not keep the direct one out.
+  const isCrowded = (peer: { toString(): string }, { remoteAddr }: MultiaddrConnection) =>
+    options.connectionsWith(peer.toString(), isThroughRelay(remoteAddr)) >= CONNECTIONS_PER_GATEWAY;
   const refusesHost = strangerLimiter(options);
   const waiting = waitingRoom();
   return {
@@ -54,7 +55,7 @@ export function rosterGater(options: GaterOptions): Required<ConnectionGater> {
     denyOutboundConnection: isUnwanted,
     denyInboundEncryptedConnection: (peer, caller) => {
       waiting.leave(caller);
-      return isStranger(peer) || isCrowded(peer);
+      return isStranger(peer) || isCrowded(peer, caller);
     },
     denyOutboundEncryptedConnection: isUnwanted,
     denyInboundUpgradedConnection: isStranger,

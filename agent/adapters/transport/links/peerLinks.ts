@@ -13,6 +13,8 @@ const BOTH_WAYS: readonly MessageStreamDirection[] = ["inbound", "outbound"];
 export type PeerLinks = {
   /** @returns open connections with that gateway */
   readonly connections: (peerId: string) => readonly Connection[];
+  /** @returns how many of them lead through a relay, or how many do not */
+  readonly count: (peerId: string, isRelayed: boolean) => number;
   readonly hasStreams: (peerId: string, ways?: readonly MessageStreamDirection[]) => boolean;
   /** @returns the gateways that gossipsub knows */
   readonly neighbours: () => ReadonlySet<string>;
@@ -45,6 +47,8 @@ export function peerLinks(node: () => GossipNode | null, peerIds: ReadonlyMap<st
     );
   return {
     connections,
+    count: (peerId, isRelayed) =>
+      connections(peerId).filter(({ remoteAddr }) => isThroughRelay(remoteAddr) === isRelayed).length,
     hasStreams,
     neighbours,
     gossiping: () => new Set([...neighbours()].filter((peerId) => hasStreams(peerId))),

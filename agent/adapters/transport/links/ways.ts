@@ -3,6 +3,7 @@ import { type Multiaddr, multiaddr } from "@multiformats/multiaddr";
 import type { Clock } from "../../../ports/clock.ts";
 import type { Lan } from "../../../ports/lan.ts";
 import type { Logger } from "../../../ports/logger.ts";
+import type { PeerStatus } from "../../../ports/transport.ts";
 import { meshRoom } from "../gossip/meshRoom.ts";
 import { hostOf } from "../hosts.ts";
 import type { GossipNode } from "../libp2pNode.ts";
@@ -17,6 +18,7 @@ export type WaysOptions = {
   readonly node: GossipNode;
   readonly members: RosterMembers;
   readonly links: PeerLinks;
+  readonly peers: () => readonly PeerStatus[];
   readonly relays: readonly RelayPlace[];
   readonly lan?: Lan | undefined;
   /** On which others can call; null for none. */
@@ -24,6 +26,22 @@ export type WaysOptions = {
   readonly clock: Clock;
   readonly logger: Logger;
 };
+
+/**
+ * Calls that cross can leave a link whose topics were never heard, or that stays on the relay beside a direct connection.
+ * Neither mends itself, so they count as silent, and are hung up in time.
+ *
+ * @returns PeerIds of the other links that gossip
+ */
+export function soundLinks(
+  peers: readonly PeerStatus[],
+  { isDirect }: Pick<PeerLinks, "isDirect">,
+): ReadonlySet<string> {
+  const sound = peers.filter(
+    ({ peerId, connected, link }) => connected && !(link?.isRelayed && isDirect(peerId)),
+  );
+  return new Set(sound.map(({ peerId }) => peerId));
+}
 
 /** Owns whatever dials. */
 export class Ways {
@@ -41,7 +59,11 @@ export class Ways {
       ...options,
       selfPeerId: node.peerId.toString(),
       roster: members.list(),
-      links: { ...links, dial: (peer, signal) => this.#dial(peer, signal) },
+      links: {
+        ...links,
+        gossiping: () => soundLinks(options.peers(), links),
+        dial: (peer, signal) => this.#dial(peer, signal),
+      },
     });
     const roster = () => [...members.peerIds.keys()];
     this.relayed = new RelayKeeper({ ...options, roster, layer: relayLayer(node, links) });

@@ -82,6 +82,17 @@ test("a member may have two connections, while dials cross, but not three", () =
   assert.is(gaterFor(2).denyInboundEncryptedConnection(MEMBER, from("192.0.2.1")), true);
 });
 
+test("two connections through a relay keep no direct one out", () => {
+  const connectionsWith = (_: string, isRelayed: boolean) => (isRelayed === false ? 0 : 2);
+  const gater = rosterGater({
+    roster: new Set([MEMBER.toString()]),
+    hosts: new Set(),
+    clock: new FakeClock(),
+    connectionsWith,
+  });
+  assert.is(gater.denyInboundEncryptedConnection(MEMBER, from("192.0.2.1")), false);
+});
+
 test("an unknown host may try five times a second; the roster's hosts and loopback as often as they like", () => {
   const clock = new FakeClock();
   const gater = gaterFor(0, clock);

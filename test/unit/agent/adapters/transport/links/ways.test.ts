@@ -1,0 +1,20 @@
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { soundLinks } from "../../../../../../agent/adapters/transport/links/ways.ts";
+
+const test = suite("soundLinks");
+
+test("a link is not sound without its topics, nor on a relay beside a direct connection", () => {
+  const peers = ["direct", "relayed", "relayed and direct", "direct and deaf"].map((peerId) => ({
+    peerId,
+    addresses: [],
+    connected: !peerId.endsWith("deaf"),
+    link: { direction: "inbound", isNear: false, isRelayed: peerId.startsWith("relayed") } as const,
+  }));
+  assert.equal(
+    [...soundLinks(peers, { isDirect: (peerId) => peerId.includes("direct") })],
+    ["direct", "relayed"],
+  );
+});
+
+test.run();
