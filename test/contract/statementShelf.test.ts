@@ -1,10 +1,11 @@
 /** What every shelf of statements does: the fake, and the files. */
 
-import { writeFile } from "node:fs/promises";
+import { truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { statementFiles } from "../../agent/adapters/store/statementFiles.ts";
+import { MAX_VOLUME_BYTES } from "../../agent/core/ledger/reports/volume.ts";
 import { failsWith } from "../support/failure.ts";
 import { memoryStatements } from "../support/memoryStatements.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
@@ -37,6 +38,14 @@ test("a file that a power cut left unfinished is none; a damaged one and a disk 
     await failsWith(() => statementFiles(directory).volume(1), "STATEMENTS_DAMAGED");
     await failsWith(() => statementFiles(path).keep(spanOf(1, 2), new Uint8Array()), "STATEMENTS_WRITE");
     await failsWith(() => statementFiles(path).spans(), "STATEMENTS_READ");
+  }));
+
+test("a file that is longer than any volume is damaged, however well it begins", () =>
+  withTemporaryDirectory(async (directory) => {
+    const shelf = statementFiles(directory);
+    await shelf.keep(spanOf(1, 2), Uint8Array.of(7));
+    await truncate(join(directory, "1-2.1001-1003.cbor.gz"), 2 * MAX_VOLUME_BYTES);
+    await failsWith(() => shelf.volume(1), "STATEMENTS_DAMAGED");
   }));
 
 test.run();

@@ -8,14 +8,13 @@
  * @source docs/ledger.md, "Formats"
  */
 
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { equalBytes } from "../../core/bytes.ts";
 import { NEWEST_RULES } from "../../core/membership/contracts.ts";
 import { FORMAT_KEY } from "./keySpace.ts";
 import { writeFault } from "./levelFault.ts";
 import { openValue, sealValue } from "./sealedValue.ts";
-import { writeDurably } from "./storeDirectory.ts";
+import { readAtMost, writeDurably } from "./storeDirectory.ts";
 import { StoreError } from "./storeError.ts";
 
 /** How a ledger is stored, and the edition of the rules that its reader must know; 0 for any. */
@@ -29,6 +28,8 @@ export const NEWEST_FORMAT = 2;
 /** LevelDB leaves files alone whose names it does not know. */
 const NOTE = "FORMAT";
 const FORMAT_BYTES = 5;
+/** Room for what later formats may say; a longer note is a damaged one. */
+const MAX_NOTE_BYTES = 4_096;
 
 /** @param format of a ledger @returns its bytes */
 export function encodeFormat({ version, rules }: LedgerFormat): Uint8Array {
@@ -65,7 +66,7 @@ export function knownFormat(directory: string, bytes: Uint8Array): LedgerFormat 
  * @throws StoreError `STORE_FORMAT`
  */
 export async function refuseNewerLedger(directory: string): Promise<void> {
-  const sealed = await readFile(join(directory, NOTE)).catch(() => null);
+  const sealed = await readAtMost(join(directory, NOTE), MAX_NOTE_BYTES).catch(() => null);
   const bytes = sealed === null ? null : openValue(FORMAT_KEY, sealed);
   if (bytes !== null) knownFormat(directory, bytes);
 }

@@ -1,14 +1,16 @@
 /** Volumes of statements as files that are written once: `FIRST-LAST.FROM-TO.cbor.gz`, by blocks and intervals. */
 
-import { readdir, readFile } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
 import { MAX_VOLUME_BYTES } from "../../core/ledger/reports/volume.ts";
 import type { StatementShelf, VolumeSpan } from "../../ports/statementShelf.ts";
-import { directoryBytes, writeDurably } from "./storeDirectory.ts";
+import { directoryBytes, readAtMost, writeDurably } from "./storeDirectory.ts";
 import { StoreError } from "./storeError.ts";
 
+/** gzip adds far less than a hundredth to what it cannot shorten. */
+const MAX_FILE_BYTES = Math.ceil(1.01 * MAX_VOLUME_BYTES);
 const NAME = /^([1-9]\d{0,14})-([1-9]\d{0,14})\.(\d{1,15})-(\d{1,15})\.cbor\.gz$/;
 
 /** @param directory of the files; made with the first of them @returns the shelf */
@@ -44,9 +46,11 @@ async function spansIn(directory: string): Promise<readonly VolumeSpan[]> {
 }
 
 async function unpacked(path: string): Promise<Uint8Array> {
-  const packed = await readFile(path).catch((cause: unknown) => {
+  const packed = await readAtMost(path, MAX_FILE_BYTES).catch((cause: unknown) => {
     throw new StoreError("STATEMENTS_READ", { path }, cause);
   });
+  if (packed === null)
+    throw new StoreError("STATEMENTS_DAMAGED", { path, why: `${path} is longer than any volume` });
   try {
     return new Uint8Array(await promisify(gunzip)(packed, { maxOutputLength: MAX_VOLUME_BYTES }));
   } catch (cause) {

@@ -1,5 +1,5 @@
 /** The directory of the ledger: made so that it survives a power cut, and refused when its table of contents is gone. */
-import { mkdir, open, readdir, rename, stat, writeFile } from "node:fs/promises";
+import { mkdir, open, readdir, readFile, rename, stat, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { QUARANTINE_FIX, StoreError } from "./storeError.ts";
 
@@ -46,6 +46,11 @@ export async function directoryBytes(path: string): Promise<number> {
   for (const name of await readdir(path).catch(() => []))
     bytes += (await stat(join(path, name)).catch(() => null))?.size ?? 0;
   return bytes;
+}
+
+/** @returns the bytes of a file; null, and nothing is read, when it has more than that @throws what the system does */
+export async function readAtMost(path: string, maxBytes: number): Promise<Buffer | null> {
+  return (await stat(path)).size > maxBytes ? null : readFile(path);
 }
 
 /** Makes a directory whose name survives a power cut. */

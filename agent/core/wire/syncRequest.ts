@@ -134,7 +134,8 @@ function cborVotesHeld({ round, voters }: VotesHeld, { members }: Roster): Cbor 
 
 type Held = Omit<SyncSummary, "head" | "round" | "nextInterval">;
 
-const NOTHING_HELD: Held = {
+/** The lists of a summary that tells of nothing. */
+export const NOTHING_HELD: Held = {
   votes: [],
   bodies: [],
   wanted: [],

@@ -5,7 +5,7 @@ import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { holderOf, reservedClaims, successionsOf } from "../../core/ledger/state/successions.ts";
 import { GRID_ADMIN, type Transaction, transactionSignBytes } from "../../core/ledger/state/transaction.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
-import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
+import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
 import { claimsOf, type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import { chainIdOf, MAX_MEMBERS } from "../../core/membership/genesis.ts";
 import { judgeRosterChange } from "../../core/membership/judgeRosterChange.ts";
@@ -30,17 +30,14 @@ export function waitingAdmissions(
   { next, state }: StreetNow,
   kept: readonly KeptInvitation[],
 ): readonly Admission[] {
-  const { genesis, roster, voters } = next;
   // A recovery or a take-over voids what was signed before it.
-  const isOfEpoch = ({ signed: { transaction, signature } }: Admission) =>
-    voters.verify(
-      holderOf(genesis, state, "grid-admin"),
-      transactionSignBytes(transaction, roster.chainId, roster.epoch),
-      signature,
-    );
   return kept
     .flatMap(({ admission }) => admission ?? [])
-    .filter((admission) => sequenceOf(admission) > lastSequence(state, GRID_ADMIN) && isOfEpoch(admission))
+    .filter(
+      (admission) =>
+        sequenceOf(admission) > lastSequence(state, GRID_ADMIN) &&
+        isByGridAdmin(next, state, admission.signed),
+    )
     .sort((one, other) => sequenceOf(one) - sequenceOf(other));
 }
 

@@ -3,7 +3,7 @@
  *
  * @source docs/rules.md, "Releases side by side"
  */
-import { editionNeeds, voteNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
+import { voteNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import {
   GRID_ADMIN,
@@ -11,13 +11,8 @@ import {
   transactionNeeds,
   transactionSignBytes,
 } from "../../core/ledger/state/transaction.ts";
-import { editionOf, FIRST_RELEASE, SINCE } from "../../core/membership/contracts.ts";
+import { FIRST_RELEASE, SINCE } from "../../core/membership/contracts.ts";
 import type { WireMessage } from "../../core/wire/envelope.ts";
-
-/** @param context of the chain @returns what every gateway of it knows: none runs that cannot read the genesis */
-export function knownToAll({ genesis }: LedgerContext): number {
-  return editionNeeds(editionOf(genesis.contracts));
-}
 
 /** @param context of the newest epoch @param said any @returns the edition; {@link FIRST_RELEASE} when every release judges it */
 export function gossipNeeds(context: LedgerContext, said: WireMessage): number {

@@ -6,7 +6,7 @@
 import { type Message, type Proposal, senderOf } from "../../core/consensus/message.ts";
 import { type VerifyRefusal, verifyMessage } from "../../core/consensus/verifyMessage.ts";
 import { blockHash } from "../../core/ledger/blocks/block.ts";
-import { readKnownBlock } from "../../core/ledger/blocks/blockNeeds.ts";
+import { knownToAll, readKnownBlock } from "../../core/ledger/blocks/blockNeeds.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
 import type { BlockRefusal } from "../../core/ledger/blocks/judgeBlock.ts";
 import { judgeForSettlement } from "../../core/ledger/settlement/judgeForSettlement.ts";
@@ -34,7 +34,7 @@ import type { OwnReadingsHeard } from "../metering/ownReadingsHeard.ts";
 import type { PoolRefusal } from "../pools/pooled.ts";
 import type { ReadingPool } from "../pools/readingPool.ts";
 import type { TransactionPool, TransactionPoolRefusal } from "../pools/transactionPool.ts";
-import { gossipNeeds, knownToAll } from "./gossipNeeds.ts";
+import { gossipNeeds } from "./gossipNeeds.ts";
 import type { HeardMembers } from "./heardMembers.ts";
 
 /** Codes a received message is refused with. */

@@ -25,7 +25,7 @@ import type { Verdict } from "../../core/verdict.ts";
 import { accept, ignore, reject } from "../../core/verdict.ts";
 import type { CertifiedBlock } from "../../core/wire/syncAnswer.ts";
 import { readSyncAnswer } from "../../core/wire/syncAnswer.ts";
-import { encodeSyncRequest } from "../../core/wire/syncRequest.ts";
+import { encodeSyncRequest, NOTHING_HELD } from "../../core/wire/syncRequest.ts";
 import type { StoredBlock, StoredChange, StoredPast } from "../../ports/ledgerStore.ts";
 import { PAUSE_SHARE } from "../ledger/ledgerAudit.ts";
 import { fetchUnproven } from "./snapshotFetch.ts";
@@ -42,16 +42,7 @@ export type PastModules = Omit<FetchModules, "state"> & {
 const MAX_STRETCH_BYTES = 33_554_432;
 /** Between two requests: the sync must have enough left of the 16 a second that a gateway answers. */
 const REQUEST_GAP_MS = 250;
-const NOTHING_HELD = {
-  round: round(0),
-  nextInterval: intervalIndex(0),
-  votes: [],
-  bodies: [],
-  wanted: [],
-  readings: [],
-  transactions: new Map(),
-  late: [],
-};
+const BLANK_SUMMARY = { ...NOTHING_HELD, round: round(0), nextInterval: intervalIndex(0) };
 
 /**
  * @param modules of this gateway, and whom to ask
@@ -119,7 +110,7 @@ async function fetchBlocks(
   for (let bytes = 0; above + blocks.length < until; ) {
     await pause(clock, REQUEST_GAP_MS);
     const received = await ask(
-      encodeSyncRequest({ ...NOTHING_HELD, knows, head: height(above + blocks.length) }, roster),
+      encodeSyncRequest({ ...BLANK_SUMMARY, knows, head: height(above + blocks.length) }, roster),
     );
     if (received === null) return ignore("PAST_NOT_GIVEN");
     const read = readSyncAnswer(received, roster.chainId, maxAnswerBytes);

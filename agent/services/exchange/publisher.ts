@@ -1,5 +1,6 @@
 /** Hands what this gateway says to the gossip. What does not go out is made up for by the sync stream. */
 import type { Message } from "../../core/consensus/message.ts";
+import { knownToAll } from "../../core/ledger/blocks/blockNeeds.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
@@ -13,7 +14,7 @@ import {
 import { encodeNewer } from "../../core/wire/newer.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Channel, Transport } from "../../ports/transport.ts";
-import { gossipNeeds, knownToAll } from "./gossipNeeds.ts";
+import { gossipNeeds } from "./gossipNeeds.ts";
 
 /** What a publisher is made of. */
 export type PublisherModules = {

@@ -6,14 +6,14 @@
 
 import { maxFaulty } from "../../core/consensus/quorum.ts";
 import { type Block, readBlock } from "../../core/ledger/blocks/block.ts";
-import { editionNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
+import { editionNeeds, knownToAll } from "../../core/ledger/blocks/blockNeeds.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { rulesOf } from "../../core/ledger/state/rules.ts";
 import { type SignedTransaction, transactionNeeds } from "../../core/ledger/state/transaction.ts";
 import { editionsStated } from "../../core/ledger/transactions/applyRules.ts";
 import { isReadByQuorum } from "../../core/ledger/transactions/firstChange.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import { editionOf, FIRST_RELEASE, NEWEST_RULES } from "../../core/membership/contracts.ts";
+import { FIRST_RELEASE, NEWEST_RULES } from "../../core/membership/contracts.ts";
 import { height } from "../../core/units.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
@@ -58,9 +58,7 @@ export class Releases {
   /** What this gateway reads, stores and says that it knows: on trial nothing that its disk does not need already. */
   get own(): number {
     const { store, context } = this.#modules;
-    return this.#isOnTrial
-      ? Math.max(store.rules, editionNeeds(editionOf(context.genesis.contracts)))
-      : this.newest;
+    return this.#isOnTrial ? Math.max(store.rules, knownToAll(context)) : this.newest;
   }
 
   /** False when the own ledger says that the next block is of an edition beyond {@link own}. */

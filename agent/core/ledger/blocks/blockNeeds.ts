@@ -7,8 +7,9 @@
 
 import type { DecodeRefusal } from "../../codec.ts";
 import type { Message } from "../../consensus/message.ts";
-import { FIRST_RELEASE, SINCE } from "../../membership/contracts.ts";
+import { editionOf, FIRST_RELEASE, SINCE } from "../../membership/contracts.ts";
 import { ignore, type Verdict } from "../../verdict.ts";
+import type { LedgerContext } from "../state/context.ts";
 import type { RulesFacts } from "../state/rules.ts";
 import { transactionNeeds } from "../state/transaction.ts";
 import { type Block, readBlock } from "./block.ts";
@@ -17,6 +18,11 @@ import { readHeader } from "./header.ts";
 /** @param edition any @returns what a release must know to compute by it */
 export function editionNeeds(edition: number): number {
   return edition > 1 ? edition : FIRST_RELEASE;
+}
+
+/** @param context of the chain @returns what every gateway of it knows: none runs that cannot read the genesis */
+export function knownToAll({ genesis }: LedgerContext): number {
+  return editionNeeds(editionOf(genesis.contracts));
 }
 
 /** @param block any @returns the edition; {@link FIRST_RELEASE} when every release reads it */
