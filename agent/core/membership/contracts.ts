@@ -16,7 +16,7 @@ export type Contract = readonly [name: string, version: number];
 export type ContractRefusal = "GENESIS_CONTRACT_UNKNOWN" | "GENESIS_CONTRACT_MISSING";
 
 /** The newest edition that this release computes with; it computes with all before it, too. */
-export const NEWEST_RULES: number = 3;
+export const NEWEST_RULES: number = 4;
 
 /** What the first release knows: edition 1, and nothing of a change of rules. */
 export const FIRST_RELEASE = 0;
@@ -41,13 +41,15 @@ export const SINCE = {
 
 /** Of each rule set, the editions that brought a version of it. */
 const VERSIONS: Readonly<Record<string, readonly number[]>> = {
-  auction: [1, 3],
-  balancing: [1],
-  curtailment: [1],
-  membership: [1, 2, 3],
-  policy: [1, 2, 3],
-  provenance: [1],
-  settlement: [1, 2, 3],
+  auction: [1, 3, 4],
+  balancing: [1, 4],
+  curtailment: [1, 4],
+  membership: [1, 2, 3, 4],
+  policy: [1, 2, 3, 4],
+  provenance: [1, 4],
+  records: [4],
+  settlement: [1, 2, 3, 4],
+  site: [4],
 };
 
 /** More than there are names. */
@@ -56,12 +58,12 @@ const MAX_CONTRACTS = 64;
 /** What a new street begins with. */
 export const CONTRACTS: readonly Contract[] = contractsOf(NEWEST_RULES);
 
-/** @param edition from 1 to {@link NEWEST_RULES} @returns its version of every rule set */
+/** @param edition from 1 to {@link NEWEST_RULES} @returns its version of every rule set that it has */
 export function contractsOf(edition: number): readonly Contract[] {
-  return Object.entries(VERSIONS).map(([name, editions]) => [
-    name,
-    editions.filter((since) => since <= edition).length,
-  ]);
+  return Object.entries(VERSIONS).flatMap(([name, editions]) => {
+    const version = editions.filter((since) => since <= edition).length;
+    return version === 0 ? [] : [[name, version] as const];
+  });
 }
 
 /** @param contracts of a genesis @returns the edition that brought the newest of them; unknown ones are passed over */
