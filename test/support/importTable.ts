@@ -160,7 +160,7 @@ export const ROWS: readonly Row[] = [
 
 /** One library, one home. A package that is missing here has no home and may not be imported. */
 export const HOMES: readonly Home[] = [
-  { library: /^@noble\/(curves|hashes)\//, home: /^agent\/core\// },
+  { library: /^@noble\/(ciphers|curves|hashes)\//, home: /^agent\/core\// },
   { library: /^@ipld\/dag-cbor$/, home: /^agent\/core\// },
   { library: /^multiformats(\/|$)/, home: /^agent\/core\// },
   { library: /^@scure\/base$/, home: /^agent\/core\/membership\// },
@@ -198,7 +198,7 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
     rooms: [
       ["errors", "units", "bytes", "integers", "cbor", "verdict"],
       ["codec", "hash"],
-      ["signature"],
+      ["signature", "sealing"],
       ["membership"],
       ["metering"],
       ["market"],
@@ -296,7 +296,7 @@ export const ROOMS: readonly RegExp[] = [
   /^agent\/(codes|config|ports|api|services|composition|founding|page)\//,
   /^agent\/cli\/(program|dependencies)\.ts$/,
   /^agent\/cli\/(failures|field|manual|terminal|options|gateway|meter|ledger|statement|market|admin|backup|street|update|demo)\//,
-  /^agent\/core\/(errors|units|bytes|integers|cbor|codec|hash|signature|verdict)\.ts$/,
+  /^agent\/core\/(errors|units|bytes|integers|cbor|codec|hash|signature|sealing|verdict)\.ts$/,
   /^agent\/core\/(metering|market|membership|consensus|ledger|wire)\//,
   /^agent\/adapters\/(clock|machine|metrics|homeAssistant|router|transport|signer|journal|store|rings|log|http|systemd|mdns)\//,
   /^firmware-config\/(boards|main)\.ts$/,

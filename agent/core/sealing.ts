@@ -1,0 +1,128 @@
+/**
+ * Encryption: under a content key (XChaCha20-Poly1305), and to somebody's records key (HPKE in base mode, one message:
+ * X25519, HKDF-SHA256, ChaCha20-Poly1305). Neither says who sealed: a hash or a signature beside it does.
+ *
+ * @source RFC 9180, sections 4, 4.1, 5.1 and 6.1
+ */
+import { chacha20poly1305, xchacha20poly1305 } from "@noble/ciphers/chacha.js";
+import { x25519 } from "@noble/curves/ed25519.js";
+import { expand, extract } from "@noble/hashes/hkdf.js";
+import { sha256 } from "@noble/hashes/sha2.js";
+import { joinBytes } from "./bytes.ts";
+
+/** Of a content key, and of either half of a records key. */
+export const SEALING_KEY_BYTES = 32;
+
+const NONCE_BYTES = 24;
+const HPKE_NONCE_BYTES = 12;
+const TAG_BYTES = 16;
+
+/** What {@link seal} adds to a content. */
+export const SEAL_BYTES = NONCE_BYTES + TAG_BYTES;
+
+/** What {@link wrap} adds to a content. */
+export const WRAP_BYTES = SEALING_KEY_BYTES + TAG_BYTES;
+
+const NOTHING = new Uint8Array(0);
+const BASE_MODE = Uint8Array.of(0);
+const VERSION = utf8("HPKE-v1");
+const KEM = joinBytes(utf8("KEM"), Uint8Array.of(0, 0x20));
+const SUITE = joinBytes(utf8("HPKE"), Uint8Array.of(0, 0x20, 0, 1, 0, 3));
+
+/** What a wrapped content is for, and what it belongs to: HPKE's `info` and `aad`. It opens with no other. */
+export type Binding = { readonly purpose: string; readonly boundTo: Uint8Array };
+
+/** @param secret 32 bytes @returns what others wrap to */
+export function wrappingKeyOf(secret: Uint8Array): Uint8Array {
+  return x25519.getPublicKey(secret);
+}
+
+/** @param key 32 bytes @param boundTo checked, and not carried @param drawn 24 random bytes or more @returns nonce, content, tag */
+export function seal(
+  content: Uint8Array,
+  key: Uint8Array,
+  boundTo: Uint8Array,
+  drawn: Uint8Array,
+): Uint8Array {
+  const nonce = drawn.subarray(0, NONCE_BYTES);
+  return joinBytes(nonce, xchacha20poly1305(key, nonce, boundTo).encrypt(content));
+}
+
+/** @param sealed untrusted @returns the content; null when it was changed, or sealed with another key or to something else */
+export function unseal(sealed: Uint8Array, key: Uint8Array, boundTo: Uint8Array): Uint8Array | null {
+  return unlessRefused(() =>
+    xchacha20poly1305(key, sealed.subarray(0, NONCE_BYTES), boundTo).decrypt(sealed.subarray(NONCE_BYTES)),
+  );
+}
+
+/**
+ * @param receiver untrusted X25519 key
+ * @param drawn 32 random bytes that are used for nothing else
+ * @returns HPKE's `enc`, then its `ct`; null for a receiver's key with which anybody could open it
+ */
+export function wrap(
+  content: Uint8Array,
+  receiver: Uint8Array,
+  binding: Binding,
+  drawn: Uint8Array,
+): Uint8Array | null {
+  const sender = wrappingKeyOf(drawn);
+  const agreed = unlessRefused(() => x25519.getSharedSecret(drawn, receiver));
+  return agreed && joinBytes(sender, cipherOf(agreed, joinBytes(sender, receiver), binding).encrypt(content));
+}
+
+/** @param wrapped untrusted @param secret of the receiver @returns the content; null as of {@link unseal} */
+export function unwrap(wrapped: Uint8Array, secret: Uint8Array, binding: Binding): Uint8Array | null {
+  const sender = wrapped.subarray(0, SEALING_KEY_BYTES);
+  const parties = joinBytes(sender, wrappingKeyOf(secret));
+  return unlessRefused(() =>
+    cipherOf(x25519.getSharedSecret(secret, sender), parties, binding).decrypt(
+      wrapped.subarray(SEALING_KEY_BYTES),
+    ),
+  );
+}
+
+function cipherOf(agreed: Uint8Array, parties: Uint8Array, { purpose, boundTo }: Binding) {
+  const shared = expanded(
+    KEM,
+    extracted(KEM, NOTHING, "eae_prk", agreed),
+    "shared_secret",
+    parties,
+    SEALING_KEY_BYTES,
+  );
+  const schedule = joinBytes(
+    BASE_MODE,
+    extracted(SUITE, NOTHING, "psk_id_hash", NOTHING),
+    extracted(SUITE, NOTHING, "info_hash", utf8(purpose)),
+  );
+  const secret = extracted(SUITE, shared, "secret", NOTHING);
+  const key = expanded(SUITE, secret, "key", schedule, SEALING_KEY_BYTES);
+  return chacha20poly1305(key, expanded(SUITE, secret, "base_nonce", schedule, HPKE_NONCE_BYTES), boundTo);
+}
+
+function extracted(suite: Uint8Array, salt: Uint8Array, label: string, material: Uint8Array): Uint8Array {
+  return extract(sha256, joinBytes(VERSION, suite, utf8(label), material), salt);
+}
+
+function expanded(
+  suite: Uint8Array,
+  key: Uint8Array,
+  label: string,
+  info: Uint8Array,
+  length: number,
+): Uint8Array {
+  return expand(sha256, key, joinBytes(Uint8Array.of(0, length), VERSION, suite, utf8(label), info), length);
+}
+
+/** The libraries throw on a wrong tag or length, and on a point of low order. */
+function unlessRefused(compute: () => Uint8Array): Uint8Array | null {
+  try {
+    return compute();
+  } catch {
+    return null;
+  }
+}
+
+function utf8(text: string): Uint8Array {
+  return new TextEncoder().encode(text);
+}
