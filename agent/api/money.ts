@@ -1,6 +1,6 @@
 /** What a running gateway tells of the street's money. */
 import * as z from "zod";
-import { AFTER_ENDS } from "../core/membership/policy.ts";
+import { AFTER_ENDS, GAP_RULES } from "../core/membership/policy.ts";
 import { microCoinsText, type Told } from "./parts.ts";
 
 /** One policy, by names. */
@@ -26,6 +26,7 @@ export const policyView = z.object({
   fee: microCoinsText,
   keepDays: z.int().optional().describe("For how long whole blocks are kept; absent for the usual time."),
   afterEnd: z.enum(AFTER_ENDS).optional().describe("What holds until the next begins; absent for `repeat`."),
+  gap: z.enum(GAP_RULES).optional().describe("Who bears the gap to a main meter; absent for `consumption`."),
   nettingHours: z.int().optional().describe("Longest outage with own use credited; absent for the usual."),
   supplierFuel: z.string(),
   mixTarget: z.array(z.object({ fuel: z.string(), permille: z.int() })),

@@ -8,6 +8,7 @@ import { HEALTH } from "./health.ts";
 import { MESSAGES } from "./messages.ts";
 import { METERS } from "./meters.ts";
 import { REQUESTS } from "./requests.ts";
+import { SITE } from "./site.ts";
 import { STORAGE } from "./storage.ts";
 import { STREET } from "./street.ts";
 
@@ -28,6 +29,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Requests: REQUESTS,
   Founding: FOUNDING,
   Street: STREET,
+  Site: SITE,
   Deployment: DEPLOYMENT,
   Messages: MESSAGES,
   Faults: FAULTS,
@@ -41,6 +43,7 @@ export const CODES = {
   ...REQUESTS,
   ...FOUNDING,
   ...STREET,
+  ...SITE,
   ...DEPLOYMENT,
   ...MESSAGES,
   ...FAULTS,

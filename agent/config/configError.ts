@@ -24,7 +24,9 @@ export type ConfigErrorCode =
   | "POLICY_FILE_UNREADABLE"
   | "POLICY_FILE_TOO_LARGE"
   | "POLICY_FILE_SYNTAX"
-  | "POLICY_FILE_INVALID";
+  | "POLICY_FILE_INVALID"
+  /** A list lacks a column, or has a row that cannot be used. */
+  | "TABLE_INVALID";
 
 /** Codes of what one field of a meter definition says of another; the driver's own. */
 export type DefinitionFaultCode =

@@ -10,7 +10,7 @@ import { isMicrogridId } from "../core/membership/address.ts";
 import { SINCE } from "../core/membership/contracts.ts";
 import { FUELS } from "../core/membership/enrolment.ts";
 import { FOSSIL_FUELS } from "../core/membership/judgePolicy.ts";
-import { AFTER_ENDS, KEEP_DAYS, NETTING_HOURS, PRICINGS } from "../core/membership/policy.ts";
+import { AFTER_ENDS, GAP_RULES, KEEP_DAYS, NETTING_HOURS, PRICINGS } from "../core/membership/policy.ts";
 import { isDate } from "./calendar.ts";
 import type { Slip } from "./configError.ts";
 import { isTimeZone, timeZoneFix } from "./localTime.ts";
@@ -177,6 +177,12 @@ export const policyFileSchema = z.strictObject({
     .optional()
     .meta({
       description: `What holds until the next policy begins: repeat, last-price or free; repeat without it. Needs rules ${SINCE.policiesRunOn}.`,
+    }),
+  gap: z
+    .enum(GAP_RULES)
+    .optional()
+    .meta({
+      description: `Who bears what a site's main meter counts beyond the sub-meters: consumption, equal or house; consumption without it. Needs rules ${SINCE.points}.`,
     }),
   nettingHours: z
     .int()

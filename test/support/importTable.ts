@@ -176,6 +176,7 @@ export const HOMES: readonly Home[] = [
   { library: /^(serialport|modbus-serial)(\/|$)/, home: /^drivers\/modbus\// },
   { library: /^@lydell\/node-pty$/, home: /^drivers\/simulator\// },
   { library: /^commander$/, home: /^agent\/cli\// },
+  { library: /^csv-parse\/sync$/, home: /^agent\/config\/tableFile\.ts$/ },
   { library: /^yaml$/, home: /^agent\/config\// },
   {
     library: /^zod$/,

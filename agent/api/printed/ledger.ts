@@ -48,7 +48,9 @@ export const correctionView = z.object({
   member: z.string(),
   against: z
     .string()
-    .describe("`supplier`, `imbalance`, or `quarantined` when it is more than the connection carries."),
+    .describe(
+      "`supplier`, `imbalance`, `house` behind a main meter, or `quarantined` when it is more than the connection carries.",
+    ),
   generatedWh: z.int(),
   consumedWh: z.int(),
   policyVersion: z.int().nullable().describe("Of the newest policy that held then; null for none."),

@@ -3,7 +3,7 @@ import * as z from "zod";
 import { AUTHORITIES, SUCCESSION_STEPS } from "../../core/membership/deed.ts";
 import { GRID_MODES } from "../../core/membership/genesis.ts";
 import { FUELS } from "../../core/membership/meterRoles.ts";
-import { AFTER_ENDS, PRICINGS } from "../../core/membership/policy.ts";
+import { AFTER_ENDS, GAP_RULES, PRICINGS } from "../../core/membership/policy.ts";
 import { microCoinsText, type Told } from "../parts.ts";
 import { totalsView } from "./ledger.ts";
 import { payment } from "./statement.ts";
@@ -98,6 +98,7 @@ export const compiledPolicyView = z.object({
     feedInLimitWh: z.int().optional(),
     keepDays: z.int().optional(),
     afterEnd: z.enum(AFTER_ENDS).optional(),
+    gap: z.enum(GAP_RULES).optional(),
     nettingHours: z.number().optional(),
   }),
   warnings: z.array(z.string()),

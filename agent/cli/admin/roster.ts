@@ -73,7 +73,10 @@ export function reinstateCommand(dependencies: CliDependencies): Command {
     });
 }
 
-async function signChange(change: RosterChange, signing: AdminSigning): Promise<void> {
+async function signChange(
+  change: Exclude<RosterChange, { kind: "points" }>,
+  signing: AdminSigning,
+): Promise<void> {
   const whom =
     change.kind === "admit"
       ? change.isVoter

@@ -141,6 +141,7 @@ function policyOf(file: PolicyFile, part: number, prices: readonly PriceStep[], 
     connectionRatings: byMember(file.connectionRatingsW, (ratingW) => ratingW),
     ...(file.keepDays === undefined ? {} : { keepDays: file.keepDays }),
     ...(file.afterEnd === undefined ? {} : { afterEnd: file.afterEnd }),
+    ...(file.gap && { gap: file.gap }),
     ...(file.nettingHours === undefined ? {} : { nettingHours: file.nettingHours }),
   };
 }

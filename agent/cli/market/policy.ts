@@ -109,6 +109,7 @@ function policyText(policy: PolicyView, view: PoliciesView): string {
       ? []
       : [`  ledger   whole blocks are kept for ${policy.keepDays} days`]),
     ...(policy.afterEnd === undefined ? [] : [`  after it ${AFTER_END_TEXTS[policy.afterEnd]}`]),
+    ...(policy.gap === undefined ? [] : [`  gap      ${policy.gap}`]),
     ...(policy.nettingHours === undefined
       ? []
       : [`  outage   own use is credited for up to ${policy.nettingHours} hours`]),

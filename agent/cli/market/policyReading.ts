@@ -94,6 +94,7 @@ function termRows(file: PolicyFile): readonly (readonly string[])[] {
       "outage",
       `own use is credited for up to ${file.nettingHours ?? NETTING_HOURS.usual} hours, from rules ${SINCE.countedEnergy} on`,
     ],
+    ...(file.gap === undefined ? [] : [["gap", file.gap]]),
     ["after it", `${AFTER_END_TEXTS[file.afterEnd ?? "repeat"]}, from rules ${SINCE.policiesRunOn} on`],
     ["ledger", `whole blocks are kept for ${file.keepDays ?? KEEP_DAYS.usual} days`],
   ];

@@ -54,7 +54,7 @@ export function generatedByFuel(
     const advance = isLate ? 0n : (end[0] ?? 0n) - (start[0] ?? 0n);
     byFuel.set(fuel ?? UNDECLARED, (byFuel.get(fuel ?? UNDECLARED) ?? 0n) + advance);
   }
-  if (byFuel.size === 0) byFuel.set(UNDECLARED, measured.generated);
+  if (byFuel.size === 0) byFuel.set(member.meters[0]?.fuel ?? UNDECLARED, measured.generated);
   return listed((fuel) => byFuel.get(fuel) ?? 0n);
 }
 

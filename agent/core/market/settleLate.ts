@@ -132,6 +132,37 @@ export function latePrices(policy: Policy, from: IntervalIndex, to: IntervalInde
   };
 }
 
+/**
+ * Settles late energy of a point with its house, at the best prices for the point: silence must not pay who runs the gateway.
+ *
+ * @param held policies over its intervals
+ * @param late as of {@link settleUnmetLate}
+ * @returns its money; without a policy none
+ * @source docs/site-rules.md, "Silence"
+ */
+export function settleWithHouse(
+  held: readonly Policy[],
+  late: Parameters<typeof settleUnmetLate>[2],
+): LateMoney {
+  if (held.length === 0) return NO_LATE_MONEY;
+  const each = held.map((policy) => {
+    const steps = stepsIn(policy, late.since, late.to);
+    const traded =
+      policy.pricing === "auction" ? [policy.floor, policy.cap] : steps.map(({ trade }) => trade);
+    return {
+      consumed: least(...traded, ...steps.map(({ supplierSells }) => supplierSells)),
+      generated: greatest(...traded, ...steps.map(({ supplierBuys }) => supplierBuys)),
+    };
+  });
+  const consumed = pricePerKwh(least(...each.map((price) => price.consumed)));
+  const generated = pricePerKwh(greatest(...each.map((price) => price.generated)));
+  return {
+    policyVersion: Math.max(...held.map(({ version }) => version)),
+    prices: { consumed, generated },
+    amount: microCoins(worthOf(late.generated, generated) - costOf(late.consumed, consumed)),
+  };
+}
+
 /** @param energy Wh; above 0 is generated, below 0 consumed @returns what the account changes by */
 function changeFor(energy: bigint, { consumed, generated }: LatePrices): bigint {
   return energy >= 0n ? worthOf(energy, generated) : -costOf(-energy, consumed);

@@ -37,6 +37,7 @@ export const SINCE = {
   policiesRunOn: 3,
   pricesBelowZero: 3,
   payments: 3,
+  points: 4,
 } as const;
 
 /** Of each rule set, the editions that brought a version of it. */

@@ -66,7 +66,8 @@ const MAX_SERIAL_CHARACTERS = 32;
 /** Decoder of a serial number. */
 export const meterSerial = text(MAX_SERIAL_CHARACTERS, METER_SERIAL);
 
-const meterDecoder = (value: unknown): EnrolledMeter => {
+/** Decoder of an enrolled meter. */
+export const meterDecoder = (value: unknown): EnrolledMeter => {
   const [serial, role, fuel] = tuple(meterSerial, oneOf(METER_ROLES), nullable(oneOf(FUELS)))(value);
   return { serial, role, fuel };
 };
@@ -131,7 +132,8 @@ export function judgeEnrolment(
   const { body, signature } = enrolled;
   if (!isMicrogridId(body.microgridId)) return reject("ENROLMENT_MICROGRID");
   const roles = body.meters.map((meter) => meter.role);
-  if (!isRoleSet(roles)) return reject("ENROLMENT_ROLES", roles.join("+"));
+  const isMeterless = roles.length === 0 && edition >= SINCE.points;
+  if (!isRoleSet(roles) && !isMeterless) return reject("ENROLMENT_ROLES", roles.join("+"));
   if (new Set(roles).size < roles.length && edition < SINCE.severalMeters)
     return reject("ENROLMENT_ROLES", `${roles.join("+")} needs rules ${SINCE.severalMeters}`);
   const misfuelled = body.meters.find((meter) => (meter.fuel !== null) !== (meter.role === "generation"));

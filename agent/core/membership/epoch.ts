@@ -26,6 +26,7 @@ import { signBytes } from "../signature.ts";
 import { type Height, height, type Round, round } from "../units.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "./address.ts";
 import { cborDeed, type Deed, lineDecoder } from "./deed.ts";
+import { cborEnrolment, type Enrolment, enrolment } from "./enrolment.ts";
 import { chainIdOf, type GenesisBody, MAX_MEMBERS } from "./genesis.ts";
 import { cborRosterDelta, type RosterDelta, rosterDeltaDecoder } from "./rosterDelta.ts";
 
@@ -49,6 +50,8 @@ export type RecoveryBody = {
   readonly isProven: boolean;
   /** Deeds that lead to the key that signs it; absent or empty for the key of the genesis. */
   readonly line?: readonly Deed[];
+  /** The gateway that votes from then on, and signs for the points of the lost: a member, or a new one. */
+  readonly successor?: Enrolment;
 };
 
 /** One epoch. */
@@ -125,12 +128,16 @@ export function cborRecovery(recovery: RecoveryBody): Cbor {
     lost.map(memberIdBytes),
     isProven,
   ];
-  return withAdded(fields, line.length === 0 ? null : line.map(cborDeed));
+  return withAdded(
+    fields,
+    line.length === 0 ? null : line.map(cborDeed),
+    recovery.successor === undefined ? null : cborEnrolment(recovery.successor),
+  );
 }
 
 /** Decoder of a recovery. */
 export const recoveryDecoder: Decoder<RecoveryBody> = (value) => {
-  const [, epoch, previous, head, prepared, roster, reporters, lost, isProven, line] = grownTuple(
+  const [, epoch, previous, head, prepared, roster, reporters, lost, isProven, line, successor] = grownTuple(
     9,
     oneOf([VERSION]),
     count(MAX_EPOCHS - 1),
@@ -142,6 +149,7 @@ export const recoveryDecoder: Decoder<RecoveryBody> = (value) => {
     members,
     oneOf([true, false]),
     nullable(lineDecoder),
+    nullable(enrolment),
   )(value);
   if (line?.length === 0) throw shape("a deed", line);
   if (epoch === 0) throw shape("an epoch after the first", epoch);
@@ -155,6 +163,7 @@ export const recoveryDecoder: Decoder<RecoveryBody> = (value) => {
     lost,
     isProven,
     ...(line === null ? {} : { line }),
+    ...(successor && { successor }),
   };
 };
 

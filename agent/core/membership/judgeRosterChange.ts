@@ -15,12 +15,17 @@ import {
   judgeEnrolment,
 } from "./enrolment.ts";
 import { MAX_MEMBERS } from "./genesis.ts";
+import { type PointsRefusal, placeClaims, pointsFault } from "./judgePoints.ts";
 import type { Roster } from "./roster.ts";
+import { pointsOf } from "./roster.ts";
 import { MAX_REMOVED, type RosterChange, type RosterDelta } from "./rosterDelta.ts";
 
 /** Codes a change has no effect with. */
 export type RosterChangeRefusal =
   | EnrolmentRefusal
+  | PointsRefusal
+  | "ROSTER_IS_POINT"
+  | "ROSTER_HAS_POINTS"
   | "ROSTER_UNKNOWN_MEMBER"
   | "ROSTER_DUPLICATE"
   | "ROSTER_KEY_REUSED"
@@ -56,12 +61,15 @@ export function judgeRosterChange(
     if (roster.members.length >= MAX_MEMBERS) return reject("ROSTER_FULL");
     return judgeNewcomer(roster, delta, change, null, terms);
   }
+  if (change.kind === "points") return pointsFault(roster, delta, change) ?? accept(change);
   const member = roster.byId.get(change.member);
   if (member === undefined) return reject("ROSTER_UNKNOWN_MEMBER", change.member);
+  if (member.point !== undefined) return reject("ROSTER_IS_POINT", member.name);
   const voters = roster.members.filter(({ isVoter }) => isVoter).length;
   switch (change.kind) {
     case "revoke":
       if (member.isVoter && voters === 1) return reject("ROSTER_TOO_FEW_VOTERS");
+      if (pointsOf(roster, member.id).length > 0) return reject("ROSTER_HAS_POINTS", member.name);
       return delta.removed.length < MAX_REMOVED ? accept(change) : reject("ROSTER_FULL");
     case "rekey":
       if (delta.removed.length >= MAX_REMOVED) return reject("ROSTER_FULL");
@@ -93,7 +101,10 @@ function judgeNewcomer<Change extends Extract<RosterChange, { enrolment: Enrolme
   if (body.microgridId !== roster.microgridId) return reject("ENROLMENT_MICROGRID", body.microgridId);
   if (delta.removed.includes(enrolledMember(body))) return reject("ROSTER_KEY_REUSED");
   const others = roster.members.filter(({ id }) => id !== replaces);
-  const taken = new Set([...reserved, ...others.flatMap(claimsOf)]);
+  const taken = new Set([
+    ...reserved,
+    ...others.flatMap((one) => (one.point ? placeClaims(one) : claimsOf(one))),
+  ]);
   if (replaces !== null && enrolledMember(body) === replaces) return reject("ROSTER_KEY_REUSED");
   const duplicate = claimsOf(body).find((claim) => taken.has(claim));
   return duplicate === undefined ? accept(change) : reject("ROSTER_DUPLICATE", duplicate);

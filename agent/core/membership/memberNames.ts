@@ -2,6 +2,7 @@
 import type { MemberId } from "./address.ts";
 import { enrolledMember } from "./enrolment.ts";
 import type { GenesisBody } from "./genesis.ts";
+import { pointIdOf } from "./points.ts";
 import type { RosterDelta } from "./rosterDelta.ts";
 
 /**
@@ -12,5 +13,6 @@ import type { RosterDelta } from "./rosterDelta.ts";
 export function memberNames(genesis: GenesisBody, delta: RosterDelta): (member: MemberId) => string {
   const enrolled = [...genesis.members, ...delta.added];
   const names = new Map(enrolled.map(({ body }) => [enrolledMember(body), body.name]));
+  for (const { name } of delta.points ?? []) names.set(pointIdOf(name), name);
   return (member) => names.get(member) ?? member;
 }

@@ -39,6 +39,10 @@ export type Pricing = (typeof PRICINGS)[number];
 export const AFTER_ENDS = ["repeat", "last-price", "free"] as const;
 export type AfterEnd = (typeof AFTER_ENDS)[number];
 
+/** Who bears what the main meter of a site counts beyond its sub-meters: all by consumption, the flats equally, the house. */
+export const GAP_RULES = ["consumption", "equal", "house"] as const;
+export type GapRule = (typeof GAP_RULES)[number];
+
 /** Prices from an interval on, until the next step, in micro-coins per kWh. */
 export type PriceStep = {
   readonly from: IntervalIndex;
@@ -89,6 +93,8 @@ export type Policy = {
   readonly afterEnd?: AfterEnd;
   /** Longest span in which own use is assumed, within {@link NETTING_HOURS}; absent for the usual. */
   readonly nettingHours?: number;
+  /** Absent for `consumption`. */
+  readonly gap?: GapRule;
 };
 
 /** A policy with the Regulator's signature. */
@@ -125,7 +131,8 @@ export function policySignBytes(policy: Policy): Uint8Array {
 }
 
 /** @param policy any @returns the edition that it needs; {@link FIRST_RELEASE} when every release reads it */
-export function policyNeeds({ keepDays, afterEnd, nettingHours, floor, cap, prices }: Policy): number {
+export function policyNeeds({ keepDays, afterEnd, nettingHours, floor, cap, prices, gap }: Policy): number {
+  if (gap !== undefined) return SINCE.points;
   const isBelowZero = (step: PriceStep) => least(step.trade, step.supplierSells, step.supplierBuys) < 0n;
   if (floor < 0n || cap < 0n || prices.some(isBelowZero)) return SINCE.pricesBelowZero;
   if (afterEnd !== undefined) return SINCE.policiesRunOn;
@@ -169,7 +176,13 @@ function cborPolicy(policy: Policy): Cbor {
     [carbon.grams.map(([fuel, grams]) => [fuel, grams]), carbon.rate],
     policy.connectionRatings.map(([member, ratingW]) => [memberIdBytes(member), ratingW]),
   ];
-  return withAdded(fields, policy.keepDays ?? null, policy.afterEnd ?? null, policy.nettingHours ?? null);
+  return withAdded(
+    fields,
+    policy.keepDays ?? null,
+    policy.afterEnd ?? null,
+    policy.nettingHours ?? null,
+    policy.gap ?? null,
+  );
 }
 
 const stepDecoder: Decoder<PriceStep> = (value) => {
@@ -203,6 +216,7 @@ const fieldsDecoder = grownTuple(
   nullable(count(KEEP_DAYS.most)),
   nullable(oneOf(AFTER_ENDS)),
   nullable(count(NETTING_HOURS.most)),
+  nullable(oneOf(GAP_RULES)),
 );
 
 /** Decoder of a policy without its signature. */
@@ -219,7 +233,7 @@ export const policyDecoder: Decoder<Policy> = (value) => {
     connectionRatings,
     ...added
   ] = rest;
-  const [keepDays, afterEnd, nettingHours] = added;
+  const [keepDays, afterEnd, nettingHours, gap] = added;
   return {
     microgridId,
     version,
@@ -240,5 +254,6 @@ export const policyDecoder: Decoder<Policy> = (value) => {
     ...(keepDays === null ? {} : { keepDays }),
     ...(afterEnd === null ? {} : { afterEnd }),
     ...(nettingHours === null ? {} : { nettingHours }),
+    ...(gap === null ? {} : { gap }),
   };
 };

@@ -4,6 +4,7 @@ import { formatAddress, gridAdminIdOf, type MemberId } from "./address.ts";
 import { type EnrolmentBody, enrolledMember } from "./enrolment.ts";
 import { type Epoch, firstEpoch } from "./epoch.ts";
 import type { GenesisBody } from "./genesis.ts";
+import { type Point, pointBody, pointIdOf } from "./points.ts";
 import { NO_DELTA, type RosterDelta } from "./rosterDelta.ts";
 
 /** One member: its id and what it enrolled with. */
@@ -13,6 +14,8 @@ export type RosterMember = EnrolmentBody & {
   readonly address: string;
   /** False for a guest and while suspended: metered and settled, without a vote. */
   readonly isVoter: boolean;
+  /** Of a point, whose keys are those of its gateway; absent for a gateway. */
+  readonly point?: Pick<Point, "kind" | "gateway">;
 };
 
 /** Who takes part, in the order of member ids. */
@@ -38,10 +41,21 @@ export function rosterOf(
 ): Roster {
   const { microgridId } = genesis;
   const gridAdminId = gridAdminIdOf(genesis.gridAdminKey);
-  const members = enrolledBy(genesis, delta).map(({ id, body, isVoter }): RosterMember => {
+  const memberOf = (id: MemberId, body: EnrolmentBody, isVoter: boolean): RosterMember => {
     const address = formatAddress({ member: id, microgridId, gridAdminId });
     return { ...body, meters: metersOf(delta, id, body), id, address, isVoter };
-  });
+  };
+  const members = enrolledBy(genesis, delta)
+    .flatMap(({ id, body, isVoter }): RosterMember[] => [
+      memberOf(id, body, isVoter),
+      ...(delta.points ?? [])
+        .filter(({ gateway }) => gateway === id)
+        .map((point) => ({
+          ...memberOf(pointIdOf(point.name), pointBody(point, body), false),
+          point: { kind: point.kind, gateway: id },
+        })),
+    ])
+    .sort((one, other) => (one.id < other.id ? -1 : 1));
   return {
     microgridId,
     chainId: epoch.chainId,
@@ -63,6 +77,21 @@ export function electorsOf(
   return enrolledBy(genesis, delta)
     .filter(({ isVoter }) => isVoter)
     .map(({ id, body: { publicKey } }) => ({ id, publicKey }));
+}
+
+/** @param roster any @returns the members that have a key and can be called */
+export function gatewaysOf({ members }: Pick<Roster, "members">): readonly RosterMember[] {
+  return members.filter(({ point }) => point === undefined);
+}
+
+/** @param roster any @param gateway whose; without it, everybody's @returns the members that are points */
+export function pointsOf({ members }: Pick<Roster, "members">, gateway?: MemberId): readonly RosterMember[] {
+  return members.filter(({ point }) => point !== undefined && point.gateway === (gateway ?? point.gateway));
+}
+
+/** @param roster any @param member any @returns who signs for it: its gateway, or itself */
+export function signerFor({ byId }: Pick<Roster, "byId">, member: MemberId): MemberId {
+  return byId.get(member)?.point?.gateway ?? member;
 }
 
 function enrolledBy({ members }: GenesisBody, { added, removed, suspended, guests }: RosterDelta) {

@@ -4,7 +4,7 @@
  *
  * @source docs/consensus.md, "Members and voters"
  */
-import { type Cbor, count, list, oneOf, shape, tuple } from "../codec.ts";
+import { type Cbor, count, grownTuple, list, nullable, oneOf, shape, tuple, withAdded } from "../codec.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "./address.ts";
 import {
   cborEnrolment,
@@ -15,6 +15,16 @@ import {
   meterSerial,
 } from "./enrolment.ts";
 import { MAX_MEMBERS } from "./genesis.ts";
+import {
+  cborPoints,
+  cborPointsChange,
+  type Point,
+  type PointsChange,
+  pointIdOf,
+  pointsChangeDecoder,
+  pointsDecoder,
+  pointsNamedBy,
+} from "./points.ts";
 
 /** One change. */
 export type RosterChange =
@@ -25,17 +35,20 @@ export type RosterChange =
   | { readonly kind: "rekey"; readonly member: MemberId; readonly enrolment: Enrolment }
   /** A voter that was away too long stays metered and settled, without a vote. */
   | { readonly kind: "suspend"; readonly member: MemberId }
-  | { readonly kind: "reinstate"; readonly member: MemberId };
+  | { readonly kind: "reinstate"; readonly member: MemberId }
+  | ({ readonly kind: "points" } & PointsChange);
 
 /** What the roster differs in from that of the genesis; lists are in order of member ids. */
 export type RosterDelta = {
   readonly added: readonly Enrolment[];
-  /** Every key that ever left; none comes back. */
+  /** Every key that ever left, and none comes back; points that have ended, until they are listed again. */
   readonly removed: readonly MemberId[];
   readonly suspended: readonly MemberId[];
   readonly guests: readonly MemberId[];
   /** Meters that are not those of the enrolment any more. */
   readonly meters: readonly SwappedMeter[];
+  /** By name; absent without any. */
+  readonly points?: readonly Point[];
 };
 
 /** The serial number that a place of a member's enrolment has by now. */
@@ -43,7 +56,7 @@ export type SwappedMeter = { readonly member: MemberId; readonly meter: number; 
 
 /** The roster of the genesis. */
 export const NO_DELTA: RosterDelta = { added: [], removed: [], suspended: [], guests: [], meters: [] };
-const KINDS = ["admit", "revoke", "rekey", "suspend", "reinstate"] as const;
+const KINDS = ["admit", "revoke", "rekey", "suspend", "reinstate", "points"] as const;
 /** Keys that may have left: every member of the largest street, replaced some forty times over. */
 export const MAX_REMOVED = 8_192;
 
@@ -63,7 +76,7 @@ export function withChange(delta: RosterDelta, change: RosterChange): RosterDelt
     case "rekey": {
       const successor = enrolledMember(change.enrolment.body);
       const moved = (list: readonly MemberId[]) => (list.includes(change.member) ? [successor] : []);
-      const left = without(delta, change.member);
+      const left = without(withPointsMoved(delta, change.member, successor), change.member);
       return {
         ...left,
         added: byMember([...left.added, change.enrolment]),
@@ -77,9 +90,19 @@ export function withChange(delta: RosterDelta, change: RosterChange): RosterDelt
       const stays = (member: MemberId) => member !== change.member;
       return { ...delta, suspended: delta.suspended.filter(stays), guests: delta.guests.filter(stays) };
     }
+    case "points":
+      return withListed(delta, change);
     default:
       return change satisfies never;
   }
+}
+
+/** @param delta before @param from a gateway @param to another @returns the delta in which that signs for its points */
+export function withPointsMoved(delta: RosterDelta, from: MemberId, to: MemberId): RosterDelta {
+  return withPoints(
+    delta,
+    (delta.points ?? []).map((point) => (point.gateway === from ? { ...point, gateway: to } : point)),
+  );
 }
 
 /** @param delta before @param swapped one meter @returns the delta after the swap */
@@ -104,6 +127,8 @@ export function cborRosterChange(change: RosterChange): Cbor {
     case "suspend":
     case "reinstate":
       return [kind, memberIdBytes(change.member)];
+    case "points":
+      return [kind, ...cborPointsChange(change)];
     default:
       return change satisfies never;
   }
@@ -112,7 +137,7 @@ export function cborRosterChange(change: RosterChange): Cbor {
 /** Decoder of a change. */
 export function rosterChangeDecoder(value: unknown): RosterChange {
   if (!Array.isArray(value)) throw shape("roster change", value);
-  const kind = KINDS[oneOf([0, 1, 2, 3, 4])(value[0])];
+  const kind = KINDS[oneOf([0, 1, 2, 3, 4, 5])(value[0])];
   const fields: readonly unknown[] = value.slice(1);
   switch (kind) {
     case "admit": {
@@ -127,28 +152,33 @@ export function rosterChangeDecoder(value: unknown): RosterChange {
     case "suspend":
     case "reinstate":
       return { kind, member: tuple(memberDecoder)(fields)[0] };
+    case "points":
+      return { kind, ...pointsChangeDecoder(fields) };
     default:
       throw shape("roster change", kind);
   }
 }
 
 /** @param delta any @returns its place in the state */
-export function cborRosterDelta({ added, removed, suspended, guests, meters }: RosterDelta): Cbor {
-  return [
+export function cborRosterDelta({ added, removed, suspended, guests, meters, points }: RosterDelta): Cbor {
+  const fields = [
     added.map(cborEnrolment),
     ...[removed, suspended, guests].map((ids) => ids.map(memberIdBytes)),
     meters.map(({ member, meter, serial }) => [memberIdBytes(member), meter, serial]),
   ];
+  return withAdded(fields, cborPoints(points ?? []));
 }
 
 /** Decoder of a delta. */
 export function rosterDeltaDecoder(value: unknown): RosterDelta {
-  const [added, removed, suspended, guests, meters] = tuple(
+  const [added, removed, suspended, guests, meters, points] = grownTuple(
+    5,
     list(enrolment, MAX_MEMBERS),
     list(memberDecoder, MAX_KEYS),
     list(memberDecoder, MAX_MEMBERS),
     list(memberDecoder, MAX_MEMBERS),
     list(tuple(memberDecoder, count(MAX_METERS - 1), meterSerial), MAX_MEMBERS * MAX_METERS),
+    nullable(pointsDecoder),
   )(value);
   return {
     added,
@@ -156,12 +186,36 @@ export function rosterDeltaDecoder(value: unknown): RosterDelta {
     suspended,
     guests,
     meters: meters.map(([member, meter, serial]) => ({ member, meter, serial })),
+    ...(points && { points }),
   };
 }
 
-function without(delta: RosterDelta, member: MemberId): RosterDelta {
+function withListed(delta: RosterDelta, change: PointsChange): RosterDelta {
+  const { gateway, listed, retired } = change;
+  const named = new Set(pointsNamedBy(change));
+  const others = (delta.points ?? []).filter(({ name }) => !named.has(pointIdOf(name)));
+  const removed = sorted([...delta.removed.filter((id) => !named.has(id)), ...retired]);
+  const meters = delta.meters.filter(({ member }) => !named.has(member));
+  return withPoints({ ...delta, removed, meters }, [
+    ...others,
+    ...listed.map((one) => ({ ...one, gateway })),
+  ]);
+}
+
+function withPoints({ points: _, ...delta }: RosterDelta, points: readonly Point[]): RosterDelta {
+  if (points.length === 0) return delta;
+  return { ...delta, points: points.toSorted((left, right) => (left.name < right.name ? -1 : 1)) };
+}
+
+/** Points that nobody takes over end with their gateway. */
+function without(before: RosterDelta, member: MemberId): RosterDelta {
+  const retired = (before.points ?? []).flatMap(({ name, gateway }) =>
+    gateway === member ? pointIdOf(name) : [],
+  );
+  const delta = withListed(before, { gateway: member, listed: [], retired });
   const stays = (other: MemberId) => other !== member;
   return {
+    ...delta,
     added: delta.added.filter(({ body }) => stays(enrolledMember(body))),
     removed: sorted([...delta.removed, member]),
     suspended: delta.suspended.filter(stays),

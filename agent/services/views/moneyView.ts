@@ -107,6 +107,7 @@ function policyView(policy: Policy, nameOf: (member: MemberId) => string): Polic
     })),
     ...(policy.keepDays === undefined ? {} : { keepDays: policy.keepDays }),
     ...(policy.afterEnd === undefined ? {} : { afterEnd: policy.afterEnd }),
+    ...(policy.gap && { gap: policy.gap }),
     ...(policy.nettingHours === undefined ? {} : { nettingHours: policy.nettingHours }),
     fee: `${policy.fee}`,
     supplierFuel: policy.supplierFuel,

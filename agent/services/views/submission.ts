@@ -69,7 +69,7 @@ function formerKey({ state, next }: LedgerService, content: TransactionContent):
 
 function memberNamedBy(content: TransactionContent): MemberId | null {
   if (content.kind === "issue") return content.to;
-  return content.kind === "roster" && content.change.kind !== "admit" ? content.change.member : null;
+  return content.kind === "roster" && "member" in content.change ? content.change.member : null;
 }
 
 /** Tried as the next block would, after those of the GridAdmin that wait before it. */

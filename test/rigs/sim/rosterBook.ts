@@ -107,6 +107,8 @@ export class RosterBook {
     if (this.newest.from > height) return false;
     const isAdmin = signer === GRID_ADMIN;
     if (change.kind === "admit") return isAdmin && this.#fits(change.enrolment, null);
+    // Lists that have an effect are the site's simulator's.
+    if (change.kind === "points") return false;
     const member = this.newest.members.get(change.member);
     if (member === undefined) return false;
     switch (change.kind) {
@@ -147,7 +149,7 @@ export class RosterBook {
 
   #make(height: number, change: RosterChange): void {
     const members = new Map(this.newest.members);
-    const before = change.kind === "admit" ? undefined : members.get(change.member);
+    const before = "member" in change ? members.get(change.member) : undefined;
     if (change.kind === "revoke" || change.kind === "rekey") {
       members.delete(change.member);
       this.#gone.add(change.member);

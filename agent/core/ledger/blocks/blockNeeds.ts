@@ -31,6 +31,7 @@ export function blockNeeds({ header, body }: Block): number {
     editionNeeds(header.rules),
     // A proposal may have more than its header admits to.
     body.intervals.some(({ totals }) => totals !== undefined) ? SINCE.streetTotals : FIRST_RELEASE,
+    hasSiteForms(body) ? SINCE.points : FIRST_RELEASE,
     hasThirdForms(body) ? SINCE.countedEnergy : FIRST_RELEASE,
     ...body.transactions.map(({ signed }) => transactionNeeds(signed)),
   );
@@ -80,5 +81,15 @@ function hasThirdForms({ late, intervals }: BlockBody): boolean {
     late.some(({ correction }) => correction.basis !== undefined) ||
     intervals.some(({ adjustments }) => adjustments !== undefined) ||
     figures.some((figure) => figure < 0n)
+  );
+}
+
+function hasSiteForms({ late, intervals }: BlockBody): boolean {
+  const corrections = [
+    ...late.map(({ correction }) => correction),
+    ...intervals.flatMap(({ adjustments = [] }) => adjustments),
+  ];
+  return (
+    intervals.some(({ main }) => main !== undefined) || corrections.some(({ against }) => against === "house")
   );
 }

@@ -73,13 +73,18 @@ export function omittedFrom(
   facts: CompletenessFacts,
 ): string | null {
   const { context, state: begun } = beginBlock(epoch, state);
-  const waiting = absentTransactions(block, facts)[0];
+  // What a gateway signs for its points is as much its own as what it signs for itself.
+  const isOfOthers = (signer: TransactionSigner) =>
+    context.roster.byId.get(signer as MemberId)?.point?.gateway !== facts.self;
+  const waiting = absentTransactions(block, facts).find(({ transaction }) => isOfOthers(transaction.signer));
   if (waiting !== undefined) {
     const { signer, sequence } = waiting.transaction;
     return `transaction ${sequence} of ${nameOf(context, signer)}`;
   }
   const { intervals } = block.body;
-  const absent = intervals.map((settled) => absentFrom(settled, facts));
+  const absent = intervals.map((settled) =>
+    absentFrom(settled, facts).filter(({ reading }) => isOfOthers(reading.member)),
+  );
   const last = absent.findLastIndex((readings) => readings.length > 0);
   let before = begun;
   for (const { signed } of block.body.late) before = settleLate(context, before, signed).state;

@@ -9,8 +9,16 @@ import { decode, encode } from "../../codec.ts";
 import { verifyPreparedCertificate } from "../../consensus/certificate.ts";
 import { MAX_CERTIFICATE_BYTES, preparedCertificateDecoder } from "../../consensus/certificateCodec.ts";
 import type { MemberId } from "../../membership/address.ts";
+import { type Enrolment, enrolledMember } from "../../membership/enrolment.ts";
 import { baseOf, type RecoveryBody } from "../../membership/epoch.ts";
-import { cborRosterDelta, type RosterDelta, withChange } from "../../membership/rosterDelta.ts";
+import type { GenesisBody } from "../../membership/genesis.ts";
+import { rosterOf } from "../../membership/roster.ts";
+import {
+  cborRosterDelta,
+  type RosterDelta,
+  withChange,
+  withPointsMoved,
+} from "../../membership/rosterDelta.ts";
 import { accept, type Refusal, reject, type Verdict } from "../../verdict.ts";
 import { type BlockRefusal, judgeCertificate } from "../blocks/judgeBlock.ts";
 import { contextAt, type LedgerContext, settledRoster } from "../state/context.ts";
@@ -21,12 +29,20 @@ import { isByEntitled } from "../state/successions.ts";
 export type EpochRefusal = "RECOVERED_OTHERWISE";
 
 /**
+ * @param genesis of the street
  * @param state after the last block of an epoch
  * @param lost members that the GridAdmin declares lost
+ * @param successor who votes from then on, and signs for their points
  * @returns the roster of the next epoch: every change on its way is made, the lost are members no more
  */
-export function rosterAfterRecovery(state: LedgerState, lost: readonly MemberId[]): RosterDelta {
-  const settled = settledRoster(state);
+export function rosterAfterRecovery(
+  genesis: GenesisBody,
+  state: LedgerState,
+  lost: readonly MemberId[],
+  successor?: Enrolment,
+): RosterDelta {
+  const before = settledRoster(state);
+  const settled = successor === undefined ? before : withSuccessor(genesis, before, lost, successor);
   const leaving = lost.filter((member) => !settled.removed.includes(member));
   return leaving.reduce((delta, member) => withChange(delta, { kind: "revoke", member }), settled);
 }
@@ -68,6 +84,21 @@ export function judgeDecided(
   return judgeAdopted(context, state, encoded, decided);
 }
 
+function withSuccessor(
+  genesis: GenesisBody,
+  before: RosterDelta,
+  lost: readonly MemberId[],
+  enrolment: Enrolment,
+): RosterDelta {
+  const member = enrolledMember(enrolment.body);
+  const isMember = rosterOf(genesis, before).byId.has(member);
+  const seated = withChange(
+    before,
+    isMember ? { kind: "reinstate", member } : { kind: "admit", enrolment, isVoter: true },
+  );
+  return lost.reduce((delta, gone) => withPointsMoved(delta, gone, member), seated);
+}
+
 function judgeAdopted(
   context: LedgerContext,
   state: LedgerState,
@@ -100,6 +131,6 @@ function differenceFrom(
   const base = baseOf(recovery);
   if (state.height !== base.height) return null;
   if (state.head !== base.hash) return `height ${state.height}: adopted block`;
-  const computed = encode(cborRosterDelta(rosterAfterRecovery(state, lost)));
+  const computed = encode(cborRosterDelta(rosterAfterRecovery(genesis, state, lost, recovery.successor)));
   return equalBytes(computed, encode(cborRosterDelta(roster))) ? null : `height ${state.height}: roster`;
 }

@@ -5,12 +5,18 @@
  */
 import { countReports, isProvenBy, type RecoveryCount } from "../../consensus/recoveryCount.ts";
 import type { MemberId } from "../../membership/address.ts";
+import { SINCE } from "../../membership/contracts.ts";
+import { type Enrolment, enrolledMember } from "../../membership/enrolment.ts";
 import { MAX_EPOCHS, type RecoveryBody } from "../../membership/epoch.ts";
 import type { AdoptedBlock } from "../../membership/genesisFile.ts";
-import { rosterOf } from "../../membership/roster.ts";
+import { judgeRosterChange } from "../../membership/judgeRosterChange.ts";
+import { MAX_POINTS } from "../../membership/points.ts";
+import { pointsOf, rosterOf } from "../../membership/roster.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
-import { contextOfNext, newestEpoch } from "../state/context.ts";
-import { stateRoot } from "../state/state.ts";
+import { contextOfNext, type LedgerContext, newestEpoch, settledRoster } from "../state/context.ts";
+import { isInForce } from "../state/rules.ts";
+import { type LedgerState, stateRoot } from "../state/state.ts";
+import { reservedClaims } from "../state/successions.ts";
 import { rosterAfterRecovery } from "./epochEnd.ts";
 import type { JudgedReport, PreparedBlock, ReportedChain } from "./judgeReport.ts";
 
@@ -20,6 +26,7 @@ export type RecoveryRefusal =
   | "RECOVERY_LOST_REPORTS"
   | "RECOVERY_LOST_UNKNOWN"
   | "RECOVERY_NO_VOTER"
+  | "RECOVERY_SUCCESSOR"
   | "RECOVERY_TOO_OFTEN";
 
 /** What the GridAdmin is to sign, and what it is made of. */
@@ -37,27 +44,27 @@ export type RecoveryPlan = {
  * @param chain certified, the longest there is
  * @param reports each accepted by `judgeReport`
  * @param lost voters that the GridAdmin declares lost for good
+ * @param successor who votes from then on, and signs for their points
  * @returns the plan, proven or not, or why there is none
  */
 export function planRecovery(
   chain: ReportedChain,
   reports: readonly JudgedReport[],
   lost: readonly MemberId[],
+  successor?: Enrolment,
 ): Verdict<RecoveryPlan, RecoveryRefusal> {
   const { context, state } = chain;
   const { number, chainId } = newestEpoch(context);
   if (number + 1 >= MAX_EPOCHS) return reject("RECOVERY_TOO_OFTEN");
   const { voters } = contextOfNext(context, state).voters;
-  const standing = judgeStanding(
-    voters.map(({ id }) => id),
-    reports,
-    lost,
-  );
+  const standing = judgeStanding(voters, reports, lost);
   if (standing.kind !== "accept") return standing;
   const reporters = sorted(reports.filter(({ report }) => report.isSound).map(({ report }) => report.member));
   const count = countReports(voters.length, lost.length, reporters.length);
   const prepared = highestPrepared(reports);
-  const roster = rosterAfterRecovery(prepared?.state ?? state, lost);
+  const unfit = successorFault(context, prepared?.state ?? state, lost, successor);
+  if (unfit !== null) return reject("RECOVERY_SUCCESSOR", unfit);
+  const roster = rosterAfterRecovery(context.genesis, prepared?.state ?? state, lost, successor);
   if (!rosterOf(context.genesis, roster).members.some(({ isVoter }) => isVoter))
     return reject("RECOVERY_NO_VOTER");
   const recovery: RecoveryBody = {
@@ -69,14 +76,37 @@ export function planRecovery(
     reporters,
     lost: sorted(lost),
     isProven: isProvenBy(count),
+    ...(successor && { successor }),
   };
   const adopted = prepared === null ? null : { certificate: prepared.certificate, block: prepared.block };
   return accept({ recovery, adopted, count });
 }
 
+/** A member that stays, or whoever could be admitted once the lost have left. */
+function successorFault(
+  { genesis, voters }: LedgerContext,
+  state: LedgerState,
+  lost: readonly MemberId[],
+  enrolment: Enrolment | undefined,
+): string | null {
+  const delta = settledRoster(state);
+  const roster = rosterOf(genesis, delta);
+  const carriedBy = (gateways: readonly MemberId[]) => gateways.flatMap((id) => pointsOf(roster, id)).length;
+  if (enrolment === undefined) return carriedBy(lost) > 0 ? "none is named, and points would end" : null;
+  if (!isInForce("points", genesis, state)) return `it needs rules ${SINCE.points}`;
+  const member = enrolledMember(enrolment.body);
+  if (lost.includes(member)) return "it is declared lost";
+  if (carriedBy([...lost, member]) > MAX_POINTS) return "POINTS_TOO_MANY";
+  if (roster.byId.has(member)) return null;
+  const left = { ...roster, members: roster.members.filter(({ id }) => !lost.includes(id)) };
+  const change = { kind: "admit", enrolment, isVoter: true } as const;
+  const judged = judgeRosterChange(left, delta, change, voters.verify, reservedClaims(genesis, state));
+  return judged.kind === "accept" ? null : judged.code;
+}
+
 /** Each voter is reported once, or declared lost, or neither. */
 function judgeStanding(
-  voters: readonly string[],
+  voters: readonly { readonly id: string }[],
   reports: readonly JudgedReport[],
   lost: readonly MemberId[],
 ): Verdict<null, RecoveryRefusal> {
@@ -85,7 +115,7 @@ function judgeStanding(
   if (twice !== undefined) return reject("RECOVERY_TWO_REPORTS", twice);
   for (const [index, member] of lost.entries()) {
     if (members.includes(member)) return reject("RECOVERY_LOST_REPORTS", member);
-    if (!voters.includes(member) || lost.indexOf(member) !== index)
+    if (!voters.some(({ id }) => id === member) || lost.indexOf(member) !== index)
       return reject("RECOVERY_LOST_UNKNOWN", member);
   }
   return accept(null);

@@ -9,6 +9,7 @@ import { equalBytes } from "../../bytes.ts";
 import { bytes, count, type DecodeRefusal, decode, encode, list, oneOf, tuple } from "../../codec.ts";
 import { MAX_CERTIFICATE_BYTES } from "../../consensus/certificateCodec.ts";
 import { MAX_ENROLMENT_BYTES } from "../../membership/enrolment.ts";
+import { MAX_POINTS_BYTES } from "../../membership/points.ts";
 import { cborRosterChange, type RosterChange, rosterChangeDecoder } from "../../membership/rosterDelta.ts";
 import { accept, type Verdict } from "../../verdict.ts";
 import { decodeHeader, headerBytes, MAX_HEADER_BYTES, type ReadHeader } from "../blocks/header.ts";
@@ -28,11 +29,11 @@ export type TrailEntry = ReadHeader & {
   readonly path: readonly PathStep[];
 };
 
-/** Bytes of an entry beside its header, its certificate and an enrolment: heads, and 35 bytes for each step. */
+/** Bytes of an entry beside its header, its certificate and its change: heads, and 35 bytes for each step. */
 const FRAME_BYTES = 2_048;
 /** Longest entry. */
 export const MAX_TRAIL_ENTRY_BYTES =
-  MAX_HEADER_BYTES + MAX_CERTIFICATE_BYTES + MAX_ENROLMENT_BYTES + FRAME_BYTES;
+  MAX_HEADER_BYTES + MAX_CERTIFICATE_BYTES + Math.max(MAX_ENROLMENT_BYTES, MAX_POINTS_BYTES) + FRAME_BYTES;
 const HASH_BYTES = 32;
 
 /**

@@ -7,6 +7,7 @@
 import type { MemberId } from "../../membership/address.ts";
 import type { Block } from "../blocks/block.ts";
 import { lateLeaves, transactionLeaf } from "../blocks/bodyTree.ts";
+import { sidesFor } from "../settlement/correction.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
 import { intervalLeaves } from "../settlement/settledInterval.ts";
 import type { EntryPlaces } from "../settlement/settlementCodec.ts";
@@ -32,7 +33,7 @@ type Keys = ReadonlySet<MemberId>;
 
 /** @param block whole @param keys that a household has had @returns its part */
 export function excerptOf({ header, body }: Block, keys: Keys): Excerpt {
-  const late = placesWhere(body.late, ({ correction }) => keys.has(correction.member));
+  const late = placesWhere(body.late, ({ correction }) => sidesFor(correction, keys).length > 0);
   const transactions = placesWhere(body.transactions, (settled) => concerns(settled, keys));
   const parts = body.intervals.map((settled) => partOf(settled, keys));
   const own = {
@@ -83,7 +84,7 @@ function sectionPlaces({ block, places }: Excerpt, { section, interval }: LineRe
 }
 
 function partOf(
-  { interval, readings, outcome, compliance, settlement, adjustments = [] }: SettledInterval,
+  { interval, readings, outcome, compliance, settlement, adjustments = [], main }: SettledInterval,
   keys: Keys,
 ) {
   const isOwn = ({ member }: { readonly member: MemberId }) => keys.has(member);
@@ -101,6 +102,7 @@ function partOf(
       residuals: picked(outcome.residuals, residuals),
     },
     compliance: compliance.filter(isOwn),
+    ...(main && { main: { ...main, shares: main.shares.filter(isOwn) } }),
     settlement: settlement && {
       ...settlement,
       ineligible: settlement.ineligible.filter((member) => keys.has(member)),
@@ -108,7 +110,7 @@ function partOf(
       residuals: picked(settlement.residuals, residuals),
     },
   };
-  const adjusted = placesWhere(adjustments, isOwn);
+  const adjusted = placesWhere(adjustments, (entry) => sidesFor(entry, keys).length > 0);
   if (adjusted.length === 0) return { settled, places: { trades, residuals } };
   return {
     settled: { ...settled, adjustments: picked(adjustments, adjusted) },
@@ -122,6 +124,7 @@ function concerns({ signed, refusal }: SettledTransaction, keys: Keys): boolean 
   if (refusal !== null) return false;
   const paid = coinsBookedBy(content);
   if (paid !== null) return keys.has(paid.account as MemberId);
+  if (content.kind === "roster" && content.change.kind === "points") return true;
   return content.kind === "policy" || (content.kind === "roster" && "enrolment" in content.change);
 }
 

@@ -20,6 +20,7 @@ import {
 } from "../../units.ts";
 import type { Block, BlockHeader } from "../blocks/block.ts";
 import type { Correction } from "../settlement/correction.ts";
+import { counterpartyOf, sidesFor } from "../settlement/correction.ts";
 import type { LateEntry } from "../settlement/lateSection.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
 import type { TransactionContent } from "../state/transaction.ts";
@@ -84,7 +85,9 @@ export function statementLines(
 ): readonly StatementLine[] {
   return [
     ...body.late.flatMap((entry, place) =>
-      keys.has(entry.correction.member) ? [lateLine(header, entry, place)] : [],
+      sidesFor(entry.correction, keys).map((side) =>
+        seenBy(side, entry.correction, lateLine(header, entry, place)),
+      ),
     ),
     ...body.intervals.flatMap((settled) => [
       ...tradeLines(header.height, settled, keys),
@@ -125,14 +128,28 @@ function adjustmentLines(
   keys: ReadonlySet<MemberId>,
 ): readonly StatementLine[] {
   return adjustments.flatMap((adjustment, place): StatementLine[] => {
-    if (!keys.has(adjustment.member)) return [];
     const line = correctionLine(
       { height, section: SECTIONS.adjustment, interval, place },
       interval,
       adjustment,
     );
-    return [line.given > 0n ? line : { ...line, kind: "beyond-rating", counterparty: null, price: null }];
+    if (line.given > 0n) return sidesFor(adjustment, keys).map((side) => seenBy(side, adjustment, line));
+    return keys.has(adjustment.member)
+      ? [{ ...line, kind: "beyond-rating", counterparty: null, price: null }]
+      : [];
   });
+}
+
+/** What a member of a site got late, the house gave. */
+function seenBy(side: MemberId, { member }: Correction, line: StatementLine): StatementLine {
+  if (side === member) return line;
+  return {
+    ...line,
+    counterparty: member,
+    received: line.given,
+    given: line.received,
+    amount: microCoins(-line.amount),
+  };
 }
 
 function correctionLine(ref: LineRef, booked: IntervalIndex, correction: Correction): StatementLine {
@@ -144,7 +161,7 @@ function correctionLine(ref: LineRef, booked: IntervalIndex, correction: Correct
     interval: ref.interval,
     booked,
     kind: "correction",
-    counterparty: against === "quarantined" ? null : against,
+    counterparty: against === "quarantined" ? null : counterpartyOf(against),
     received: consumed,
     given: generated,
     fuels: [],

@@ -5,6 +5,7 @@
 import type { MemberId } from "../../membership/address.ts";
 import { type EnrolmentBody, enrolledMember, type Fuel } from "../../membership/enrolment.ts";
 import type { GenesisBody } from "../../membership/genesis.ts";
+import { type Point, pointBody, pointIdOf } from "../../membership/points.ts";
 import type { Policy } from "../../membership/policy.ts";
 import type { RosterChange } from "../../membership/rosterDelta.ts";
 import type { Block } from "../blocks/block.ts";
@@ -31,7 +32,7 @@ export function openStreetBook({ members }: GenesisBody, state: LedgerState): St
 
 /** @param book of any time @param state of any other @returns the book with the members and policies of that state too */
 export function withState(book: StreetBook, { roster, policies, pendingChange }: LedgerState): StreetBook {
-  const after = {
+  const known = {
     ...book,
     households: new Map([
       ...book.households,
@@ -39,6 +40,7 @@ export function withState(book: StreetBook, { roster, policies, pendingChange }:
     ]),
     policies: new Map([...book.policies, ...policies.map(({ policy }) => [policy.version, policy] as const)]),
   };
+  const after = withPoints(known, roster.points ?? []);
   return pendingChange === null ? after : withRosterChange(after, pendingChange.change);
 }
 
@@ -84,7 +86,21 @@ export function supplierFuelIn({ policies }: StreetBook): (policyVersion: number
   return (version) => policies.get(version)?.supplierFuel ?? null;
 }
 
+function withPoints(book: StreetBook, points: readonly Point[]): StreetBook {
+  const households = new Map(book.households);
+  for (const point of points) {
+    const gateway = households.get(point.gateway);
+    if (gateway !== undefined) households.set(pointIdOf(point.name), pointBody(point, gateway));
+  }
+  return { ...book, households };
+}
+
 function withRosterChange(book: StreetBook, change: RosterChange): StreetBook {
+  if (change.kind === "points")
+    return withPoints(
+      book,
+      change.listed.map((point) => ({ ...point, gateway: change.gateway })),
+    );
   if (change.kind !== "admit" && change.kind !== "rekey") return book;
   const { body } = change.enrolment;
   const member = enrolledMember(body);

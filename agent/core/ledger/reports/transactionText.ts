@@ -46,6 +46,8 @@ export function changeText(change: RosterChange, nameOf: (id: MemberId) => strin
   switch (change.kind) {
     case "admit":
       return `admit ${change.enrolment.body.name}${change.isVoter ? "" : " as a guest"}`;
+    case "points":
+      return `points of ${nameOf(change.gateway)}: ${change.listed.length} listed, ${change.retired.length} retired`;
     case "rekey":
       return `rekey ${nameOf(change.member)}`;
     case "revoke":

@@ -6,14 +6,22 @@
 
 import { isWithinBounds, type Money, posted } from "../../market/accounts.ts";
 import { connectionBound, connectionBounds, policyAt } from "../../market/policy.ts";
-import { NO_LATE_MONEY, settleEnergyLate, settleUnmetLate } from "../../market/settleLate.ts";
-import type { MemberId } from "../../membership/address.ts";
+import { policiesOver } from "../../market/runOn.ts";
+import {
+  NO_LATE_MONEY,
+  settleEnergyLate,
+  settleUnmetLate,
+  settleWithHouse,
+} from "../../market/settleLate.ts";
 import type { GenesisBody } from "../../membership/genesis.ts";
+import { MAIN_POINT } from "../../membership/points.ts";
 import { NETTING_HOURS } from "../../membership/policy.ts";
+import type { RosterMember } from "../../membership/roster.ts";
 import { type Counted, type CountingFacts, counted } from "../../metering/counted.ts";
 import type { Piece } from "../../metering/coverage.ts";
 import { isPlausible, pieceEnergy } from "../../metering/piece.ts";
 import { wh } from "../../units.ts";
+import { type MainState, takeAdvanced } from "../state/mainState.ts";
 import { energySum, NEW_MEMBER, type Totals } from "../state/memberState.ts";
 import { policyInForce } from "../state/policyInForce.ts";
 import { isInForce } from "../state/rules.ts";
@@ -38,23 +46,38 @@ export function countedIn(genesis: GenesisBody, state: LedgerState, covering: Co
   });
 }
 
-/** @param genesis of the street @param state before it @param covering a late reading @returns its correction, and what it covers */
+/** @param genesis of the street @param state before it @param covering a late reading @returns its correction, what it covers, and of a main meter what it leaves */
 export function lateCorrection(
   genesis: GenesisBody,
   state: LedgerState,
   covering: Covering,
-): { readonly correction: Correction; readonly piece: Piece } {
+): { readonly correction: Correction; readonly piece: Piece; readonly main?: MainState } {
   if (!isInForce("countedEnergy", genesis, state))
     return { correction: wholeCorrection(genesis, state, covering), piece: covering.piece };
   const count = countedIn(genesis, state, covering);
-  return { correction: correctionOf(genesis, state, covering.member.id, count), piece: count.piece };
+  const { member, reading } = covering;
+  const { piece } = count;
+  if (member.id !== MAIN_POINT || state.main === null)
+    return { correction: correctionOf(genesis, state, member, count), piece };
+  const { taken, left } = takeAdvanced(state.main.advances, piece);
+  const rest = {
+    generated: wh(count.generated - taken.generated),
+    consumed: wh(count.consumed - taken.consumed),
+  };
+  // A reset states no energy: what the sub-meters settled stands.
+  const due = reading.content.kind === "missing" ? count : { ...count, ...rest, met: wh(0n) };
+  return {
+    correction: correctionOf(genesis, state, member, due),
+    piece,
+    main: { ...state.main, advances: left },
+  };
 }
 
 /** @param genesis of the street @param state before it @param member whose @param count of a timely reading @returns the entry for what is unusual in it; null when nothing is */
 export function adjustmentOf(
   genesis: GenesisBody,
   state: LedgerState,
-  member: MemberId,
+  member: RosterMember,
   count: Counted,
 ): Correction | null {
   const { arrears, apart, overRating } = count;
@@ -84,7 +107,7 @@ export function correctedTotals(totals: Totals, correction: Correction): Totals 
 function correctionOf(
   genesis: GenesisBody,
   state: LedgerState,
-  member: MemberId,
+  member: RosterMember,
   count: Counted,
 ): Correction {
   const { consumed, since, met, apart, overRating, piece } = count;
@@ -96,10 +119,14 @@ function correctionOf(
     from: piece.from,
     to: piece.to,
   };
-  const money = settleUnmetLate(state.policies, genesis, late);
+  const isBehindMain = state.main !== null && piece.to >= state.main.since && member.id !== MAIN_POINT;
+  const money =
+    isBehindMain && member.point !== undefined
+      ? settleWithHouse(policiesOver(state.policies, since, piece.to, genesis.intervalMs), late)
+      : settleUnmetLate(state.policies, genesis, late);
   return {
-    member,
-    against: accountOf(genesis),
+    member: member.id,
+    against: isBehindMain ? "house" : accountOf(genesis),
     generated,
     consumed,
     ...money,

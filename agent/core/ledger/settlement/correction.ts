@@ -20,15 +20,16 @@ import {
   tuple,
   withAdded,
 } from "../../codec.ts";
-import type { Posting } from "../../market/accounts.ts";
+import type { NamedAccount, Posting } from "../../market/accounts.ts";
 import type { LatePrices } from "../../market/settleLate.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/address.ts";
+import { MAIN_POINT } from "../../membership/points.ts";
 import type { Counted } from "../../metering/counted.ts";
 import type { PieceEnergy } from "../../metering/piece.ts";
 import { type MicroCoins, microCoins, type PricePerKwh, pricePerKwh, type Wh, wh } from "../../units.ts";
 
-/** What late energy is set against: the supplier where there is a grid, else what nobody measured in time. */
-const ACCOUNTS = ["supplier", "imbalance"] as const;
+/** What late energy is set against: the supplier where there is a grid, else what nobody measured in time; behind a main meter, the house. */
+const ACCOUNTS = ["supplier", "imbalance", "house"] as const;
 
 /** Cap and fee at a policy's highest price, and the premium on its heaviest fuel, 100 kg/kWh, at its highest rate. */
 const MAX_LATE_PRICE = 102n * MAX_PRICE;
@@ -44,6 +45,7 @@ export type Correction = {
   readonly member: MemberId;
   /** `quarantined`, before edition 3, is more than the connection carries: kept in sight, set against nothing. */
   readonly against: (typeof ACCOUNTS)[number] | "quarantined";
+  /** Of a main meter both are less what was settled meanwhile, and of either sign. */
   readonly generated: Wh;
   /** May be below 0 by a little, where the readings around took off too much. */
   readonly consumed: Wh;
@@ -62,8 +64,18 @@ export function correctionPostings({ member, against, amount }: Correction): rea
   if (against === "quarantined" || amount === 0n) return [];
   return [
     { account: member, amount },
-    { account: against, amount: microCoins(-amount) },
+    { account: counterpartyOf(against), amount: microCoins(-amount) },
   ];
+}
+
+/** @param against of a correction @returns the account */
+export function counterpartyOf(against: (typeof ACCOUNTS)[number]): MemberId | NamedAccount {
+  return against === "house" ? MAIN_POINT : against;
+}
+
+/** @param correction any @param keys of a household or of points @returns those of them whose accounts it changes */
+export function sidesFor({ member, against }: Correction, keys: ReadonlySet<MemberId>): readonly MemberId[] {
+  return (against === "house" ? [member, MAIN_POINT] : [member]).filter((side) => keys.has(side));
 }
 
 /** @param stated by a timely reading @param adjustment of it, if it has one @returns what is left to trade */

@@ -104,7 +104,12 @@ export function settleLate(
   };
   return {
     entry: { signed, correction },
-    state: { ...state, members: new Map(state.members).set(member.id, after), money },
+    state: {
+      ...state,
+      members: new Map(state.members).set(member.id, after),
+      money,
+      main: late.main ?? state.main,
+    },
   };
 }
 

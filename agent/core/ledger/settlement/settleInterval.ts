@@ -20,6 +20,7 @@ import { isInForce } from "../state/rules.ts";
 import type { LedgerState } from "../state/state.ts";
 import { booked, correctedTotals } from "./correct.ts";
 import type { Correction } from "./correction.ts";
+import { withGap, withMainState } from "./divideGap.ts";
 import { judgeForSettlement } from "./judgeForSettlement.ts";
 import type { SettledInterval } from "./settledInterval.ts";
 import { complianceIn, ordersAfter, ordersBinding } from "./standingOrders.ts";
@@ -94,7 +95,8 @@ export function settleInterval(
   const interval = state.nextInterval;
   const policy = policyInForce(context.genesis, state, interval);
   const byMember = new Map(readings.map((signed) => [signed.reading.member, signed]));
-  const { positions, sources, missing, adjustments, pieces, unseen } = statedEnergy(context, state, byMember);
+  const stated = withGap(context, state, statedEnergy(context, state, byMember));
+  const { positions, sources, missing, adjustments, pieces, unseen, main } = stated;
   const standingOrders = ordersBinding(context, state, interval);
   const ineligible = positions.flatMap(({ member, position }) =>
     position < 0n && !mayBuy(policy, member, balanceOf(found, member)) ? [member] : [],
@@ -114,12 +116,15 @@ export function settleInterval(
   const { settlement, money } = moneyAfter(state.money, policy, traded, ineligible);
   const compliance = complianceIn(state, standingOrders, outcome, readings, unseen);
   const members = membersAfter(context, state, { readings: byMember, pieces }, outcome);
-  const settled = { interval, readings, outcome, compliance, settlement };
+  const settled = { interval, readings, outcome, compliance, settlement, ...(main && { main }) };
   const step = withAdjustments(
     { settled, state: { ...movedOn(context, state, outcome), members, money } },
     adjustments,
   );
-  return { ...step, settled: withTotals(context, state, step.settled) };
+  return {
+    state: withMainState(context, step.state, settled),
+    settled: withTotals(context, state, step.settled),
+  };
 }
 
 function withTotals(

@@ -29,6 +29,7 @@ import {
   MAX_CORRECTION_BYTES,
   tradedEnergy,
 } from "./correction.ts";
+import { cborMainGap, type MainGap, mainGapDecoder, mainLeaves, withGapShare } from "./mainGap.ts";
 import {
   cborMissing,
   cborResidual,
@@ -57,6 +58,8 @@ export type SettledInterval = {
   readonly totals?: StreetTotals;
   /** Of readings that are not traded as stated, or are beyond their rating, by member id; absent without any. */
   readonly adjustments?: readonly Correction[];
+  /** Absent unless a main meter was read; its shares are in the positions. */
+  readonly main?: MainGap;
 };
 
 /** No reading and no entry of an interval takes more bytes than these, the money of it included. */
@@ -75,6 +78,7 @@ export function intervalBytesAtMost(settled: SettledInterval): number {
     (settled.totals === undefined ? 0 : MOST_BYTES.totals) +
     readings.length * MOST_BYTES.reading +
     entries * MOST_BYTES.entry +
+    (settled.main === undefined ? 0 : settled.main.shares.length + 1) * MOST_BYTES.entry +
     (settled.adjustments?.length ?? 0) * MAX_CORRECTION_BYTES +
     paid * MOST_BYTES.money
   );
@@ -99,6 +103,7 @@ export function intervalLeaves({
   outcome,
   compliance,
   settlement,
+  main,
   adjustments = [],
 }: SettledInterval): readonly Uint8Array[] {
   const { signal, stop } = outcome;
@@ -112,6 +117,7 @@ export function intervalLeaves({
     ...outcome.residuals.map((residual) => leaf("residual", cborResidual(residual))),
     ...compliance.map((entry) => leaf("compliance", cborCompliance(entry))),
     ...adjustments.map((entry) => leaf("adjustment", cborCorrection(entry))),
+    ...mainLeaves(at, main),
     ...settlementLeaves(at, settlement),
   ];
 }
@@ -125,6 +131,7 @@ export function cborInterval({
   settlement,
   totals,
   adjustments,
+  main,
 }: SettledInterval): Cbor {
   const fields = [
     at,
@@ -142,6 +149,7 @@ export function cborInterval({
     fields,
     totals === undefined ? null : cborStreetTotals(totals),
     adjustments?.map(cborCorrection) ?? null,
+    main === undefined ? null : cborMainGap(main),
   );
 }
 
@@ -161,9 +169,10 @@ export function intervalDecoder(value: unknown): SettledInterval {
     settlementDecoder,
     nullable(streetTotalsDecoder),
     nullable(list(correctionDecoder, 1_000)),
+    nullable(mainGapDecoder),
   )(value);
-  const [compliance, settlement, totals, adjustments] = rest;
-  const positions = positionsOf(readings, missing, adjustments ?? []);
+  const [compliance, settlement, totals, adjustments, main] = rest;
+  const positions = positionsOf(readings, missing, adjustments ?? [], main ?? undefined);
   return {
     interval: at,
     readings,
@@ -172,6 +181,7 @@ export function intervalDecoder(value: unknown): SettledInterval {
     settlement,
     ...(totals === null ? {} : { totals }),
     ...(adjustments === null ? {} : { adjustments }),
+    ...(main === null ? {} : { main }),
   };
 }
 
@@ -179,13 +189,14 @@ function positionsOf(
   readings: readonly SignedReading[],
   missing: readonly MissingMember[],
   adjustments: readonly Correction[],
+  main: MainGap | undefined,
 ): readonly MemberPosition[] {
   const absent = new Set(missing.map((entry) => entry.member));
   const adjusted = new Map(adjustments.map((entry) => [entry.member, entry]));
   return readings.flatMap(({ reading: { member, content } }) => {
     if (content.kind !== "measured" || absent.has(member)) return [];
-    const traded = tradedEnergy(content, adjusted.get(member));
+    const traded = withGapShare(main, { member, ...tradedEnergy(content, adjusted.get(member)) });
     if (traded.generated < 0n || traded.consumed < 0n) throw shape("adjustment within its reading", null);
-    return [positionOf({ member, ...traded })];
+    return [positionOf(traded)];
   });
 }

@@ -67,7 +67,7 @@ export function statedEnergy(
       stated.pieces.set(member.id, count.piece);
       if (unreadGenerators(member, content).length > 0 && !canCarry(spansOf(member, content)))
         stated.unseen.add(member.id);
-      addMeasured(stated, member, content, adjustmentOf(genesis, state, member.id, count) ?? undefined);
+      addMeasured(stated, member, content, adjustmentOf(genesis, state, member, count) ?? undefined);
     } else if (isPlausible(reading, member, piece, connectionBound(genesis, policy, member)))
       addMeasured(stated, member, content, undefined);
     else stated.missing.push({ member: member.id, reason: QUARANTINED });

@@ -18,6 +18,7 @@ import {
 import type { Settlement } from "../../market/settle.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { EnrolmentBody } from "../../membership/enrolment.ts";
+import { MAIN_POINT } from "../../membership/points.ts";
 import type { Policy } from "../../membership/policy.ts";
 import type { SignedReading } from "../../metering/reading.ts";
 import { type IntervalIndex, type PricePerKwh, type Wh, wh } from "../../units.ts";
@@ -172,6 +173,8 @@ function soldBy({ outcome, readings, adjustments = [] }: IntervalFacts, househol
   const excesses = outcome.positions.flatMap(({ member, position }) => {
     const [content, household] = [contents.get(member), households.get(member)];
     if (position <= 0n || content?.kind !== "measured" || household === undefined) return [];
+    // What the house has over is no meter's.
+    if (member === MAIN_POINT) return [[member, [[UNDECLARED, position]] as FuelAmounts] as const];
     const isAdjusted = adjustments.some((entry) => entry.member === member);
     return [[member, excessByFuel(position, generatedByFuel(household, content, isAdjusted))] as const];
   });

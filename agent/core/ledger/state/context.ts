@@ -12,7 +12,7 @@ import { type EnrolledMeter, enrolledMember } from "../../membership/enrolment.t
 import { baseHeight, type Epoch, epochAt, firstEpoch } from "../../membership/epoch.ts";
 import type { Genesis, GenesisBody } from "../../membership/genesis.ts";
 import { type AdoptedBlock, epochsOf, type GenesisFile } from "../../membership/genesisFile.ts";
-import { electorsOf, type Roster, rosterOf } from "../../membership/roster.ts";
+import { electorsOf, pointsOf, type Roster, rosterOf } from "../../membership/roster.ts";
 import { NO_DELTA, type RosterChange, type RosterDelta, withChange } from "../../membership/rosterDelta.ts";
 import { NOTHING_CLOSED } from "../../metering/coverage.ts";
 import type { Verify } from "../../signature.ts";
@@ -179,6 +179,10 @@ function membersAfter({ genesis, roster }: LedgerContext, state: LedgerState): L
   const inherited = change?.kind === "rekey" ? inheritedBy(genesis, state, change) : undefined;
   if (change?.kind === "rekey") members.delete(change.member);
   for (const { id } of roster.members) if (!members.has(id)) members.set(id, inherited ?? NEW_MEMBER);
+  for (const before of change?.kind === "points" ? pointsOf(rosterOf(genesis, state.roster)) : []) {
+    if (areSameMeters(before.meters, roster.byId.get(before.id)?.meters)) continue;
+    members.set(before.id, { ...(members.get(before.id) ?? NEW_MEMBER), coverage: NOTHING_CLOSED });
+  }
   return members;
 }
 
@@ -190,11 +194,17 @@ function inheritedBy(
 ): MemberState | undefined {
   const before = state.members.get(member);
   if (before === undefined || !isInForce("severalMeters", genesis, state)) return before;
-  const named = (meters: readonly EnrolledMeter[] = []) =>
-    meters.map(({ role, serial }) => `${role} ${serial}`).join(" ");
-  const areSame =
-    named(rosterOf(genesis, state.roster).byId.get(member)?.meters) === named(enrolment.body.meters);
+  const areSame = areSameMeters(
+    enrolment.body.meters,
+    rosterOf(genesis, state.roster).byId.get(member)?.meters,
+  );
   return areSame ? before : { ...before, coverage: NOTHING_CLOSED };
+}
+
+function areSameMeters(some: readonly EnrolledMeter[], others: readonly EnrolledMeter[] = []): boolean {
+  const named = (meters: readonly EnrolledMeter[]) =>
+    meters.map(({ role, serial }) => `${role} ${serial}`).join(" ");
+  return named(some) === named(others);
 }
 
 function contextOf(

@@ -43,6 +43,7 @@ import {
   governanceLeaves,
   NO_GOVERNANCE,
 } from "./governance.ts";
+import { cborMainState, type MainState, mainStateDecoder } from "./mainState.ts";
 import { cborMembers, type MemberState, memberStateDecoder, NEW_MEMBER } from "./memberState.ts";
 import { merkleRoot } from "./merkle.ts";
 import { cborStandingOrder, standingOrderDecoder } from "./orderCodec.ts";
@@ -89,6 +90,8 @@ export type LedgerState = Governance &
     readonly bids: readonly StandingBid[];
     /** That may still be booked back, oldest first. */
     readonly payments: readonly OpenPayment[];
+    /** Null without a main meter. */
+    readonly main: MainState | null;
   };
 
 /** Longest state that is fetched, in bytes: 200 members, each with all its gaps open, need less than half of it. */
@@ -115,6 +118,7 @@ export function emptyState(
     policies,
     bids: [],
     payments: [],
+    main: null,
     rules: null,
     successions: null,
     ...NO_GOVERNANCE,
@@ -142,6 +146,7 @@ export function stateLeaves(state: LedgerState): readonly Uint8Array[] {
     ...(state.rules === null ? [] : [encode(["rules", cborRulesRecord(state.rules)])]),
     ...(state.successions === null ? [] : [encode(["successions", cborSuccessions(state.successions)])]),
     ...(state.payments.length === 0 ? [] : [encode(["payments", cborOpenPayments(state.payments)])]),
+    ...(state.main === null ? [] : [encode(["main", cborMainState(state.main)])]),
   ];
 }
 
@@ -166,6 +171,7 @@ export function encodeState(state: LedgerState): Uint8Array {
       rules && cborRulesRecord(rules),
       successions && cborSuccessions(successions),
       cborOpenPayments(state.payments),
+      state.main && cborMainState(state.main),
     ),
   );
 }
@@ -202,8 +208,9 @@ function stateDecoder(value: unknown): LedgerState {
     nullable(rulesRecordDecoder),
     nullable(successionsDecoder),
     openPaymentsDecoder,
+    nullable(mainStateDecoder),
   )(value);
-  const [governance, rules, successions, payments] = rest;
+  const [governance, rules, successions, payments, main] = rest;
   return {
     height: height(at),
     head,
@@ -215,6 +222,7 @@ function stateDecoder(value: unknown): LedgerState {
     policies,
     bids,
     payments,
+    main,
     rules,
     successions,
     ...governance,

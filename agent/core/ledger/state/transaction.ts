@@ -206,6 +206,7 @@ export function transactionNeeds({ transaction: { content } }: SignedTransaction
   if (content.kind === "policy") return policyNeeds(content.signed.policy);
   if (content.kind === "succession") return SINCE.successors;
   if (content.kind === "payment") return SINCE.payments;
+  if (content.kind === "roster" && content.change.kind === "points") return SINCE.points;
   if (content.kind === "bid" && content.bid.limit < 0n) return SINCE.pricesBelowZero;
   return content.kind === "rules" ? 1 : FIRST_RELEASE;
 }

@@ -1,11 +1,5 @@
-/**
- * What a transaction that states a meter swap does: the place in the enrolment gets the new serial number, role and fuel
- * stay, and the span over the swap goes on counting from the old meter's end. Voters stay as they are, so it is active
- * at once.
- *
- * @source docs/corrections.md, "Swaps"
- */
-import { claimsOf } from "../../membership/enrolment.ts";
+import { placeClaims } from "../../membership/judgePoints.ts";
+import type { ListedPoint } from "../../membership/points.ts";
 import type { RosterMember } from "../../membership/roster.ts";
 import { withMeter } from "../../membership/rosterDelta.ts";
 import { type SwapRefusal, withSwap } from "../../metering/coverage.ts";
@@ -20,6 +14,7 @@ import type { SwapStatement, TransactionSigner } from "../state/transaction.ts";
 /** Codes a swap has no effect with. */
 export type SwapEffectRefusal =
   | SwapRefusal
+  | "ROSTER_IN_FLIGHT"
   | "SWAP_NOT_METER"
   | "SWAP_REGISTERS"
   | "SWAP_RANGE"
@@ -45,13 +40,16 @@ export function applyMeterSwap(
   if (member === undefined || before === undefined) return reject("SWAP_NOT_METER", signer);
   const fault = meterFault(member, stated);
   if (fault !== null) return reject(fault, stated.oldSerial);
+  // A list that is on its way would bring the old serial number back.
+  if (newcomers(state).some(({ name }) => member.point && name === member.name))
+    return reject("ROSTER_IN_FLIGHT");
   const { swap, newSerial } = stated;
   if (
     isInForce("boundedRegisters", context.genesis, state) &&
     !areInRange([...swap.oldEnd, ...swap.newStart])
   )
     return reject("SWAP_RANGE");
-  const claimed = [...members, ...newcomers(state)].flatMap(claimsOf);
+  const claimed = [...members, ...newcomers(state)].flatMap(placeClaims);
   if (claimed.includes(`meter ${newSerial}`)) return reject("SWAP_SERIAL_TAKEN", newSerial);
   const covered = withSwap(before.coverage, swap, state.nextInterval);
   if (covered.kind !== "accept") return covered;
@@ -77,7 +75,8 @@ function meterFault(
 }
 
 /** Who is on the way into the roster claims its meters already. */
-function newcomers({ pendingChange }: LedgerState) {
+function newcomers({ pendingChange }: LedgerState): readonly Pick<ListedPoint, "name" | "meters">[] {
   const change = pendingChange?.change;
+  if (change?.kind === "points") return change.listed;
   return change?.kind === "admit" || change?.kind === "rekey" ? [change.enrolment.body] : [];
 }

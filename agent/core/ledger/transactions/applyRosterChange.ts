@@ -70,6 +70,7 @@ function judgeEntitlement(
     case "admit":
     case "revoke":
     case "rekey":
+    case "points":
       return signer === GRID_ADMIN ? accept(change) : reject("ROSTER_NOT_ENTITLED");
     case "suspend":
       if (signer === GRID_ADMIN || roster.byId.get(signer)?.isVoter !== true)

@@ -344,7 +344,7 @@ test("across the border of an epoch the trail begins anew, with the roster of th
   const before = new ChainBuilder(context);
   settleWith(before, 8, PLANS);
   const { height: base, head } = before.state;
-  const roster = rosterAfterRecovery(before.state, [id("dep3")]);
+  const roster = rosterAfterRecovery(context.genesis, before.state, [id("dep3")]);
   const recovery = {
     epoch: 1,
     previous: context.roster.chainId,

@@ -132,6 +132,7 @@ const full: LedgerState = {
   policies: [deployed],
   bids: [{ member: A, bid }],
   payments: [payment],
+  main: null,
   sequences: new Map<TransactionSigner, number>([
     [GRID_ADMIN, 2],
     [A, 7],
@@ -253,6 +254,7 @@ const OTHERS: Readonly<Record<string, Partial<LedgerState>>> = {
   "the rules in force": { rules: { ...rules, inForce: rules.coming } },
   "the keys of the genesis": { successions: null },
   "whether a successor took over": { successions: { ...successions, regulator: successions["grid-admin"] } },
+  "a main meter": { main: { since: intervalIndex(1), carry: wh(-1n), advances: [] } },
   "no open payment": { payments: [] },
   "whose payment it is": { payments: [{ ...payment, account: "supplier" }] },
   "no bid": { bids: [] },
@@ -387,6 +389,7 @@ const anyState: fc.Arbitrary<LedgerState> = plainRecord({
   }),
   policies: fc.constantFrom([], [deployed]),
   payments: fc.constantFrom([], [payment]),
+  main: fc.constantFrom(null, { since: intervalIndex(1), carry: wh(-1n), advances: [] }),
   bids: fc.array(
     plainRecord({
       member,

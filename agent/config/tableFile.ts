@@ -1,0 +1,129 @@
+/** A table as a spreadsheet or a bank saves it: any usual encoding and separator, columns in any order, titles above. */
+
+import { parse } from "csv-parse/sync";
+import { toHex } from "../core/bytes.ts";
+import { ConfigError, type ConfigFault } from "./configError.ts";
+import { readInputFile } from "./inputFile.ts";
+import { encodingOf } from "./textEncoding.ts";
+
+/** Some thousand rows of a bank's statement. */
+const MAX_TABLE_BYTES = 1_048_576;
+
+/** Rows above the heading: a bank writes a dozen. */
+const MAX_TITLE_ROWS = 32;
+
+const SEPARATORS = [";", "\t", ",", "|"];
+
+/** First bytes of `.xlsx` and `.ods`, and of `.xls`. */
+const WORKBOOKS = ["504b0304", "d0cf11e0"];
+
+/** One row; a column that the table lacks is empty. */
+export type TableRow<Column extends string> = {
+  readonly line: number;
+  readonly cells: Readonly<Record<Column, string>>;
+};
+
+/** Each column with the other headings that it goes by. */
+export type Headings<Column extends string> = Readonly<Record<Column, readonly string[]>>;
+
+type Row = { readonly line: number; readonly values: readonly string[] };
+
+/**
+ * @param path of the file
+ * @param headings of the columns that are wanted, in any case and spacing; others are passed over
+ * @param required columns by which the heading is found
+ * @returns the rows below it that are not empty
+ * @throws FileError as `readInputFile`; ConfigError `TABLE_INVALID`
+ */
+export async function readTable<Column extends string>(
+  path: string,
+  headings: Headings<Column>,
+  required: readonly NoInfer<Column>[],
+): Promise<readonly TableRow<Column>[]> {
+  const text = textOf(path, await readInputFile(path, MAX_TABLE_BYTES));
+  const columns = Object.keys(headings) as Column[];
+  const columnOf = (value: string) =>
+    columns.find((one) => [one, ...headings[one]].map(plain).includes(plain(value)));
+  const lacking = (row: Row) => required.filter((one) => !row.values.map(columnOf).includes(one));
+  const top = text.split("\n", MAX_TITLE_ROWS);
+  const [heading] = SEPARATORS.flatMap((separator) =>
+    top.map((row, above) => ({ separator, line: above + 1, values: row.split(separator) })),
+  ).sort((one, other) => lacking(one).length - lacking(other).length);
+  if (heading === undefined || lacking(heading).length > 0) {
+    const message = `has no column ${(heading ? lacking(heading) : required).join(", ")}`;
+    throw refused(path, heading?.line ?? 1, message, `head the columns ${required.join(", ")}`);
+  }
+  const [first, ...rows] = rowsOf(path, text, heading);
+  const found = first?.values.map(columnOf) ?? [];
+  const twice = found.find((one, place) => one !== undefined && found.indexOf(one) !== place);
+  if (twice !== undefined) throw refused(path, heading.line, `has two columns for ${twice}`, "rename one");
+  return rows
+    .filter((row) => lacking(row).length > 0)
+    .map(({ line, values }) => {
+      if (values.slice(found.length).some((value) => value !== ""))
+        throw refused(
+          path,
+          line,
+          "has more cells than headings",
+          "put a cell that holds the separator in quotes",
+        );
+      const cells = Object.fromEntries(columns.map((one) => [one, values[found.indexOf(one)] ?? ""]));
+      return { line, cells: cells as Record<Column, string> };
+    });
+}
+
+/** @param line of the table @param key its column; empty for the file @param message what is wrong @param fix what to do @returns one of the faults of `TABLE_INVALID` */
+export function tableFault(line: number, key: string, message: string, fix: string): ConfigFault {
+  return { line, column: 1, key, code: "CONFIG_FORM", message, fix };
+}
+
+function textOf(path: string, bytes: Uint8Array): string {
+  if (WORKBOOKS.includes(toHex(bytes.subarray(0, 4))))
+    throw refused(path, 1, "is a workbook", "save it as CSV");
+  return new TextDecoder(encodingOf(bytes).encoding)
+    .decode(bytes)
+    .replace(/\r+\n?/g, "\n")
+    .replace("\u001a", "");
+}
+
+function rowsOf(
+  path: string,
+  text: string,
+  { separator, line }: { readonly separator: string; readonly line: number },
+): readonly Row[] {
+  const rows: Row[] = [];
+  try {
+    parse(
+      text
+        .split("\n")
+        .slice(line - 1)
+        .join("\n"),
+      {
+        delimiter: separator,
+        relaxColumnCount: true,
+        relaxQuotes: true,
+        onRecord: (values: string[], { lines }) => {
+          rows.push({
+            line: line - 1 + lines,
+            values: values.map((value) => value.replace(/\p{Cf}/gu, "").trim()),
+          });
+          return null;
+        },
+      },
+    );
+  } catch {
+    throw refused(path, (rows.at(-1)?.line ?? 0) + 1, "has a quote that is not closed", "close or remove it");
+  }
+  return rows.filter(({ values }) => values.some((value) => value !== ""));
+}
+
+function plain(heading: string): string {
+  return heading
+    .normalize("NFKD")
+    .toLowerCase()
+    .replace(/[^a-z0-9]/g, "");
+}
+
+function refused(path: string, line: number, message: string, fix: string): ConfigError {
+  return new ConfigError("TABLE_INVALID", path, [tableFault(line, "", message, fix)]);
+}

@@ -1,0 +1,138 @@
+/**
+ * The gap between the main meter and the sub-meters, divided before the market: what is then settled with the supplier
+ * is what the connection carried.
+ *
+ * @source docs/site-rules.md, "The gap"
+ */
+
+import { greatest, least } from "../../integers.ts";
+import { type MemberPosition, positionOf } from "../../market/position.ts";
+import { type FuelAmounts, UNDECLARED } from "../../market/provenance.ts";
+import { type MemberAmount, split } from "../../market/split.ts";
+import { byMemberId, rotated } from "../../market/tieOrder.ts";
+import type { MemberId } from "../../membership/address.ts";
+import type { GenesisBody } from "../../membership/genesis.ts";
+import { MAIN_POINT } from "../../membership/points.ts";
+import type { RosterMember } from "../../membership/roster.ts";
+import { plausibleWh } from "../../metering/energy.ts";
+import { boundaryToleranceMs } from "../../metering/interval.ts";
+import { type Wh, wh } from "../../units.ts";
+import type { LedgerContext } from "../state/context.ts";
+import { withAdvance } from "../state/mainState.ts";
+import { NEW_MEMBER } from "../state/memberState.ts";
+import { policyInForce } from "../state/policyInForce.ts";
+import type { LedgerState } from "../state/state.ts";
+import { type MainGap, withGapShare } from "./mainGap.ts";
+import type { SettledInterval } from "./settledInterval.ts";
+import type { StatedEnergy } from "./statedEnergy.ts";
+import { intervalSums } from "./streetTotals.ts";
+
+/** @param context with the roster of the block @param state before the interval @param stated by its readings @returns the same, with the gap in the positions where a main meter was read */
+export function withGap(
+  context: LedgerContext,
+  state: LedgerState,
+  stated: StatedEnergy,
+): StatedEnergy & { readonly main?: MainGap } {
+  const read = stated.positions.find(({ member }) => member === MAIN_POINT);
+  const point = context.roster.byId.get(MAIN_POINT);
+  if (read === undefined || point === undefined) return stated;
+  const behind = stated.positions.filter((one) => one !== read);
+  const found = behind.reduce((sum, { position }) => sum + position, -read.position);
+  const carried = state.main?.carry ?? wh(0n);
+  const isSilent = isUnknown(context, stated, found);
+  const carry = isSilent
+    ? carried
+    : wh(greatest(least(found + carried, 0n), -skewWh(context.genesis, point)));
+  const gap = wh(found + carried - carry);
+  const named = policyInForce(context.genesis, state, state.nextInterval)?.gap ?? "consumption";
+  const rule = isSilent ? "silence" : gap < 0n ? "consumption" : named;
+  const { base, shares } = divided(
+    gap,
+    rule,
+    weightsOf(context, rule, behind),
+    rotated(context.tieOrder, state.nextInterval),
+  );
+  const house = wh(shares.reduce((left, share) => left - share.wh, gap as bigint));
+  const main: MainGap = {
+    imported: read.consumed,
+    exported: read.generated,
+    gap,
+    carry,
+    rule,
+    base,
+    house,
+    shares,
+  };
+  const generated: FuelAmounts = house < 0n ? [[UNDECLARED, wh(-house)]] : [];
+  return {
+    ...stated,
+    main,
+    positions: stated.positions.map((one) => positionOf(withGapShare(main, one))),
+    sources: new Map(stated.sources).set(MAIN_POINT, { area: point.area, generated }),
+  };
+}
+
+/** @param context with the roster of the block @param state with the members as the interval leaves them @param settled that interval @returns the state with what it does to the main meter */
+export function withMainState(
+  { roster }: LedgerContext,
+  state: LedgerState,
+  settled: SettledInterval,
+): LedgerState {
+  if (!roster.byId.has(MAIN_POINT)) return state.main === null ? state : { ...state, main: null };
+  const { since, carry, advances } = state.main ?? { since: settled.interval, carry: wh(0n), advances: [] };
+  const { gaps } = (state.members.get(MAIN_POINT) ?? NEW_MEMBER).coverage;
+  const kept = advances.filter(({ from, to }) => gaps.some((gap) => gap.from <= to && from <= gap.to));
+  const main = { since, carry: settled.main?.carry ?? carry, advances: kept };
+  if (gaps.at(-1)?.to !== settled.interval) return { ...state, main };
+  const { baseLoad: consumed, fedIn: generated } = intervalSums(settled);
+  return {
+    ...state,
+    main: { ...main, advances: withAdvance(kept, settled.interval, { consumed, generated }) },
+  };
+}
+
+/** A meter is silent or not believed; or more is used than came in, beside a generator that was not read. */
+function isUnknown(
+  { roster }: LedgerContext,
+  { missing, adjustments, unseen }: StatedEnergy,
+  found: bigint,
+): boolean {
+  return (
+    missing.some(({ member }) => roster.byId.get(member)?.meters.length !== 0) ||
+    adjustments.some(({ basis }) => basis?.apart.consumed !== 0n || basis.apart.generated !== 0n) ||
+    (unseen.size > 0 && found < 0n)
+  );
+}
+
+/** What the connection carries between the earliest sample of a boundary and the latest. */
+function skewWh({ intervalMs, timeLapse }: GenesisBody, { connectionRatingW }: RosterMember): Wh {
+  return plausibleWh(connectionRatingW, 2 * boundaryToleranceMs(intervalMs), timeLapse);
+}
+
+/** A household with a gateway of its own counts as a flat. */
+function weightsOf(
+  { roster }: LedgerContext,
+  rule: MainGap["rule"],
+  behind: readonly MemberPosition[],
+): readonly MemberAmount[] {
+  return behind.flatMap(({ member, consumed }) => {
+    const { point, meters = [] } = roster.byId.get(member) ?? {};
+    const kind = point?.kind ?? "flat";
+    if (rule === "equal") return kind === "flat" && meters.length > 0 ? [{ member, wh: wh(1n) }] : [];
+    return rule === "consumption" && kind !== "plant" ? [{ member, wh: consumed }] : [];
+  });
+}
+
+function divided(
+  gap: Wh,
+  rule: MainGap["rule"],
+  weights: readonly MemberAmount[],
+  order: readonly MemberId[],
+): Pick<MainGap, "base" | "shares"> {
+  const sign = gap < 0n ? -1n : 1n;
+  const most = rule === "equal" ? weights.map(({ member }) => ({ member, wh: gap })) : weights;
+  const shares = [...split(wh(sign * gap), most, order)]
+    .flatMap(([member, share]) => (share === 0n ? [] : [{ member, wh: wh(sign * share) }]))
+    .sort(byMemberId);
+  return { base: wh(weights.reduce((sum, weight) => sum + weight.wh, 0n)), shares };
+}

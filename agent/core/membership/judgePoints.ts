@@ -1,0 +1,69 @@
+/**
+ * Which lists of points can have an effect.
+ *
+ * @source docs/site-rules.md, "Points"
+ */
+
+import { encode } from "../codec.ts";
+import { type Refusal, reject } from "../verdict.ts";
+import { MAX_MEMBERS } from "./genesis.ts";
+import { isRoleSet } from "./meterRoles.ts";
+import {
+  cborPointsChange,
+  type ListedPoint,
+  MAIN_NAME,
+  MAX_POINTS,
+  MAX_POINTS_BYTES,
+  type PointsChange,
+  pointsNamedBy,
+} from "./points.ts";
+import { gatewaysOf, pointsOf, type Roster } from "./roster.ts";
+import { MAX_REMOVED, type RosterDelta } from "./rosterDelta.ts";
+
+/** Codes a list has no effect with. */
+export type PointsRefusal =
+  | "POINT_METERS"
+  | "POINTS_TOO_MANY"
+  | "ROSTER_DUPLICATE"
+  | "ROSTER_FULL"
+  | "ROSTER_UNKNOWN_MEMBER";
+
+/** @param roster that it is to change @param delta of that roster @param change asked for @returns why it can have no effect; null when it can */
+export function pointsFault(
+  roster: Roster,
+  delta: RosterDelta,
+  change: PointsChange,
+): Refusal<PointsRefusal> | null {
+  const { gateway, listed, retired } = change;
+  if (!gatewaysOf(roster).some(({ id }) => id === gateway)) return reject("ROSTER_UNKNOWN_MEMBER", gateway);
+  const unknown = retired.find((id) => roster.byId.get(id)?.point === undefined);
+  if (unknown !== undefined) return reject("ROSTER_UNKNOWN_MEMBER", unknown);
+  const unfit = listed.find((point) => !hasItsMeters(point));
+  if (unfit !== undefined) return reject("POINT_METERS", unfit.name);
+
+  const named = pointsNamedBy(change);
+  const others = roster.members.filter(({ id }) => !named.includes(id));
+  const claims = [...[...others, ...listed].flatMap(placeClaims), ...named];
+  const twice = claims.find((claim, index) => claims.indexOf(claim) !== index);
+  if (twice !== undefined) return reject("ROSTER_DUPLICATE", twice);
+  const carried = pointsOf({ members: others }, gateway).length + listed.length;
+  if (carried > MAX_POINTS || encode(cborPointsChange(change)).length > MAX_POINTS_BYTES)
+    return reject("POINTS_TOO_MANY", `${carried}`);
+  const isFull =
+    others.length + listed.length > MAX_MEMBERS || delta.removed.length + retired.length > MAX_REMOVED;
+  return isFull ? reject("ROSTER_FULL") : null;
+}
+
+/** @param place a point or a household @returns those of `claimsOf` that need no key */
+export function placeClaims({ name, meters }: Pick<ListedPoint, "name" | "meters">): readonly string[] {
+  return [`name ${name}`, ...meters.map(({ serial }) => `meter ${serial}`)];
+}
+
+function hasItsMeters({ name, kind, meters }: ListedPoint): boolean {
+  if ((name === MAIN_NAME) !== (kind === "main")) return false;
+  if (kind === "main")
+    return meters.length <= 1 && meters.every(({ role, fuel }) => role === "grid" && fuel === null);
+  const isTwoWayPlant = kind === "plant" && meters.length === 1 && meters[0]?.role === "grid";
+  const areFuelled = meters.every(({ role, fuel }) => (fuel !== null) === (role === "generation"));
+  return isRoleSet(meters.map(({ role }) => role)) && (areFuelled || isTwoWayPlant);
+}
