@@ -11,6 +11,7 @@ import { REQUESTS } from "./requests.ts";
 import { SITE } from "./site.ts";
 import { STORAGE } from "./storage.ts";
 import { STREET } from "./street.ts";
+import { VOTES } from "./votes.ts";
 
 /** What is told of a code. Whoever raises it adds the facts of the case. */
 export type CodeText = {
@@ -30,6 +31,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Founding: FOUNDING,
   Street: STREET,
   Site: SITE,
+  Votes: VOTES,
   Deployment: DEPLOYMENT,
   Messages: MESSAGES,
   Faults: FAULTS,
@@ -44,6 +46,7 @@ export const CODES = {
   ...FOUNDING,
   ...STREET,
   ...SITE,
+  ...VOTES,
   ...DEPLOYMENT,
   ...MESSAGES,
   ...FAULTS,

@@ -201,6 +201,7 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
       ["codec", "hash"],
       ["signature", "sealing"],
       ["membership"],
+      ["council"],
       ["metering"],
       ["market"],
       ["consensus"],

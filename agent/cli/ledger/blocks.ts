@@ -147,7 +147,7 @@ export async function noBlock(source: LedgerSource, at: number): Promise<CliErro
 }
 
 async function laterHouseholds(source: LedgerSource, to: number): Promise<StreetBook["households"]> {
-  let book: StreetBook = { households: new Map(), successors: new Map(), policies: new Map() };
+  let book: StreetBook = { households: new Map(), successors: new Map(), policies: new Map(), bylaws: [] };
   for await (const { entry } of trailOf(source, height(0), height(to))) book = withTrailEntry(book, entry);
   return book.households;
 }

@@ -4,6 +4,7 @@
  * @source docs/market.md, "After its end"
  */
 
+import { bylawSpans, type DatedBylaws, underBylaws } from "../council/bylaws.ts";
 import type { Policy, SignedPolicy } from "../membership/policy.ts";
 import { type IntervalIndex, intervalIndex } from "../units.ts";
 import { byBeginning, stepAt } from "./policy.ts";
@@ -32,6 +33,28 @@ export function policiesOver(
       ...(runsOn ? [runningOn(policy, first, end, intervalMs)] : []),
     ];
   });
+}
+
+/** As {@link policiesOver}, each under the bylaws of its time and cut where they change. */
+export function policiesUnder(
+  history: readonly DatedBylaws[],
+  deployed: readonly Pick<SignedPolicy, "policy">[],
+  from: IntervalIndex,
+  to: IntervalIndex,
+  intervalMs: number,
+): readonly Policy[] {
+  if (history.length === 0) return policiesOver(deployed, from, to, intervalMs);
+  return bylawSpans(history, from, to).flatMap((span) =>
+    policiesOver(deployed, span.from, span.to, intervalMs).map((policy) => {
+      const first = intervalIndex(Math.max(policy.from, span.from));
+      const end = intervalIndex(Math.min(policy.to, span.to + 1));
+      const prices = [
+        stepAt(policy, first),
+        ...policy.prices.filter((step) => first < step.from && step.from < end),
+      ];
+      return underBylaws({ ...policy, from: first, to: end, prices }, span.bylaws);
+    }),
+  );
 }
 
 /** Steps are listed for one cycle at most: later ones bring no other price. */

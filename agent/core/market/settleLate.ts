@@ -5,13 +5,14 @@
  * @source docs/corrections.md
  */
 
+import type { DatedBylaws } from "../council/bylaws.ts";
 import { ceilDivided, greatest, least } from "../integers.ts";
 import type { Fuel } from "../membership/enrolment.ts";
 import type { GenesisBody } from "../membership/genesis.ts";
 import type { Policy, PriceStep, SignedPolicy } from "../membership/policy.ts";
 import { type IntervalIndex, type MicroCoins, microCoins, type PricePerKwh, pricePerKwh } from "../units.ts";
 import { gramsOf } from "./policy.ts";
-import { policiesOver } from "./runOn.ts";
+import { policiesUnder } from "./runOn.ts";
 import { costOf, worthOf } from "./settle.ts";
 
 /** What consumed and generated late energy is settled at, micro-coins per kWh. */
@@ -71,6 +72,7 @@ export function settleEnergyLate(
  * @param deployed policies
  * @param street its mode, and the length of its intervals
  * @param late Wh ≥ 0 that did not cover each other: consumed in `[from, to]`, generated in `[since, to]`
+ * @param bylaws of the street, oldest first
  * @returns its money; without a policy in any of its intervals none
  * @source docs/corrections.md, "Price"
  */
@@ -78,9 +80,10 @@ export function settleUnmetLate(
   deployed: readonly SignedPolicy[],
   { mode, intervalMs }: Pick<GenesisBody, "mode" | "intervalMs">,
   late: Readonly<Record<"generated" | "consumed", bigint> & Record<"since" | "from" | "to", IntervalIndex>>,
+  bylaws: readonly DatedBylaws[] = [],
 ): LateMoney {
   const { since, from, to } = late;
-  const heldFrom = (first: IntervalIndex) => policiesOver(deployed, first, to, intervalMs);
+  const heldFrom = (first: IntervalIndex) => policiesUnder(bylaws, deployed, first, to, intervalMs);
   const worstFrom = (first: IntervalIndex) => {
     const held = heldFrom(first);
     const priced = held.reduce((sum, one) => sum + Math.min(one.to, to + 1) - Math.max(one.from, first), 0);

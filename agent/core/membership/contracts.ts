@@ -38,6 +38,7 @@ export const SINCE = {
   pricesBelowZero: 3,
   payments: 3,
   points: 4,
+  council: 4,
 } as const;
 
 /** Of each rule set, the editions that brought a version of it. */

@@ -9,11 +9,14 @@ import {
   type DecodeRefusal,
   decode,
   encode,
+  grownTuple,
   list,
+  nullable,
   oneOf,
   shape,
   text,
   tuple,
+  withAdded,
 } from "../codec.ts";
 import { type Hash, hashOf, ZERO_HASH } from "../hash.ts";
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, signBytes, type Verify } from "../signature.ts";
@@ -21,12 +24,19 @@ import { type IntervalIndex, intervalIndex } from "../units.ts";
 import { accept, reject, type Verdict } from "../verdict.ts";
 import { isMicrogridId, memberIdOf } from "./address.ts";
 import {
+  type Constitution,
+  cborConstitution,
+  constitutionDecoder,
+  judgeConstitution,
+} from "./constitution.ts";
+import {
   type Contract,
   type ContractRefusal,
   cborContracts,
   contractsDecoder,
   editionOf,
   judgeContracts,
+  SINCE,
 } from "./contracts.ts";
 import {
   cborEnrolment,
@@ -71,6 +81,8 @@ export type GenesisBody = {
   readonly contracts: readonly Contract[];
   /** The first policies; the GridAdmin's signature of the genesis is its half of them. Without one no coin moves. */
   readonly policies: readonly SignedPolicy[];
+  /** How its households decide; absent where the GridAdmin does. */
+  readonly constitution?: Constitution;
 };
 
 /** A genesis with the GridAdmin's signature. */
@@ -83,6 +95,7 @@ export type GenesisRefusal =
   | ContractRefusal
   | PolicyFormRefusal
   | PolicyPlaceRefusal
+  | "SHARE_RANGE"
   | "GENESIS_VERSION"
   | "GENESIS_MICROGRID"
   | "GENESIS_EMPTY"
@@ -157,6 +170,12 @@ export function readGenesis(encoded: Uint8Array, verify: Verify): Verdict<Genesi
     const placed = judgePolicyPlace(policy, body.policies.slice(0, index));
     if (placed.kind !== "accept") return placed;
   }
+  if (body.constitution !== undefined) {
+    if (editionOf(body.contracts) < SINCE.council)
+      return reject("SHARE_RANGE", `it needs rules ${SINCE.council}`);
+    const judged = judgeConstitution(body.constitution, body.intervalMs);
+    if (judged.kind !== "accept") return judged;
+  }
   if (!verify(body.gridAdminKey, genesisSignBytes(body), genesis.signature))
     return reject("BAD_SIGNATURE", "grid-admin");
   return accept(genesis);
@@ -173,28 +192,29 @@ function versionDecoder(value: unknown): number {
   return count()(value[0][0]);
 }
 
+const fieldsDecoder = grownTuple(
+  13,
+  oneOf([VERSION]),
+  text(63),
+  bytes(PUBLIC_KEY_BYTES),
+  bytes(PUBLIC_KEY_BYTES),
+  bytes(32),
+  count(INTERVAL_RANGE_MS.max),
+  count(86_400),
+  count(),
+  oneOf(GRID_MODES),
+  count(1_000_000_000),
+  list(enrolment, MAX_MEMBERS),
+  contractsDecoder,
+  list(signedPolicy, MAX_POLICIES),
+  nullable(constitutionDecoder),
+);
+
 function genesisDecoder(value: unknown): Genesis {
-  const [fields, signature] = tuple(
-    tuple(
-      oneOf([VERSION]),
-      text(63),
-      bytes(PUBLIC_KEY_BYTES),
-      bytes(PUBLIC_KEY_BYTES),
-      bytes(32),
-      count(INTERVAL_RANGE_MS.max),
-      count(86_400),
-      count(),
-      oneOf(GRID_MODES),
-      count(1_000_000_000),
-      list(enrolment, MAX_MEMBERS),
-      contractsDecoder,
-      list(signedPolicy, MAX_POLICIES),
-    ),
-    bytes(SIGNATURE_BYTES),
-  )(value);
+  const [fields, signature] = tuple(fieldsDecoder, bytes(SIGNATURE_BYTES))(value);
   const [, microgridId, gridAdminKey, regulatorKey, seed, intervalMs, timeLapse, firstInterval, ...rest] =
     fields;
-  const [mode, termMax, members, contracts, policies] = rest;
+  const [mode, termMax, members, contracts, policies, constitution] = rest;
   return {
     body: {
       microgridId,
@@ -209,13 +229,14 @@ function genesisDecoder(value: unknown): Genesis {
       members,
       contracts,
       policies,
+      ...(constitution && { constitution }),
     },
     signature,
   };
 }
 
 function cborBody(body: GenesisBody): Cbor {
-  return [
+  const fields = [
     VERSION,
     body.microgridId,
     body.gridAdminKey,
@@ -230,6 +251,7 @@ function cborBody(body: GenesisBody): Cbor {
     cborContracts(body.contracts),
     body.policies.map(cborSignedPolicy),
   ];
+  return withAdded(fields, body.constitution ? cborConstitution(body.constitution) : null);
 }
 
 function atMost(max: number, value: number): number {

@@ -35,6 +35,10 @@ import { FUELS, type Fuel } from "./enrolment.ts";
 export const PRICINGS = ["schedule", "auction"] as const;
 export type Pricing = (typeof PRICINGS)[number];
 
+/** How energy that does not suffice for all is split: in proportion to what each asks for, or the same for each. */
+export const SPLITS = ["pro-rata", "equal"] as const;
+export type Split = (typeof SPLITS)[number];
+
 /** What holds after a policy until the next: its last week or day again and again, its last prices, or nothing. */
 export const AFTER_ENDS = ["repeat", "last-price", "free"] as const;
 export type AfterEnd = (typeof AFTER_ENDS)[number];
@@ -62,6 +66,8 @@ export type Policy = {
   readonly from: IntervalIndex;
   readonly to: IntervalIndex;
   readonly pricing: Pricing;
+  /** Only ever from the bylaws of a street, so never signed; absent for `pro-rata`. */
+  readonly split?: Split;
   /** Ascending; the first holds from `from` on. */
   readonly prices: readonly PriceStep[];
   /** Bounds of every trade price, micro-coins per kWh. */

@@ -34,6 +34,7 @@ export type ReadingRefusal =
   | "READING_CLOSED_INTERVAL"
   | "READING_OPEN_INTERVAL"
   | "READING_REGISTERS"
+  | "KEY_STOPPED"
   | "READING_RANGE";
 
 /** What the ledger knows of a member when its reading is judged. */

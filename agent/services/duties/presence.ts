@@ -5,6 +5,7 @@
  * @source docs/consensus.md, "Members and voters"
  */
 
+import { isStopped } from "../../core/council/council.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { SignedTransaction, TransactionContent } from "../../core/ledger/state/transaction.ts";
 import { ABSENT_CERTIFICATES } from "../../core/ledger/transactions/absences.ts";
@@ -36,6 +37,7 @@ const SAY_PRESENT_AFTER = ABSENT_CERTIFICATES / 2;
  * @returns what is to be asked for now; null for nothing
  */
 export function presenceDue(state: LedgerState, roster: Roster, self: MemberId): TransactionContent | null {
+  if (isStopped(state, self)) return null;
   if (state.roster.suspended.includes(self) && state.pendingChange === null)
     return { kind: "roster", change: { kind: "reinstate", member: self } };
   if ((state.absences.get(self) ?? 0) >= SAY_PRESENT_AFTER) return { kind: "present" };

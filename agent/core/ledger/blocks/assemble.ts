@@ -18,7 +18,8 @@ import type { SignedTransaction } from "../state/transaction.ts";
 import { absencesAfter } from "../transactions/absences.ts";
 import { withDueRules } from "../transactions/applyRules.ts";
 import { applyTransactions } from "../transactions/applyTransactions.ts";
-import { type Block, type BlockBody, blockHash } from "./block.ts";
+import { decideProposals } from "../transactions/decideProposals.ts";
+import { type Block, type BlockBody, type BlockHeader, blockHash } from "./block.ts";
 import { bodyRoot } from "./bodyTree.ts";
 
 /** What a block is computed from; each part was judged before. */
@@ -66,29 +67,40 @@ export function assembleBlock(
     after = step.state;
   }
   const applied = applyTransactions(context, withOffice(after, facts.claim), facts.transactions);
-  after = withDueRules(context, withEncodableTotals(applied.state), facts.intervals.at(-1) ?? []);
+  const { state: decided, decisions } = decideProposals(context, applied.state);
+  after = withDueRules(context, withEncodableTotals(decided), facts.intervals.at(-1) ?? []);
   const body: BlockBody = {
     parentCertificate: facts.parentCertificate,
     mandateProof: mandateProof(context, facts.claim),
     late,
     intervals,
     transactions: applied.settled,
+    ...(decisions.length === 0 ? {} : { decisions }),
   };
-  const header = {
+  const header = headerOf(context, { state, after }, facts, body);
+  return { block: { header, body }, state: { ...after, head: blockHash(header) } };
+}
+
+function headerOf(
+  context: LedgerContext,
+  { state, after }: Readonly<Record<"state" | "after", LedgerState>>,
+  facts: BlockFacts,
+  body: BlockBody,
+): BlockHeader {
+  return {
     rules: rulesOf(context.genesis, state).edition,
     chainId: context.roster.chainId,
     epoch: context.roster.epoch,
     height: after.height,
     parentHash: state.head,
     from: state.nextInterval,
-    to: intervals.at(-1)?.interval ?? state.nextInterval,
+    to: body.intervals.at(-1)?.interval ?? state.nextInterval,
     dso: facts.claim.dso as MemberId,
     term: facts.claim.term,
     mandate: facts.claim.mandate.kind,
     bodyRoot: bodyRoot(body),
     stateRoot: stateRoot(after),
   };
-  return { block: { header, body }, state: { ...after, head: blockHash(header) } };
 }
 
 function mandateProof(context: LedgerContext, { mandate }: MandateClaim): Uint8Array | null {

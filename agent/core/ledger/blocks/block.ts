@@ -10,16 +10,21 @@ import {
   type DecodeRefusal,
   decode,
   encode,
+  grownTuple,
   hash,
   interval,
   list,
   nullable,
   oneOf,
+  shape,
   tuple,
+  withAdded,
 } from "../../codec.ts";
 import { MAX_CERTIFICATE_BYTES } from "../../consensus/certificateCodec.ts";
 import type { Mandate } from "../../consensus/mandate.ts";
 import { MAX_BODY_BYTES } from "../../consensus/messageCodec.ts";
+import { MAX_DECISIONS_PER_BLOCK, type Resolution } from "../../council/council.ts";
+import { cborResolution, resolutionDecoder } from "../../council/councilCodec.ts";
 import { type Hash, hashOf } from "../../hash.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/address.ts";
 import { editionDecoder } from "../../membership/contracts.ts";
@@ -66,6 +71,8 @@ export type BlockBody = {
   readonly intervals: readonly SettledInterval[];
   /** By signer, then sequence. */
   readonly transactions: readonly SettledTransaction[];
+  /** Proposals that end with it; absent for none. */
+  readonly decisions?: readonly Resolution[];
 };
 
 export type Block = { readonly header: BlockHeader; readonly body: BlockBody };
@@ -81,16 +88,19 @@ export function blockHash(header: BlockHeader): Hash {
 
 /** @param block header and body @returns its canonical bytes, as proposed and stored */
 export function encodeBlock(block: Block): Uint8Array {
-  const { parentCertificate, mandateProof, late, intervals, transactions } = block.body;
+  const { parentCertificate, mandateProof, late, intervals, transactions, decisions } = block.body;
   return encode([
     cborHeader(block.header),
-    [
-      parentCertificate,
-      mandateProof,
-      late.map(cborLate),
-      intervals.map(cborInterval),
-      transactions.map(cborSettledTransaction),
-    ],
+    withAdded(
+      [
+        parentCertificate,
+        mandateProof,
+        late.map(cborLate),
+        intervals.map(cborInterval),
+        transactions.map(cborSettledTransaction),
+      ],
+      decisions?.map(cborResolution) ?? null,
+    ),
   ]);
 }
 
@@ -117,17 +127,21 @@ function cborHeader(header: BlockHeader): Cbor {
 }
 
 function blockDecoder(value: unknown): Block {
-  const [header, [parentCertificate, mandateProof, late, intervals, transactions]] = tuple(
+  const [header, [parentCertificate, mandateProof, late, intervals, transactions, decisions]] = tuple(
     headerDecoder,
-    tuple(
+    grownTuple(
+      5,
       nullable(bytes(0, MAX_CERTIFICATE_BYTES)),
       nullable(bytes(0, MAX_CERTIFICATE_BYTES)),
       lateDecoder,
       list(intervalDecoder, MAX_INTERVALS_PER_BLOCK),
       list(settledTransaction, MAX_TRANSACTIONS_PER_BLOCK),
+      nullable(list(resolutionDecoder, MAX_DECISIONS_PER_BLOCK)),
     ),
   )(value);
-  return { header, body: { parentCertificate, mandateProof, late, intervals, transactions } };
+  if (decisions?.length === 0) throw shape("a decision", decisions);
+  const body = { parentCertificate, mandateProof, late, intervals, transactions };
+  return { header, body: decisions === null ? body : { ...body, decisions } };
 }
 
 /** Decoder of a header. */

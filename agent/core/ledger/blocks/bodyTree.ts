@@ -6,6 +6,7 @@
  */
 
 import { encode } from "../../codec.ts";
+import { decisionLeaf } from "../../council/councilCodec.ts";
 import { type Hash, hashFromBytes } from "../../hash.ts";
 import { cborReading } from "../../metering/reading.ts";
 import { cborCorrection } from "../settlement/correction.ts";
@@ -56,6 +57,7 @@ function treeOf(body: BlockBody): MerkleNode {
     ...body.late.flatMap(lateLeaves),
     ...body.intervals.flatMap(intervalLeaves),
     ...body.transactions.map(transactionLeaf),
+    ...(body.decisions ?? []).map(decisionLeaf),
   ];
   return street.length === 0
     ? merkleTree([...certificates, ...households])

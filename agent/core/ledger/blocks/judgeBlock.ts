@@ -253,6 +253,7 @@ function firstDifference(proposed: Block, computed: Block): string {
       if (asText(theirs?.[part]) !== asText(mine[part])) return `interval ${mine.interval}: ${part}`;
   }
   if (asText(proposed.body.transactions) !== asText(computed.body.transactions)) return "transactions";
+  if (asText(proposed.body.decisions) !== asText(computed.body.decisions)) return "decisions";
   const fields = Object.keys(computed.header) as (keyof Block["header"])[];
   const field = fields.find((name) => proposed.header[name] !== computed.header[name]);
   return field === undefined ? "body" : `header: ${field}`;

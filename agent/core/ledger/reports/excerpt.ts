@@ -4,6 +4,8 @@
  * @source docs/ledger.md, "Own statements"
  */
 
+import type { Resolution } from "../../council/council.ts";
+import { decisionLeaf } from "../../council/councilCodec.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { Block } from "../blocks/block.ts";
 import { lateLeaves, transactionLeaf } from "../blocks/bodyTree.ts";
@@ -36,12 +38,14 @@ export function excerptOf({ header, body }: Block, keys: Keys): Excerpt {
   const late = placesWhere(body.late, ({ correction }) => sidesFor(correction, keys).length > 0);
   const transactions = placesWhere(body.transactions, (settled) => concerns(settled, keys));
   const parts = body.intervals.map((settled) => partOf(settled, keys));
+  const decisions = (body.decisions ?? []).filter(explainsLines);
   const own = {
     parentCertificate: null,
     mandateProof: null,
     late: picked(body.late, late),
     intervals: parts.map(({ settled }) => settled),
     transactions: picked(body.transactions, transactions),
+    ...(decisions.length === 0 ? {} : { decisions }),
   };
   return {
     block: { header, body: own },
@@ -58,6 +62,7 @@ export function excerptLeaves({ block: { body }, places }: Excerpt): readonly Ui
       ...settlementLeaves(settled.interval, settled.settlement, places.intervals[index]),
     ]),
     ...body.transactions.map(transactionLeaf),
+    ...(body.decisions ?? []).map(decisionLeaf),
   ];
 }
 
@@ -126,6 +131,13 @@ function concerns({ signed, refusal }: SettledTransaction, keys: Keys): boolean 
   if (paid !== null) return keys.has(paid.account as MemberId);
   if (content.kind === "roster" && content.change.kind === "points") return true;
   return content.kind === "policy" || (content.kind === "roster" && "enrolment" in content.change);
+}
+
+/** What gives names and prices to the lines. */
+function explainsLines({ outcome, motion, enacted }: Resolution): boolean {
+  return (
+    enacted !== null || (outcome === "carried" && motion.kind === "roster" && "enrolment" in motion.change)
+  );
 }
 
 function placesWhere<Item>(items: readonly Item[], isWanted: (item: Item) => boolean): readonly number[] {

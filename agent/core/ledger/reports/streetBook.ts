@@ -2,6 +2,8 @@
  * Who was who in a street, and which policies were deployed, as the blocks tell it from the genesis on: names for what
  * members are called in old blocks, whoever has left since.
  */
+
+import type { DatedBylaws } from "../../council/bylaws.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { type EnrolmentBody, enrolledMember, type Fuel } from "../../membership/enrolment.ts";
 import type { GenesisBody } from "../../membership/genesis.ts";
@@ -18,6 +20,8 @@ export type StreetBook = {
   /** The key that a key was exchanged for. */
   readonly successors: ReadonlyMap<MemberId, MemberId>;
   readonly policies: ReadonlyMap<number, Policy>;
+  /** Oldest first. */
+  readonly bylaws: readonly DatedBylaws[];
 };
 
 /**
@@ -27,13 +31,16 @@ export type StreetBook = {
  */
 export function openStreetBook({ members }: GenesisBody, state: LedgerState): StreetBook {
   const households = new Map(members.map(({ body }) => [enrolledMember(body), body]));
-  return withState({ households, successors: new Map(), policies: new Map() }, state);
+  return withState({ households, successors: new Map(), policies: new Map(), bylaws: [] }, state);
 }
 
 /** @param book of any time @param state of any other @returns the book with the members and policies of that state too */
-export function withState(book: StreetBook, { roster, policies, pendingChange }: LedgerState): StreetBook {
+export function withState(
+  book: StreetBook,
+  { roster, policies, pendingChange, council }: LedgerState,
+): StreetBook {
   const known = {
-    ...book,
+    ...withBylaws(book, council?.bylaws ?? []),
     households: new Map([
       ...book.households,
       ...roster.added.map(({ body }) => [enrolledMember(body), body] as const),
@@ -61,6 +68,10 @@ export function withBlock(book: StreetBook, { body }: Block): StreetBook {
       after = { ...after, policies: new Map(after.policies).set(policy.version, policy) };
     }
     if (content.kind === "roster") after = withRosterChange(after, content.change);
+  }
+  for (const { outcome, motion, enacted } of body.decisions ?? []) {
+    if (enacted !== null) after = withBylaws(after, [enacted]);
+    if (outcome === "carried" && motion.kind === "roster") after = withRosterChange(after, motion.change);
   }
   return after;
 }
@@ -93,6 +104,11 @@ function withPoints(book: StreetBook, points: readonly Point[]): StreetBook {
     if (gateway !== undefined) households.set(pointIdOf(point.name), pointBody(point, gateway));
   }
   return { ...book, households };
+}
+
+function withBylaws(book: StreetBook, more: readonly DatedBylaws[]): StreetBook {
+  const byBeginning = new Map([...book.bylaws, ...more].map((dated) => [dated.from, dated]));
+  return { ...book, bylaws: [...byBeginning.values()].sort((one, other) => one.from - other.from) };
 }
 
 function withRosterChange(book: StreetBook, change: RosterChange): StreetBook {

@@ -1,7 +1,11 @@
 /** What a transaction asks for, in a few words. */
+
+import { BYLAW_NAMES, type Bylaws } from "../../council/bylaws.ts";
+import type { CouncilAct, Motion } from "../../council/motion.ts";
 import { coinsInWords } from "../../market/coins.ts";
 import { paymentText } from "../../market/payment.ts";
 import type { MemberId } from "../../membership/address.ts";
+import type { Constitution } from "../../membership/constitution.ts";
 import type { RosterChange } from "../../membership/rosterDelta.ts";
 import type { TransactionContent } from "../state/transaction.ts";
 
@@ -32,6 +36,8 @@ export function transactionText(content: TransactionContent, nameOf: NameOf): st
       return `meter ${content.oldSerial} swapped for ${content.newSerial}`;
     case "acknowledge":
       return `will keep ${content.order} to ${content.max} Wh in interval ${content.interval}`;
+    case "council":
+      return actText(content.act, nameOf);
     case "rules":
       return `rules ${content.edition} from height ${content.from}`;
     case "succession":
@@ -57,4 +63,52 @@ export function changeText(change: RosterChange, nameOf: (id: MemberId) => strin
     default:
       return change satisfies never;
   }
+}
+
+/** @param motion of a proposal @param nameOf members @returns it in a few words */
+export function motionText(motion: Motion, nameOf: NameOf): string {
+  switch (motion.kind) {
+    case "bylaws":
+      return bylawsText(motion.changes);
+    case "roster":
+      return changeText(motion.change, nameOf);
+    case "critical":
+      return `${nameOf(motion.member)} is critical`;
+    case "ordinary":
+      return `${nameOf(motion.member)} is critical no more`;
+    case "stop":
+    case "resume":
+      return `${motion.kind} the key of ${nameOf(motion.member)}`;
+    case "share":
+      return constitutionText(motion.constitution);
+    default:
+      return motion satisfies never;
+  }
+}
+
+/** @param changes some bylaws @returns them in a few words */
+export function bylawsText(changes: Partial<Bylaws>): string {
+  return BYLAW_NAMES.flatMap((name) => {
+    const value = changes[name];
+    if (value === undefined) return [];
+    if (typeof value !== "bigint") return `${name} ${value ?? "as the policy has it"}`;
+    return `${name} ${coinsInWords(value)}${name === "credit" ? "" : " a kWh"}`;
+  }).join(", ");
+}
+
+function actText(act: CouncilAct, nameOf: NameOf): string {
+  switch (act.kind) {
+    case "propose":
+      return `proposes: ${motionText(act.motion, nameOf)}`;
+    case "vote":
+      return `${act.isYes ? "yes" : "no"} to proposal ${act.number}`;
+    case "constitute":
+      return `households decide from now on: ${constitutionText(act.constitution)}`;
+    default:
+      return act satisfies never;
+  }
+}
+
+function constitutionText({ share, period }: Constitution): string {
+  return `a share of ${share.join("/")} carries a proposal, within ${period} intervals`;
 }

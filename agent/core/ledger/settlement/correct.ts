@@ -6,7 +6,7 @@
 
 import { isWithinBounds, type Money, posted } from "../../market/accounts.ts";
 import { connectionBound, connectionBounds, policyAt } from "../../market/policy.ts";
-import { policiesOver } from "../../market/runOn.ts";
+import { policiesUnder } from "../../market/runOn.ts";
 import {
   NO_LATE_MONEY,
   settleEnergyLate,
@@ -119,11 +119,12 @@ function correctionOf(
     from: piece.from,
     to: piece.to,
   };
+  const bylaws = state.council?.bylaws ?? [];
   const isBehindMain = state.main !== null && piece.to >= state.main.since && member.id !== MAIN_POINT;
   const money =
     isBehindMain && member.point !== undefined
-      ? settleWithHouse(policiesOver(state.policies, since, piece.to, genesis.intervalMs), late)
-      : settleUnmetLate(state.policies, genesis, late);
+      ? settleWithHouse(policiesUnder(bylaws, state.policies, since, piece.to, genesis.intervalMs), late)
+      : settleUnmetLate(state.policies, genesis, late, bylaws);
   return {
     member: member.id,
     against: isBehindMain ? "house" : accountOf(genesis),

@@ -1,6 +1,7 @@
 /** Whether a reading may be settled as things stand: in its interval, or late when that is closed already. */
 
 import { MAX_WH } from "../../codec.ts";
+import { isStopped } from "../../council/council.ts";
 import { connectionBound } from "../../market/policy.ts";
 import type { RosterMember } from "../../membership/roster.ts";
 import { rewinds } from "../../metering/counted.ts";
@@ -80,6 +81,8 @@ export function judgeStanding(
   if (member === undefined || before === undefined) return ignore("NOT_IN_ROSTER", id);
   const judged = judgeSuccession(signed, member, { nextInterval, coverage: before.coverage });
   if (judged.kind !== "accept") return judged;
+  // [IGNORE] it may be a thief's; if the stop is undone, it is settled late
+  if (isStopped(state, id)) return ignore("KEY_STOPPED", id);
   // [IGNORE] an honest gateway may have signed it; the gap is spanned instead
   if (isInForce("countedEnergy", context.genesis, state) && rewinds(signed.reading, member, before))
     return ignore("READING_REGISTERS", id);

@@ -5,6 +5,7 @@
 
 import type { Seating } from "../../consensus/candidates.ts";
 import type { VerifyContext } from "../../consensus/certificate.ts";
+import { type Council, councilOf, newCouncil } from "../../council/council.ts";
 import { moved } from "../../market/accounts.ts";
 import { tieOrder } from "../../market/tieOrder.ts";
 import type { MemberId } from "../../membership/address.ts";
@@ -149,13 +150,17 @@ function activated(context: LedgerContext, state: LedgerState): LedgerState {
     const members = membersAfter(context, state);
     const money = moneyAfter(context.roster, state);
     const begun = { roster: recovery.roster, pendingChange: null, rosterChanges: 0, absences: new Map() };
-    return { ...state, members, ...money, ...begun };
+    return { ...state, members, ...money, ...begun, council: councilAfter(context, state) };
   }
   if (pendingChange === null || state.height < pendingChange.activeAt) return state;
   const members = membersAfter(context, state);
   const money = moneyAfter(context.roster, state);
   const roster = deltaAt(context.epoch, state, state.height);
-  return { ...state, members, ...money, roster, pendingChange: null };
+  return { ...state, members, ...money, roster, pendingChange: null, council: councilAfter(context, state) };
+}
+
+function councilAfter({ roster }: LedgerContext, { council, pendingChange }: LedgerState): Council | null {
+  return council && councilOf(council, roster, pendingChange?.change);
 }
 
 /** What a household holds and owes stays with it under its new key. */
@@ -235,11 +240,13 @@ function votersOf(genesis: GenesisBody, epoch: Epoch, delta: RosterDelta, verify
 
 /** @param context of the epoch @returns the state before block 1 */
 export function genesisState(context: LedgerContext): LedgerState {
-  return emptyState(
+  const { constitution } = context.genesis;
+  const empty = emptyState(
     rosterOf(context.genesis).members.map((member) => member.id),
     context.genesis.firstInterval,
     context.genesis.policies,
   );
+  return constitution === undefined ? empty : { ...empty, council: newCouncil(constitution) };
 }
 
 /** @param context of the epoch @param state before a block @returns the committed facts that decide who may be DSO */

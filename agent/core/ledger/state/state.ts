@@ -15,6 +15,8 @@ import {
   tuple,
   withAdded,
 } from "../../codec.ts";
+import type { CouncilFacts } from "../../council/council.ts";
+import { cborCouncil, councilDecoder } from "../../council/councilCodec.ts";
 import { type Hash, ZERO_HASH } from "../../hash.ts";
 import { cborMoney, type Money, moneyDecoder, moneyLeaves, NO_MONEY } from "../../market/accounts.ts";
 import {
@@ -72,6 +74,7 @@ export type OfficeRecord = {
 /** Everything the next block is computed from. */
 export type LedgerState = Governance &
   RulesFacts &
+  CouncilFacts &
   KeyFacts & {
     readonly height: Height;
     /** Hash of the block at `height`; the zero hash at the genesis. */
@@ -119,6 +122,7 @@ export function emptyState(
     bids: [],
     payments: [],
     main: null,
+    council: null,
     rules: null,
     successions: null,
     ...NO_GOVERNANCE,
@@ -147,6 +151,7 @@ export function stateLeaves(state: LedgerState): readonly Uint8Array[] {
     ...(state.successions === null ? [] : [encode(["successions", cborSuccessions(state.successions)])]),
     ...(state.payments.length === 0 ? [] : [encode(["payments", cborOpenPayments(state.payments)])]),
     ...(state.main === null ? [] : [encode(["main", cborMainState(state.main)])]),
+    ...(state.council === null ? [] : [encode(["council", cborCouncil(state.council)])]),
   ];
 }
 
@@ -172,6 +177,7 @@ export function encodeState(state: LedgerState): Uint8Array {
       successions && cborSuccessions(successions),
       cborOpenPayments(state.payments),
       state.main && cborMainState(state.main),
+      state.council && cborCouncil(state.council),
     ),
   );
 }
@@ -209,8 +215,9 @@ function stateDecoder(value: unknown): LedgerState {
     nullable(successionsDecoder),
     openPaymentsDecoder,
     nullable(mainStateDecoder),
+    nullable(councilDecoder),
   )(value);
-  const [governance, rules, successions, payments, main] = rest;
+  const [governance, rules, successions, payments, main, council] = rest;
   return {
     height: height(at),
     head,
@@ -221,6 +228,7 @@ function stateDecoder(value: unknown): LedgerState {
     money,
     policies,
     bids,
+    council,
     payments,
     main,
     rules,

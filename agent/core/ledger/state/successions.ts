@@ -50,10 +50,14 @@ export function holderOf(genesis: GenesisBody, state: KeyFacts, authority: Autho
 
 /** @param genesis of the street @param state any @returns what no member may claim: every key that was, is or may become an authority's */
 export function reservedClaims(genesis: GenesisBody, state: KeyFacts): readonly string[] {
-  const deeds = Object.values(successionsOf(state)).flatMap(({ line, named }) =>
-    named === null ? line : [...line, named],
-  );
-  return [...officeClaims(genesis), ...deeds.map(({ successor }) => `key ${memberIdOf(successor)}`)];
+  const named = Object.values(successionsOf(state)).flatMap((succession) => succession.named ?? []);
+  return [...heldClaims(genesis, state), ...named.map(successorClaim)];
+}
+
+/** @param genesis of the street @param state any @returns of {@link reservedClaims} the keys that hold or have held an authority */
+export function heldClaims(genesis: GenesisBody, state: KeyFacts): readonly string[] {
+  const deeds = Object.values(successionsOf(state)).flatMap(({ line }) => line);
+  return [...officeClaims(genesis), ...deeds.map(successorClaim)];
 }
 
 /**
@@ -96,4 +100,8 @@ export function successionsDecoder(value: unknown): Successions {
 function successionDecoder(value: unknown): Succession {
   const [line, named] = tuple(lineDecoder, nullable(deedDecoder))(value);
   return { line, named };
+}
+
+function successorClaim({ successor }: Deed): string {
+  return `key ${memberIdOf(successor)}`;
 }

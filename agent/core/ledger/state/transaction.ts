@@ -19,6 +19,7 @@ import {
   text,
   tuple,
 } from "../../codec.ts";
+import { type CouncilAct, cborCouncilAct, councilActDecoder } from "../../council/motion.ts";
 import { type Hash, hashOf } from "../../hash.ts";
 import { type Bid, bidDecoder, cborBid } from "../../market/bid.ts";
 import { ORDER_KINDS, type OrderKind } from "../../market/curtail.ts";
@@ -69,6 +70,8 @@ export type TransactionContent =
   | ({ readonly kind: "rules" } & RulesAt)
   /** A step by which the GridAdmin's or the Regulator's key is followed by another. */
   | ({ readonly kind: "succession" } & SignedStep)
+  /** A proposal or a vote, in a street whose households decide. */
+  | { readonly kind: "council"; readonly act: CouncilAct }
   /** The GridAdmin books what was paid in or out. */
   | ({ readonly kind: "payment" } & Payment);
 
@@ -172,6 +175,10 @@ const CONTENT: {
   rules: { toCbor: cborRulesAt, decoder: (value) => ({ kind: "rules", ...rulesAtDecoder(value) }) },
   succession: { toCbor: cborStep, decoder: (value) => ({ kind: "succession", ...signedStep(value) }) },
   payment: { toCbor: cborPayment, decoder: (value) => ({ kind: "payment", ...paymentDecoder(value) }) },
+  council: {
+    toCbor: ({ act }) => cborCouncilAct(act),
+    decoder: (value) => ({ kind: "council", act: councilActDecoder(value) }),
+  },
 };
 const KINDS = Object.keys(CONTENT) as readonly TransactionContent["kind"][];
 
@@ -204,6 +211,7 @@ export function transactionSignBytes(transaction: Transaction, chainId: Hash, ep
 /** @param signed a transaction @returns the edition that a release must know to read it; {@link FIRST_RELEASE} when every one does */
 export function transactionNeeds({ transaction: { content } }: SignedTransaction): number {
   if (content.kind === "policy") return policyNeeds(content.signed.policy);
+  if (content.kind === "council") return SINCE.council;
   if (content.kind === "succession") return SINCE.successors;
   if (content.kind === "payment") return SINCE.payments;
   if (content.kind === "roster" && content.change.kind === "points") return SINCE.points;

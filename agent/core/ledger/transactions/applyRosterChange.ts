@@ -50,13 +50,17 @@ export function applyRosterChange(
     reservedClaims(context.genesis, state),
     rulesOf(context.genesis, state).edition,
   );
-  if (judged.kind !== "accept") return judged;
+  return judged.kind === "accept" ? accept(withChangeOnItsWay(state, change)) : judged;
+}
+
+/** @param state at the height of a block, with no change on its way @param change judged @returns the state with it */
+export function withChangeOnItsWay<State extends LedgerState>(state: State, change: RosterChange): State {
   const activeAt = height(state.height + ACTIVE_AFTER);
-  return accept({
+  return {
     ...state,
     pendingChange: { change, activeAt },
     rosterChanges: state.rosterChanges + 1,
-  });
+  };
 }
 
 /** The GridAdmin decides who takes part; voters suspend who is away; who was suspended comes back by itself. */

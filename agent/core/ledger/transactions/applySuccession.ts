@@ -69,5 +69,11 @@ function takenOver(
   const { line, named } = successionsOf(state)[authority];
   if (named === null || !equalBytes(named.successor, deed.successor))
     return reject("SUCCESSION_NOT_NAMED", authority);
+  // Households may have admitted it since it was named.
+  if (
+    state.council !== null &&
+    settledRoster(state).added.some(({ body }) => equalBytes(body.publicKey, deed.successor))
+  )
+    return reject("SUCCESSION_KEY_TAKEN");
   return accept({ line: [...line, named], named: null });
 }

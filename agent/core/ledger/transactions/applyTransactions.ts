@@ -1,4 +1,6 @@
 /** What the transactions of a block do to the state: each has the effect it asks for, or none, and the block says why. */
+
+import { isStopped } from "../../council/council.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import type { LedgerContext } from "../state/context.ts";
@@ -12,6 +14,7 @@ import {
 } from "../state/transaction.ts";
 import { type AcknowledgeRefusal, acknowledge } from "./acknowledge.ts";
 import { applyBid, type BidEffectRefusal } from "./applyBid.ts";
+import { applyCouncilAct, type CouncilRefusal, motionInstead, PUT_TO_VOTE } from "./applyCouncilAct.ts";
 import { applyMeterSwap, type SwapEffectRefusal } from "./applyMeterSwap.ts";
 import { applyPayment, type PaymentRefusal } from "./applyPayment.ts";
 import { applyIssue, applyPolicy, type IssueEffectRefusal, type PolicyEffectRefusal } from "./applyPolicy.ts";
@@ -33,6 +36,8 @@ export type EffectRefusal =
   | RulesEffectRefusal
   | SuccessionRefusal
   | PaymentRefusal
+  | CouncilRefusal
+  | "KEY_STOPPED"
   | "TRANSACTION_OTHER_KEY"
   | "BALLOT_NOT_VOTER"
   | "BALLOT_NO_CANDIDATE"
@@ -68,13 +73,29 @@ export function applyTransactions(
       : effectOf(context, after, signed.transaction);
     if (effect.kind === "accept") after = effect.value;
     after = { ...withPresence(after, signer), sequences: new Map(after.sequences).set(signer, sequence) };
-    return { signed, refusal: effect.kind === "accept" ? null : effect.code };
+    if (effect.kind !== "accept") return { signed, refusal: effect.code };
+    return { signed, refusal: motionInstead(after, signed.transaction) === null ? null : PUT_TO_VOTE };
   });
   return { state: after, settled };
 }
 
 /** @param context with the roster of the block @param state at its height @param transaction judged @returns the state after it, or why it has no effect */
 export function effectOf(
+  context: LedgerContext,
+  state: LedgerState,
+  transaction: Transaction,
+): Verdict<LedgerState, EffectRefusal> {
+  const { signer, content } = transaction;
+  // In a small street a stopped key keeps its seat, and the others need it for their quorum.
+  const keepsSeat = content.kind === "present" || content.kind === "rejoin";
+  if (signer !== GRID_ADMIN && isStopped(state, signer) && !keepsSeat) return reject("KEY_STOPPED");
+  const motion = motionInstead(state, transaction);
+  return motion === null
+    ? askedEffect(context, state, transaction)
+    : applyCouncilAct(context, state, signer, { kind: "propose", motion });
+}
+
+function askedEffect(
   context: LedgerContext,
   state: LedgerState,
   { signer, sequence, content }: Transaction,
@@ -115,6 +136,8 @@ export function effectOf(
       return applySuccession(context, state, sequence, content);
     case "payment":
       return applyPayment(context, state, sequence, content);
+    case "council":
+      return applyCouncilAct(context, state, signer, content.act);
     default:
       return content satisfies never;
   }

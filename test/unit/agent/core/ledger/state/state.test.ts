@@ -117,6 +117,7 @@ const rules = { inForce: { edition: 2, from: height(3) }, coming: { edition: 3, 
 const deed = { successor: newcomer.body.publicKey, sequence: 2, signature: newcomer.signature };
 const successions = { "grid-admin": { line: [deed], named: null }, regulator: { line: [], named: deed } };
 const full: LedgerState = {
+  council: null,
   rules,
   successions,
   height: height(5),
@@ -390,6 +391,7 @@ const anyState: fc.Arbitrary<LedgerState> = plainRecord({
   policies: fc.constantFrom([], [deployed]),
   payments: fc.constantFrom([], [payment]),
   main: fc.constantFrom(null, { since: intervalIndex(1), carry: wh(-1n), advances: [] }),
+  council: fc.constant(null),
   bids: fc.array(
     plainRecord({
       member,
