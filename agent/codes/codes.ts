@@ -7,6 +7,7 @@ import { FOUNDING } from "./founding.ts";
 import { HEALTH } from "./health.ts";
 import { MESSAGES } from "./messages.ts";
 import { METERS } from "./meters.ts";
+import { RECORDS } from "./records.ts";
 import { REQUESTS } from "./requests.ts";
 import { SITE } from "./site.ts";
 import { STORAGE } from "./storage.ts";
@@ -30,6 +31,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Requests: REQUESTS,
   Founding: FOUNDING,
   Street: STREET,
+  Records: RECORDS,
   Site: SITE,
   Votes: VOTES,
   Deployment: DEPLOYMENT,
@@ -45,6 +47,7 @@ export const CODES = {
   ...REQUESTS,
   ...FOUNDING,
   ...STREET,
+  ...RECORDS,
   ...SITE,
   ...VOTES,
   ...DEPLOYMENT,

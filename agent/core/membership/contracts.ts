@@ -37,6 +37,7 @@ export const SINCE = {
   policiesRunOn: 3,
   pricesBelowZero: 3,
   payments: 3,
+  records: 4,
   points: 4,
   council: 4,
 } as const;

@@ -2,6 +2,7 @@
  * The genesis of a microgrid: everything that must be equal on every gateway, signed by the GridAdmin.
  * Its hash is the chain id that every signature is bound to.
  */
+
 import {
   bytes,
   type Cbor,
@@ -53,6 +54,7 @@ import {
   type PolicyPlaceRefusal,
 } from "./judgePolicy.ts";
 import { cborSignedPolicy, MAX_POLICIES, policyNeeds, type SignedPolicy, signedPolicy } from "./policy.ts";
+import { cborRecordTerms, type RecordTerms, recordTermsDecoder } from "./recordTerms.ts";
 
 /** Whether the microgrid has a base-load supplier (`grid-tied`) or only itself (`islanded`). */
 export const GRID_MODES = ["islanded", "grid-tied"] as const;
@@ -83,6 +85,8 @@ export type GenesisBody = {
   readonly policies: readonly SignedPolicy[];
   /** How its households decide; absent where the GridAdmin does. */
   readonly constitution?: Constitution;
+  /** Absent where no records are kept until the GridAdmin says so. */
+  readonly records?: RecordTerms;
 };
 
 /** A genesis with the GridAdmin's signature. */
@@ -153,6 +157,8 @@ export function readGenesis(encoded: Uint8Array, verify: Verify): Verdict<Genesi
   const { body } = genesis;
   const contracts = judgeContracts(body.contracts);
   if (contracts.kind !== "accept") return contracts;
+  if (body.records && editionOf(body.contracts) < SINCE.records)
+    return reject("GENESIS_CONTRACT_MISSING", "records/1");
   if (!isMicrogridId(body.microgridId)) return reject("GENESIS_MICROGRID", body.microgridId);
   if (body.members.length === 0) return reject("GENESIS_EMPTY");
   const duplicate = firstDuplicate(body);
@@ -208,13 +214,14 @@ const fieldsDecoder = grownTuple(
   contractsDecoder,
   list(signedPolicy, MAX_POLICIES),
   nullable(constitutionDecoder),
+  nullable(recordTermsDecoder),
 );
 
 function genesisDecoder(value: unknown): Genesis {
   const [fields, signature] = tuple(fieldsDecoder, bytes(SIGNATURE_BYTES))(value);
   const [, microgridId, gridAdminKey, regulatorKey, seed, intervalMs, timeLapse, firstInterval, ...rest] =
     fields;
-  const [mode, termMax, members, contracts, policies, constitution] = rest;
+  const [mode, termMax, members, contracts, policies, constitution, records] = rest;
   return {
     body: {
       microgridId,
@@ -230,6 +237,7 @@ function genesisDecoder(value: unknown): Genesis {
       contracts,
       policies,
       ...(constitution && { constitution }),
+      ...(records && { records }),
     },
     signature,
   };
@@ -251,7 +259,11 @@ function cborBody(body: GenesisBody): Cbor {
     cborContracts(body.contracts),
     body.policies.map(cborSignedPolicy),
   ];
-  return withAdded(fields, body.constitution ? cborConstitution(body.constitution) : null);
+  return withAdded(
+    fields,
+    body.constitution ? cborConstitution(body.constitution) : null,
+    body.records ? cborRecordTerms(body.records) : null,
+  );
 }
 
 function atMost(max: number, value: number): number {

@@ -2,6 +2,7 @@
  * The one computation of a block: the DSO runs it to propose, every other gateway runs it again to judge.
  * Same parent state and same facts give the same bytes everywhere.
  */
+
 import { officeAfter } from "../../consensus/candidates.ts";
 import { encodeRoundChangeCertificate } from "../../consensus/certificateCodec.ts";
 import { type MandateClaim, mandateRound } from "../../consensus/mandate.ts";
@@ -16,6 +17,7 @@ import { rulesOf } from "../state/rules.ts";
 import { type LedgerState, type OfficeMandate, type OfficeRecord, stateRoot } from "../state/state.ts";
 import type { SignedTransaction } from "../state/transaction.ts";
 import { absencesAfter } from "../transactions/absences.ts";
+import { withRecordsOfRoster } from "../transactions/applyRecords.ts";
 import { withDueRules } from "../transactions/applyRules.ts";
 import { applyTransactions } from "../transactions/applyTransactions.ts";
 import { decideProposals } from "../transactions/decideProposals.ts";
@@ -54,6 +56,7 @@ export function assembleBlock(
 ): AssembledBlock {
   const { context, state: begun } = beginBlock(anyContext, state);
   let after: LedgerState = { ...begun, absences: absencesAfter(context, state, facts.parentCertificate) };
+  after = withRecordsOfRoster(context, state, after);
   const late: LateEntry[] = [];
   for (const signed of facts.late) {
     const step = settleLate(context, after, signed);

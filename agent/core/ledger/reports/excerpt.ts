@@ -7,6 +7,7 @@
 import type { Resolution } from "../../council/council.ts";
 import { decisionLeaf } from "../../council/councilCodec.ts";
 import type { MemberId } from "../../membership/address.ts";
+import { isAbout } from "../../records/act.ts";
 import type { Block } from "../blocks/block.ts";
 import { lateLeaves, transactionLeaf } from "../blocks/bodyTree.ts";
 import { sidesFor } from "../settlement/correction.ts";
@@ -123,10 +124,11 @@ function partOf(
   };
 }
 
-/** Own coins, and what gives names and fuels to the lines. */
+/** Own coins and records, and what gives names and fuels to the lines. */
 function concerns({ signed, refusal }: SettledTransaction, keys: Keys): boolean {
   const { content } = signed.transaction;
   if (refusal !== null) return false;
+  if (content.kind === "records") return isAbout(content.act, signed.transaction.signer, keys);
   const paid = coinsBookedBy(content);
   if (paid !== null) return keys.has(paid.account as MemberId);
   if (content.kind === "roster" && content.change.kind === "points") return true;

@@ -7,6 +7,7 @@ import { paymentText } from "../../market/payment.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { Constitution } from "../../membership/constitution.ts";
 import type { RosterChange } from "../../membership/rosterDelta.ts";
+import { recordsActText } from "../../records/act.ts";
 import type { TransactionContent } from "../state/transaction.ts";
 
 type NameOf = (id: MemberId) => string;
@@ -42,6 +43,8 @@ export function transactionText(content: TransactionContent, nameOf: NameOf): st
       return `rules ${content.edition} from height ${content.from}`;
     case "succession":
       return `successor of the ${content.authority} ${content.step === "name" ? "named" : "takes over"}`;
+    case "records":
+      return recordsActText(content.act, nameOf);
     default:
       return content satisfies never;
   }

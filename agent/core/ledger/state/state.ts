@@ -1,4 +1,5 @@
 /** The state after a block: office, orders in force, and per member what was last settled and in total. */
+
 import {
   type Cbor,
   cborHash,
@@ -36,6 +37,7 @@ import {
   signedPolicy,
 } from "../../membership/policy.ts";
 import { MAX_KEYS } from "../../membership/rosterDelta.ts";
+import { REGISTER, type RecordsFacts } from "../../records/register.ts";
 import { type Height, height, type IntervalIndex, type Round, round, type Term, term } from "../../units.ts";
 import type { Verdict } from "../../verdict.ts";
 import {
@@ -75,6 +77,7 @@ export type OfficeRecord = {
 export type LedgerState = Governance &
   RulesFacts &
   CouncilFacts &
+  RecordsFacts &
   KeyFacts & {
     readonly height: Height;
     /** Hash of the block at `height`; the zero hash at the genesis. */
@@ -125,6 +128,7 @@ export function emptyState(
     council: null,
     rules: null,
     successions: null,
+    records: null,
     ...NO_GOVERNANCE,
   };
 }
@@ -150,6 +154,7 @@ export function stateLeaves(state: LedgerState): readonly Uint8Array[] {
     ...(state.rules === null ? [] : [encode(["rules", cborRulesRecord(state.rules)])]),
     ...(state.successions === null ? [] : [encode(["successions", cborSuccessions(state.successions)])]),
     ...(state.payments.length === 0 ? [] : [encode(["payments", cborOpenPayments(state.payments)])]),
+    ...(state.records === null ? [] : [encode(["records", REGISTER.write(state.records)])]),
     ...(state.main === null ? [] : [encode(["main", cborMainState(state.main)])]),
     ...(state.council === null ? [] : [encode(["council", cborCouncil(state.council)])]),
   ];
@@ -176,6 +181,7 @@ export function encodeState(state: LedgerState): Uint8Array {
       rules && cborRulesRecord(rules),
       successions && cborSuccessions(successions),
       cborOpenPayments(state.payments),
+      state.records && REGISTER.write(state.records),
       state.main && cborMainState(state.main),
       state.council && cborCouncil(state.council),
     ),
@@ -214,10 +220,11 @@ function stateDecoder(value: unknown): LedgerState {
     nullable(rulesRecordDecoder),
     nullable(successionsDecoder),
     openPaymentsDecoder,
+    nullable(REGISTER.read),
     nullable(mainStateDecoder),
     nullable(councilDecoder),
   )(value);
-  const [governance, rules, successions, payments, main, council] = rest;
+  const [governance, rules, successions, payments, records, main, council] = rest;
   return {
     height: height(at),
     head,
@@ -233,6 +240,7 @@ function stateDecoder(value: unknown): LedgerState {
     main,
     rules,
     successions,
+    records,
     ...governance,
   };
 }

@@ -4,6 +4,7 @@
  *
  * @source docs/consensus.md, "Transactions"
  */
+
 import {
   bytes,
   type Cbor,
@@ -31,6 +32,7 @@ import { meterSerial } from "../../membership/enrolment.ts";
 import { cborSignedPolicy, policyNeeds, type SignedPolicy, signedPolicy } from "../../membership/policy.ts";
 import { cborRosterChange, type RosterChange, rosterChangeDecoder } from "../../membership/rosterDelta.ts";
 import { cborSwap, type MeterSwap, swapDecoder } from "../../metering/swap.ts";
+import { RECORDS_ACT, type RecordsAct } from "../../records/act.ts";
 import { SIGNATURE_BYTES, signBytes } from "../../signature.ts";
 import type { IntervalIndex, MicroCoins, Wh } from "../../units.ts";
 import { cborEvidence, type Evidence, evidenceDecoder } from "./evidence.ts";
@@ -73,7 +75,9 @@ export type TransactionContent =
   /** A proposal or a vote, in a street whose households decide. */
   | { readonly kind: "council"; readonly act: CouncilAct }
   /** The GridAdmin books what was paid in or out. */
-  | ({ readonly kind: "payment" } & Payment);
+  | ({ readonly kind: "payment" } & Payment)
+  /** Records, and who may read them. */
+  | { readonly kind: "records"; readonly act: RecordsAct };
 
 /** What a member states of a swap: both serial numbers, and what both meters showed. */
 export type SwapStatement = {
@@ -179,6 +183,10 @@ const CONTENT: {
     toCbor: ({ act }) => cborCouncilAct(act),
     decoder: (value) => ({ kind: "council", act: councilActDecoder(value) }),
   },
+  records: {
+    toCbor: ({ act }) => RECORDS_ACT.write(act),
+    decoder: (value) => ({ kind: "records", act: RECORDS_ACT.read(value) }),
+  },
 };
 const KINDS = Object.keys(CONTENT) as readonly TransactionContent["kind"][];
 
@@ -214,6 +222,7 @@ export function transactionNeeds({ transaction: { content } }: SignedTransaction
   if (content.kind === "council") return SINCE.council;
   if (content.kind === "succession") return SINCE.successors;
   if (content.kind === "payment") return SINCE.payments;
+  if (content.kind === "records") return SINCE.records;
   if (content.kind === "roster" && content.change.kind === "points") return SINCE.points;
   if (content.kind === "bid" && content.bid.limit < 0n) return SINCE.pricesBelowZero;
   return content.kind === "rules" ? 1 : FIRST_RELEASE;

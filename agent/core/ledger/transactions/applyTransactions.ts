@@ -18,6 +18,7 @@ import { applyCouncilAct, type CouncilRefusal, motionInstead, PUT_TO_VOTE } from
 import { applyMeterSwap, type SwapEffectRefusal } from "./applyMeterSwap.ts";
 import { applyPayment, type PaymentRefusal } from "./applyPayment.ts";
 import { applyIssue, applyPolicy, type IssueEffectRefusal, type PolicyEffectRefusal } from "./applyPolicy.ts";
+import { applyRecords, type RecordsRefusal } from "./applyRecords.ts";
 import { applyRosterChange, type RosterEffectRefusal } from "./applyRosterChange.ts";
 import { applyRules, type RulesEffectRefusal } from "./applyRules.ts";
 import { applySuccession, type SuccessionRefusal } from "./applySuccession.ts";
@@ -38,6 +39,7 @@ export type EffectRefusal =
   | PaymentRefusal
   | CouncilRefusal
   | "KEY_STOPPED"
+  | RecordsRefusal
   | "TRANSACTION_OTHER_KEY"
   | "BALLOT_NOT_VOTER"
   | "BALLOT_NO_CANDIDATE"
@@ -138,6 +140,8 @@ function askedEffect(
       return applyPayment(context, state, sequence, content);
     case "council":
       return applyCouncilAct(context, state, signer, content.act);
+    case "records":
+      return applyRecords(context, state, signer, content.act);
     default:
       return content satisfies never;
   }

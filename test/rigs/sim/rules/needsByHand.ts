@@ -12,6 +12,7 @@ import type { Said } from "../gatewayWorld.ts";
 /** @param signed a transaction @returns the oldest release that reads it */
 export function releaseForTransaction({ transaction: { content } }: SignedTransaction): number {
   if (content.kind === "policy") return releaseForPolicy(content.signed.policy);
+  if (content.kind === "records") return 4;
   if (content.kind === "payment" || (content.kind === "bid" && content.bid.limit < 0n)) return 3;
   if (content.kind === "succession") return 2;
   return content.kind === "rules" ? 1 : 0;

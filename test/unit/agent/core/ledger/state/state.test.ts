@@ -118,6 +118,7 @@ const deed = { successor: newcomer.body.publicKey, sequence: 2, signature: newco
 const successions = { "grid-admin": { line: [deed], named: null }, regulator: { line: [], named: deed } };
 const full: LedgerState = {
   council: null,
+  records: null,
   rules,
   successions,
   height: height(5),
@@ -389,6 +390,7 @@ const anyState: fc.Arbitrary<LedgerState> = plainRecord({
       .map(sortedMap<AccountId, MicroCoins>),
   }),
   policies: fc.constantFrom([], [deployed]),
+  records: fc.constant(null),
   payments: fc.constantFrom([], [payment]),
   main: fc.constantFrom(null, { since: intervalIndex(1), carry: wh(-1n), advances: [] }),
   council: fc.constant(null),
