@@ -1,8 +1,11 @@
 /**
- * Bundles agent/main.ts into dist/edso.js, which runs on Node 20 with production node_modules beside it, and writes
- * the licences of what is in it to dist/THIRD-PARTY-NOTICES; dist/metafile.json lists its sources. `build.js ENTRY
- * OUTFILE` bundles another program; `build.js --page` prints the files of the gateway's page as JSON.
+ * Builds agent/main.ts into dist/edso.js with its parts and their bytecode (docs/footprint.md), which run on Node 20 with
+ * production node_modules beside them, and writes the licences of what is in them to dist/THIRD-PARTY-NOTICES;
+ * dist/metafile.json lists their sources. `build.js ENTRY OUTFILE` builds elsewhere; another entry, and any with
+ * `--plain` behind, becomes one readable file. `build.js --page` prints the files of the gateway's page as JSON.
  */
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
 import {
   chmodSync,
   existsSync,
@@ -12,21 +15,25 @@ import {
   renameSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
-const [entry = "agent/main.ts", outfile = "dist/edso.js"] = process.argv.slice(2);
+const MAIN = "agent/main.ts";
+const [entry = MAIN, outfile = "dist/edso.js", form] = process.argv.slice(2);
 /** Exit codes. @source sysexits.h, EX_NOINPUT and EX_UNAVAILABLE */
 const EXIT_NO_INPUT = 66;
 const EXIT_UNAVAILABLE = 69;
+/** Of a minified line, so that the one that a stack trace names can be read. */
+const LINE_CHARACTERS = 160;
+const ANY_NODE = "#!/usr/bin/env node";
 
 /** Native modules look for their binaries beside themselves; they are the package's only dependencies. */
 const external = Object.keys(JSON.parse(readFileSync(resolve(root, "package.json"), "utf8")).dependencies);
 
 /** Bundled CommonJS packages call `require`, which an ES module does not have. */
 const banner = [
-  "#!/usr/bin/env node",
+  ANY_NODE,
   'import { createRequire as createBundleRequire } from "node:module";',
   "const require = createBundleRequire(import.meta.url);",
 ].join("\n");
@@ -45,28 +52,81 @@ if (entry === "--page") {
   await new Promise((written) => process.stdout.write(files, written));
   process.exit();
 }
-const { outputFiles, metafile } = await esbuild.build({
+const forNode = {
   absWorkingDir: root,
   entryPoints: [entry],
-  outfile,
   bundle: true,
   platform: "node",
   format: "esm",
   target: "node20",
   mainFields: ["module", "main"],
   external,
-  banner: { js: banner },
   define: { EDSO_PAGE: JSON.stringify(await pageFiles()) },
-  sourcemap: "linked",
-  sourcesContent: false,
   logLevel: "warning",
   metafile: true,
   write: false,
-});
-for (const { path, text } of outputFiles) writeWhole(path, inAscii(text));
+};
+const metafile = entry === MAIN && form !== "--plain" ? await buildParts() : await buildPlain();
 if (process.argv.length === 2) {
   writeWhole(resolve(root, "dist/THIRD-PARTY-NOTICES"), notices());
   writeWhole(resolve(root, "dist/metafile.json"), JSON.stringify(metafile));
+}
+
+async function buildPlain(options = { banner: { js: banner }, sourcemap: "linked", sourcesContent: false }) {
+  const { outputFiles, metafile } = await esbuild.build({ ...forNode, outfile, ...options });
+  for (const { path, text } of outputFiles) writeWhole(path, inAscii(text));
+  return metafile;
+}
+
+/** A part for each `import()`, and for what several of them share. */
+async function buildParts() {
+  const { outputFiles, metafile } = await esbuild.build({
+    ...forNode,
+    outdir: "dist",
+    splitting: true,
+    minifyWhitespace: true,
+    legalComments: "none",
+    plugins: [{ name: "manifest", setup: manifestFromLauncher }],
+  });
+  const parts = await Promise.all(outputFiles.map(asScript));
+  writeWhole(resolve(root, `${outfile}.parts`), indexed(parts));
+  await buildPlain({ entryPoints: ["deploy/launch/main.ts"], banner: { js: ANY_NODE } });
+  spawnSync(process.execPath, [resolve(root, outfile), "--compile"], { stdio: "inherit" });
+  return metafile;
+}
+
+/** The version stands in one place, where a package can be given another. */
+function manifestFromLauncher(build) {
+  build.onResolve({ filter: /\/package\.json$/ }, ({ path, resolveDir }) =>
+    resolve(resolveDir, path) === resolve(root, "package.json")
+      ? { path: "edso:manifest", external: true }
+      : null,
+  );
+}
+
+/** Node 20 gives bytecode of scripts, not of modules. Names are kept: stack traces and errors' own names are made of them. */
+async function asScript({ path, text }) {
+  const { code } = await esbuild.transform(text, {
+    format: "cjs",
+    target: "node20",
+    supported: { "dynamic-import": false },
+    minifyWhitespace: true,
+    minifySyntax: true,
+    lineLimit: LINE_CHARACTERS,
+  });
+  return [`./${basename(path)}`, `(function(module,require){"use strict";${inAscii(code)}})\n`];
+}
+
+/** @returns what deploy/launch/indexedFile.ts reads; each part is noted with the lines before it */
+function indexed(parts) {
+  const pieces = {};
+  let [whole, lines] = ["", 1];
+  for (const [name, text] of parts) {
+    pieces[name] = [whole.length, text.length, lines];
+    whole += text;
+    lines += text.split("\n").length - 1;
+  }
+  return `${JSON.stringify({ id: createHash("sha256").update(whole).digest("hex"), pieces })}\n${whole}`;
 }
 
 /** @returns what agent/page/assets.ts serves, as JSON: text by path. The page brings all that it needs */

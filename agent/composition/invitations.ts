@@ -1,24 +1,18 @@
-/** Invitations, made of a data directory: for the commands and the page, and for the agent that answers visitors. */
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { systemClock } from "../adapters/clock/systemClock.ts";
 import { agentClient } from "../adapters/http/client.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { homeRouter } from "../adapters/router/homeRouter.ts";
 import { peerIdOf } from "../adapters/transport/peerId.ts";
-import { callInviter } from "../adapters/transport/visits/callInviter.ts";
 import type { OpenInvitations } from "../cli/dependencies.ts";
 import { openAdminKey } from "../cli/street/sealedAdminKey.ts";
 import { addRelays } from "../config/addRelays.ts";
 import { loadReach } from "../config/places.ts";
-import type { Config } from "../config/schema.ts";
 import { gridAdminLine } from "../founding/gridAdminLine.ts";
-import { type DeskModules, InvitationDesk } from "../founding/invitations/invitationDesk.ts";
 import { type InviteOptions, invite } from "../founding/invitations/invite.ts";
 import { leaveErrand, runErrand } from "../founding/invitations/joinErrand.ts";
 import { type JoinOptions, joinStreet } from "../founding/invitations/joinStreet.ts";
 import type { PageModules } from "../page/pageModules.ts";
-import type { StartedAgent } from "../services/startAgent.ts";
 import { configIn, gatewayIn, socketOf } from "./founding.ts";
 import { addressesIn } from "./reach.ts";
 
@@ -42,27 +36,6 @@ export function pageInvitations(dataDirectory: string, isService: boolean): Page
   return isService
     ? { ...own, join: (code, addresses) => leaveErrand(dataDirectory, code, addresses, clock) }
     : own;
-}
-
-/** @param config of a gateway @param agent of it, running @returns how to stop answering its visitors */
-export async function startDesk(
-  { dataDirectory, genesisFile, relays }: Config,
-  { ledger, view }: StartedAgent,
-  modules: Pick<DeskModules, "reception" | "clock" | "logger">,
-): Promise<() => Promise<void>> {
-  const desk = new InvitationDesk({
-    ...modules,
-    dataDirectory,
-    ledger,
-    submit: (signed) => void view.governance.take(signed, "taken"),
-    papers: async () => ({
-      genesis: Uint8Array.from(await readFile(genesisFile)),
-      addresses: Uint8Array.from((await addressesIn(dataDirectory).load()) ?? []),
-      relays,
-    }),
-  });
-  await desk.start();
-  return () => desk.stop();
 }
 
 /** @param socketPath of an agent @returns who is in its street at present @throws ApiError */
@@ -90,7 +63,8 @@ function optionsOf(dataDirectory: string): InviteOptions & JoinOptions {
       const opened = openPort && port > 0 ? await homeRouter().open(port, LEASE_SECONDS) : null;
       return opened === null ? null : { ...opened, ownPort: port };
     },
-    callInviter: (plan) => callInviter(plan, { clock, logger }),
+    callInviter: async (plan) =>
+      (await import("../adapters/transport/visits/callInviter.ts")).callInviter(plan, { clock, logger }),
     addRelays: (relays) => addRelays(config(), relays),
   };
 }

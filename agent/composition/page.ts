@@ -17,8 +17,9 @@ import type { AgentState } from "../page/pageState.ts";
 import { serialPorts } from "../page/serialPorts.ts";
 import type { MeterReadOut } from "../ports/meter.ts";
 import { socketOf, startFounding } from "./founding.ts";
-import { announce, openHousehold } from "./household.ts";
+import { openHousehold } from "./household.ts";
 import { memberNames, pageInvitations } from "./invitations.ts";
+import { announce } from "./offerPage.ts";
 
 /** `FileDescriptorName=` of systemd/edso-page.socket. */
 const SOCKET_NAME = "page";

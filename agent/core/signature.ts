@@ -4,7 +4,9 @@
  *
  * @source docs/consensus.md, "Messages and signatures"
  */
+import { ecdsa } from "@noble/curves/abstract/weierstrass.js";
 import { p256 } from "@noble/curves/nist.js";
+import { sha256 } from "@noble/hashes/sha2.js";
 import { type Hash, hashBytes } from "./hash.ts";
 
 /** Length of r‖s in bytes. */
@@ -110,6 +112,30 @@ export function verifySignature(publicKey: Uint8Array, message: Uint8Array, sign
  */
 export function signMessage(secretKey: Uint8Array, message: Uint8Array): Uint8Array {
   return p256.sign(message, secretKey, { lowS: true, prehash: true });
+}
+
+/**
+ * {@link signMessage} with its one multiplication done elsewhere, for which noble would build a table of points.
+ *
+ * @param multiply gives the uncompressed point k·G of 32 bytes k, in constant time
+ * @returns what signs with the same bytes; nonce, blinding and low s stay noble's
+ */
+export function signingWith(multiply: (scalar: Uint8Array) => Uint8Array): typeof signMessage {
+  const { Point } = p256;
+  const times = (scalar: bigint) => Point.fromBytes(multiply(Point.Fn.toBytes(scalar)));
+  const base = Object.create(Point.BASE, { multiply: { value: times } });
+  const curve = Object.defineProperty(
+    Object.setPrototypeOf(() => {}, Point),
+    "BASE",
+    { value: base },
+  );
+  const { sign } = ecdsa(curve, sha256);
+  return (secretKey, message) => sign(message, secretKey, { lowS: true, prehash: true });
+}
+
+/** @param bytes any @returns true for 32 bytes of a number in [1, n) */
+export function isSecretKey(bytes: Uint8Array): boolean {
+  return p256.utils.isValidSecretKey(bytes);
 }
 
 /** @param secretKey 32 bytes @returns the compressed public key */

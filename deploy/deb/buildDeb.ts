@@ -152,6 +152,7 @@ async function putPrograms(tree: PackageTree, version: string): Promise<void> {
   const bundled = async (name: string) =>
     (await readFile(join(ROOT, "dist", name), "utf8")).replace(ANY_NODE, "");
   await tree.put(`${HOME}/edso.js`, withVersion(await bundled("edso.js"), version));
+  await tree.put(`${HOME}/edso.js.parts`, await bundled("edso.js.parts"));
   for (const { name } of ROOT_PROGRAMS) await tree.put(`${HOME}/${name}`, await bundled(name));
   for (const name of await readdir(join(FILES, "libexec")))
     await tree.put(`${HOME}/libexec/${name}`, await readFile(join(FILES, "libexec", name)), PROGRAM);

@@ -119,7 +119,8 @@ export function registerPlaces(definition: MeterDefinition): readonly IdentityPl
  * @throws DriverError `DRIVER_DEFINITION`, `DRIVER_UNKNOWN_QUANTITY`, `DRIVER_OVERLAP`, `DRIVER_READ_TOO_LONG`
  */
 export function defineMeter(input: MeterDefinitionInput): MeterDefinition {
-  const parsed = meterSchema.safeParse(input);
+  // Each is read once: to generate code for that takes longer than it saves.
+  const parsed = meterSchema.safeParse(input, { jitless: true });
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
     const isQuantity = issue?.path.at(-1) === "quantity" && issue.code === "invalid_value";

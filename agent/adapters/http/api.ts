@@ -1,4 +1,6 @@
 /** The routes of the local API. Errors are JSON with a stable code. */
+import type { RequestListener } from "node:http";
+import { getRequestListener } from "@hono/node-server";
 import { type Context, Hono } from "hono";
 import { type SSEStreamingApi, streamSSE } from "hono/streaming";
 import type { AgentView } from "../../api/agentView.ts";
@@ -30,6 +32,11 @@ export type ApiModules = {
   /** Most clients that may follow the commits at once. */
   readonly maxFollowers: number;
 };
+
+/** @param modules the agent and its commits @returns the routes, for a server of Node's */
+export function apiListener(modules: ApiModules): RequestListener {
+  return getRequestListener(createApi(modules).fetch, { overrideGlobalObjects: false });
+}
 
 /** @param modules the agent and its commits @returns the routes */
 export function createApi(modules: ApiModules): Hono {

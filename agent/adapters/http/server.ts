@@ -1,11 +1,9 @@
 /** The local API of a running agent: HTTP over a unix socket that only its own user can open. */
-import type { Server } from "node:http";
-import { createAdaptorServer } from "@hono/node-server";
+import { createServer, type RequestListener, type Server } from "node:http";
 import type { AgentView } from "../../api/agentView.ts";
 import type { LineLender } from "../../ports/commissioning.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Expose } from "../../ports/metrics.ts";
-import { createApi } from "./api.ts";
 import { listenOnSocket } from "./apiSocket.ts";
 import { CommitFeed } from "./commitFeed.ts";
 
@@ -44,16 +42,15 @@ export class ApiServer {
   constructor(options: ApiServerOptions, { view, lender, expose, logger }: ApiServerModules) {
     this.#socketPath = options.socketPath;
     this.#feed = new CommitFeed(view, options.heartbeatMs ?? DEFAULT_HEARTBEAT_MS);
-    const api = createApi({
-      view,
-      lender,
-      expose,
-      logger,
-      feed: this.#feed,
-      maxFollowers: options.maxFollowers ?? DEFAULT_MAX_FOLLOWERS,
+    const maxFollowers = options.maxFollowers ?? DEFAULT_MAX_FOLLOWERS;
+    const modules = { view, lender, expose, logger, feed: this.#feed, maxFollowers };
+    // Routes, their schemas and Node's `Response` take megabytes, which a gateway that nobody asks does not pay.
+    let routes: Promise<RequestListener> | undefined;
+    this.#server = createServer(async (request, response) => {
+      routes ??= import("./api.ts").then(({ apiListener }) => apiListener(modules));
+      const answer = await routes;
+      if (!request.socket.destroyed) answer(request, response);
     });
-    // Of the three kinds of server that the adaptor can make, this one is made without options: plain HTTP.
-    this.#server = createAdaptorServer({ fetch: api.fetch, overrideGlobalObjects: false }) as Server;
     this.#server.maxConnections = MAX_CONNECTIONS;
     this.#server.headersTimeout = HEADERS_TIMEOUT_MS;
   }

@@ -22,6 +22,7 @@ export const RECORD_OVERHEAD_BYTES = 24;
 
 /** The smallest unit a disk writes whole. @source ATA/ATAPI Command Set, logical sector */
 const SECTOR_BYTES = 512;
+const ZEROS = Buffer.alloc(4_096);
 const RECORD_HEAD_BYTES = 20;
 const FORMAT_NAME_BYTES = 16;
 /** Of what the records mean, from 0. Every later one keeps the magic, this field and the header's CRC in their places. */
@@ -192,6 +193,8 @@ function isUnfinished(file: Buffer, offset: number, end: number): boolean {
 
 function endOfData(file: Buffer, from: number): number {
   let end = file.length;
+  while (end - ZEROS.length >= from && ZEROS.compare(file, end - ZEROS.length, end) === 0)
+    end -= ZEROS.length;
   while (end > from && file[end - 1] === 0) end -= 1;
   return end;
 }

@@ -1,7 +1,10 @@
 /** The signer of a gateway whose ledger key lies in a file: the secret stays in this closure. */
-import { publicKeyOf, signMessage } from "../../core/signature.ts";
+import { createECDH, type ECDH } from "node:crypto";
+import { isSecretKey, signingWith } from "../../core/signature.ts";
 import type { Signer } from "../../ports/signer.ts";
 import { SignerError } from "./signerError.ts";
+
+const signMessage = signingWith((scalar) => pairOf(scalar).getPublicKey());
 
 /**
  * Signs with a P-256 secret, deterministically (RFC 6979) and with low s.
@@ -12,7 +15,8 @@ import { SignerError } from "./signerError.ts";
  */
 export function openSigner(secretKey: Uint8Array): Signer {
   const secret = Uint8Array.from(secretKey);
-  const publicKey = checkedPublicKey(secret);
+  if (!isSecretKey(secret)) throw new SignerError("SIGNER_SECRET_RANGE", { lengthBytes: secret.length });
+  const publicKey = Uint8Array.from(pairOf(secret).getPublicKey(null, "compressed"));
   return {
     publicKey,
     async sign(message) {
@@ -21,11 +25,9 @@ export function openSigner(secretKey: Uint8Array): Signer {
   };
 }
 
-function checkedPublicKey(secret: Uint8Array): Uint8Array {
-  try {
-    return publicKeyOf(secret);
-  } catch {
-    // The library's error is not kept as the cause: it may print the secret it refused.
-    throw new SignerError("SIGNER_SECRET_RANGE", { lengthBytes: secret.length });
-  }
+/** OpenSSL's own signatures are random, so it only multiplies. */
+function pairOf(scalar: Uint8Array): ECDH {
+  const pair = createECDH("prime256v1");
+  pair.setPrivateKey(scalar);
+  return pair;
 }

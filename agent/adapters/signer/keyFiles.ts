@@ -8,7 +8,7 @@ import { constants } from "node:fs";
 import { type FileHandle, mkdir, open, stat, unlink } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { equalBytes, fromHex, toHex } from "../../core/bytes.ts";
-import { publicKeyOf } from "../../core/signature.ts";
+import { isSecretKey } from "../../core/signature.ts";
 import { SignerError } from "./signerError.ts";
 
 const SECRET_BYTES = 32;
@@ -92,7 +92,7 @@ export async function loadKeys(directory: string, ownerUid: number = ownUid()): 
     transport: await readSecret(join(root, FILE_NAMES.transport), ownerUid),
     records: await readSecret(join(root, FILE_NAMES.records), ownerUid),
   };
-  if (!isLedgerSecret(keys.ledger)) throw malformed(join(root, FILE_NAMES.ledger), "not in [1, n) of P-256");
+  if (!isSecretKey(keys.ledger)) throw malformed(join(root, FILE_NAMES.ledger), "not in [1, n) of P-256");
   if (!areDistinct(keys)) throw malformed(root, "two files hold the same secret");
   return keys;
 }
@@ -100,21 +100,12 @@ export async function loadKeys(directory: string, ownerUid: number = ownUid()): 
 /** @returns secrets that are on no disk yet */
 export function drawKeys(): GatewayKeys {
   let ledger = randomBytes(SECRET_BYTES);
-  while (!isLedgerSecret(ledger)) ledger = randomBytes(SECRET_BYTES);
+  while (!isSecretKey(ledger)) ledger = randomBytes(SECRET_BYTES);
   return {
     ledger: Uint8Array.from(ledger),
     transport: Uint8Array.from(randomBytes(SECRET_BYTES)),
     records: Uint8Array.from(randomBytes(SECRET_BYTES)),
   };
-}
-
-function isLedgerSecret(secret: Uint8Array): boolean {
-  try {
-    publicKeyOf(secret);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 function areDistinct(keys: GatewayKeys): boolean {

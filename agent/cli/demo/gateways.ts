@@ -17,6 +17,13 @@ const STOP_LIMIT_MS = 8_000;
 /** Variables that must not reach a gateway: settings would override its file, the other changes its log format. */
 const WITHHELD_VARIABLE = /^(EDSO_.*|JOURNAL_STREAM)$/;
 
+/** For glibc, which reads them before Node begins. @source systemd/edso.service */
+export const SMALL_MACHINE_ENV = {
+  MALLOC_ARENA_MAX: "1",
+  MALLOC_TRIM_THRESHOLD_: "131072",
+  MALLOC_MMAP_THRESHOLD_: "65536",
+} as const;
+
 /** Codes of {@link DemoError}. */
 export type DemoErrorCode =
   | "DEMO_DATA_NOT_EMPTY"
@@ -132,7 +139,7 @@ export class DemoGateways {
 
 function gatewayEnvironment(env: Readonly<Record<string, string | undefined>>): NodeJS.ProcessEnv {
   const passed = Object.entries(env).filter(([key]) => !WITHHELD_VARIABLE.test(key));
-  return { ...Object.fromEntries(passed), [EXIT_WITH_PARENT]: "1" };
+  return { ...SMALL_MACHINE_ENV, ...Object.fromEntries(passed), [EXIT_WITH_PARENT]: "1" };
 }
 
 function pushBounded(tail: string[], line: string): void {

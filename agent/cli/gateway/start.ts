@@ -12,9 +12,15 @@ const EXIT_BY_SIGNAL: Readonly<Record<Exclude<StopSignal, "SIGHUP">, number>> = 
 
 const ON_LOOPBACK = /^\/(ip4\/127\.|ip6\/::1\/)/;
 
+/** All that this command uses. */
+export type StartDependencies = Pick<
+  CliDependencies,
+  "version" | "env" | "terminal" | "startAgent" | "offerPage" | "meterDefinitions" | "readDefinition"
+>;
+
 type StartFlags = GatewayFlags & { readonly page: boolean };
 
-export function startCommand(dependencies: CliDependencies): Command {
+export function startCommand(dependencies: StartDependencies): Command {
   return withGateway(new Command("start"))
     .description("run this gateway's agent until it is stopped")
     .option("--no-page", "leave the page to `edso page` (default: served on page.port)")
@@ -22,7 +28,7 @@ export function startCommand(dependencies: CliDependencies): Command {
 }
 
 /** The first signal stops in order; whoever sends a second one wants no order any more. */
-async function runAgent(flags: StartFlags, dependencies: CliDependencies): Promise<void> {
+async function runAgent(flags: StartFlags, dependencies: StartDependencies): Promise<void> {
   const { terminal, env } = dependencies;
   const config = configOf(flags, dependencies);
   const stopping = new AbortController();
@@ -41,7 +47,11 @@ async function runAgent(flags: StartFlags, dependencies: CliDependencies): Promi
   }
 }
 
-function offeredPage(flags: StartFlags, { page, listen, log }: Config, { offerPage, env }: CliDependencies) {
+function offeredPage(
+  flags: StartFlags,
+  { page, listen, log }: Config,
+  { offerPage, env }: StartDependencies,
+) {
   if (!flags.page || page.port === 0) return null;
   const isLoopback = listen.every((address) => ON_LOOPBACK.test(address));
   return offerPage({ configFile: configPath(flags, env), port: page.port, isLoopback, logLevel: log.level });

@@ -44,7 +44,10 @@ export function configPath(flags: GatewayFlags, env: Environment, isThere = mayB
  * @returns the configuration
  * @throws ConfigError
  */
-export function configOf(flags: GatewayFlags, dependencies: CliDependencies): Config {
+export function configOf(
+  flags: GatewayFlags,
+  dependencies: Pick<CliDependencies, "env" | "meterDefinitions" | "readDefinition">,
+): Config {
   const definitions = dependencies.meterDefinitions().map(({ id }) => id);
   const definitionFault = (path: string) => faultOfDefinition(path, dependencies);
   return loadConfig(configPath(flags, dependencies.env), dependencies.env, { definitions, definitionFault });

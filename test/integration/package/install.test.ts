@@ -13,7 +13,7 @@ const run = promisify(execFile);
 const ROOT = resolve(import.meta.dirname, "../../..");
 /** All that may be in the package. */
 const PACKED =
-  /^(package\.json|LICENSE|[A-Z]+\.md|docs\/.+\.(md|svg|png)|dist\/(edso\.js|THIRD-PARTY-NOTICES))$/;
+  /^(package\.json|LICENSE|[A-Z]+\.md|docs\/.+\.(md|svg|png)|dist\/(edso\.js(\.parts)?|THIRD-PARTY-NOTICES))$/;
 const REGISTRY_LIMIT_MS = 20_000;
 const lack = await run("npm", ["view", "classic-level", "version"], {
   cwd: ROOT,
@@ -46,7 +46,14 @@ test("holds the program and its pages, no source and no test", () =>
       files.filter((file) => !PACKED.test(file)),
       [],
     );
-    for (const file of ["dist/edso.js", "dist/THIRD-PARTY-NOTICES", "LICENSE", "README.md", "CHANGELOG.md"])
+    for (const file of [
+      "dist/edso.js",
+      "dist/edso.js.parts",
+      "dist/THIRD-PARTY-NOTICES",
+      "LICENSE",
+      "README.md",
+      "CHANGELOG.md",
+    ])
       assert.ok(files.includes(file), file);
     const readme = await readFile(join(ROOT, "README.md"), "utf8");
     const linked = [...readme.matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(([, path = ""]) =>

@@ -23,10 +23,9 @@ export async function buildProgram(): Promise<void> {
   await run(process.execPath, ["build.js", "agent/main.ts", PROGRAM], { cwd: ROOT });
 }
 
-/** Removes the bundle and its map. */
+/** Removes the program with its parts. */
 export async function removeProgram(): Promise<void> {
-  await rm(PROGRAM, { force: true });
-  await rm(`${PROGRAM}.map`, { force: true });
+  for (const ending of ["", ".parts", ".bytecode"]) await rm(`${PROGRAM}${ending}`, { force: true });
 }
 
 /** @param args of `edso` @returns how it ended, whatever that was */

@@ -38,7 +38,7 @@ export type Program = { readonly path: string; readonly remove: () => Promise<vo
  */
 export async function buildProgram(plant: string, more: readonly Replacement[] = []): Promise<Program> {
   const path = resolve(ROOT, `dist/powercut-${process.pid}.js`);
-  await promisify(execFile)(process.execPath, ["build.js", "agent/main.ts", path], { cwd: ROOT });
+  await promisify(execFile)(process.execPath, ["build.js", "agent/main.ts", path, "--plain"], { cwd: ROOT });
   const replacements = [...(PLANTS[plant] ?? []), ...more];
   if (replacements.length > 0) {
     const bundle = await readFile(path, "utf8");

@@ -1,8 +1,10 @@
+import { createHash } from "node:crypto";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openSigner } from "../../../../../agent/adapters/signer/fileSigner.ts";
 import { fromHex, toHex } from "../../../../../agent/core/bytes.ts";
 import { isAgentError } from "../../../../../agent/core/errors.ts";
+import { publicKeyOf, signMessage } from "../../../../../agent/core/signature.ts";
 
 const text = (value: string) => new TextEncoder().encode(value);
 
@@ -29,6 +31,15 @@ test("signs as the standard's example does", async () => {
 test("turns a high s into n − s", async () => {
   const lowS = (BigInt(`0x${N}`) - BigInt(`0x${S_OF_SAMPLE}`)).toString(16).padStart(64, "0");
   assert.is(toHex(await openSigner(fromHex(SECRET)).sign(text("sample"))), R_OF_SAMPLE + lowS);
+});
+
+test("signs with the bytes of noble alone, also with a secret that begins with zeros", async () => {
+  for (let zeros = 0; zeros < 31; zeros += 1) {
+    const secret = Uint8Array.from(createHash("sha256").update(`${zeros}`).digest()).fill(0, 0, zeros);
+    const signer = openSigner(secret);
+    assert.equal(signer.publicKey, publicKeyOf(secret));
+    assert.equal(await signer.sign(text(`${zeros}`)), signMessage(secret, text(`${zeros}`)));
+  }
 });
 
 test("keeps its own copy of the secret", async () => {

@@ -1,0 +1,21 @@
+/** One row of `npm run bench`, and what a measurement is told. */
+
+export type Run = {
+  readonly isQuick: boolean;
+  /** A built `dist/edso.js`; may be an earlier release's. */
+  readonly program: string;
+  /** Takes a line of progress. */
+  readonly tell: (line: string) => void;
+};
+
+export type Figure = {
+  readonly id: `P${number}`;
+  /** With the id, the key of the stored table. */
+  readonly what: string;
+  readonly unit: string;
+  /** Null when it could not be measured here; the baseline then says why. */
+  readonly value: number | null;
+  readonly target: { readonly atMost: number } | { readonly atLeast: number };
+  /** What was measured beside it in the same run, in words. */
+  readonly baseline: string;
+};

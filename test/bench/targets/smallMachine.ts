@@ -1,0 +1,26 @@
+/** Processes that are shown the memory of a Raspberry Pi Zero 2 W, by which V8 sizes its heap. */
+import { readFileSync } from "node:fs";
+
+export { SMALL_MACHINE_ENV } from "../../../agent/cli/demo/gateways.ts";
+
+/** What its kernel leaves of 512 MB. */
+const TOTAL_KIB = 436_224;
+const SHOW = [
+  "shown=$(mktemp)",
+  `sed -E 's/^(MemTotal|MemFree|MemAvailable):.*/\\1: ${TOTAL_KIB} kB/' /proc/meminfo >"$shown"`,
+  'mount --bind "$shown" /proc/meminfo',
+  'rm "$shown"',
+  'exec "$@"',
+].join(" && ");
+
+/** @returns the command, in a mount namespace of its own; the process keeps its id */
+export function onSmallMachine(command: readonly string[]): [string, ...string[]] {
+  const asRoot = process.getuid?.() === 0 ? [] : ["--map-root-user"];
+  return ["unshare", ...asRoot, "--mount", "sh", "-c", SHOW, "sh", ...command];
+}
+
+export function memoryOf(pid: number): { readonly residentMiB: number; readonly anonymousMiB: number } {
+  const sums = readFileSync(`/proc/${pid}/smaps_rollup`, "latin1");
+  const mebibytes = (name: string) => Number(new RegExp(`^${name}: +(\\d+)`, "m").exec(sums)?.[1]) / 1024;
+  return { residentMiB: mebibytes("Rss"), anonymousMiB: mebibytes("Anonymous") };
+}

@@ -1,0 +1,98 @@
+/** The real launcher, beside a small program whose text and bytecode say different things. */
+import { spawnSync } from "node:child_process";
+import {
+  chmodSync,
+  chownSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { buildSync } from "esbuild";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { indexedBytes } from "../../../deploy/launch/indexedFile.ts";
+import { leaveOut } from "../../support/leaveOut.ts";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+
+const NOBODY = 65_534;
+const SAY = 'console.log(require("./word.js"))';
+const [launcher] = buildSync({
+  entryPoints: [resolve(import.meta.dirname, "../../../deploy/launch/main.ts")],
+  bundle: true,
+  format: "esm",
+  write: false,
+}).outputFiles;
+
+function writeParts(path: string, word: string, { id = "one", main = SAY } = {}): void {
+  const part = (text: string) => ({ bytes: Buffer.from(`(function(module,require){${text}})\n`), note: 1 });
+  const parts = { "./main.js": part(main), "./word.js": part(`module.exports="${word}"`) };
+  writeFileSync(`${path}.parts`, indexedBytes(id, new Map(Object.entries(parts))));
+}
+
+function said(path: string, ...args: readonly string[]): string {
+  const { stdout, stderr } = spawnSync(process.execPath, [path, ...args], { encoding: "utf8" });
+  return (stdout + stderr).trim();
+}
+
+function withProgram(use: (path: string) => void): Promise<void> {
+  return withTemporaryDirectory(async (directory) => {
+    const path = join(directory, "edso.mjs");
+    writeFileSync(path, launcher!.text);
+    writeParts(path, "made");
+    use(path);
+  });
+}
+
+function withBytecode(use: (path: string) => void): Promise<void> {
+  return withProgram((path) => {
+    assert.is(said(path, "--compile"), "");
+    writeParts(path, "text");
+    use(path);
+  });
+}
+
+const test = suite("launcher");
+
+test("runs the bytecode that it has made", () => withBytecode((path) => assert.is(said(path), "made")));
+
+test("a command leaves no file", () =>
+  withProgram((path) => {
+    assert.is(said(path), "made");
+    assert.equal(readdirSync(dirname(path)), ["edso.mjs", "edso.mjs.parts"]);
+  }));
+
+const SPOILED: Record<string, (bytecode: string, path: string) => void> = {
+  "that the group may write": (bytecode) => chmodSync(bytecode, 0o664),
+  "of another build": (_, path) => writeParts(path, "text", { id: "two" }),
+  "that is cut short": (bytecode) => truncateSync(bytecode, 200),
+  "that is empty": (bytecode) => truncateSync(bytecode),
+  "with a rotten byte": (bytecode) =>
+    writeFileSync(bytecode, readFileSync(bytecode, "latin1").replace("made", "mace"), "latin1"),
+  "behind a link": (bytecode) => {
+    renameSync(bytecode, `${bytecode}.real`);
+    symlinkSync(`${bytecode}.real`, bytecode);
+  },
+};
+if (process.getuid?.() === 0) SPOILED["of another user"] = (bytecode) => chownSync(bytecode, NOBODY, NOBODY);
+else leaveOut("bytecode of another user", "only root can give a file away");
+
+for (const [which, spoil] of Object.entries(SPOILED))
+  test(`does not run bytecode ${which}`, () =>
+    withBytecode((path) => {
+      spoil(`${path}.bytecode`, path);
+      assert.is(said(path), "text");
+    }));
+
+test("a process that outlives an update loads its own parts", () =>
+  withProgram((path) => {
+    writeParts(`${path}.next`, "next");
+    const update = `require("node:fs").renameSync("${path}.next.parts", "${path}.parts")`;
+    writeParts(path, "made", { main: `${update};${SAY}` });
+    assert.equal([said(path), said(path)], ["made", "next"]);
+  }));
+
+test.run();
