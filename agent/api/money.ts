@@ -27,6 +27,7 @@ export const policyView = z.object({
   keepDays: z.int().optional().describe("For how long whole blocks are kept; absent for the usual time."),
   afterEnd: z.enum(AFTER_ENDS).optional().describe("What holds until the next begins; absent for `repeat`."),
   gap: z.enum(GAP_RULES).optional().describe("Who bears the gap to a main meter; absent for `consumption`."),
+  standingCharge: z.string().optional().describe("Micro-coins that each flat of a site pays in a day."),
   nettingHours: z.int().optional().describe("Longest outage with own use credited; absent for the usual."),
   supplierFuel: z.string(),
   mixTarget: z.array(z.object({ fuel: z.string(), permille: z.int() })),

@@ -1,5 +1,6 @@
 /** Every stable code with its cause and what to do: the one table that terminal, page and docs/codes.md tell from. */
 
+import { ACCOUNTS } from "./accounts.ts";
 import { COMMANDS } from "./commands.ts";
 import { DEPLOYMENT } from "./deployment.ts";
 import { FAULTS } from "./faults.ts";
@@ -32,6 +33,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Founding: FOUNDING,
   Street: STREET,
   Records: RECORDS,
+  Accounts: ACCOUNTS,
   Site: SITE,
   Votes: VOTES,
   Deployment: DEPLOYMENT,
@@ -48,6 +50,7 @@ export const CODES = {
   ...FOUNDING,
   ...STREET,
   ...RECORDS,
+  ...ACCOUNTS,
   ...SITE,
   ...VOTES,
   ...DEPLOYMENT,

@@ -184,6 +184,10 @@ export const policyFileSchema = z.strictObject({
     .meta({
       description: `Who bears what a site's main meter counts beyond the sub-meters: consumption, equal or house; consumption without it. Needs rules ${SINCE.points}.`,
     }),
+  standingCharge: money(
+    `What each flat of a site pays the house in a day. Needs rules ${SINCE.accounts}.`,
+    "0.25",
+  ).optional(),
   nettingHours: z
     .int()
     .min(0)

@@ -21,3 +21,8 @@ export function floorDivided(value: bigint, by: bigint): bigint {
 export function ceilDivided(value: bigint, by: bigint): bigint {
   return -floorDivided(-value, by);
 }
+
+/** @param sums are changed @param key of one, which is 0 where there is none @param amount to add to it */
+export function addTo<Key>(sums: Map<Key, bigint>, key: Key, amount: bigint): void {
+  sums.set(key, (sums.get(key) ?? 0n) + amount);
+}

@@ -212,7 +212,7 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
   {
     rule: "ledger-order",
     below: "agent/core/ledger/",
-    rooms: [["state"], ["transactions", "settlement"], ["blocks"], ["chain"], ["reports"]],
+    rooms: [["accounts"], ["state"], ["transactions", "settlement"], ["blocks"], ["chain"], ["reports"]],
   },
   {
     rule: "services-order",

@@ -122,6 +122,10 @@ export const settledView = z.object({
   signal: z.object({ excessWh: z.int(), deficitWh: z.int(), unmetWh: z.int(), unsoldWh: z.int() }),
   stop: z.string(),
   adjustments: z.array(correctionView),
+  charges: z
+    .array(z.object({ point: z.string(), account: z.string(), amount: z.string(), standing: z.string() }))
+    .optional()
+    .describe("What the points of a site pass on to accounts, in micro-coins."),
   totals: totalsView.nullable().describe("Null in edition 1."),
   settlement: z
     .object({ policyVersion: z.int(), ineligible: z.array(z.string()) })

@@ -99,6 +99,7 @@ export const compiledPolicyView = z.object({
     keepDays: z.int().optional(),
     afterEnd: z.enum(AFTER_ENDS).optional(),
     gap: z.enum(GAP_RULES).optional(),
+    standingCharge: z.string().optional(),
     nettingHours: z.number().optional(),
   }),
   warnings: z.array(z.string()),

@@ -62,6 +62,10 @@ function intervalLines(settled: SettledView, hasColour: boolean): readonly strin
         `supplier ${member} ${kind} ${wh} Wh${money === null ? "" : `, ${coinsText(`${BigInt(money.amount) + BigInt(money.carbon)}`)}`}`,
     ),
     ...settled.adjustments.flatMap(adjustmentLines),
+    ...(settled.charges ?? []).map(
+      ({ point, account, amount, standing }) =>
+        `charge   ${point} -> ${account} ${coinsText(amount)}, standing ${coinsText(standing)}`,
+    ),
     ...(settled.settlement?.ineligible ?? []).map((member) => `credit   ${member} may not buy from others`),
     ...(settled.totals === null ? [] : [totalsLine(settled.totals)]),
   ];

@@ -37,7 +37,10 @@ export function blockView({ blockHash }: StoredBlock, { header, body }: Block, n
     bodyRoot: header.bodyRoot,
     stateRoot: header.stateRoot,
     late: body.late.map((entry) => lateView(entry, nameOf)),
-    intervals: body.intervals.map((settled) => settledView(settled, nameOf)),
+    intervals: body.intervals.map((settled) => ({
+      ...settledView(settled, nameOf),
+      ...chargesView(settled, nameOf),
+    })),
     transactions: body.transactions.map((settled) => settledTransactionView(settled, nameOf)),
   };
 }
@@ -92,6 +95,16 @@ function settledView(
         ? null
         : { policyVersion: settlement.policyVersion, ineligible: settlement.ineligible.map(nameOf) },
   };
+}
+
+function chargesView({ charges }: SettledInterval, nameOf: NameOf): Pick<SettledView, "charges"> {
+  const named = charges?.map(({ point, account, amount, standing }) => ({
+    point: nameOf(point),
+    account,
+    amount: `${amount}`,
+    standing: `${standing}`,
+  }));
+  return named === undefined ? {} : { charges: named };
 }
 
 function tradeMoney(entry: TradeEntry | undefined): BlockTradeView["money"] {

@@ -105,6 +105,7 @@ function policyText(policy: PolicyView, view: PoliciesView): string {
     `  supplier ${policy.supplierFuel}`,
     `  mix      ${policy.mixTarget.map(({ fuel, permille }) => `${fuel} ${permille / 10} %`).join(", ") || "no target"}`,
     `  carbon   ${coinsText(policy.carbon.rate)} a kg; ${policy.carbon.grams.map(({ fuel, gramsPerKwh }) => `${fuel} ${gramsPerKwh} g/kWh`).join(", ") || "no fuel counted"}`,
+    ...(policy.standingCharge ? [`  standing ${coinsText(policy.standingCharge)} a flat and day`] : []),
     ...(policy.keepDays === undefined
       ? []
       : [`  ledger   whole blocks are kept for ${policy.keepDays} days`]),

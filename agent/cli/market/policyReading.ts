@@ -34,6 +34,7 @@ export function doubtsOf(file: PolicyFile): readonly string[] {
   const permille = Object.values(mixTarget).reduce<number>((sum, share = 0) => sum + share, 0);
   const sums = [
     ...pricesOf(file),
+    { path: ["standingCharge"], coins: file.standingCharge ?? "0" },
     { path: ["creditLimit"], coins: file.creditLimit },
     ...Object.entries(file.creditLimits).map(([member, coins]) => ({
       path: ["creditLimits", member],
@@ -80,6 +81,7 @@ function termRows(file: PolicyFile): readonly (readonly string[])[] {
   return [
     ["trades", `by ${file.pricing}, from ${inWords(file.floor)} to ${inWords(file.cap)} a kWh`],
     ["fee", `${inWords(file.fee)} a kWh`],
+    ...(file.standingCharge ? [["standing", `${inWords(file.standingCharge)} a flat and day`]] : []),
     ["credit", inWords(file.creditLimit)],
     ...Object.entries(file.creditLimits).map(([member, limit]) => ["", `${member} ${inWords(limit)}`]),
     ["feed-in", feedInLimitWh === undefined ? "without limit" : `at most ${feedInLimitWh} Wh an interval`],

@@ -1,18 +1,21 @@
 /** `edso explain`: from one line of a statement back to the raw Modbus frames that it rests on. */
+
 import { Command } from "commander";
 import type { ExplainedLine, ReadingProof } from "../../api/printed/statement.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import { blockHash } from "../../core/ledger/blocks/block.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
+import { bookedPostings, chargeSides } from "../../core/ledger/reports/coinLines.ts";
 import { refWithin } from "../../core/ledger/reports/excerpt.ts";
 import { formatLineRef, type LineRef, parseLineRef } from "../../core/ledger/reports/lineRef.ts";
 import { isExcerptBound } from "../../core/ledger/reports/provenExcerpt.ts";
-import { coinsBookedBy, statementLines } from "../../core/ledger/reports/statementLine.ts";
+import { statementLines } from "../../core/ledger/reports/statementLine.ts";
 import { openStreetBook, type StreetBook, supplierFuelIn } from "../../core/ledger/reports/streetBook.ts";
 import { withVolume } from "../../core/ledger/reports/volume.ts";
 import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
-import { isNamedAccount } from "../../core/market/accounts.ts";
+import { isNamedAccount, type Posting } from "../../core/market/accounts.ts";
+import { accountNumber } from "../../core/market/siteAccount.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import type { CliDependencies } from "../dependencies.ts";
@@ -113,17 +116,30 @@ function factOf({ body }: Block, { section, interval, place }: LineRef): Fact | 
   }
   if (section === "x") {
     const settled = body.transactions[place];
-    const paid = settled?.refusal === null ? coinsBookedBy(settled.signed.transaction.content) : null;
-    return paid === null || isNamedAccount(paid.account) ? null : { members: [paid.account], readings: [] };
+    const paid = settled?.refusal === null ? bookedPostings(settled.signed.transaction.content) : [];
+    const members = holdersOf(paid);
+    return members.length === 0 ? null : { members, readings: [] };
   }
   const settled = body.intervals.find((candidate) => candidate.interval === interval);
   if (settled === undefined) return null;
   const members =
-    section === "t"
-      ? partiesOf(settled, place)
-      : holderIn(section === "a" ? (settled.adjustments ?? []) : settled.outcome.residuals, place);
+    section === "p"
+      ? holdersOf(
+          (settled.charges ?? [])
+            .filter(({ account }) => accountNumber(account) === place)
+            .flatMap(chargeSides),
+        )
+      : section === "t"
+        ? partiesOf(settled, place)
+        : holderIn(section === "a" ? (settled.adjustments ?? []) : settled.outcome.residuals, place);
   if (members.length === 0) return null;
   return { members, readings: settled.readings.filter(({ reading }) => members.includes(reading.member)) };
+}
+
+function holdersOf(postings: readonly Posting[]): readonly MemberId[] {
+  return [
+    ...new Set(postings.flatMap(({ account }) => (isNamedAccount(account) ? [] : [account as MemberId]))),
+  ];
 }
 
 function partiesOf({ outcome }: SettledInterval, place: number): readonly MemberId[] {

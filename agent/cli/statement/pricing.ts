@@ -24,9 +24,9 @@ export type PricingTerms = {
 
 const NO_POLICY = "no policy was in force, so no coin moved";
 
-/** @returns null for coins that were issued or paid */
+/** @returns null for coins that were issued, paid or passed on */
 export function pricingOf({ body }: Block, ref: LineRef, terms: PricingTerms): PricingView | null {
-  if (ref.section === SECTIONS.transaction) return null;
+  if (ref.section === SECTIONS.transaction || ref.section === SECTIONS.charge) return null;
   const late = ref.section === SECTIONS.correction ? body.late[ref.place] : undefined;
   if (late !== undefined) {
     const { content } = late.signed.reading;

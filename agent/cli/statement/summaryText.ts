@@ -18,6 +18,9 @@ const SUMS: Readonly<Record<Exclude<SumKind, "beyond-rating">, string>> = {
   fee: "fees",
   carbon: "carbon",
   correction: "stated late",
+  "passed-on": "passed on from point to account",
+  standing: "standing charge",
+  booked: "booked between accounts",
   issued: "coins issued",
   payment: "paid in or out",
 };

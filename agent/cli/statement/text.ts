@@ -15,6 +15,9 @@ const KINDS: Readonly<Record<string, string>> = {
   "supplier-fed-in": "fed in to",
   imbalance: "drawn from",
   correction: "stated late",
+  "passed-on": "passed on, with",
+  standing: "standing charge, with",
+  booked: "booked against",
   issued: "coins issued",
   "beyond-rating": "beyond the connection's rating",
 };

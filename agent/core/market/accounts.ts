@@ -4,15 +4,25 @@
  *
  * @source docs/market.md, "Money"
  */
+
 import { type Cbor, type Decoder, encode, list, MAX_COINS, signedCoins, tuple } from "../codec.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../membership/address.ts";
 import { MAX_KEYS } from "../membership/rosterDelta.ts";
 import { type MicroCoins, microCoins } from "../units.ts";
+import {
+  accountNumber,
+  isSiteAccount,
+  MAX_SITE_ACCOUNTS,
+  type SiteAccount,
+  siteAccountDecoder,
+} from "./siteAccount.ts";
 
 /** Accounts that belong to no member. The supplier's and the imbalance's may run far below 0: what members owe, they hold. */
 export const NAMED_ACCOUNTS = ["supplier", "imbalance", "fees", "rounding", "carbon"] as const;
 export type NamedAccount = (typeof NAMED_ACCOUNTS)[number];
-export type AccountId = MemberId | NamedAccount;
+/** What every street has; a site has its own beside them. */
+export type StreetAccount = MemberId | NamedAccount;
+export type AccountId = StreetAccount | SiteAccount;
 
 /** All accounts after a block, in micro-coins; an account that is not in it holds 0. */
 export type Money = {
@@ -25,7 +35,7 @@ export type Posting = { readonly account: AccountId; readonly amount: MicroCoins
 
 /** Nothing issued, nothing owed. */
 export const NO_MONEY: Money = { issued: microCoins(0n), accounts: new Map() };
-const MAX_ACCOUNTS = MAX_KEYS + NAMED_ACCOUNTS.length;
+const MAX_ACCOUNTS = MAX_KEYS + NAMED_ACCOUNTS.length + MAX_SITE_ACCOUNTS;
 
 /** @param money any @param account any @returns what it holds, micro-coins of any sign */
 export function balanceOf({ accounts }: Money, account: AccountId): MicroCoins {
@@ -86,7 +96,8 @@ export function cborMoney(money: Money): Cbor {
 
 /** Decoder of {@link cborMoney}. */
 export const moneyDecoder: Decoder<Money> = (value) => {
-  const [all, accounts] = tuple(signedCoins, list(tuple(accountDecoder, signedCoins), MAX_ACCOUNTS))(value);
+  const account = (one: unknown) => (typeof one === "number" ? siteAccountDecoder(one) : accountDecoder(one));
+  const [all, accounts] = tuple(signedCoins, list(tuple(account, signedCoins), MAX_ACCOUNTS))(value);
   return { issued: all, accounts: new Map(accounts) };
 };
 
@@ -97,11 +108,12 @@ export function isNamedAccount(name: string): name is NamedAccount {
 
 /** @param account any @returns its place in a message */
 export function cborAccount(account: AccountId): Cbor {
+  if (isSiteAccount(account)) return accountNumber(account);
   return isNamedAccount(account) ? account : memberIdBytes(account);
 }
 
-/** Decoder of {@link cborAccount}. */
-export const accountDecoder: Decoder<AccountId> = (value) => {
+/** Decoder of {@link cborAccount}, but for the accounts of a site. */
+export const accountDecoder: Decoder<StreetAccount> = (value) => {
   const named = NAMED_ACCOUNTS.find((name) => name === value);
   return named ?? memberDecoder(value);
 };

@@ -3,13 +3,14 @@
  *
  * @source docs/money.md, "Payments"
  */
+
 import { type Cbor, count, interval, list, nullable, signedCoins, text, tuple } from "../codec.ts";
 import type { IntervalIndex, MicroCoins } from "../units.ts";
-import { type AccountId, accountDecoder, cborAccount } from "./accounts.ts";
+import { accountDecoder, cborAccount, type StreetAccount } from "./accounts.ts";
 
 /** What is booked. */
 export type Payment = {
-  readonly account: AccountId;
+  readonly account: StreetAccount;
   /** Above 0 was paid in by whoever has the account, below 0 paid out to them. */
   readonly amount: MicroCoins;
   readonly reason: string;

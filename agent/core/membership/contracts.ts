@@ -38,6 +38,7 @@ export const SINCE = {
   pricesBelowZero: 3,
   payments: 3,
   records: 4,
+  accounts: 4,
   points: 4,
   council: 4,
 } as const;

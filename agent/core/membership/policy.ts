@@ -101,6 +101,8 @@ export type Policy = {
   readonly nettingHours?: number;
   /** Absent for `consumption`. */
   readonly gap?: GapRule;
+  /** What each flat of a site pays the house in a day; absent for nothing. */
+  readonly standingCharge?: MicroCoins;
 };
 
 /** A policy with the Regulator's signature. */
@@ -137,8 +139,10 @@ export function policySignBytes(policy: Policy): Uint8Array {
 }
 
 /** @param policy any @returns the edition that it needs; {@link FIRST_RELEASE} when every release reads it */
-export function policyNeeds({ keepDays, afterEnd, nettingHours, floor, cap, prices, gap }: Policy): number {
+export function policyNeeds(policy: Policy): number {
+  const { keepDays, afterEnd, nettingHours, floor, cap, prices, gap } = policy;
   if (gap !== undefined) return SINCE.points;
+  if (policy.standingCharge !== undefined) return SINCE.accounts;
   const isBelowZero = (step: PriceStep) => least(step.trade, step.supplierSells, step.supplierBuys) < 0n;
   if (floor < 0n || cap < 0n || prices.some(isBelowZero)) return SINCE.pricesBelowZero;
   if (afterEnd !== undefined) return SINCE.policiesRunOn;
@@ -188,6 +192,7 @@ function cborPolicy(policy: Policy): Cbor {
     policy.afterEnd ?? null,
     policy.nettingHours ?? null,
     policy.gap ?? null,
+    policy.standingCharge ?? null,
   );
 }
 
@@ -223,6 +228,7 @@ const fieldsDecoder = grownTuple(
   nullable(oneOf(AFTER_ENDS)),
   nullable(count(NETTING_HOURS.most)),
   nullable(oneOf(GAP_RULES)),
+  nullable(coins),
 );
 
 /** Decoder of a policy without its signature. */
@@ -239,7 +245,7 @@ export const policyDecoder: Decoder<Policy> = (value) => {
     connectionRatings,
     ...added
   ] = rest;
-  const [keepDays, afterEnd, nettingHours, gap] = added;
+  const [keepDays, afterEnd, nettingHours, gap, standingCharge] = added;
   return {
     microgridId,
     version,
@@ -261,5 +267,6 @@ export const policyDecoder: Decoder<Policy> = (value) => {
     ...(afterEnd === null ? {} : { afterEnd }),
     ...(nettingHours === null ? {} : { nettingHours }),
     ...(gap === null ? {} : { gap }),
+    ...(standingCharge === null ? {} : { standingCharge }),
   };
 };

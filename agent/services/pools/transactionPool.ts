@@ -1,4 +1,5 @@
 /** Accepted transactions that no block contains yet, per signer and sequence; bounded in both. */
+
 import type { HeldTransaction } from "../../core/ledger/blocks/completeness.ts";
 import { contextOfNext, type LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
@@ -9,6 +10,7 @@ import {
   transactionId,
   transactionOrder,
 } from "../../core/ledger/state/transaction.ts";
+import { isByCashier } from "../../core/ledger/transactions/applyAccountSteps.ts";
 import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
 import { accept, ignore, type Verdict } from "../../core/verdict.ts";
 
@@ -99,6 +101,7 @@ function partakers(context: LedgerContext, state: LedgerState): (signed: SignedT
   return (signed) => {
     const { signer } = signed.transaction;
     if (signer !== GRID_ADMIN) return next.roster.byId.has(signer);
-    return state.successions === null || isByGridAdmin(next, state, signed);
+    const isKeyFixed = state.successions === null && !isByCashier(signed.transaction.content);
+    return isKeyFixed || isByGridAdmin(next, state, signed);
   };
 }

@@ -55,9 +55,14 @@ export function policiesView(anyContext: LedgerContext, state: LedgerState): Pol
 export function accountsView(anyContext: LedgerContext, state: LedgerState): AccountsView {
   const context = contextOfNext(anyContext, state);
   const policy = policyInForce(context.genesis, state, state.nextInterval);
-  const members = context.roster.members.map(({ id, name }): AccountView => {
+  const members = context.roster.members.map(({ id, name, point }): AccountView => {
     const balance = balanceOf(state.money, id);
-    return { account: id, name, balance: `${balance}`, mayBuy: mayBuy(policy, id, balance) };
+    return {
+      account: id,
+      name,
+      balance: `${balance}`,
+      mayBuy: point !== undefined || mayBuy(policy, id, balance),
+    };
   });
   const known = new Set<string>([...context.roster.byId.keys(), ...NAMED_ACCOUNTS]);
   const left = [...state.money.accounts.keys()].filter((account) => !known.has(account));
@@ -109,6 +114,7 @@ function policyView(policy: Policy, nameOf: (member: MemberId) => string): Polic
     ...(policy.afterEnd === undefined ? {} : { afterEnd: policy.afterEnd }),
     ...(policy.gap && { gap: policy.gap }),
     ...(policy.nettingHours === undefined ? {} : { nettingHours: policy.nettingHours }),
+    ...(policy.standingCharge === undefined ? {} : { standingCharge: `${policy.standingCharge}` }),
     fee: `${policy.fee}`,
     supplierFuel: policy.supplierFuel,
     mixTarget: policy.mixTarget.map(([fuel, permille]) => ({ fuel, permille })),

@@ -9,6 +9,7 @@ import { type MandateClaim, mandateRound } from "../../consensus/mandate.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { SignedReading } from "../../metering/reading.ts";
 import { type LateEntry, settleLate } from "../settlement/lateSection.ts";
+import { passOn } from "../settlement/passOn.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
 import { settleInterval } from "../settlement/settleInterval.ts";
 import { beginBlock, type LedgerContext } from "../state/context.ts";
@@ -65,7 +66,8 @@ export function assembleBlock(
   }
   const intervals: SettledInterval[] = [];
   for (const readings of facts.intervals) {
-    const step = settleInterval(context, after, readings, begun.money);
+    const traded = settleInterval(context, after, readings, begun.money);
+    const step = passOn(context, traded, intervals.length === 0 ? late : []);
     intervals.push(step.settled);
     after = step.state;
   }

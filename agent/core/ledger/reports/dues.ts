@@ -10,8 +10,8 @@ import type { IntervalIndex } from "../../units.ts";
 import type { Block } from "../blocks/block.ts";
 import { correctionPostings } from "../settlement/correction.ts";
 import { intervalPostings } from "../settlement/settledInterval.ts";
+import { bookedPostings } from "./coinLines.ts";
 import type { Period } from "./statement.ts";
-import { coinsBookedBy } from "./statementLine.ts";
 import type { StreetBook } from "./streetBook.ts";
 
 /** Micro-coins: `before` + `energy` + `booked` is what it holds at the end. */
@@ -45,9 +45,8 @@ export function addToDues({ period, accounts, payments }: Dues, { header, body }
   for (const settled of body.intervals) add(settled.interval, "energy", intervalPostings(settled));
   for (const { signed, refusal } of body.transactions) {
     const { content, sequence } = signed.transaction;
-    const coins = refusal === null ? coinsBookedBy(content) : null;
-    if (coins === null) continue;
-    add(header.to, "booked", [coins]);
+    if (refusal !== null) continue;
+    add(header.to, "booked", bookedPostings(content));
     if (content.kind === "payment" && header.to >= period.from && header.to < period.to)
       payments.push({ ...content, sequence, interval: header.to });
   }

@@ -16,9 +16,10 @@ import { intervalLeaves } from "../settlement/settledInterval.ts";
 import type { EntryPlaces } from "../settlement/settlementCodec.ts";
 import { settlementLeaves } from "../settlement/settlementCodec.ts";
 import type { SettledTransaction } from "../state/transaction.ts";
+import { bookedPostings, chargeSides } from "./coinLines.ts";
 import type { LineRef } from "./lineRef.ts";
 import { SECTIONS } from "./lineRef.ts";
-import { coinsBookedBy, type StatementLine, statementLines } from "./statementLine.ts";
+import { type StatementLine, statementLines } from "./statementLine.ts";
 import type { StreetBook } from "./streetBook.ts";
 import { supplierFuelIn } from "./streetBook.ts";
 
@@ -77,6 +78,7 @@ export function excerptLines(excerpt: Excerpt, keys: Keys, book: StreetBook): re
 
 /** @param excerpt any @param ref of a fact of the whole block @returns that of the same fact in the excerpt; null when it is not there */
 export function refWithin(excerpt: Excerpt, ref: LineRef): LineRef | null {
+  if (ref.section === SECTIONS.charge) return ref;
   const place = sectionPlaces(excerpt, ref).indexOf(ref.place);
   return place < 0 ? null : { ...ref, place };
 }
@@ -84,18 +86,31 @@ export function refWithin(excerpt: Excerpt, ref: LineRef): LineRef | null {
 function sectionPlaces({ block, places }: Excerpt, { section, interval }: LineRef): readonly number[] {
   if (section === SECTIONS.correction) return places.late;
   if (section === SECTIONS.transaction) return places.transactions;
+  if (section === SECTIONS.charge) return [];
   const ofInterval = places.intervals[interval - block.header.from];
   if (section === SECTIONS.adjustment) return ofInterval?.adjustments ?? [];
   return (section === SECTIONS.trade ? ofInterval?.trades : ofInterval?.residuals) ?? [];
 }
 
 function partOf(
-  { interval, readings, outcome, compliance, settlement, adjustments = [], main }: SettledInterval,
+  {
+    interval,
+    readings,
+    outcome,
+    compliance,
+    settlement,
+    adjustments = [],
+    charges = [],
+    main,
+  }: SettledInterval,
   keys: Keys,
 ) {
   const isOwn = ({ member }: { readonly member: MemberId }) => keys.has(member);
   const trades = placesWhere(outcome.trades, ({ from, to }) => keys.has(from) || keys.has(to));
   const residuals = placesWhere(outcome.residuals, isOwn);
+  const own = charges.filter((charge) =>
+    chargeSides(charge).some(({ account }) => keys.has(account as MemberId)),
+  );
   const settled: SettledInterval = {
     interval,
     readings: readings.filter(({ reading }) => isOwn(reading)),
@@ -108,6 +123,7 @@ function partOf(
       residuals: picked(outcome.residuals, residuals),
     },
     compliance: compliance.filter(isOwn),
+    ...(own.length > 0 && { charges: own }),
     ...(main && { main: { ...main, shares: main.shares.filter(isOwn) } }),
     settlement: settlement && {
       ...settlement,
@@ -129,8 +145,7 @@ function concerns({ signed, refusal }: SettledTransaction, keys: Keys): boolean 
   const { content } = signed.transaction;
   if (refusal !== null) return false;
   if (content.kind === "records") return isAbout(content.act, signed.transaction.signer, keys);
-  const paid = coinsBookedBy(content);
-  if (paid !== null) return keys.has(paid.account as MemberId);
+  if (bookedPostings(content).some(({ account }) => keys.has(account as MemberId))) return true;
   if (content.kind === "roster" && content.change.kind === "points") return true;
   return content.kind === "policy" || (content.kind === "roster" && "enrolment" in content.change);
 }

@@ -12,6 +12,7 @@ export const SECTIONS = {
   trade: "t",
   residual: "r",
   adjustment: "a",
+  charge: "p",
   transaction: "x",
 } as const;
 export type Section = (typeof SECTIONS)[keyof typeof SECTIONS];
@@ -21,11 +22,11 @@ export type LineRef = {
   readonly height: Height;
   readonly section: Section;
   readonly interval: IntervalIndex;
-  /** Its place in the section; of trades, residuals and adjustments in that of the interval. From 0. */
+  /** Its place in the section; of trades, residuals and adjustments in that of the interval. From 0. Of charges, their account's number. */
   readonly place: number;
 };
 
-const FORM = /^(\d{1,15})-(\d{1,15})-([ctrax])(\d{1,6})$/;
+const FORM = /^(\d{1,15})-(\d{1,15})-([pctrax])(\d{1,6})$/;
 
 /** @param ref of a fact @returns its text, such as `12-359083579-t0` */
 export function formatLineRef({ height: at, section, interval, place }: LineRef): string {

@@ -4,13 +4,16 @@
  *
  * @source docs/market.md, "Statement"
  */
-import type { NamedAccount, Posting } from "../../market/accounts.ts";
+
+import type { AccountId, NamedAccount } from "../../market/accounts.ts";
 import type { Residual } from "../../market/balance.ts";
 import type { Payment } from "../../market/payment.ts";
 import type { FuelAmounts } from "../../market/provenance.ts";
+import { accountNumber } from "../../market/siteAccount.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { Fuel } from "../../membership/enrolment.ts";
 import {
+  type Height,
   type IntervalIndex,
   type MicroCoins,
   microCoins,
@@ -23,7 +26,7 @@ import type { Correction } from "../settlement/correction.ts";
 import { counterpartyOf, sidesFor } from "../settlement/correction.ts";
 import type { LateEntry } from "../settlement/lateSection.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
-import type { TransactionContent } from "../state/transaction.ts";
+import { bookedPostings, type CoinLine, chargeSides } from "./coinLines.ts";
 import { type LineRef, SECTIONS } from "./lineRef.ts";
 
 /** What a line is about; the supplier's are those of a grid-tied street, the imbalance's of an islanded one. */
@@ -35,8 +38,7 @@ export type LineKind =
   | "imbalance"
   | "correction"
   | "beyond-rating"
-  | "issued"
-  | "payment";
+  | CoinLine["kind"];
 
 /** One change of a household's account. */
 export type StatementLine = {
@@ -47,7 +49,7 @@ export type StatementLine = {
   readonly booked: IntervalIndex;
   readonly kind: LineKind;
   /** Who gave or took the energy; null for coins that were issued, and late energy beyond what the connection carries. */
-  readonly counterparty: MemberId | NamedAccount | null;
+  readonly counterparty: AccountId | null;
   /** Energy that came to the household, and that left it. A correction may have both, and its first a little below 0. */
   readonly received: Wh;
   readonly given: Wh;
@@ -93,23 +95,19 @@ export function statementLines(
       ...tradeLines(header.height, settled, keys),
       ...residualLines(header.height, settled, keys, supplierFuel),
       ...adjustmentLines(header.height, settled, keys),
+      ...chargeLines(header.height, settled, keys),
     ]),
     ...body.transactions.flatMap(({ signed, refusal }, place) => {
       const { content, sequence } = signed.transaction;
-      const paid = refusal === null ? coinsBookedBy(content) : null;
-      if (paid === null || !keys.has(paid.account as MemberId)) return [];
-      const line = issuedLine(header, paid.amount, place);
-      if (content.kind !== "payment") return [line];
-      const { reason, booksBack } = content;
-      return [{ ...line, kind: "payment" as const, payment: { reason, booksBack, sequence } }];
+      const ref = { height: header.height, section: SECTIONS.transaction, interval: header.to, place };
+      return (refusal === null ? bookedPostings(content) : [])
+        .filter(({ account }) => keys.has(account as MemberId))
+        .map((side) => ({
+          ...coinLine(ref, side),
+          ...(side.payment && { payment: { ...side.payment, sequence } }),
+        }));
     }),
   ];
-}
-
-/** @param content of a transaction @returns the coins that it brings into the street or takes out; null for none */
-export function coinsBookedBy(content: TransactionContent): Posting | null {
-  if (content.kind === "issue") return { account: content.to, amount: content.amount };
-  return content.kind === "payment" ? content : null;
 }
 
 function lateLine(
@@ -172,13 +170,20 @@ function correctionLine(ref: LineRef, booked: IntervalIndex, correction: Correct
   };
 }
 
-function issuedLine({ height, to }: BlockHeader, amount: MicroCoins, place: number): StatementLine {
+function chargeLines(height: Height, { interval, charges = [] }: SettledInterval, keys: ReadonlySet<string>) {
+  return charges.flatMap((charge) => {
+    const ref = { height, section: SECTIONS.charge, interval, place: accountNumber(charge.account) };
+    return chargeSides(charge).flatMap((side) => (keys.has(side.account) ? [coinLine(ref, side)] : []));
+  });
+}
+
+function coinLine(ref: LineRef, { kind, counterparty, amount }: CoinLine): StatementLine {
   return {
-    ref: { height, section: SECTIONS.transaction, interval: to, place },
-    interval: to,
-    booked: to,
-    kind: "issued",
-    counterparty: null,
+    ref,
+    interval: ref.interval,
+    booked: ref.interval,
+    kind,
+    counterparty,
     received: NO_ENERGY,
     given: NO_ENERGY,
     fuels: [],

@@ -4,10 +4,11 @@
  */
 
 import type { DatedBylaws } from "../../council/bylaws.ts";
+import { isSiteAccount } from "../../market/siteAccount.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { type EnrolmentBody, enrolledMember, type Fuel } from "../../membership/enrolment.ts";
 import type { GenesisBody } from "../../membership/genesis.ts";
-import { type Point, pointBody, pointIdOf } from "../../membership/points.ts";
+import { MAIN_POINT, type Point, pointBody, pointIdOf } from "../../membership/points.ts";
 import type { Policy } from "../../membership/policy.ts";
 import type { RosterChange } from "../../membership/rosterDelta.ts";
 import type { Block } from "../blocks/block.ts";
@@ -80,6 +81,9 @@ export function withBlock(book: StreetBook, { body }: Block): StreetBook {
 export function keysOf({ households, successors }: StreetBook, name: string): ReadonlySet<MemberId> {
   const keys = new Set<MemberId>();
   for (const [member, body] of households) if (body.name === name || member === name) keys.add(member);
+  // A site's account has a statement as a household has.
+  if (keys.size === 0 && households.has(MAIN_POINT) && isSiteAccount(name))
+    keys.add(name as string as MemberId);
   // A key that was exchanged belongs to the same household, under whatever name.
   for (let isGrowing = keys.size > 0; isGrowing; ) {
     isGrowing = false;

@@ -8,6 +8,7 @@ import type { MemberId } from "../../membership/address.ts";
 import type { Constitution } from "../../membership/constitution.ts";
 import type { RosterChange } from "../../membership/rosterDelta.ts";
 import { recordsActText } from "../../records/act.ts";
+import { accountStepText } from "../accounts/accountSteps.ts";
 import type { TransactionContent } from "../state/transaction.ts";
 
 type NameOf = (id: MemberId) => string;
@@ -29,6 +30,8 @@ export function transactionText(content: TransactionContent, nameOf: NameOf): st
       return `policy ${content.signed.policy.version}`;
     case "issue":
       return `issue ${coinsInWords(content.amount)} to ${nameOf(content.to)}`;
+    case "accounts":
+      return `${content.byCashier ? "by the cashier: " : ""}${content.steps.map((step) => accountStepText(step, nameOf)).join("; ")}`;
     case "payment":
       return `${coinsInWords(content.amount)} for ${nameOf(content.account as MemberId)}, ${paymentText(content, content.amount)}`;
     case "bid":

@@ -98,7 +98,9 @@ export function settleInterval(
   const stated = withGap(context, state, statedEnergy(context, state, byMember));
   const { positions, sources, missing, adjustments, pieces, unseen, main } = stated;
   const standingOrders = ordersBinding(context, state, interval);
-  const ineligible = positions.flatMap(({ member, position }) =>
+  // A point keeps no money, so no credit limit holds for it.
+  const households = positions.filter(({ member }) => !context.roster.byId.get(member)?.point);
+  const ineligible = households.flatMap(({ member, position }) =>
     position < 0n && !mayBuy(policy, member, balanceOf(found, member)) ? [member] : [],
   );
   const input: BalanceInput = {

@@ -2,6 +2,7 @@
  * One interval in a block: the signed readings, and what follows from them, one leaf a fact. Everything but the readings
  * is recomputed by whoever judges the block.
  */
+
 import {
   type Cbor,
   encode,
@@ -20,6 +21,13 @@ import { type MemberPosition, positionOf } from "../../market/position.ts";
 import { postingsOf, type Settlement } from "../../market/settle.ts";
 import { cborReading, type SignedReading, signedReading } from "../../metering/reading.ts";
 import type { IntervalIndex } from "../../units.ts";
+import {
+  type Charge,
+  cborCharge,
+  chargePostings,
+  chargesDecoder,
+  MAX_CHARGE_BYTES,
+} from "../accounts/charge.ts";
 import { cborCompliance, cborOrder, complianceDecoder, orderDecoder } from "../state/orderCodec.ts";
 import {
   type Correction,
@@ -60,6 +68,8 @@ export type SettledInterval = {
   readonly adjustments?: readonly Correction[];
   /** Absent unless a main meter was read; its shares are in the positions. */
   readonly main?: MainGap;
+  /** By point; absent where none passes anything on. */
+  readonly charges?: readonly Charge[];
 };
 
 /** No reading and no entry of an interval takes more bytes than these, the money of it included. */
@@ -80,12 +90,14 @@ export function intervalBytesAtMost(settled: SettledInterval): number {
     entries * MOST_BYTES.entry +
     (settled.main === undefined ? 0 : settled.main.shares.length + 1) * MOST_BYTES.entry +
     (settled.adjustments?.length ?? 0) * MAX_CORRECTION_BYTES +
+    (settled.charges?.length ?? 0) * MAX_CHARGE_BYTES +
     paid * MOST_BYTES.money
   );
 }
 
 /** @param settled one interval @returns what it does to the accounts */
 export function intervalPostings({
+  charges = [],
   outcome,
   settlement,
   adjustments = [],
@@ -93,12 +105,14 @@ export function intervalPostings({
   return [
     ...(settlement === null ? [] : postingsOf(outcome, settlement)),
     ...adjustments.flatMap(correctionPostings),
+    ...charges.flatMap(chargePostings),
   ];
 }
 
 /** @param settled one interval @returns its facts, but for the totals, as leaves under the root of the body */
 export function intervalLeaves({
   interval: at,
+  charges = [],
   readings,
   outcome,
   compliance,
@@ -118,6 +132,7 @@ export function intervalLeaves({
     ...compliance.map((entry) => leaf("compliance", cborCompliance(entry))),
     ...adjustments.map((entry) => leaf("adjustment", cborCorrection(entry))),
     ...mainLeaves(at, main),
+    ...charges.map((charge) => leaf("charge", cborCharge(charge))),
     ...settlementLeaves(at, settlement),
   ];
 }
@@ -125,6 +140,7 @@ export function intervalLeaves({
 /** @param settled one interval @returns its place in a block */
 export function cborInterval({
   interval: at,
+  charges,
   readings,
   outcome,
   compliance,
@@ -150,6 +166,7 @@ export function cborInterval({
     totals === undefined ? null : cborStreetTotals(totals),
     adjustments?.map(cborCorrection) ?? null,
     main === undefined ? null : cborMainGap(main),
+    charges?.map(cborCharge) ?? null,
   );
 }
 
@@ -170,8 +187,9 @@ export function intervalDecoder(value: unknown): SettledInterval {
     nullable(streetTotalsDecoder),
     nullable(list(correctionDecoder, 1_000)),
     nullable(mainGapDecoder),
+    nullable(chargesDecoder),
   )(value);
-  const [compliance, settlement, totals, adjustments, main] = rest;
+  const [compliance, settlement, totals, adjustments, main, charges] = rest;
   const positions = positionsOf(readings, missing, adjustments ?? [], main ?? undefined);
   return {
     interval: at,
@@ -182,6 +200,7 @@ export function intervalDecoder(value: unknown): SettledInterval {
     ...(totals === null ? {} : { totals }),
     ...(adjustments === null ? {} : { adjustments }),
     ...(main === null ? {} : { main }),
+    ...(charges === null ? {} : { charges }),
   };
 }
 

@@ -41,6 +41,11 @@ import { REGISTER, type RecordsFacts } from "../../records/register.ts";
 import { type Height, height, type IntervalIndex, type Round, round, type Term, term } from "../../units.ts";
 import type { Verdict } from "../../verdict.ts";
 import {
+  type AccountsRecord,
+  accountsRecordDecoder,
+  cborAccountsRecord,
+} from "../accounts/accountsRecord.ts";
+import {
   cborGovernance,
   type Governance,
   governanceDecoder,
@@ -98,6 +103,8 @@ export type LedgerState = Governance &
     readonly payments: readonly OpenPayment[];
     /** Null without a main meter. */
     readonly main: MainState | null;
+    /** Absent until a site's first move or booking. */
+    readonly accounts?: AccountsRecord;
   };
 
 /** Longest state that is fetched, in bytes: 200 members, each with all its gaps open, need less than half of it. */
@@ -157,6 +164,7 @@ export function stateLeaves(state: LedgerState): readonly Uint8Array[] {
     ...(state.records === null ? [] : [encode(["records", REGISTER.write(state.records)])]),
     ...(state.main === null ? [] : [encode(["main", cborMainState(state.main)])]),
     ...(state.council === null ? [] : [encode(["council", cborCouncil(state.council)])]),
+    ...(state.accounts ? [encode(["accounts", cborAccountsRecord(state.accounts)])] : []),
   ];
 }
 
@@ -184,6 +192,7 @@ export function encodeState(state: LedgerState): Uint8Array {
       state.records && REGISTER.write(state.records),
       state.main && cborMainState(state.main),
       state.council && cborCouncil(state.council),
+      state.accounts ? cborAccountsRecord(state.accounts) : null,
     ),
   );
 }
@@ -223,8 +232,9 @@ function stateDecoder(value: unknown): LedgerState {
     nullable(REGISTER.read),
     nullable(mainStateDecoder),
     nullable(councilDecoder),
+    nullable(accountsRecordDecoder),
   )(value);
-  const [governance, rules, successions, payments, records, main, council] = rest;
+  const [governance, rules, successions, payments, records, main, council, accounts] = rest;
   return {
     height: height(at),
     head,
@@ -241,6 +251,7 @@ function stateDecoder(value: unknown): LedgerState {
     rules,
     successions,
     records,
+    ...(accounts && { accounts }),
     ...governance,
   };
 }

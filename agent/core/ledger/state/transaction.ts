@@ -35,6 +35,7 @@ import { cborSwap, type MeterSwap, swapDecoder } from "../../metering/swap.ts";
 import { RECORDS_ACT, type RecordsAct } from "../../records/act.ts";
 import { SIGNATURE_BYTES, signBytes } from "../../signature.ts";
 import type { IntervalIndex, MicroCoins, Wh } from "../../units.ts";
+import { type AccountSteps, accountStepsDecoder, cborAccountSteps } from "../accounts/accountSteps.ts";
 import { cborEvidence, type Evidence, evidenceDecoder } from "./evidence.ts";
 import { cborRulesAt, type RulesAt, rulesAtDecoder } from "./rules.ts";
 
@@ -74,6 +75,8 @@ export type TransactionContent =
   | ({ readonly kind: "succession" } & SignedStep)
   /** A proposal or a vote, in a street whose households decide. */
   | { readonly kind: "council"; readonly act: CouncilAct }
+  /** Moves, sums and bills of a site. */
+  | ({ readonly kind: "accounts" } & AccountSteps)
   /** The GridAdmin books what was paid in or out. */
   | ({ readonly kind: "payment" } & Payment)
   /** Records, and who may read them. */
@@ -187,6 +190,10 @@ const CONTENT: {
     toCbor: ({ act }) => RECORDS_ACT.write(act),
     decoder: (value) => ({ kind: "records", act: RECORDS_ACT.read(value) }),
   },
+  accounts: {
+    toCbor: cborAccountSteps,
+    decoder: (value) => ({ kind: "accounts", ...accountStepsDecoder(value) }),
+  },
 };
 const KINDS = Object.keys(CONTENT) as readonly TransactionContent["kind"][];
 
@@ -221,6 +228,7 @@ export function transactionNeeds({ transaction: { content } }: SignedTransaction
   if (content.kind === "policy") return policyNeeds(content.signed.policy);
   if (content.kind === "council") return SINCE.council;
   if (content.kind === "succession") return SINCE.successors;
+  if (content.kind === "accounts") return SINCE.accounts;
   if (content.kind === "payment") return SINCE.payments;
   if (content.kind === "records") return SINCE.records;
   if (content.kind === "roster" && content.change.kind === "points") return SINCE.points;

@@ -13,6 +13,12 @@ import {
   type TransactionSigner,
 } from "../state/transaction.ts";
 import { type AcknowledgeRefusal, acknowledge } from "./acknowledge.ts";
+import {
+  type AccountsRefusal,
+  applyAccountSteps,
+  isByCashier,
+  withCashierTurn,
+} from "./applyAccountSteps.ts";
 import { applyBid, type BidEffectRefusal } from "./applyBid.ts";
 import { applyCouncilAct, type CouncilRefusal, motionInstead, PUT_TO_VOTE } from "./applyCouncilAct.ts";
 import { applyMeterSwap, type SwapEffectRefusal } from "./applyMeterSwap.ts";
@@ -37,6 +43,7 @@ export type EffectRefusal =
   | RulesEffectRefusal
   | SuccessionRefusal
   | PaymentRefusal
+  | AccountsRefusal
   | CouncilRefusal
   | "KEY_STOPPED"
   | RecordsRefusal
@@ -64,16 +71,17 @@ export function applyTransactions(
 ): AppliedTransactions {
   let after = state;
   const settled = transactions.map((signed): SettledTransaction => {
-    const { signer, sequence } = signed.transaction;
+    const { signer, sequence, content } = signed.transaction;
     // Signatures were judged by the keys before the block; a key that was followed within it has no say any more.
     const isFollowed =
       signer === GRID_ADMIN &&
-      after.successions !== state.successions &&
+      (after.successions !== state.successions || isByCashier(content)) &&
       !isByGridAdmin(context, after, signed);
     const effect = isFollowed
       ? reject("TRANSACTION_OTHER_KEY")
       : effectOf(context, after, signed.transaction);
     if (effect.kind === "accept") after = effect.value;
+    after = withCashierTurn(context, after, content);
     after = { ...withPresence(after, signer), sequences: new Map(after.sequences).set(signer, sequence) };
     if (effect.kind !== "accept") return { signed, refusal: effect.code };
     return { signed, refusal: motionInstead(after, signed.transaction) === null ? null : PUT_TO_VOTE };
@@ -136,6 +144,8 @@ function askedEffect(
       return applyRules(context, state, content);
     case "succession":
       return applySuccession(context, state, sequence, content);
+    case "accounts":
+      return applyAccountSteps(context, state, content);
     case "payment":
       return applyPayment(context, state, sequence, content);
     case "council":

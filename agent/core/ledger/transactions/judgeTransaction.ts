@@ -2,7 +2,9 @@
  * What a transaction must satisfy before it is forwarded, and before a block takes it. Whether it then has the effect
  * it asks for is decided when the block is computed: `applyTransactions.ts`.
  */
+
 import { accept, ignore, reject, type Verdict } from "../../verdict.ts";
+import { cashierKeyOf } from "../accounts/accountsRecord.ts";
 import { contextOfNext, type LedgerContext } from "../state/context.ts";
 import { rulesOf } from "../state/rules.ts";
 import type { LedgerState } from "../state/state.ts";
@@ -18,6 +20,7 @@ import {
   transactionOrder,
   transactionSignBytes,
 } from "../state/transaction.ts";
+import { isByCashier } from "./applyAccountSteps.ts";
 
 /** Codes a transaction is refused with. */
 export type TransactionRefusal =
@@ -99,7 +102,7 @@ export function lastSequence(state: LedgerState, signer: TransactionSigner): num
  * @param context with the epoch of the block
  * @param state that tells whose the GridAdmin's key is
  * @param signed a transaction of the GridAdmin
- * @returns true when the holder signed it, or the named successor its own taking over
+ * @returns true when the holder signed it, the named successor its own taking over, or the cashier what says so
  */
 export function isByGridAdmin(
   { genesis, voters }: LedgerContext,
@@ -111,7 +114,9 @@ export function isByGridAdmin(
     content.kind === "succession" && content.authority === GRID_ADMIN && content.step === "take-over";
   const key = takesOver
     ? successionsOf(state)[GRID_ADMIN].named?.successor
-    : holderOf(genesis, state, GRID_ADMIN);
+    : isByCashier(content)
+      ? cashierKeyOf(state, genesis.intervalMs)
+      : holderOf(genesis, state, GRID_ADMIN);
   return (
     key !== undefined &&
     voters.verify(key, transactionSignBytes(transaction, voters.chainId, voters.epoch), signature)
@@ -132,7 +137,12 @@ function judgeSignature(
     return ignore("TRANSACTION_NEEDS_RULES", `edition ${needs}`);
   if (signer === GRID_ADMIN) return judgeGridAdmin(next, state, signed);
   // [REJECT] the GridAdmin's alone; even without an effect, a change of rules would leave the first release behind
-  if (content.kind === "rules" || content.kind === "succession" || content.kind === "payment")
+  if (
+    content.kind === "rules" ||
+    content.kind === "succession" ||
+    content.kind === "payment" ||
+    content.kind === "accounts"
+  )
     return reject("TRANSACTION_NOT_GRID_ADMIN", signer);
   const key = roster.byId.get(signer)?.publicKey;
   // [IGNORE] only members and the GridAdmin sign transactions; another gateway's ledger may know of one that came or left
@@ -152,6 +162,9 @@ function judgeGridAdmin(
 ): Verdict<SignedTransaction, TransactionRefusal> {
   if (isByGridAdmin(context, state, signed)) return accept(signed);
   // [IGNORE] once keys follow each other, a gateway some blocks ahead or behind knows another one
-  const mayBeOther = state.successions !== null || signed.transaction.content.kind === "succession";
+  const mayBeOther =
+    state.successions !== null ||
+    signed.transaction.content.kind === "succession" ||
+    isByCashier(signed.transaction.content);
   return mayBeOther ? ignore("TRANSACTION_OTHER_KEY", GRID_ADMIN) : reject("BAD_SIGNATURE", GRID_ADMIN);
 }

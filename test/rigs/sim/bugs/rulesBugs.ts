@@ -114,7 +114,7 @@ const TABLE = [
   [
     "what a former key signed stays in the pool",
     "agent/services/pools/transactionPool.ts",
-    "state.successions === null || isByGridAdmin(next, state, signed)",
+    "isKeyFixed || isByGridAdmin(next, state, signed)",
     "true",
     19,
   ],

@@ -15,7 +15,7 @@ import {
   judgeTransaction,
   lastSequence,
 } from "../../../../../../agent/core/ledger/transactions/judgeTransaction.ts";
-import { type AccountId, NO_MONEY } from "../../../../../../agent/core/market/accounts.ts";
+import { type StreetAccount, NO_MONEY } from "../../../../../../agent/core/market/accounts.ts";
 import { contractsOf } from "../../../../../../agent/core/membership/contracts.ts";
 import { enrolledMember } from "../../../../../../agent/core/membership/enrolment.ts";
 import {
@@ -40,7 +40,7 @@ import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
 const test = suite("transactions of edition 3");
 const chainOf = (changes: Partial<GenesisBody> = {}) => new ChainBuilder(testContext(2, changes));
 const DEP1 = memberNamed(testContext(2), "dep1").id;
-const payment = (amount: bigint, booksBack: number | null = null, account: AccountId = DEP1) =>
+const payment = (amount: bigint, booksBack: number | null = null, account: StreetAccount = DEP1) =>
   ({ kind: "payment", account, amount: microCoins(amount), reason: "Jänner", booksBack }) as const;
 const book = (chain: ChainBuilder, content: TransactionContent) =>
   nextWith(chain, [byAdmin(chain.context, lastSequence(chain.state, GRID_ADMIN) + 1, content)])[0];

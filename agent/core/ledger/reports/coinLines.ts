@@ -1,0 +1,58 @@
+/** Coins that move without energy: issued, paid, booked, or passed on by a point. */
+
+import type { AccountId, Posting } from "../../market/accounts.ts";
+import type { Payment } from "../../market/payment.ts";
+import { HOUSE } from "../../market/siteAccount.ts";
+import { type MicroCoins, microCoins } from "../../units.ts";
+import { type Booking, bookingPostings, CASH } from "../accounts/accountSteps.ts";
+import type { Charge } from "../accounts/charge.ts";
+import type { TransactionContent } from "../state/transaction.ts";
+
+/** One side of such a move. */
+export type CoinLine = Posting & {
+  readonly kind: "issued" | "payment" | "booked" | "passed-on" | "standing";
+  readonly counterparty: AccountId | null;
+  /** Of a payment: the GridAdmin's words, and the number of the one which it undoes. */
+  readonly payment?: Pick<Payment, "reason" | "booksBack">;
+};
+
+/** @param content of a transaction that takes effect @returns what it does to the accounts */
+export function bookedPostings(content: TransactionContent): readonly CoinLine[] {
+  if (content.kind === "issue")
+    return [{ kind: "issued", account: content.to, amount: content.amount, counterparty: null }];
+  if (content.kind === "accounts")
+    return content.steps.flatMap((step) => (step.kind === "book" ? bookingSides(step) : []));
+  if (content.kind !== "payment") return [];
+  const { account, amount, reason, booksBack } = content;
+  return [{ kind: "payment", account, amount, counterparty: null, payment: { reason, booksBack } }];
+}
+
+/** @param charge any @returns what it does to the accounts, with the standing charge apart */
+export function chargeSides({ point, account, amount, standing }: Charge): readonly CoinLine[] {
+  return [...sidesOf("passed-on", point, account, amount), ...sidesOf("standing", account, HOUSE, standing)];
+}
+
+function bookingSides(booking: Booking): readonly CoinLine[] {
+  const { from, to, amount, reason } = booking;
+  if (from !== CASH && to !== CASH) return sidesOf("booked", from, to, amount);
+  const payment = { reason, booksBack: null };
+  return bookingPostings(booking).map((posting) => ({
+    ...posting,
+    kind: "payment",
+    counterparty: null,
+    payment,
+  }));
+}
+
+function sidesOf(
+  kind: CoinLine["kind"],
+  from: AccountId,
+  to: AccountId,
+  amount: MicroCoins,
+): readonly CoinLine[] {
+  if (amount === 0n || from === to) return [];
+  return [
+    { kind, account: from, counterparty: to, amount: microCoins(-amount) },
+    { kind, account: to, counterparty: from, amount },
+  ];
+}

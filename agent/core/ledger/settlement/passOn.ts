@@ -1,0 +1,69 @@
+/**
+ * Passes what the points of a site paid and earned on to those who hold them.
+ *
+ * @source docs/tenancies.md, "On the ledger"
+ */
+import { addTo } from "../../integers.ts";
+import { balanceOf, isWithinBounds, posted } from "../../market/accounts.ts";
+import type { SiteAccount } from "../../market/siteAccount.ts";
+import type { MemberId } from "../../membership/address.ts";
+import { pointsOf } from "../../membership/roster.ts";
+import { microCoins } from "../../units.ts";
+import { NO_ACCOUNTS } from "../accounts/accountsRecord.ts";
+import { type Charge, chargePostings, standingChargeOf } from "../accounts/charge.ts";
+import { holderAt, lateSpanOf, spanShares } from "../accounts/tenancy.ts";
+import type { LedgerContext } from "../state/context.ts";
+import { policyInForce } from "../state/policyInForce.ts";
+import type { LateEntry } from "./lateSection.ts";
+import type { SettledStep } from "./settleInterval.ts";
+
+/**
+ * @param context with the roster of the block
+ * @param step an interval, settled
+ * @param late entries that were settled since the interval before
+ * @returns the step with its charges; as it was without points, or where an account would leave 64 bits
+ */
+export function passOn(
+  { genesis, roster }: LedgerContext,
+  step: SettledStep,
+  late: readonly LateEntry[],
+): SettledStep {
+  const { settled, state } = step;
+  const points = pointsOf(roster);
+  if (points.length === 0) return step;
+  const daily = policyInForce(genesis, state, settled.interval)?.standingCharge ?? 0n;
+  const ofFlat = standingChargeOf(daily, settled.interval, genesis.intervalMs);
+  const charges = points
+    .flatMap(({ id, point }) => chargesOf(step, id, point?.kind === "flat" ? ofFlat : 0n, late))
+    .filter(({ amount, standing }) => amount !== 0n || standing !== 0n);
+  const canBeWritten =
+    charges.length > 0 &&
+    charges.every(({ amount, standing }) => isWithinBounds(amount) && isWithinBounds(standing));
+  const money = canBeWritten ? posted(state.money, charges.flatMap(chargePostings)) : null;
+  return money === null ? step : { settled: { ...settled, charges }, state: { ...state, money } };
+}
+
+/** The holder takes all but the late energy of those before. */
+function chargesOf(
+  { settled, state }: SettledStep,
+  point: MemberId,
+  standing: bigint,
+  late: readonly LateEntry[],
+): readonly Charge[] {
+  const { tenancies } = state.accounts ?? NO_ACCOUNTS;
+  const holder = holderAt(tenancies, point, settled.interval);
+  const amounts = new Map<SiteAccount, bigint>([[holder, balanceOf(state.money, point)]]);
+  for (const { signed, correction } of late) {
+    if (correction.member !== point) continue;
+    for (const { account, amount } of spanShares(tenancies, point, lateSpanOf(signed.reading, correction))) {
+      addTo(amounts, holder, -amount);
+      addTo(amounts, account, amount);
+    }
+  }
+  return [...amounts].map(([account, amount]) => ({
+    point,
+    account,
+    amount: microCoins(amount),
+    standing: microCoins(account === holder ? standing : 0n),
+  }));
+}

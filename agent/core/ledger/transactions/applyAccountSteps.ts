@@ -1,0 +1,145 @@
+/**
+ * What moves, bookings and bills must satisfy, and what they do to the state.
+ *
+ * @source docs/tenancies.md, "On the ledger"
+ */
+
+import { issued, type Money } from "../../market/accounts.ts";
+import { coinsInWords, shortCoins } from "../../market/coins.ts";
+import { HOUSE, isSiteAccount, isTenant, MAX_SITE_ACCOUNTS } from "../../market/siteAccount.ts";
+import type { MemberId } from "../../membership/address.ts";
+import { pointIdOf } from "../../membership/points.ts";
+import { microCoins } from "../../units.ts";
+import { accept, reject, type Verdict } from "../../verdict.ts";
+import {
+  type AccountStep,
+  type AccountSteps,
+  type Booking,
+  bookingPostings,
+  CASH,
+} from "../accounts/accountSteps.ts";
+import { type AccountsRecord, MAX_TENANCIES, NO_ACCOUNTS, tillOf } from "../accounts/accountsRecord.ts";
+import { type Tenancy, withTenancy } from "../accounts/tenancy.ts";
+import { type LedgerContext, settledRoster } from "../state/context.ts";
+import type { LedgerState } from "../state/state.ts";
+import type { TransactionContent } from "../state/transaction.ts";
+
+/** Codes that steps have no effect with. */
+export type AccountsRefusal =
+  | "TENANCY_NO_FLAT"
+  | "BOOK_RANGE"
+  | "BILL_NUMBER"
+  | "CASHIER_NOT_PAYMENT"
+  | "CASHIER_OVER_DAILY"
+  | "ACCOUNTS_FULL";
+
+type WithAccounts = LedgerState & { readonly accounts: AccountsRecord };
+/** With those that are on their way into the roster. */
+type Flats = ReadonlySet<MemberId>;
+type Applied = Verdict<WithAccounts, AccountsRefusal>;
+
+/**
+ * @param context of the block
+ * @param state with the block's intervals settled
+ * @param content signed by whom it says
+ * @returns the state after all steps, or why none is taken
+ */
+export function applyAccountSteps(
+  { genesis }: LedgerContext,
+  state: LedgerState,
+  { byCashier, steps }: AccountSteps,
+): Applied {
+  const { points = [] } = settledRoster(state);
+  const flats = new Set(points.flatMap(({ kind, name }) => (kind === "flat" ? [pointIdOf(name)] : [])));
+  const before = { ...state, accounts: state.accounts ?? NO_ACCOUNTS };
+  let after: Applied = byCashier ? withTakings(before, steps, genesis.intervalMs) : accept(before);
+  for (const step of steps) if (after.kind === "accept") after = withStep(after.value, step, flats);
+  return after.kind === "accept" ? pruned(after.value, flats) : after;
+}
+
+/** @param context of the block @param state after a transaction, with or without effect @param content of it @returns the state that has counted it, if it is the cashier's */
+export function withCashierTurn(
+  { genesis }: LedgerContext,
+  state: LedgerState,
+  content: TransactionContent,
+): LedgerState {
+  if (!isByCashier(content) || state.accounts === undefined) return state;
+  const till = tillOf(state, genesis.intervalMs);
+  return {
+    ...state,
+    accounts: { ...state.accounts, till: { ...till, transactions: till.transactions + 1 } },
+  };
+}
+
+/** @param content of a transaction @returns true when it says that a site's cashier signed it */
+export function isByCashier(content: TransactionContent): boolean {
+  return content.kind === "accounts" && content.byCashier;
+}
+
+function withTakings(state: WithAccounts, steps: readonly AccountStep[], intervalMs: number): Applied {
+  const till = tillOf(state, intervalMs);
+  let taken: bigint = till.taken;
+  for (const step of steps) {
+    if (step.kind !== "book" || step.reason !== "payment" || step.from !== CASH || !isTenant(step.to))
+      return reject("CASHIER_NOT_PAYMENT");
+    taken += step.amount;
+  }
+  const daily = state.accounts.cashier?.daily ?? 0n;
+  if (taken > daily) return reject("CASHIER_OVER_DAILY", `${shortCoins(taken)} of ${coinsInWords(daily)}`);
+  return changed(state, { till: { ...till, taken: microCoins(taken) } });
+}
+
+function withStep(state: WithAccounts, step: AccountStep, flats: Flats): Applied {
+  const { tenancies, bills } = state.accounts;
+  switch (step.kind) {
+    case "tenancy":
+      return mayBeHeld(flats, tenancies, step)
+        ? changed(state, { tenancies: withTenancy(tenancies, step) })
+        : reject("TENANCY_NO_FLAT", step.point);
+    case "book":
+      return withBooking(state, step);
+    case "bill": {
+      const isNext = step.number === bills + 1 && step.corrects !== 0 && (step.corrects ?? 0) <= bills;
+      return isNext
+        ? changed(state, { bills: step.number })
+        : reject("BILL_NUMBER", `${step.number} after ${bills}`);
+    }
+    case "cashier":
+      return changed(state, { cashier: step.cashier });
+    default:
+      return step satisfies never;
+  }
+}
+
+/** The house also takes back a point that is a flat no more. */
+function mayBeHeld(flats: Flats, tenancies: readonly Tenancy[], { point, account }: Tenancy): boolean {
+  return flats.has(point) || (account === HOUSE && tenancies.some((one) => one.point === point));
+}
+
+function withBooking(state: WithAccounts, booking: Booking): Applied {
+  let money: Money | null = booking.amount === 0n || booking.from === booking.to ? null : state.money;
+  for (const { account, amount } of bookingPostings(booking)) money = money && issued(money, account, amount);
+  return money === null ? reject("BOOK_RANGE", `${booking.amount}`) : accept({ ...state, money });
+}
+
+/** A tenancy goes once no energy of it can be stated any more. Only those that stay can give an account its first coin. */
+function pruned(state: WithAccounts, flats: Flats): Applied {
+  const tenancies = state.accounts.tenancies.filter(({ point, account, from }, index, all) => {
+    const oldest = state.members.get(point)?.coverage.gaps[0]?.from ?? state.nextInterval;
+    const next = all[index + 1];
+    if (next?.point === point) return next.from > oldest;
+    return from > oldest || account !== HOUSE || flats.has(point);
+  });
+  const open = new Set([
+    HOUSE,
+    ...[...state.money.accounts.keys()].filter(isSiteAccount),
+    ...tenancies.map(({ account }) => account),
+  ]);
+  return tenancies.length > MAX_TENANCIES || open.size > MAX_SITE_ACCOUNTS
+    ? reject("ACCOUNTS_FULL")
+    : changed(state, { tenancies });
+}
+
+function changed(state: WithAccounts, part: Partial<AccountsRecord>): Applied {
+  return accept({ ...state, accounts: { ...state.accounts, ...part } });
+}
