@@ -5,6 +5,7 @@ import { COMMANDS } from "./commands.ts";
 import { DEPLOYMENT } from "./deployment.ts";
 import { FAULTS } from "./faults.ts";
 import { FOUNDING } from "./founding.ts";
+import { GRID } from "./grid.ts";
 import { HEALTH } from "./health.ts";
 import { MESSAGES } from "./messages.ts";
 import { METERS } from "./meters.ts";
@@ -32,6 +33,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Requests: REQUESTS,
   Founding: FOUNDING,
   Street: STREET,
+  Grid: GRID,
   Records: RECORDS,
   Accounts: ACCOUNTS,
   Site: SITE,
@@ -49,6 +51,7 @@ export const CODES = {
   ...REQUESTS,
   ...FOUNDING,
   ...STREET,
+  ...GRID,
   ...RECORDS,
   ...ACCOUNTS,
   ...SITE,

@@ -26,6 +26,7 @@ export type SignedType =
   | "recovery-report"
   | "transaction"
   | "policy"
+  | "grid-word"
   | "addresses"
   | "pass"
   | "deed"

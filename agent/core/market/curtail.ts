@@ -7,7 +7,7 @@
 import type { MemberId } from "../membership/address.ts";
 import { type Height, type IntervalIndex, intervalIndex, type Wh, wh } from "../units.ts";
 import { MarketError } from "./marketError.ts";
-import { type MemberAmount, split } from "./split.ts";
+import { type MemberAmount, type SplitRule, split } from "./split.ts";
 import { byMemberId } from "./tieOrder.ts";
 
 /**
@@ -66,10 +66,15 @@ export type CurtailInput = {
   readonly standingOrders: readonly CurtailmentOrder[];
   /** Breaks ties when something is shared out; holds every member of a standing order. */
   readonly tieOrder: readonly MemberId[];
+  /** Absent for the split in proportion. */
+  readonly splitRule?: SplitRule;
 };
 
 /** What the generation orders of one balanced interval follow from. */
-export type CurtailGenerationInput = Pick<CurtailInput, "interval" | "standingOrders" | "tieOrder"> & {
+export type CurtailGenerationInput = Pick<
+  CurtailInput,
+  "interval" | "standingOrders" | "tieOrder" | "splitRule"
+> & {
   /** Of every measured member, Wh ≥ 0; a member that is not in it is missing. */
   readonly excesses: ReadonlyMap<MemberId, Wh>;
   /** Wh ≥ 0; a member that is not in it sold nothing. */
@@ -92,6 +97,7 @@ type LimitInput = {
   /** What the street could have served or taken beyond that. */
   readonly spare: Wh;
   readonly standing: readonly Limit[];
+  readonly splitRule: SplitRule;
   readonly tieOrder: readonly MemberId[];
 };
 
@@ -126,6 +132,7 @@ export function curtail(input: CurtailInput): readonly ConsumptionOrder[] {
     spare: input.unsold,
     standing: standingOf(input, "consumption"),
     tieOrder: input.tieOrder,
+    splitRule: input.splitRule ?? split,
   });
   const interval = boundBy(input.interval);
   return limits.map(({ member, max, wanted }) => ({
@@ -147,12 +154,12 @@ export function curtail(input: CurtailInput): readonly ConsumptionOrder[] {
  * @source docs/market.md, "Curtailment"
  */
 export function curtailGeneration(input: CurtailGenerationInput): readonly GenerationOrder[] {
-  const { excesses, sold, unmet, feedInLimit, tieOrder } = input;
+  const { excesses, sold, unmet, feedInLimit, tieOrder, splitRule = split } = input;
   if (feedInLimit === null) return [];
   const unsold = [...excesses].map(
     ([member, excess]): MemberAmount => ({ member, wh: wh(excess - (sold.get(member) ?? 0n)) }),
   );
-  const fedIn = split(feedInLimit, unsold, tieOrder);
+  const fedIn = splitRule(feedInLimit, unsold, tieOrder);
   const room = feedInLimit - unsold.reduce((sum, amount) => sum + amount.wh, 0n);
   const limits = limitsOf({
     amounts: excesses,
@@ -160,6 +167,7 @@ export function curtailGeneration(input: CurtailGenerationInput): readonly Gener
     spare: wh(room < 0n ? 0n : room + unmet),
     standing: standingOf(input, "generation"),
     tieOrder,
+    splitRule,
   });
   const interval = boundBy(input.interval);
   return limits.map(({ member, max, wanted }) => ({
@@ -195,7 +203,8 @@ function limitsOf(input: LimitInput): readonly Limit[] {
 }
 
 /** Each measured member under an order that was served has a share in what is to spare; the others' limits refused it. */
-function raisesOf({ amounts, allowed, spare, standing, tieOrder }: LimitInput): ReadonlyMap<MemberId, Wh> {
+function raisesOf(input: LimitInput): ReadonlyMap<MemberId, Wh> {
+  const { amounts, allowed, spare, standing, tieOrder, splitRule } = input;
   const isServed = (member: MemberId) => {
     const amount = amounts.get(member);
     return amount !== undefined && (allowed.get(member) ?? 0n) >= amount;
@@ -203,7 +212,7 @@ function raisesOf({ amounts, allowed, spare, standing, tieOrder }: LimitInput): 
   const held = standing
     .filter(({ member }) => isServed(member))
     .map(({ member, max, wanted }) => ({ member, wh: wh(wanted - max) }));
-  return split(spare, held, tieOrder);
+  return splitRule(spare, held, tieOrder);
 }
 
 function standingOf(

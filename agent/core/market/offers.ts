@@ -46,8 +46,8 @@ export function auction(sides: Sides, terms: AuctionTerms): AuctionAllocation {
   return { price, sold, bought, trades: pair(sold, bought, { wishes, origins }) };
 }
 
-/** Who has no bid takes any price, for all it has. */
-function offersOf(
+/** @param amounts of one side @param bids that count on it @param anyPrice the limit of who has no bid @returns an offer for each amount */
+export function offersOf(
   amounts: readonly MemberAmount[],
   bids: ReadonlyMap<MemberId, Bid>,
   anyPrice: PricePerKwh,

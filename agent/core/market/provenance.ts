@@ -117,10 +117,12 @@ function without(amounts: FuelAmounts, part: FuelAmounts): FuelAmounts {
   return listed((fuel) => amountOf(amounts, fuel) - amountOf(part, fuel));
 }
 
-function listed(amountFor: (fuel: Provenance) => bigint): FuelAmounts {
+/** @param amountFor each fuel, Wh ≥ 0 @returns them as a list by fuel */
+export function listed(amountFor: (fuel: Provenance) => bigint): FuelAmounts {
   return PROVENANCES.map((fuel) => [fuel, wh(amountFor(fuel))] as const).filter(([, amount]) => amount > 0n);
 }
 
-function amountOf(amounts: FuelAmounts, fuel: Provenance): bigint {
+/** @param amounts by fuel @param fuel any @returns its Wh; 0 when it is not listed */
+export function amountOf(amounts: FuelAmounts, fuel: Provenance): bigint {
   return amounts.find(([one]) => one === fuel)?.[1] ?? 0n;
 }

@@ -52,6 +52,9 @@ export type Settlement = {
   readonly residuals: readonly ResidualEntry[];
 };
 
+/** The supplier's prices of one interval. */
+export type Tariff = { readonly supplierSells: PricePerKwh; readonly supplierBuys: PricePerKwh };
+
 /** What an interval is settled from. */
 export type SettleInput = {
   readonly outcome: IntervalOutcome;
@@ -62,6 +65,8 @@ export type SettleInput = {
   readonly price?: PricePerKwh | null | undefined;
   /** For each trade of the outcome what it was made from; without it everything is undeclared. */
   readonly fuels?: readonly FuelAmounts[];
+  /** Of the supplier, where it holds in place of the policy's. */
+  readonly tariff?: Tariff | null;
 };
 
 const WH_PER_KWH = 1_000n;
@@ -75,7 +80,14 @@ const CARBON_SCALE = 1_000_000n;
  * @returns its settlement, or null when an amount is beyond 64 bits: then no coin moves
  * @source docs/market.md, "Settlement"
  */
-export function settle({ outcome, policy, ineligible, price, fuels }: SettleInput): Settlement | null {
+export function settle({
+  outcome,
+  policy,
+  ineligible,
+  price,
+  fuels,
+  tariff,
+}: SettleInput): Settlement | null {
   const step = stepAt(policy, outcome.interval);
   const traded = price === undefined ? step.trade : price;
   const settlement: Settlement = {
@@ -88,7 +100,7 @@ export function settle({ outcome, policy, ineligible, price, fuels }: SettleInpu
         : outcome.trades.map((trade, index) =>
             tradeEntry(trade, traded, policy, fuels?.[index] ?? [[UNDECLARED, trade.wh]]),
           ),
-    residuals: outcome.residuals.map((residual) => residualEntry(residual, step, policy)),
+    residuals: outcome.residuals.map((residual) => residualEntry(residual, tariff ?? step, policy)),
   };
   const amounts = [
     ...settlement.trades.flatMap(({ paid, received, fee, carbon }) => [paid, received, fee, carbon]),
@@ -137,10 +149,7 @@ function tradeEntry({ wh }: Trade, price: PricePerKwh, policy: Policy, fuels: Fu
 
 function residualEntry(
   { kind, wh }: Residual,
-  {
-    supplierSells,
-    supplierBuys,
-  }: { readonly supplierSells: PricePerKwh; readonly supplierBuys: PricePerKwh },
+  { supplierSells, supplierBuys }: Tariff,
   policy: Policy,
 ): ResidualEntry {
   switch (kind) {

@@ -10,6 +10,9 @@ import { MarketError } from "./marketError.ts";
 /** An amount that stands against one member's name, Wh ≥ 0. */
 export type MemberAmount = { readonly member: MemberId; readonly wh: Wh };
 
+/** Any rule with the arguments and the sum of {@link split}. */
+export type SplitRule = typeof split;
+
 /**
  * Splits a total in proportion to amounts: everybody gets the floor of its quota, and the Wh that
  * the floors leave go one each to the largest remainders, ties to whoever comes first in `order`.

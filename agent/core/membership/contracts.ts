@@ -41,6 +41,7 @@ export const SINCE = {
   accounts: 4,
   points: 4,
   council: 4,
+  grid: 4,
 } as const;
 
 /** Of each rule set, the editions that brought a version of it. */

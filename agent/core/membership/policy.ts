@@ -85,6 +85,8 @@ export type Policy = {
   readonly supplierFuel: Fuel;
   /** What the street's energy is to be made from, in thousandths; together at most 1,000. */
   readonly mixTarget: readonly (readonly [Fuel, number])[];
+  /** Present where the target steers the market; else it is only reported on. */
+  readonly reachMix?: true;
   readonly carbon: {
     /** Grams of CO₂ per kWh, fossil fuels only. */
     readonly grams: readonly (readonly [Fuel, number])[];
@@ -143,6 +145,7 @@ export function policyNeeds(policy: Policy): number {
   const { keepDays, afterEnd, nettingHours, floor, cap, prices, gap } = policy;
   if (gap !== undefined) return SINCE.points;
   if (policy.standingCharge !== undefined) return SINCE.accounts;
+  if (policy.reachMix !== undefined) return SINCE.grid;
   const isBelowZero = (step: PriceStep) => least(step.trade, step.supplierSells, step.supplierBuys) < 0n;
   if (floor < 0n || cap < 0n || prices.some(isBelowZero)) return SINCE.pricesBelowZero;
   if (afterEnd !== undefined) return SINCE.policiesRunOn;
@@ -193,6 +196,7 @@ function cborPolicy(policy: Policy): Cbor {
     policy.nettingHours ?? null,
     policy.gap ?? null,
     policy.standingCharge ?? null,
+    policy.reachMix ?? null,
   );
 }
 
@@ -229,6 +233,7 @@ const fieldsDecoder = grownTuple(
   nullable(count(NETTING_HOURS.most)),
   nullable(oneOf(GAP_RULES)),
   nullable(coins),
+  nullable(oneOf([true])),
 );
 
 /** Decoder of a policy without its signature. */
@@ -245,7 +250,7 @@ export const policyDecoder: Decoder<Policy> = (value) => {
     connectionRatings,
     ...added
   ] = rest;
-  const [keepDays, afterEnd, nettingHours, gap, standingCharge] = added;
+  const [keepDays, afterEnd, nettingHours, gap, standingCharge, reachMix] = added;
   return {
     microgridId,
     version,
@@ -263,6 +268,7 @@ export const policyDecoder: Decoder<Policy> = (value) => {
     mixTarget,
     carbon: { grams, rate },
     connectionRatings,
+    ...(reachMix === null ? {} : { reachMix }),
     ...(keepDays === null ? {} : { keepDays }),
     ...(afterEnd === null ? {} : { afterEnd }),
     ...(nettingHours === null ? {} : { nettingHours }),

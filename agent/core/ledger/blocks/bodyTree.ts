@@ -8,6 +8,7 @@
 import { encode } from "../../codec.ts";
 import { decisionLeaf } from "../../council/councilCodec.ts";
 import { type Hash, hashFromBytes } from "../../hash.ts";
+import { callLeaves } from "../../market/grid/gridRecord.ts";
 import { cborReading } from "../../metering/reading.ts";
 import { cborCorrection } from "../settlement/correction.ts";
 import type { LateEntry } from "../settlement/lateSection.ts";
@@ -50,9 +51,10 @@ export function transactionLeaf(settled: SettledTransaction): Uint8Array {
 
 function treeOf(body: BlockBody): MerkleNode {
   const certificates = [encode(["parent", body.parentCertificate]), encode(["mandate", body.mandateProof])];
-  const street = body.intervals.flatMap(({ interval, totals }) =>
-    totals === undefined ? [] : [streetLeaf(interval, totals)],
-  );
+  const street = body.intervals.flatMap(({ interval, totals, grid }) => [
+    ...(totals === undefined ? [] : [streetLeaf(interval, totals)]),
+    ...callLeaves(interval, grid),
+  ]);
   const households = [
     ...body.late.flatMap(lateLeaves),
     ...body.intervals.flatMap(intervalLeaves),

@@ -10,6 +10,7 @@ import type { RosterChange } from "../../membership/rosterDelta.ts";
 import { recordsActText } from "../../records/act.ts";
 import { accountStepText } from "../accounts/accountSteps.ts";
 import type { TransactionContent } from "../state/transaction.ts";
+import { gridRequestText } from "./gridText.ts";
 
 type NameOf = (id: MemberId) => string;
 
@@ -36,6 +37,8 @@ export function transactionText(content: TransactionContent, nameOf: NameOf): st
       return `${coinsInWords(content.amount)} for ${nameOf(content.account as MemberId)}, ${paymentText(content, content.amount)}`;
     case "bid":
       return `bid to ${content.bid.side} up to ${content.bid.cap} Wh, limit ${coinsInWords(content.bid.limit)} a kWh`;
+    case "grid":
+      return gridRequestText(content.request);
     case "meter-swap":
       return `meter ${content.oldSerial} swapped for ${content.newSerial}`;
     case "acknowledge":

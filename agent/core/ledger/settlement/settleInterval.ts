@@ -4,7 +4,6 @@ import type { BalanceInput, IntervalOutcome } from "../../market/balance.ts";
 import { openBids } from "../../market/bid.ts";
 import { mayBuy, stillDeployed } from "../../market/policy.ts";
 import { postingsOf, type Settlement, settle } from "../../market/settle.ts";
-import { type TradedInterval, tradeInterval } from "../../market/tradeInterval.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { Policy } from "../../membership/policy.ts";
 import { closeInterval, NOTHING_CLOSED, oldestOpen } from "../../metering/coverage.ts";
@@ -21,6 +20,7 @@ import type { LedgerState } from "../state/state.ts";
 import { booked, correctedTotals } from "./correct.ts";
 import type { Correction } from "./correction.ts";
 import { withGap, withMainState } from "./divideGap.ts";
+import { type MarketInterval, marketOf, sharingIn, withGrid } from "./gridInterval.ts";
 import { judgeForSettlement } from "./judgeForSettlement.ts";
 import type { SettledInterval } from "./settledInterval.ts";
 import { complianceIn, ordersAfter, ordersBinding } from "./standingOrders.ts";
@@ -100,9 +100,7 @@ export function settleInterval(
   const standingOrders = ordersBinding(context, state, interval);
   // A point keeps no money, so no credit limit holds for it.
   const households = positions.filter(({ member }) => !context.roster.byId.get(member)?.point);
-  const ineligible = households.flatMap(({ member, position }) =>
-    position < 0n && !mayBuy(policy, member, balanceOf(found, member)) ? [member] : [],
-  );
+  const ineligible = ineligibleOf(households, policy, state, found);
   const input: BalanceInput = {
     interval,
     positions,
@@ -113,7 +111,7 @@ export function settleInterval(
     ineligible: new Set(ineligible),
     feedInLimit: policy?.feedInLimit ?? null,
   };
-  const traded = tradeInterval({ input, policy, bids: state.bids, sources });
+  const traded = marketOf(context, state, { input, policy, bids: state.bids, sources }, readings);
   const { outcome } = traded;
   const { settlement, money } = moneyAfter(state.money, policy, traded, ineligible);
   const compliance = complianceIn(state, standingOrders, outcome, readings, unseen);
@@ -123,10 +121,23 @@ export function settleInterval(
     { settled, state: { ...movedOn(context, state, outcome), members, money } },
     adjustments,
   );
-  return {
-    state: withMainState(context, step.state, settled),
-    settled: withTotals(context, state, step.settled),
-  };
+  const after = withMainState(context, step.state, settled);
+  return withGrid({ state: after, settled: withTotals(context, state, step.settled) }, traded, policy);
+}
+
+/** A critical member may buy whatever it owes. */
+function ineligibleOf(
+  positions: BalanceInput["positions"],
+  policy: Policy | null,
+  state: LedgerState,
+  found: Money,
+): readonly MemberId[] {
+  const { critical } = sharingIn(policy, state);
+  return positions.flatMap(({ member, position }) =>
+    position < 0n && !critical.has(member) && !mayBuy(policy, member, balanceOf(found, member))
+      ? [member]
+      : [],
+  );
 }
 
 function withTotals(
@@ -177,10 +188,11 @@ function movedOn(
 function moneyAfter(
   before: Money,
   policy: Policy | null,
-  traded: TradedInterval,
+  traded: MarketInterval,
   ineligible: readonly MemberId[],
 ): { readonly settlement: Settlement | null; readonly money: Money } {
-  const settlement = policy === null ? null : settle({ ...traded, policy, ineligible });
+  const tariff = traded.record?.tariff ?? null;
+  const settlement = policy === null ? null : settle({ ...traded, policy, ineligible, tariff });
   const money = settlement === null ? null : posted(before, postingsOf(traded.outcome, settlement));
   return money === null ? { settlement: null, money: before } : { settlement, money };
 }

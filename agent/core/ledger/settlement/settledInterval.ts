@@ -17,6 +17,14 @@ import {
 import type { Posting } from "../../market/accounts.ts";
 import type { IntervalOutcome, MissingMember } from "../../market/balance.ts";
 import type { ComplianceEntry } from "../../market/compliance.ts";
+import { rewardPostings } from "../../market/grid/answer.ts";
+import {
+  cborGridRecord,
+  type GridRecord,
+  gridEntries,
+  gridLeaves,
+  gridRecordDecoder,
+} from "../../market/grid/gridRecord.ts";
 import { type MemberPosition, positionOf } from "../../market/position.ts";
 import { postingsOf, type Settlement } from "../../market/settle.ts";
 import { cborReading, type SignedReading, signedReading } from "../../metering/reading.ts";
@@ -62,6 +70,8 @@ export type SettledInterval = {
   readonly compliance: readonly ComplianceEntry[];
   /** Null without a policy in force: then no coin moves. */
   readonly settlement: Settlement | null;
+  /** Absent where nothing is to be said of supplier, call, devices or conditions. */
+  readonly grid?: GridRecord;
   /** Absent in edition 1. */
   readonly totals?: StreetTotals;
   /** Of readings that are not traded as stated, or are beyond their rating, by member id; absent without any. */
@@ -87,6 +97,7 @@ export function intervalBytesAtMost(settled: SettledInterval): number {
     MOST_BYTES.interval +
     (settled.totals === undefined ? 0 : MOST_BYTES.totals) +
     readings.length * MOST_BYTES.reading +
+    gridEntries(settled.grid) * MOST_BYTES.entry +
     entries * MOST_BYTES.entry +
     (settled.main === undefined ? 0 : settled.main.shares.length + 1) * MOST_BYTES.entry +
     (settled.adjustments?.length ?? 0) * MAX_CORRECTION_BYTES +
@@ -101,10 +112,12 @@ export function intervalPostings({
   outcome,
   settlement,
   adjustments = [],
+  grid,
 }: SettledInterval): readonly Posting[] {
   return [
     ...(settlement === null ? [] : postingsOf(outcome, settlement)),
     ...adjustments.flatMap(correctionPostings),
+    ...rewardPostings(grid?.rewards ?? []),
     ...charges.flatMap(chargePostings),
   ];
 }
@@ -119,6 +132,7 @@ export function intervalLeaves({
   settlement,
   main,
   adjustments = [],
+  grid,
 }: SettledInterval): readonly Uint8Array[] {
   const { signal, stop } = outcome;
   const leaf = (kind: string, fact: Cbor) => encode([kind, at, fact]);
@@ -133,6 +147,7 @@ export function intervalLeaves({
     ...adjustments.map((entry) => leaf("adjustment", cborCorrection(entry))),
     ...mainLeaves(at, main),
     ...charges.map((charge) => leaf("charge", cborCharge(charge))),
+    ...gridLeaves(at, grid),
     ...settlementLeaves(at, settlement),
   ];
 }
@@ -148,6 +163,7 @@ export function cborInterval({
   totals,
   adjustments,
   main,
+  grid,
 }: SettledInterval): Cbor {
   const fields = [
     at,
@@ -167,6 +183,7 @@ export function cborInterval({
     adjustments?.map(cborCorrection) ?? null,
     main === undefined ? null : cborMainGap(main),
     charges?.map(cborCharge) ?? null,
+    grid === undefined ? null : cborGridRecord(grid),
   );
 }
 
@@ -188,8 +205,9 @@ export function intervalDecoder(value: unknown): SettledInterval {
     nullable(list(correctionDecoder, 1_000)),
     nullable(mainGapDecoder),
     nullable(chargesDecoder),
+    nullable(gridRecordDecoder),
   )(value);
-  const [compliance, settlement, totals, adjustments, main, charges] = rest;
+  const [compliance, settlement, totals, adjustments, main, charges, grid] = rest;
   const positions = positionsOf(readings, missing, adjustments ?? [], main ?? undefined);
   return {
     interval: at,
@@ -197,6 +215,7 @@ export function intervalDecoder(value: unknown): SettledInterval {
     outcome: { interval: at, positions, missing, trades, signal, stop, orders, residuals },
     compliance,
     settlement,
+    ...(grid === null ? {} : { grid }),
     ...(totals === null ? {} : { totals }),
     ...(adjustments === null ? {} : { adjustments }),
     ...(main === null ? {} : { main }),

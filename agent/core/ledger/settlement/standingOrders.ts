@@ -57,8 +57,8 @@ export function complianceIn(
   return complianceOf({ height, orders, positions, resolutions: resolutionsOf(readings) });
 }
 
-/** A position is made of every meter's registers, so what they cannot tell adds up. */
-function resolutionsOf(readings: readonly SignedReading[]): ReadonlyMap<MemberId, number> {
+/** A position is made of every meter's registers, so what they cannot tell adds up. @param readings any @returns thousandths of a Wh */
+export function resolutionsOf(readings: readonly SignedReading[]): ReadonlyMap<MemberId, number> {
   return new Map(
     readings.flatMap(({ reading: { member, content } }) =>
       content.kind === "measured"

@@ -168,7 +168,11 @@ export function streetTotalsDecoder(value: unknown): StreetTotals {
   };
 }
 
-function soldBy({ outcome, readings, adjustments = [] }: IntervalFacts, households: Households): FuelAmounts {
+function soldBy(facts: IntervalFacts, households: Households): FuelAmounts {
+  const { outcome, settlement, readings, adjustments = [] } = facts;
+  // Trades by lots choose their fuels, which shows wherever excess is left to nobody.
+  if (settlement !== null && outcome.signal.unsold > residual(outcome, "fed-in"))
+    return settlement.trades.flatMap(({ fuels }) => fuels);
   const contents = new Map(readings.map(({ reading }) => [reading.member, reading.content]));
   const excesses = outcome.positions.flatMap(({ member, position }) => {
     const [content, household] = [contents.get(member), households.get(member)];

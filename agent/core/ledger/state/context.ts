@@ -7,6 +7,7 @@ import type { Seating } from "../../consensus/candidates.ts";
 import type { VerifyContext } from "../../consensus/certificate.ts";
 import { type Council, councilOf, newCouncil } from "../../council/council.ts";
 import { moved } from "../../market/accounts.ts";
+import { type GridFacts, gridRekeyed } from "../../market/grid/gridState.ts";
 import { tieOrder } from "../../market/tieOrder.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { type EnrolledMeter, enrolledMember } from "../../membership/enrolment.ts";
@@ -166,14 +167,15 @@ function councilAfter({ roster }: LedgerContext, { council, pendingChange }: Led
 /** What a household holds and owes stays with it under its new key. */
 function moneyAfter(
   { byId }: Roster,
-  { money, payments, pendingChange }: LedgerState,
-): Pick<LedgerState, "money" | "payments"> {
+  { grid, money, payments, pendingChange }: LedgerState,
+): Pick<LedgerState, "money" | "payments"> & Partial<GridFacts> {
   const change = pendingChange?.change;
   if (change?.kind !== "rekey") return { money, payments };
   const successor = enrolledMember(change.enrolment.body);
   if (!byId.has(successor)) return { money, payments };
   return {
     money: moved(money, change.member, successor),
+    grid: gridRekeyed(grid, change.member, successor),
     payments: payments.map((one) => (one.account === change.member ? { ...one, account: successor } : one)),
   };
 }

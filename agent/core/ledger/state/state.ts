@@ -27,6 +27,7 @@ import {
   standingBidDecoder,
 } from "../../market/bid.ts";
 import type { StandingOrder } from "../../market/curtail.ts";
+import { cborGridState, type GridFacts, gridStateDecoder } from "../../market/grid/gridState.ts";
 import { cborOpenPayments, type OpenPayment, openPaymentsDecoder } from "../../market/payment.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/address.ts";
 import {
@@ -80,6 +81,7 @@ export type OfficeRecord = {
 
 /** Everything the next block is computed from. */
 export type LedgerState = Governance &
+  GridFacts &
   RulesFacts &
   CouncilFacts &
   RecordsFacts &
@@ -130,6 +132,7 @@ export function emptyState(
     money: NO_MONEY,
     policies,
     bids: [],
+    grid: null,
     payments: [],
     main: null,
     council: null,
@@ -165,6 +168,7 @@ export function stateLeaves(state: LedgerState): readonly Uint8Array[] {
     ...(state.main === null ? [] : [encode(["main", cborMainState(state.main)])]),
     ...(state.council === null ? [] : [encode(["council", cborCouncil(state.council)])]),
     ...(state.accounts ? [encode(["accounts", cborAccountsRecord(state.accounts)])] : []),
+    ...(state.grid === null ? [] : [encode(["grid", cborGridState(state.grid)])]),
   ];
 }
 
@@ -193,6 +197,7 @@ export function encodeState(state: LedgerState): Uint8Array {
       state.main && cborMainState(state.main),
       state.council && cborCouncil(state.council),
       state.accounts ? cborAccountsRecord(state.accounts) : null,
+      state.grid && cborGridState(state.grid),
     ),
   );
 }
@@ -213,28 +218,32 @@ function cborOffice(office: OfficeRecord | null): Cbor {
   ];
 }
 
+const fieldsDecoder = grownTuple(
+  10,
+  count(),
+  hash,
+  interval,
+  nullable(officeDecoder),
+  list(memberStateDecoder, MAX_KEYS),
+  list(standingOrderDecoder, 1_000),
+  moneyDecoder,
+  list(signedPolicy, MAX_POLICIES),
+  list(standingBidDecoder, MAX_STANDING_BIDS),
+  governanceDecoder,
+  nullable(rulesRecordDecoder),
+  nullable(successionsDecoder),
+  openPaymentsDecoder,
+  nullable(REGISTER.read),
+  nullable(mainStateDecoder),
+  nullable(councilDecoder),
+  nullable(accountsRecordDecoder),
+  nullable(gridStateDecoder),
+);
+
 function stateDecoder(value: unknown): LedgerState {
-  const [at, head, nextInterval, office, members, orders, money, policies, bids, ...rest] = grownTuple(
-    10,
-    count(),
-    hash,
-    interval,
-    nullable(officeDecoder),
-    list(memberStateDecoder, MAX_KEYS),
-    list(standingOrderDecoder, 1_000),
-    moneyDecoder,
-    list(signedPolicy, MAX_POLICIES),
-    list(standingBidDecoder, MAX_STANDING_BIDS),
-    governanceDecoder,
-    nullable(rulesRecordDecoder),
-    nullable(successionsDecoder),
-    openPaymentsDecoder,
-    nullable(REGISTER.read),
-    nullable(mainStateDecoder),
-    nullable(councilDecoder),
-    nullable(accountsRecordDecoder),
-  )(value);
-  const [governance, rules, successions, payments, records, main, council, accounts] = rest;
+  const [at, head, nextInterval, office, members, orders, money, policies, bids, ...rest] =
+    fieldsDecoder(value);
+  const [governance, rules, successions, payments, records, main, council, accounts, grid] = rest;
   return {
     height: height(at),
     head,
@@ -245,6 +254,7 @@ function stateDecoder(value: unknown): LedgerState {
     money,
     policies,
     bids,
+    grid,
     council,
     payments,
     main,

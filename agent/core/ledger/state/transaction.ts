@@ -24,6 +24,7 @@ import { type CouncilAct, cborCouncilAct, councilActDecoder } from "../../counci
 import { type Hash, hashOf } from "../../hash.ts";
 import { type Bid, bidDecoder, cborBid } from "../../market/bid.ts";
 import { ORDER_KINDS, type OrderKind } from "../../market/curtail.ts";
+import { cborGridRequest, type GridRequest, gridRequestDecoder } from "../../market/grid/gridRequest.ts";
 import { cborPayment, type Payment, paymentDecoder } from "../../market/payment.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/address.ts";
 import { FIRST_RELEASE, SINCE } from "../../membership/contracts.ts";
@@ -60,6 +61,8 @@ export type TransactionContent =
   | { readonly kind: "issue"; readonly to: MemberId; readonly amount: MicroCoins }
   /** A member's standing bid of one side, or its withdrawal. */
   | { readonly kind: "bid"; readonly bid: Bid }
+  /** A word of the Regulator or the supplier, or a member's offer or condition. */
+  | { readonly kind: "grid"; readonly request: GridRequest }
   /** A meter of the signer was taken off, and another put in its place. */
   | ({ readonly kind: "meter-swap" } & SwapStatement)
   /** A member under a curtailment order says that it will act; interval, kind and limit name the order. */
@@ -194,6 +197,10 @@ const CONTENT: {
     toCbor: cborAccountSteps,
     decoder: (value) => ({ kind: "accounts", ...accountStepsDecoder(value) }),
   },
+  grid: {
+    toCbor: ({ request }) => cborGridRequest(request),
+    decoder: (value) => ({ kind: "grid", request: gridRequestDecoder(value) }),
+  },
 };
 const KINDS = Object.keys(CONTENT) as readonly TransactionContent["kind"][];
 
@@ -227,6 +234,7 @@ export function transactionSignBytes(transaction: Transaction, chainId: Hash, ep
 export function transactionNeeds({ transaction: { content } }: SignedTransaction): number {
   if (content.kind === "policy") return policyNeeds(content.signed.policy);
   if (content.kind === "council") return SINCE.council;
+  if (content.kind === "grid") return SINCE.grid;
   if (content.kind === "succession") return SINCE.successors;
   if (content.kind === "accounts") return SINCE.accounts;
   if (content.kind === "payment") return SINCE.payments;

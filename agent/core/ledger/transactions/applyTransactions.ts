@@ -21,6 +21,7 @@ import {
 } from "./applyAccountSteps.ts";
 import { applyBid, type BidEffectRefusal } from "./applyBid.ts";
 import { applyCouncilAct, type CouncilRefusal, motionInstead, PUT_TO_VOTE } from "./applyCouncilAct.ts";
+import { applyGrid, type GridRefusal } from "./applyGrid.ts";
 import { applyMeterSwap, type SwapEffectRefusal } from "./applyMeterSwap.ts";
 import { applyPayment, type PaymentRefusal } from "./applyPayment.ts";
 import { applyIssue, applyPolicy, type IssueEffectRefusal, type PolicyEffectRefusal } from "./applyPolicy.ts";
@@ -37,6 +38,7 @@ export type EffectRefusal =
   | PolicyEffectRefusal
   | IssueEffectRefusal
   | BidEffectRefusal
+  | GridRefusal
   | EvidenceRefusal
   | AcknowledgeRefusal
   | SwapEffectRefusal
@@ -111,14 +113,8 @@ function askedEffect(
   { signer, sequence, content }: Transaction,
 ): Verdict<LedgerState, EffectRefusal> {
   switch (content.kind) {
-    case "ballot": {
-      if (signer === GRID_ADMIN || !isVoter(context, signer)) return reject("BALLOT_NOT_VOTER");
-      const ballots = new Map(state.ballots);
-      if (content.candidate === null) ballots.delete(signer);
-      else if (isVoter(context, content.candidate)) ballots.set(signer, content.candidate);
-      else return reject("BALLOT_NO_CANDIDATE");
-      return accept({ ...state, ballots });
-    }
+    case "ballot":
+      return applyBallot(context, state, signer, content.candidate);
     case "rejoin":
       // The block that holds it is its whole effect.
       return signer !== GRID_ADMIN && isVoter(context, signer) ? accept(state) : reject("REJOIN_NOT_VOTER");
@@ -136,6 +132,8 @@ function askedEffect(
       return applyIssue(context, state, signer, content);
     case "bid":
       return applyBid(context, state, signer, content.bid);
+    case "grid":
+      return applyGrid(context, state, signer, content.request);
     case "meter-swap":
       return applyMeterSwap(context, state, signer, content);
     case "acknowledge":
@@ -155,6 +153,20 @@ function askedEffect(
     default:
       return content satisfies never;
   }
+}
+
+function applyBallot(
+  context: LedgerContext,
+  state: LedgerState,
+  signer: TransactionSigner,
+  candidate: MemberId | null,
+): Verdict<LedgerState, EffectRefusal> {
+  if (signer === GRID_ADMIN || !isVoter(context, signer)) return reject("BALLOT_NOT_VOTER");
+  const ballots = new Map(state.ballots);
+  if (candidate === null) ballots.delete(signer);
+  else if (isVoter(context, candidate)) ballots.set(signer, candidate);
+  else return reject("BALLOT_NO_CANDIDATE");
+  return accept({ ...state, ballots });
 }
 
 /** A DSO chooses which COMMITs it embeds; a transaction shows all the same that its signer is there. */

@@ -20,6 +20,7 @@ import { GRID_ADMIN, type TransactionSigner } from "../../../../../../agent/core
 import { type AccountId, type Money, NAMED_ACCOUNTS } from "../../../../../../agent/core/market/accounts.ts";
 import type { Bid } from "../../../../../../agent/core/market/bid.ts";
 import type { StandingOrder } from "../../../../../../agent/core/market/curtail.ts";
+import { NO_GRID } from "../../../../../../agent/core/market/grid/gridState.ts";
 import {
   type Coverage,
   type Edge,
@@ -133,6 +134,7 @@ const full: LedgerState = {
   money,
   policies: [deployed],
   bids: [{ member: A, bid }],
+  grid: null,
   payments: [payment],
   main: null,
   sequences: new Map<TransactionSigner, number>([
@@ -254,6 +256,7 @@ const OTHERS: Readonly<Record<string, Partial<LedgerState>>> = {
   "the rules of the genesis": { rules: null },
   "no rules to come": { rules: { ...rules, coming: null } },
   "the rules in force": { rules: { ...rules, inForce: rules.coming } },
+  "a grid": { grid: NO_GRID },
   "the keys of the genesis": { successions: null },
   "whether a successor took over": { successions: { ...successions, regulator: successions["grid-admin"] } },
   "a main meter": { main: { since: intervalIndex(1), carry: wh(-1n), advances: [] } },
@@ -389,6 +392,7 @@ const anyState: fc.Arbitrary<LedgerState> = plainRecord({
       .array(fc.tuple(fc.oneof(member, fc.constantFrom(...NAMED_ACCOUNTS)), coin), { maxLength: 6 })
       .map(sortedMap<AccountId, MicroCoins>),
   }),
+  grid: fc.constantFrom(null, NO_GRID),
   policies: fc.constantFrom([], [deployed]),
   records: fc.constant(null),
   payments: fc.constantFrom([], [payment]),

@@ -1,0 +1,60 @@
+/** Words, offers and conditions, in a few words. */
+import { toHex } from "../../bytes.ts";
+import { coinsInWords } from "../../market/coins.ts";
+import { type Condition, namesNothing } from "../../market/grid/condition.ts";
+import { type DeviceOffer, gives } from "../../market/grid/deviceOffer.ts";
+import type { GridRequest } from "../../market/grid/gridRequest.ts";
+import type { Span } from "../../market/grid/spans.ts";
+import type { Word } from "../../market/grid/word.ts";
+
+/** @param request any @returns one line */
+export function gridRequestText(request: GridRequest): string {
+  switch (request.kind) {
+    case "word":
+      return wordText(request.signed.word);
+    case "offer":
+      return offerText(request.offer);
+    case "condition":
+      return conditionText(request.condition);
+    default:
+      return request satisfies never;
+  }
+}
+
+/** @param device any @returns what it does: `discharge`, `run on biogas` */
+export function actionText({ action, fuel }: Pick<DeviceOffer, "action" | "fuel">): string {
+  return action === "run" ? `run on ${fuel}` : action;
+}
+
+/** @param condition any @returns it in a few words */
+export function conditionText(condition: Condition): string {
+  if (namesNothing(condition)) return "condition withdrawn";
+  const { fuels, area } = condition;
+  return `buys from neighbours only ${fuels.join(" and ") || "energy"}${area === null ? "" : ` from ${area}`}`;
+}
+
+/** @param word any @returns it in a few words */
+export function wordText(word: Word): string {
+  switch (word.kind) {
+    case "supplier":
+      return `the Regulator names the supplier's key ${toHex(word.key)}`;
+    case "supply":
+      return `the supplier states its tariff, and a deficit of ${sumText(word.spans, ({ deficit }) => deficit)}`;
+    case "call":
+      return `the Regulator calls for ${sumText(word.spans, ({ wh }) => wh)}`;
+    default:
+      return word satisfies never;
+  }
+}
+
+function offerText(offer: DeviceOffer): string {
+  if (offer.wh === 0n) return `offer to ${actionText(offer)} withdrawn`;
+  const price = `${coinsInWords(offer.price)} a kWh or ${gives(offer) ? "more" : "less"}`;
+  return `offer to ${actionText(offer)} up to ${offer.wh} Wh an interval at ${price}`;
+}
+
+function sumText<Some extends Span>(spans: readonly Some[], whOf: (span: Some) => bigint): string {
+  const sum = (each: (span: Some) => bigint) =>
+    spans.reduce((all, span) => all + each(span) * BigInt(span.to - span.from), 0n);
+  return `${sum(whOf)} Wh over ${sum(() => 1n)} intervals`;
+}

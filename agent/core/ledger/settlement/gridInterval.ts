@@ -1,0 +1,77 @@
+/**
+ * Where the market of edition 4 meets the ledger: what it is given of the state, and what it leaves there.
+ *
+ * @source docs/dispatch.md
+ */
+
+import { criticalOf } from "../../council/council.ts";
+import { isWithinBounds, type Money, posted } from "../../market/accounts.ts";
+import { ORDER_LEAD_INTERVALS } from "../../market/curtail.ts";
+import { rewardPostings } from "../../market/grid/answer.ts";
+import { type GridInterval, gridMarket } from "../../market/grid/gridMarket.ts";
+import { type GridRecord, unlessEmpty } from "../../market/grid/gridRecord.ts";
+import { gridOf } from "../../market/grid/gridState.ts";
+import { tallied } from "../../market/grid/mix.ts";
+import type { Sharing } from "../../market/sharing.ts";
+import { type TradedInterval, type TradeInput, tradeInterval } from "../../market/tradeInterval.ts";
+import type { Policy } from "../../membership/policy.ts";
+import { laterInterval } from "../../metering/interval.ts";
+import type { SignedReading } from "../../metering/reading.ts";
+import { microCoins } from "../../units.ts";
+import type { LedgerContext } from "../state/context.ts";
+import { policyInForce } from "../state/policyInForce.ts";
+import type { LedgerState } from "../state/state.ts";
+import type { SettledInterval } from "./settledInterval.ts";
+import { resolutionsOf } from "./standingOrders.ts";
+
+/** A traded interval; it has record and grid only in a street that uses any of them. */
+export type MarketInterval = TradedInterval & Partial<Pick<GridInterval, "record" | "grid">>;
+
+type Step = { readonly settled: SettledInterval; readonly state: LedgerState };
+
+/** @param policy in force @param state before an interval @returns what the members have decided about sharing in it */
+export function sharingIn(policy: Policy | null, state: LedgerState): Sharing {
+  return { split: policy?.split ?? null, critical: new Set(criticalOf(state)) };
+}
+
+/** @param context of the block @param state before the interval @param facts of it @param readings that they follow from @returns it, traded */
+export function marketOf(
+  { genesis }: LedgerContext,
+  state: LedgerState,
+  facts: TradeInput,
+  readings: readonly SignedReading[],
+): MarketInterval {
+  const sharing = sharingIn(facts.policy, state);
+  const isUsual = sharing.split !== "equal" && sharing.critical.size === 0;
+  if (isUsual && state.grid === null && facts.policy?.reachMix !== true) return tradeInterval(facts);
+  return gridMarket({
+    ...facts,
+    sharing,
+    grid: gridOf(state),
+    height: state.height,
+    policyAhead: policyInForce(genesis, state, laterInterval(state.nextInterval, ORDER_LEAD_INTERVALS)),
+    resolutions: resolutionsOf(readings),
+  });
+}
+
+/** @param step with the interval's totals and all its other money @param market of it @param policy in force @returns it with the rewards paid and the mix tallied */
+export function withGrid(step: Step, { record, grid }: MarketInterval, policy: Policy | null): Step {
+  if (record === undefined || grid === undefined) return step;
+  const money = rewarded(step, record);
+  const said = unlessEmpty(money === null ? unpaid(record) : record);
+  const mix = tallied(policy, grid.mix, step.settled.totals?.fuels ?? []);
+  return {
+    settled: said === undefined ? step.settled : { ...step.settled, grid: said },
+    state: { ...step.state, money: money ?? step.state.money, grid: { ...grid, mix } },
+  };
+}
+
+/** Null where the interval moved no coin, or 64 bits would be left. */
+function rewarded({ settled, state }: Step, { answer, rewards }: GridRecord): Money | null {
+  if (settled.settlement === null || !isWithinBounds(answer?.paid ?? 0n)) return null;
+  return posted(state.money, rewardPostings(rewards));
+}
+
+function unpaid(record: GridRecord): GridRecord {
+  return { ...record, rewards: [], answer: record.answer && { ...record.answer, paid: microCoins(0n) } };
+}

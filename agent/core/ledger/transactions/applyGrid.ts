@@ -1,0 +1,108 @@
+/**
+ * What a transaction of the kind `grid` must satisfy, and what it does to the state.
+ *
+ * @source docs/grid.md
+ */
+import { type Condition, namesNothing } from "../../market/grid/condition.ts";
+import { isBarred } from "../../market/grid/delivery.ts";
+import { byDevice, type DeviceOffer, isSameDevice } from "../../market/grid/deviceOffer.ts";
+import type { GridRequest } from "../../market/grid/gridRequest.ts";
+import { type GridState, gridOf } from "../../market/grid/gridState.ts";
+import { connectionBound } from "../../market/policy.ts";
+import { byMemberId } from "../../market/tieOrder.ts";
+import { FUELS } from "../../membership/meterRoles.ts";
+import type { RosterMember } from "../../membership/roster.ts";
+import { accept, reject, type Verdict } from "../../verdict.ts";
+import type { LedgerContext } from "../state/context.ts";
+import { policyInForce } from "../state/policyInForce.ts";
+import type { LedgerState } from "../state/state.ts";
+import { GRID_ADMIN, type TransactionSigner } from "../state/transaction.ts";
+import { applyWord, type WordRefusal } from "./applyWord.ts";
+
+/** Codes it has no effect with. */
+export type GridRefusal =
+  | WordRefusal
+  | "GRID_NOT_ENTITLED"
+  | "OFFER_NOT_STANDING"
+  | "OFFER_NO_METER"
+  | "OFFER_TOO_LARGE"
+  | "OFFER_WINDOW"
+  | "OFFER_NOT_KEPT"
+  | "CONDITION_NOT_STANDING"
+  | "CONDITION_AREA";
+
+type Effect = Verdict<GridState, GridRefusal>;
+
+/**
+ * @param context with the roster of the block
+ * @param state with the block's intervals settled
+ * @param signer who asks
+ * @param request as signed
+ * @returns the state after it, or why it has no effect
+ */
+export function applyGrid(
+  context: LedgerContext,
+  state: LedgerState,
+  signer: TransactionSigner,
+  request: GridRequest,
+): Verdict<LedgerState, GridRefusal> {
+  const effect = effectOf(context, state, signer, request);
+  return effect.kind === "accept" ? accept({ ...state, grid: effect.value }) : effect;
+}
+
+function effectOf(
+  context: LedgerContext,
+  state: LedgerState,
+  signer: TransactionSigner,
+  request: GridRequest,
+): Effect {
+  if (request.kind === "word")
+    return signer === GRID_ADMIN ? applyWord(context, state, request.signed) : reject("GRID_NOT_ENTITLED");
+  const member = signer === GRID_ADMIN ? undefined : context.roster.byId.get(signer);
+  if (member === undefined) return reject("GRID_NOT_ENTITLED");
+  return request.kind === "offer"
+    ? withOffer(context, state, member, request.offer)
+    : withCondition(context, gridOf(state), member, request.condition);
+}
+
+function withOffer(
+  { genesis }: LedgerContext,
+  state: LedgerState,
+  member: RosterMember,
+  offer: DeviceOffer,
+): Effect {
+  const grid = gridOf(state);
+  const { action, fuel, from, to } = offer;
+  const standing = { member: member.id, ...offer };
+  const others = grid.offers.filter((other) => !isSameDevice(other, standing));
+  if (offer.wh === 0n)
+    return others.length < grid.offers.length
+      ? accept({ ...grid, offers: others })
+      : reject("OFFER_NOT_STANDING");
+  if ((action === "run") === (fuel === "battery") || !member.meters.some((meter) => meter.fuel === fuel))
+    return reject("OFFER_NO_METER", `${action} ${fuel}`);
+  const carried = connectionBound(genesis, policyInForce(genesis, state, state.nextInterval), member);
+  if (offer.wh > carried) return reject("OFFER_TOO_LARGE", `the connection carries ${carried} Wh`);
+  if (to !== null && (to <= from || to <= state.nextInterval))
+    return reject("OFFER_WINDOW", `${from} to ${to}`);
+  if (isBarred(grid.misses, member.id)) return reject("OFFER_NOT_KEPT");
+  return accept({ ...grid, offers: [...others, standing].sort(byDevice) });
+}
+
+function withCondition(
+  { roster }: LedgerContext,
+  grid: GridState,
+  { id }: RosterMember,
+  condition: Condition,
+): Effect {
+  const others = grid.conditions.filter(({ member }) => member !== id);
+  if (namesNothing(condition))
+    return others.length < grid.conditions.length
+      ? accept({ ...grid, conditions: others })
+      : reject("CONDITION_NOT_STANDING");
+  const { area } = condition;
+  if (area !== null && !roster.members.some((member) => member.area === area))
+    return reject("CONDITION_AREA", area);
+  const fuels = FUELS.filter((fuel) => condition.fuels.includes(fuel));
+  return accept({ ...grid, conditions: [...others, { member: id, fuels, area }].sort(byMemberId) });
+}

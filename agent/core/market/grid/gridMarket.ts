@@ -1,0 +1,208 @@
+/**
+ * One interval of a street with a supplier, calls, devices, conditions, critical members or a mix to reach: traded,
+ * its dispatches judged, and the next interval that can be obeyed planned.
+ *
+ * @source docs/dispatch.md, docs/sharing.md
+ */
+import { floorDivided, greatest, least } from "../../integers.ts";
+import type { MemberId } from "../../membership/address.ts";
+import type { Policy } from "../../membership/policy.ts";
+import { type Height, type IntervalIndex, intervalIndex, microCoins, pricePerKwh, wh } from "../../units.ts";
+import { sumOf } from "../allocation.ts";
+import type { IntervalOutcome } from "../balance.ts";
+import { ORDER_LEAD_INTERVALS } from "../curtail.ts";
+import { stepAt } from "../policy.ts";
+import type { Tariff } from "../settle.ts";
+import type { Sharing } from "../sharing.ts";
+import { rotated } from "../tieOrder.ts";
+import { type TradedInterval, type TradeInput, tradeInterval } from "../tradeInterval.ts";
+import { givenWh, rewardsOf } from "./answer.ts";
+import { type Delivery, deliveryOf, isBarred, type Metered, missesAfter } from "./delivery.ts";
+import { isSameDevice, type StandingOffer } from "./deviceOffer.ts";
+import type { GridRecord, KeptCondition } from "./gridRecord.ts";
+import type { GridState, Plan } from "./gridState.ts";
+import { tradedBy } from "./lots.ts";
+import { mixOrder } from "./mix.ts";
+import { gridOrders } from "./orders.ts";
+import { type PlanInput, planOf } from "./plan.ts";
+import { type Span, spanAt } from "./spans.ts";
+import { type LotRules, needsLots, tradeLots } from "./tradeLots.ts";
+
+/** What such an interval is traded from. */
+export type GridInput = TradeInput & {
+  /** Before the interval. */
+  readonly grid: GridState;
+  readonly sharing: Sharing;
+  /** Of the block. */
+  readonly height: Height;
+  /** In force in the interval that is planned; null for none. */
+  readonly policyAhead: Policy | null;
+  /** As of `complianceOf`. */
+  readonly resolutions: ReadonlyMap<MemberId, number>;
+};
+
+/** A traded interval, with rewards that are not paid yet, and the grid after it but for the tally of its mix. */
+export type GridInterval = TradedInterval & { readonly record: GridRecord; readonly grid: GridState };
+
+/** @param facts of one interval @returns what the market makes of it @throws MarketError as `tradeInterval` */
+export function gridMarket(facts: GridInput): GridInterval {
+  const { input, sharing } = facts;
+  const { rules, bids } = rulesOf(facts);
+  const traded = needsLots(rules) ? tradeLots({ ...facts, bids }, rules) : tradeInterval(facts);
+  const { outcome } = traded;
+  const metered = meteredOf(facts);
+  const deliveries = (knownPlan(facts)?.dispatches ?? [])
+    .filter(({ member }) => input.tieOrder.includes(member))
+    .map((dispatch) => deliveryOf(dispatch, metered.get(dispatch.member)));
+  const grid = movedOn(facts, deliveries);
+  const ahead = intervalIndex(input.interval + ORDER_LEAD_INTERVALS);
+  const planned: PlanInput = {
+    input,
+    metered,
+    deliveries,
+    mix: rules.mix,
+    offers:
+      facts.policyAhead === null ? [] : openOffers(grid, ahead).filter(({ member }) => metered.has(member)),
+    call: spanAt(grid.calls, ahead),
+    goingPrice: facts.policyAhead === null ? 0n : goingPrice(facts.policyAhead, ahead, traded),
+  };
+  const plan = planOf(planned);
+  const isIdle = plan.promised === null && plan.dispatches.length === 0;
+  return {
+    ...traded,
+    outcome: { ...outcome, orders: gridOrders({ ...planned, ...sharing, outcome, plan }) },
+    record: {
+      ...plan,
+      ...answerOf(facts, outcome, deliveries),
+      deliveries,
+      conditions: keptOf(rules, outcome),
+    },
+    grid: isIdle
+      ? grid
+      : { ...grid, plans: [...grid.plans, { ...plan, interval: ahead, givenAt: facts.height }] },
+  };
+}
+
+/** @param grid any @param at an interval that has no plan yet @returns the offers that may be asked for it, each with the Wh that it has then */
+export function openOffers(
+  { offers, plans, misses }: GridState,
+  at: IntervalIndex,
+): readonly StandingOffer[] {
+  const onTheirWay = plans.flatMap(({ dispatches }) => dispatches);
+  return offers
+    .filter(({ member, from, to }) => from <= at && (to === null || at < to) && !isBarred(misses, member))
+    .map((offer) => {
+      if (offer.total === null) return offer;
+      const taken = sumOf(onTheirWay.filter((dispatch) => isSameDevice(dispatch, offer)));
+      return { ...offer, wh: wh(least(offer.wh, offer.total - taken)) };
+    })
+    .filter((offer) => offer.wh > 0n);
+}
+
+/** @param policy in force @param grid any @param at an interval @returns the supplier's prices where they are better for households than the policy's; else null */
+export function tariffAt(policy: Policy, { supply }: GridState, at: IntervalIndex): Tariff | null {
+  const [step, stated] = [stepAt(policy, at), spanAt(supply, at)];
+  const supplierSells = pricePerKwh(least(step.supplierSells, stated?.sells ?? step.supplierSells));
+  const supplierBuys = pricePerKwh(greatest(step.supplierBuys, stated?.buys ?? step.supplierBuys));
+  return supplierSells === step.supplierSells && supplierBuys === step.supplierBuys
+    ? null
+    : { supplierSells, supplierBuys };
+}
+
+/** On an island a critical member is not curtailed for what it refuses, so it cannot refuse anything. */
+function rulesOf({
+  input,
+  sharing,
+  grid,
+  policy,
+  bids,
+}: GridInput): Pick<TradeInput, "bids"> & { readonly rules: LotRules } {
+  const mayChoose = (member: MemberId) => input.mode === "grid-tied" || !sharing.critical.has(member);
+  const buying = new Set(
+    input.positions
+      .filter(({ member, position }) => position < 0n && !input.ineligible.has(member))
+      .map(({ member }) => member),
+  );
+  const counting = grid.conditions.filter(({ member }) => buying.has(member) && mayChoose(member));
+  return {
+    rules: {
+      split: sharing.split,
+      critical: new Set([...sharing.critical].filter((member) => buying.has(member))),
+      conditions: new Map(counting.map((condition) => [condition.member, condition])),
+      mix: mixOrder(policy, grid.mix),
+    },
+    bids: bids.filter(({ member, bid }) => bid.side === "sell" || mayChoose(member)),
+  };
+}
+
+function meteredOf({ input, sources, resolutions }: GridInput): ReadonlyMap<MemberId, Metered> {
+  return new Map(
+    input.positions.map((position) => {
+      const { member } = position;
+      const fuels = sources.get(member)?.generated ?? [];
+      return [member, { ...position, fuels, resolutionMilliWh: resolutions.get(member) ?? 0 }];
+    }),
+  );
+}
+
+/** Nobody could know of a plan that the same block made. */
+function knownPlan({ grid, input, height }: GridInput): Plan | undefined {
+  return grid.plans.find(({ interval, givenAt }) => interval === input.interval && givenAt !== height);
+}
+
+function movedOn({ grid, input }: GridInput, deliveries: readonly Delivery[]): GridState {
+  const roster = new Set(input.tieOrder);
+  const isOfMember = ({ member }: { readonly member: MemberId }) => roster.has(member);
+  const goesOn = ({ to }: Span | StandingOffer) => to === null || to > input.interval + 1;
+  const countedDown = (offer: StandingOffer) => {
+    const used = deliveries.find((delivery) => isSameDevice(delivery, offer))?.delivered ?? 0n;
+    return offer.total === null ? offer : { ...offer, total: wh(greatest(0n, offer.total - used)) };
+  };
+  return {
+    ...grid,
+    supply: grid.supply.filter(goesOn),
+    calls: grid.calls.filter(goesOn),
+    offers: grid.offers
+      .map(countedDown)
+      .filter((offer) => isOfMember(offer) && goesOn(offer) && offer.total !== 0n),
+    conditions: grid.conditions.filter(isOfMember),
+    plans: grid.plans.filter(({ interval }) => interval > input.interval),
+    misses: missesAfter(grid.misses, deliveries, input.interval).filter(isOfMember),
+  };
+}
+
+function goingPrice(policy: Policy, at: IntervalIndex, { price }: TradedInterval): bigint {
+  if (policy.pricing === "schedule") return stepAt(policy, at).trade;
+  return price ?? floorDivided(policy.floor + policy.cap, 2n);
+}
+
+function answerOf(
+  facts: GridInput,
+  outcome: IntervalOutcome,
+  deliveries: readonly Delivery[],
+): Pick<GridRecord, "tariff" | "answer" | "rewards"> {
+  const { policy, grid, input } = facts;
+  const tariff = policy && tariffAt(policy, grid, input.interval);
+  const call = spanAt(grid.calls, input.interval);
+  if (call === null) return { tariff, answer: null, rewards: [] };
+  const prices = tariff ?? (policy && stepAt(policy, input.interval));
+  const order = rotated(input.tieOrder, input.interval);
+  const rewards = prices === null ? [] : rewardsOf({ ...prices, call, outcome, deliveries, order });
+  const paid = microCoins(rewards.reduce((sum, { amount }) => sum + amount, 0n));
+  const promised = knownPlan(facts)?.promised ?? null;
+  return {
+    tariff,
+    rewards,
+    answer: { asked: call.wh, promised, given: givenWh(call, outcome), price: call.price, paid },
+  };
+}
+
+function keptOf({ conditions }: LotRules, { positions, trades }: IntervalOutcome): readonly KeptCondition[] {
+  const bought = tradedBy(trades, "to");
+  return positions
+    .filter(({ member }) => conditions.has(member))
+    .map(({ member, position }) => {
+      const met = bought.get(member) ?? wh(0n);
+      return { member, met, rest: wh(-position - met) };
+    });
+}

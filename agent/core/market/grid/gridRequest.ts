@@ -1,0 +1,40 @@
+/** What a transaction of the kind `grid` asks for. @source docs/grid.md */
+import { type Cbor, oneOf, tuple } from "../../codec.ts";
+import { type Condition, cborCondition, conditionDecoder } from "./condition.ts";
+import { cborOffer, type DeviceOffer, offerDecoder } from "./deviceOffer.ts";
+import { cborSignedWord, type SignedWord, signedWordDecoder } from "./word.ts";
+
+/** The GridAdmin brings words; offers and conditions are a member's own. */
+export type GridRequest =
+  | { readonly kind: "word"; readonly signed: SignedWord }
+  | { readonly kind: "offer"; readonly offer: DeviceOffer }
+  | { readonly kind: "condition"; readonly condition: Condition };
+
+/** @param request any @returns its place in a transaction */
+export function cborGridRequest(request: GridRequest): Cbor {
+  switch (request.kind) {
+    case "word":
+      return [request.kind, cborSignedWord(request.signed)];
+    case "offer":
+      return [request.kind, cborOffer(request.offer)];
+    case "condition":
+      return [request.kind, cborCondition(request.condition)];
+    default:
+      return request satisfies never;
+  }
+}
+
+/** Decoder of {@link cborGridRequest}. */
+export function gridRequestDecoder(value: unknown): GridRequest {
+  const [kind, asked] = tuple(oneOf(["word", "offer", "condition"]), (any) => any)(value);
+  switch (kind) {
+    case "word":
+      return { kind, signed: signedWordDecoder(asked) };
+    case "offer":
+      return { kind, offer: offerDecoder(asked) };
+    case "condition":
+      return { kind, condition: conditionDecoder(asked) };
+    default:
+      return kind satisfies never;
+  }
+}

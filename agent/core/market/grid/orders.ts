@@ -1,0 +1,138 @@
+/**
+ * Curtailment that knows of critical members, of the mix, and of what is planned for the interval that it binds.
+ *
+ * @source docs/sharing.md, "Orders"
+ */
+import { greatest, least } from "../../integers.ts";
+import type { MemberId } from "../../membership/address.ts";
+import type { Split } from "../../membership/policy.ts";
+import { intervalIndex, wh } from "../../units.ts";
+import { sumOf } from "../allocation.ts";
+import type { IntervalOutcome } from "../balance.ts";
+import {
+  type ConsumptionOrder,
+  type CurtailmentOrder,
+  curtail,
+  curtailGeneration,
+  ORDER_LEAD_INTERVALS,
+} from "../curtail.ts";
+import { PROVENANCES } from "../provenance.ts";
+import { type Sharing, serve, tiersOf } from "../sharing.ts";
+import { inOrder, type MemberAmount, type SplitRule } from "../split.ts";
+import { byMemberId, rotated } from "../tieOrder.ts";
+import { gives } from "./deviceOffer.ts";
+import type { Plan } from "./gridState.ts";
+import { tradedBy } from "./lots.ts";
+import { placeIn } from "./mix.ts";
+import { changeBy, type PlanInput } from "./plan.ts";
+
+/** What the orders of an interval follow from. */
+export type OrdersInput = PlanInput & Sharing & { readonly outcome: IntervalOutcome; readonly plan: Plan };
+
+/** @param facts of the interval @returns its orders, by member; those of `balance` where the street uses none of this */
+export function gridOrders(facts: OrdersInput): readonly CurtailmentOrder[] {
+  return facts.input.mode === "islanded" ? ofConsumption(facts) : ofGeneration(facts);
+}
+
+function ofConsumption(facts: OrdersInput): readonly ConsumptionOrder[] {
+  const { input, outcome, critical } = facts;
+  const tieOrder = rotated(input.tieOrder, input.interval);
+  const splitRule = ruleOf(facts.split);
+  const change = changeBy(facts, facts.plan);
+  const deficits = outcome.positions
+    .filter(({ member }) => !input.ineligible.has(member))
+    .map(({ member, position }) => ({ member, wh: wh(greatest(0n, -position)) }));
+  const needs = deficits
+    .filter(({ member }) => critical.has(member))
+    .map((deficit) => needOf(facts, deficit));
+  const pool = wh(greatest(0n, outcome.signal.excess + change));
+  const first = splitRule(pool, needs, tieOrder);
+  const others = deficits.filter(({ member }) => !critical.has(member));
+  const rest = greatest(0n, pool - sumOf(needs));
+  const limits = firstLimits(facts, others, { rest, change, tieOrder });
+  const interval = intervalIndex(input.interval + ORDER_LEAD_INTERVALS);
+  return [
+    ...needs
+      .map(({ member, wh: wanted }) => ({
+        kind: "consumption" as const,
+        member,
+        interval,
+        wanted,
+        maxDeficit: first.get(member) ?? wanted,
+      }))
+      .filter(({ maxDeficit, wanted }) => maxDeficit < wanted),
+    ...curtail({
+      interval: input.interval,
+      deficits: mapOf(others),
+      bought: mapOf(limits),
+      unsold: wh(rest - sumOf(limits)),
+      standingOrders: input.standingOrders.filter(({ member }) => !critical.has(member)),
+      tieOrder,
+      splitRule,
+    }),
+  ].sort(byMemberId);
+}
+
+/** An obedient member's deficit is its limit, and says nothing of what it needs. */
+function needOf({ input }: OrdersInput, { member, wh: deficit }: MemberAmount): MemberAmount {
+  const wanted = input.standingOrders.find((order) => order.member === member)?.wanted ?? 0n;
+  return { member, wh: wh(greatest(deficit, wanted)) };
+}
+
+/** What each bought, as far as the critical leave it, and a share of what devices will bring. */
+function firstLimits(
+  { outcome, split }: OrdersInput,
+  deficits: readonly MemberAmount[],
+  {
+    rest,
+    change,
+    tieOrder,
+  }: { readonly rest: bigint; readonly change: bigint; readonly tieOrder: readonly MemberId[] },
+): readonly MemberAmount[] {
+  const traded = tradedBy(outcome.trades, "to");
+  const bought = deficits.map(({ member }) => ({ member, wh: traded.get(member) ?? wh(0n) }));
+  const unmet = deficits.map(({ member, wh: deficit }) => ({
+    member,
+    wh: wh(deficit - (traded.get(member) ?? 0n)),
+  }));
+  const kept = ruleOf(split)(wh(rest), bought, tieOrder);
+  const added = ruleOf(split)(wh(greatest(0n, least(change, rest - sumOf(bought)))), unmet, tieOrder);
+  return deficits.map(({ member }) => ({
+    member,
+    wh: wh((kept.get(member) ?? 0n) + (added.get(member) ?? 0n)),
+  }));
+}
+
+function ofGeneration(facts: OrdersInput): readonly CurtailmentOrder[] {
+  const { input, outcome, call, plan } = facts;
+  if (input.feedInLimit === null) return [];
+  const asked = new Set(plan.dispatches.filter(gives).map(({ member }) => member));
+  return curtailGeneration({
+    interval: input.interval,
+    standingOrders: input.standingOrders,
+    tieOrder: rotated(input.tieOrder, input.interval),
+    excesses: new Map(outcome.positions.map(({ member, position }) => [member, wh(greatest(0n, position))])),
+    sold: tradedBy(outcome.trades, "from"),
+    unmet: outcome.signal.unmet,
+    feedInLimit: wh(greatest(input.feedInLimit, call?.wh ?? 0n) + greatest(0n, -changeBy(facts, plan))),
+    splitRule: ruleOf(facts.split, (member) => placeOf(facts, member)),
+  }).filter(({ member }) => !asked.has(member));
+}
+
+/** An order limits a whole household, so the least wanted of its fuels decides. */
+function placeOf({ mix, metered }: OrdersInput, member: MemberId): number {
+  if (mix === null) return 0;
+  const fuels = metered.get(member)?.fuels ?? [];
+  return fuels.length === 0 ? PROVENANCES.length : Math.max(...fuels.map(([fuel]) => placeIn(mix, fuel)));
+}
+
+function ruleOf(way: Split | null, tierOf: (member: MemberId) => number = () => 0): SplitRule {
+  return (total, amounts, order) => {
+    const tiers = tiersOf(inOrder(amounts, order), ({ member }) => [tierOf(member)]);
+    return new Map([...serve(total, tiers, way ?? "pro-rata")].map(([{ member }, share]) => [member, share]));
+  };
+}
+
+function mapOf(amounts: readonly MemberAmount[]) {
+  return new Map(amounts.map((amount) => [amount.member, amount.wh]));
+}

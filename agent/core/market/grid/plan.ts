@@ -1,0 +1,125 @@
+/**
+ * From a settled interval to the plan of the next that can still be obeyed: what the street promises, and which
+ * batteries and generators it asks.
+ *
+ * @source docs/dispatch.md, "Plan"
+ */
+import { greatest, least } from "../../integers.ts";
+import type { MemberId } from "../../membership/address.ts";
+import { wh } from "../../units.ts";
+import { sumOf } from "../allocation.ts";
+import type { BalanceInput } from "../balance.ts";
+import { amountOf } from "../provenance.ts";
+import { tiersOf } from "../sharing.ts";
+import { rotated } from "../tieOrder.ts";
+import type { Delivery, Metered } from "./delivery.ts";
+import {
+  byDevice,
+  type Dispatch,
+  type DispatchReason,
+  gives,
+  isSameDevice,
+  type StandingOffer,
+} from "./deviceOffer.ts";
+import type { Plan } from "./gridState.ts";
+import { type MixOrder, placeIn } from "./mix.ts";
+import type { CallSpan } from "./spans.ts";
+
+/** What a plan follows from. */
+export type PlanInput = {
+  /** Of the settled interval. */
+  readonly input: BalanceInput;
+  readonly metered: ReadonlyMap<MemberId, Metered>;
+  readonly deliveries: readonly Delivery[];
+  readonly mix: MixOrder | null;
+  /** That may be asked, each with the Wh that it has for the planned interval; by device. */
+  readonly offers: readonly StandingOffer[];
+  /** Of the planned interval. */
+  readonly call: CallSpan | null;
+  /** What a trade is expected to cost then, µcoin per kWh. */
+  readonly goingPrice: bigint;
+};
+
+/** @param planned any @returns the plan; it promises no more than is asked, and asks no more than is offered */
+export function planOf(planned: PlanInput): Plan {
+  const { call } = planned;
+  const expected = expectedWh(planned);
+  const dispatches = dispatchesOf(planned, expected).toSorted(byDevice);
+  const promised = call && wh(least(call.wh, greatest(0n, expected + sumOf(dispatches.filter(gives)))));
+  return { promised, dispatches };
+}
+
+/** @param planned any @param plan made of it @returns how much more energy the street will have by its devices, Wh of any sign */
+export function changeBy({ deliveries, metered }: PlanInput, { dispatches }: Plan): bigint {
+  return net(dispatches) - broughtBy(dispatches, deliveries, metered);
+}
+
+function dispatchesOf(planned: PlanInput, expected: bigint): readonly Dispatch[] {
+  const { offers, call, goingPrice, mix, input } = planned;
+  const lacking = (call?.wh ?? 0n) - expected;
+  if (lacking < 0n)
+    return asked(
+      planned,
+      offers.filter((offer) => !gives(offer) && offer.price >= goingPrice),
+      -lacking,
+      "surplus",
+    );
+  const giving = (price: bigint) => offers.filter((offer) => gives(offer) && offer.price <= price);
+  if (call !== null && expected + sumOf(giving(call.price)) > 0n)
+    return asked(planned, giving(call.price), lacking, "call");
+  const isWanted = ({ action, fuel }: StandingOffer) =>
+    mix === null || input.mode === "islanded" || action === "discharge" || mix.behind.has(fuel);
+  return asked(planned, giving(goingPrice).filter(isWanted), -expected, "deficit");
+}
+
+/** One after the other, not all a little: an engine runs badly at a small part of its power. */
+function asked(
+  { mix, input }: PlanInput,
+  offers: readonly StandingOffer[],
+  total: bigint,
+  reason: DispatchReason,
+): readonly Dispatch[] {
+  const order = rotated(input.tieOrder, input.interval);
+  const queue = tiersOf(offers, (offer) => [
+    placeIn(mix, offer.fuel),
+    gives(offer) ? offer.price : -offer.price,
+    order.indexOf(offer.member),
+  ]);
+  const dispatches: Dispatch[] = [];
+  let left = total;
+  for (const { member, action, fuel, wh: most } of queue.flat()) {
+    if (left <= 0n) break;
+    dispatches.push({ member, action, fuel, wh: wh(least(most, left)), reason });
+    left -= most;
+  }
+  return dispatches;
+}
+
+/** The street as it was, without its devices and with what orders held back: so obeying does not undo the reason for it. */
+function expectedWh({ input, metered, offers, deliveries }: PlanInput): bigint {
+  const heldBack = input.standingOrders.reduce((sum, { kind, member, wanted }) => {
+    const position = metered.get(member)?.position;
+    if (kind !== "consumption" || position === undefined) return sum;
+    return sum + greatest(0n, wanted + least(0n, position));
+  }, 0n);
+  const positions = input.positions.reduce((sum, { position }) => sum + position, 0n);
+  return positions - broughtBy(offers, deliveries, metered) - heldBack;
+}
+
+/** What was delivered, and what those of these devices gave that had not been asked. */
+function broughtBy(
+  devices: readonly (Dispatch | StandingOffer)[],
+  deliveries: readonly Delivery[],
+  metered: PlanInput["metered"],
+): bigint {
+  const unasked = devices
+    .filter((device) => gives(device) && !deliveries.some((delivery) => isSameDevice(delivery, device)))
+    .map(({ member, fuel, wh: most }) => ({
+      wh: wh(least(most, amountOf(metered.get(member)?.fuels ?? [], fuel))),
+    }));
+  return net(deliveries.map((delivery) => ({ ...delivery, wh: delivery.delivered }))) + sumOf(unasked);
+}
+
+function net(dispatches: readonly Dispatch[]): bigint {
+  return dispatches.reduce((sum, dispatch) => sum + (gives(dispatch) ? dispatch.wh : -dispatch.wh), 0n);
+}

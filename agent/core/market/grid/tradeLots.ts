@@ -1,0 +1,201 @@
+/**
+ * An interval traded fuel by fuel, where it matters who gets which energy: with critical members, conditions, a mix to
+ * reach, or an equal split.
+ *
+ * @source docs/sharing.md, "Trading by lots"
+ */
+import type { MemberId } from "../../membership/address.ts";
+import type { Split } from "../../membership/policy.ts";
+import { type PricePerKwh, pricePerKwh, wh } from "../../units.ts";
+import { type Sides, sumOf } from "../allocation.ts";
+import { clear } from "../auction.ts";
+import { balance, sidesOf } from "../balance.ts";
+import { type BidSide, bidsFor } from "../bid.ts";
+import { offersOf } from "../offers.ts";
+import { excessByFuel, PROVENANCES } from "../provenance.ts";
+import { type Sharing, serve, tiersOf } from "../sharing.ts";
+import { lesser, shareOut } from "../split.ts";
+import type { TradedInterval, TradeInput } from "../tradeInterval.ts";
+import { type Condition, meets, namesNothing } from "./condition.ts";
+import { type Lot, type Open, type Taking, take, tradedBy, tradesOf } from "./lots.ts";
+import { isFossil, type MixOrder, placeIn } from "./mix.ts";
+
+/** What decides who gets which energy. */
+export type LotRules = Sharing & {
+  /** Those that count in the interval. */
+  readonly conditions: ReadonlyMap<MemberId, Condition>;
+  readonly mix: MixOrder | null;
+};
+
+/** Both sides at the price of the interval, in tie order. */
+type Book = {
+  readonly price: TradedInterval["price"];
+  readonly lots: readonly Lot[];
+  readonly buyers: readonly Open[];
+};
+
+type Market = TradeInput & LotRules & { readonly sides: Sides };
+
+/** Under a schedule everybody has the same limit. */
+const NO_LIMIT = pricePerKwh(0n);
+
+/** @param rules of an interval @returns true when any of them asks for lots */
+export function needsLots({ split, critical, conditions, mix }: LotRules): boolean {
+  return split === "equal" || critical.size > 0 || conditions.size > 0 || mix !== null;
+}
+
+/**
+ * Trades one interval by lots.
+ *
+ * @param traded as of `tradeInterval`
+ * @param rules of the interval
+ * @returns the outcome, its price and the fuels of its trades
+ * @throws MarketError as `balance` and `clear`
+ */
+export function tradeLots(traded: TradeInput, rules: LotRules): TradedInterval {
+  const market = { ...traded, ...rules, sides: sidesOf(traded.input) };
+  const book = bookOf(market);
+  const { trades, fuels } = tradesOf([...takeOnConditions(market, book), ...takeRest(market, book)]);
+  const allocation = { sold: tradedBy(trades, "from"), bought: tradedBy(trades, "to"), trades };
+  const price = book.price !== undefined && trades.length === 0 ? null : book.price;
+  return { outcome: balance(traded.input, market.sides, allocation), price, fuels };
+}
+
+function bookOf(market: Market): Book {
+  const { policy, sides, conditions } = market;
+  const sells = offersOn(market, "sell");
+  const lots = lotsOf(market, sells);
+  // Demand that nothing could meet moves no price and takes no share from others.
+  const buys = offersOn(market, "buy").map((offer) => {
+    const condition = conditions.get(offer.member);
+    if (condition === undefined) return offer;
+    return { ...offer, wh: lesser(offer.wh, sumOf(lots.filter((lot) => meets(lot, condition)))) };
+  });
+  if (policy?.pricing !== "auction") return { price: undefined, lots, buyers: buys };
+  const { price } = clear({ bounds: policy, sells, buys, order: sides.order });
+  return {
+    price,
+    lots: lots.filter(({ limit }) => price !== null && limit <= price),
+    buyers: buys.filter(({ limit }) => price !== null && limit >= price),
+  };
+}
+
+function offersOn({ policy, sides, bids, input }: Market, side: BidSide): readonly Open[] {
+  const amounts = side === "sell" ? sides.excesses : sides.deficits;
+  if (policy?.pricing !== "auction") return offersOf(amounts, new Map(), NO_LIMIT);
+  const { floor, cap } = policy;
+  const bounded = (limit: PricePerKwh) => (limit < floor ? floor : lesser(limit, cap));
+  return offersOf(amounts, bidsFor(bids, side, input.interval), side === "sell" ? floor : cap)
+    .filter(({ limit }) => (side === "sell" ? limit <= cap : limit >= floor))
+    .map((offer) => ({ ...offer, limit: bounded(offer.limit) }));
+}
+
+function lotsOf({ sides, sources }: Market, sells: readonly Open[]): readonly Lot[] {
+  const excesses = new Map(sides.excesses.map((excess) => [excess.member, excess.wh]));
+  return sells.flatMap((offer) => {
+    const { area = "", generated = [] } = sources.get(offer.member) ?? {};
+    const excess = excessByFuel(excesses.get(offer.member) ?? offer.wh, generated);
+    return excessByFuel(offer.wh, excess).map(([fuel, amount]) => ({ ...offer, wh: amount, fuel, area }));
+  });
+}
+
+/** The narrowest condition chooses first: a wider one has other lots to turn to. */
+function takeOnConditions(market: Market, { lots, buyers }: Book): readonly Taking[] {
+  const choosing = sharesOf(market, buyers, lots).flatMap((buyer) => {
+    const condition = market.conditions.get(buyer.member);
+    return condition === undefined ? [] : [{ buyer, condition }];
+  });
+  const queue = lotTiers(market, lots).flat();
+  return tiersOf(choosing, ({ buyer, condition }) => [
+    Number(!market.critical.has(buyer.member)),
+    condition.fuels.length || PROVENANCES.length,
+    Number(condition.area === null),
+  ])
+    .flat()
+    .flatMap(({ buyer, condition }) =>
+      take(
+        buyer,
+        queue.filter((lot) => meets(lot, condition)),
+      ),
+    );
+}
+
+function takeRest(market: Market, book: Book): readonly Taking[] {
+  const buyers = sharesOf(
+    market,
+    book.buyers.filter(({ member }) => !market.conditions.has(member)),
+    book.lots,
+  );
+  const lots = soldOf(market, book.lots, sumOf(buyers));
+  return [
+    ...takeWished(market, buyers, lots),
+    ...takeFossil(market, buyers, lots),
+    ...buyers.flatMap((buyer) => take(buyer, lots)),
+  ];
+}
+
+function takeWished(
+  { policy, mix, bids, input }: Market,
+  buyers: readonly Open[],
+  lots: readonly Lot[],
+): readonly Taking[] {
+  if (policy?.pricing !== "auction" && mix === null) return [];
+  const buying = bidsFor(bids, "buy", input.interval);
+  return buyers.flatMap((buyer) => {
+    const { fuel = null, area = null } = buying.get(buyer.member)?.wish ?? {};
+    const wish = { fuels: fuel === null ? [] : [fuel], area };
+    return namesNothing(wish)
+      ? []
+      : take(
+          buyer,
+          lots.filter((lot) => meets(lot, wish)),
+        );
+  });
+}
+
+function takeFossil(
+  { mix, critical, sides }: Market,
+  buyers: readonly Open[],
+  lots: readonly Lot[],
+): readonly Taking[] {
+  if (mix === null) return [];
+  const deficits = new Map(sides.deficits.map((deficit) => [deficit.member, deficit.wh]));
+  const fossil = lots.filter(({ fuel }) => isFossil(fuel));
+  return tiersOf(buyers, ({ member }) => [Number(critical.has(member)), -(deficits.get(member) ?? 0n)])
+    .flat()
+    .flatMap((buyer) => take(buyer, fossil));
+}
+
+/** The buyers, each with its share of what the lots hold. */
+function sharesOf(market: Market, buyers: readonly Open[], lots: readonly Lot[]): readonly Open[] {
+  const tiers = tiersOf(buyers, ({ member, limit }) => [Number(!market.critical.has(member)), -limit]);
+  const shares = serve(sumOf(lots), tiers, buyersSplit(market));
+  return buyers.map((buyer) => ({ ...buyer, wh: shares.get(buyer) ?? wh(0n) }));
+}
+
+/** An equal split leaves the supplier's fossil energy to those who draw most. */
+function buyersSplit({ split, mix, policy, input }: Market): Split {
+  const isRestFossil = input.mode === "grid-tied" && policy !== null && isFossil(policy.supplierFuel);
+  return split ?? (mix !== null && isRestFossil ? "equal" : "pro-rata");
+}
+
+/** The lots, each with what is sold of it. A tier is split over sellers, so that more fuels bring no larger share. */
+function soldOf(market: Market, lots: readonly Lot[], total: bigint): readonly Lot[] {
+  const sellers = lotTiers(market, lots).map((tier) =>
+    [...new Set(tier.map(({ member }) => member))].map((seller) => {
+      const own = tier.filter(({ member }) => member === seller);
+      return { own, wh: sumOf(own) };
+    }),
+  );
+  return [...serve(total, sellers, market.split ?? "pro-rata")].flatMap(([{ own }, share]) => {
+    const parts = shareOut(
+      share,
+      own.map((lot) => lot.wh),
+    );
+    return own.map((lot, place) => ({ ...lot, wh: parts[place] ?? wh(0n) }));
+  });
+}
+
+function lotTiers({ mix }: Market, lots: readonly Lot[]): readonly (readonly Lot[])[] {
+  return tiersOf(lots, ({ limit, fuel }) => [limit, placeIn(mix, fuel)]);
+}
