@@ -41,7 +41,7 @@ export interface GovernanceApi {
   /**
    * Casts the ballot of this gateway in this term.
    *
-   * @param candidate name of a voter; null takes the ballot back
+   * @param candidate name or address of a voter; null takes the ballot back
    * @returns the transaction, once it would survive a power cut; null when there is no such voter
    * @throws ServiceError `TRANSACTIONS_WAITING`, `TRANSACTION_NOT_DURABLE`
    */
@@ -57,9 +57,14 @@ export interface GovernanceApi {
   /**
    * @param signed by the GridAdmin or another member
    * @param inVain what becomes of one that will have no effect; `taken` where later ones need its number used up
+   * @param enclosure of its file: the words for its aliases
    * @returns it once it waits for a block and was published, or why not
    */
-  take(signed: SignedTransaction, inVain?: "refused" | "taken"): Verdict<TransactionView>;
+  take(
+    signed: SignedTransaction,
+    inVain?: "refused" | "taken",
+    enclosure?: Uint8Array | null,
+  ): Verdict<TransactionView>;
 }
 
 /** What the local API asks of the agent about bids. */

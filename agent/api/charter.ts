@@ -39,12 +39,17 @@ export const charterView = z.object({
   gridAdminLine: z
     .array(deedView)
     .describe("Deeds that lead from the GridAdmin's key of the genesis to today's."),
+  directoryKey: z
+    .string()
+    .optional()
+    .describe("Of the street's directory, sealed for the GridAdmin and its successor."),
   nextAdminSequence: z.int(),
   members: z
     .array(
       z.object({
         name: z.string(),
         address: z.string(),
+        fullAddress: z.string().optional().describe("Meter, microgrid and GridAdmin."),
         isVoter: z.boolean(),
         knows: z
           .int()

@@ -74,7 +74,7 @@ export type TransactionView = Told<typeof transactionView>;
 
 /** Whom this gateway chooses in this term: the body of `POST /api/v1/ballot`. */
 export const ballotRequest = z.object({
-  candidate: z.string().nullable().describe("Name of a voter; null takes the ballot back."),
+  candidate: z.string().nullable().describe("Name or address of a voter; null takes the ballot back."),
 });
 export type BallotRequest = Told<typeof ballotRequest>;
 

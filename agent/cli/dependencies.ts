@@ -110,7 +110,12 @@ export type PageOffer = {
 export type OfferedPage = { readonly url: string | null; stop(): Promise<void> };
 
 /** A report, and why it does not count; null when it does. */
-export type RenouncedEpoch = { readonly signed: SignedReport; readonly abstention: Abstention | null };
+export type RenouncedEpoch = {
+  readonly signed: SignedReport;
+  readonly abstention: Abstention | null;
+  /** The directory, for the GridAdmin. */
+  readonly enclosure?: Uint8Array | null;
+};
 
 /** A relay as it is to run. */
 export type RelayPlan = {

@@ -18,10 +18,12 @@ const DEED_ANEW =
 
 // biome-ignore format: a row a code
 export const STREET = {
-  ADDRESS_GRID_ADMIN: { what: "an address names no GridAdmin", next: COPY_ADDRESS },
-  ADDRESS_METER: { what: "an address names no member", next: COPY_ADDRESS },
-  ADDRESS_MICROGRID: { what: "an address names no street", next: COPY_ADDRESS },
-  ADDRESS_PARTS: { what: "an address has not three parts", next: COPY_ADDRESS },
+  ADDRESS_GRID_ADMIN: { exit: 64, what: "an address names no GridAdmin", next: COPY_ADDRESS },
+  ADDRESS_METER: { exit: 64, what: "an address names no member", next: COPY_ADDRESS },
+  ADDRESS_MICROGRID: { exit: 64, what: "an address names no street", next: COPY_ADDRESS },
+  ADDRESS_OTHER_GRID_ADMIN: { exit: 64, what: "the address is of another street with the same name", next: COPY_ADDRESS },
+  ADDRESS_OTHER_MICROGRID: { exit: 64, what: "the address is of another street", next: COPY_ADDRESS },
+  ADDRESS_PARTS: { exit: 64, what: "an address has not three parts", next: COPY_ADDRESS },
   ADMIN_KEYS_OTHER: { exit: 77, what: "these are not the keys of this street's GridAdmin", next: "name the keys that signed the genesis; a successor adds --charter, with what `edso charter --json` prints on a gateway" },
   BALLOT_NOT_VOTER: { what: "only a voter casts a ballot", next: SEE_VOTERS },
   BALLOT_NO_CANDIDATE: { what: "the ballot names nobody who can be DSO", next: SEE_VOTERS },
@@ -32,7 +34,10 @@ export const STREET = {
   BID_WINDOW: { what: "the bid ends before it begins, or is over", next: SEE_BIDS },
   CHARTER_REFUSED: { exit: 65, what: "this is no charter of this street", next: "make one on any of its gateways: edso charter --json > charter.json" },
   DEED_REFUSED: { exit: 65, what: "this deed cannot be brought to the street", next: DEED_ANEW },
+  DIRECTORY_CLOSED: { exit: 75, what: "the key of the street's directory is not here", next: "a gateway gets it from the first neighbour that it reaches; the GridAdmin's successor from a new --charter" },
   ENROLMENT_ADDRESS: { what: "an enrolment has an address that cannot be called", next: ENROL_ANEW },
+  ENROLMENT_DIFFERS: { what: "the ledger has this home otherwise than it enrolled", next: "ask whoever admitted it; `edso admin rekey` with a new enrolment mends it" },
+  ENROLMENT_FORM: { what: "the enrolment has aliases where words are wanted, or the reverse", next: "give the gateway's own enrolment.cbor to a command of this release" },
   ENROLMENT_FUEL: { what: "an enrolment gives a meter a fuel that does not fit its role", next: ENROL_ANEW },
   ENROLMENT_MICROGRID: { what: "an enrolment is not for this street", next: ENROL_ANEW },
   ENROLMENT_REFUSED: { exit: 65, what: "an enrolment is refused", next: ENROL_ANEW },

@@ -6,9 +6,10 @@ import { linuxMachine } from "../adapters/machine/linuxMachine.ts";
 import { loadKeys } from "../adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import { dataDisk } from "../adapters/store/dataDisk.ts";
-import { readGenesisFile } from "../config/genesisFile.ts";
+import { readOwnStreet } from "../config/directoryFiles.ts";
 import { readOwnEnrolment } from "../config/ownEnrolment.ts";
 import type { Config } from "../config/schema.ts";
+import { readerOf } from "../core/membership/sealedDirectory.ts";
 import type { Machine } from "../ports/machine.ts";
 import { ownMember } from "../services/ownMember.ts";
 import { publicIdentity } from "./identity.ts";
@@ -19,6 +20,10 @@ export const machine: Machine = { ...linuxMachine(), disk: (directory) => dataDi
 export async function verifyKeys({ dataDirectory, genesisFile, name }: Config): Promise<void> {
   const keys = await loadKeys(join(dataDirectory, "keys"), (await stat(dataDirectory)).uid);
   if (!existsSync(genesisFile)) return;
-  const context = await readGenesisFile(genesisFile, nodeVerifier().verify);
+  const context = await readOwnStreet(
+    { dataDirectory, genesisFile },
+    nodeVerifier().verify,
+    readerOf(keys.ledger),
+  );
   ownMember(context, publicIdentity(keys), name, await readOwnEnrolment(dataDirectory));
 }

@@ -1,3 +1,5 @@
+/** The household's side of the page, made of a gateway's places; and the page that `edso start` and the demo offer. */
+
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -5,9 +7,10 @@ import manifest from "../../package.json" with { type: "json" };
 import { agentClient } from "../adapters/http/client.ts";
 import { networkApi } from "../adapters/http/networkApi.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
-import { readGenesisFile } from "../config/genesisFile.ts";
+import { readDirectory, readOwnStreet } from "../config/directoryFiles.ts";
 import { OwnerFiles } from "../config/ownerFiles.ts";
 import { loadPlaces } from "../config/places.ts";
+import type { LedgerContext } from "../core/ledger/state/context.ts";
 import { genesisPath } from "../founding/ownGateway.ts";
 import { type HouseholdGround, type HouseholdModules, householdModules } from "../page/householdModules.ts";
 import { configIn } from "./founding.ts";
@@ -17,11 +20,18 @@ export function openHousehold(dataDirectory: string, configFile: string | null):
   const { version } = manifest;
   const places = placesOf(dataDirectory, configFile);
   const socketPath = () => places().api.socket;
+  const agent = agentAt(socketPath);
+  let street: LedgerContext | null = null;
+  // The page outlives the day on which a neighbour comes.
+  const status = () => readDirectory(dataDirectory, street?.genesis ?? {}).then(agent.status);
   return householdModules({
     version,
-    agent: agentAt(socketPath),
+    agent: { ...agent, status },
     files: new OwnerFiles(dataDirectory, randomBytes),
-    street: () => readGenesisFile(places().genesisFile, nodeVerifier().verify),
+    street: async () => {
+      street = await readOwnStreet({ ...places(), dataDirectory }, nodeVerifier().verify);
+      return street;
+    },
     isInStreet: () => {
       try {
         return existsSync(places().genesisFile);

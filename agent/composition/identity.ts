@@ -2,6 +2,7 @@
 import { openSigner } from "../adapters/signer/fileSigner.ts";
 import { type GatewayKeys, recordsPublicKey } from "../adapters/signer/keyFiles.ts";
 import { peerIdOf } from "../adapters/transport/peerId.ts";
+import { readerOf } from "../core/membership/sealedDirectory.ts";
 import type { Identity, PublicIdentity } from "../ports/signer.ts";
 
 export function publicIdentity(keys: GatewayKeys): PublicIdentity {
@@ -13,5 +14,9 @@ export function publicIdentity(keys: GatewayKeys): PublicIdentity {
 }
 
 export function identityOf(keys: GatewayKeys): Identity {
-  return { ...publicIdentity(keys), sign: (message) => openSigner(keys.ledger).sign(message) };
+  return {
+    ...publicIdentity(keys),
+    ...readerOf(keys.ledger),
+    sign: (message) => openSigner(keys.ledger).sign(message),
+  };
 }

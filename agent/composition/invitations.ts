@@ -1,3 +1,5 @@
+/** Invitations, made of a data directory: for the commands and the page, and for the agent that answers visitors. */
+
 import { join } from "node:path";
 import { systemClock } from "../adapters/clock/systemClock.ts";
 import { agentClient } from "../adapters/http/client.ts";

@@ -17,8 +17,7 @@ import { updateReport } from "../adapters/systemd/updateReport.ts";
 import { createTransport } from "../adapters/transport/libp2pTransport.ts";
 import { GatewayReception } from "../adapters/transport/visits/gatewayReception.ts";
 import type { RenouncedEpoch, RunningAgent } from "../cli/dependencies.ts";
-import { readGenesisFile } from "../config/genesisFile.ts";
-import { readOwnEnrolment } from "../config/ownEnrolment.ts";
+import { readOwnStreet } from "../config/directoryFiles.ts";
 import type { Config } from "../config/schema.ts";
 import { NONCE_BYTES } from "../core/ledger/state/transaction.ts";
 import { readInviter } from "../founding/invitations/invitationFiles.ts";
@@ -28,17 +27,16 @@ import { type Closers, closeAll, openedAll } from "../services/base/closers.ts";
 import { LifeSigns } from "../services/lifeSigns.ts";
 import { metersByPlace } from "../services/metering/metersByPlace.ts";
 import { peerTime } from "../services/metering/peerTime.ts";
-import { ownMember } from "../services/ownMember.ts";
 import { outboxesInEpoch } from "../services/pools/outboxInEpoch.ts";
 import { startAgent } from "../services/startAgent.ts";
 import { type RunStart, superviseRuns } from "../services/supervisor.ts";
 import { renounce } from "../services/voting/renounce.ts";
 import { startDesk } from "./desk.ts";
 import { ledgerDirectory, openDisk, refuseNewerDisk } from "./disk.ts";
-import { publicIdentity } from "./identity.ts";
 import { withLastUpdate } from "./lastUpdate.ts";
 import { actuatorsOf, meteredMeter, openLines } from "./lines.ts";
 import { openMetrics, startOnlookers } from "./onlookers.ts";
+import { ownStreet, wordsForGridAdmin } from "./ownStreet.ts";
 import { doorsOf, waysOf } from "./reach.ts";
 
 const VERSION = manifest.version;
@@ -69,14 +67,14 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   const clock = peerTime(await openClock(config.clock.trust, config.dataDirectory, closers), logger);
   const keys = await loadKeys(join(config.dataDirectory, "keys"));
   const signer = openSigner(keys.ledger);
-  const context = await readGenesisFile(config.genesisFile, verifier.verify);
-  const own = await readOwnEnrolment(config.dataDirectory);
-  const self = ownMember(context, publicIdentity(keys), config.name, own);
+  const { context, self, ownDirectory } = await ownStreet(config, keys, verifier.verify);
   const signing = { signer, verify: verifier.verify, roster: context.roster };
   const disk = await outboxesInEpoch(await openDisk(config, closers, { context, logger, ...start }), signing);
   const metrics = await openMetrics();
   const lines = await openLines(config.lines, clock, logger, closers, metrics.noteRequest);
-  const meters = (await metersByPlace(self, disk.store, lines)).map((placed) => meteredMeter(placed, logger));
+  const meters = (await metersByPlace(self, disk.store, lines, context.genesis)).map((placed) =>
+    meteredMeter(placed, logger),
+  );
   const ground = { context, self, clock, logger, ...start };
   const { transport, reception } = networkOf(config, keys.transport, ground);
   const agent = await startAgent({
@@ -84,6 +82,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     meters,
     actuators: await actuatorsOf(lines, config.dataDirectory, logger),
     signer,
+    ownDirectory,
     ...disk,
     transport,
     ...doorsOf(config),
@@ -129,10 +128,16 @@ export async function renounceEpoch(config: Config): Promise<RenouncedEpoch> {
   await refuseNewerDisk(config.dataDirectory);
   const closers: Closers = [];
   const signer = openSigner((await loadKeys(join(config.dataDirectory, "keys"))).ledger);
-  const context = await readGenesisFile(config.genesisFile, verifier.verify);
+  const context = await readOwnStreet(config, verifier.verify);
   // Stdout is the command's own.
   const logger = openLogger({ level: "warn", write: (line) => void process.stderr.write(line) });
   const start = { context, logger, setAside: 0 };
-  const renounced = async () => renounce({ ...start, signer, ...(await openDisk(config, closers, start)) });
+  const renounced = async () => {
+    const disk = await openDisk(config, closers, start);
+    return {
+      ...(await renounce({ ...start, signer, ...disk })),
+      enclosure: await wordsForGridAdmin(context, disk.store),
+    };
+  };
   return renounced().finally(() => closeAll(closers));
 }

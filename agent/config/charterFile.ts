@@ -1,8 +1,8 @@
 /** Who bears which name and which key: by the genesis, or by what `edso charter --json` printed on a gateway since. */
 import * as z from "zod";
-import { toHex } from "../core/bytes.ts";
+import { fromHex, toHex } from "../core/bytes.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
-import { isMemberId, type MemberId } from "../core/membership/address.ts";
+import { type AddressedStreet, isMemberId, type MemberId } from "../core/membership/address.ts";
 import type { Authority } from "../core/membership/deed.ts";
 import { MEMBER_NAME } from "../core/membership/enrolment.ts";
 import { chainIdOf } from "../core/membership/genesis.ts";
@@ -14,6 +14,9 @@ import { readInputFile } from "./inputFile.ts";
 export type Charter = {
   /** For people: "the genesis", or which charter. */
   readonly source: string;
+  readonly street: AddressedStreet;
+  /** Sealed for the GridAdmin of today and its successor. */
+  readonly directoryKey?: Uint8Array;
   /** Compressed P-256 keys in hex. */
   readonly keys: Readonly<Record<Authority, { readonly key: string; readonly successor: string | null }>>;
   readonly members: readonly {
@@ -35,6 +38,10 @@ const printed = z.object({
   height: z.int(),
   gridAdmin: keys,
   regulator: keys,
+  directoryKey: z
+    .string()
+    .regex(/^([0-9a-f]{2})*$/)
+    .default(""),
   members: z.array(z.object({ name: z.string().regex(MEMBER_NAME), address, isVoter: z.boolean() })),
 });
 
@@ -52,8 +59,12 @@ export async function readCharter(
     const first = (key: Uint8Array) => ({ key: toHex(key), successor: null });
     return {
       source: "the genesis",
+      street: genesis,
       keys: { "grid-admin": first(genesis.gridAdminKey), regulator: first(genesis.regulatorKey) },
-      members: roster.members.map(({ name, id, isVoter }) => ({ name, address: id, isVoter })),
+      // Names are known once the signer's key has opened the directory.
+      get members() {
+        return roster.members.map(({ name, id, isVoter }) => ({ name, address: id, isVoter }));
+      },
     };
   }
   const refused = (why: string) => new FileError("CHARTER_REFUSED", { path, why: `${path} ${why}` });
@@ -61,7 +72,13 @@ export async function readCharter(
   if (data === undefined) throw refused("is not what `edso charter --json` prints, or not all of it");
   if (data.chainId !== chainIdOf(genesis)) throw refused("is of another street than the genesis");
   const { height, gridAdmin, regulator, members } = data;
-  return { source: `the charter of height ${height}`, keys: { "grid-admin": gridAdmin, regulator }, members };
+  return {
+    source: `the charter of height ${height}`,
+    street: genesis,
+    directoryKey: fromHex(data.directoryKey),
+    keys: { "grid-admin": gridAdmin, regulator },
+    members,
+  };
 }
 
 /** A charter is all ASCII: what a shell adds that saves it as UTF-16, or with a byte order mark, can simply go. */

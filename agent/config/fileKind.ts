@@ -3,6 +3,7 @@ import { type Decoder, decode } from "../core/codec.ts";
 import { readReport } from "../core/ledger/chain/recoveryReport.ts";
 import { signedTransaction } from "../core/ledger/state/transaction.ts";
 import { signedStep } from "../core/membership/deed.ts";
+import { unpack } from "../core/membership/enclosure.ts";
 import { enrolment } from "../core/membership/enrolment.ts";
 import { openGenesisFile } from "../core/membership/genesisFile.ts";
 import { signedPolicy } from "../core/membership/policy.ts";
@@ -55,7 +56,7 @@ export function otherKind(bytes: Uint8Array, wanted: FileKind): Slip | undefined
   const begin = String.fromCharCode(...bytes.subarray(0, BEGIN_BYTES));
   const [, what, fix = ""] = FOREIGN.find(([pattern]) => pattern.test(begin)) ?? [];
   if (what !== undefined) return { message: `is ${what}, not ${wanted}`, fix };
-  const kinds = [...signedKinds(bytes), ...writtenKinds(savedText(bytes))];
+  const kinds = [...signedKinds(unpack(bytes).signed), ...writtenKinds(savedText(bytes))];
   if (kinds.length === 0 || kinds.includes(wanted)) return undefined;
   return { message: `is ${kinds[0]}, not ${wanted}`, fix: OURS[wanted] };
 }

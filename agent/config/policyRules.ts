@@ -1,7 +1,7 @@
 /** What one setting of a policy file says of another, each fault at its key. */
 import { MAX_PRICE } from "../core/codec.ts";
 import { coinsInWords, microCoinsOf } from "../core/market/coins.ts";
-import { isMemberId } from "../core/membership/address.ts";
+import { isMemberId, judgeNaming } from "../core/membership/address.ts";
 import { intervalFrom } from "./calendar.ts";
 import { LocalTime } from "./localTime.ts";
 import type { PolicyFile, TariffEntry } from "./policySchema.ts";
@@ -71,13 +71,21 @@ function priceFaults({ path, coins }: PlacedCoins): Faults {
   return fault(path, `is ${coins}: beyond ${coinsInWords(MAX_PRICE)}`, "write coins, not micro-coins");
 }
 
+function namingFault(typed: string, before: readonly string[], microgridId: string): string | null {
+  const named = judgeNaming(typed, { microgridId });
+  if (named.kind !== "accept" && named.detail !== undefined)
+    return `is no address of this street: ${named.detail}`;
+  if (named.kind !== "accept" || !isMemberId(named.value))
+    return "is no address: a character is wrong or missing";
+  return before.some((other) => other.startsWith(named.value)) ? "names a member a second time" : null;
+}
+
 function memberFaults(file: PolicyFile): Faults {
   return (["creditLimits", "connectionRatingsW"] as const).flatMap((key) =>
-    Object.keys(file[key])
-      .filter((member) => !isMemberId(member))
-      .flatMap((member) =>
-        fault([key, member], "is no address: a character is wrong or missing", "copy it from `edso charter`"),
-      ),
+    Object.keys(file[key]).flatMap((typed, place, all) => {
+      const why = namingFault(typed, all.slice(0, place), file.microgrid);
+      return why === null ? [] : fault([key, typed], why, "copy it from `edso charter`");
+    }),
   );
 }
 

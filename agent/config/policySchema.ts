@@ -77,7 +77,7 @@ const byMember = <Value extends z.ZodType>(value: Value) =>
     .record(
       z
         .string()
-        .regex(/^meter1[0-9a-z]+$/)
+        .regex(/^meter1[0-9a-z]+(\.[0-9a-z.-]*)?$/)
         .meta({ form: MEMBER_FORM }),
       value,
     )

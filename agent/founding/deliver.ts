@@ -1,11 +1,12 @@
 /** What a founder tells its homes until each has heard it: the genesis, and before it that their papers are due again. */
 import { readFile } from "node:fs/promises";
 import { enrolledMember } from "../core/membership/enrolment.ts";
+import { genesisFor } from "../core/membership/newGenesis.ts";
 import { FoundingError } from "./foundingError.ts";
 import { forgetHome, type Home, keepHome, readHomes } from "./foundingFiles.ts";
 import type { FoundingOptions } from "./foundingOptions.ts";
 import { atEachDoor } from "./neighbours.ts";
-import { genesisPath, isInStreet } from "./ownGateway.ts";
+import { genesisPath, isInStreet, streetOf } from "./ownGateway.ts";
 import { renewHome, takeGenesis } from "./proveCode.ts";
 
 /** @returns the homes of a street that has begun, but for those that have its genesis */
@@ -24,8 +25,9 @@ export async function deliver(options: FoundingOptions): Promise<number> {
 /** @returns the home as it is afterwards: who is off, or has gone with another founder, is tried again later */
 export async function delivered(options: FoundingOptions, home: Home): Promise<Home> {
   const { gateway, logger } = options;
-  const genesis = Uint8Array.from(await readFile(genesisPath(gateway.dataDirectory)));
-  const { name } = home.enrolment.body;
+  const own = Uint8Array.from(await readFile(genesisPath(gateway.dataDirectory)));
+  const { name, publicKey } = home.enrolment.body;
+  const genesis = genesisFor(own, (await streetOf(gateway))?.genesis ?? {}, publicKey);
   try {
     const served = await atEachDoor(options, home, (one) => takeGenesis(one, genesis, gateway));
     await keepHome(gateway.dataDirectory, served);

@@ -9,8 +9,12 @@ import {
   type Transaction,
   transactionSignBytes,
 } from "../core/ledger/state/transaction.ts";
+import { enrolmentInWords, enrolmentOnLedger } from "../core/membership/aliases.ts";
 import { CLAIM_CODE_BYTES } from "../core/membership/claimCode.ts";
+import { DIRECTORY_KEY_BYTES } from "../core/membership/directory.ts";
+import { enclose } from "../core/membership/enclosure.ts";
 import { type Enrolment, enrolledMember } from "../core/membership/enrolment.ts";
+import { sealWordsOf } from "../core/membership/sealedDirectory.ts";
 import type { BegunStreet, Founding, Neighbour, StreetTerms } from "../ports/founding.ts";
 import type { Identity } from "../ports/signer.ts";
 import { Turns } from "../turns.ts";
@@ -116,7 +120,7 @@ async function begin(
   const members = await membersToBe(options, terms);
   const seed = gateway.drawBytes(SEED_BYTES);
   const order = { terms, members, admin: admin.identity, seed, nowMs: clock.nowMs(), verify };
-  const genesis = await signStreetGenesis(order);
+  const genesis = await signStreetGenesis({ ...order, directoryKey: gateway.drawBytes(DIRECTORY_KEY_BYTES) });
   await keep(sealedAdminKey);
   if (!(await createDurably(genesisPath(dataDirectory), genesis))) throw inStreet();
   await renewClaimCode(dataDirectory, gateway.drawBytes(CLAIM_CODE_BYTES));
@@ -159,7 +163,10 @@ async function admit(
     { founder: { ...household.enrolment.body, microgridId }, neighbour, code },
     gateway,
   );
-  refuseTaken(home.enrolment, street.roster.members);
+  refuseTaken(
+    home.enrolment,
+    street.roster.members.map(({ alias: _, ...body }) => enrolmentInWords(street.genesis, body)),
+  );
   const isMember = street.roster.byId.has(enrolledMember(home.enrolment.body));
   if (!isMember) await tellStreet(options, street, admin, home.enrolment);
   await keepHome(gateway.dataDirectory, home);
@@ -170,19 +177,19 @@ async function admit(
 /** @throws ApiError when the agent does not run, or refuses */
 async function tellStreet(
   { agent }: FoundingOptions,
-  { roster }: LedgerContext,
+  { genesis, roster }: LedgerContext,
   admin: Identity,
   enrolment: Enrolment,
 ): Promise<void> {
   const { nextAdminSequence } = await agent().charter();
-  const change = { kind: "admit", enrolment, isVoter: true } as const;
+  const change = { kind: "admit", enrolment: enrolmentOnLedger(genesis, enrolment), isVoter: true } as const;
   const transaction: Transaction = {
     signer: GRID_ADMIN,
     sequence: nextAdminSequence,
     content: { kind: "roster", change },
   };
   const signature = await admin.sign(transactionSignBytes(transaction, roster.chainId, roster.epoch));
-  await agent().submit(encodeTransaction({ transaction, signature }));
+  await agent().submit(enclose(encodeTransaction({ transaction, signature }), sealWordsOf(genesis, change)));
 }
 
 async function forget({ gateway }: FoundingOptions): Promise<void> {

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { ownClaimCode } from "../config/claimCodeFile.ts";
-import { readGenesisFile } from "../config/genesisFile.ts";
+import { readOwnStreet } from "../config/directoryFiles.ts";
 import { readOwnEnrolment } from "../config/ownEnrolment.ts";
 import { isAgentError } from "../core/errors.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
@@ -59,7 +59,10 @@ export function isInStreet({ dataDirectory }: OwnGateway): boolean {
 
 /** @param gateway this one @returns its street; null before there is one @throws FileError `GENESIS_REFUSED` */
 export async function streetOf(gateway: OwnGateway): Promise<LedgerContext | null> {
-  return isInStreet(gateway) ? readGenesisFile(genesisPath(gateway.dataDirectory), gateway.verify) : null;
+  const { dataDirectory, verify } = gateway;
+  if (!isInStreet(gateway)) return null;
+  const places = { dataDirectory, genesisFile: genesisPath(dataDirectory) };
+  return readOwnStreet(places, verify, (await householdOf(gateway))?.identity);
 }
 
 /** @param gateway this one @returns where it stands */

@@ -1,13 +1,15 @@
 /** The genesis of a street that was founded by codes: the GridAdmin is the Regulator too, and no policy is in force yet. */
+
+import { inWords } from "../core/membership/aliases.ts";
 import { CONTRACTS } from "../core/membership/contracts.ts";
 import type { Enrolment } from "../core/membership/enrolment.ts";
 import {
   encodeGenesis,
   type GenesisBody,
-  genesisSignBytes,
   INTERVAL_RANGE_MS,
   readGenesis,
 } from "../core/membership/genesis.ts";
+import { newGenesis } from "../core/membership/newGenesis.ts";
 import { intervalAt, laterInterval } from "../core/metering/interval.ts";
 import type { Verify } from "../core/signature.ts";
 import type { UnixMs } from "../core/units.ts";
@@ -22,6 +24,8 @@ export type GenesisOrder = {
   readonly admin: Identity;
   /** 32 random bytes. */
   readonly seed: Uint8Array;
+  /** 32 more. */
+  readonly directoryKey: Uint8Array;
   readonly nowMs: UnixMs;
   readonly verify: Verify;
 };
@@ -59,12 +63,13 @@ export async function signStreetGenesis(order: GenesisOrder): Promise<Uint8Array
     contracts: CONTRACTS,
     policies: [],
   };
-  const genesis = encodeGenesis({ body, signature: await admin.sign(genesisSignBytes(body)) });
+  const signed = await newGenesis(body, admin, order.directoryKey);
+  const genesis = encodeGenesis(signed);
   const judged = readGenesis(genesis, verify);
   if (judged.kind === "accept") return genesis;
   throw new FoundingError(
     "FOUNDING_TAKEN",
-    `the genesis would be refused: ${judged.code} ${judged.detail ?? ""}`.trim(),
+    `the genesis would be refused: ${judged.code} ${inWords(signed.body, judged.detail ?? "")}`.trim(),
     "two households have something in common that only one may have: set one of them up again",
   );
 }

@@ -1,4 +1,6 @@
 /** A gateway's own keys, and the verification of everybody's signatures. */
+
+import type { DirectoryReader } from "../core/membership/sealedDirectory.ts";
 import type { Verify } from "../core/signature.ts";
 
 /** Holds the private key; it never leaves the adapter. */
@@ -21,7 +23,7 @@ export type PublicIdentity = Pick<Signer, "publicKey"> & {
 };
 
 /** A gateway's keys, able to sign. */
-export type Identity = PublicIdentity & Pick<Signer, "sign">;
+export type Identity = PublicIdentity & Pick<Signer, "sign"> & DirectoryReader;
 
 /** Verifies signatures; same verdict as core's, faster. */
 export interface Verifier {

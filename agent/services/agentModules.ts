@@ -15,6 +15,7 @@ import type { StatementShelf } from "../ports/statementShelf.ts";
 import type { NamedAddress, RosterEntry, Transport } from "../ports/transport.ts";
 import type { VoteJournal } from "../ports/voteJournal.ts";
 import type { LimitedDevice } from "./curtailment/curtailment.ts";
+import type { OwnDirectory } from "./exchange/directoryKeeper.ts";
 import type { MeteredMeter } from "./metering/meterReader.ts";
 import type { ProfilePlan } from "./metering/profile.ts";
 
@@ -49,6 +50,8 @@ export type AgentModules = {
   readonly transport: Transport;
   /** Keeps where the neighbours can be called; absent where nothing outlives a restart. */
   readonly addressStore?: AddressStore;
+  /** Absent where no word is to be fetched. */
+  readonly ownDirectory?: OwnDirectory;
   /** Where the configuration says that members are. */
   readonly neighbours?: readonly NamedAddress[];
   /** Who invited this gateway, and where it answered. */

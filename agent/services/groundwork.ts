@@ -7,6 +7,7 @@ import { type Refusals, refusalCounter } from "./base/refusals.ts";
 import { type Signal, signal } from "./base/signal.ts";
 import { AddressBook } from "./exchange/addressBook.ts";
 import { type CatchUpReport, catchUpReport } from "./exchange/catchUpReport.ts";
+import { DirectoryKeeper, type DirectoryModules } from "./exchange/directoryKeeper.ts";
 import { type HeardMembers, heardMembers } from "./exchange/heardMembers.ts";
 import { type NeighbourClocks, neighbourClocks } from "./exchange/neighbourClocks.ts";
 import { type Publisher, publisher } from "./exchange/publisher.ts";
@@ -71,6 +72,7 @@ export async function layGroundwork(modules: AgentModules, closers: Closers): Pr
   await openInEpoch(ledger, { store, entered: voteJournal.epoch() }, context, releases.own);
   const peers = syncPeers(clock, random);
   await releases.start();
+  keepWords({ ...common, ledger }, modules, closers);
   const catchUp = catchUpReport({ clock, ledger, logger }, peers);
   const behindBy = () => catchUp.progress().behindBy;
   return {
@@ -98,6 +100,18 @@ export async function layGroundwork(modules: AgentModules, closers: Closers): Pr
     faults,
     endAgent: modules.onFault,
   };
+}
+
+function keepWords(
+  modules: DirectoryModules,
+  { context, ownDirectory }: AgentModules,
+  closers: Closers,
+): void {
+  const { directory } = context.genesis;
+  if (directory === undefined || ownDirectory === undefined) return;
+  const keeper = new DirectoryKeeper(modules, directory, ownDirectory);
+  closers.push(() => keeper.stop());
+  keeper.start();
 }
 
 async function openAddressBook(modules: AgentModules, ledger: LedgerService): Promise<AddressBook> {

@@ -2,6 +2,7 @@
 import { equalBytes } from "../core/bytes.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import { type MemberId, memberIdOf } from "../core/membership/address.ts";
+import { enrolmentInWords } from "../core/membership/aliases.ts";
 import { type Enrolment, enrolledMember } from "../core/membership/enrolment.ts";
 import { type RosterMember, rosterOf } from "../core/membership/roster.ts";
 import { NO_DELTA, withChange } from "../core/membership/rosterDelta.ts";
@@ -47,7 +48,12 @@ export function memberOfKey(
   const member = memberIdOf(publicKey);
   const self = context.roster.byId.get(member) ?? newcomerOf(context, own, member);
   if (self === undefined) throw new ServiceError("MEMBER_NOT_ENROLLED", { member });
-  return self;
+  if (self.alias === undefined) return self;
+  // What it signed itself needs no directory, and is what the ledger's word is held against.
+  const signed =
+    own !== null && enrolledMember(own.body) === member ? own.body : enrolmentInWords(context.genesis, self);
+  const { name, area, meters, connectionRatingW } = signed;
+  return { ...self, name, area, meters, connectionRatingW };
 }
 
 function newcomerOf(

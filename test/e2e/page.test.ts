@@ -9,7 +9,6 @@ import * as assert from "uvu/assert";
 import { systemClock } from "../../agent/adapters/clock/systemClock.ts";
 import { nodeVerifier } from "../../agent/adapters/signer/nodeVerifier.ts";
 import { ownClaimCode } from "../../agent/config/claimCodeFile.ts";
-import { readGenesisFile } from "../../agent/config/genesisFile.ts";
 import { showClaimCode } from "../../agent/core/membership/claimCode.ts";
 import { runFounding } from "../../agent/founding/runFounding.ts";
 import { scanLine } from "../../drivers/commissioning/scan.ts";
@@ -20,6 +19,7 @@ import { type HouseholdLine, readMeters, startHouseholdLine } from "../support/h
 import { modbusServer, withServer } from "../support/loopbackServer.ts";
 import { withPage } from "../support/pageWorld.ts";
 import { REAL_DISK } from "../support/realDisk.ts";
+import { streetAt } from "../support/streetAt.ts";
 import { solarEdge } from "../support/sunspecDevice.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
@@ -47,7 +47,7 @@ test("from two lines of meters to one street, with no fault in the browser and n
           const tabs = [await setUp(browser, one, "Haus 5"), await setUp(browser, other, "Haus 7")] as const;
           await foundStreet(...tabs);
           for (const { directory } of [one, other]) {
-            const { roster } = await readGenesisFile(join(directory, "genesis.cbor"), verify);
+            const { roster } = await streetAt(directory);
             assert.equal(roster.members.map(({ name }) => name).sort(), ["haus-5", "haus-7"]);
           }
           const renewed = (await readFile(join(other.directory, "claim-code"), "utf8")).trim();

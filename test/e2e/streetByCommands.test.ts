@@ -1,47 +1,18 @@
 // time limit: 600 s
 /** What an installer types over SSH: four gateways whose pages are up find each other by mDNS and become a street. */
-import type { ChildProcess } from "node:child_process";
-import { once } from "node:events";
+
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { buildProgram } from "../support/demoProcess.ts";
-import { OwnNetwork } from "../support/ownNetwork.ts";
+import { inNetwork, logged } from "../support/inNetwork.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const test = suite("a street by commands");
 const NAMES = ["haus1", "haus2", "haus3", "haus4"];
 
 test.before(buildProgram);
-
-/** What runs in the network is gone before it is. */
-async function inNetwork(
-  use: (network: OwnNetwork, running: ChildProcess[]) => Promise<void>,
-): Promise<void> {
-  const network = await OwnNetwork.open();
-  const running: ChildProcess[] = [];
-  try {
-    await use(network, running);
-  } finally {
-    const ended = running.map((child) => once(child, "close"));
-    for (const child of running) child.kill("SIGTERM");
-    await Promise.all(ended);
-    await network.close();
-  }
-}
-
-/** @returns once the process has logged the event */
-async function logged(child: ChildProcess, event: string): Promise<void> {
-  if (child.stdout === null) throw new Error("it has no stdout");
-  for await (const line of createInterface({ input: child.stdout })) {
-    if (JSON.parse(line).event !== event) continue;
-    child.stdout.resume();
-    return;
-  }
-  throw new Error(`it ended without ${event}`);
-}
 
 test("is found, confirmed, begun, and commits; its gateways serve their pages on one computer", () =>
   withTemporaryDirectory((root) =>

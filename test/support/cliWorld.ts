@@ -10,6 +10,7 @@ import type { StopSignal } from "../../agent/cli/terminal/terminal.ts";
 import { readDefinitionFile } from "../../agent/config/definitionFile.ts";
 import { AgentError } from "../../agent/core/errors.ts";
 import { hashBytes, hashOf } from "../../agent/core/hash.ts";
+import { readerOf } from "../../agent/core/membership/sealedDirectory.ts";
 import { publicKeyOf, signMessage, verifySignature } from "../../agent/core/signature.ts";
 import type { MeterDefinitionInfo } from "../../agent/ports/commissioning.ts";
 import type { MeterReadOut } from "../../agent/ports/meter.ts";
@@ -121,6 +122,7 @@ export function identityOf(directory: string): Identity {
   return {
     publicKey: publicKeyOf(secret),
     peerId: `peer-${hashOf(secret).slice(0, 16)}`,
+    ...readerOf(secret),
     recordsKey: hashBytes(hashOf(secret)),
     sign: async (message) => signMessage(secret, message),
   };

@@ -10,6 +10,7 @@ import {
 } from "../../agent/adapters/signer/keyFiles.ts";
 import { peerIdOf } from "../../agent/adapters/transport/peerId.ts";
 import type { CliDependencies } from "../../agent/cli/dependencies.ts";
+import { readerOf } from "../../agent/core/membership/sealedDirectory.ts";
 import type { Identity } from "../../agent/ports/signer.ts";
 
 /** As the agent has them. */
@@ -23,5 +24,11 @@ export const REAL_DISK: Pick<CliDependencies, "createKeys" | "loadIdentity" | "c
 export function identityOf({ ledger, transport, records }: GatewayKeys): Identity {
   const signer = openSigner(ledger);
   const recordsKey = recordsPublicKey(records);
-  return { ...signer, sign: (message) => signer.sign(message), peerId: peerIdOf(transport), recordsKey };
+  return {
+    ...readerOf(ledger),
+    ...signer,
+    sign: (message) => signer.sign(message),
+    peerId: peerIdOf(transport),
+    recordsKey,
+  };
 }

@@ -19,6 +19,7 @@ import { explain } from "../../agent/cli/failures/failures.ts";
 import { watchParent } from "../../agent/cli/terminal/parentWatch.ts";
 import { processTerminal } from "../../agent/cli/terminal/terminal.ts";
 import { hashOf } from "../../agent/core/hash.ts";
+import { readerOf } from "../../agent/core/membership/sealedDirectory.ts";
 import { publicKeyOf, signMessage } from "../../agent/core/signature.ts";
 import { height as heightOf } from "../../agent/core/units.ts";
 
@@ -47,6 +48,7 @@ const dependencies: DemoDependencies = {
     return {
       publicKey: publicKeyOf(secret),
       peerId: `peer-${directory.length}`,
+      ...readerOf(secret),
       recordsKey: secret,
       sign: async (message) => signMessage(secret, message),
     };

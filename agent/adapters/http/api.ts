@@ -14,6 +14,7 @@ import {
   type SignedTransaction,
   signedTransaction,
 } from "../../core/ledger/state/transaction.ts";
+import { unpack } from "../../core/membership/enclosure.ts";
 import type { Height } from "../../core/units.ts";
 import type { LineLender } from "../../ports/commissioning.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -107,9 +108,13 @@ function serveView(api: Hono, view: AgentView): void {
   serveCall(api, CALLS.swapMeter, async (swap) =>
     accepted(await governance.swapMeter(swap), "the swap is refused"),
   );
-  serveCall(api, CALLS.submit, (bytes) =>
-    accepted(governance.take(transactionOf(bytes)), "the transaction is refused"),
-  );
+  serveCall(api, CALLS.submit, (bytes) => {
+    const { signed, enclosure } = unpack(bytes);
+    return accepted(
+      governance.take(transactionOf(signed), "refused", enclosure),
+      "the transaction is refused",
+    );
+  });
   serveCall(api, CALLS.bids, () => bids.bids());
   serveCall(api, CALLS.placeBid, async (bid) =>
     accepted(await bids.placeBid(bid), "the bid would have no effect"),

@@ -3,6 +3,7 @@ import type { Context, Hono, MiddlewareHandler } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import type { ApiRefusal, AskedForm, Call } from "../../api/call.ts";
 import { isAgentError } from "../../core/errors.ts";
+import { AddressError } from "../../core/membership/address.ts";
 import { reject, type Verdict } from "../../core/verdict.ts";
 
 /** Why an answer is none, and with which status. */
@@ -19,7 +20,7 @@ export class RefusedCall extends Error {
 }
 
 /** Failures that a later attempt may not have. */
-const NOT_NOW: readonly string[] = ["TRANSACTIONS_WAITING", "TRANSACTION_NOT_DURABLE"];
+const NOT_NOW: readonly string[] = ["TRANSACTIONS_WAITING", "TRANSACTION_NOT_DURABLE", "DIRECTORY_CLOSED"];
 /** A question is answered at once; what is sent waits for a block. */
 const SUCCESS = { GET: 200, POST: 202 } as const;
 
@@ -44,6 +45,8 @@ export function serveCall<Asked, Answer>(
       return refuse(context, { status: 404, ...absence(call, asked.value) });
     } catch (error) {
       if (error instanceof RefusedCall) return refuse(context, error.refused);
+      if (error instanceof AddressError)
+        return refuse(context, { status: 400, code: error.code, message: `${error.detail.why}` });
       if (!isAgentError(error) || !NOT_NOW.includes(error.code)) throw error;
       return refuse(context, { status: 503, code: error.code, message: error.message });
     }

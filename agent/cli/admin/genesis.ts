@@ -4,7 +4,9 @@ import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
 import { fromHex } from "../../core/bytes.ts";
 import { gridAdminIdOf } from "../../core/membership/address.ts";
+import { enrolmentInWords, inWords } from "../../core/membership/aliases.ts";
 import { contractsOf, NEWEST_RULES } from "../../core/membership/contracts.ts";
+import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
 import { enrolledMember } from "../../core/membership/enrolment.ts";
 import {
   chainIdOf,
@@ -13,10 +15,10 @@ import {
   type GenesisBody,
   GRID_MODES,
   type GridMode,
-  genesisSignBytes,
   INTERVAL_RANGE_MS,
   readGenesis,
 } from "../../core/membership/genesis.ts";
+import { newGenesis } from "../../core/membership/newGenesis.ts";
 import { intervalAt, laterInterval } from "../../core/metering/interval.ts";
 import { PUBLIC_KEY_HEX } from "../../core/signature.ts";
 import { type IntervalIndex, intervalIndex, unixMs } from "../../core/units.ts";
@@ -44,6 +46,7 @@ type GenesisFlags = {
   readonly firstInterval: string;
   readonly timeLapse: string;
   readonly rules: string;
+  readonly plainNames?: boolean;
   readonly regulator?: string;
   readonly policy?: readonly string[];
   readonly json?: boolean;
@@ -66,6 +69,7 @@ export function genesisCommand(dependencies: CliDependencies): Command {
     .option("--first-interval <number>", "interval that block 1 begins with, or now for the next one", "now")
     .option("--time-lapse <factor>", "metered seconds per second; above 1 for simulated meters only", "1")
     .option("--rules <edition>", "of the rules; 1 where a gateway runs the first release", `${NEWEST_RULES}`)
+    .option("--plain-names", "names, serial numbers and areas stand on the ledger, not their aliases")
     .option("--regulator <hex>", "the Regulator's public key; without it the GridAdmin is the Regulator too")
     .option("--policy <file>", "a policy that the Regulator signed; repeat for each, oldest first", collect)
     .option("--json", "print the result as JSON")
@@ -99,12 +103,12 @@ async function signGenesis(
     contracts,
     policies,
   };
-  const genesis: Genesis = { body, signature: await admin.sign(genesisSignBytes(body)) };
+  const genesis = await newGenesis(body, admin, flags.plainNames ? null : randomBytes(DIRECTORY_KEY_BYTES));
   const encoded = encodeGenesis(genesis);
   const judged = readGenesis(encoded, dependencies.verify);
   if (judged.kind !== "accept") {
     throw new CliError("GENESIS_REFUSED", {
-      why: `${judged.code} ${judged.detail ?? ""}`.trim(),
+      why: `${judged.code} ${inWords(genesis.body, judged.detail ?? "")}`.trim(),
       fix: "mend what is named and sign again; nothing was written",
     });
   }
@@ -162,13 +166,15 @@ function regulatorKeyOf(
 function tell({ body }: Genesis, flags: GenesisFlags, { terminal }: CliDependencies): void {
   const chainId = chainIdOf(body);
   const gridAdmin = gridAdminIdOf(body.gridAdminKey);
-  const members = body.members.map(({ body: member }) => ({
-    name: member.name,
-    address: enrolledMember(member),
-    meters: member.meters.map(({ role, serial, fuel }) => ({ role, serial, fuel })),
-    connectionRatingW: member.connectionRatingW,
-    addresses: member.addresses,
-  }));
+  const members = body.members
+    .map((one) => enrolmentInWords(body, one.body))
+    .map((member) => ({
+      name: member.name,
+      address: enrolledMember(member),
+      meters: member.meters.map(({ role, serial, fuel }) => ({ role, serial, fuel })),
+      connectionRatingW: member.connectionRatingW,
+      addresses: member.addresses,
+    }));
   if (flags.json === true) {
     const { microgridId, intervalMs, firstInterval, mode, termMax, timeLapse } = body;
     const terms = { microgridId, intervalMs, firstInterval, mode, termMax, timeLapse };

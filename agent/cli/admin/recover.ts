@@ -17,10 +17,12 @@ import {
   type LedgerContext,
 } from "../../core/ledger/state/context.ts";
 import { recoveryLine } from "../../core/ledger/state/successions.ts";
-import type { MemberId } from "../../core/membership/address.ts";
+import { type MemberId, shortName } from "../../core/membership/address.ts";
+import { MAX_ENCLOSURE_BYTES, unpack } from "../../core/membership/enclosure.ts";
 import { baseOf, recoveryHash, recoverySignBytes } from "../../core/membership/epoch.ts";
 import { encodeGenesisFile, type GenesisFile, openGenesisFile } from "../../core/membership/genesisFile.ts";
 import { memberNames } from "../../core/membership/memberNames.ts";
+import { learnSealed } from "../../core/membership/sealedDirectory.ts";
 import type { Verdict } from "../../core/verdict.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { CliDependencies } from "../dependencies.ts";
@@ -40,7 +42,11 @@ type RecoverFlags = {
   readonly json?: boolean;
 };
 
-type ReportFile = { readonly path: string; readonly read: Verdict<SignedReport> };
+type ReportFile = {
+  readonly path: string;
+  readonly enclosure: Uint8Array | null;
+  readonly read: Verdict<SignedReport>;
+};
 
 /** A signed recovery. */
 type ToldRecovery = {
@@ -119,6 +125,7 @@ async function recover(
   const file = await readGenesisLayers(flags.genesis, dependencies.verify);
   const admin = await dependencies.loadIdentity(flags.adminKeys);
   const reports = await Promise.all(paths.map(readReportFile));
+  for (const { enclosure } of [...reports, file.genesis]) learnSealed(file.genesis.body, enclosure, admin);
   const chain = await walkBlocks(chainContext(file, dependencies.verify), flags.blocks, reports);
   const line = entitlement(chain, admin, flags.adminKeys);
   const plan = planFor(chain, judgeReports(reports, chain), flags.lost ?? []);
@@ -166,11 +173,13 @@ async function walkBlocks(
 }
 
 async function readReportFile(path: string): Promise<ReportFile> {
-  const bytes = await readInputFile(path, MAX_REPORT_BYTES);
+  const { signed: bytes, enclosure } = unpack(
+    await readInputFile(path, MAX_REPORT_BYTES + MAX_ENCLOSURE_BYTES),
+  );
   const read = readReport(bytes);
-  if (read.kind === "accept") return { path, read };
+  if (read.kind === "accept") return { path, enclosure, read };
   const cause = otherKind(bytes, "a recovery report")?.message ?? "was changed or cut short on its way";
-  return { path, read: { ...read, detail: `(it ${cause})` } };
+  return { path, enclosure, read: { ...read, detail: `(it ${cause})` } };
 }
 
 /** Every report is judged, so that one run names all that are refused; none is passed over in silence. */
@@ -197,8 +206,9 @@ function planFor(
   lostNames: readonly string[],
 ): RecoveryPlan {
   const { roster } = contextOfNext(chain.context, chain.state);
-  const lost = lostNames.map((name): MemberId => {
-    const member = roster.members.find((candidate) => candidate.name === name);
+  const lost = lostNames.map((typed): MemberId => {
+    const name = shortName(typed, chain.context.genesis);
+    const member = roster.members.find((candidate) => candidate.name === name || candidate.id === name);
     if (member === undefined) throw refused(`there is no member ${name}`);
     return member.id;
   });

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { Command } from "commander";
 import { encodeReport } from "../../core/ledger/chain/recoveryReport.ts";
+import { enclose } from "../../core/membership/enclosure.ts";
 import type { CliDependencies, RenouncedEpoch } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
 import { configOf, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
@@ -27,7 +28,7 @@ async function renounce(flags: Flags, dependencies: CliDependencies): Promise<vo
   const config = configOf(flags, dependencies);
   if (existsSync(flags.out)) throw new CliError("CLI_FILE_EXISTS", { path: flags.out });
   const renounced = await dependencies.renounceEpoch(config);
-  await writeNewFile(flags.out, encodeReport(renounced.signed));
+  await writeNewFile(flags.out, enclose(encodeReport(renounced.signed), renounced.enclosure ?? null));
   tell(renounced, flags, dependencies);
 }
 

@@ -1,6 +1,7 @@
 /** `edso admin admit|revoke|rekey|reinstate`: the GridAdmin signs a change of who takes part. */
 import { Command } from "commander";
 import { maxFaulty } from "../../core/consensus/quorum.ts";
+import { enrolmentOnLedger } from "../../core/membership/aliases.ts";
 import { type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import type { RosterChange } from "../../core/membership/rosterDelta.ts";
 import type { CliDependencies } from "../dependencies.ts";
@@ -84,7 +85,13 @@ async function signChange(
         : "as a guest"
       : memberOf(signing.charter, change.member).shown;
   await signDecision(signing, {
-    content: { kind: "roster", change },
+    content: {
+      kind: "roster",
+      change:
+        "enrolment" in change
+          ? { ...change, enrolment: enrolmentOnLedger(signing.context.genesis, change.enrolment) }
+          : change,
+    },
     what: change.kind,
     shown: [
       `${change.kind.padEnd(10)} ${whom}`,

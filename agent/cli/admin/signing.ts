@@ -2,7 +2,8 @@
 import type { Command } from "commander";
 import type { Charter } from "../../config/charterFile.ts";
 import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
-import { isMemberId, type MemberId } from "../../core/membership/address.ts";
+import { isMemberId, type MemberId, shortName } from "../../core/membership/address.ts";
+import { learnSealed } from "../../core/membership/sealedDirectory.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { usageError } from "../failures/cliError.ts";
@@ -47,6 +48,7 @@ export async function adminOf(
 ): Promise<AdminSigning> {
   const signing = await signingOf(flags, dependencies);
   const admin = await keysIn(flags.adminKeys, { ...signing, authority: "grid-admin", as }, dependencies);
+  for (const record of signing.sealed) learnSealed(signing.context.genesis, record, admin);
   return { ...signing, admin, flags, terminal: dependencies.terminal };
 }
 
@@ -59,7 +61,7 @@ export async function signDecision(
     terminal.out(
       `signing for ${context.genesis.microgridId}:\n${shown.map((line) => `  ${inert(line)}\n`).join("")}`,
     );
-  await writeTransaction(flags.out, admin, context.roster, sequence, content);
+  await writeTransaction(flags.out, admin, context, sequence, content);
   const kind =
     content.kind === "roster"
       ? { schema: "edso.roster-change/1", change: content.change.kind }
@@ -72,14 +74,15 @@ export async function signDecision(
 
 /**
  * @param charter of the street
- * @param text name or address
+ * @param typed name or address
  * @returns the member, and how it is shown
- * @throws CliError `CLI_USAGE`
+ * @throws CliError `CLI_USAGE`; AddressError
  */
 export function memberOf(
-  { members, source }: Charter,
-  text: string,
+  { members, source, street }: Charter,
+  typed: string,
 ): { readonly id: MemberId; readonly shown: string } {
+  const text = shortName(typed, street);
   const found = members.find(({ name, address }) => name === text || address === text);
   if (found !== undefined)
     return { id: found.address, shown: `${found.address}, ${found.name} by ${source}` };

@@ -2,6 +2,7 @@
  * Lays the demo's street out on disk: a directory per gateway with keys, genesis and configuration,
  * a GridAdmin and a Regulator of its own, free loopback ports, and sockets whose paths the kernel accepts.
  */
+import { randomBytes } from "node:crypto";
 import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { createServer, type Server } from "node:net";
 import { availableParallelism, tmpdir } from "node:os";
@@ -11,13 +12,10 @@ import { MAX_SOCKET_PATH_BYTES } from "../../config/load.ts";
 import type { ConfigInput } from "../../config/schema.ts";
 import { fromHex } from "../../core/bytes.ts";
 import { CONTRACTS, contractsOf } from "../../core/membership/contracts.ts";
+import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
 import { type Enrolment, type EnrolmentBody, enrolmentSignBytes } from "../../core/membership/enrolment.ts";
-import {
-  encodeGenesis,
-  type GenesisBody,
-  type GridMode,
-  genesisSignBytes,
-} from "../../core/membership/genesis.ts";
+import { encodeGenesis, type GenesisBody, type GridMode } from "../../core/membership/genesis.ts";
+import { newGenesis } from "../../core/membership/newGenesis.ts";
 import { policySignBytes, type SignedPolicy } from "../../core/membership/policy.ts";
 import { intervalAt, intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
 import { type IntervalIndex, type UnixMs, unixMs } from "../../core/units.ts";
@@ -287,7 +285,7 @@ async function signGenesis(
     contracts: options.edition === undefined ? CONTRACTS : contractsOf(options.edition),
     policies: [signed],
   };
-  return encodeGenesis({ body, signature: await gridAdmin.sign(genesisSignBytes(body)) });
+  return encodeGenesis(await newGenesis(body, gridAdmin, randomBytes(DIRECTORY_KEY_BYTES)));
 }
 
 function multiaddressOf(port: number): string {

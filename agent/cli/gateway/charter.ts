@@ -44,6 +44,7 @@ function charterText(charter: CharterView, hasColour: boolean): string {
     `  ${label}    ${key}`,
     `    successor  ${successor ?? paint("none is named: if this key is lost, nobody can follow it", "yellow", hasColour)}`,
   ];
+  const ending = charter.members[0]?.fullAddress?.replace(/^[^.]*/, "");
   const rows = charter.members.map(({ name, address, isVoter, knows }) => [
     name,
     address,
@@ -57,6 +58,7 @@ function charterText(charter: CharterView, hasColour: boolean): string {
     ...keyLines("Regulator", charter.regulator),
     "",
     ...textTable(["member", "address", "votes", "knows edition"], rows),
+    ...(ending === undefined ? [] : [`in full, each address goes on with ${ending}`]),
     "",
   ].join("\n");
 }

@@ -19,7 +19,7 @@ export function dsoCommand(dependencies: CliDependencies): Command {
   dso
     .command("vote")
     .description("cast this gateway's ballot for the next DSO in this term; options as of `edso dso`")
-    .argument("<name>", "name of a voter, or none to take the ballot back")
+    .argument("<name>", "name or address of a voter, or none to take the ballot back")
     .action(async (name: string, _own: unknown, command: Command) => {
       const flags = command.optsWithGlobals<AskFlags>();
       const view = await agentOf(flags, dependencies).castBallot({

@@ -14,7 +14,7 @@ import {
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import type { Roster } from "../../core/membership/roster.ts";
+import { inWords } from "../../core/membership/aliases.ts";
 import { height } from "../../core/units.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import { CliError } from "../failures/cliError.ts";
@@ -127,17 +127,20 @@ export async function stateBefore(
   return proven?.kind === "accept" ? proven.value : first;
 }
 
-/** As {@link readBlocks}. @param roster of the genesis; the trail names who came later */
+/** As {@link readBlocks}. @param context of the genesis; the trail names who came later */
 export async function* namedBlocks(
   source: LedgerSource,
-  roster: Roster,
+  { genesis, roster }: LedgerContext,
   from: number,
   to: number,
 ): AsyncGenerator<NamedBlock, void> {
   const later = await laterHouseholds(source, to).catch(nullFor(OLDER_AGENT));
-  const nameOf = (id: MemberId) => (roster.byId.get(id) ?? later?.get(id))?.name ?? id;
-  for await (const { stored, block } of readBlocks(source, from, to))
-    yield { stored, view: blockView(stored, block, nameOf) };
+  const nameOf = (id: MemberId) => inWords(genesis, (roster.byId.get(id) ?? later?.get(id))?.name ?? id);
+  for await (const { stored, block } of readBlocks(source, from, to)) {
+    const view = blockView(stored, block, nameOf);
+    const transactions = view.transactions.map((one) => ({ ...one, what: inWords(genesis, one.what) }));
+    yield { stored, view: { ...view, transactions } };
+  }
 }
 
 /** @returns the failure for a block that a source has not got */

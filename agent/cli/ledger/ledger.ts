@@ -2,7 +2,7 @@
 
 import { Command, Option } from "commander";
 import type { VerifyReport } from "../../api/printed/ledger.ts";
-import { readGenesisFile } from "../../config/genesisFile.ts";
+import { readOwnStreet } from "../../config/directoryFiles.ts";
 import { type ErrorDetail, isAgentError } from "../../core/errors.ts";
 import { SNAPSHOT_EVERY } from "../../core/ledger/chain/snapshotPlan.ts";
 import { beginWalk } from "../../core/ledger/chain/trailWalk.ts";
@@ -77,7 +77,7 @@ export async function withLedger(
   use: (source: LedgerSource, context: LedgerContext) => Promise<void>,
 ): Promise<void> {
   const places = placesOf(flags, dependencies);
-  const context = await readGenesisFile(places.genesisFile, dependencies.verify);
+  const context = await readOwnStreet(places, dependencies.verify);
   const source = await openLedgerSource(places, order, dependencies);
   try {
     await use(source, context);
@@ -94,11 +94,11 @@ export async function newestHeight(source: LedgerSource): Promise<number> {
 async function show(height: string | undefined, flags: Flags, dependencies: CliDependencies): Promise<void> {
   const { terminal } = dependencies;
   const wanted = height === undefined ? null : wholeNumber("the height", height, 1, Number.MAX_SAFE_INTEGER);
-  await withLedger(flags, "agent-first", dependencies, async (source, { roster }) => {
+  await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const newest = await newestHeight(source);
     const at = wanted ?? newest;
     if (at === 0 || at > newest) throw new CliError("LEDGER_NO_BLOCK", { height: at, newestHeight: newest });
-    for await (const { view } of namedBlocks(source, roster, at, at)) {
+    for await (const { view } of namedBlocks(source, context, at, at)) {
       terminal.out(flags.json === true ? `${JSON.stringify(view)}\n` : blockText(view, terminal.hasColour));
     }
   });
@@ -158,7 +158,7 @@ async function exportBlocks(flags: ExportFlags, dependencies: CliDependencies): 
       for await (const item of exportItems(source, context, { from, to, base }))
         await terminal.write(encodeExportItem(item));
     else
-      for await (const block of namedBlocks(source, context.roster, Math.max(from, base), to))
+      for await (const block of namedBlocks(source, context, Math.max(from, base), to))
         await terminal.write(jsonLine(block));
   });
 }

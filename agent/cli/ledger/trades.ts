@@ -38,11 +38,11 @@ export function tradesCommand(dependencies: CliDependencies): Command {
 async function printTrades(flags: Flags, dependencies: CliDependencies): Promise<void> {
   const { terminal } = dependencies;
   const wanted = wantedOf(flags);
-  await withLedger(flags, "agent-first", dependencies, async (source, { roster }) => {
+  await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const [from, to] = await rangeOf(wanted, source);
     const trades: TradeRow[] = [];
     const orders: OrderRow[] = [];
-    for await (const { view } of namedBlocks(source, roster, from, to)) {
+    for await (const { view } of namedBlocks(source, context, from, to)) {
       const { height } = view;
       for (const { interval, trades: settled, compliance } of view.intervals) {
         if ("interval" in wanted && interval !== wanted.interval) continue;

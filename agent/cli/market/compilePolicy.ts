@@ -152,7 +152,7 @@ function byMember<Given, Value>(
   toValue: (given: Given) => Value,
 ): readonly (readonly [MemberId, Value])[] {
   return Object.entries(entries)
-    .map(([member, given]) => [member as MemberId, toValue(given)] as const)
+    .map(([member, given]) => [member.split(".")[0] as MemberId, toValue(given)] as const)
     .sort(([one], [other]) => (one < other ? -1 : 1));
 }
 

@@ -1,9 +1,9 @@
 /** What GridAdmin and Regulator sign with: their keys, the street as it is known to them, and the number that is due. */
 import type { Command } from "commander";
 import { type Charter, readCharter } from "../../config/charterFile.ts";
-import { readGenesisFile } from "../../config/genesisFile.ts";
+import { readGenesisLayers } from "../../config/genesisFile.ts";
 import { fromHex, toHex } from "../../core/bytes.ts";
-import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { chainContext, type LedgerContext } from "../../core/ledger/state/context.ts";
 import {
   type Authority,
   type DeedPurpose,
@@ -31,6 +31,8 @@ export type Signing = {
   readonly context: LedgerContext;
   readonly charter: Charter;
   readonly sequence: number;
+  /** Records that may hold the directory for whoever signs. */
+  readonly sealed: readonly (Uint8Array | undefined)[];
 };
 
 /** What they are called for people. */
@@ -57,8 +59,10 @@ export function forStreet(command: Command, written: string): Command {
 /** @throws CliError `CLI_USAGE`; whatever reading genesis and charter throws */
 export async function signingOf(flags: SigningFlags, { verify }: CliDependencies): Promise<Signing> {
   const sequence = wholeNumber("--sequence", flags.sequence, 1, Number.MAX_SAFE_INTEGER);
-  const context = await readGenesisFile(flags.genesis, verify);
-  return { context, charter: await readCharter(context, flags.charter), sequence };
+  const file = await readGenesisLayers(flags.genesis, verify);
+  const context = chainContext(file, verify);
+  const charter = await readCharter(context, flags.charter);
+  return { context, charter, sequence, sealed: [charter.directoryKey, file.genesis.enclosure] };
 }
 
 /**

@@ -11,7 +11,7 @@ import { householdBalance, withVolume } from "../../core/ledger/reports/volume.t
 import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
-import type { MemberId } from "../../core/membership/address.ts";
+import { type MemberId, shortName } from "../../core/membership/address.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
 import { height } from "../../core/units.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
@@ -31,7 +31,7 @@ type Part = Omit<StatementInput, "keys">;
 
 /**
  * @param ledger to read
- * @param name of a household
+ * @param name or address of a household
  * @param wanted period
  * @throws CliError `MEMBER_UNKNOWN`, `CLI_USAGE`, `LEDGER_NO_INTERVAL` when nothing of the period is here
  */
@@ -44,7 +44,7 @@ export async function householdLedger(
   const head = await source.head();
   const begin = await stateBefore(wanted.from, head, source, context);
   const { book: newest, end } = await whoIsWho(ledger, begin, head?.height ?? 0);
-  const household = new Household(newest, name);
+  const household = new Household(newest, shortName(name, context.genesis));
   if (head === null)
     throw usageError("no block is committed yet, so there is nothing to state", "wait for the first block");
   const { firstInterval } = context.genesis;

@@ -27,7 +27,7 @@ type Flags = GatewayFlags &
 export function statementCommand(dependencies: CliDependencies): Command {
   const statement = withGateway(new Command("statement"))
     .description("print a household's energy, prices and coins, each line with its place in the ledger")
-    .option("--member <name>", "whose (default: this gateway's)")
+    .option("--member <name>", "whose, by name or address (default: this gateway's)")
     .option("--summary", "sums instead of lines, by local days; of today unless --from is given")
     .addOption(
       new Option("--by <unit>", "rows of the summary").choices(["day", "month"]).implies({ summary: true }),

@@ -3,6 +3,7 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { readSignedFile, type SignedFile } from "../../config/signedFile.ts";
 import { decode } from "../../core/codec.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import {
   encodeTransaction,
   GRID_ADMIN,
@@ -13,7 +14,9 @@ import {
   type TransactionContent,
   transactionSignBytes,
 } from "../../core/ledger/state/transaction.ts";
-import type { Roster } from "../../core/membership/roster.ts";
+import { enclose, unpack } from "../../core/membership/enclosure.ts";
+import { sealWordsOf } from "../../core/membership/sealedDirectory.ts";
+import { accept } from "../../core/verdict.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { CliError } from "../failures/cliError.ts";
 
@@ -47,7 +50,7 @@ export async function writeNewFile(path: string, content: string | Uint8Array, m
 export async function writeTransaction(
   path: string,
   admin: Identity,
-  roster: Roster,
+  { genesis, roster }: Pick<LedgerContext, "genesis" | "roster">,
   sequence: number,
   content: TransactionContent,
 ): Promise<SignedTransaction> {
@@ -55,7 +58,7 @@ export async function writeTransaction(
   const { chainId, epoch } = roster;
   const signature = await admin.sign(transactionSignBytes(transaction, chainId, epoch));
   const signed = { transaction, signature };
-  await writeNewFile(path, encodeTransaction(signed));
+  await writeNewFile(path, enclose(encodeTransaction(signed), sealWordsOf(genesis, content)));
   return signed;
 }
 
@@ -64,12 +67,16 @@ export const TRANSACTION_FILE: SignedFile<SignedTransaction> = {
   kind: "a transaction",
   code: "TRANSACTION_REFUSED",
   maxBytes: MAX_TRANSACTION_BYTES,
-  judge: (bytes) => decode(bytes, signedTransaction, MAX_TRANSACTION_BYTES),
+  judge: (bytes) => decode(unpack(bytes).signed, signedTransaction, MAX_TRANSACTION_BYTES),
 };
 
 /** @param path of a transaction @returns its bytes, well-formed @throws FileError `TRANSACTION_REFUSED`, `CLI_FILE_MISSING`, `CLI_FILE_UNREADABLE` */
 export async function readTransactionFile(path: string): Promise<Uint8Array> {
-  return encodeTransaction(await readSignedFile(path, TRANSACTION_FILE));
+  const judge = (bytes: Uint8Array) => {
+    const judged = TRANSACTION_FILE.judge(bytes);
+    return judged.kind === "accept" ? accept(bytes) : judged;
+  };
+  return readSignedFile(path, { ...TRANSACTION_FILE, judge });
 }
 
 async function openNew(path: string, mode: number): Promise<FileHandle> {

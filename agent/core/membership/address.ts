@@ -7,6 +7,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bech32m } from "@scure/base";
 import { bytes, type Decoder } from "../codec.ts";
+import { AgentError } from "../errors.ts";
 import { PUBLIC_KEY_BYTES } from "../signature.ts";
 import { accept, reject, type Verdict } from "../verdict.ts";
 
@@ -26,6 +27,15 @@ export type MemberAddress = {
 
 /** Codes a text is refused with as an address. */
 export type AddressRefusal = "ADDRESS_PARTS" | "ADDRESS_METER" | "ADDRESS_MICROGRID" | "ADDRESS_GRID_ADMIN";
+
+/** A full address that is none, or none of this street. */
+export class AddressError extends AgentError<AddressRefusal | ForeignAddress> {}
+
+/** Codes a sound address is refused with in a street that is not its own. */
+export type ForeignAddress = "ADDRESS_OTHER_MICROGRID" | "ADDRESS_OTHER_GRID_ADMIN";
+
+/** What addresses are held against; the key is that of the genesis, and absent where only the name is known. */
+export type AddressedStreet = { readonly microgridId: string; readonly gridAdminKey?: Uint8Array };
 
 /** Bytes of the public key's SHA-256 that an address keeps. */
 const KEY_HASH_BYTES = 20;
@@ -89,6 +99,40 @@ export function parseAddress(text: string): Verdict<MemberAddress, AddressRefusa
   if (!isMicrogridId(microgridId)) return reject("ADDRESS_MICROGRID");
   if (!isGridAdminId(gridAdminId)) return reject("ADDRESS_GRID_ADMIN");
   return accept({ member, microgridId, gridAdminId });
+}
+
+/**
+ * The one place where a full address is taken or refused.
+ *
+ * @param typed where a member is to be named
+ * @param street that it has to be of
+ * @returns of a full address its meter address; a name or a meter address as it is
+ */
+export function judgeNaming(
+  typed: string,
+  street: AddressedStreet,
+): Verdict<string, AddressRefusal | ForeignAddress> {
+  const text = typed.trim().toLowerCase();
+  if (!/^meter1.*\.|\.grid1/.test(text)) return accept(isMemberId(text) ? text : typed);
+  const read = parseAddress(text);
+  if (read.kind !== "accept") return read;
+  const { member, microgridId, gridAdminId } = read.value;
+  if (microgridId !== street.microgridId)
+    return reject("ADDRESS_OTHER_MICROGRID", `it is of ${microgridId}, and this is ${street.microgridId}`);
+  const own = street.gridAdminKey === undefined ? gridAdminId : gridAdminIdOf(street.gridAdminKey);
+  return gridAdminId === own
+    ? accept(member)
+    : reject("ADDRESS_OTHER_GRID_ADMIN", `addresses here end in ${own}`);
+}
+
+/** As {@link judgeNaming}. @throws AddressError */
+export function shortName(typed: string, street: AddressedStreet): string {
+  const judged = judgeNaming(typed, street);
+  if (judged.kind === "accept") return judged.value;
+  throw new AddressError(judged.code, {
+    address: typed,
+    why: `${typed}: ${judged.detail ?? "a character is wrong or missing"}`,
+  });
 }
 
 function keyHash(publicKey: Uint8Array): Uint8Array {

@@ -3,12 +3,13 @@
  * with their roles and fuels, and the rating of the household's connection.
  */
 import { toHex } from "../bytes.ts";
-import { bytes, type Cbor, count, encode, list, nullable, oneOf, text, tuple } from "../codec.ts";
+import { bytes, type Cbor, count, encode, list, nullable, oneOf, shape, text, tuple } from "../codec.ts";
 import { type Hash, hashOf, ZERO_HASH } from "../hash.ts";
-import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, signBytes, type Verify } from "../signature.ts";
+import { isPublicKey, PUBLIC_KEY_BYTES, SIGNATURE_BYTES, signBytes, type Verify } from "../signature.ts";
 import { accept, reject, type Verdict } from "../verdict.ts";
 import { isMicrogridId, type MemberId, memberIdOf } from "./address.ts";
-import { NEWEST_RULES, SINCE } from "./contracts.ts";
+import { FIRST_RELEASE, NEWEST_RULES, SINCE } from "./contracts.ts";
+import { DIRECTORY_KEY_BYTES } from "./directory.ts";
 import { FUELS, type Fuel, isRoleSet, MAX_METERS, METER_ROLES, type MeterRole } from "./meterRoles.ts";
 
 export {
@@ -48,11 +49,16 @@ export type EnrolmentBody = {
   readonly area: string;
 };
 
-/** An enrolment with the signature of its own ledger key. */
+/** An enrolment with the signature of its own ledger key; or with aliases, and the directory's mark in its place. */
 export type Enrolment = { readonly body: EnrolmentBody; readonly signature: Uint8Array };
 
 /** Codes an enrolment is refused with. */
-export type EnrolmentRefusal = "ENROLMENT_MICROGRID" | "ENROLMENT_ROLES" | "ENROLMENT_FUEL" | "BAD_SIGNATURE";
+export type EnrolmentRefusal =
+  | "ENROLMENT_MICROGRID"
+  | "ENROLMENT_ROLES"
+  | "ENROLMENT_FUEL"
+  | "ENROLMENT_FORM"
+  | "BAD_SIGNATURE";
 
 /** What a gateway may be called, and a part of the street. */
 export const MEMBER_NAME = /^[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?$/;
@@ -86,14 +92,26 @@ export function enrolment(value: unknown): Enrolment {
       count(1_000_000_000),
       text(32, MEMBER_NAME),
     ),
-    bytes(SIGNATURE_BYTES),
+    bytes(DIRECTORY_KEY_BYTES, SIGNATURE_BYTES),
   )(value);
+  if (signature.length !== SIGNATURE_BYTES && !isAliased({ signature }))
+    throw shape("signature or mark", signature);
   const [microgridId, name, publicKey, peerId, recordsKey, addresses, meters, connectionRatingW, area] =
     fields;
   return {
     body: { microgridId, name, publicKey, peerId, recordsKey, addresses, meters, connectionRatingW, area },
     signature,
   };
+}
+
+/** @param enrolled any @returns true when it has aliases for its name, area and serial numbers */
+export function isAliased({ signature }: Pick<Enrolment, "signature">): boolean {
+  return signature.length === DIRECTORY_KEY_BYTES;
+}
+
+/** @param enrolled any @returns the edition that a release must know to read it */
+export function enrolmentNeeds(enrolled: Enrolment): number {
+  return isAliased(enrolled) ? SINCE.records : FIRST_RELEASE;
 }
 
 /** @param enrolled a signed enrolment @returns its place in a message */
@@ -122,12 +140,14 @@ export function enrolledMember(body: EnrolmentBody): MemberId {
  * @param enrolled as decoded
  * @param verify judges its signature
  * @param edition of the street that it is for
+ * @param hasAliases true on the ledger of a street with a directory: there, whoever brings an enrolment vouches for it
  * @returns the same, or why it is refused
  */
 export function judgeEnrolment(
   enrolled: Enrolment,
   verify: Verify,
   edition: number = NEWEST_RULES,
+  hasAliases = false,
 ): Verdict<Enrolment, EnrolmentRefusal> {
   const { body, signature } = enrolled;
   if (!isMicrogridId(body.microgridId)) return reject("ENROLMENT_MICROGRID");
@@ -138,14 +158,17 @@ export function judgeEnrolment(
     return reject("ENROLMENT_ROLES", `${roles.join("+")} needs rules ${SINCE.severalMeters}`);
   const misfuelled = body.meters.find((meter) => (meter.fuel !== null) !== (meter.role === "generation"));
   if (misfuelled !== undefined) return reject("ENROLMENT_FUEL", misfuelled.serial);
+  if (isAliased(enrolled) !== hasAliases || enrolmentNeeds(enrolled) > edition)
+    return reject("ENROLMENT_FORM");
+  if (hasAliases) return isPublicKey(body.publicKey) ? accept(enrolled) : reject("ENROLMENT_FORM");
   if (!verify(body.publicKey, enrolmentSignBytes(body), signature)) return reject("BAD_SIGNATURE");
   return accept(enrolled);
 }
 
 /** @param body what a gateway states @returns what no two members of one microgrid may both have, for people */
-export function claimsOf(body: EnrolmentBody): readonly string[] {
+export function claimsOf(body: EnrolmentBody & { readonly alias?: string }): readonly string[] {
   return [
-    `name ${body.name}`,
+    `name ${body.alias ?? body.name}`,
     `key ${enrolledMember(body)}`,
     `peer ${body.peerId}`,
     `records key ${toHex(body.recordsKey)}`,

@@ -24,6 +24,7 @@ import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, signBytes, type Verify } from "../si
 import { type IntervalIndex, intervalIndex } from "../units.ts";
 import { accept, reject, type Verdict } from "../verdict.ts";
 import { isMicrogridId, memberIdOf } from "./address.ts";
+import type { WithDirectory } from "./aliases.ts";
 import {
   type Constitution,
   cborConstitution,
@@ -39,12 +40,15 @@ import {
   judgeContracts,
   SINCE,
 } from "./contracts.ts";
+import { Directory } from "./directory.ts";
+import { enclose, unpack } from "./enclosure.ts";
 import {
   cborEnrolment,
   claimsOf,
   type Enrolment,
   type EnrolmentRefusal,
   enrolment,
+  isAliased,
   judgeEnrolment,
 } from "./enrolment.ts";
 import {
@@ -60,8 +64,8 @@ import { cborRecordTerms, type RecordTerms, recordTermsDecoder } from "./recordT
 export const GRID_MODES = ["islanded", "grid-tied"] as const;
 export type GridMode = (typeof GRID_MODES)[number];
 
-/** What the GridAdmin decides once. */
-export type GenesisBody = {
+/** What the GridAdmin decides once; the directory is no part of its bytes. */
+export type GenesisBody = WithDirectory & {
   readonly microgridId: string;
   /** The GridAdmin's compressed P-256 key. */
   readonly gridAdminKey: Uint8Array;
@@ -90,7 +94,12 @@ export type GenesisBody = {
 };
 
 /** A genesis with the GridAdmin's signature. */
-export type Genesis = { readonly body: GenesisBody; readonly signature: Uint8Array };
+export type Genesis = {
+  readonly body: GenesisBody;
+  readonly signature: Uint8Array;
+  /** The sealed directory of the first day. */
+  readonly enclosure?: Uint8Array;
+};
 
 /** Codes a genesis is refused with. */
 export type GenesisRefusal =
@@ -119,7 +128,15 @@ const LATEST_MS = 253_402_300_800_000;
 
 /** @param genesis signed @returns its canonical bytes, as in `genesis.cbor` */
 export function encodeGenesis(genesis: Genesis): Uint8Array {
-  return encode([cborBody(genesis.body), genesis.signature]);
+  return enclose(encode([cborBody(genesis.body), genesis.signature]), genesis.enclosure ?? null);
+}
+
+/** @param body any @returns it with a closed directory where its members have aliases */
+export function withDirectory(body: GenesisBody): GenesisBody {
+  const founder = body.members.find(isAliased);
+  return founder === undefined
+    ? body
+    : { ...body, directory: new Directory(founder.body.publicKey, founder.signature) };
 }
 
 /** @param body what the GridAdmin decides @returns the bytes its key signs */
@@ -150,11 +167,12 @@ export function officeClaims({ gridAdminKey, regulatorKey }: GenesisBody): reado
  * @returns the genesis, or the first reason to refuse it
  */
 export function readGenesis(encoded: Uint8Array, verify: Verify): Verdict<Genesis, GenesisRefusal> {
-  const decoded = decode(encoded, genesisDecoder, MAX_GENESIS_BYTES);
+  const { signed, enclosure } = unpack(encoded);
+  const decoded = decode(signed, genesisDecoder, MAX_GENESIS_BYTES);
   if (decoded.kind !== "accept")
     return isOtherVersion(encoded) ? reject("GENESIS_VERSION", `not ${VERSION}`) : decoded;
-  const genesis = decoded.value;
-  const { body } = genesis;
+  const body = withDirectory(decoded.value.body);
+  const genesis = { ...decoded.value, body, ...(enclosure && { enclosure }) };
   const contracts = judgeContracts(body.contracts);
   if (contracts.kind !== "accept") return contracts;
   if (body.records && editionOf(body.contracts) < SINCE.records)
@@ -165,7 +183,7 @@ export function readGenesis(encoded: Uint8Array, verify: Verify): Verdict<Genesi
   if (duplicate !== undefined) return reject("GENESIS_DUPLICATE", duplicate);
   for (const member of body.members) {
     if (member.body.microgridId !== body.microgridId) return reject("ENROLMENT_MICROGRID", member.body.name);
-    const judged = judgeEnrolment(member, verify, editionOf(body.contracts));
+    const judged = judgeEnrolment(member, verify, editionOf(body.contracts), body.directory !== undefined);
     if (judged.kind !== "accept") return reject(judged.code, member.body.name);
   }
   for (const [index, policy] of body.policies.entries()) {

@@ -151,7 +151,7 @@ function openLayer(encoded: Uint8Array): Verdict<Layer | null, DecodeRefusal> {
 }
 
 const layerDecoder: Decoder<Layer | null> = (value) => {
-  if (Array.isArray(value) && value.length === 2) return null;
+  if (Array.isArray(value) && (value.length === 2 || value.length === 3)) return null;
   const [recovery, signature, inner, carried] = tuple(
     recoveryDecoder,
     bytes(SIGNATURE_BYTES),

@@ -96,7 +96,8 @@ function judgeNewcomer<Change extends Extract<RosterChange, { enrolment: Enrolme
   }: { readonly verify: Verify; readonly reserved: readonly string[]; readonly edition: number },
 ): Verdict<Change, RosterChangeRefusal> {
   const { body } = change.enrolment;
-  const judged = judgeEnrolment(change.enrolment, verify, edition);
+  const hasAliases = roster.members.some(({ alias }) => alias !== undefined);
+  const judged = judgeEnrolment(change.enrolment, verify, edition, hasAliases);
   if (judged.kind !== "accept") return judged;
   if (body.microgridId !== roster.microgridId) return reject("ENROLMENT_MICROGRID", body.microgridId);
   if (delta.removed.includes(enrolledMember(body))) return reject("ROSTER_KEY_REUSED");

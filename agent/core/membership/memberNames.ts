@@ -1,5 +1,6 @@
 /** Names of members, also of those that are members no more. */
 import type { MemberId } from "./address.ts";
+import { inWords } from "./aliases.ts";
 import { enrolledMember } from "./enrolment.ts";
 import type { GenesisBody } from "./genesis.ts";
 import { pointIdOf } from "./points.ts";
@@ -14,5 +15,5 @@ export function memberNames(genesis: GenesisBody, delta: RosterDelta): (member: 
   const enrolled = [...genesis.members, ...delta.added];
   const names = new Map(enrolled.map(({ body }) => [enrolledMember(body), body.name]));
   for (const { name } of delta.points ?? []) names.set(pointIdOf(name), name);
-  return (member) => names.get(member) ?? member;
+  return (member) => inWords(genesis, names.get(member) ?? member);
 }

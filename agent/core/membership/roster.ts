@@ -1,7 +1,8 @@
 /** The members of a microgrid as every rule sees them: in one order, found by id, by name, by peer. */
 import type { Hash } from "../hash.ts";
 import { formatAddress, gridAdminIdOf, type MemberId } from "./address.ts";
-import { type EnrolmentBody, enrolledMember } from "./enrolment.ts";
+import { inWords } from "./aliases.ts";
+import { type EnrolmentBody, enrolledMember, isAliased } from "./enrolment.ts";
 import { type Epoch, firstEpoch } from "./epoch.ts";
 import type { GenesisBody } from "./genesis.ts";
 import { type Point, pointBody, pointIdOf } from "./points.ts";
@@ -10,6 +11,8 @@ import { NO_DELTA, type RosterDelta } from "./rosterDelta.ts";
 /** One member: its id and what it enrolled with. */
 export type RosterMember = EnrolmentBody & {
   readonly id: MemberId;
+  /** Its name on the ledger, in a street with a directory. `name` is then what this reader knows, and no matter of any rule. */
+  readonly alias?: string;
   /** `smartMeterAddress.microgridId.gridAdminId` */
   readonly address: string;
   /** False for a guest and while suspended: metered and settled, without a vote. */
@@ -47,7 +50,7 @@ export function rosterOf(
   };
   const members = enrolledBy(genesis, delta)
     .flatMap(({ id, body, isVoter }): RosterMember[] => [
-      memberOf(id, body, isVoter),
+      named(genesis, memberOf(id, body, isVoter)),
       ...(delta.points ?? [])
         .filter(({ gateway }) => gateway === id)
         .map((point) => ({
@@ -92,6 +95,18 @@ export function pointsOf({ members }: Pick<Roster, "members">, gateway?: MemberI
 /** @param roster any @param member any @returns who signs for it: its gateway, or itself */
 export function signerFor({ byId }: Pick<Roster, "byId">, member: MemberId): MemberId {
   return byId.get(member)?.point?.gateway ?? member;
+}
+
+/** A roster is kept, and a word may come later. */
+function named(genesis: GenesisBody, member: RosterMember): RosterMember {
+  if (!genesis.members.some(isAliased)) return member;
+  return {
+    ...member,
+    alias: member.name,
+    get name() {
+      return inWords(genesis, member.name);
+    },
+  };
 }
 
 function enrolledBy({ members }: GenesisBody, { added, removed, suspended, guests }: RosterDelta) {

@@ -7,6 +7,7 @@ import { holderOf, reservedClaims, successionsOf } from "../../core/ledger/state
 import { GRID_ADMIN, type Transaction, transactionSignBytes } from "../../core/ledger/state/transaction.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
 import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
+import { enrolmentOnLedger, refusalInWords } from "../../core/membership/aliases.ts";
 import { claimsOf, type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import { chainIdOf, MAX_MEMBERS } from "../../core/membership/genesis.ts";
 import { judgeRosterChange } from "../../core/membership/judgeRosterChange.ts";
@@ -60,14 +61,15 @@ export function signAdmission(
   if (!isKeyOf(adminSecret, holderOf(genesis, street.state, "grid-admin")))
     return reject("ADMIN_KEY_DAMAGED");
   if (roster.members.length + waiting.length >= MAX_MEMBERS) return reject("ROSTER_FULL");
-  const change = { kind: "admit", enrolment, isVoter: true } as const;
+  if (genesis.directory?.isOpen === false) return reject("DIRECTORY_CLOSED");
+  const change = { kind: "admit", enrolment: enrolmentOnLedger(genesis, enrolment), isVoter: true } as const;
   const reserved = [
     ...reservedClaims(genesis, street.state),
     ...waiting.flatMap((other) => claimsOf(other.enrolment.body)),
   ];
   const { edition } = rulesOf(street.next.genesis, street.state);
   const judged = judgeRosterChange(roster, street.state.roster, change, voters.verify, reserved, edition);
-  if (judged.kind !== "accept") return judged;
+  if (judged.kind !== "accept") return refusalInWords(genesis, judged);
   const sequence = Math.max(lastSequence(street.state, GRID_ADMIN), ...waiting.map(sequenceOf)) + 1;
   const transaction: Transaction = { signer: GRID_ADMIN, sequence, content: { kind: "roster", change } };
   const signature = signMessage(adminSecret, transactionSignBytes(transaction, roster.chainId, roster.epoch));
@@ -78,7 +80,7 @@ export function signAdmission(
     adminSecret,
     line,
   );
-  return accept({ signed: { transaction, signature }, enrolment, pass });
+  return accept({ signed: { transaction, signature }, enrolment: change.enrolment, pass });
 }
 
 /** With the change that is on its way. */

@@ -5,6 +5,7 @@
 import { equalBytes } from "../../core/bytes.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import { judgeEnrolment } from "../../core/membership/enrolment.ts";
+import { genesisFor } from "../../core/membership/newGenesis.ts";
 import { isExpired, isHeard, isPassPeerId } from "../../core/membership/pass.ts";
 import {
   encodeVisitAnswer,
@@ -148,7 +149,11 @@ export class InvitationDesk {
   async #answer({ pass, half, admission }: KeptInvitation, asked: VisitRequest): Promise<VisitAnswer> {
     const { ledger, clock, papers } = this.#modules;
     const { enrolment } = asked;
-    const handOver = async () => ({ kind: "papers", papers: { ...(await papers()), pass } }) as const;
+    const handOver = async () => {
+      const own = await papers();
+      const genesis = genesisFor(own.genesis, ledger.next.genesis, enrolment.body.publicKey);
+      return { kind: "papers", papers: { ...own, genesis, pass } } as const;
+    };
     const judged = judgeEnrolment(enrolment, ledger.next.voters.verify);
     if (judged.kind !== "accept") return refused("INVITATION_REFUSED", judged.code);
     if (admission !== null && !equalBytes(admission.enrolment.body.publicKey, enrolment.body.publicKey))

@@ -11,6 +11,7 @@ import type {
 } from "../../core/ledger/state/transaction.ts";
 import { applyMeterSwap, type SwapEffectRefusal } from "../../core/ledger/transactions/applyMeterSwap.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { onLedger, refusalInWords } from "../../core/membership/aliases.ts";
 import type { Registers } from "../../core/metering/energy.ts";
 import type { IntervalIndex } from "../../core/units.ts";
 import { wh } from "../../core/units.ts";
@@ -42,24 +43,29 @@ export type MeterSwapModules = {
  * @param modules of this gateway
  * @param request serial numbers and registers
  * @returns the transaction, durable; or why it would have no effect
- * @throws ServiceError `TRANSACTIONS_WAITING`, `TRANSACTION_NOT_DURABLE`
+ * @throws ServiceError `TRANSACTIONS_WAITING`, `TRANSACTION_NOT_DURABLE`; DirectoryError
  */
 export async function swapMeter(
   { self, ledger, clock, metering, submit }: MeterSwapModules,
   request: SwapRequest,
 ): Promise<Verdict<SignedTransaction, SwapStatementRefusal>> {
   if (clock.trust() === "unsynchronised") return reject("SWAP_NOT_NOW");
+  const { genesis } = ledger.next;
+  const serials = {
+    oldSerial: onLedger(genesis, request.oldSerial),
+    newSerial: onLedger(genesis, request.newSerial),
+  };
   const meter =
     ledger.next.roster.byId
       .get(self)
-      ?.meters.findIndex(({ role, serial }) => role === request.role && serial === request.oldSerial) ?? -1;
+      ?.meters.findIndex(({ role, serial }) => role === request.role && serial === serials.oldSerial) ?? -1;
   if (meter < 0) return reject("SWAP_NOT_METER", `${request.role} ${request.oldSerial}`);
   const interval = metering.beginSwap(meter, request.newSerial, registersOf(request.newStartWh));
-  const stated = statementOf(request, interval, meter);
+  const stated = statementOf({ ...request, ...serials }, interval, meter);
   const judged = applyMeterSwap(ledger.next, ledger.state, self, stated);
   if (judged.kind !== "accept") {
     metering.forgetSwap(interval);
-    return judged;
+    return refusalInWords(genesis, judged);
   }
   return submit({ kind: "meter-swap", ...stated }).then(accept, (error: unknown) => {
     metering.forgetSwap(interval);

@@ -36,6 +36,7 @@ export class RosterLinks {
   #seen: readonly [next: LedgerContext, known: LedgerContext] | null = null;
   #stopListening: () => void = () => {};
   #stopReading: () => void = () => {};
+  #stopNaming: (() => void) | undefined;
 
   constructor(modules: RosterLinksModules) {
     this.#modules = modules;
@@ -46,11 +47,13 @@ export class RosterLinks {
     this.#follow();
     this.#stopListening = this.#modules.ledger.onCommit(() => this.#follow());
     this.#stopReading = this.#modules.addressBook?.onChange(() => this.#link()) ?? this.#stopReading;
+    this.#stopNaming = this.#modules.ledger.next.genesis.directory?.onChange(() => this.#link());
   }
 
   stop(): void {
     this.#stopListening();
     this.#stopReading();
+    this.#stopNaming?.();
   }
 
   #follow(): void {
@@ -71,12 +74,19 @@ export class RosterLinks {
     const members = new Map([...(next?.roster.byId ?? []), ...(known?.roster.byId ?? [])]);
     const isAdmitted = members.delete(self);
     const met = (peerId: string) => (peerId === inviter?.peerId ? inviter.addresses : []);
-    const given = (name: string) => neighbours.flatMap((one) => (one.name === name ? one.address : []));
+    // Whoever has only an alias here may be any of them.
+    const given = (name: string, alias?: string) =>
+      neighbours.flatMap((one) => (one.name === name || name === alias ? one.address : []));
     const entries = [...members.values()].map(
-      ({ id, name, peerId, addresses }): RosterEntry => ({
+      ({ id, name, alias, peerId, addresses }): RosterEntry => ({
         peerId,
         addresses: [
-          ...new Set([...given(name), ...(addressBook?.addressesOf(id) ?? []), ...met(peerId), ...addresses]),
+          ...new Set([
+            ...given(name, alias),
+            ...(addressBook?.addressesOf(id) ?? []),
+            ...met(peerId),
+            ...addresses,
+          ]),
         ],
       }),
     );

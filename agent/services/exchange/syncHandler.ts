@@ -3,6 +3,7 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
 import type { Height } from "../../core/units.ts";
 import type { Refusal } from "../../core/verdict.ts";
+import { readDirectoryRequest } from "../../core/wire/directoryRequest.ts";
 import {
   isSnapshotRequest,
   readSnapshotRequest,
@@ -12,6 +13,7 @@ import { encodeSyncAnswer } from "../../core/wire/syncAnswer.ts";
 import { readSyncRequest } from "../../core/wire/syncRequest.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { PeerRequest, RequestHandler } from "../../ports/transport.ts";
+import { answerDirectory } from "./directoryKeeper.ts";
 import { answerSnapshot } from "./snapshotAnswerer.ts";
 import { type AnswerSources, answerSummary } from "./syncAnswerer.ts";
 import { answerTrail } from "./trailAnswerer.ts";
@@ -49,6 +51,8 @@ async function answer(
   outdated: Set<string>,
 ): Promise<Uint8Array | null> {
   const { roster } = context;
+  const forWords = readDirectoryRequest(bytes);
+  if (forWords !== null) return answerDirectory(sources().ledger, peerId, forWords.wantsKey);
   if (isSnapshotRequest(bytes)) {
     if (outdated.has(peerId)) return null;
     const read = readSnapshotRequest(bytes, roster);

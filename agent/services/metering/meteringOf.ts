@@ -1,6 +1,7 @@
 /** The metering of a running gateway, with what its ledger and its outbox know. */
 
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { knownWord } from "../../core/membership/aliases.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
@@ -35,8 +36,12 @@ export function meteringOf(modules: OwnMeteringModules, enrolled: RosterMember):
       return statable(outbox, { nextInterval, settledSequence }, heard.lastInterval);
     },
     // With the swaps of the ledger; of a gateway that no block has admitted yet, as it enrolled.
-    enrolledSerial: (place) =>
-      (ledger.next.roster.byId.get(enrolled.id) ?? enrolled).meters[place]?.serial ?? null,
+    enrolledSerial: (place) => {
+      const stated = ledger.next.roster.byId.get(enrolled.id)?.meters[place]?.serial;
+      return stated === undefined
+        ? (enrolled.meters[place]?.serial ?? null)
+        : knownWord(context.genesis, stated);
+    },
   };
   return new MeteringService(options, modules);
 }

@@ -1,5 +1,6 @@
 /** Which configured meter has which place of the enrolment: by role, and by a serial number that is known. */
 import { readState } from "../../core/ledger/state/state.ts";
+import { inWords, knownWord, type WithDirectory } from "../../core/membership/aliases.ts";
 import type { MeterRole } from "../../core/membership/enrolment.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
@@ -18,6 +19,7 @@ type ConfiguredLine<Meter, Line> = {
  * @param self this gateway as it enrolled
  * @param store with the head, not verified yet: it is asked for swaps of the gateway's own meters only
  * @param lines as configured and opened
+ * @param street with the words for its aliases
  * @returns meter and line, in the order of the enrolment
  * @throws ServiceError `METER_NOT_CONFIGURED`
  */
@@ -25,8 +27,9 @@ export async function metersByPlace<Meter extends Configured, Line>(
   self: RosterMember,
   store: Pick<LedgerStore, "head">,
   lines: readonly ConfiguredLine<Meter, Line>[],
+  street: WithDirectory = {},
 ): Promise<readonly { readonly meter: Meter; readonly line: Line }[]> {
-  const serials = await presentSerials(self, store);
+  const serials = await presentSerials(self, store, street);
   const configured = lines.flatMap(({ config, line }) => config.meters.map((meter) => ({ meter, line })));
   const found = self.meters.map(({ serial, role }, place) =>
     configured.find(
@@ -42,17 +45,20 @@ export async function metersByPlace<Meter extends Configured, Line>(
   });
 }
 
-/** Null where the ledger cannot be read: it is about to be set aside and fetched again, and a swapped meter is told by its role. */
+/** Null where ledger or directory cannot be read: it is about to be fetched again, and a swapped meter is told by its role. */
 async function presentSerials(
   self: RosterMember,
   store: Pick<LedgerStore, "head">,
+  street: WithDirectory,
 ): Promise<readonly (readonly string[])[] | null> {
   const head = await store.head().catch(() => undefined);
   const read = head === undefined || head === null ? null : readState(head.state);
   if (head === undefined || read?.kind === "reject" || read?.kind === "ignore") return null;
   const swapped = read?.value.roster.meters ?? [];
+  if (swapped.some(({ member, serial }) => member === self.id && knownWord(street, serial) === null))
+    return null;
   return self.meters.map(({ serial }, place) => {
     const own = swapped.find(({ member, meter }) => member === self.id && meter === place);
-    return own === undefined ? [serial] : [serial, own.serial];
+    return own === undefined ? [serial] : [serial, inWords(street, own.serial)];
   });
 }

@@ -2,11 +2,13 @@
 
 import type { BidApi } from "../../api/agentView.ts";
 import type { BidRequest, BidsView, BidView } from "../../api/bids.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { policyInForce } from "../../core/ledger/state/policyInForce.ts";
 import { isInForce } from "../../core/ledger/state/rules.ts";
 import type { SignedTransaction, TransactionContent } from "../../core/ledger/state/transaction.ts";
 import { type Bid, judgeBid, type StandingBid } from "../../core/market/bid.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { inWords, onLedger } from "../../core/membership/aliases.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import { intervalIndex, pricePerKwh, wh } from "../../core/units.ts";
 import { accept, reject } from "../../core/verdict.ts";
@@ -27,7 +29,9 @@ export function bidApi({ self, ledger, submit }: BidApiModules): BidApi {
     placeBid: async (request) => {
       const { bids, nextInterval } = ledger.state;
       if (!ledger.next.roster.byId.has(self)) return reject("BID_NOT_MEMBER", "not admitted yet");
-      const judged = judgeBid(bidOf(request, nextInterval), bids, self, nextInterval);
+      const { genesis } = ledger.next;
+      const area = request.area && onLedger(genesis, request.area);
+      const judged = judgeBid(bidOf({ ...request, area }, nextInterval), bids, self, nextInterval);
       if (judged.kind !== "accept") return judged;
       if (judged.value.limit < 0n && !isInForce("pricesBelowZero", ledger.next.genesis, ledger.state))
         return reject("TRANSACTION_NEEDS_RULES", `a limit below 0 needs edition ${SINCE.pricesBelowZero}`);
@@ -46,13 +50,22 @@ function bidsView({ state, next }: BidApiModules["ledger"], self: MemberId): Bid
     nextInterval: state.nextInterval,
     pricing:
       policy === null ? null : { kind: policy.pricing, floor: `${policy.floor}`, cap: `${policy.cap}` },
-    bids: state.bids.map((standing) => bidView(standing, nameOf)),
+    bids: state.bids.map((standing) => bidView(standing, next)),
   };
 }
 
-function bidView({ member, bid }: StandingBid, nameOf: (id: MemberId) => string): BidView {
+function bidView({ member, bid }: StandingBid, context: LedgerContext): BidView {
   const { side, limit, cap, from, to, wish } = bid;
-  return { member: nameOf(member), side, limit: `${limit}`, capWh: Number(cap), from, to, ...wish };
+  return {
+    member: namesOf(context)(member),
+    side,
+    limit: `${limit}`,
+    capWh: Number(cap),
+    from,
+    to,
+    ...wish,
+    area: wish.area && inWords(context.genesis, wish.area),
+  };
 }
 
 function bidOf({ side, limit, capWh, from, to, area, fuel }: BidRequest, next: number): Bid {

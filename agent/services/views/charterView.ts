@@ -5,13 +5,14 @@ import { toHex } from "../../core/bytes.ts";
 import { editionNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
 import { contextAt } from "../../core/ledger/state/context.ts";
 import { rulesOf } from "../../core/ledger/state/rules.ts";
-import { holderOf, successionsOf } from "../../core/ledger/state/successions.ts";
+import { gridAdminKeys, holderOf, successionsOf } from "../../core/ledger/state/successions.ts";
 import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
 import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { Authority } from "../../core/membership/deed.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
+import { sealDirectory } from "../../core/membership/sealedDirectory.ts";
 import { height } from "../../core/units.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { Releases } from "../ledger/releases.ts";
@@ -44,11 +45,13 @@ export function charterOf(facts: CharterFacts): CharterView {
       sequence,
       signature: toHex(signature),
     })),
+    ...directoryKeyOf(facts.ledger),
     nextAdminSequence: lastSequence(state, GRID_ADMIN) + 1,
     members: contextAt(next, state, height(state.height + ACTIVE_AFTER))
-      .roster.members.map(({ name, id, isVoter }) => ({
+      .roster.members.map(({ name, id, address, isVoter }) => ({
         name,
         address: id,
+        fullAddress: address,
         isVoter,
         knows: stated.get(id) ?? null,
       }))
@@ -70,4 +73,14 @@ export function rulesSeen({ self, ledger: { state, next }, releases }: CharterFa
     needsUpdate: Math.max(needed, releases.hinted) > releases.newest,
     outdated: outdated.map(({ name }) => name).sort(),
   };
+}
+
+/** The genesis has it for the first GridAdmin only. */
+function directoryKeyOf({
+  next: { genesis },
+  state,
+}: CharterFacts["ledger"]): Pick<CharterView, "directoryKey"> {
+  const { directory } = genesis;
+  if (state.successions === null || directory?.isOpen !== true) return {};
+  return { directoryKey: toHex(sealDirectory(directory.key, [], gridAdminKeys(genesis, state))) };
 }

@@ -3,7 +3,9 @@
 import type { GovernanceApi } from "../../api/agentView.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { SignedTransaction, TransactionContent } from "../../core/ledger/state/transaction.ts";
-import type { MemberId } from "../../core/membership/address.ts";
+import { type MemberId, shortName } from "../../core/membership/address.ts";
+import { refusalInWords } from "../../core/membership/aliases.ts";
+import { learnSealed } from "../../core/membership/sealedDirectory.ts";
 import { accept } from "../../core/verdict.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
@@ -39,7 +41,8 @@ export function governanceApi(modules: GovernanceApiModules): GovernanceApi {
     evidence: () => evidenceViews(context, ledger.state, store),
     castBallot: async (candidate) => {
       const { members } = ledger.next.roster;
-      const voter = members.find(({ name, isVoter }) => isVoter && name === candidate);
+      const named = candidate && shortName(candidate, context.genesis);
+      const voter = members.find(({ id, name, isVoter }) => isVoter && (name === named || id === named));
       if (candidate !== null && voter === undefined) return null;
       const signed = await submit({ kind: "ballot", candidate: voter?.id ?? null });
       return transactionView(signed, namesOf(ledger.next));
@@ -48,9 +51,10 @@ export function governanceApi(modules: GovernanceApiModules): GovernanceApi {
       const stated = await swapMeter(modules, request);
       return stated.kind === "accept" ? accept(transactionView(stated.value, namesOf(ledger.next))) : stated;
     },
-    take: (signed, inVain = "refused") => {
+    take: (signed, inVain = "refused", enclosure = null) => {
+      learnSealed(context.genesis, enclosure);
       const taken = takeSubmitted(modules, signed, inVain);
-      if (taken.kind !== "accept") return taken;
+      if (taken.kind !== "accept") return refusalInWords(context.genesis, taken);
       publish(signed);
       return accept(transactionView(signed, namesOf(ledger.next)));
     },

@@ -22,6 +22,7 @@ import {
 } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { inWords } from "../../core/membership/aliases.ts";
 import { readingId } from "../../core/metering/reading.ts";
 import { height } from "../../core/units.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
@@ -54,7 +55,10 @@ export function dsoView(context: LedgerContext, state: LedgerState, self: Member
     pending:
       pendingChange === null
         ? null
-        : { change: changeText(pendingChange.change, nameOf), activeAt: pendingChange.activeAt },
+        : {
+            change: inWords(context.genesis, changeText(pendingChange.change, nameOf)),
+            activeAt: pendingChange.activeAt,
+          },
     nextAdminSequence: lastSequence(state, GRID_ADMIN) + 1,
   };
 }

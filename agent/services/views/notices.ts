@@ -1,8 +1,11 @@
 /** What somebody has to see to though the gateway runs: its clock, its admission, its key, its neighbours' addresses, the prices. */
 import type { NoticeView } from "../../api/status.ts";
 import { CODES, type Code } from "../../codes/codes.ts";
+import { equalBytes } from "../../core/bytes.ts";
 import { policyWarning } from "../../core/ledger/reports/policyWarning.ts";
 import { rulesOf } from "../../core/ledger/state/rules.ts";
+import { aliasOf } from "../../core/membership/directory.ts";
+import type { EnrolmentBody } from "../../core/membership/enrolment.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -25,6 +28,7 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
   return [
     ...keyNotices(facts),
     ...waits,
+    ...enrolmentNotices(facts),
     ...clockNotices(facts),
     ...addressNotices(facts),
     ...policyNotices(facts),
@@ -57,6 +61,30 @@ function without(all: readonly NoticeView[], others: readonly NoticeView[]): rea
   return all.filter((one) => !others.map(keyOf).includes(keyOf(one)));
 }
 
+/** An enrolment with aliases has lost its gateway's signature, so that gateway looks at it. */
+function enrolmentNotices({ enrolled, ledger: { next } }: NoticeFacts): readonly NoticeView[] {
+  const stated = next.roster.byId.get(enrolled.id);
+  const { directory } = next.genesis;
+  if (stated === undefined || directory?.isOpen !== true) return [];
+  const kindsOf = ({ meters }: EnrolmentBody) => meters.map(({ role, fuel }) => `${role} ${fuel}`).join();
+  const isSame = {
+    name: stated.alias === aliasOf(directory.key, enrolled.name),
+    area: stated.area === aliasOf(directory.key, enrolled.area),
+    rating: stated.connectionRatingW === enrolled.connectionRatingW,
+    meters: kindsOf(stated) === kindsOf(enrolled),
+    "records key": equalBytes(stated.recordsKey, enrolled.recordsKey),
+  };
+  const other = Object.entries(isSame).flatMap(([field, same]) => (same ? [] : field));
+  return other.length === 0
+    ? []
+    : [
+        notice(
+          "ENROLMENT_DIFFERS",
+          `The ledger has this home otherwise than it enrolled: ${other.join(", ")}.`,
+        ),
+      ];
+}
+
 function clockNotices({ clock, clocks, ledger }: NoticeFacts): readonly NoticeView[] {
   if (clock.trust() === "unsynchronised") return [notice("CLOCK_NOT_SET")];
   const closedMs = intervalStartMs(ledger.state.nextInterval, ledger.next.genesis.intervalMs);
@@ -86,7 +114,9 @@ function addressNotices(facts: NoticeFacts): readonly NoticeView[] {
   const away = neighbourViews(facts).filter(
     (one) => one.state === "away" && one.unusableAddresses.length > 0,
   );
-  const unknown = (facts.neighbours ?? []).filter(({ name }) => !members.some((one) => one.name === name));
+  const unknown = (facts.neighbours ?? []).filter(
+    ({ name }) => !members.some((one) => one.name === name || one.name === one.alias),
+  );
   return [
     ...away.map(({ name, unusableAddresses: all }) =>
       notice(

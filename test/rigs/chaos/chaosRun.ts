@@ -1,11 +1,9 @@
 /** What both scenarios share: a street with a watch on it, what is measured on the way, and the checks at the end. */
-import { readFile } from "node:fs/promises";
-import { join } from "node:path";
-import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
+
 import type { StatusView } from "../../../agent/api/status.ts";
 import { pause } from "../../../agent/cli/terminal/terminal.ts";
-import { readGenesis } from "../../../agent/core/membership/genesis.ts";
-import { type Roster, rosterOf } from "../../../agent/core/membership/roster.ts";
+import type { Roster } from "../../../agent/core/membership/roster.ts";
+import { streetAt } from "../../support/streetAt.ts";
 import type { ChaosStreet } from "./chaosStreet.ts";
 import { CommitWatch, type ToldCommit, untilStatuses } from "./commitWatch.ts";
 import { type Evidence, readEvidence } from "./evidence.ts";
@@ -210,10 +208,7 @@ export class ChaosRun {
   /** @returns who takes part */
   async roster(): Promise<Roster> {
     const [first] = this.street.gateways;
-    const encoded = await readFile(join(first?.place.directory ?? "", "genesis.cbor"));
-    const genesis = readGenesis(encoded, nodeVerifier().verify);
-    if (genesis.kind !== "accept") throw new Error(`the genesis is refused: ${genesis.code}`);
-    return rosterOf(genesis.value.body);
+    return (await streetAt(first?.place.directory ?? "")).roster;
   }
 
   #intervals(evidence: readonly Evidence[], untilMs: number): IntervalFigures {

@@ -2,11 +2,10 @@
  * A street that has run for a month when its processes start for the first time: written by the product's own services
  * into the data directories, with the keys, meters and journals that the processes go on with.
  */
-import { join } from "node:path";
-import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
+
 import type { Street } from "../../../agent/cli/demo/setup.ts";
 import { timeLapseOf } from "../../../agent/cli/demo/street.ts";
-import { readGenesisFile } from "../../../agent/config/genesisFile.ts";
+import { streetAt } from "../../support/streetAt.ts";
 import { paperMeters } from "./paperMeters.ts";
 import { PaperStreet } from "./paperStreet.ts";
 
@@ -51,7 +50,7 @@ export async function writeHistory(
   const last = places.at(-1);
   if (last === undefined) throw new Error("the street is empty");
   const away = last.household.name;
-  const context = await readGenesisFile(join(last.directory, "genesis.cbor"), nodeVerifier().verify);
+  const context = await streetAt(last.directory);
   const timeLapse = timeLapseOf(intervalSeconds);
   const street = new PaperStreet({
     context,

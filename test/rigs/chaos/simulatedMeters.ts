@@ -14,6 +14,7 @@ import { peerIdOf } from "../../../agent/adapters/transport/peerId.ts";
 import { type DemoDependencies, LINE_BAUD } from "../../../agent/cli/demo/setup.ts";
 import type { HouseholdPlan } from "../../../agent/cli/demo/street.ts";
 import { FIRST_HOUR } from "../../../agent/config/timeLapse.ts";
+import { readerOf } from "../../../agent/core/membership/sealedDirectory.ts";
 import type { UnixMs } from "../../../agent/core/units.ts";
 import type { Identity } from "../../../agent/ports/signer.ts";
 import { startPlannedLine } from "../../../drivers/simulator/plannedLine.ts";
@@ -54,6 +55,7 @@ function identityOf(keys: GatewayKeys): Identity {
   return {
     publicKey: signer.publicKey,
     peerId: peerIdOf(keys.transport),
+    ...readerOf(keys.ledger),
     recordsKey: recordsPublicKey(keys.records),
     sign: (message) => signer.sign(message),
   };

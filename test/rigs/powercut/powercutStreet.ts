@@ -1,6 +1,6 @@
 /** A street whose gateways keep their data on one recorded disk; the last of its roster is the onlooker's seat. */
 import { execFile } from "node:child_process";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
@@ -8,10 +8,10 @@ import { type GatewayPlace, gatewayConfig, layOutStreet } from "../../../agent/c
 import { timeLapseOf, USUAL_STREET } from "../../../agent/cli/demo/street.ts";
 import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
 import { renderConfig } from "../../../agent/config/template.ts";
-import { type LedgerContext, ledgerContext } from "../../../agent/core/ledger/state/context.ts";
-import { readGenesis } from "../../../agent/core/membership/genesis.ts";
+import type { LedgerContext } from "../../../agent/core/ledger/state/context.ts";
 import type { Verify } from "../../../agent/core/signature.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
+import { streetAt } from "../../support/streetAt.ts";
 import { DEPENDENCIES, startHouseholdLine } from "../chaos/simulatedMeters.ts";
 import { GatewayLife } from "./gatewayLife.ts";
 
@@ -128,9 +128,7 @@ export async function contextOf(
   place: Pick<GatewayPlace, "directory">,
   verify: Verify = nodeVerifier().verify,
 ): Promise<LedgerContext> {
-  const genesis = readGenesis(await readFile(join(place.directory, "genesis.cbor")), verify);
-  if (genesis.kind !== "accept") throw new Error(`the genesis is refused: ${genesis.code}`);
-  return ledgerContext(genesis.value, verify);
+  return streetAt(place.directory, verify);
 }
 
 function memberOf(context: LedgerContext, name: string): string {

@@ -6,6 +6,7 @@
 import type { DatedBylaws } from "../../council/bylaws.ts";
 import { isSiteAccount } from "../../market/siteAccount.ts";
 import type { MemberId } from "../../membership/address.ts";
+import { enrolmentInWords, type WithDirectory } from "../../membership/aliases.ts";
 import { type EnrolmentBody, enrolledMember, type Fuel } from "../../membership/enrolment.ts";
 import type { GenesisBody } from "../../membership/genesis.ts";
 import { MAIN_POINT, type Point, pointBody, pointIdOf } from "../../membership/points.ts";
@@ -16,7 +17,7 @@ import { readTrailEntry } from "../chain/trailEntry.ts";
 import type { LedgerState } from "../state/state.ts";
 
 /** Everybody that ever took part, and every policy. */
-export type StreetBook = {
+export type StreetBook = WithDirectory & {
   readonly households: ReadonlyMap<MemberId, EnrolmentBody>;
   /** The key that a key was exchanged for. */
   readonly successors: ReadonlyMap<MemberId, MemberId>;
@@ -30,9 +31,14 @@ export type StreetBook = {
  * @param state that the blocks at hand begin after; what was exchanged before it is not known
  * @returns its book at that state
  */
-export function openStreetBook({ members }: GenesisBody, state: LedgerState): StreetBook {
-  const households = new Map(members.map(({ body }) => [enrolledMember(body), body]));
-  return withState({ households, successors: new Map(), policies: new Map(), bylaws: [] }, state);
+export function openStreetBook({ members, directory }: GenesisBody, state: LedgerState): StreetBook {
+  const households = new Map(
+    members.map(({ body }) => [enrolledMember(body), enrolmentInWords({ directory }, body)]),
+  );
+  return withState(
+    { ...(directory && { directory }), households, successors: new Map(), policies: new Map(), bylaws: [] },
+    state,
+  );
 }
 
 /** @param book of any time @param state of any other @returns the book with the members and policies of that state too */
@@ -44,7 +50,7 @@ export function withState(
     ...withBylaws(book, council?.bylaws ?? []),
     households: new Map([
       ...book.households,
-      ...roster.added.map(({ body }) => [enrolledMember(body), body] as const),
+      ...roster.added.map(({ body }) => [enrolledMember(body), enrolmentInWords(book, body)] as const),
     ]),
     policies: new Map([...book.policies, ...policies.map(({ policy }) => [policy.version, policy] as const)]),
   };
@@ -126,5 +132,9 @@ function withRosterChange(book: StreetBook, change: RosterChange): StreetBook {
   const member = enrolledMember(body);
   const successors =
     change.kind === "rekey" ? new Map(book.successors).set(change.member, member) : book.successors;
-  return { ...book, households: new Map(book.households).set(member, body), successors };
+  return {
+    ...book,
+    households: new Map(book.households).set(member, enrolmentInWords(book, body)),
+    successors,
+  };
 }

@@ -105,3 +105,9 @@ function successionDecoder(value: unknown): Succession {
 function successorClaim({ successor }: Deed): string {
   return `key ${memberIdOf(successor)}`;
 }
+
+/** @param genesis of the street @param state after a block @returns the keys that may sign as the GridAdmin, now or once they take over */
+export function gridAdminKeys(genesis: GenesisBody, state: KeyFacts): readonly Uint8Array[] {
+  const { named } = successionsOf(state)["grid-admin"];
+  return [holderOf(genesis, state, "grid-admin"), ...(named === null ? [] : [named.successor])];
+}

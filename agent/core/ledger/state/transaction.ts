@@ -29,7 +29,7 @@ import { cborPayment, type Payment, paymentDecoder } from "../../market/payment.
 import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/address.ts";
 import { FIRST_RELEASE, SINCE } from "../../membership/contracts.ts";
 import { cborStep, type SignedStep, signedStep } from "../../membership/deed.ts";
-import { meterSerial } from "../../membership/enrolment.ts";
+import { enrolmentNeeds, meterSerial } from "../../membership/enrolment.ts";
 import { cborSignedPolicy, policyNeeds, type SignedPolicy, signedPolicy } from "../../membership/policy.ts";
 import { cborRosterChange, type RosterChange, rosterChangeDecoder } from "../../membership/rosterDelta.ts";
 import { cborSwap, type MeterSwap, swapDecoder } from "../../metering/swap.ts";
@@ -235,6 +235,8 @@ export function transactionNeeds({ transaction: { content } }: SignedTransaction
   if (content.kind === "policy") return policyNeeds(content.signed.policy);
   if (content.kind === "council") return SINCE.council;
   if (content.kind === "grid") return SINCE.grid;
+  if (content.kind === "roster" && "enrolment" in content.change)
+    return enrolmentNeeds(content.change.enrolment);
   if (content.kind === "succession") return SINCE.successors;
   if (content.kind === "accounts") return SINCE.accounts;
   if (content.kind === "payment") return SINCE.payments;

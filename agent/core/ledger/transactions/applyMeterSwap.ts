@@ -1,3 +1,11 @@
+/**
+ * What a transaction that states a meter swap does: the place in the enrolment gets the new serial number, role and fuel
+ * stay, and the span over the swap goes on counting from the old meter's end. Voters stay as they are, so it is active
+ * at once.
+ *
+ * @source docs/corrections.md, "Swaps"
+ */
+
 import { placeClaims } from "../../membership/judgePoints.ts";
 import type { ListedPoint } from "../../membership/points.ts";
 import type { RosterMember } from "../../membership/roster.ts";

@@ -13,6 +13,7 @@ import { toHex } from "../../../../agent/core/bytes.ts";
 import { decode, encode } from "../../../../agent/core/codec.ts";
 import { MAX_TRANSACTION_BYTES, signedTransaction } from "../../../../agent/core/ledger/state/transaction.ts";
 import { claimCodeOf } from "../../../../agent/core/membership/claimCode.ts";
+import { unpack } from "../../../../agent/core/membership/enclosure.ts";
 import { enrolledMember } from "../../../../agent/core/membership/enrolment.ts";
 import { readGenesis } from "../../../../agent/core/membership/genesis.ts";
 import { beginRun, encodeHello, founderData, writeNote } from "../../../../agent/core/membership/pairing.ts";
@@ -401,7 +402,7 @@ test("a home that comes later is admitted with the GridAdmin's key, and that key
     assert.is((await admit(sealedAdminKey, PASSPHRASE)).hasGenesis, true);
     assert.is(await kindOf(late), "member");
     const [bytes = new Uint8Array()] = submitted;
-    const read = decode(bytes, signedTransaction, MAX_TRANSACTION_BYTES);
+    const read = decode(unpack(bytes).signed, signedTransaction, MAX_TRANSACTION_BYTES);
     if (read.kind !== "accept") throw new Error(read.code);
     const { sequence, content } = read.value.transaction;
     if (content.kind !== "roster" || content.change.kind !== "admit") throw new Error(content.kind);

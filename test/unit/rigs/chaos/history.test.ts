@@ -4,11 +4,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openOutbox } from "../../../../agent/adapters/journal/fileOutbox.ts";
 import { voteJournalAtStart } from "../../../../agent/adapters/journal/voteJournalAtStart.ts";
-import { nodeVerifier } from "../../../../agent/adapters/signer/nodeVerifier.ts";
 import { openStore } from "../../../../agent/adapters/store/levelStore.ts";
 import { layOutStreet, type Street } from "../../../../agent/cli/demo/setup.ts";
 import { USUAL_STREET } from "../../../../agent/cli/demo/street.ts";
-import { readGenesisFile } from "../../../../agent/config/genesisFile.ts";
 import { readBlock } from "../../../../agent/core/ledger/blocks/block.ts";
 import { height as heightOf } from "../../../../agent/core/units.ts";
 import { openChain } from "../../../../agent/services/ledger/ledgerOpening.ts";
@@ -17,6 +15,7 @@ import { readEvidence } from "../../../rigs/chaos/evidence.ts";
 import { BLOCKS_BEFORE_AWAY, type History, writeHistory } from "../../../rigs/chaos/history.ts";
 import { chainFaults, readingFaults } from "../../../rigs/chaos/judgeEvidence.ts";
 import { DEPENDENCIES } from "../../../rigs/chaos/simulatedMeters.ts";
+import { streetAt } from "../../../support/streetAt.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 
 const BLOCKS = 12;
@@ -45,7 +44,7 @@ async function written(use: (street: Street, done: History) => Promise<void>): P
 
 /** What the next start of a gateway makes of its directory: its height, what is recomputed, why it must not vote. */
 async function nextStart(directory: string) {
-  const context = await readGenesisFile(join(directory, "genesis.cbor"), nodeVerifier().verify);
+  const context = await streetAt(directory);
   const store = await openStore(join(directory, "ledger"));
   const journal = await voteJournalAtStart(join(directory, "votes.journal"));
   const outbox = await openOutbox(join(directory, "outbox.journal"));
@@ -83,7 +82,7 @@ history("has one chain with every reading once, all measured but of whoever was 
       places.map(({ household, directory }) => readEvidence(household.name, directory)),
     );
     assert.equal(chainFaults(evidence), []);
-    const context = await readGenesisFile(join(places[0]!.directory, "genesis.cbor"), nodeVerifier().verify);
+    const context = await streetAt(places[0]!.directory);
     const memberOf = new Map(context.roster.members.map(({ id, name }) => [name, id]));
     assert.equal(readingFaults(evidence, memberOf), []);
     for (const { height, readings } of evidence[0]!.chain) {

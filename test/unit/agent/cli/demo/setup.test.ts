@@ -17,8 +17,12 @@ import { processTerminal } from "../../../../../agent/cli/terminal/terminal.ts";
 import { loadConfig } from "../../../../../agent/config/load.ts";
 import { renderConfig } from "../../../../../agent/config/template.ts";
 import { hashBytes, hashOf } from "../../../../../agent/core/hash.ts";
+import { inWords } from "../../../../../agent/core/membership/aliases.ts";
+import { unpack } from "../../../../../agent/core/membership/enclosure.ts";
 import { type GenesisBody, readGenesis } from "../../../../../agent/core/membership/genesis.ts";
+import { learnSealed, readerOf } from "../../../../../agent/core/membership/sealedDirectory.ts";
 import { publicKeyOf, signMessage, verifySignature } from "../../../../../agent/core/signature.ts";
+import { identityOf } from "../../../../support/cliWorld.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
 /** The keys of a directory follow from its name. */
@@ -32,6 +36,7 @@ const dependencies: DemoDependencies = {
     return {
       publicKey: publicKeyOf(secret),
       peerId: `peer${secret[0]}-${secret[1]}-${secret[2]}`,
+      ...readerOf(secret),
       recordsKey: secret,
       sign: async (message) => signMessage(secret, message),
     };
@@ -71,8 +76,14 @@ setup("gives every gateway the same genesis, enrolled and signed", async () => {
     assert.is(body?.termMax, 96);
     assert.is(body?.firstInterval, street.firstInterval);
     assert.ok(street.firstIntervalAtMs >= earliestMs + 3000, "leaves time to start");
+    const own = street.places[0]!.directory;
+    learnSealed(
+      body!,
+      unpack(await readFile(join(own, "genesis.cbor"))).enclosure,
+      identityOf(join(own, "keys")),
+    );
     assert.equal(
-      body?.members.map((member) => member.body.name),
+      body?.members.map((member) => inWords(body, member.body.name)),
       ["dep1", "dep2", "dep3", "home4"],
     );
     assert.is(new Set(street.places.map(({ port }) => port)).size, 4);

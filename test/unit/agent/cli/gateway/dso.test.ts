@@ -11,6 +11,7 @@ import {
 } from "../../../../../agent/core/ledger/state/transaction.ts";
 import { cborEnrolment } from "../../../../../agent/core/membership/enrolment.ts";
 import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
+import { readerOf } from "../../../../../agent/core/membership/sealedDirectory.ts";
 import { publicKeyOf, signMessage } from "../../../../../agent/core/signature.ts";
 import { ledgerHistory } from "../../../../../agent/services/ledger/ledgerHistory.ts";
 import { testEnrolment, testGenesis, verify } from "../../../../support/chainBuilder.ts";
@@ -66,6 +67,7 @@ async function ran(args: readonly string[], asked: unknown[] = []) {
   const identity = {
     publicKey: publicKeyOf(key),
     peerId: "admin",
+    ...readerOf(key),
     recordsKey: new Uint8Array(32),
     sign: async (message: Uint8Array) => signMessage(key, message),
   };

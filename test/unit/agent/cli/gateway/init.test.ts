@@ -6,6 +6,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { loadConfig } from "../../../../../agent/config/load.ts";
 import { decode, encode } from "../../../../../agent/core/codec.ts";
+import { inWords } from "../../../../../agent/core/membership/aliases.ts";
+import { unpack } from "../../../../../agent/core/membership/enclosure.ts";
 import {
   cborEnrolment,
   enrolment,
@@ -13,6 +15,7 @@ import {
   judgeEnrolment,
 } from "../../../../../agent/core/membership/enrolment.ts";
 import { chainIdOf, MAX_GENESIS_BYTES, readGenesis } from "../../../../../agent/core/membership/genesis.ts";
+import { learnSealed } from "../../../../../agent/core/membership/sealedDirectory.ts";
 import { verifySignature } from "../../../../../agent/core/signature.ts";
 import { edso, identityOf } from "../../../../support/cliWorld.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
@@ -25,7 +28,7 @@ init("makes an enrolment that its own key signs and a configuration that loads",
     const run = await edso([...initArgs("dep1", data), "--address", "/ip4/192.0.2.7/tcp/4001"]);
     assert.equal([run.exit, run.error], [0, ""]);
     const { body } = await enrolled(data);
-    const { sign, ...identity } = identityOf(join(data, "keys"));
+    const { sign, agree, ...identity } = identityOf(join(data, "keys"));
     assert.equal({ publicKey: body.publicKey, peerId: body.peerId, recordsKey: body.recordsKey }, identity);
     assert.equal(body.meters, [
       { serial: "dep1-1", role: "generation", fuel: "solar" },
@@ -232,8 +235,9 @@ admin("signs a genesis that every gateway accepts, and prints its members and ch
       ["street", 5000, "grid-tied", 7, 1000, 1],
     );
     assert.equal(body.gridAdminKey, identityOf(keys).publicKey);
+    learnSealed(body, unpack(await readFile(out)).enclosure, identityOf(keys));
     assert.equal(
-      body.members.map((member) => member.body.name),
+      body.members.map((member) => inWords(body, member.body.name)),
       ["dep1", "dep2"],
     );
     assert.match(run.out, chainIdOf(body));

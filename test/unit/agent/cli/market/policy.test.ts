@@ -13,6 +13,7 @@ import {
 } from "../../../../../agent/core/ledger/state/transaction.ts";
 import { memberIdOf } from "../../../../../agent/core/membership/address.ts";
 import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
+import { readerOf } from "../../../../../agent/core/membership/sealedDirectory.ts";
 import { publicKeyOf, signMessage } from "../../../../../agent/core/signature.ts";
 import type { Identity } from "../../../../../agent/ports/signer.ts";
 import { testEnrolment, testGenesis, verify } from "../../../../support/chainBuilder.ts";
@@ -30,6 +31,7 @@ function identityOf(directory: string): Identity {
   return {
     publicKey: publicKeyOf(key),
     peerId: "x",
+    ...readerOf(key),
     recordsKey: new Uint8Array(32),
     sign: async (message: Uint8Array) => signMessage(key, message),
   };

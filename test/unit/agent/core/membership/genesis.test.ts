@@ -83,7 +83,7 @@ const BOUNDS: readonly (readonly [Partial<GenesisBody>, string])[] = [
   [{ regulatorKey: new Uint8Array(32) }, "BAD_SHAPE"],
   [{ contracts: [...CONTRACTS].reverse() }, "accept"],
   [{ contracts: [...CONTRACTS, ["haggling", 1]] }, "GENESIS_CONTRACT_UNKNOWN"],
-  [{ contracts: [...CONTRACTS.slice(1), ["balancing", 2]] }, "GENESIS_CONTRACT_UNKNOWN"],
+  [{ contracts: [...CONTRACTS.slice(1), ["balancing", 99]] }, "GENESIS_CONTRACT_UNKNOWN"],
   [{ contracts: CONTRACTS.slice(1) }, "GENESIS_CONTRACT_MISSING"],
   [{ policies: [signPolicy(testPolicy(1_000))] }, "accept"],
   [{ policies: [signPolicy(testPolicy(1_000), "grid-admin")] }, "POLICY_BAD_SIGNATURE"],

@@ -1,0 +1,49 @@
+/** The street of a gateway, its place in it, and its part of the directory. */
+
+import type { GatewayKeys } from "../adapters/signer/keyFiles.ts";
+import { keepDirectory, readOwnStreet } from "../config/directoryFiles.ts";
+import { readOwnEnrolment } from "../config/ownEnrolment.ts";
+import type { Config } from "../config/schema.ts";
+import { genesisState, type LedgerContext } from "../core/ledger/state/context.ts";
+import { readState } from "../core/ledger/state/state.ts";
+import { gridAdminKeys } from "../core/ledger/state/successions.ts";
+import { wordsOf } from "../core/membership/aliases.ts";
+import { METER_SERIAL } from "../core/membership/enrolment.ts";
+import { readerOf, sealDirectory } from "../core/membership/sealedDirectory.ts";
+import type { Verify } from "../core/signature.ts";
+import type { LedgerStore } from "../ports/ledgerStore.ts";
+import type { AgentModules } from "../services/agentModules.ts";
+import { ownMember } from "../services/ownMember.ts";
+import { publicIdentity } from "./identity.ts";
+
+/** @throws FileError `GENESIS_REFUSED`; ServiceError as {@link ownMember} */
+export async function ownStreet(
+  config: Config,
+  keys: GatewayKeys,
+  verify: Verify,
+): Promise<Required<Pick<AgentModules, "context" | "self" | "ownDirectory">>> {
+  const { dataDirectory, name, lines } = config;
+  const reader = readerOf(keys.ledger);
+  const context = await readOwnStreet(config, verify, reader);
+  const self = ownMember(context, publicIdentity(keys), name, await readOwnEnrolment(dataDirectory));
+  const configured = lines.flatMap(({ meters }) => meters.map(({ serial }) => serial));
+  const words = [...wordsOf(self), ...configured].filter((word) => METER_SERIAL.test(word));
+  return {
+    context,
+    self,
+    ownDirectory: { ...reader, words, keep: (directory) => keepDirectory(dataDirectory, directory) },
+  };
+}
+
+/** @returns the directory for whoever may sign a recovery; null where there is none */
+export async function wordsForGridAdmin(
+  context: LedgerContext,
+  store: Pick<LedgerStore, "head">,
+): Promise<Uint8Array | null> {
+  const { directory } = context.genesis;
+  if (directory?.isOpen !== true) return null;
+  const head = await store.head();
+  const read = head && readState(head.state);
+  const state = read?.kind === "accept" ? read.value : genesisState(context);
+  return sealDirectory(directory.key, directory.words, gridAdminKeys(context.genesis, state));
+}

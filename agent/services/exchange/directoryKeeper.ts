@@ -1,0 +1,146 @@
+/**
+ * Gets the words for the aliases of the ledger from whoever has them, and gives them to members.
+ *
+ * @source docs/names.md, "The directory"
+ */
+
+import { contextAt } from "../../core/ledger/state/context.ts";
+import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
+import { aliasesIn } from "../../core/membership/aliases.ts";
+import { aliasOf, type Directory, MAX_WORDS } from "../../core/membership/directory.ts";
+import { MAX_ENCLOSURE_BYTES } from "../../core/membership/enclosure.ts";
+import { type DirectoryReader, sealDirectory, wordsIn } from "../../core/membership/sealedDirectory.ts";
+import { height } from "../../core/units.ts";
+import { encodeDirectoryRequest } from "../../core/wire/directoryRequest.ts";
+import type { Cancel, Clock } from "../../ports/clock.ts";
+import type { Logger } from "../../ports/logger.ts";
+import type { Transport } from "../../ports/transport.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+
+/** What only this gateway has of the directory. */
+export type OwnDirectory = DirectoryReader & {
+  /** Its name, area and serial numbers. */
+  readonly words: readonly string[];
+  readonly keep: (directory: Directory) => Promise<void>;
+};
+
+/** What the keeper is made of. */
+export type DirectoryModules = {
+  readonly ledger: Pick<LedgerService, "state" | "next" | "onCommit" | "onHeight">;
+  readonly transport: Pick<Transport, "peers" | "request">;
+  readonly clock: Pick<Clock, "after">;
+  readonly logger: Logger;
+  readonly onFault: (error: unknown) => void;
+};
+
+const LIMITS = { timeoutMs: 10_000, maxAnswerBytes: MAX_ENCLOSURE_BYTES } as const;
+/** Doubles with each round in vain: anybody can put an alias on the ledger that stands for nothing. */
+const PAUSE_MS = { first: 1_000, longest: 3_600_000 } as const;
+
+/** @param ledger of this gateway @param peerId who asks @returns the record; null for who is no member and not about to be one */
+export function answerDirectory(
+  { next, state }: Pick<LedgerService, "state" | "next">,
+  peerId: string,
+  wantsKey: boolean,
+): Uint8Array | null {
+  const { directory } = next.genesis;
+  const { members } = contextAt(next, state, height(state.height + ACTIVE_AFTER)).roster;
+  const asker = members.find((member) => member.peerId === peerId);
+  if (asker === undefined || directory?.isOpen !== true) return null;
+  return sealDirectory(directory.key, directory.words, wantsKey ? [asker.publicKey] : []);
+}
+
+/** Takes no word that the ledger has no alias of, and asks nobody while none is missing. */
+export class DirectoryKeeper {
+  readonly #modules: DirectoryModules;
+  readonly #directory: Directory;
+  readonly #own: OwnDirectory;
+  readonly #missing = new Set<string>();
+  #stops: readonly Cancel[] = [];
+  #cancel: Cancel = () => {};
+  #pauseMs: number = PAUSE_MS.first;
+  #isAsking = false;
+  #kept: Promise<void> = Promise.resolve();
+
+  constructor(modules: DirectoryModules, directory: Directory, own: OwnDirectory) {
+    this.#modules = modules;
+    this.#directory = directory;
+    this.#own = own;
+  }
+
+  start(): void {
+    const { ledger } = this.#modules;
+    let head = ledger.state.height;
+    this.#stops = [
+      this.#directory.onChange(() => this.#keep()),
+      ledger.onCommit(({ block }) => {
+        const stated = aliasesIn(block.body.transactions);
+        if (stated.length > 0) this.#want(stated);
+      }),
+      ledger.onHeight((at) => {
+        // A snapshot brings aliases without their transactions.
+        if (at > head + 1) this.#want([]);
+        head = at;
+      }),
+    ];
+    if (this.#directory.isOpen) {
+      this.#directory.learn(this.#own.words);
+      this.#keep();
+    }
+    this.#want([]);
+  }
+
+  async stop(): Promise<void> {
+    for (const stop of [...this.#stops, this.#cancel]) stop();
+    this.#stops = [];
+    await this.#kept;
+  }
+
+  #want(stated: readonly string[]): void {
+    const { next, state } = this.#modules.ledger;
+    const inUse = new Set(aliasesIn([next.genesis.members, state]));
+    this.#directory.makeRoom(inUse);
+    if (this.#missing.size > MAX_WORDS) this.#missing.clear();
+    for (const alias of [...inUse, ...stated]) this.#missing.add(alias);
+    this.#pauseMs = PAUSE_MS.first;
+    this.#askIn(0);
+  }
+
+  #isWanting(): boolean {
+    for (const alias of this.#missing)
+      if (this.#directory.wordOf(alias) !== undefined) this.#missing.delete(alias);
+    return this.#stops.length > 0 && this.#missing.size > 0;
+  }
+
+  #askIn(delayMs: number): void {
+    const { clock, onFault } = this.#modules;
+    this.#cancel();
+    if (this.#isWanting() && !this.#isAsking)
+      this.#cancel = clock.after(delayMs, () => void this.#askRound().catch(onFault));
+  }
+
+  async #askRound(): Promise<void> {
+    const linked = this.#modules.transport.peers().filter(({ connected }) => connected);
+    this.#isAsking = true;
+    for (const { peerId } of linked) if (this.#isWanting()) await this.#ask(peerId);
+    this.#isAsking = false;
+    this.#askIn(this.#pauseMs);
+    if (linked.length > 0) this.#pauseMs = Math.min(2 * this.#pauseMs, PAUSE_MS.longest);
+  }
+
+  async #ask(peerId: string): Promise<void> {
+    const directory = this.#directory;
+    const request = encodeDirectoryRequest(!directory.isOpen);
+    const sealed = await this.#modules.transport.request(peerId, request, LIMITS).catch(() => null);
+    const offered = sealed === null ? [] : wordsIn(directory, sealed, this.#own);
+    if (!directory.isOpen) return;
+    const wanted = offered.filter((word) => this.#missing.has(aliasOf(directory.key, word)));
+    directory.learn([...this.#own.words, ...wanted]);
+  }
+
+  #keep(): void {
+    this.#kept = this.#kept
+      .then(() => this.#own.keep(this.#directory))
+      .catch((error: unknown) => this.#modules.logger.warn("directory.not-kept", { reason: String(error) }));
+  }
+}
