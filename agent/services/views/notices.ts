@@ -6,10 +6,12 @@ import { policyWarning } from "../../core/ledger/reports/policyWarning.ts";
 import { rulesOf } from "../../core/ledger/state/rules.ts";
 import { aliasOf } from "../../core/membership/directory.ts";
 import type { EnrolmentBody } from "../../core/membership/enrolment.ts";
+import type { RosterMember } from "../../core/membership/roster.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { NamedAddress } from "../../ports/transport.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
 import { type NeighbourFacts, neighbourViews } from "./neighbourViews.ts";
 
 /** What they are told from. */
@@ -62,7 +64,13 @@ function without(all: readonly NoticeView[], others: readonly NoticeView[]): rea
 }
 
 /** An enrolment with aliases has lost its gateway's signature, so that gateway looks at it. */
-function enrolmentNotices({ enrolled, ledger: { next } }: NoticeFacts): readonly NoticeView[] {
+export function enrolmentNotices({
+  enrolled,
+  ledger: { next },
+}: {
+  readonly enrolled: RosterMember;
+  readonly ledger: Pick<LedgerService, "next">;
+}): readonly NoticeView[] {
   const stated = next.roster.byId.get(enrolled.id);
   const { directory } = next.genesis;
   if (stated === undefined || directory?.isOpen !== true) return [];

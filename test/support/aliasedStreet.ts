@@ -1,0 +1,29 @@
+/** A street of `dep1` and `dep2` with a directory. */
+
+import { type LedgerContext, ledgerContext } from "../../agent/core/ledger/state/context.ts";
+import { contractsOf, NEWEST_RULES } from "../../agent/core/membership/contracts.ts";
+import { encodeGenesis, readGenesis } from "../../agent/core/membership/genesis.ts";
+import { newGenesis } from "../../agent/core/membership/newGenesis.ts";
+import { learnSealed, readerOf } from "../../agent/core/membership/sealedDirectory.ts";
+import { signMessage } from "../../agent/core/signature.ts";
+import { testEnrolment, testGenesis, verify } from "./chainBuilder.ts";
+import { secretKeyOf } from "./memoryStreet.ts";
+
+export const DIRECTORY_KEY = new Uint8Array(32).fill(7);
+
+/** @returns its file */
+export async function aliasedGenesis(edition = NEWEST_RULES): Promise<Uint8Array> {
+  const { body } = testGenesis([testEnrolment("dep1"), testEnrolment("dep2")], {
+    contracts: contractsOf(edition),
+  });
+  const sign = async (message: Uint8Array) => signMessage(secretKeyOf("grid-admin"), message);
+  return encodeGenesis(await newGenesis(body, { sign }, DIRECTORY_KEY));
+}
+
+/** @returns the street as the test key of that name reads it */
+export function readBy(file: Uint8Array, reader: string): LedgerContext {
+  const read = readGenesis(file, verify);
+  if (read.kind !== "accept") throw new Error(read.code);
+  learnSealed(read.value.body, read.value.enclosure, readerOf(secretKeyOf(reader)));
+  return ledgerContext(read.value, verify);
+}
