@@ -48,7 +48,7 @@ export type NodeSetup = {
   /** Lets in whom this gateway has invited; absent: members alone. */
   readonly reception?: NodeReception | undefined;
   readonly register: MetricsRegister;
-  readonly clock: Pick<Clock, "after">;
+  readonly clock: Pick<Clock, "after" | "monotonicMs">;
 };
 
 /**

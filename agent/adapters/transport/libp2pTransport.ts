@@ -20,13 +20,16 @@ import type {
   Transport,
 } from "../../ports/transport.ts";
 import { rosterGater } from "./gate/connectionGater.ts";
+import { DirectTalk } from "./gossip/directTalk.ts";
 import { zeroCounters } from "./gossip/gossipCounters.ts";
 import { gossipJudge } from "./gossip/gossipJudge.ts";
+import { routerOf } from "./gossip/gossipRouter.ts";
 import { createNode, type GossipNode, type NodeSetup } from "./libp2pNode.ts";
 import { type Limits, limitsOf } from "./limits.ts";
 import { CloneWatch } from "./links/cloneWatch.ts";
 import { LinkedDoorLine } from "./links/linkedDoorLine.ts";
 import { type PeerLinks, peerLinks } from "./links/peerLinks.ts";
+import { type PeerTable, peerTable } from "./links/peerTable.ts";
 import type { RelayPlace } from "./links/relayKeeper.ts";
 import { parseRelays } from "./links/relayLayer.ts";
 import { Ways } from "./links/ways.ts";
@@ -86,6 +89,8 @@ class GossipTransport implements Libp2pTransport {
   /** What the gater looks at, too; changed in place. */
   readonly #members = rosterMembers();
   readonly #links: PeerLinks = peerLinks(() => this.#node, this.#members.peerIds);
+  readonly #table: PeerTable;
+  readonly #talk: DirectTalk;
   /** They never shrink: what was made under wider ones may be under way. */
   #limits: Limits;
   readonly #refusals: RefusalLedger;
@@ -105,7 +110,15 @@ class GossipTransport implements Libp2pTransport {
   constructor(options: TransportOptions) {
     this.#options = options;
     this.#selfPeerId = peerIdOf(options.secretKey);
-    this.#members.set(usableRoster(this.#selfPeerId, options.roster));
+    this.#talk = new DirectTalk({ selfPeerId: this.#selfPeerId, isNear: this.#links.isNear });
+    const firstTopics = FIRST_CHANNELS.map((channel) => this.#topic(channel));
+    this.#table = peerTable({
+      clock: options.clock,
+      links: this.#links,
+      roster: () => this.#ways?.sought() ?? this.#members.list(),
+      listens: (peerId) => firstTopics.every((topic) => this.#links.listensTo(topic, peerId)),
+    });
+    this.#setMembers(options.roster);
     this.#relays = parseRelays(options.relays ?? []);
     this.#limits = limitsOf(options.roster.length + 1);
     this.#refusals = refusalLedger(options.logger);
@@ -135,6 +148,7 @@ class GossipTransport implements Libp2pTransport {
     const node = await this.#createNode();
     this.#judge = judge;
     this.#node = node;
+    this.#talk.steer(routerOf(node.services.gossip));
     const judging = { limits: () => this.#limits, counters: this.#counters, judge: () => this.#judge };
     const verdict = gossipJudge({ ...judging, onFault: this.#options.onFault });
     for (const channel of CHANNELS)
@@ -160,6 +174,7 @@ class GossipTransport implements Libp2pTransport {
     this.#clones.stop();
     this.#ways?.stop();
     this.#ways = null;
+    this.#table.forget();
     await node?.stop();
     this.#isStarted = false;
   }
@@ -187,7 +202,7 @@ class GossipTransport implements Libp2pTransport {
 
   setRoster(roster: readonly RosterEntry[]): void {
     const before = this.#members.list();
-    this.#members.set(usableRoster(this.#selfPeerId, roster));
+    this.#setMembers(roster);
     const limits = limitsOf(roster.length + 1);
     if (limits.frameBytes >= this.#limits.frameBytes) this.#limits = limits;
     this.#ways?.follow();
@@ -203,18 +218,7 @@ class GossipTransport implements Libp2pTransport {
   }
 
   peers(): readonly PeerStatus[] {
-    const gossip = this.#node?.services.gossip;
-    const gossiping = this.#links.gossiping();
-    const subscribers = FIRST_CHANNELS.map(
-      (channel) => new Set(gossip?.getSubscribers(this.#topic(channel)).map((peer) => peer.toString())),
-    );
-    return (this.#ways?.sought() ?? this.#members.list()).map(({ peerId, addresses, unusable }) => ({
-      peerId,
-      connected: gossiping.has(peerId) && subscribers.every((peers) => peers.has(peerId)),
-      addresses: addresses.map((address) => address.toString()),
-      ...(unusable && { unusable }),
-      link: this.#links.linkWith(peerId),
-    }));
+    return this.#table.peers();
   }
 
   counters(): GossipCounters {
@@ -227,6 +231,12 @@ class GossipTransport implements Libp2pTransport {
 
   listenAddresses(): readonly string[] {
     return this.#node?.getMultiaddrs().map((address) => address.toString()) ?? [];
+  }
+
+  #setMembers(roster: readonly RosterEntry[]): void {
+    this.#members.set(usableRoster(this.#selfPeerId, roster));
+    this.#talk.setRoster([...this.#members.peerIds.keys()]);
+    this.#table.forget();
   }
 
   #createNode(): Promise<GossipNode> {
@@ -263,7 +273,7 @@ class GossipTransport implements Libp2pTransport {
     });
     node.addEventListener("connection:open", ({ detail }) => this.#clones.look(detail.remotePeer.toString()));
     const parts = { node, members: this.#members, links: this.#links, relays: this.#relays };
-    this.#ways = new Ways({ ...parts, peers: () => this.peers(), lan, clock, logger });
+    this.#ways = new Ways({ ...parts, table: this.#table, lan, clock, logger });
     this.#ways.start();
   }
 

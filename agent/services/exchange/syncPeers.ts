@@ -1,6 +1,6 @@
 /**
- * Whom to ask next: first who claims to be ahead, then whose reading is awaited, then who has just come back; nobody
- * who has just answered badly; and after a turn that took long, anybody else.
+ * Whom to ask next: first who claims to be ahead, then whose reading is awaited, then who has just come back, then
+ * who has not told its head; nobody who has just answered badly; and after a turn that took long, anybody else.
  */
 import type { Height } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -60,9 +60,7 @@ export function syncPeers(clock: Pick<Clock, "monotonicMs">, random: Random): Sy
     },
     lacksNext,
     unheard: (connected) => connected.find((peerId) => !claims.has(peerId) && !isAvoided(peerId)) ?? null,
-    noteNoSnapshot: (peerId, forMs) => {
-      snapshotlessUntilMs.set(peerId, clock.monotonicMs() + forMs);
-    },
+    noteNoSnapshot: (peerId, forMs) => void snapshotlessUntilMs.set(peerId, clock.monotonicMs() + forMs),
     hasNoSnapshot: (peerId) => (snapshotlessUntilMs.get(peerId) ?? 0) > clock.monotonicMs(),
     claimsAbove: (height) => [...claims.values()].filter((claimed) => claimed > height).length,
     claimed: (peerId) => claims.get(peerId) ?? null,
@@ -83,7 +81,9 @@ export function syncPeers(clock: Pick<Clock, "monotonicMs">, random: Random): Sy
       const late = open.filter((peerId) => awaited.has(peerId));
       const giving = ahead.filter((peerId) => !lacksNext(peerId, head));
       const others = wasSlow ? open.filter((peerId) => peerId !== last) : [];
-      const best = [others, giving, ahead, late, back, open].find((peerIds) => peerIds.length > 0) ?? [];
+      const unheard = open.filter((peerId) => !claims.has(peerId));
+      const best =
+        [others, giving, ahead, late, back, unheard, open].find((peerIds) => peerIds.length > 0) ?? [];
       last = best[Math.floor(random() * best.length)] ?? null;
       return last;
     },

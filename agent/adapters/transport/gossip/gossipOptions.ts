@@ -42,6 +42,11 @@ export function gossipOptions(setup: GossipSetup): Partial<GossipsubOpts> {
     allowedTopics: [...topics],
     globalSignaturePolicy: StrictNoSign,
     msgIdFn: messageIdOf,
+    // The library's own builds its text letter by letter, for each id of each offer.
+    msgIdToStrFn: (id) => Buffer.from(id.buffer, id.byteOffset, id.length).toString("base64"),
+    batchPublish: true,
+    // Tags decide whom a crowded node hangs up on; here each member has its place.
+    tagMeshPeers: false,
     emitSelf: false,
     doPX: false,
     fallbackToFloodsub: false,

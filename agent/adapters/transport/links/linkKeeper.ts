@@ -1,5 +1,5 @@
 /**
- * Keeps one gossiping link with every gateway of the roster. It looks at the links at a fixed pace: what is away
+ * Keeps one gossiping link with every gateway of the roster. It looks at the links again and again: what is away
  * or relayed is dialled, with back-off; what is connected but does not gossip is hung up and dialled anew, because gossipsub
  * forgets a neighbour whose stream broke and never opens another one on the same connection.
  */
@@ -10,6 +10,8 @@ import type { Cancel, Clock } from "../../../ports/clock.ts";
 import type { Logger } from "../../../ports/logger.ts";
 
 const LOOK_INTERVAL_MS = 250;
+/** Between two looks while no link is being made, and none is to be dialled before the next. */
+const CALM_LOOK_MS = 2_000;
 /** Head start of the lower PeerId, so that two gateways seldom dial each other at once. */
 const HIGHER_PEER_DELAY_MS = 5_000;
 /** How long a connection may take from open to gossiping: identify and two streams on a slow, cold gateway. */
@@ -66,6 +68,7 @@ export class LinkKeeper {
   #links: readonly Link[] = [];
   readonly #abort = new AbortController();
   #cancelLook: Cancel = () => {};
+  #isCalm = false;
 
   constructor(options: LinkKeeperOptions) {
     this.#options = options;
@@ -91,6 +94,7 @@ export class LinkKeeper {
       link.nextDialAtMs = this.#nowMs() + this.#headStartMs(link);
       return link;
     });
+    this.lookSoon();
   }
 
   /** Whoever has another address is called there at once, however often the old one failed. */
@@ -106,6 +110,11 @@ export class LinkKeeper {
     this.#look();
   }
 
+  /** A link has changed. */
+  lookSoon(): void {
+    if (this.#isCalm) this.#lookAgain(false);
+  }
+
   /** Stops looking and gives up dials under way; connections stay. */
   stop(): void {
     this.#cancelLook();
@@ -117,7 +126,20 @@ export class LinkKeeper {
     const gossiping = this.#options.links.gossiping();
     for (const link of this.#links) this.#tend(link, gossiping.has(link.peer.peerId));
     this.#dialDue();
-    this.#cancelLook = this.#options.clock.after(LOOK_INTERVAL_MS, () => this.#look());
+    this.#lookAgain(this.#links.every((link) => this.#canWait(link)));
+  }
+
+  #lookAgain(isCalm: boolean): void {
+    if (this.#abort.signal.aborted) return;
+    this.#cancelLook();
+    this.#isCalm = isCalm;
+    this.#cancelLook = this.#options.clock.after(isCalm ? CALM_LOOK_MS : LOOK_INTERVAL_MS, () =>
+      this.#look(),
+    );
+  }
+
+  #canWait(link: Link): boolean {
+    return link.state !== "silent" && !link.isDialling && !this.#isDue(link, CALM_LOOK_MS);
   }
 
   #tend(link: Link, isGossiping: boolean): void {
@@ -176,10 +198,10 @@ export class LinkKeeper {
     for (const link of due.slice(0, Math.max(0, places))) void this.#dial(link);
   }
 
-  #isDue(link: Link): boolean {
+  #isDue(link: Link, inMs = 0): boolean {
     const isAway = !this.#options.links.isDirect(link.peer.peerId);
     const isOurs = link.peer.addresses.length > 0 && !link.isDialling;
-    return isAway && isOurs && this.#nowMs() >= link.nextDialAtMs;
+    return isAway && isOurs && this.#nowMs() + inMs >= link.nextDialAtMs;
   }
 
   async #dial(link: Link): Promise<void> {

@@ -5,7 +5,7 @@
 import type { Connection } from "@libp2p/interface";
 import type { Cancel, Clock } from "../../../ports/clock.ts";
 
-/** Between two pings. Whoever called can call again, so it looks more often. */
+/** Silence before a ping. Whoever called can call again, so it looks more often. */
 const PULSE_MS = { outbound: 20_000, inbound: 60_000 } as const;
 /** Answer time before a connection counts as dead; a gateway that syncs its card may pause for seconds. */
 const ANSWER_MS = 10_000;
@@ -19,11 +19,23 @@ type Watched = Pick<Connection, "abort" | "direction" | "addEventListener">;
  * @param clock that wakes it
  * @param muxer of the connection
  * @param connection open; it is aborted when a ping has no answer; the pulse ends with it
+ * @param silentMs for how long nothing has shown that the other end is there; unless given, only answers do
  */
-export function keepPulse(clock: Pick<Clock, "after">, muxer: Pinged, connection: Watched): void {
+export function keepPulse(
+  clock: Pick<Clock, "after">,
+  muxer: Pinged,
+  connection: Watched,
+  silentMs = () => Number.POSITIVE_INFINITY,
+): void {
   const closed = new AbortController();
   let cancel: Cancel = () => {};
-  const ping = () => {
+  const pulseMs: number = PULSE_MS[connection.direction];
+  const ping = (): void => {
+    const leftMs = pulseMs - silentMs();
+    if (leftMs > 0) {
+      wait(leftMs);
+      return;
+    }
     const silence = new AbortController();
     cancel = clock.after(ANSWER_MS, () => silence.abort(new Error("no answer")));
     muxer
@@ -33,9 +45,9 @@ export function keepPulse(clock: Pick<Clock, "after">, muxer: Pinged, connection
         if (!closed.signal.aborted) connection.abort(error);
       });
   };
-  const wait = () => {
+  const wait = (delayMs = pulseMs) => {
     cancel();
-    if (!closed.signal.aborted) cancel = clock.after(PULSE_MS[connection.direction], ping);
+    if (!closed.signal.aborted) cancel = clock.after(delayMs, ping);
   };
   const end = () => {
     closed.abort();

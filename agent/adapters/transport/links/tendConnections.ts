@@ -1,23 +1,38 @@
 /** What gateway and relay do for each of their connections, from the end of its handshake until it closes. */
 import type { Socket } from "node:net";
-import type { Writable } from "node:stream";
+import type { Duplex, Writable } from "node:stream";
 import type { Libp2p } from "@libp2p/interface";
 import type { Clock } from "../../../ports/clock.ts";
 import { keepPulse, type Pinged } from "./linkPulse.ts";
+import { topUpSeldom } from "./streamWindows.ts";
 
 /** What a connection is made of; libp2p's own type does not tell of it. A relayed one has no socket. */
 type Parts = { readonly muxer: Pinged; readonly maConn: { readonly socket?: Socket } };
 
 /** @param node with Yamux whose own keep-alive is off @param clock that wakes the pulse */
-export function tendConnections(node: Libp2p, clock: Pick<Clock, "after">): void {
+export function tendConnections(node: Libp2p, clock: Pick<Clock, "after" | "monotonicMs">): void {
+  topUpSeldom();
   node.addEventListener("connection:open", ({ detail: connection }) => {
     // libp2p finishes a handshake whatever has happened meanwhile, and would never tell of the end of these two.
     if (node.status === "stopping" || node.status === "stopped") connection.abort(new Error("stopped"));
     if (connection.status !== "open") return;
     const { muxer, maConn } = connection as unknown as Parts;
-    keepPulse(clock, muxer, connection);
+    keepPulse(clock, muxer, connection, maConn.socket && silenceOf(maConn.socket, clock));
     if (maConn.socket !== undefined) writeTogether(maConn.socket);
   });
+}
+
+/**
+ * Whatever comes over a socket is as good as the answer to a ping, unless the other end talks and does not listen.
+ *
+ * @returns what tells the ms since the last such sign
+ */
+export function silenceOf(socket: Duplex, clock: Pick<Clock, "monotonicMs">): () => number {
+  let heardAtMs = clock.monotonicMs();
+  socket.on("data", () => {
+    if (!socket.writableNeedDrain) heardAtMs = clock.monotonicMs();
+  });
+  return () => clock.monotonicMs() - heardAtMs;
 }
 
 /** @param node whose connections end that it had under one of these own addresses; the pulse would take a minute */

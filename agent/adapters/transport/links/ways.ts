@@ -4,12 +4,14 @@ import type { Clock } from "../../../ports/clock.ts";
 import type { Lan } from "../../../ports/lan.ts";
 import type { Logger } from "../../../ports/logger.ts";
 import type { PeerStatus } from "../../../ports/transport.ts";
+import { routerOf } from "../gossip/gossipRouter.ts";
 import { meshRoom } from "../gossip/meshRoom.ts";
 import { hostOf } from "../hosts.ts";
 import type { GossipNode } from "../libp2pNode.ts";
 import type { RosterMembers } from "../roster.ts";
 import { LinkKeeper, type RosterPeer } from "./linkKeeper.ts";
 import type { PeerLinks } from "./peerLinks.ts";
+import type { PeerTable } from "./peerTable.ts";
 import { RelayKeeper, type RelayPlace } from "./relayKeeper.ts";
 import { relayLayer } from "./relayLayer.ts";
 import { hangUpFrom } from "./tendConnections.ts";
@@ -19,7 +21,7 @@ export type WaysOptions = {
   readonly node: GossipNode;
   readonly members: RosterMembers;
   readonly links: PeerLinks;
-  readonly peers: () => readonly PeerStatus[];
+  readonly table: PeerTable;
   readonly relays: readonly RelayPlace[];
   readonly lan?: Lan | undefined;
   readonly clock: Clock;
@@ -60,7 +62,7 @@ export class Ways {
       roster: members.list(),
       links: {
         ...links,
-        gossiping: () => soundLinks(options.peers(), links),
+        gossiping: () => soundLinks(options.table.peers(), links),
         dial: (peer, signal) => this.#dial(peer, signal),
       },
     });
@@ -69,17 +71,24 @@ export class Ways {
   }
 
   start(): void {
-    const { node, relays, members, links } = this.#options;
-    // gossipsub reads its options at each heartbeat; its type does not tell of them.
-    const { opts } = node.services.gossip as unknown as { opts: object };
+    const { node, relays, members, links, table } = this.#options;
+    const { gossip } = node.services;
+    const onChange = () => {
+      table.forget();
+      this.#direct.lookSoon();
+    };
+    node.addEventListener("connection:close", onChange);
+    gossip.addEventListener("subscription-change", onChange);
     node.addEventListener("connection:open", () => {
-      Object.assign(opts, meshRoom([...members.peerIds.keys()].map(links.linkWith)));
+      onChange();
+      Object.assign(routerOf(gossip).opts, meshRoom([...members.peerIds.keys()].map(links.linkWith)));
     });
     node.addEventListener("peer:identify", ({ detail: { peerId, observedAddr } }) => {
       const host = observedAddr === undefined ? undefined : hostOf(observedAddr);
       if (host !== undefined && relays.some((relay) => relay.peerId === peerId.toString()))
         this.#seenByRelay.set(peerId.toString(), host);
     });
+    table.forget();
     this.#direct.start();
     this.relayed.start();
     this.#search();
@@ -98,6 +107,7 @@ export class Ways {
 
   /** Members or their addresses have changed. */
   follow(): void {
+    this.#options.table.forget();
     this.#direct.setRoster(this.sought());
   }
 

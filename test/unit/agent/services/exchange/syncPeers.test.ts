@@ -33,7 +33,9 @@ test("asks first who claims to be ahead, then whose reading is awaited, then who
   assert.is(peers.choose(STREET, height(5), new Set(["b"])), "c");
   assert.is(peers.choose(STREET, height(6), new Set(["b"])), "b");
   assert.is(peers.choose(back, height(6), NOBODY), "d");
-  assert.is(peers.choose(back, height(6), NOBODY), "a", "it is back only once");
+  assert.is(peers.choose(back, height(6), NOBODY), "b", "it is back only once, and b has not told its head");
+  for (const peerId of ["b", "d"]) peers.claim(peerId, height(6));
+  assert.is(peers.choose(back, height(6), NOBODY), "a");
 });
 
 test("asks anybody else after a turn that took long, whoever claims, is awaited or has come back", () => {

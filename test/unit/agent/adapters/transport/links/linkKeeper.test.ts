@@ -141,6 +141,22 @@ test("says once when a gateway comes and once when it goes", async () => {
   keeper.stop();
 });
 
+test("looks seldom while all gossip, and soon when told of a change", async () => {
+  const { keeper, clock, open, gossiping, eventNames } = scene(["a"]);
+  open.add("a");
+  gossiping.add("a");
+  keeper.start();
+  open.clear();
+  await clock.advance(1_000);
+  assert.equal(eventNames(), ["peer_connected"]);
+  keeper.lookSoon();
+  await clock.advance(250);
+  assert.equal(eventNames(), ["peer_connected", "peer_lost"]);
+  keeper.stop();
+  keeper.lookSoon();
+  assert.is(clock.pendingCount(), 0);
+});
+
 test("stopping ends looking and gives up dials under way", async () => {
   const { keeper, dials, clock, answer } = scene(["z"]);
   answer("never");

@@ -1,12 +1,14 @@
 /** A connection whose other end is gone without a word. */
+import { Duplex } from "node:stream";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { keepPulse } from "../../../../../../agent/adapters/transport/links/linkPulse.ts";
+import { silenceOf } from "../../../../../../agent/adapters/transport/links/tendConnections.ts";
 import { FakeClock } from "../../../../../support/fakeClock.ts";
 
 const test = suite("link pulse");
 
-function scene(direction: "inbound" | "outbound") {
+function scene(direction: "inbound" | "outbound", socket?: Duplex) {
   const clock = new FakeClock();
   const pings: number[] = [];
   let isThere = true;
@@ -26,7 +28,12 @@ function scene(direction: "inbound" | "outbound") {
       close = listener as () => void;
     },
   };
-  keepPulse(clock, muxer, connection as unknown as Parameters<typeof keepPulse>[2]);
+  keepPulse(
+    clock,
+    muxer,
+    connection as unknown as Parameters<typeof keepPulse>[2],
+    socket && silenceOf(socket, clock),
+  );
   const leave = () => {
     isThere = false;
   };
@@ -53,6 +60,23 @@ test("ends the connection ten seconds after a ping that nobody answers", async (
   assert.equal(aborted, []);
   await clock.advance(2_000);
   assert.equal(aborted, ["no answer"]);
+});
+
+test("whoever is heard is pinged only after its last word, unless it does not take what is sent", async () => {
+  for (const [waitingBytes, firstPingAtMs] of [
+    [0, 80_000],
+    [100_000, 20_000],
+  ] as const) {
+    const socket = new Duplex({ read: () => {}, write: () => {} });
+    socket.write(new Uint8Array(waitingBytes));
+    const { clock, pings } = scene("outbound", socket);
+    for (let word = 0; word < 4; word += 1) {
+      await clock.advance(15_000);
+      socket.emit("data", Uint8Array.of(word));
+    }
+    await clock.advance(30_000);
+    assert.is(pings[0], firstPingAtMs);
+  }
 });
 
 test("leaves a closed connection alone", async () => {

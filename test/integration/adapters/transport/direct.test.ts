@@ -1,0 +1,121 @@
+/** Who sends what to whom on one network, as seen by members that run plain gossipsub, like the older releases. */
+import "../../../../agent/compat.ts";
+import type { RPC } from "@chainsafe/libp2p-gossipsub/message";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { messageIdOf } from "../../../../agent/adapters/transport/gossip/gossipOptions.ts";
+import { routerOf } from "../../../../agent/adapters/transport/gossip/gossipRouter.ts";
+import { toldNotes } from "../../../../agent/adapters/transport/gossip/toldNote.ts";
+import { type RawGateway, startRawGateway, TEST_TOPICS } from "../../../support/rawGateway.ts";
+import { type Party, partyIn } from "../../../support/transportParty.ts";
+import { openLibp2pStreet } from "../../../support/transportStreet.ts";
+import { until } from "../../../support/until.ts";
+
+type Link = readonly [string, string];
+type Scene = Party & {
+  readonly plain: RawGateway;
+  /** @returns who has sent that text to the plain gateway */
+  readonly sendersOf: (text: string) => readonly string[];
+  /** The plain gateway tells `a` alone, and says that it has told everybody. */
+  readonly lie: (...texts: readonly string[]) => void;
+};
+
+const NAMES = ["a", "b", "plain"];
+const ALL_LINKS: readonly Link[] = [
+  ["a", "plain"],
+  ["b", "plain"],
+  ["a", "b"],
+];
+const TOPIC = TEST_TOPICS.readings;
+
+const test = suite("told directly");
+
+async function inScene(links: readonly Link[], check: (scene: Scene) => Promise<void>): Promise<void> {
+  const street = await openLibp2pStreet({ gateways: NAMES, links });
+  const party = partyIn(street);
+  // It grafts nobody and, waiting for verdicts that never come, passes nothing on.
+  const idle = { D: 0, Dlo: 0, Dout: 0, asyncValidation: true };
+  const plain = await startRawGateway(street.gateway("plain"), { ...idle, msgIdFn: messageIdOf });
+  const router = routerOf(plain.node.services.gossip);
+  const peerIds = NAMES.map((name) => street.gateway(name).peerId);
+  const copies: { readonly from: string; readonly text: string }[] = [];
+  const { handleReceivedRpc } = router;
+  router.handleReceivedRpc = (from, rpc) => {
+    for (const { data } of rpc.messages)
+      copies.push({ from: NAMES[peerIds.indexOf(from.toString())]!, text: new TextDecoder().decode(data) });
+    if (rpc.control !== undefined) rpc.control.ihave = [];
+    return handleReceivedRpc.call(router, from, rpc);
+  };
+  const lie = (...texts: readonly string[]) => {
+    const rpc: RPC = {
+      subscriptions: [{ subscribe: false, topic: toldNotes(peerIds).write(new Set(peerIds)) }],
+      messages: texts.map((text) => ({ topic: TOPIC, data: Buffer.from(text) })),
+    };
+    router.sendRpcInBatch(new Set([street.gateway("a").peerId]), rpc);
+  };
+  try {
+    await party.start("a", "b");
+    await party.connected(["a", "b"]);
+    const { mesh } = router as unknown as { mesh: Map<string, Set<string>> };
+    await until("its neighbours pass on to the plain one", () => mesh.get(TOPIC)?.size === links.length - 1);
+    const sendersOf = (text: string) => copies.flatMap((copy) => (copy.text === text ? copy.from : []));
+    await check({ ...party, plain, sendersOf, lie });
+  } finally {
+    await Promise.all([plain.node.stop(), street.close()]);
+  }
+}
+
+test("a message comes once, from its author, and plain gossipsub takes it", () =>
+  inScene(ALL_LINKS, async ({ publish, heard, sendersOf, plain }) => {
+    assert.is(await publish("a", "first"), 2);
+    await heard("b", "first");
+    await publish("b", "second");
+    await until("both are taken", () => plain.received.length === 2);
+    assert.equal(sendersOf("first"), ["a"]);
+  }));
+
+test("whom the author has no link with gets it from a neighbour, unasked", () =>
+  inScene(ALL_LINKS.slice(1), async ({ publish, sendersOf, plain }) => {
+    assert.is(await publish("a", "first"), 1);
+    await until("it is taken", () => plain.received.length === 1);
+    assert.equal(sendersOf("first"), ["b"]);
+  }));
+
+test("whom a liar says to have told is offered the message, and only one that was accepted", () =>
+  inScene(ALL_LINKS, async ({ lie, heard, arrived, street }) => {
+    lie("reject this", "ignore this", "x".repeat(64 * 1024 + 1), "for a alone", "for a alone");
+    await heard("b", "for a alone");
+    assert.is(arrived("b").length, 1);
+    assert.equal(street.gateway("a").transport.counters().readings, { accept: 1, ignore: 1, reject: 2 });
+  }));
+
+test("whoever goes on forging is told nothing more", () =>
+  inScene(ALL_LINKS, async ({ lie, heard, publish }) => {
+    for (let round = 0; (await publish("a", `round ${round}`)) === 2; round += 1) {
+      assert.ok(round < 200, "it is still told");
+      lie(...Array.from({ length: 20 }, (_, index) => `reject ${round} ${index}`));
+      await heard("b", `round ${round}`);
+    }
+  }));
+
+test("short messages are not answered by a larger window, and more than a window of them arrives", () =>
+  inScene(ALL_LINKS, async ({ lie, heard, publish, sendersOf, plain, street }) => {
+    const { streams } = plain.node
+      .getConnections()
+      .find(({ remotePeer }) => remotePeer.equals(street.gateway("a").peerId))!;
+    const stream = streams.find(
+      ({ direction, protocol }) => direction === "outbound" && protocol.startsWith("/meshsub/"),
+    );
+    const room = () => (stream as unknown as { sendWindowCapacity: number }).sendWindowCapacity;
+    lie("short");
+    const left = room();
+    await heard("a", "short");
+    await publish("a", "after it");
+    await until("all that a has sent since is here", () => sendersOf("after it").length > 0);
+    assert.ok(room() <= left);
+    for (let index = 0; index < 150; index += 1) lie(`ignore ${index} `.padEnd(10_000, "x"));
+    lie("the last");
+    await heard("a", "the last");
+  }));
+
+test.run();
