@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { hashOf } from "../../../agent/core/hash.ts";
 import type { OrderKind } from "../../../agent/core/market/curtail.ts";
+import type { GridState } from "../../../agent/core/market/grid/gridState.ts";
 import { type MemberId, memberIdFromBytes } from "../../../agent/core/membership/address.ts";
 import type { EnrolledMeter, Fuel, MeterRole } from "../../../agent/core/membership/enrolment.ts";
 import type { GridMode } from "../../../agent/core/membership/genesis.ts";
@@ -44,6 +45,9 @@ export type DrawnInterval = DrawnTerms &
     readonly members: readonly DrawnMember[];
     /** Those that bind the interval. */
     readonly orders: readonly DrawnOrder[];
+    /** Before the interval; absent in a street that uses none of it. */
+    readonly grid?: GridState;
+    readonly critical?: readonly MemberId[];
   };
 
 type DrawnStreet = Omit<DrawnInterval, keyof DrawnTerms>;

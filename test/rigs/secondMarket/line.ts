@@ -8,7 +8,7 @@ import { encodeReading, type Reading } from "../../../agent/core/metering/readin
 import type { DrawnInterval } from "./drawInterval.ts";
 import type { DrawnLate } from "./drawLate.ts";
 import type { PaperMember } from "./paperStreet.ts";
-import { readingsOf } from "./settleFirst.ts";
+import { HEIGHT, readingsOf } from "./settleFirst.ts";
 
 /** @param drawn one interval @returns its line */
 export function lineOf(drawn: DrawnInterval): string {
@@ -33,6 +33,7 @@ export function lineOf(drawn: DrawnInterval): string {
       ...texts(bid),
       ...wish,
     })),
+    ...gridOf(drawn),
     readings: readingsOf(drawn).map((signed) => ({
       member: hexOf(signed.reading.member),
       encoded: toHex(encodeReading(signed)),
@@ -56,6 +57,15 @@ export function lineOfLate(drawn: DrawnLate): string {
     policies: drawn.policies.map(policyOf),
     money: moneyOf(drawn.money),
   });
+}
+
+function gridOf({ grid, critical = [] }: DrawnInterval): object {
+  if (grid === undefined) return {};
+  const plain = JSON.stringify(grid, (name, value) => {
+    if (name === "member") return hexOf(value);
+    return typeof value === "bigint" ? String(value) : value;
+  });
+  return { height: HEIGHT, critical: critical.map(hexOf), grid: JSON.parse(plain) };
 }
 
 function gapOf({ from, to, before, after }: Gap): object {

@@ -1,18 +1,20 @@
 /** The first market: the product settles a drawn interval; what a block has of it, and the money after it. */
 import { encode } from "../../../agent/core/codec.ts";
+import { newCouncil } from "../../../agent/core/council/council.ts";
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import { settleInterval } from "../../../agent/core/ledger/settlement/settleInterval.ts";
 import { NEW_MEMBER } from "../../../agent/core/ledger/state/memberState.ts";
 import { emptyState, type LedgerState } from "../../../agent/core/ledger/state/state.ts";
 import { cborMoney } from "../../../agent/core/market/accounts.ts";
 import type { StandingOrder } from "../../../agent/core/market/curtail.ts";
+import { cborGridState, gridOf } from "../../../agent/core/market/grid/gridState.ts";
 import type { SignedReading } from "../../../agent/core/metering/reading.ts";
 import { height, type IntervalIndex } from "../../../agent/core/units.ts";
 import type { DrawnInterval, DrawnOrder } from "./drawInterval.ts";
 import { byId, encodedEntry, memoriesOf, NO_SIGNATURE, paperContext } from "./paperStreet.ts";
 
 /** Of the block that settles the interval, and of one before it. */
-const [EARLIER, HEIGHT] = [height(7), height(8)];
+export const [EARLIER, HEIGHT] = [height(7), height(8)];
 
 /** @param drawn one interval @returns canonical bytes: what a block has of it, the money and the edges after it */
 export function settleFirst(drawn: DrawnInterval): Uint8Array {
@@ -22,6 +24,7 @@ export function settleFirst(drawn: DrawnInterval): Uint8Array {
     encodedEntry({ intervals: [settled] }),
     cborMoney(state.money),
     ...memoriesOf(drawn, edges),
+    ...(drawn.grid === undefined ? [] : [cborGridState(gridOf(state))]),
   ]);
 }
 
@@ -44,7 +47,11 @@ export function readingsOf({ interval, members }: DrawnInterval): readonly Signe
   );
 }
 
-function settledOf(drawn: DrawnInterval): { readonly settled: SettledInterval; readonly state: LedgerState } {
+/** @param drawn one interval @returns it as settled, and the state after it */
+export function settledOf(drawn: DrawnInterval): {
+  readonly settled: SettledInterval;
+  readonly state: LedgerState;
+} {
   return settleInterval(paperContext(drawn), stateBefore(drawn), readingsOf(drawn), drawn.money);
 }
 
@@ -56,7 +63,8 @@ function standingOrder(
   return kind === "consumption" ? { ...order, kind, maxDeficit: max } : { ...order, kind, maxExcess: max };
 }
 
-function stateBefore({ interval, members, orders, policies, money, bids }: DrawnInterval): LedgerState {
+function stateBefore(drawn: DrawnInterval): LedgerState {
+  const { interval, members, orders, policies, money, bids, grid = null, critical } = drawn;
   return {
     ...emptyState([], interval),
     members: new Map(
@@ -67,5 +75,7 @@ function stateBefore({ interval, members, orders, policies, money, bids }: Drawn
     policies: policies.map((policy) => ({ policy, signature: NO_SIGNATURE })),
     money,
     bids,
+    grid,
+    council: critical === undefined ? null : { ...newCouncil({ share: [1, 2], period: 8 }), critical },
   };
 }

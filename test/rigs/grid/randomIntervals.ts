@@ -1,0 +1,134 @@
+/** What must hold of every interval with conditions, calls, offers and critical members, checked on random ones. */
+import assert from "node:assert/strict";
+import { intervalPostings } from "../../../agent/core/ledger/settlement/settledInterval.ts";
+import type { SettledStep } from "../../../agent/core/ledger/settlement/settleInterval.ts";
+import { encodeState, readState } from "../../../agent/core/ledger/state/state.ts";
+import { maxOf } from "../../../agent/core/market/curtail.ts";
+import { generatedByFuel } from "../../../agent/core/market/provenance.ts";
+import { drawGridIntervals } from "../secondMarket/drawGrid.ts";
+import type { DrawnInterval } from "../secondMarket/drawInterval.ts";
+import { encodedEntry } from "../secondMarket/paperStreet.ts";
+import { settledOf } from "../secondMarket/settleFirst.ts";
+
+type Case = SettledStep & { readonly drawn: DrawnInterval; readonly saw: (what: string) => void };
+
+/** @param count of intervals @param seed of the draw @returns how often each thing was checked @throws at the first that does not hold */
+export function checkRandomIntervals(count: number, seed: number): Readonly<Record<string, number>> {
+  const seen: Record<string, number> = {};
+  const saw = (what: string) => {
+    seen[what] = (seen[what] ?? 0) + 1;
+  };
+  for (const [index, drawn] of drawGridIntervals(count, seed).entries()) {
+    const one = { ...settledOf(drawn), drawn, saw };
+    for (const check of [conditions, energy, fuels, money, critical, dispatches, readBack]) {
+      try {
+        check(one);
+      } catch (cause) {
+        throw new Error(`${check.name}: interval ${index} of seed ${seed}`, { cause });
+      }
+    }
+  }
+  return seen;
+}
+
+function conditions({ drawn, settled: { outcome, settlement, grid }, saw }: Case): void {
+  for (const { member, fuels: named, area } of drawn.grid?.conditions ?? []) {
+    if (drawn.mode === "islanded" && drawn.critical?.includes(member)) continue;
+    const bought = [...outcome.trades.entries()].filter(([, { to }]) => to === member);
+    for (const [place, { from }] of bought) {
+      assert.ok(area === null || drawn.members.find(({ id }) => id === from)?.area === area);
+      const got = settlement?.trades[place]?.fuels ?? [];
+      assert.ok(named.length === 0 || got.every(([fuel]) => named.some((one) => one === fuel)));
+      saw(`trades under a condition, ${drawn.policies[0]?.pricing ?? "no policy"}`);
+    }
+    const entry = grid?.conditions.find((one) => one.member === member);
+    assert.equal(entry?.met ?? 0n, whOf(bought.map(([, trade]) => trade)));
+    if (entry === undefined || entry.rest === 0n || drawn.mode === "islanded") continue;
+    assert.equal(entry.rest, outcome.residuals.find((one) => one.member === member)?.wh);
+    saw("rests from the supplier");
+  }
+}
+
+function energy({ drawn, settled: { outcome } }: Case): void {
+  for (const { member, position } of outcome.positions) {
+    const traded = (side: "from" | "to") => whOf(outcome.trades.filter((trade) => trade[side] === member));
+    const [size, own, other] =
+      position > 0n ? [position, traded("from"), traded("to")] : [-position, traded("to"), traded("from")];
+    assert.ok(own <= size && other === 0n);
+    if (drawn.mode === "grid-tied")
+      assert.equal(own + whOf(outcome.residuals.filter((one) => one.member === member)), size);
+  }
+}
+
+/** Nobody sells more of a fuel than its meters counted. */
+function fuels({ drawn, settled: { outcome, settlement } }: Case): void {
+  const left = new Map<string, bigint>();
+  for (const { id, meters, content } of drawn.members)
+    if (content?.kind === "measured")
+      for (const [fuel, amount] of generatedByFuel({ meters }, content)) left.set(`${id} ${fuel}`, amount);
+  for (const [place, entry] of settlement?.trades.entries() ?? []) {
+    const { from, wh } = outcome.trades[place]!;
+    assert.equal(sum(entry.fuels.map(([, amount]) => amount)), wh);
+    for (const [fuel, amount] of entry.fuels)
+      left.set(`${from} ${fuel}`, (left.get(`${from} ${fuel}`) ?? 0n) - amount);
+  }
+  assert.ok([...left.values()].every((amount) => amount >= 0n));
+}
+
+function money({ drawn, settled, state, saw }: Case): void {
+  const accounts = new Map<string, bigint>(drawn.money.accounts);
+  for (const { account, amount } of intervalPostings(settled))
+    accounts.set(account, (accounts.get(account) ?? 0n) + amount);
+  assert.deepEqual(state.money.accounts, new Map([...accounts].filter(([, amount]) => amount !== 0n)));
+  assert.equal(sum([...state.money.accounts.values()]), sum([...drawn.money.accounts.values()]));
+  const { answer, rewards = [] } = settled.grid ?? {};
+  assert.equal(answer?.paid ?? 0n, sum(rewards.map(({ amount }) => amount)));
+  if (!answer || answer.given === 0n) return;
+  assert.ok(answer.given <= answer.asked && answer.given <= settled.totals!.fedIn - settled.totals!.baseLoad);
+  if (rewards.length === 0) return;
+  assert.ok(whOf(rewards) >= answer.given);
+  saw("calls paid");
+}
+
+function critical({ drawn, settled: { outcome }, saw }: Case): void {
+  if (drawn.mode !== "islanded") return;
+  const isCritical = (member: string) => drawn.critical?.some((one) => one === member) ?? false;
+  const wanted = -sum(
+    outcome.positions
+      .filter(({ member, position }) => isCritical(member) && position < 0n)
+      .map(({ position }) => position),
+  );
+  const others = outcome.trades.filter(({ to }) => !isCritical(to));
+  if (wanted > 0n && others.length > 0) {
+    assert.equal(whOf(outcome.trades) - whOf(others), wanted);
+    saw("critical members served before others");
+  }
+  if (!outcome.orders.some(({ member }) => isCritical(member))) return;
+  for (const { to } of others)
+    assert.deepEqual(outcome.orders.filter(({ member }) => member === to).map(maxOf), [0n]);
+  saw("critical members curtailed last");
+}
+
+function dispatches({ drawn, settled, saw }: Case): void {
+  for (const { member, action, fuel, wh, reason } of settled.grid?.dispatches ?? []) {
+    const offer = drawn.grid?.offers.find(
+      (one) => one.member === member && one.action === action && one.fuel === fuel,
+    );
+    assert.ok(offer !== undefined && wh > 0n && wh <= offer.wh && wh <= (offer.total ?? wh));
+    saw(`dispatches for a ${reason}`);
+  }
+}
+
+function readBack({ settled, state }: Case): void {
+  encodedEntry({ intervals: [settled] });
+  const read = readState(encodeState({ ...state, members: new Map() }));
+  assert.deepEqual(read.kind === "accept" ? read.value.grid : read, state.grid);
+}
+
+function whOf(entries: readonly { readonly wh: bigint }[]): bigint {
+  return sum(entries.map(({ wh }) => wh));
+}
+
+function sum(amounts: readonly bigint[]): bigint {
+  return amounts.reduce((all, amount) => all + amount, 0n);
+}
