@@ -6,7 +6,7 @@ import type { StatementShelf } from "../../ports/statementShelf.ts";
 
 /** @param store of a gateway @param statements of it; absent where none are kept @returns their history; a damaged volume is listed, and not given */
 export function ledgerHistory(
-  store: Pick<LedgerStore, "snapshot" | "changeAbove">,
+  store: Pick<LedgerStore, "snapshot" | "head" | "changeAbove">,
   statements?: StatementShelf,
 ): LedgerHistory {
   const unlessDamaged = (error: unknown) => {
@@ -14,7 +14,10 @@ export function ledgerHistory(
     throw error;
   };
   return {
-    stateAfter: async (at) => (await store.snapshot(at))?.state ?? null,
+    stateAfter: async (at) => {
+      const kept = (await store.snapshot(at)) ?? (await store.head());
+      return kept?.height === at ? kept.state : null;
+    },
     changeAbove: (at) => store.changeAbove(at),
     volumes: async () => statements?.spans() ?? [],
     volume: async (first) => statements?.volume(first).catch(unlessDamaged) ?? null,

@@ -4,7 +4,7 @@
  * @source docs/tenancies.md, "On the ledger"
  */
 
-import { fromHex, toHex } from "../../bytes.ts";
+import { toHex } from "../../bytes.ts";
 import {
   bytes,
   type Cbor,
@@ -45,8 +45,6 @@ export type Booking = {
   readonly amount: MicroCoins;
   /** The interval that it belongs to on a bill. */
   readonly at: IntervalIndex;
-  /** Hexadecimal; tells one row of a bank's file from the others, without its words. Empty for none. */
-  readonly mark: string;
 };
 
 /** A bill of the intervals `[from, to)`, by its hash. */
@@ -76,9 +74,6 @@ export type AccountSteps = { readonly byCashier: boolean; readonly steps: readon
 
 /** Of 82 bytes at most, so that they fit a transaction. */
 export const MAX_STEPS = 96;
-
-/** Marks are compared within one account, day and amount. */
-export const MARK_BYTES = 4;
 
 /** @param booking any @returns what it does to the accounts; what is not 0 together came through cash */
 export function bookingPostings({ from, to, amount }: Booking): readonly Posting[] {
@@ -124,10 +119,7 @@ export function cborAccountStep(step: AccountStep): Cbor {
     case "tenancy":
       return [step.kind, cborTenancy(step)];
     case "book":
-      return [
-        step.kind,
-        [step.reason, party(step.from), party(step.to), step.amount, step.at, fromHex(step.mark)],
-      ];
+      return [step.kind, [step.reason, party(step.from), party(step.to), step.amount, step.at]];
     case "bill":
       return [
         step.kind,
@@ -171,15 +163,8 @@ export function cashierDecoder(value: unknown): Cashier | null {
 function bookingDecoder(value: unknown): Booking {
   const party = (one: unknown): Party =>
     one === null ? CASH : (NAMED_ACCOUNTS.find((name) => name === one) ?? siteAccountDecoder(one));
-  const [reason, from, to, amount, at, mark] = tuple(
-    oneOf(BOOK_REASONS),
-    party,
-    party,
-    coins,
-    interval,
-    bytes(0, MARK_BYTES),
-  )(value);
-  return { reason, from, to, amount, at, mark: toHex(mark) };
+  const [reason, from, to, amount, at] = tuple(oneOf(BOOK_REASONS), party, party, coins, interval)(value);
+  return { reason, from, to, amount, at };
 }
 
 function billDecoder(value: unknown): BillEntry {
