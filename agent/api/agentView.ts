@@ -14,6 +14,7 @@ import type { LedgerHistory } from "./history.ts";
 import type { IntervalView } from "./interval.ts";
 import type { AccountsView, PoliciesView } from "./money.ts";
 import type { StatusView } from "./status.ts";
+import type { VotesApi } from "./votes.ts";
 
 /** What the local API asks of the agent. */
 export interface AgentView {
@@ -28,6 +29,7 @@ export interface AgentView {
   readonly history: LedgerHistory;
   readonly governance: GovernanceApi;
   readonly bids: BidApi;
+  readonly votes: VotesApi;
   readonly money: MoneyApi;
   /** @param listener called after each commit with its height @returns stops the calls */
   onCommit(listener: (height: Height) => void): () => void;

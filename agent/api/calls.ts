@@ -41,6 +41,7 @@ import { type AccountsView, accountsView, type PoliciesView, policiesView } from
 import { hash, type Told } from "./parts.ts";
 import { PROFILE, PROFILE_QUERY } from "./profile.ts";
 import { type StatusView, statusView } from "./status.ts";
+import { VOTE_CALLS } from "./votes.ts";
 
 const NOTHING = { in: "nothing" } as const;
 const TRANSACTION = toldAs<TransactionView>(transactionView);
@@ -215,6 +216,7 @@ export const CALLS = {
     asked: BID,
     answer: TRANSACTION,
   }),
+  ...VOTE_CALLS,
   policies: get<void, PoliciesView>({
     path: "/api/v1/policy",
     says: "The policies in force, to come, or over but for corrections.",

@@ -50,6 +50,11 @@ export const policiesView = z.object({
     .array(policyView)
     .optional()
     .describe("Policies that have ended, as they run on in the coming day."),
+  underBylaws: z
+    .array(policyView)
+    .optional()
+    .describe("What the coming day is settled by, where the households have decided some of it."),
+  bylaws: z.string().optional().describe("Those in force, in a few words."),
   warning: z
     .object({ code: z.string(), says: z.string() })
     .optional()

@@ -4,6 +4,7 @@ import { rulesView } from "./charter.ts";
 import { mandateView } from "./governance.ts";
 import { roomView } from "./history.ts";
 import { clockTrust, hash, type Told } from "./parts.ts";
+import { ownVoteView } from "./votes.ts";
 
 /** The epoch in progress; every recovery of the street begins another. */
 export const epochView = z.object({
@@ -169,6 +170,7 @@ export const statusView = z.object({
   clockAheadMs: z.int().nullable().optional().describe("This clock against the median of the neighbours'."),
   notices: z.array(noticeView).optional().describe("The most important first; absent in older versions."),
   neighbours: z.array(neighbourView).optional().describe("Absent in older versions."),
+  ownVote: ownVoteView.optional().describe("Absent where the households do not decide."),
   participation: z.enum(["voter", "observer"]),
   observesBecause: z.string().nullable().describe("Why it only observes; null for a voter."),
   observesCode: z

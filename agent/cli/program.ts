@@ -40,6 +40,7 @@ import { explainCommand } from "./statement/explain.ts";
 import { statementCommand } from "./statement/statement.ts";
 import { streetCommand } from "./street/street.ts";
 import { updateCommand } from "./update/update.ts";
+import { voteCommand } from "./vote/vote.ts";
 
 /** In the order of `edso --help`. */
 const COMMANDS: readonly ((dependencies: CliDependencies) => Command)[] = [
@@ -59,6 +60,7 @@ const COMMANDS: readonly ((dependencies: CliDependencies) => Command)[] = [
   dsoCommand,
   charterCommand,
   evidenceCommand,
+  voteCommand,
   bidCommand,
   tradesCommand,
   statementCommand,

@@ -29,7 +29,7 @@ export const HEALTH = {
   NEIGHBOUR_ADDRESS: { what: "A neighbour is away, and has enrolled what cannot be called.", next: "if its gateway runs, put its address under `neighbours` in edso.yaml: docs/routers.md says how" },
   NEIGHBOUR_KEY_CLONED: { what: "Two gateways use the key of one neighbour.", next: "tell that household: one of the two has to be stopped" },
   NEIGHBOUR_UNKNOWN: { what: "The configuration has an address of somebody who is no member.", next: "correct or remove it under `neighbours` in edso.yaml; `edso charter` lists the members" },
-  NOT_ADMITTED: { what: "This gateway waits for the GridAdmin to admit it; until then no neighbour lets it in, and no reading is signed.", next: "give its enrolment.cbor to the GridAdmin, for `edso admin admit`; once admitted it joins by itself, as soon as it reaches a neighbour" },
+  NOT_ADMITTED: { what: "This gateway waits for the GridAdmin to admit it; until then no neighbour lets it in, and no reading is signed.", next: "give its enrolment.cbor to the GridAdmin, for `edso admin admit`, and where the households decide ask them to vote; once admitted it joins by itself, as soon as it reaches a neighbour" },
   LEDGER_CATCHES_UP: { what: "the neighbours have more blocks", next: "nothing while the number shrinks; else see `edso logs sync`" },
   LEDGER_STANDS: { what: "intervals have ended, and no block settles them", next: "a quorum has to vote: run `edso doctor` on the other voters, too; meters are read on" },
   LISTEN_LOOPBACK: { what: "the agent listens on loopback only, where no other computer can call it", next: "set `listen` to /ip4/0.0.0.0/tcp/4001" },

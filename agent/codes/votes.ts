@@ -22,6 +22,7 @@ export const VOTES = {
   STOPS_TOO_MANY: { what: "as many keys are stopped on the GridAdmin's word alone as may be", next: "ask the households to vote on those, or to carry `edso vote propose stop NAME`" },
   STOP_AGAIN: { what: "the GridAdmin stops a key only once", next: "if it counts again, the households can stop it: `edso vote propose stop NAME`" },
   VOTE_AFTER_END: { exit: 65, what: "the proposal has ended", next: SEE_PROPOSALS },
+  VOTE_DUE: { what: "The street waits for this household's vote.", next: "vote on the page, or see `edso vote`" },
   VOTE_NOT_HOUSEHOLD: { exit: 77, what: "only a household of the street has a vote: none that has left or is yet to join", next: "`edso charter` lists the households" },
   VOTE_TWICE: { exit: 65, what: "this household has voted on the proposal already", next: "a vote stands; to undo a decision, propose that" },
 } as const;

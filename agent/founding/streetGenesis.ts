@@ -1,6 +1,7 @@
 /** The genesis of a street that was founded by codes: the GridAdmin is the Regulator too, and no policy is in force yet. */
 
 import { inWords } from "../core/membership/aliases.ts";
+import { periodRange } from "../core/membership/constitution.ts";
 import { CONTRACTS } from "../core/membership/contracts.ts";
 import type { Enrolment } from "../core/membership/enrolment.ts";
 import {
@@ -62,6 +63,7 @@ export async function signStreetGenesis(order: GenesisOrder): Promise<Uint8Array
     members,
     contracts: CONTRACTS,
     policies: [],
+    ...constitutionOf(terms, intervalMs),
   };
   const signed = await newGenesis(body, admin, order.directoryKey);
   const genesis = encodeGenesis(signed);
@@ -72,4 +74,13 @@ export async function signStreetGenesis(order: GenesisOrder): Promise<Uint8Array
     `the genesis would be refused: ${judged.code} ${inWords(signed.body, judged.detail ?? "")}`.trim(),
     "two households have something in common that only one may have: set one of them up again",
   );
+}
+
+function constitutionOf(
+  { share, period }: StreetTerms,
+  intervalMs: number,
+): Pick<GenesisBody, "constitution"> {
+  return share === undefined
+    ? {}
+    : { constitution: { share, period: period ?? periodRange(intervalMs).usual } };
 }

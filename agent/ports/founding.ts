@@ -3,6 +3,7 @@
  * founds the street is told the others' codes, and the signed genesis reaches them by itself.
  */
 import type { MemberId } from "../core/membership/address.ts";
+import type { Share } from "../core/membership/constitution.ts";
 import type { GridMode } from "../core/membership/genesis.ts";
 
 /** Where this gateway stands. */
@@ -48,6 +49,10 @@ export type StreetTerms = {
   readonly mode: GridMode;
   /** Default 900. */
   readonly intervalSeconds?: number;
+  /** Of the households that carries a proposal; without it the GridAdmin decides. */
+  readonly share?: Share | undefined;
+  /** Intervals for which a proposal is open; by default those of a week. */
+  readonly period?: number;
   /** It begins even though nobody is confirmed: the other homes are invited later. */
   readonly mayBeAlone?: boolean;
 };

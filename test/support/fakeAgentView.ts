@@ -8,10 +8,11 @@ import type { LedgerHistory } from "../../agent/api/history.ts";
 import type { IntervalView } from "../../agent/api/interval.ts";
 import type { AccountsView, PoliciesView } from "../../agent/api/money.ts";
 import type { StatusView } from "../../agent/api/status.ts";
+import type { VotesApi } from "../../agent/api/votes.ts";
 import { type Hash, ZERO_HASH } from "../../agent/core/hash.ts";
 import type { SignedTransaction } from "../../agent/core/ledger/state/transaction.ts";
 import { type Height, height } from "../../agent/core/units.ts";
-import { accept, type Refusal } from "../../agent/core/verdict.ts";
+import { accept, type Refusal, reject } from "../../agent/core/verdict.ts";
 import type { FrameSet } from "../../agent/ports/frameStore.ts";
 import type { StoredBlock } from "../../agent/ports/ledgerStore.ts";
 import type { ProfilePoint, ProfileQuery } from "../../agent/ports/profileStore.ts";
@@ -271,6 +272,11 @@ export class FakeAgentView implements AgentView {
     },
   };
   readonly placed: BidRequest[] = [];
+  readonly votes: VotesApi = {
+    votes: async () => reject("SHARE_NONE"),
+    propose: async () => reject("SHARE_NONE"),
+    vote: async () => reject("SHARE_NONE"),
+  };
   readonly bids: BidApi = {
     bids: () => BIDS,
     placeBid: async (request) => {

@@ -263,6 +263,7 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
       ["options"],
       ["ledger"],
       ["gateway", "meter", "statement", "market", "admin", "backup", "street", "update", "demo"],
+      ["vote"],
       ["manual"],
       ["field"],
       ["commandLine"],

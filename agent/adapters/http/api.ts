@@ -6,6 +6,7 @@ import { type SSEStreamingApi, streamSSE } from "hono/streaming";
 import type { AgentView } from "../../api/agentView.ts";
 import { CALLS, type CommitEvent, HEIGHT, STREAMS } from "../../api/calls.ts";
 import type { LedgerHistory } from "../../api/history.ts";
+import type { VotesApi } from "../../api/votes.ts";
 import { CODES } from "../../codes/codes.ts";
 import { decode } from "../../core/codec.ts";
 import { isAgentError } from "../../core/errors.ts";
@@ -58,6 +59,7 @@ export function createApi(modules: ApiModules): Hono {
   if (modules.expose !== undefined) api.get("/metrics", metricsRoute(modules.expose));
   serveView(api, view);
   serveHistory(api, view.history);
+  serveVotes(api, view.votes);
   api.on(STREAMS.commits.method, STREAMS.commits.path, commitsRoute(modules));
   api.on(STREAMS.lineLoan.method, STREAMS.lineLoan.path, loanRoute(modules));
   api.notFound((context) =>
@@ -87,6 +89,13 @@ function serveHistory(api: Hono, history: LedgerHistory): void {
   serveCall(api, CALLS.changeAbove, history.changeAbove);
   serveCall(api, CALLS.volumes, history.volumes);
   serveCall(api, CALLS.volume, history.volume);
+}
+
+function serveVotes(api: Hono, votes: VotesApi): void {
+  const inVain = "it would have no effect";
+  serveCall(api, CALLS.votes, async () => accepted(await votes.votes(), "the street has no share"));
+  serveCall(api, CALLS.propose, async (asked) => accepted(await votes.propose(asked), inVain));
+  serveCall(api, CALLS.vote, async (asked) => accepted(await votes.vote(asked), inVain));
 }
 
 function serveView(api: Hono, view: AgentView): void {

@@ -2,6 +2,7 @@
 import * as z from "zod";
 import { microCoinsText, type Told } from "../parts.ts";
 import { curtailmentView } from "../status.ts";
+import { ownVoteView } from "../votes.ts";
 
 const powerView = z.object({
   generatedW: z.int().nullable().describe("Null where no meter tells it."),
@@ -39,6 +40,7 @@ const homeView = z.object({
     .array(z.object({ role: z.string(), wh: z.int().nullable() }))
     .describe("What each meter has counted."),
   freeBytes: z.int().nullable(),
+  ownVote: ownVoteView.optional(),
   orders: z.array(curtailmentView),
   prices: pricesView.nullable().describe("Null without a policy in force."),
   account: z.object({ balance: microCoinsText, creditLimit: microCoinsText.nullable() }).nullable(),

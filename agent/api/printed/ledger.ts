@@ -2,6 +2,7 @@
 import * as z from "zod";
 import { orderView } from "../interval.ts";
 import { fact, hash, microCoinsText, type Told } from "../parts.ts";
+import { decisionView } from "../votes.ts";
 
 const price = microCoinsText.describe("Per kWh.");
 
@@ -165,6 +166,7 @@ export const blockView = z.object({
   late: z.array(lateView),
   intervals: z.array(settledView),
   transactions: z.array(settledTransactionView),
+  decisions: z.array(decisionView).optional().describe("Proposals that ended with it; absent for none."),
   block: exported,
   certificate: exported,
 });

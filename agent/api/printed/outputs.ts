@@ -8,6 +8,7 @@ import { intervalView } from "../interval.ts";
 import { accountsView, policiesView } from "../money.ts";
 import { hash } from "../parts.ts";
 import { statusView } from "../status.ts";
+import { votesView } from "../votes.ts";
 import * as admin from "./admin.ts";
 import * as gateway from "./gateway.ts";
 import * as ledger from "./ledger.ts";
@@ -80,8 +81,10 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.trades/2": ledger.tradesView,
   "edso.transaction/1": transactionView.extend({
     height: z.int().optional().describe("Of its block, where `edso submit` has waited for it."),
+    isProposal: z.literal(true).optional().describe("That block has put it to the households' vote."),
   }),
   "edso.update/1": gateway.updateView,
+  "edso.votes/1": votesView,
   "edso.wire-frame/1": meter.wireFrameView,
 };
 

@@ -1,6 +1,7 @@
 /** `edso admin`: what the GridAdmin decides, each decision a file that it signs. */
 import { Command } from "commander";
 import type { CliDependencies } from "../dependencies.ts";
+import { shareCommand, stopCommand } from "./council.ts";
 import { genesisCommand } from "./genesis.ts";
 import { deployCommand, issueCommand } from "./money.ts";
 import { paymentCommand } from "./payment.ts";
@@ -20,6 +21,8 @@ export function adminCommand(dependencies: CliDependencies): Command {
     rekeyCommand(dependencies),
     revokeCommand(dependencies),
     reinstateCommand(dependencies),
+    shareCommand(dependencies),
+    stopCommand(dependencies),
     deployCommand(dependencies),
     issueCommand(dependencies),
     paymentCommand(dependencies),

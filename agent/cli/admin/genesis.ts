@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
 import { fromHex } from "../../core/bytes.ts";
+import { constitutionText } from "../../core/ledger/reports/transactionText.ts";
 import { gridAdminIdOf } from "../../core/membership/address.ts";
 import { enrolmentInWords, inWords } from "../../core/membership/aliases.ts";
 import { contractsOf, NEWEST_RULES } from "../../core/membership/contracts.ts";
@@ -25,10 +26,11 @@ import { type IntervalIndex, intervalIndex, unixMs } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
+import { readEnrolmentFiles, readSignedPolicy } from "../options/givenFiles.ts";
+import { foundingShare, OPEN_FOR_OPTION, SHARE_OPTION, type ShareFlags } from "../options/shareOption.ts";
 import { collect, wholeNumber } from "../options/values.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { textTable } from "../terminal/text.ts";
-import { readEnrolmentFiles, readSignedPolicy } from "./givenFiles.ts";
 import { AT_NIGHT, askMode } from "./gridMode.ts";
 
 const SEED_BYTES = 32;
@@ -36,7 +38,7 @@ const MAX_TERM = 1_000_000_000;
 const MAX_TIME_LAPSE = 86_400;
 
 /** Options as the command line gives them. */
-type GenesisFlags = {
+type GenesisFlags = ShareFlags & {
   readonly out: string;
   readonly adminKeys: string;
   readonly microgrid: string;
@@ -72,6 +74,8 @@ export function genesisCommand(dependencies: CliDependencies): Command {
     .option("--plain-names", "names, serial numbers and areas stand on the ledger, not their aliases")
     .option("--regulator <hex>", "the Regulator's public key; without it the GridAdmin is the Regulator too")
     .option("--policy <file>", "a policy that the Regulator signed; repeat for each, oldest first", collect)
+    .option(...SHARE_OPTION)
+    .option(...OPEN_FOR_OPTION)
     .option("--json", "print the result as JSON")
     .action(async (paths: readonly string[], flags: GenesisFlags, command: Command) => {
       const isAsked =
@@ -118,7 +122,7 @@ async function signGenesis(
 
 function termsOf(
   flags: GenesisFlags,
-): Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "timeLapse"> {
+): Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "timeLapse" | "constitution"> {
   const [minSeconds, maxSeconds] = [INTERVAL_RANGE_MS.min / 1000, INTERVAL_RANGE_MS.max / 1000];
   const seconds = wholeNumber("--interval-seconds", flags.intervalSeconds, minSeconds, maxSeconds);
   const intervalMs = seconds * 1000;
@@ -127,6 +131,7 @@ function termsOf(
     firstInterval: firstIntervalOf(flags.firstInterval, intervalMs),
     termMax: wholeNumber("--term-max", flags.termMax, 1, MAX_TERM),
     timeLapse: wholeNumber("--time-lapse", flags.timeLapse, 1, MAX_TIME_LAPSE),
+    ...foundingShare(flags, intervalMs),
   };
 }
 
@@ -196,6 +201,7 @@ function tell({ body }: Genesis, flags: GenesisFlags, { terminal }: CliDependenc
       `microgrid ${body.microgridId}, ${body.mode}, ${body.members.length} ${body.members.length === 1 ? "member" : "members"}, intervals of ${body.intervalMs / 1000} s from ${body.firstInterval}`,
       `${body.mode.padEnd(9)} ${AT_NIGHT[body.mode]}`,
       `GridAdmin ${gridAdmin}`,
+      ...(body.constitution ? [`votes     ${constitutionText(body.constitution)}`] : []),
       `chain id  ${chainId}`,
       `wrote     ${flags.out}`,
       "next: compare each address with the one its owner tells you, then give the file to every member",

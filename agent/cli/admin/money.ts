@@ -10,8 +10,8 @@ import { cborSignedPolicy, policyHash } from "../../core/membership/policy.ts";
 import { microCoins } from "../../core/units.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
+import { readSignedPolicy } from "../options/givenFiles.ts";
 import { coinsOption } from "../options/values.ts";
-import { readSignedPolicy } from "./givenFiles.ts";
 import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
 
 type IssueFlags = AdminFlags & { readonly to: string; readonly coins: string };

@@ -5,7 +5,7 @@ import { enrolmentOnLedger } from "../../core/membership/aliases.ts";
 import { type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import type { RosterChange } from "../../core/membership/rosterDelta.ts";
 import type { CliDependencies } from "../dependencies.ts";
-import { readEnrolmentFile } from "./givenFiles.ts";
+import { readEnrolmentFile } from "../options/givenFiles.ts";
 import {
   type AdminFlags,
   type AdminSigning,
@@ -97,7 +97,7 @@ async function signChange(
       `${change.kind.padEnd(10)} ${whom}`,
       ...("enrolment" in change ? enrolmentLines(change.enrolment) : []),
     ],
-    outcome: "active two blocks after the one that takes it",
+    outcome: "active two blocks after the one that takes it, or where the households decide, that carries it",
   });
   if (change.kind === "revoke" && signing.flags.json !== true) warnOfFewer(signing);
 }

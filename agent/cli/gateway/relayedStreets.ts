@@ -10,10 +10,15 @@ import { chainIdOf } from "../../core/membership/genesis.ts";
 import type { Verify } from "../../core/signature.ts";
 import type { RelayedStreet } from "../../ports/relay.ts";
 import { CliError } from "../failures/cliError.ts";
+import { readEnrolmentFile } from "../options/givenFiles.ts";
 import { TRANSACTION_FILE } from "../terminal/files.ts";
 
 /** Paths of what tells of the time after a genesis. */
-export type StreetFiles = { readonly admitted?: readonly string[]; readonly charter?: readonly string[] };
+export type StreetFiles = {
+  readonly admitted?: readonly string[];
+  readonly charter?: readonly string[];
+  readonly enrolled?: readonly string[];
+};
 
 /** A key that may admit homes to a street. */
 type Admin = { readonly street: LedgerContext; readonly key: Uint8Array };
@@ -21,7 +26,7 @@ type Admin = { readonly street: LedgerContext; readonly key: Uint8Array };
 /** @throws FileError `GENESIS_REFUSED`, `CHARTER_REFUSED`; CliError `ENROLMENT_REFUSED` */
 export async function readStreets(
   genesisFiles: readonly string[],
-  { admitted = [], charter = [] }: StreetFiles,
+  { admitted = [], charter = [], enrolled = [] }: StreetFiles,
   verify: Verify,
 ): Promise<readonly RelayedStreet[]> {
   const streets = await Promise.all(genesisFiles.map((path) => readGenesisFile(path, verify)));
@@ -29,7 +34,10 @@ export async function readStreets(
     ...streets.map((street) => ({ street, key: street.genesis.gridAdminKey })),
     ...(await Promise.all(charter.map((path) => readSuccessor(path, streets)))),
   ];
-  const later = await Promise.all(admitted.map((path) => readAdmission(path, admins, verify)));
+  const later = await Promise.all([
+    ...admitted.map((path) => readAdmission(path, admins, verify)),
+    ...enrolled.map((path) => readEnrolled(path, streets, verify)),
+  ]);
   return streets.map((street) => {
     const { microgridId, gridAdminKey } = street.genesis;
     const chainId = chainIdOf(street.genesis);
@@ -79,4 +87,17 @@ async function readAdmission(
       fix: "give the file that `edso admin admit` wrote",
     });
   return { street: admin.street, peerId: change.enrolment.body.peerId };
+}
+
+/** Whom the households admit has no signature of the GridAdmin: the relay's owner vouches for it. */
+async function readEnrolled(
+  path: string,
+  streets: readonly LedgerContext[],
+  verify: Verify,
+): Promise<{ readonly street: LedgerContext; readonly peerId: string }> {
+  const tries = streets.map(async (street) => {
+    const { body } = await readEnrolmentFile(path, street.genesis.microgridId, verify);
+    return { street, peerId: body.peerId };
+  });
+  return Promise.any(tries).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
 }

@@ -5,6 +5,7 @@ import type { TransactionView } from "../../api/governance.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
 import { readBlock } from "../../core/ledger/blocks/block.ts";
 import { transactionId } from "../../core/ledger/state/transaction.ts";
+import { PUT_TO_VOTE } from "../../core/ledger/transactions/applyCouncilAct.ts";
 import { height } from "../../core/units.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
@@ -32,25 +33,41 @@ export function submitCommand(dependencies: CliDependencies): Command {
 }
 
 async function submit(path: string, flags: Flags, dependencies: CliDependencies): Promise<void> {
-  const { terminal } = dependencies;
   const bytes = await readTransactionFile(path);
+  await handIn(flags, dependencies, (agent) => agent.submit(bytes));
+}
+
+/** Has the agent take a transaction, and tells what came of it as far as anybody waits for that. */
+export async function handIn(
+  flags: Flags,
+  dependencies: CliDependencies,
+  send: (agent: Agent) => Promise<TransactionView>,
+): Promise<void> {
+  const { terminal } = dependencies;
   const agent = agentOf(flags, dependencies);
   const patienceMs = flags.wait === true ? Infinity : terminal.isAttended === true ? PATIENCE_MS : 0;
   const head = patienceMs === 0 ? 0 : (await agent.status()).ledger.height;
-  const view = await agent.submit(bytes);
+  const view = await send(agent);
   if (flags.json !== true) terminal.out(waitingText(view));
   const outcome = await outcomeAfter(agent, view, head, patienceMs);
   if (outcome === null && flags.wait === true)
     throw new CliError("TRANSACTION_UNSETTLED", { sequence: view.sequence });
-  if (outcome?.refusal) {
+  const isProposal = outcome?.refusal === PUT_TO_VOTE;
+  if (outcome?.refusal && !isProposal) {
     const { what, next } = codeText(outcome.refusal) ?? CODES.TRANSACTION_NO_EFFECT;
     const why = `block ${outcome.height}: ${what} (${outcome.refusal}); number ${view.sequence} is used up`;
     throw new CliError("TRANSACTION_NO_EFFECT", { ...outcome, why, fix: next });
   }
-  print(flags, dependencies, { ...view, ...(outcome && { height: outcome.height }) }, () =>
-    outcome === null
-      ? "next: `edso ledger show` has its outcome after that block; --wait tells it here\n"
-      : `took effect in block ${outcome.height}\n`,
+  print(
+    flags,
+    dependencies,
+    { ...view, ...(outcome && { height: outcome.height }), ...(isProposal && { isProposal }) },
+    () =>
+      outcome === null
+        ? "next: `edso ledger show` has its outcome after that block; --wait tells it here\n"
+        : isProposal
+          ? `block ${outcome.height}: ${CODES.PUT_TO_VOTE.what}\nnext: ${CODES.PUT_TO_VOTE.next}\n`
+          : `took effect in block ${outcome.height}\n`,
   );
 }
 

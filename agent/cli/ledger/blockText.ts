@@ -12,7 +12,7 @@ import { paint } from "../terminal/terminal.ts";
 import { spentOn, textTable } from "../terminal/text.ts";
 import { adjustmentLines, beyondRating } from "./correctionView.ts";
 import { totalsLine } from "./totalsView.ts";
-import { transactionLine } from "./transactionView.ts";
+import { decisionLine, transactionLine } from "./transactionView.ts";
 
 const RIGHT = ["left", "right", "right", "right", "left"] as const;
 
@@ -32,6 +32,7 @@ export function blockText(view: BlockView, hasColour: boolean): string {
     ]),
     ...view.intervals.flatMap((settled) => ["", ...intervalLines(settled, hasColour)]),
     ...(view.transactions.length === 0 ? [] : ["", ...view.transactions.map(transactionLine)]),
+    ...(view.decisions ?? []).map(decisionLine),
     "",
   ].join("\n");
 }

@@ -5,6 +5,7 @@ import { isAgentError } from "../../core/errors.ts";
 import { type Block, readBlock } from "../../core/ledger/blocks/block.ts";
 import { proveState } from "../../core/ledger/chain/certifiedState.ts";
 import { snapshotBelow } from "../../core/ledger/chain/snapshotPlan.ts";
+import { decisionFacts } from "../../core/ledger/reports/decisionFacts.ts";
 import {
   openStreetBook,
   type StreetBook,
@@ -139,7 +140,8 @@ export async function* namedBlocks(
   for await (const { stored, block } of readBlocks(source, from, to)) {
     const view = blockView(stored, block, nameOf);
     const transactions = view.transactions.map((one) => ({ ...one, what: inWords(genesis, one.what) }));
-    yield { stored, view: { ...view, transactions } };
+    const decisions = block.body.decisions?.map((one) => decisionFacts(one, nameOf, genesis));
+    yield { stored, view: { ...view, transactions, ...(decisions && { decisions }) } };
   }
 }
 

@@ -1,8 +1,10 @@
 /** A transaction of a block, and what came of it. */
 import type { SettledTransactionView } from "../../api/printed/ledger.ts";
+import type { DecisionView } from "../../api/votes.ts";
 import { codeText } from "../../codes/codes.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import { GRID_ADMIN, type SettledTransaction, transactionId } from "../../core/ledger/state/transaction.ts";
+import { PUT_TO_VOTE } from "../../core/ledger/transactions/applyCouncilAct.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { inert } from "../failures/inert.ts";
 
@@ -22,7 +24,14 @@ export function settledTransactionView(
 }
 
 export function transactionLine({ signer, sequence, what, refusal }: SettledTransactionView): string {
-  const outcome =
-    refusal === null ? "took effect" : `no effect: ${codeText(refusal)?.what ?? "refused"} (${refusal})`;
-  return inert(`transaction ${sequence} of ${signer}: ${what}; ${outcome}`);
+  return inert(`transaction ${sequence} of ${signer}: ${what}; ${outcomeText(refusal)}`);
+}
+
+export function decisionLine({ number, motion, outcome, yes, no, needed }: DecisionView): string {
+  return inert(`proposal ${number} ${outcome}: ${motion.what}; ${yes} yes, ${no} no, ${needed} needed`);
+}
+
+function outcomeText(refusal: string | null): string {
+  if (refusal === PUT_TO_VOTE) return "put to the vote";
+  return refusal === null ? "took effect" : `no effect: ${codeText(refusal)?.what ?? "refused"} (${refusal})`;
 }

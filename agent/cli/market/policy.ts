@@ -100,6 +100,9 @@ function policyText(policy: PolicyView, view: PoliciesView): string {
     `  holds    ${policy.from} to ${policy.to} (${instant(policy.from, view)} to ${instant(policy.to, view)})`,
     `  signed   ${policy.hash} by the Regulator ${view.regulator}`,
     `  bounds   ${coinsText(policy.floor)} to ${coinsText(policy.cap)} a kWh; fee ${coinsText(policy.fee)} a kWh`,
+    ...(view.bylaws && policy.version === view.inForce
+      ? [`  bylaws   go before it, within its bounds: ${view.bylaws}`]
+      : []),
     `  feed-in  ${policy.feedInLimitWh === null ? "without limit" : `at most ${policy.feedInLimitWh} Wh of the street in an interval`}`,
     `  credit   ${coinsText(policy.creditLimit)}${policy.creditLimits.map(({ member, limit }) => `; ${member} ${coinsText(limit)}`).join("")}`,
     `  supplier ${policy.supplierFuel}`,

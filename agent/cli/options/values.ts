@@ -7,6 +7,7 @@ import { usageError } from "../failures/cliError.ts";
 
 /** No household is connected with less: a smaller number without its unit is one of kW or of amperes. */
 const LEAST_BARE_RATING_W = 500;
+const UNIT_SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600, d: 86_400 };
 const KILOWATTS = /^(\d{1,6}(?:\.\d{1,3})?) ?kW$/i;
 
 /**
@@ -66,6 +67,12 @@ export function portOption(option: string, text: string): string {
   const slip = portSlip(text, ".");
   if (slip === undefined) return text;
   throw usageError(`${option} ${slip.message}`, slip.fix);
+}
+
+/** @param text such as `36h` or `7d` @returns seconds; NaN for anything else */
+export function durationSeconds(text: string): number {
+  const [, count, unit = ""] = /^(\d{1,7})([smhd])$/.exec(text) ?? [];
+  return Number(count) * (UNIT_SECONDS[unit] ?? 0);
 }
 
 /** For an option that may be repeated. @param value given once more @param previous ones @returns all of them */

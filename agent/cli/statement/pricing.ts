@@ -2,15 +2,17 @@
 
 import type { PricingView } from "../../api/printed/statement.ts";
 import type { LocalTime } from "../../config/localTime.ts";
+import { bylawsAt, decidedOf } from "../../core/council/bylaws.ts";
 import { least } from "../../core/integers.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import { type LineRef, SECTIONS } from "../../core/ledger/reports/lineRef.ts";
 import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
 import type { StreetBook } from "../../core/ledger/reports/streetBook.ts";
+import { bylawsText } from "../../core/ledger/reports/transactionText.ts";
 import type { Correction } from "../../core/ledger/settlement/correction.ts";
 import { coinsText } from "../../core/market/coins.ts";
 import { stepAt } from "../../core/market/policy.ts";
-import { policiesOver } from "../../core/market/runOn.ts";
+import { policiesUnder } from "../../core/market/runOn.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import type { IntervalIndex } from "../../core/units.ts";
 import { beyondRating, correctionView } from "../ledger/correctionView.ts";
@@ -47,7 +49,8 @@ export function pricingOf({ body }: Block, ref: LineRef, terms: PricingTerms): P
 
 function timelyWhy(version: number, { interval, section }: LineRef, terms: PricingTerms): readonly string[] {
   const signed = terms.book.policies.get(version);
-  const [policy] = policiesOver(
+  const [policy] = policiesUnder(
+    terms.book.bylaws,
     signed ? [{ policy: signed }] : [],
     interval,
     interval,
@@ -55,6 +58,7 @@ function timelyWhy(version: number, { interval, section }: LineRef, terms: Prici
   );
   if (signed === undefined || policy === undefined) return [`policy ${version}`];
   const step = stepAt(policy, interval);
+  const bylaws = bylawsText(decidedOf(bylawsAt(terms.book.bylaws, interval)));
   const traded =
     policy.pricing === "auction"
       ? `the auction of this interval found the price, between ${coinsText(policy.floor)} and ${perKwh(policy.cap)}`
@@ -64,6 +68,7 @@ function timelyWhy(version: number, { interval, section }: LineRef, terms: Prici
     ...(interval < signed.to
       ? []
       : [`it ended at ${local(signed.to, terms)}, and ${AFTER_END_TEXTS[signed.afterEnd ?? "repeat"]}`]),
+    ...(bylaws === "" ? [] : [`the households have decided: ${bylaws}`]),
     section === SECTIONS.trade
       ? `${traded}; the buyer's fee is ${perKwh(policy.fee)}`
       : `the supplier sells at ${coinsText(step.supplierSells)} and buys at ${perKwh(step.supplierBuys)}`,

@@ -34,6 +34,7 @@ function admittedText({ name, member, hasGenesis }: Neighbour): string {
   return [
     `${name} joins the street two blocks after the next one`,
     `  address  ${member}`,
+    "where the households decide, only after they have voted for it: `edso vote`",
     hasGenesis === true
       ? "next: nothing where edso is a service; elsewhere, `edso start` on the new gateway"
       : `next: switch ${name} on; the page of this gateway (\`edso page\`) takes the genesis there`,

@@ -8,12 +8,14 @@ import type { BegunStreet, Neighbour } from "../../ports/founding.ts";
 import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
+import { foundingShare, OPEN_FOR_OPTION, SHARE_OPTION, type ShareFlags } from "../options/shareOption.ts";
 import { wholeNumber } from "../options/values.ts";
 import { print } from "../terminal/answer.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { ofStreet, type StreetFlags, withFounding } from "./withFounding.ts";
 
 type Flags = StreetFlags &
+  ShareFlags &
   PassphraseFlags & {
     readonly street: string;
     readonly mode?: GridMode;
@@ -41,6 +43,8 @@ export function beginCommand(dependencies: CliDependencies): Command {
       ),
     )
     .option("--interval-seconds <s>", "length of an interval", "900")
+    .option(...SHARE_OPTION)
+    .option(...OPEN_FOR_OPTION)
     .option("--alone", "begin without neighbours; `edso street invite` brings them in later")
     .option(...PASSPHRASE_OPTION)
     .action((flags: Flags) => beginStreet(flags, dependencies));
@@ -51,6 +55,7 @@ async function beginStreet(flags: Flags, dependencies: CliDependencies): Promise
   const { street: microgridId, adminKey: path } = flags;
   if (existsSync(path)) throw new CliError("CLI_FILE_EXISTS", { path });
   const intervalSeconds = wholeNumber("--interval-seconds", flags.intervalSeconds, 1, MAX_INTERVAL_SECONDS);
+  const share = foundingShare(flags, intervalSeconds * 1_000);
   const mode = flags.mode ?? (await askedMode(dependencies));
   const passphrase = await newPassphrase(flags, terminal, microgridId, ADMIN_KEY);
   const keep = async (sealed: Uint8Array): Promise<void> => {
@@ -59,7 +64,7 @@ async function beginStreet(flags: Flags, dependencies: CliDependencies): Promise
   };
   const { begun, neighbours } = await withFounding(flags, dependencies, async (founding) => ({
     begun: await founding.begin(
-      { microgridId, mode, intervalSeconds, mayBeAlone: flags.alone === true },
+      { microgridId, mode, intervalSeconds, mayBeAlone: flags.alone === true, ...share.constitution },
       passphrase,
       keep,
     ),

@@ -10,7 +10,7 @@ import { MAX_SEALED_BYTES } from "../backup/sealedFile.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
 import { placesOf } from "../options/gatewayOption.ts";
-import { collect } from "../options/values.ts";
+import { collect, durationSeconds } from "../options/values.ts";
 import { print } from "../terminal/answer.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { ofStreet, type StreetFlags } from "./withFounding.ts";
@@ -27,7 +27,6 @@ type Flags = StreetFlags &
 /** Whoever reads it can join. */
 const FILE_MODE = 0o600;
 const DAY_SECONDS = 86_400;
-const UNIT_SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600, d: DAY_SECONDS };
 
 export function inviteCommand(dependencies: CliDependencies): Command {
   return ofStreet(new Command("invite"), "invite a home on another network into the street of this gateway")
@@ -60,8 +59,7 @@ async function invite(name: string, flags: Flags, dependencies: CliDependencies)
 }
 
 function secondsOf(valid: string): number {
-  const [, count, unit = ""] = /^(\d{1,7})([smhd])$/.exec(valid) ?? [];
-  const seconds = Number(count) * (UNIT_SECONDS[unit] ?? 0);
+  const seconds = durationSeconds(valid);
   if (seconds >= 1 && seconds <= INVITATION_DAYS.most * DAY_SECONDS) return seconds;
   throw usageError(
     `--valid is ${JSON.stringify(valid)}`,

@@ -48,6 +48,7 @@ function joinedText({ name, microgridId, through }: Joined): string {
   return [
     `${name} is admitted to ${microgridId}, through a ${through}`,
     "it takes part from the third block on, or after the homes that joined just before it",
+    "where the households decide, only after they have voted for it: ask them to",
     "next: nothing where edso is a service; elsewhere, `edso start` now: the street counts on its vote",
     "",
   ].join("\n");

@@ -51,6 +51,11 @@ export function bylawsAt(history: readonly DatedBylaws[], at: IntervalIndex): By
   return history.findLast(({ from }) => from <= at)?.bylaws ?? NO_BYLAWS;
 }
 
+/** @param bylaws all @returns those that are not left to the policy */
+export function decidedOf(bylaws: Bylaws): Partial<Bylaws> {
+  return Object.fromEntries(Object.entries(bylaws).filter(([, value]) => value !== null));
+}
+
 /** @param policy of the Regulator @returns the highest fee that households may decide under it, micro-coins per kWh */
 export function highestFee({ cap, fee }: Policy): PricePerKwh {
   return pricePerKwh(greatest(cap, fee));

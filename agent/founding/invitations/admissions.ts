@@ -1,10 +1,12 @@
 /** Admissions that invitations lead to: which can have an effect, their signature, and which the ledger has yet to take. */
 import { equalBytes } from "../../core/bytes.ts";
+import type { OpenProposal } from "../../core/council/council.ts";
 import { contextAt, type LedgerContext } from "../../core/ledger/state/context.ts";
 import { rulesOf } from "../../core/ledger/state/rules.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { holderOf, reservedClaims, successionsOf } from "../../core/ledger/state/successions.ts";
 import { GRID_ADMIN, type Transaction, transactionSignBytes } from "../../core/ledger/state/transaction.ts";
+import { hasRoomToPropose } from "../../core/ledger/transactions/applyCouncilAct.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
 import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
 import { enrolmentOnLedger, refusalInWords } from "../../core/membership/aliases.ts";
@@ -43,9 +45,19 @@ export function waitingAdmissions(
     .sort((one, other) => sequenceOf(one) - sequenceOf(other));
 }
 
-/** @returns true when that home is a member, or a block has said from when */
+/** @returns true when that home is a member, a block has said from when, or the households vote on it */
 export function hasEffect(street: StreetNow, { enrolment }: Admission): boolean {
-  return ahead(street).roster.byId.has(enrolledMember(enrolment.body));
+  const member = enrolledMember(enrolment.body);
+  const admits = ({ motion }: OpenProposal) =>
+    motion.kind === "roster" &&
+    motion.change.kind === "admit" &&
+    enrolledMember(motion.change.enrolment.body) === member;
+  return ahead(street).roster.byId.has(member) || (street.state.council?.open.some(admits) ?? false);
+}
+
+/** @returns true when the ledger has room for another one now */
+export function takesAdmission({ state: { council, pendingChange } }: StreetNow): boolean {
+  return council === null ? pendingChange === null : hasRoomToPropose(council, null);
 }
 
 /** @param waiting admissions that come before this one @returns it signed, or why the ledger would give it no effect */

@@ -26,6 +26,7 @@ import {
   hasEffect,
   type StreetNow,
   signAdmission,
+  takesAdmission,
   waitingAdmissions,
 } from "./admissions.ts";
 import { momentOf } from "./invitationError.ts";
@@ -129,7 +130,7 @@ export class InvitationDesk {
     this.#waiting = waiting;
     this.#waitingAt = ledger.state.height;
     const [first] = waiting;
-    if (first !== undefined && ledger.state.pendingChange === null) submit(first.signed);
+    if (first !== undefined && takesAdmission(ledger)) submit(first.signed);
   }
 
   async #serve({ peerId, bytes }: PeerRequest): Promise<Uint8Array | null> {

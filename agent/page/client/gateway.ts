@@ -27,15 +27,19 @@ export function askOwnerState(): Promise<Answer<OwnerState>> {
   return ask(`${API}/owner`, {}, SILENCE_MS);
 }
 
-/** @param call of the household's, with its query */
+/** @param call of the household's, with its query; or the whole path of one of the agent's */
 export function askHousehold<Value>(call: string): Promise<Answer<Value>> {
-  return ask(`${HOUSEHOLD_API}/${call}`, {}, ACTION_MS);
+  return ask(call.startsWith("/") ? call : `${HOUSEHOLD_API}/${call}`, {}, ACTION_MS);
 }
 
 /** @param action as the gateway calls it @param asked its facts @returns what the page is to show then */
 export function act<State = PageState>(action: string, asked: unknown = {}): Promise<Answer<State>> {
+  return post(`${API}/${action}`, asked);
+}
+
+export function post<Value>(path: string, asked: unknown): Promise<Answer<Value>> {
   const headers = { "content-type": "application/json" };
-  return ask(`${API}/${action}`, { method: "POST", headers, body: JSON.stringify(asked) }, ACTION_MS);
+  return ask(path, { method: "POST", headers, body: JSON.stringify(asked) }, ACTION_MS);
 }
 
 /** @param wordKey of the state @returns the passphrase as only the gateway can read it */

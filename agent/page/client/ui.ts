@@ -28,6 +28,8 @@ export type Draft = {
   readonly street: "join" | "invited" | "begin" | null;
   readonly streetName: string;
   readonly mode: "grid-tied" | "islanded" | null;
+  /** Such as `2/3`; empty where the key of the street decides. */
+  readonly share: string;
   /** Everybody who is to take part has been taken in. */
   readonly isEverybodyIn: boolean;
 };
@@ -61,6 +63,7 @@ const NOTHING_DECIDED: Draft = {
   street: null,
   streetName: "",
   mode: null,
+  share: "",
   isEverybodyIn: false,
 };
 const POLL_MS = 1_000;

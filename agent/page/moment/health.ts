@@ -92,6 +92,7 @@ function software({ rules, update }: StatusView): FindingView {
 }
 
 function toldOf({ hindrances, notices = [] }: StatusView, part: FindingView["part"]): readonly string[] {
-  const codes = [...hindrances, ...notices].map(({ code }) => code);
+  // A vote that is due is no ailment.
+  const codes = [...hindrances, ...notices].map(({ code }) => code).filter((code) => code !== "VOTE_DUE");
   return codes.filter((code) => (PARTS[code.split("_")[0] ?? ""] ?? "books") === part);
 }

@@ -115,6 +115,7 @@ function homeOf({ status, money, atMs }: Heard): HomeView {
       wh: (role === "generation" ? exportWh : importWh) ?? null,
     })),
     freeBytes: room?.freeBytes ?? null,
+    ...(status.ownVote && { ownVote: status.ownVote }),
     orders: curtailment.orders,
     ...termsOf(status, money),
   };
@@ -125,7 +126,7 @@ function termsOf(
   { policies, accounts }: Money,
 ): Pick<HomeView, "prices" | "account"> {
   const running = Math.max(policies.nextInterval, Math.floor(Date.parse(now) / policies.intervalMs));
-  const policy = [...policies.policies, ...(policies.runningOn ?? [])].find(
+  const policy = [...(policies.underBylaws ?? []), ...policies.policies, ...(policies.runningOn ?? [])].find(
     ({ from, to }) => from <= running && running < to,
   );
   const step = policy?.prices.findLast(({ from }) => from <= running);

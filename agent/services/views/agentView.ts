@@ -26,7 +26,9 @@ import { intervalViews } from "./intervalView.ts";
 import { moneyApi } from "./moneyView.ts";
 import { neighbourViews } from "./neighbourViews.ts";
 import { type NoticeFacts, notices } from "./notices.ts";
+import { ownVoteOf } from "./ownVote.ts";
 import { type StatusFacts, statusView } from "./statusView.ts";
+import { votesApi } from "./votesApi.ts";
 
 /** The running services, as far as they are asked. */
 export type AgentViewModules = Pick<
@@ -62,10 +64,12 @@ export function agentView(modules: AgentViewModules): AgentView {
   return {
     governance: governanceApi({ ...modules, submit, publish: publisher.transaction }),
     bids: bidApi({ ...modules, submit }),
+    votes: votesApi({ ...modules, submit }),
     money: moneyApi(() => ({ context, state: ledger.state })),
     status: async () => ({
       ...statusOf(modules),
       room: modules.keeper.room,
+      ...ownVoteOf(modules),
       notices: notices(modules),
       neighbours: neighbourViews(modules),
       clockAheadMs: modules.clocks.ownAheadMs(),

@@ -3,7 +3,9 @@
 import type { MoneyApi } from "../../api/agentView.ts";
 import type { AccountsView, AccountView, PoliciesView, PolicyView } from "../../api/money.ts";
 import { toHex } from "../../core/bytes.ts";
+import { bylawsAt, decidedOf } from "../../core/council/bylaws.ts";
 import { policyWarning } from "../../core/ledger/reports/policyWarning.ts";
+import { bylawsText } from "../../core/ledger/reports/transactionText.ts";
 import { contextOfNext, type LedgerContext } from "../../core/ledger/state/context.ts";
 import { policyInForce } from "../../core/ledger/state/policyInForce.ts";
 import { rulesOf } from "../../core/ledger/state/rules.ts";
@@ -11,7 +13,7 @@ import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { holderOf } from "../../core/ledger/state/successions.ts";
 import { balanceOf, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
 import { mayBuy } from "../../core/market/policy.ts";
-import { policiesOver } from "../../core/market/runOn.ts";
+import { policiesOver, policiesUnder } from "../../core/market/runOn.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { type Policy, policyHash } from "../../core/membership/policy.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
@@ -46,6 +48,7 @@ export function policiesView(anyContext: LedgerContext, state: LedgerState): Pol
     nextInterval: state.nextInterval,
     inForce: policyInForce(context.genesis, state, state.nextInterval)?.version ?? null,
     ...(runningOn.length > 0 && { runningOn }),
+    ...bylawsPart(context, state),
     ...(warning && { warning }),
     policies: state.policies.map(({ policy }) => policyView(policy, nameOf)),
   };
@@ -86,6 +89,21 @@ function policiesRunningOn({ genesis }: LedgerContext, state: LedgerState): read
     (found) =>
       policies.every(({ policy }) => policy !== found) && policyInForce(genesis, state, found.from) !== null,
   );
+}
+
+function bylawsPart(
+  context: LedgerContext,
+  { council, policies, nextInterval }: LedgerState,
+): Pick<PoliciesView, "underBylaws" | "bylaws"> {
+  if (council === null || council.bylaws.length === 0) return {};
+  const { intervalMs } = context.genesis;
+  const tomorrow = laterInterval(nextInterval, Math.ceil(DAY_MS / intervalMs));
+  return {
+    underBylaws: policiesUnder(council.bylaws, policies, nextInterval, tomorrow, intervalMs).map((policy) =>
+      policyView(policy, namesOf(context)),
+    ),
+    bylaws: bylawsText(decidedOf(bylawsAt(council.bylaws, nextInterval))),
+  };
 }
 
 function policyView(policy: Policy, nameOf: (member: MemberId) => string): PolicyView {

@@ -13,12 +13,14 @@ import type { Logger } from "../../ports/logger.ts";
 import type { NamedAddress } from "../../ports/transport.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { type NeighbourFacts, neighbourViews } from "./neighbourViews.ts";
+import { type OwnVoteFacts, ownVoteOf } from "./ownVote.ts";
 
 /** What they are told from. */
-export type NoticeFacts = NeighbourFacts & {
-  readonly clock: Clock;
-  readonly neighbours?: readonly NamedAddress[];
-};
+export type NoticeFacts = NeighbourFacts &
+  OwnVoteFacts & {
+    readonly clock: Clock;
+    readonly neighbours?: readonly NamedAddress[];
+  };
 
 /** Two clocks that an installer has vouched for differ by less. */
 const APART_MS = 20_000;
@@ -31,6 +33,7 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
     ...keyNotices(facts),
     ...waits,
     ...enrolmentNotices(facts),
+    ...voteNotices(facts),
     ...clockNotices(facts),
     ...addressNotices(facts),
     ...policyNotices(facts),
@@ -115,6 +118,15 @@ function keyNotices({ transport, ledger }: NoticeFacts): readonly NoticeView[] {
       ? notice("KEY_CLONED", `Another gateway uses this key: ${name} sees two${at}.`)
       : notice("NEIGHBOUR_KEY_CLONED", `Two gateways use the key of ${name}${at}.`);
   });
+}
+
+function voteNotices(facts: NoticeFacts): readonly NoticeView[] {
+  const { ownVote } = ownVoteOf(facts);
+  if (ownVote?.isStopped) return [notice("KEY_STOPPED")];
+  if (ownVote === undefined || ownVote.due.length === 0) return [];
+  return [
+    notice("VOTE_DUE", `The street waits for this household's vote on proposal ${ownVote.due.join(", ")}.`),
+  ];
 }
 
 function addressNotices(facts: NoticeFacts): readonly NoticeView[] {

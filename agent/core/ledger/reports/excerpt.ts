@@ -152,9 +152,7 @@ function concerns({ signed, refusal }: SettledTransaction, keys: Keys): boolean 
 
 /** What gives names and prices to the lines. */
 function explainsLines({ outcome, motion, enacted }: Resolution): boolean {
-  return (
-    enacted !== null || (outcome === "carried" && motion.kind === "roster" && "enrolment" in motion.change)
-  );
+  return enacted !== null || (outcome === "carried" && motion.kind === "roster");
 }
 
 function placesWhere<Item>(items: readonly Item[], isWanted: (item: Item) => boolean): readonly number[] {

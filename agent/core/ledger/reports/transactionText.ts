@@ -118,6 +118,7 @@ function actText(act: CouncilAct, nameOf: NameOf): string {
   }
 }
 
-function constitutionText({ share, period }: Constitution): string {
+/** @param constitution any @returns it in a few words */
+export function constitutionText({ share, period }: Constitution): string {
   return `a share of ${share.join("/")} carries a proposal, within ${period} intervals`;
 }

@@ -4,6 +4,7 @@ import { MAX_WH } from "../../codec.ts";
 import { isStopped } from "../../council/council.ts";
 import { connectionBound } from "../../market/policy.ts";
 import type { RosterMember } from "../../membership/roster.ts";
+import { signerFor } from "../../membership/roster.ts";
 import { rewinds } from "../../metering/counted.ts";
 import { gapAround } from "../../metering/coverage.ts";
 import { pieceEnergy, pieceOf } from "../../metering/piece.ts";
@@ -82,7 +83,7 @@ export function judgeStanding(
   const judged = judgeSuccession(signed, member, { nextInterval, coverage: before.coverage });
   if (judged.kind !== "accept") return judged;
   // [IGNORE] it may be a thief's; if the stop is undone, it is settled late
-  if (isStopped(state, id)) return ignore("KEY_STOPPED", id);
+  if (isStopped(state, signerFor(context.roster, id))) return ignore("KEY_STOPPED", id);
   // [IGNORE] an honest gateway may have signed it; the gap is spanned instead
   if (isInForce("countedEnergy", context.genesis, state) && rewinds(signed.reading, member, before))
     return ignore("READING_REGISTERS", id);

@@ -17,7 +17,7 @@ export function noticeOf(told: Heard | null, tab: string): Child {
     return box("bad", bad, means, h("a", { href: "#/health" }, t.health.todo));
   }
   const live = liveOf(told);
-  return live !== null && tab === "now" && (order(live) ?? credit(live) ?? calm(live));
+  return live !== null && tab === "now" && (order(live) ?? vote(live) ?? credit(live) ?? calm(live));
 }
 
 function order(live: Live): Child {
@@ -28,6 +28,12 @@ function order(live: Live): Child {
   if (due.kind === "generation" && due.reason === null) return null;
   const { title, text } = t.notices[due.kind];
   return box("ask", title(energy(due.maxWh), intervalText(live, due.interval)), text);
+}
+
+function vote({ home: { ownVote } }: Live): Child {
+  const link = h("a", { href: "#/neighbours/votes" }, t.votes.title);
+  if (ownVote?.isStopped) return box("bad", t.votes.stopped, t.votes.stoppedText, link);
+  return ownVote?.due.length ? box("ask", t.votes.due, "", link) : null;
 }
 
 function credit({ home: { account } }: Live): Child {

@@ -2,7 +2,7 @@
 import type { GridMode } from "../../../core/membership/genesis.ts";
 import { type Child, h } from "../dom.ts";
 import { labelOf } from "../label.ts";
-import { button, field, form } from "../parts.ts";
+import { button, choice, field, form, quiet } from "../parts.ts";
 import { faultOf, heading, submit } from "../stepParts.ts";
 import { decide, perform, type Ui } from "../ui.ts";
 import { t } from "../words.ts";
@@ -10,9 +10,10 @@ import { t } from "../words.ts";
 export function terms(ui: Ui): Child {
   const { mode, streetName } = ui.draft;
   const microgridId = labelOf(streetName);
+  const share = ui.draft.share === "" ? undefined : ui.draft.share.split("/").map(Number);
   const isReady = mode !== null && microgridId !== "";
   return form(
-    () => void (isReady && perform("street/terms", { microgridId, mode })),
+    () => void (isReady && perform("street/terms", { microgridId, mode, share })),
     heading(2, t.terms.title),
     h(
       "fieldset",
@@ -29,6 +30,10 @@ export function terms(ui: Ui): Child {
       hint: nameHint(streetName, microgridId),
       onInput: (text) => decide({ streetName: text }),
     }),
+    choice("share", t.terms.who, Object.entries(t.terms.shares), ui.draft.share, (chosen) =>
+      decide({ share: chosen }),
+    ),
+    share !== undefined && quiet(t.terms.shareText),
     faultOf(ui, "street/terms"),
     h(
       "p",

@@ -126,6 +126,15 @@ export const de: Texts = {
     confirmedText: "Die Straße beginnt, wenn alle dabei sind. Sie können gehen: Hier ist nichts mehr zu tun.",
   },
   terms: {
+    who: "Wer entscheidet über Preise und neue Häuser?",
+    shares: {
+      "": "Wer den Schlüssel hat",
+      "1/2": "Die Mehrheit der Häuser",
+      "2/3": "Zwei Drittel der Häuser",
+      "3/4": "Drei Viertel der Häuser",
+    },
+    shareText:
+      "Für immer: Jedes Haus hat eine Stimme, auf seiner Seite, und ein neues Haus wartet auf diese Stimmen.",
     title: "Hängt die Straße am öffentlichen Netz?",
     warning: "Wählen Sie gut: Eine laufende Straße kann das nicht mehr ändern.",
     gridTied: "Ja, sie hängt am Netz",
@@ -198,7 +207,8 @@ export const de: Texts = {
     reading: (age) => `gelesen ${age}`,
     neighbours: (connected, all) => `${connected} von ${all} anderen Gateways erreichbar`,
     admit: "Ein neues Haus aufnehmen",
-    admitText: "Sie brauchen den Schlüssel der Straße: die Datei und ihre Passphrase.",
+    admitText:
+      "Sie brauchen den Schlüssel der Straße: die Datei und ihre Passphrase. Wo die Häuser entscheiden, stimmen sie danach darüber ab.",
     keyFile: "Datei mit dem Schlüssel",
     admitted: (name) => `${name} ist dabei.`,
   },

@@ -25,7 +25,7 @@ export const deInvitations = {
     moved: "Das einladende Haus hat eine neue Adresse?",
     address: "Seine Adresse im Internet",
     join: "Der Straße beitreten",
-    soon: "Dieses Haus ist aufgenommen und macht meist binnen einer Stunde mit. Lassen Sie das Gateway eingeschaltet.",
+    soon: "Dieses Haus ist aufgenommen und macht meist binnen einer Stunde mit. Lassen Sie das Gateway eingeschaltet. Wo die Häuser entscheiden, stimmen sie erst darüber ab.",
   },
   refusals: {
     INVITATION_MISTYPED:

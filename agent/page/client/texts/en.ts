@@ -124,6 +124,14 @@ export const en = {
     confirmedText: "The street begins once everybody is in. You can leave: nothing else is to be done here.",
   },
   terms: {
+    who: "Who decides on prices and new homes?",
+    shares: {
+      "": "Whoever has the key",
+      "1/2": "Most of the homes",
+      "2/3": "Two thirds of the homes",
+      "3/4": "Three quarters of the homes",
+    },
+    shareText: "For good: each home has one vote, on its page, and a new home waits for those votes.",
     title: "Is the street connected to the public grid?",
     warning: "Choose well: a running street cannot change it.",
     gridTied: "Yes, it hangs on the grid",
@@ -193,7 +201,8 @@ export const en = {
     reading: (age: string) => `read ${age}`,
     neighbours: (connected: number, all: number) => `${connected} of ${all} other gateways in reach`,
     admit: "Take in a new home",
-    admitText: "You need the key of the street: its file and its passphrase.",
+    admitText:
+      "You need the key of the street: its file and its passphrase. Where the homes decide, they vote on it afterwards.",
     keyFile: "File with the key",
     admitted: (name: string) => `${name} is in.`,
   },

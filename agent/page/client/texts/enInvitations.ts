@@ -25,7 +25,7 @@ export const enInvitations = {
     moved: "The inviting home has a new address?",
     address: "Its address on the internet",
     join: "Join the street",
-    soon: "This home is admitted, and usually takes part within an hour. Leave the gateway on.",
+    soon: "This home is admitted, and usually takes part within an hour. Leave the gateway on. Where the homes decide, they vote on it first.",
   },
   refusals: {
     INVITATION_MISTYPED: "A character is wrong or missing. Compare group by group, or use the file.",

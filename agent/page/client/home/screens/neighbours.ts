@@ -7,19 +7,24 @@ import type { Live } from "../live.ts";
 import { columns, head, intervalText, lead, once, row, section, table, typedField } from "../pieces.ts";
 import { askStreet } from "../questions.ts";
 import { total } from "../sums.ts";
-import { change, view } from "../view.ts";
+import { change, redraw, view } from "../view.ts";
 import { energy, named, t } from "../words.ts";
 
 /** Rows before somebody asks for all. */
 const FEW = 12;
 
+/** Loaded when it is first seen: not every street votes. */
+let votes: ((live: Live) => Child) | null = null;
+
 export function neighbours(live: Live, route: readonly string[]): Child {
+  if (route[0] === "votes" && live.home.ownVote) return votesScreen(live);
   const period = route[0] === "last" ? "last" : "today";
   const { name, dso } = live.home;
   const keeper =
     dso === null ? t.neighbours.noKeeper : t.neighbours.keeperText(dso === name ? t.title : named(dso));
   return [
     head("neighbours", ["today", "last"], period),
+    live.home.ownVote !== undefined && h("a", { class: "button", href: "#/neighbours/votes" }, t.votes.title),
     once(live, askStreet(live, period), (street, settled) => {
       if (street.homes.length === 0) return lead(t.nothing);
       const when = period === "last" ? intervalText(live, street.from) : t.periods.today;
@@ -33,6 +38,15 @@ export function neighbours(live: Live, route: readonly string[]): Child {
       ];
     }),
   ];
+}
+
+function votesScreen(live: Live): Child {
+  if (votes !== null) return votes(live);
+  void import("./votes.ts").then(async ({ loadVotes }) => {
+    votes = await loadVotes();
+    redraw();
+  });
+  return quiet(t.busy);
 }
 
 function ownTrades({ pairs }: StreetView, own: string): Child {

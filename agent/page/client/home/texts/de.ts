@@ -247,6 +247,7 @@ export const de: Texts = {
       todo: "Rufen Sie Ihren Installateur.",
     },
   },
+  votes: { title: "Abstimmungen", due: "Die Straße wartet auf Ihre Stimme", stopped: "Der Schlüssel Ihres Gateways gilt als gestohlen", stoppedText: "Seine Messungen und Stimmen zählen nicht. Sprechen Sie mit Ihren Nachbarn." },
   notices: {
     lost: "Diese Seite hat Ihr Gateway verloren",
     lostText: "Das sind seine letzten Zahlen. Ist dieses Gerät in Ihrem WLAN, und ist das Gateway eingesteckt? Die Seite macht von selbst weiter.",

@@ -247,6 +247,7 @@ export const en = {
       todo: "Call your installer.",
     },
   },
+  votes: { title: "Votes", due: "The street waits for your vote", stopped: "Your gateway’s key was reported stolen", stoppedText: "Its readings and votes do not count. Talk to your neighbours." },
   notices: {
     lost: "This page has lost your gateway",
     lostText: "These are the last figures it sent. Is this device in your home’s wifi, and is the gateway plugged in? The page goes on by itself.",

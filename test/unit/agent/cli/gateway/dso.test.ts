@@ -56,6 +56,9 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     },
     bids: never,
     placeBid: never,
+    votes: never,
+    propose: never,
+    vote: never,
     commits: () => {
       throw new Error("not asked here");
     },

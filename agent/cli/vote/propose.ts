@@ -1,0 +1,128 @@
+/** `edso vote propose`: asks the street to decide something, with this household's yes. */
+import { Command, Option } from "commander";
+import type { LocalApi } from "../../api/calls.ts";
+import type { BylawsView, ProposalRequest } from "../../api/votes.ts";
+import { encode, MAX_COINS, MAX_PRICE } from "../../core/codec.ts";
+import { cborEnrolment } from "../../core/membership/enrolment.ts";
+import { PRICINGS, type Pricing, SPLITS, type Split } from "../../core/membership/policy.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { usageError } from "../failures/cliError.ts";
+import { handIn } from "../gateway/submit.ts";
+import { readEnrolmentFile } from "../options/givenFiles.ts";
+import { constitutionOption, OPEN_FOR_OPTION, SHARE_HELP, type ShareFlags } from "../options/shareOption.ts";
+import { coinsOption } from "../options/values.ts";
+import { byOwnCode, type WordFlags, wordCommand } from "./councilCall.ts";
+
+type BylawFlags = WordFlags & {
+  readonly pricing?: Pricing | typeof AS_POLICY;
+  readonly split?: Split | typeof AS_POLICY;
+  readonly price?: string;
+  readonly fee?: string;
+  readonly credit?: string;
+};
+
+/** Sends what is made of a command line, with what the agent knows. */
+type Propose = (
+  flags: WordFlags,
+  request: (agent: LocalApi) => ProposalRequest | Promise<ProposalRequest>,
+) => Promise<void>;
+
+/** The value that takes a bylaw back. */
+const AS_POLICY = "policy";
+
+const ABOUT_A_MEMBER = [
+  ["revoke", "that a household leaves"],
+  ["reinstate", "that a guest's gateway takes part in the agreement on blocks"],
+  ["critical", "that a household is served first and curtailed last; no reason is asked or stored"],
+  ["ordinary", "that a household is critical no more"],
+  ["stop", "that a stolen key counts no more"],
+  ["resume", "that a stopped key counts again"],
+] as const;
+
+export function proposeCommand(dependencies: CliDependencies): Command {
+  const propose: Propose = (flags, request) =>
+    handIn(flags, dependencies, async (agent) => byOwnCode(agent.propose(await request(agent))));
+  const aboutMembers = ABOUT_A_MEMBER.map(([kind, description]) =>
+    wordCommand(kind, description)
+      .argument("<member>", "name or address")
+      .action((member: string, flags: WordFlags) => propose(flags, () => ({ kind, member }))),
+  );
+  const group = new Command("propose").description(
+    "ask the street to decide; it counts as this household's yes",
+  );
+  for (const command of [bylaws(propose), ...newKeys(propose, dependencies), ...aboutMembers, share(propose)])
+    group.addCommand(command);
+  return group;
+}
+
+function bylaws(propose: Propose): Command {
+  return wordCommand(
+    "bylaws",
+    `how energy is priced and split; the value "${AS_POLICY}" takes a decision back`,
+  )
+    .addOption(new Option("--pricing <how>", "by the schedule, or by bids").choices([...PRICINGS, AS_POLICY]))
+    .addOption(
+      new Option("--split <how>", "when energy does not suffice for all").choices([...SPLITS, AS_POLICY]),
+    )
+    .option("--price <coins>", "of a kWh between neighbours by schedule, within the policy's floor and cap")
+    .option("--fee <coins>", "what a buyer pays beside the price, per kWh")
+    .option("--credit <coins>", "how far below 0 an account may be while its household still buys")
+    .action((flags: BylawFlags) => {
+      const named = bylawsOf(flags);
+      if (Object.values(named).every((value) => value === undefined))
+        throw usageError("no bylaw is named", "give --pricing, --split, --price, --fee or --credit");
+      return propose(flags, () => ({ kind: "bylaws", bylaws: named }));
+    });
+}
+
+function bylawsOf(flags: BylawFlags): BylawsView {
+  const amount = (name: "price" | "fee" | "credit", least: bigint, most: bigint) => {
+    const typed = flags[name];
+    if (typed === undefined) return undefined;
+    return typed === AS_POLICY ? null : `${coinsOption(`--${name}`, typed, { least, most })}`;
+  };
+  return {
+    pricing: flags.pricing === AS_POLICY ? null : flags.pricing,
+    split: flags.split === AS_POLICY ? null : flags.split,
+    price: amount("price", -MAX_PRICE, MAX_PRICE),
+    fee: amount("fee", 0n, MAX_PRICE),
+    credit: amount("credit", 0n, MAX_COINS),
+  };
+}
+
+function newKeys(propose: Propose, { verify }: CliDependencies): readonly Command[] {
+  const read = async (agent: LocalApi, path: string) => {
+    const enrolled = await readEnrolmentFile(path, (await agent.status()).microgrid.id, verify);
+    return Buffer.from(encode(cborEnrolment(enrolled))).toString("base64");
+  };
+  return [
+    wordCommand("admit", "that a household joins")
+      .argument("<enrolment>", "its enrolment.cbor")
+      .option("--guest", "its gateway takes no part in the agreement on blocks")
+      .action((path: string, flags: WordFlags & { readonly guest?: boolean }) =>
+        propose(flags, async (agent) => ({
+          kind: "admit",
+          enrolment: await read(agent, path),
+          isGuest: flags.guest,
+        })),
+      ),
+    wordCommand("rekey", "that a household gets a new key; everything settled stays with it")
+      .argument("<member>", "name or address")
+      .argument("<enrolment>", "enrolment.cbor with the new key")
+      .action((member: string, path: string, flags: WordFlags) =>
+        propose(flags, async (agent) => ({ kind: "rekey", member, enrolment: await read(agent, path) })),
+      ),
+  ];
+}
+
+function share(propose: Propose): Command {
+  return wordCommand("share", "that another share carries a proposal")
+    .argument("<share>", SHARE_HELP)
+    .option(...OPEN_FOR_OPTION)
+    .action((typed: string, flags: WordFlags & ShareFlags) =>
+      propose(flags, async (agent) => {
+        const { intervalMs } = await byOwnCode(agent.votes());
+        return { kind: "share", constitution: constitutionOption(typed, flags.openFor, intervalMs) };
+      }),
+    );
+}

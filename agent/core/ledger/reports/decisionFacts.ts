@@ -1,0 +1,50 @@
+/** Motions and decisions as people and scripts see them: names instead of keys, coins as decimal digits. */
+
+import type { Bylaws } from "../../council/bylaws.ts";
+import type { Resolution } from "../../council/council.ts";
+import { type Motion, subjectOf } from "../../council/motion.ts";
+import type { MemberId } from "../../membership/address.ts";
+import { inWords, type WithDirectory } from "../../membership/aliases.ts";
+import { enrolledMember } from "../../membership/enrolment.ts";
+import { motionText } from "./transactionText.ts";
+
+type NameOf = (id: MemberId) => string;
+
+/** @param motion any @param nameOf members @param street that knows the name of whoever is to join @returns its facts; what it does not have is null */
+export function motionFacts(motion: Motion, nameOf: NameOf, street: WithDirectory) {
+  const asked = motion.kind === "roster" ? motion.change : motion;
+  const subject = subjectOf(motion);
+  const body = "enrolment" in asked ? asked.enrolment.body : null;
+  return {
+    kind: asked.kind,
+    what: inWords(street, motionText(motion, nameOf)),
+    member: subject && nameOf(subject),
+    enrolment: body && {
+      name: inWords(street, body.name),
+      address: enrolledMember(body),
+      connectionRatingW: body.connectionRatingW,
+    },
+    bylaws: motion.kind === "bylaws" ? bylawFacts(motion.changes) : null,
+    constitution: motion.kind === "share" ? motion.constitution : null,
+  };
+}
+
+/** As {@link motionFacts}, with how it ended. */
+export function decisionFacts(
+  { proposer, motion, enacted: _, ...counted }: Resolution,
+  nameOf: NameOf,
+  street: WithDirectory,
+) {
+  return { ...counted, proposer: proposer && nameOf(proposer), motion: motionFacts(motion, nameOf, street) };
+}
+
+/** @param bylaws some @returns the same */
+export function bylawFacts({ price, fee, credit, ...words }: Partial<Bylaws>) {
+  const digits = (amount: bigint | null) => amount?.toString() ?? null;
+  return {
+    ...words,
+    ...(price !== undefined && { price: digits(price) }),
+    ...(fee !== undefined && { fee: digits(fee) }),
+    ...(credit !== undefined && { credit: digits(credit) }),
+  };
+}

@@ -1,0 +1,184 @@
+/** Votes: what waits for this home's word, what the street has decided, and a proposal of its own. */
+
+import type { BylawsView, MotionView, ProposalView, VotesView } from "../../../../api/votes.ts";
+import { type Child, h } from "../../dom.ts";
+import { post } from "../../gateway.ts";
+import { language } from "../../locale.ts";
+import { button, choice, faultText, form, quiet } from "../../parts.ts";
+import { startOf } from "../calendar.ts";
+import type { Live } from "../live.ts";
+import { columns, lead, section, submitButton, title, typedField } from "../pieces.ts";
+import { ask } from "../questions.ts";
+import type { VoteTexts } from "../texts/enVotes.ts";
+import { change, rights, view } from "../view.ts";
+import { clock, price, shortDay, t } from "../words.ts";
+
+const VOTES = "/api/v1/votes";
+const COINS = /^-?\d{1,6}([.,]\d{1,6})?$/;
+
+let words: VoteTexts;
+/** Own words so far; with each the list is asked for anew. */
+let said = 0;
+
+/** @returns the screen, once it has its texts */
+export async function loadVotes(): Promise<(live: Live) => Child> {
+  words =
+    language === "de"
+      ? (await import("../texts/deVotes.ts")).deVotes
+      : (await import("../texts/enVotes.ts")).enVotes;
+  return votes;
+}
+
+function votes(live: Live): Child {
+  const { value } = ask<VotesView>(live, `${VOTES}?${said}`, VOTES);
+  if (value === null) return [title(t.votes.title), quiet(t.busy)];
+  const { needed, households, open, waiting, decided, critical, bylaws } = value;
+  const rules = bylaws.map((one) =>
+    item(bylawsWords(one.bylaws) || words.values.policy, words.from(instant(live, one.from))),
+  );
+  return [
+    title(t.votes.title),
+    lead(words.lead(needed, households.length)),
+    view.fault !== null && faultText(view.fault),
+    columns(
+      [
+        listed(words.open, [
+          ...open.map((one) => proposal(live, one)),
+          ...waiting.map((one) => item(motionWords(one), words.waits)),
+        ]),
+        rights.right === "change"
+          ? proposing(value)
+          : h("a", { class: "button main", href: "#/sign-in" }, t.data.signIn),
+      ],
+      [
+        listed(words.rules, [
+          ...rules,
+          ...critical.map((name) => item(`${words.kinds.critical}: ${name}`, "")),
+        ]),
+        listed(
+          words.decided,
+          decided.map((one) =>
+            item(
+              motionWords(one.motion),
+              `${words.outcomes[one.outcome]} ${words.count(one.yes, one.no, one.needed)}`,
+            ),
+          ),
+        ),
+      ],
+    ),
+  ];
+}
+
+function proposal(live: Live, { number, proposer, motion, ends, yes, no, needed, own }: ProposalView): Child {
+  const cast = (answer: "yes" | "no") =>
+    button(words[answer], () => void say("vote", { number, isYes: answer === "yes" }));
+  return item(
+    motionWords(motion),
+    `${words.by(proposer ?? "GridAdmin", instant(live, ends))} ${words.count(yes.length, no.length, needed)}`,
+    motion.enrolment && [quiet(words.compare), h("code", {}, motion.enrolment.address)],
+    own === null
+      ? rights.right === "change" && h("p", { class: "buttons" }, cast("yes"), cast("no"))
+      : h("p", {}, words.yours, words[own]),
+  );
+}
+
+function proposing(council: VotesView): Child {
+  const { what = "pricing" } = view.typed;
+  const options = proposable(council);
+  const offered = options[what as keyof typeof options];
+  const value = view.typed.value ?? offered?.[0] ?? "";
+  const isBylaw = what in words.bylaws;
+  const send = () => {
+    if (offered === null && !COINS.test(value.trim())) return change({ fault: words.number });
+    const wanted = offered === null ? `${Math.round(Number(value.replace(",", ".")) * 1e6)}` : value;
+    void say(
+      "proposal",
+      isBylaw ? { kind: "bylaws", bylaws: { [what]: wanted } } : { kind: what, member: value },
+    );
+  };
+  return section(
+    words.propose,
+    form(
+      send,
+      choice(
+        "what",
+        words.what,
+        Object.keys(options).map((one) => [one, word(one)]),
+        what,
+        (chosen) => change({ typed: { what: chosen } }),
+      ),
+      offered === null
+        ? typedField({ id: "value", label: word(what) })
+        : choice(
+            "value",
+            word(what),
+            offered.map((one) => [one, isBylaw ? word(one) : one]),
+            value,
+            (chosen) => change({ typed: { what, value: chosen } }),
+          ),
+      quiet(words.proposeText),
+      submitButton(words.propose),
+    ),
+  );
+}
+
+/** With the values to choose from; null where coins are typed. */
+function proposable({ households, critical }: VotesView) {
+  return {
+    pricing: ["auction", "schedule"],
+    split: ["equal", "pro-rata"],
+    price: null,
+    fee: null,
+    credit: null,
+    critical: households,
+    ordinary: critical,
+    revoke: households,
+    stop: households,
+  };
+}
+
+async function say(call: string, asked: object): Promise<void> {
+  if (view.isBusy) return;
+  change({ isBusy: true, fault: null });
+  const answer = await post(`/api/v1/${call}`, asked);
+  said += 1;
+  scrollTo(0, 0);
+  if (answer.kind === "done") return change();
+  const code = answer.kind === "refused" ? answer.refusal.code : null;
+  change({
+    isBusy: false,
+    fault: code === null ? t.notices.lost : (words.refusals[code] ?? t.refused(code)),
+  });
+}
+
+function motionWords({ kind, what, member, enrolment, bylaws, constitution }: MotionView): string {
+  if (bylaws !== null) return bylawsWords(bylaws);
+  if (constitution !== null) return words.share(constitution.share.join("/"), constitution.period);
+  return kind in words.kinds ? `${word(kind)}: ${member ?? enrolment?.name}` : what;
+}
+
+function bylawsWords(bylaws: BylawsView): string {
+  return Object.entries(bylaws)
+    .map(
+      ([name, value]) =>
+        `${word(name)}: ${value && /\d/.test(value) ? price(value) : word(value ?? "policy")}`,
+    )
+    .join("; ");
+}
+
+function word(name: string): string {
+  const all: Readonly<Record<string, string>> = { ...words.bylaws, ...words.kinds, ...words.values };
+  return all[name] ?? name;
+}
+
+function instant({ street }: Live, interval: number): string {
+  return `${shortDay(startOf(street, interval))}, ${clock(startOf(street, interval))}`;
+}
+
+function listed(heading: string, items: readonly Child[]): Child {
+  return items.length > 0 && section(heading, h("ul", { class: "rows" }, items));
+}
+
+function item(name: string, text: string, ...more: readonly Child[]): Child {
+  return h("li", { key: name }, h("div", {}, h("b", {}, name), quiet(text), more));
+}

@@ -1,0 +1,59 @@
+/** The council of the committed state, as people see it. */
+
+import type { VotesView } from "../../api/votes.ts";
+import { decidedOf } from "../../core/council/bylaws.ts";
+import { type Council, householdsOf, mostCritical, neededVotes } from "../../core/council/council.ts";
+import { bylawFacts, decisionFacts, motionFacts } from "../../core/ledger/reports/decisionFacts.ts";
+import { bylawsText } from "../../core/ledger/reports/transactionText.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { carryingVotes } from "../../core/membership/constitution.ts";
+import { memberNames } from "../../core/membership/memberNames.ts";
+import type { IntervalIndex } from "../../core/units.ts";
+import { type OwnVoteFacts, ownVoteOn, waitingActs } from "./ownVote.ts";
+
+/** @param facts of this gateway @param council of its state @returns the body of `GET /api/v1/votes` */
+export function votesOf(facts: OwnVoteFacts, council: Council): VotesView {
+  const { state, next } = facts.ledger;
+  const formerName = memberNames(next.genesis, state.roster);
+  const nameOf = (id: MemberId) => next.roster.byId.get(id)?.name ?? formerName(id);
+  const households = householdsOf(next.roster, council);
+  return {
+    schema: "edso.votes/1",
+    intervalMs: next.genesis.intervalMs,
+    nextInterval: state.nextInterval,
+    constitution: council.constitution,
+    households: households.map(nameOf).sort(),
+    needed: carryingVotes(council.constitution.share, households.length),
+    bylaws: bylawsFrom(council, state.nextInterval),
+    critical: council.critical.map(nameOf),
+    mostCritical: mostCritical(next.roster.members.length),
+    stopped: council.stops.flatMap(([id, stop]) =>
+      stop === "undone" ? [] : { member: nameOf(id), isConfirmed: stop === "confirmed" },
+    ),
+    waiting: waitingActs(facts).flatMap((act) =>
+      act.kind === "propose" ? motionFacts(act.motion, nameOf, next.genesis) : [],
+    ),
+    open: council.open.map((one) => ({
+      ...one,
+      proposer: one.proposer && nameOf(one.proposer),
+      motion: motionFacts(one.motion, nameOf, next.genesis),
+      yes: one.yes.map(nameOf),
+      no: one.no.map(nameOf),
+      needed: neededVotes(next.roster, council, one),
+      own: ownVoteOn(facts, one),
+    })),
+    decided: council.recent.map((one) => decisionFacts(one, nameOf, next.genesis)).reverse(),
+  };
+}
+
+function bylawsFrom({ bylaws: history }: Council, at: IntervalIndex): VotesView["bylaws"] {
+  const inForce = Math.max(
+    0,
+    history.findLastIndex(({ from }) => from <= at),
+  );
+  return history.slice(inForce).map(({ from, bylaws }) => ({
+    from,
+    what: bylawsText(decidedOf(bylaws)),
+    bylaws: bylawFacts(decidedOf(bylaws)),
+  }));
+}
