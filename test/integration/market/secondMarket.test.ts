@@ -17,12 +17,18 @@ import {
   readable,
 } from "../../rigs/secondMarket/compare.ts";
 import { claimsOfFirst, type DrawnClaims, lineOfClaims } from "../../rigs/secondMarket/drawClaims.ts";
+import { drawGridIntervals } from "../../rigs/secondMarket/drawGrid.ts";
 import { drawnByHand, encodedByHand } from "../../rigs/secondMarket/handInterval.ts";
 import { encodedLateByHand, lateByHand } from "../../rigs/secondMarket/handLate.ts";
 import { lineOf, lineOfLate } from "../../rigs/secondMarket/line.ts";
 import { settleFirst } from "../../rigs/secondMarket/settleFirst.ts";
 import { settleLateFirst } from "../../rigs/secondMarket/settleLateFirst.ts";
-import { lackingForSecond, PLANTED_FAULTS, settleSecond } from "../../rigs/secondMarket/settleSecond.ts";
+import {
+  GRID_FAULTS,
+  lackingForSecond,
+  PLANTED_FAULTS,
+  settleSecond,
+} from "../../rigs/secondMarket/settleSecond.ts";
 import { whatWasSeen, whatWasSeenLate } from "../../rigs/secondMarket/whatWasSeen.ts";
 import { leaveOut } from "../../support/leaveOut.ts";
 import { propertySeed } from "../../support/propertySeed.ts";
@@ -63,6 +69,7 @@ if (lacking === null) {
   const intervals = drawIntervals(FIXED.count, FIXED.seed);
   const late = drawLate(2 * FIXED.count, FIXED.seed);
   const cases = [...intervals.map(caseOf), ...late.map(caseOfLate)];
+  const withGrid = drawGridIntervals(FIXED.count / 2, FIXED.seed).map(caseOf);
 
   second("the second market settles them the same", () => {
     const settled = settleSecond(BY_HAND.map(drawnByHand).map(lineOf));
@@ -96,7 +103,7 @@ if (lacking === null) {
 
   second("both come to the same bytes on random intervals, in which everything happens", () => {
     const fresh = [...drawIntervals(FRESH, seed).map(caseOf), ...drawLate(FRESH, seed).map(caseOfLate)];
-    assert.equal(compare([...cases, ...fresh, ...claimCases(2 * FRESH, seed)]), []);
+    assert.equal(compare([...cases, ...withGrid, ...fresh, ...claimCases(2 * FRESH, seed)]), []);
     const seen = [...whatWasSeen(intervals), ...whatWasSeenLate(late)];
     assert.equal(
       seen.filter(([, times]) => times === 0),
@@ -107,7 +114,7 @@ if (lacking === null) {
 
   for (const fault of PLANTED_FAULTS) {
     second(`a second market with ${fault} is found`, () => {
-      assert.ok(compare(cases, fault).length > 0);
+      assert.ok(compare(GRID_FAULTS.some((one) => one === fault) ? withGrid : cases, fault).length > 0);
     });
   }
 

@@ -23,11 +23,11 @@ def spare_feed_in(signal, feed_in_limit):
     return feed_in_limit - unsold + unmet if unsold <= feed_in_limit else 0
 
 
-def orders_after(interval, amounts, limits, spare, standing, missing, order):
+def orders_after(interval, amounts, limits, spare, standing, missing, share):
     """Orders (member, interval, limit, wanted) that follow from `interval`.
 
     `amounts` are the deficits or excesses, `limits` what was served of them, `standing` maps a member to the
-    (limit, wanted) that bound `interval`, `missing` holds who was not measured.
+    (limit, wanted) that bound `interval`, `missing` holds who was not measured, `share` splits a total over amounts.
     """
     binds = interval + FIRST_BOUND
     orders = []
@@ -37,7 +37,7 @@ def orders_after(interval, amounts, limits, spare, standing, missing, order):
             orders.append((member, binds, limit, wanted))
     limited_anew = {entry[0] for entry in orders}
     served = {member: wanted - limit for member, (limit, wanted) in standing.items() if member not in limited_anew | missing}
-    raised = split(min(spare, sum(served.values())), served, order)
+    raised = share(min(spare, sum(served.values())), served)
     for member, taken_away in served.items():
         limit, wanted = standing[member]
         if raised[member] < taken_away:

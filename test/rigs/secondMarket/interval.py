@@ -1,5 +1,7 @@
 """One interval as a block carries it, from what its readings state. docs/market.md, "Layout"."""
 
+from functools import partial
+
 from accounts import Money, is_within_bounds, postings
 from address import member_text
 from balance import allocate, excess_and_deficit, residuals_of, signal_of, stop_of, walk
@@ -12,7 +14,7 @@ from offers import auctioned, counting, wished_pairs
 from policy import is_eligible, policy_at, step_at
 from provenance import excess_by_fuel, fuels_of_trades
 from settlement import residual_entry, trade_entry
-from split import tie_order
+from split import split, tie_order
 from totals import street_totals
 
 
@@ -77,14 +79,20 @@ class Interval:
             wished, sold, bought = wished_pairs(sold, bought, buys, areas, self.by_fuel, self.order)
         self.trades = wished + walk(sold, bought, self.order)
 
-    def orders(self):
-        missing = {*self.missing, *(self.barred if self.is_islanded else ())}
-        kind = "consumption" if self.is_islanded else "generation"
-        standing = {
+    def traded_fuels(self):
+        return fuels_of_trades(self.trades, {member: dict(left) for member, left in self.by_fuel.items()})
+
+    def standing(self, kind):
+        """Member → (limit, wanted) of the orders that bind the interval."""
+        return {
             bytes.fromhex(order["member"]): (int(order["max"]), int(order["wanted"]))
             for order in self.given["orders"]
             if order["kind"] == kind
         }
+
+    def orders(self):
+        missing = {*self.missing, *(self.barred if self.is_islanded else ())}
+        kind = "consumption" if self.is_islanded else "generation"
         if self.is_islanded:
             amounts, limits, spare = self.deficit, consumption_limits(self.deficit, self.bought), self.signal[3]
         else:
@@ -93,7 +101,7 @@ class Interval:
                 return []
             amounts, limits = self.excess, generation_limits(self.excess, self.sold, int(limit), self.order)
             spare = spare_feed_in(self.signal, int(limit))
-        found = orders_after(self.at, amounts, limits, spare, standing, missing, self.order)
+        found = orders_after(self.at, amounts, limits, spare, self.standing(kind), missing, partial(split, order=self.order))
         return by_text((member, kind, *rest) for member, *rest in found)
 
     def residuals(self):
@@ -118,7 +126,7 @@ class Interval:
         self.settlement = None
         if self.policy is None:
             return
-        fuels = fuels_of_trades(self.trades, {member: dict(left) for member, left in self.by_fuel.items()})
+        fuels = self.traded_fuels()
         trades = [trade_entry(self.policy, self.price, wh, of) for (_, _, wh), of in zip(self.trades, fuels)]
         residuals = [residual_entry(self.policy, self.step, kind, wh) for _, kind, wh in self.residuals()]
         if not is_within_bounds(trades, residuals):

@@ -1,7 +1,7 @@
 """The second market: an interval, a late reading or a seller's fuels a line from stdin as JSON, canonical bytes a line in
 hexadecimal on stdout: what a block has of it, and the money after it.
 
-Written from docs/market.md, with Python's standard library; it shares no code with the product. With
+Written from the manual, with Python's standard library; it shares no code with the product. With
 `--plant FAULT` it does one thing wrong, so that a comparison is seen to fail.
 """
 
@@ -9,6 +9,7 @@ import json
 import sys
 
 from corrections import settled_late
+from grid import settled_with_grid
 from interval import settled_interval
 from plants import planted
 from provenance import claims
@@ -25,6 +26,8 @@ def rule_for(given):
     """By what only the one kind of line has."""
     if "generated" in given:
         return claims
+    if "grid" in given:
+        return settled_with_grid
     return settled_late if "gap" in given else settled_interval
 
 

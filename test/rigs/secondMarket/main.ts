@@ -4,6 +4,7 @@
  */
 import { drawnSeed, leftOut, oneOf, parseFlags, runRig, type Totals, whole } from "../rig.ts";
 import { caseOf, caseOfLate, claimCases, compare, drawIntervals, drawLate } from "./compare.ts";
+import { drawGridIntervals } from "./drawGrid.ts";
 import { lackingForSecond, PLANTED_FAULTS, type PlantedFault } from "./settleSecond.ts";
 import { whatWasSeen, whatWasSeenLate } from "./whatWasSeen.ts";
 
@@ -12,8 +13,8 @@ type Options = { readonly count: number; readonly seed: number; readonly plant: 
 const USAGE = `npm run market:second -- [--intervals 10000] [--seed N] [--plant ${PLANTED_FAULTS.join("|")}]`;
 /** Intervals of one process of the second market. */
 const BATCH = 500;
-/** Intervals, late readings and sellers. */
-const KINDS = 3;
+/** Intervals, intervals with a grid, late readings and sellers. */
+const KINDS = 4;
 /** Disagreements that are printed; the others are counted. */
 const MOST_PRINTED = 5;
 
@@ -40,7 +41,7 @@ function run({ count, seed, plant }: Options): Totals | number {
   if (lacking !== null) return leftOut("the second market", lacking);
   const planted = plant === undefined ? "" : `, planted ${plant}`;
   console.log(
-    `market:second: ${count} intervals, as many late readings and sellers' fuels, --seed ${seed}${planted}`,
+    `market:second: ${count} intervals, as many with a grid, late readings and sellers' fuels, --seed ${seed}${planted}`,
   );
   const seen = new Map<string, number>();
   let failed = 0;
@@ -48,7 +49,8 @@ function run({ count, seed, plant }: Options): Totals | number {
     const size = Math.min(BATCH, count - first);
     const [intervals, late] = [drawIntervals(size, seed + first), drawLate(size, seed + first)];
     const claims = claimCases(size, seed + first);
-    const found = compare([...intervals.map(caseOf), ...late.map(caseOfLate), ...claims], plant);
+    const withGrid = drawGridIntervals(size, seed + first).map(caseOf);
+    const found = compare([...intervals.map(caseOf), ...withGrid, ...late.map(caseOfLate), ...claims], plant);
     for (const text of found.slice(0, Math.max(0, MOST_PRINTED - failed)))
       console.log(`disagreement\n${text}`);
     failed += found.length;

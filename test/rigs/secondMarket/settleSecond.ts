@@ -9,6 +9,15 @@ const PROGRAM = join(import.meta.dirname, "main.py");
 /** More than 10,000 intervals take. */
 const MOST_OUTPUT_BYTES = 2 ** 30;
 
+/** Those of {@link PLANTED_FAULTS} that only an interval with a grid shows. */
+export const GRID_FAULTS = [
+  "fossil-like-any",
+  "area-ignored",
+  "critical-like-any",
+  "never-barred",
+  "reward-on-top",
+] as const;
+
 /** Faults that the program plants when it is asked to, so that the comparison is seen to find them. */
 export const PLANTED_FAULTS = [
   "unrotated-ties",
@@ -25,6 +34,7 @@ export const PLANTED_FAULTS = [
   "island-buys-all",
   "price-towards-zero",
   "last-price-always",
+  ...GRID_FAULTS,
 ] as const;
 export type PlantedFault = (typeof PLANTED_FAULTS)[number];
 

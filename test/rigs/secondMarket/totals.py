@@ -30,7 +30,8 @@ def mix_of(interval, base_load):
     mix = Counter()
     left = {member: dict(by_fuel) for member, by_fuel in interval.by_fuel.items()}
     is_sold_only = interval.is_islanded or is_planted("totals-without-feed-in")
-    for part in fuels_of_trades(interval.trades, left) if is_sold_only else left.values():
+    sold = fuels_of_trades(interval.trades, left) if interval.settlement is None else interval.traded_fuels()
+    for part in sold if is_sold_only else interval.by_fuel.values():
         mix.update(dict(part))
     if interval.settlement is not None:
         mix[interval.policy["supplierFuel"]] += base_load

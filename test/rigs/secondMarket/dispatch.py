@@ -1,0 +1,148 @@
+"""What devices delivered, and what they are asked next. docs/dispatch.md, "Delivery", "Plan"."""
+
+from collections import namedtuple
+
+from address import member_text
+from plants import is_planted
+from policy import ceil_div, policy_at, step_at
+from provenance import FUELS
+
+Dispatch = namedtuple("Dispatch", "member action fuel wh reason")
+Offer = namedtuple("Offer", "member action fuel wh total price first to")
+FORGIVEN_AFTER = 96
+BARRED_FROM = 3
+
+
+def number(text):
+    return None if text is None else int(text)
+
+
+def span_at(spans, interval):
+    return next((span for span in spans if span["from"] <= interval < span["to"]), None)
+
+
+def gives(device):
+    return device.action != "charge"
+
+
+def signed(device, wh):
+    return wh if gives(device) else -wh
+
+
+def device_of(entry):
+    return bytes.fromhex(entry["member"]), entry["action"], entry["fuel"], int(entry["wh"])
+
+
+class Devices:
+    """Deliveries of an interval, offers and misses after it, and the plan for the next but one."""
+
+    def __init__(self, interval):
+        self.of = interval
+        self.plans = {
+            plan["interval"]: [
+                plan["givenAt"],
+                number(plan["promised"]),
+                [Dispatch(*device_of(entry), entry["reason"]) for entry in plan["dispatches"]],
+            ]
+            for plan in interval.grid["plans"]
+        }
+        made_at, self.was_promised, due = self.plans.get(interval.at, (None, None, []))
+        if made_at == interval.given["height"]:
+            self.was_promised, due = None, []
+        self.deliveries = [(one, *self.delivery_of(one)) for one in due if one.member in interval.members]
+        self.delivered = {one[:3]: wh for one, wh, _ in self.deliveries}
+        self.move_offers()
+        self.move_misses()
+        self.plan()
+
+    def delivery_of(self, dispatch):
+        measured = self.of.measured.get(dispatch.member)
+        if measured is None:
+            return 0, "unknown"
+        if not gives(dispatch):
+            return min(dispatch.wh, measured.consumed), "unknown"
+        wh = min(dispatch.wh, self.of.generated(dispatch.member).get(dispatch.fuel, 0))
+        may_lack = dispatch.wh // 10 + ceil_div(measured.resolution_milli_wh, 1_000)
+        return wh, "kept" if dispatch.wh - wh <= may_lack else "short"
+
+    def move_offers(self):
+        self.offers = []
+        for entry in self.of.grid["offers"]:
+            offer = Offer(*device_of(entry), number(entry["total"]), int(entry["price"]), entry["from"], entry["to"])
+            if offer.total is not None:
+                offer = offer._replace(total=max(0, offer.total - self.delivered.get(offer[:3], 0)))
+            if offer.total != 0 and (offer.to is None or offer.to > self.of.at + 1):
+                self.offers.append(offer)
+
+    def move_misses(self):
+        before = {bytes.fromhex(one["member"]): (one["count"], one["last"]) for one in self.of.grid["misses"]}
+        self.misses = {}
+        for member in self.of.members:
+            results = {result for one, _, result in self.deliveries if one.member == member}
+            count, last = before.get(member, (0, None))
+            if "short" in results:
+                self.misses[member] = count + 1, self.of.at
+            elif count and "kept" not in results and self.of.at < last + FORGIVEN_AFTER:
+                self.misses[member] = count, last
+
+    def open_offers(self, then):
+        next_plan = {one[:3]: one.wh for one in self.plans.get(then - 1, [[]])[-1]}
+        for offer in self.offers:
+            is_barred = self.misses.get(offer.member, [0])[0] >= BARRED_FROM and not is_planted("never-barred")
+            holds = offer.first <= then and (offer.to is None or then < offer.to)
+            wh = offer.wh if offer.total is None else min(offer.wh, offer.total - next_plan.get(offer[:3], 0))
+            if holds and wh > 0 and offer.member in self.of.measured and not is_barred:
+                yield offer._replace(wh=wh)
+
+    def brought(self, devices):
+        unasked = [one for one in devices if gives(one) and one[:3] not in self.delivered]
+        by_themselves = sum(min(one.wh, self.of.generated(one.member).get(one.fuel, 0)) for one in unasked)
+        return by_themselves + sum(signed(one, wh) for one, wh, _ in self.deliveries)
+
+    def going_price(self, policy, then):
+        if policy["pricing"] != "auction":
+            return step_at(self.of.given, policy, then)["trade"]
+        is_found = self.of.is_auction() and self.of.price is not None
+        return self.of.price if is_found else (int(policy["floor"]) + int(policy["cap"])) // 2
+
+    def plan(self):
+        of, then = self.of, self.of.at + 2
+        policy, call = policy_at(of.given, then), span_at(of.grid["calls"], then)
+        offers = list(self.open_offers(then)) if policy else []
+        held_back = sum(
+            max(0, wanted - max(0, -of.measured[member].position))
+            for member, (_, wanted) in of.standing("consumption").items()
+            if member in of.measured
+        )
+        expected = of.net() - self.brought(offers) - held_back
+        self.called = int(call["wh"]) if call else 0
+        self.dispatches = self.dispatched(*self.sought(offers, expected, call, policy and self.going_price(policy, then)))
+        given = sum(one.wh for one in self.dispatches if gives(one))
+        self.promised = call and max(0, min(self.called, expected + given))
+        self.change = sum(signed(one, one.wh) for one in self.dispatches) - self.brought(self.dispatches)
+        if call or self.dispatches:
+            self.plans[then] = [of.given["height"], self.promised, self.dispatches]
+
+    def sought(self, offers, expected, call, going):
+        """(reason, Wh, offers) of the first row that fits."""
+        if expected > self.called:
+            return "surplus", expected - self.called, [one for one in offers if not gives(one) and one.price >= going]
+        called = [one for one in offers if call and gives(one) and one.price <= int(call["price"])]
+        if call and expected + sum(one.wh for one in called) > 0:
+            return "call", self.called - expected, called
+        mix = self.of.mix
+        may_run = mix.behind if mix.holds and not self.of.is_islanded else FUELS
+        cheap = [one for one in offers if gives(one) and one.price <= going]
+        return "deficit", -expected, [one for one in cheap if one.action != "run" or one.fuel in may_run]
+
+    def dispatched(self, reason, wh, offers):
+        def merit(one):
+            tie = self.of.order.index(one.member), FUELS.index(one.fuel)
+            return self.of.mix.place(one.fuel), signed(one, one.price), tie
+
+        dispatches = []
+        for offer in sorted(offers, key=merit):
+            if wh > 0:
+                dispatches.append(Dispatch(*offer[:3], min(wh, offer.wh), reason))
+                wh -= offer.wh
+        return sorted(dispatches, key=lambda one: (member_text(one.member), FUELS.index(one.fuel)))

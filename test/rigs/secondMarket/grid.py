@@ -1,0 +1,173 @@
+"""An interval with all that edition 4 adds to the market. docs/sharing.md, docs/dispatch.md."""
+
+from collections import Counter
+
+from accounts import MOST_COINS
+from balance import signal_of
+from cbor import encode
+from curtail import FIRST_BOUND, orders_after, spare_feed_in
+from dispatch import Devices, gives, number, span_at
+from interval import Interval, by_text
+from lots import Lots
+from plants import is_planted
+from provenance import FUELS
+from sharing import Mix, serve, way_of
+from split import split
+from totals import street_totals
+
+RECORD_PLACE = 14
+MOST_TALLIED = 2**62
+
+
+def settled_with_grid(given):
+    """As `settled_interval`, and the grid of the state after it."""
+    interval = GridInterval(given)
+    edges = [counted.remembered() for _, counted in interval.counted()]
+    return encode([interval.layout(), interval.money.layout(), *edges, interval.grid_after()])
+
+
+def listed(by_fuel):
+    return [(fuel, by_fuel[fuel]) for fuel in FUELS if by_fuel.get(fuel, 0) > 0]
+
+
+class GridInterval(Interval):
+    def judge_members(self):
+        super().judge_members()
+        self.grid = self.given["grid"]
+        self.critical = {bytes.fromhex(member) for member in self.given["critical"]}
+        self.ineligible = [member for member in self.ineligible if member not in self.critical]
+        self.chosen_split = (self.policy or {}).get("split")
+        self.way = way_of(self.chosen_split)
+        self.mix = Mix(self.policy, self.grid["mix"])
+        self.stated = {bytes.fromhex(one["member"]): (one["fuels"], one["area"]) for one in self.grid["conditions"]}
+
+    def takes_anything(self, member):
+        return self.is_islanded and member in self.critical
+
+    def generated(self, member):
+        return self.measured[member].by_fuel
+
+    def net(self):
+        return sum(found.position for found in self.measured.values())
+
+    def pair(self):
+        super().pair()
+        choosing = [member for member in self.deficit if not self.takes_anything(member)]
+        self.conditions = {member: self.stated[member] for member in choosing if member in self.stated}
+        self.lots = None
+        if self.chosen_split == "equal" or self.mix.holds or self.conditions or self.critical & self.deficit.keys():
+            self.lots = Lots(self)
+            self.trades = [(*pair, sum(fuels.values())) for pair, fuels in self.lots.taken.items()]
+            self.sold = {member: sum(wh for of, _, wh in self.trades if of == member) for member in self.excess}
+            self.bought = {member: sum(wh for _, of, wh in self.trades if of == member) for member in self.deficit}
+            self.signal = signal_of(self.excess, self.deficit, self.sold)
+            if self.is_auction():
+                self.price = self.lots.price if self.trades else None
+        self.devices = Devices(self)
+
+    def traded_fuels(self):
+        return super().traded_fuels() if self.lots is None else [listed(of) for of in self.lots.taken.values()]
+
+    def settle(self):
+        self.tariff = None
+        span = span_at(self.grid["supply"], self.at)
+        if self.step and span:
+            usual = sells, buys = self.step["supplierSells"], self.step["supplierBuys"]
+            sells = sells if span["sells"] is None else min(sells, int(span["sells"]))
+            buys = buys if span["buys"] is None else max(buys, int(span["buys"]))
+            self.step |= {"supplierSells": sells, "supplierBuys": buys}
+            self.tariff = None if (sells, buys) == usual else (sells, buys)
+        super().settle()
+
+    def adjust(self):
+        super().adjust()
+        self.answer, self.rewards = None, []
+        call = span_at(self.grid["calls"], self.at)
+        if call is None:
+            return
+        asked, price = int(call["wh"]), int(call["price"])
+        given = max(0, min(asked, self.net()))
+        if self.settlement is not None and price > self.step["supplierBuys"]:
+            self.reward(given, price - (0 if is_planted("reward-on-top") else self.step["supplierBuys"]))
+        self.answer = [asked, self.devices.was_promised, given, price, sum(entry[-1] for entry in self.rewards)]
+
+    def reward(self, given, rate):
+        delivered = Counter()
+        for dispatch, wh, _ in self.devices.deliveries:
+            delivered[dispatch.member] += wh if dispatch.reason == "call" else 0
+        own = {member: min(wh, delivered[member]) for member, wh in self.excess.items()}
+        fed_in = {member: max(0, wh - self.sold[member] - own[member]) for member, wh in self.excess.items()}
+        shares = serve(max(0, given - sum(own.values())), fed_in, split, self.order)
+        earned = Counter(own) + Counter(shares)
+        amounts = {member: wh * rate // 1_000 for member, wh in earned.items()}
+        after = self.money.after(amounts | {"supplier": -sum(amounts.values())})
+        if after is not None and sum(amounts.values()) <= MOST_COINS:
+            self.money = after
+            self.rewards = by_text((member, wh, rate, amounts[member]) for member, wh in earned.items())
+
+    def orders(self):
+        kind = "consumption" if self.is_islanded else "generation"
+        found = (self.island_orders if self.is_islanded else self.feed_in_orders)(self.standing(kind))
+        return by_text((member, kind, *rest) for member, *rest in found)
+
+    def island_orders(self, standing):
+        def share(total, amounts):
+            return serve(total, amounts, self.way, self.order)
+
+        change, critical = self.devices.change, self.critical & self.measured.keys()
+        pool = max(0, self.signal[0] + change)
+        needs = {member: max(self.deficit.get(member, 0), standing.get(member, (0, 0))[1]) for member in critical}
+        first = [(one, self.at + FIRST_BOUND, wh, needs[one]) for one, wh in share(pool, needs).items() if wh < needs[one]]
+        rest = max(0, pool - sum(needs.values()))
+        bought = {member: wh for member, wh in self.bought.items() if member not in critical}
+        lacked = {member: self.deficit[member] - wh for member, wh in bought.items()}
+        kept, more = share(rest, bought), share(max(0, min(change, rest - sum(bought.values()))), lacked)
+        limits = {one: (kept[one] + more[one], kept[one] + more[one] < self.deficit[one]) for one in bought}
+        spare = rest - sum(limit for limit, _ in limits.values())
+        others = {member: order for member, order in standing.items() if member not in self.critical}
+        return first + orders_after(self.at, self.deficit, limits, spare, others, {*self.missing, *self.barred}, share)
+
+    def feed_in_orders(self, standing):
+        def tier_of(member):
+            fuels = listed(self.generated(member)) if member in self.measured else ()
+            return max((self.mix.place(fuel) for fuel, _ in fuels), default=len(FUELS)) if self.mix.holds else 0
+
+        def share(total, amounts):
+            return serve(total, amounts, self.way, self.order, tier_of)
+
+        if self.policy is None or self.policy["feedInLimit"] is None:
+            return []
+        limit = max(int(self.policy["feedInLimit"]), self.devices.called) + max(0, -self.devices.change)
+        unsold = {member: wh - self.sold[member] for member, wh in self.excess.items()}
+        limits = {member: (self.sold[member] + wh, wh < unsold[member]) for member, wh in share(limit, unsold).items()}
+        spare = spare_feed_in(self.signal, limit)
+        asked = {one.member for one in self.devices.dispatches if gives(one)}
+        found = orders_after(self.at, self.excess, limits, spare, standing, set(self.missing), share)
+        return [order for order in found if order[0] not in asked]
+
+    def layout(self):
+        devices, before = self.devices, super().layout()
+        kept = by_text((one, self.bought[one], self.deficit[one] - self.bought[one]) for one in self.conditions)
+        record = [self.tariff, self.answer, devices.promised, devices.dispatches, devices.deliveries, self.rewards, kept]
+        if all(part in (None, []) for part in record):
+            return before
+        return before + [None] * (RECORD_PLACE - len(before)) + [record]
+
+    def grid_after(self):
+        def lasting(spans, *fields):
+            return [[number(one[field]) for field in ("from", "to", *fields)] for one in spans if one["to"] > self.at + 1]
+
+        devices = self.devices
+        tally = Counter(self.mix.tally) + Counter(dict(street_totals(self)[-1]))
+        tallied = listed({fuel: min(wh, MOST_TALLIED) for fuel, wh in tally.items()})
+        return [
+            None,
+            [0, 0],
+            lasting(self.grid["supply"], "deficit", "sells", "buys"),
+            lasting(self.grid["calls"], "wh", "price"),
+            [(offer.member, offer[1:]) for offer in devices.offers],
+            by_text(self.stated.items()),
+            [(at, *plan) for at, plan in sorted(devices.plans.items()) if at > self.at],
+            by_text((member, *misses) for member, misses in devices.misses.items()),
+            [self.policy["version"], tallied] if self.mix.holds else None,
+        ]
