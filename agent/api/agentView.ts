@@ -10,6 +10,7 @@ import type { ProfilePoint, ProfileQuery } from "../ports/profileStore.ts";
 import type { BidRequest, BidsView } from "./bids.ts";
 import type { CharterView } from "./charter.ts";
 import type { DsoView, EvidenceView, SwapRequest, TransactionView } from "./governance.ts";
+import type { ConditionRequest, GridView, OfferRequest } from "./grid.ts";
 import type { LedgerHistory } from "./history.ts";
 import type { IntervalView } from "./interval.ts";
 import type { AccountsView, PoliciesView } from "./money.ts";
@@ -27,6 +28,7 @@ export interface AgentView {
   /** @returns points of the own profile, oldest first; null where none is kept */
   profile(query: ProfileQuery): Promise<readonly ProfilePoint[] | null>;
   readonly history: LedgerHistory;
+  readonly grid: GridApi;
   readonly governance: GovernanceApi;
   readonly bids: BidApi;
   readonly votes: VotesApi;
@@ -67,6 +69,13 @@ export interface GovernanceApi {
     inVain?: "refused" | "taken",
     enclosure?: Uint8Array | null,
   ): Verdict<TransactionView>;
+}
+
+/** What the local API asks about the grid; placing answers and throws as {@link BidApi.placeBid}. */
+export interface GridApi {
+  grid(): GridView;
+  placeOffer(request: OfferRequest): Promise<Verdict<TransactionView>>;
+  placeCondition(request: ConditionRequest): Promise<Verdict<TransactionView>>;
 }
 
 /** What the local API asks of the agent about bids. */

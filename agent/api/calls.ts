@@ -35,6 +35,7 @@ import {
   type TransactionView,
   transactionView,
 } from "./governance.ts";
+import { GRID_CALLS } from "./grid.ts";
 import { encodedAs, STORED_CHANGE, VOLUME_SPANS } from "./history.ts";
 import { type IntervalView, intervalView } from "./interval.ts";
 import { type AccountsView, accountsView, type PoliciesView, policiesView } from "./money.ts";
@@ -204,6 +205,7 @@ export const CALLS = {
     asked: { in: "cbor", maxBytes: MAX_TRANSACTION_BYTES },
     answer: TRANSACTION,
   }),
+  ...GRID_CALLS,
   bids: get<void, BidsView>({
     path: "/api/v1/bids",
     says: "Every bid that stands.",

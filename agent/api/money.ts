@@ -30,6 +30,7 @@ export const policyView = z.object({
   standingCharge: z.string().optional().describe("Micro-coins that each flat of a site pays in a day."),
   nettingHours: z.int().optional().describe("Longest outage with own use credited; absent for the usual."),
   supplierFuel: z.string(),
+  reachMix: z.literal(true).optional().describe("Present where the target steers the market."),
   mixTarget: z.array(z.object({ fuel: z.string(), permille: z.int() })),
   carbon: z.object({
     grams: z.array(z.object({ fuel: z.string(), gramsPerKwh: z.int() })),

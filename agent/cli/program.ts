@@ -33,6 +33,10 @@ import { manualCommand } from "./manual/manPages.ts";
 import { schemaCommand } from "./manual/schema.ts";
 import { bidCommand } from "./market/bid.ts";
 import { duesCommand } from "./market/dues.ts";
+import { conditionCommand } from "./market/grid/condition.ts";
+import { gridCommand } from "./market/grid/grid.ts";
+import { offerCommand } from "./market/grid/offer.ts";
+import { supplierCommand } from "./market/grid/words.ts";
 import { accountsCommand, policyCommand } from "./market/policy.ts";
 import { regulatorCommand } from "./market/regulator.ts";
 import { meterCommand } from "./meter/meter.ts";
@@ -62,6 +66,9 @@ const COMMANDS: readonly ((dependencies: CliDependencies) => Command)[] = [
   evidenceCommand,
   voteCommand,
   bidCommand,
+  conditionCommand,
+  offerCommand,
+  gridCommand,
   tradesCommand,
   statementCommand,
   explainCommand,
@@ -80,6 +87,7 @@ const COMMANDS: readonly ((dependencies: CliDependencies) => Command)[] = [
   submitCommand,
   updateCommand,
   regulatorCommand,
+  supplierCommand,
   codesCommand,
   schemaCommand,
   completionCommand,

@@ -13,6 +13,7 @@ export type FileErrorCode =
   | "POLICY_REFUSED"
   | "TRANSACTION_REFUSED"
   | "DEED_REFUSED"
+  | "WORD_REFUSED"
   | "CHARTER_REFUSED";
 
 /** A file that cannot be used; the detail names its path. */

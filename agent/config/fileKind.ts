@@ -2,6 +2,7 @@
 import { type Decoder, decode } from "../core/codec.ts";
 import { readReport } from "../core/ledger/chain/recoveryReport.ts";
 import { signedTransaction } from "../core/ledger/state/transaction.ts";
+import { signedWordDecoder } from "../core/market/grid/word.ts";
 import { signedStep } from "../core/membership/deed.ts";
 import { unpack } from "../core/membership/enclosure.ts";
 import { enrolment } from "../core/membership/enrolment.ts";
@@ -19,6 +20,7 @@ const OURS = {
   "an enrolment": "give the enrolment.cbor of that gateway's data directory",
   "a genesis": "give the file that `edso admin genesis` wrote",
   "a transaction": "give the file that `edso admin admit`, `policy` or the like writes with --out",
+  "a word": "give the file that `edso regulator call`, `regulator supplier` or `supplier state` wrote",
   "a deed": "give the file that `edso regulator successor` or `take-over` wrote",
   "a recovery report": "give the file that `edso recover renounce` wrote",
 } as const;
@@ -66,6 +68,7 @@ function signedKinds(bytes: Uint8Array): readonly FileKind[] {
   if (decodes(enrolment)) return ["an enrolment"];
   if (decodes(signedPolicy)) return ["a signed policy"];
   if (decodes(signedTransaction)) return ["a transaction"];
+  if (decodes(signedWordDecoder)) return ["a word"];
   if (decodes(signedStep)) return ["a deed"];
   if (readReport(bytes).kind === "accept") return ["a recovery report"];
   // Only named, never used: whose signatures it has does not matter.

@@ -150,6 +150,12 @@ export const policyFileSchema = z.strictObject({
   )
     .default({})
     .meta({ description: "What the street's energy is to be made from, in thousandths by fuel." }),
+  reachMix: z
+    .boolean()
+    .optional()
+    .meta({
+      description: `With true the mix target steers the market; else it is only reported on. Needs rules ${SINCE.grid}.`,
+    }),
   carbonGrams: byFuel(
     FOSSIL_FUELS as unknown as [string, ...string[]],
     z.int().min(0).max(100_000).meta({ unit: "g/kWh" }),

@@ -277,6 +277,18 @@ export class FakeAgentView implements AgentView {
     propose: async () => reject("SHARE_NONE"),
     vote: async () => reject("SHARE_NONE"),
   };
+  readonly grid: AgentView["grid"] = {
+    grid: () => ({
+      schema: "edso.grid/1",
+      nextInterval: 1,
+      intervalMs: 900_000,
+      supplierKey: null,
+      nextNumbers: { regulator: 1, supplier: 1 },
+      ...{ supply: [], calls: [], plans: [], offers: [], barred: [], conditions: [], mix: [] },
+    }),
+    placeOffer: async () => reject("GRID_NOT_ENTITLED"),
+    placeCondition: async () => reject("GRID_NOT_ENTITLED"),
+  };
   readonly bids: BidApi = {
     bids: () => BIDS,
     placeBid: async (request) => {

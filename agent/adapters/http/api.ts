@@ -57,6 +57,7 @@ export function createApi(modules: ApiModules): Hono {
     return context.json({ status: "ready" });
   });
   if (modules.expose !== undefined) api.get("/metrics", metricsRoute(modules.expose));
+  serveGrid(api, view);
   serveView(api, view);
   serveHistory(api, view.history);
   serveVotes(api, view.votes);
@@ -82,6 +83,13 @@ function metricsRoute(expose: Expose): (context: Context) => Promise<Response> {
     const { contentType, text } = await expose(context.req.header("accept") ?? "");
     return context.body(text, 200, { "content-type": contentType });
   };
+}
+
+function serveGrid(api: Hono, { grid }: AgentView): void {
+  const inVain = "it would have no effect";
+  serveCall(api, CALLS.grid, () => grid.grid());
+  serveCall(api, CALLS.placeOffer, async (offer) => accepted(await grid.placeOffer(offer), inVain));
+  serveCall(api, CALLS.placeCondition, async (asked) => accepted(await grid.placeCondition(asked), inVain));
 }
 
 function serveHistory(api: Hono, history: LedgerHistory): void {

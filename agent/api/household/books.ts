@@ -46,6 +46,10 @@ const lineView = z.object({
   kind: z.string(),
   counterparty: z.string().nullable(),
   reason: z.string().nullable().describe("The GridAdmin's words on a payment."),
+  isRestOfCondition: z
+    .literal(true)
+    .optional()
+    .describe("From the supplier, since neighbours had no more that met the condition."),
   receivedWh: z.int(),
   givenWh: z.int(),
   price: microCoinsText.nullable().describe("Per kWh."),

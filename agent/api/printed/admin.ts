@@ -55,6 +55,9 @@ export const regulatorKeyView = z.object({ schema: z.literal("edso.regulator-key
 /** `edso admin successor-key` */
 export const successorKeyView = regulatorKeyView.extend({ schema: z.literal("edso.successor-key/1") });
 
+/** `edso admin supplier-key` */
+export const supplierKeyView = regulatorKeyView.extend({ schema: z.literal("edso.supplier-key/1") });
+
 /** `edso recover renounce` */
 export const renouncedView = z.object({
   schema: z.literal("edso.renounced/1"),

@@ -3,6 +3,7 @@ import * as z from "zod";
 import { orderView } from "../interval.ts";
 import { fact, hash, microCoinsText, type Told } from "../parts.ts";
 import { decisionView } from "../votes.ts";
+import { gridRecordView } from "./grid.ts";
 
 const price = microCoinsText.describe("Per kWh.");
 
@@ -122,6 +123,7 @@ export const settledView = z.object({
   ),
   signal: z.object({ excessWh: z.int(), deficitWh: z.int(), unmetWh: z.int(), unsoldWh: z.int() }),
   stop: z.string(),
+  grid: gridRecordView.optional(),
   adjustments: z.array(correctionView),
   charges: z
     .array(z.object({ point: z.string(), account: z.string(), amount: z.string(), standing: z.string() }))

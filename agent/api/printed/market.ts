@@ -5,6 +5,7 @@ import { GRID_MODES } from "../../core/membership/genesis.ts";
 import { FUELS } from "../../core/membership/meterRoles.ts";
 import { AFTER_ENDS, GAP_RULES, PRICINGS } from "../../core/membership/policy.ts";
 import { microCoinsText, type Told } from "../parts.ts";
+import { answerView } from "./grid.ts";
 import { totalsView } from "./ledger.ts";
 import { payment } from "./statement.ts";
 
@@ -33,7 +34,7 @@ export type DuesView = Told<typeof duesView>;
 /** Totals of one interval, as the Regulator is told them. */
 export const intervalRow = totalsView
   .omit({ measured: true, trades: true, price: true, fuels: true })
-  .extend({ interval: z.int(), start: z.string() });
+  .extend({ interval: z.int(), start: z.string(), call: answerView.optional() });
 
 /** `edso regulator report` */
 export const streetReportView = z.object({
@@ -100,6 +101,7 @@ export const compiledPolicyView = z.object({
     afterEnd: z.enum(AFTER_ENDS).optional(),
     gap: z.enum(GAP_RULES).optional(),
     standingCharge: z.string().optional(),
+    reachMix: z.boolean().optional(),
     nettingHours: z.number().optional(),
   }),
   warnings: z.array(z.string()),

@@ -4,6 +4,7 @@ import { bidsView } from "../bids.ts";
 import { charterView } from "../charter.ts";
 import { codesView, doctorView, logView, peersView, reportView } from "../field.ts";
 import { dsoView, evidenceView, transactionView } from "../governance.ts";
+import { gridView } from "../grid.ts";
 import { intervalView } from "../interval.ts";
 import { accountsView, policiesView } from "../money.ts";
 import { hash } from "../parts.ts";
@@ -11,6 +12,7 @@ import { statusView } from "../status.ts";
 import { votesView } from "../votes.ts";
 import * as admin from "./admin.ts";
 import * as gateway from "./gateway.ts";
+import { wordView } from "./grid.ts";
 import * as ledger from "./ledger.ts";
 import * as market from "./market.ts";
 import * as meter from "./meter.ts";
@@ -39,6 +41,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.explain/1": statement.explainedLine,
   "edso.firmware-check/1": gateway.firmwareCheckView,
   "edso.genesis/1": admin.genesisView,
+  "edso.grid/1": gridView,
   "edso.init/1": gateway.initView,
   "edso.interval/2": intervalView.extend({
     heads: z
@@ -77,6 +80,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.street-report/1": market.streetReportView,
   "edso.street/1": street.begunView,
   "edso.successor-key/1": admin.successorKeyView,
+  "edso.supplier-key/1": admin.supplierKeyView,
   "edso.support/1": reportView,
   "edso.trades/2": ledger.tradesView,
   "edso.transaction/1": transactionView.extend({
@@ -86,6 +90,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.update/1": gateway.updateView,
   "edso.votes/1": votesView,
   "edso.wire-frame/1": meter.wireFrameView,
+  "edso.word/1": wordView,
 };
 
 /** @returns each as JSON Schema, by name; further fields are allowed, since a newer release may tell more */

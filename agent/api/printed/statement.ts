@@ -26,6 +26,10 @@ export const statementLineView = z.object({
   carbonMicroCoins: microCoinsText,
   changeMicroCoins: microCoinsText,
   balanceMicroCoins: microCoinsText,
+  isRestOfCondition: z
+    .literal(true)
+    .optional()
+    .describe("From the supplier, since neighbours had no more that met the condition."),
   payment: payment.optional(),
 });
 export type StatementLineView = Told<typeof statementLineView>;

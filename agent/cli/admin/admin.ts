@@ -11,6 +11,7 @@ import { rulesCommand } from "./rules.ts";
 import { sealCommand } from "./seal.ts";
 import { successionCommands } from "./succession.ts";
 import { unsealCommand } from "./unseal.ts";
+import { wordCommand } from "./word.ts";
 
 export function adminCommand(dependencies: CliDependencies): Command {
   const admin = new Command("admin").description("the GridAdmin's tools; its keys belong on no gateway");
@@ -24,6 +25,7 @@ export function adminCommand(dependencies: CliDependencies): Command {
     shareCommand(dependencies),
     stopCommand(dependencies),
     deployCommand(dependencies),
+    wordCommand(dependencies),
     issueCommand(dependencies),
     paymentCommand(dependencies),
     rulesCommand(dependencies),

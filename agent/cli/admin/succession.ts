@@ -11,13 +11,18 @@ import { CliError } from "../failures/cliError.ts";
 import { publicKeyOption, signDeed, stepText } from "../options/authority.ts";
 import { type AdminFlags, type AdminSigning, adminOf, signDecision, withSigning } from "./signing.ts";
 
-const KEY_SCHEMAS = { "regulator-key": "edso.regulator-key/1", "successor-key": "edso.successor-key/1" };
+const KEY_SCHEMAS = {
+  "regulator-key": "edso.regulator-key/1",
+  "successor-key": "edso.successor-key/1",
+  "supplier-key": "edso.supplier-key/1",
+};
 
 /** A signed step is 130 bytes. */
 const MAX_DEED_FILE_BYTES = 256;
 
 export function successionCommands(dependencies: CliDependencies): readonly Command[] {
   return [
+    keyCommand("supplier-key", "the supplier's", "`edso regulator supplier`", dependencies),
     keyCommand("regulator-key", "the Regulator's", "`edso admin genesis --regulator`", dependencies),
     keyCommand(
       "successor-key",

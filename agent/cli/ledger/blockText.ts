@@ -11,6 +11,7 @@ import { coinsText } from "../../core/market/coins.ts";
 import { paint } from "../terminal/terminal.ts";
 import { spentOn, textTable } from "../terminal/text.ts";
 import { adjustmentLines, beyondRating } from "./correctionView.ts";
+import { gridRecordLines } from "./gridRecordView.ts";
 import { totalsLine } from "./totalsView.ts";
 import { decisionLine, transactionLine } from "./transactionView.ts";
 
@@ -62,6 +63,7 @@ function intervalLines(settled: SettledView, hasColour: boolean): readonly strin
       ({ member, kind, wh, money }) =>
         `supplier ${member} ${kind} ${wh} Wh${money === null ? "" : `, ${coinsText(`${BigInt(money.amount) + BigInt(money.carbon)}`)}`}`,
     ),
+    ...(settled.grid === undefined ? [] : gridRecordLines(settled.grid)),
     ...settled.adjustments.flatMap(adjustmentLines),
     ...(settled.charges ?? []).map(
       ({ point, account, amount, standing }) =>

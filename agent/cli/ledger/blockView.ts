@@ -16,6 +16,7 @@ import type { SignedReading } from "../../core/metering/reading.ts";
 import type { Wh } from "../../core/units.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import { correctionView } from "./correctionView.ts";
+import { gridRecordView } from "./gridRecordView.ts";
 import { totalsView } from "./totalsView.ts";
 import { settledTransactionView } from "./transactionView.ts";
 
@@ -39,6 +40,7 @@ export function blockView({ blockHash }: StoredBlock, { header, body }: Block, n
     late: body.late.map((entry) => lateView(entry, nameOf)),
     intervals: body.intervals.map((settled) => ({
       ...settledView(settled, nameOf),
+      ...(settled.grid && { grid: gridRecordView(settled.grid, settled.interval, nameOf) }),
       ...chargesView(settled, nameOf),
     })),
     transactions: body.transactions.map((settled) => settledTransactionView(settled, nameOf)),

@@ -106,7 +106,7 @@ function policyText(policy: PolicyView, view: PoliciesView): string {
     `  feed-in  ${policy.feedInLimitWh === null ? "without limit" : `at most ${policy.feedInLimitWh} Wh of the street in an interval`}`,
     `  credit   ${coinsText(policy.creditLimit)}${policy.creditLimits.map(({ member, limit }) => `; ${member} ${coinsText(limit)}`).join("")}`,
     `  supplier ${policy.supplierFuel}`,
-    `  mix      ${policy.mixTarget.map(({ fuel, permille }) => `${fuel} ${permille / 10} %`).join(", ") || "no target"}`,
+    `  mix      ${policy.mixTarget.map(({ fuel, permille }) => `${fuel} ${permille / 10} %`).join(", ") || "no target"}${policy.reachMix ? "; it steers the market" : ""}`,
     `  carbon   ${coinsText(policy.carbon.rate)} a kg; ${policy.carbon.grams.map(({ fuel, gramsPerKwh }) => `${fuel} ${gramsPerKwh} g/kWh`).join(", ") || "no fuel counted"}`,
     ...(policy.standingCharge ? [`  standing ${coinsText(policy.standingCharge)} a flat and day`] : []),
     ...(policy.keepDays === undefined

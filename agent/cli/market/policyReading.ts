@@ -86,7 +86,7 @@ function termRows(file: PolicyFile): readonly (readonly string[])[] {
     ...Object.entries(file.creditLimits).map(([member, limit]) => ["", `${member} ${inWords(limit)}`]),
     ["feed-in", feedInLimitWh === undefined ? "without limit" : `at most ${feedInLimitWh} Wh an interval`],
     ["supplier", file.supplierFuel],
-    ["mix", mix.join(", ") || "no target"],
+    ["mix", `${mix.join(", ") || "no target"}${file.reachMix ? "; it steers the market" : ""}`],
     ["carbon", `${inWords(file.carbonRate)} a kg; ${grams.join(", ") || "no fuel counted"}`],
     ...Object.entries(file.connectionRatingsW).map(([member, ratingW]) => [
       "rating",

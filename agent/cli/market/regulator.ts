@@ -22,12 +22,15 @@ import type { CliDependencies } from "../dependencies.ts";
 import { usageError } from "../failures/cliError.ts";
 import { bookedBlocks } from "../ledger/blocks.ts";
 import { exportedChain } from "../ledger/exportedChain.ts";
+import { answerView } from "../ledger/gridRecordView.ts";
 import { firstState } from "../ledger/history.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import { type CsvFlags, separatorOf, withCsv } from "../options/csvOption.ts";
 import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../options/period.ts";
 import { textTable } from "../terminal/text.ts";
+import { callColumns, callTable } from "./grid/callReport.ts";
+import { regulatorWordCommands } from "./grid/words.ts";
 import { deedCommands } from "./regulatorDeeds.ts";
 
 type Flags = GatewayFlags &
@@ -60,7 +63,7 @@ const ENERGIES = [
 
 export function regulatorCommand(dependencies: CliDependencies): Command {
   const regulator = new Command("regulator").description(
-    "what the Regulator of a street looks at, and who follows it",
+    "what the Regulator of a street looks at and calls for, and who follows it",
   );
   withCsv(withPeriod(withGateway(regulator.command("report"))), "the intervals")
     .description("print the street's mix, curtailments, feed-in and base load, interval by interval")
@@ -71,6 +74,7 @@ export function regulatorCommand(dependencies: CliDependencies): Command {
     .option("--genesis <file>", "of the street that the export is of")
     .option("--json", "print it as JSON")
     .action((flags: Flags) => report(flags, dependencies));
+  for (const command of regulatorWordCommands(dependencies)) regulator.addCommand(command);
   for (const command of deedCommands(dependencies)) regulator.addCommand(command);
   return regulator;
 }
@@ -100,11 +104,13 @@ function reportView(
       complied: entry.complied,
       exceeded: entry.exceeded,
       missing: entry.missing,
+      ...(entry.answer && { call: answerView(entry.answer) }),
     })),
   };
 }
 
 function reportCsv({ intervals }: StreetReportView, separator: CsvSeparator): string {
+  const calls = callColumns(intervals);
   return csvText(
     [
       [
@@ -116,6 +122,7 @@ function reportCsv({ intervals }: StreetReportView, separator: CsvSeparator): st
         "orders complied with",
         "orders exceeded",
         "members missing",
+        ...calls.headings,
       ],
       ...intervals.map((row) => [
         row.start,
@@ -126,6 +133,7 @@ function reportCsv({ intervals }: StreetReportView, separator: CsvSeparator): st
         row.complied,
         row.exceeded,
         row.missing,
+        ...calls.cellsOf(row),
       ]),
     ],
     separator,
@@ -161,6 +169,7 @@ function reportText(view: StreetReportView, time: LocalTime): string {
       ["left", "left", ...ENERGIES.map(() => "right" as const), "right", "right", "right", "right"],
     ),
     "",
+    ...callTable(intervals),
     ...mixTable(mix),
     "",
   ].join("\n");

@@ -85,12 +85,12 @@ export async function keysIn(
 }
 
 /** @param name of the option or argument @throws CliError `CLI_USAGE` */
-export function publicKeyOption(name: string, text: string): Uint8Array {
+export function publicKeyOption(name: string, text: string, printedBy = "successor-key"): Uint8Array {
   const hex = text.trim().toLowerCase();
   if (PUBLIC_KEY_HEX.test(hex) && isPublicKey(fromHex(hex))) return fromHex(hex);
   throw usageError(
     `${name} is ${JSON.stringify(text)}, which is no public key`,
-    "give the 66 hexadecimal digits that `edso admin successor-key` prints",
+    `give the 66 hexadecimal digits that \`edso admin ${printedBy}\` prints`,
   );
 }
 

@@ -131,7 +131,7 @@ function factOf({ body }: Block, { section, interval, place }: LineRef): Fact | 
         )
       : section === "t"
         ? partiesOf(settled, place)
-        : holderIn(section === "a" ? (settled.adjustments ?? []) : settled.outcome.residuals, place);
+        : holderIn(entriesIn(settled, section), place);
   if (members.length === 0) return null;
   return { members, readings: settled.readings.filter(({ reading }) => members.includes(reading.member)) };
 }
@@ -145,6 +145,11 @@ function holdersOf(postings: readonly Posting[]): readonly MemberId[] {
 function partiesOf({ outcome }: SettledInterval, place: number): readonly MemberId[] {
   const trade = outcome.trades[place];
   return trade === undefined ? [] : [trade.from, trade.to];
+}
+
+function entriesIn({ outcome, adjustments = [], grid }: SettledInterval, section: LineRef["section"]) {
+  if (section === "g") return grid?.rewards ?? [];
+  return section === "a" ? adjustments : outcome.residuals;
 }
 
 function holderIn(entries: readonly { readonly member: MemberId }[], place: number): readonly MemberId[] {

@@ -10,6 +10,7 @@ import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
 import type { StreetBook } from "../../core/ledger/reports/streetBook.ts";
 import { bylawsText } from "../../core/ledger/reports/transactionText.ts";
 import type { Correction } from "../../core/ledger/settlement/correction.ts";
+import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
 import { coinsText } from "../../core/market/coins.ts";
 import { stepAt } from "../../core/market/policy.ts";
 import { policiesUnder } from "../../core/market/runOn.ts";
@@ -44,7 +45,7 @@ export function pricingOf({ body }: Block, ref: LineRef, terms: PricingTerms): P
   if (adjustment !== undefined) return latePricing(adjustment, ref.interval, ref.interval, terms);
   const policyVersion = settled?.settlement?.policyVersion ?? null;
   const why = policyVersion === null ? [NO_POLICY] : timelyWhy(policyVersion, ref, terms);
-  return { policyVersion, correction: null, why };
+  return { policyVersion, correction: null, why: [...why, ...(settled ? gridWhy(settled, ref) : [])] };
 }
 
 function timelyWhy(version: number, { interval, section }: LineRef, terms: PricingTerms): readonly string[] {
@@ -73,6 +74,21 @@ function timelyWhy(version: number, { interval, section }: LineRef, terms: Prici
       ? `${traded}; the buyer's fee is ${perKwh(policy.fee)}`
       : `the supplier sells at ${coinsText(step.supplierSells)} and buys at ${perKwh(step.supplierBuys)}`,
   ];
+}
+
+function gridWhy({ grid, outcome }: SettledInterval, { section, place }: LineRef): readonly string[] {
+  if (grid === undefined || (section !== SECTIONS.residual && section !== SECTIONS.reward)) return [];
+  const { tariff, rewards, conditions } = grid;
+  const reward = section === SECTIONS.reward && rewards[place];
+  const kept = !reward && conditions.find(({ member }) => member === outcome.residuals[place]?.member);
+  return [
+    tariff &&
+      `its own tariff was better, and held: ${coinsText(tariff.supplierSells)} and ${perKwh(tariff.supplierBuys)}`,
+    reward &&
+      `${reward.wh} Wh answered a call to feed in, whose price was ${perKwh(reward.rate)} above what it buys at`,
+    kept &&
+      `${kept.met} Wh from neighbours met the household's condition; these ${kept.rest} Wh are the rest, and are not held to it`,
+  ].filter((text) => typeof text === "string");
 }
 
 function latePricing(

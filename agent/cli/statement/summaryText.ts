@@ -12,6 +12,7 @@ import { ENERGIES, energyLines, neighbourTable } from "./text.ts";
 const SUMS: Readonly<Record<Exclude<SumKind, "beyond-rating">, string>> = {
   sold: "sold to neighbours",
   "supplier-fed-in": "fed in to the supplier",
+  "call-reward": "rewards for calls to feed in",
   bought: "bought from neighbours",
   "supplier-bought": "bought from the supplier",
   imbalance: "drawn beyond the credit limit",
@@ -24,6 +25,9 @@ const SUMS: Readonly<Record<Exclude<SumKind, "beyond-rating">, string>> = {
   issued: "coins issued",
   payment: "paid in or out",
 };
+
+/** Sums that few streets have: a column only where they occur, and behind all others, which keep their places. */
+const RARE: readonly string[] = ["call-reward", "passed-on", "standing", "booked"];
 
 export function summaryText(view: SummaryView, time: LocalTime): string {
   const local = (instant: string) => time.textOf(Date.parse(instant)).replace(/:00$/, "");
@@ -47,19 +51,29 @@ export function summaryText(view: SummaryView, time: LocalTime): string {
 }
 
 export function summaryCsv({ by, timeZone, parts }: SummaryView, separator: CsvSeparator): string {
+  const usual = Object.entries(SUMS).filter(([kind]) => !RARE.includes(kind));
+  const rare = Object.entries(SUMS).filter(
+    ([kind]) => RARE.includes(kind) && parts.some(({ microCoins }) => kind in microCoins),
+  );
   const header = [
     `${by} (${timeZone})`,
     ...ENERGIES.map(([name]) => `${name.trim()} (Wh)`),
     "intervals without a reading",
-    ...["opening balance", ...Object.values(SUMS), "closing balance"].map((name) => `${name} (coins)`),
+    ...[
+      "opening balance",
+      ...usual.map(([, name]) => name),
+      "closing balance",
+      ...rare.map(([, name]) => name),
+    ].map((name) => `${name} (coins)`),
   ];
   const rows = parts.map((part) => [
     part.date,
     ...ENERGIES.map(([, key]) => part.energyWh[key]),
     part.missingIntervals,
     { coins: part.openingMicroCoins },
-    ...Object.keys(SUMS).map((kind) => ({ coins: part.microCoins[kind] ?? 0n })),
+    ...usual.map(([kind]) => ({ coins: part.microCoins[kind] ?? 0n })),
     { coins: part.closingMicroCoins },
+    ...rare.map(([kind]) => ({ coins: part.microCoins[kind] ?? 0n })),
   ]);
   return csvText([header, ...rows], separator);
 }

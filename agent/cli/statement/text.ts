@@ -13,6 +13,7 @@ const KINDS: Readonly<Record<string, string>> = {
   sold: "sold to",
   "supplier-bought": "bought from",
   "supplier-fed-in": "fed in to",
+  "call-reward": "reward for a call from",
   imbalance: "drawn from",
   correction: "stated late",
   "passed-on": "passed on, with",
@@ -37,6 +38,7 @@ export const ENERGIES = [
   ["stated late, consumed", "lateConsumed"],
   ["stated late, generated", "lateGenerated"],
 ] as const;
+const REST = "rest of the condition";
 const UNCOVERED = "  Not covered: used while no neighbour had it for sale. Nobody is paid for it.";
 
 /** @param columns of the terminal; where the table is wider, each of its lines takes a few short ones */
@@ -93,7 +95,7 @@ export function statementCsv(view: StatementView, time: LocalTime, separator: Cs
     time.textOf(Date.parse(line.start)),
     line.priceMicroCoinsPerKwh === null ? "" : { coins: line.priceMicroCoinsPerKwh },
     ...[...termsOf(line), line.changeMicroCoins, line.balanceMicroCoins].map((coins) => ({ coins })),
-    line.payment?.reason ?? "",
+    line.payment?.reason ?? (line.isRestOfCondition ? REST : ""),
   ]);
   return csvText([header, ...rows], separator);
 }
@@ -178,7 +180,9 @@ function termsOf(line: StatementLineView): readonly [amount: bigint, fee: bigint
 
 function whatText(line: StatementLineView): string {
   if (line.payment !== undefined) return paymentText(line.payment, BigInt(line.amountMicroCoins));
-  return [KINDS[line.kind] ?? line.kind, line.counterparty ?? ""].join(" ").trim();
+  return [KINDS[line.kind] ?? line.kind, line.counterparty ?? "", line.isRestOfCondition ? `(${REST})` : ""]
+    .join(" ")
+    .trim();
 }
 
 function fuelsText({ fuels, receivedWh, givenWh }: StatementLineView): string {

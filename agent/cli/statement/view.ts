@@ -71,6 +71,7 @@ export function statementLineView(
     feeMicroCoins: String(line.fee),
     carbonMicroCoins: String(line.carbon),
     changeMicroCoins: String(changeOf(line)),
+    ...(line.isRestOfCondition && { isRestOfCondition: true }),
     ...(line.payment && { payment: line.payment }),
   };
 }

@@ -34,6 +34,7 @@ export function lineFigures(line: StatementLine): Omit<LineView, "counterparty">
     interval: line.interval,
     kind: line.kind,
     reason: line.payment?.reason ?? null,
+    ...(line.isRestOfCondition && { isRestOfCondition: true }),
     receivedWh: Number(line.received),
     givenWh: Number(line.given),
     price: line.price === null ? null : String(line.price),

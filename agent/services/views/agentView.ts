@@ -22,6 +22,7 @@ import type { VotingRight } from "../voting/votingRight.ts";
 import { bidApi } from "./bidApi.ts";
 import { rulesSeen } from "./charterView.ts";
 import { type GovernanceApiModules, governanceApi } from "./governanceApi.ts";
+import { gridApi } from "./gridApi.ts";
 import { intervalViews } from "./intervalView.ts";
 import { moneyApi } from "./moneyView.ts";
 import { neighbourViews } from "./neighbourViews.ts";
@@ -62,6 +63,7 @@ export function agentView(modules: AgentViewModules): AgentView {
   const submit: Duties["submit"] = (content) => duties.submit(content);
   const block = (height: Height) => storedBlock(modules, height);
   return {
+    grid: gridApi({ ...modules, submit }),
     governance: governanceApi({ ...modules, submit, publish: publisher.transaction }),
     bids: bidApi({ ...modules, submit }),
     votes: votesApi({ ...modules, submit }),

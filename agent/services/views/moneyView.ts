@@ -135,6 +135,7 @@ function policyView(policy: Policy, nameOf: (member: MemberId) => string): Polic
     ...(policy.standingCharge === undefined ? {} : { standingCharge: `${policy.standingCharge}` }),
     fee: `${policy.fee}`,
     supplierFuel: policy.supplierFuel,
+    ...(policy.reachMix && { reachMix: true }),
     mixTarget: policy.mixTarget.map(([fuel, permille]) => ({ fuel, permille })),
     carbon: {
       grams: carbon.grams.map(([fuel, gramsPerKwh]) => ({ fuel, gramsPerKwh })),

@@ -4,6 +4,8 @@ import { CODES, type Code } from "../../codes/codes.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import { policyWarning } from "../../core/ledger/reports/policyWarning.ts";
 import { rulesOf } from "../../core/ledger/state/rules.ts";
+import { isBarred } from "../../core/market/grid/delivery.ts";
+import { gridOf } from "../../core/market/grid/gridState.ts";
 import { aliasOf } from "../../core/membership/directory.ts";
 import type { EnrolmentBody } from "../../core/membership/enrolment.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
@@ -35,6 +37,7 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
     ...enrolmentNotices(facts),
     ...voteNotices(facts),
     ...clockNotices(facts),
+    ...(isBarred(gridOf(facts.ledger.state).misses, facts.enrolled.id) ? [notice("OFFER_NOT_KEPT")] : []),
     ...addressNotices(facts),
     ...policyNotices(facts),
   ];

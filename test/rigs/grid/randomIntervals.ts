@@ -110,13 +110,15 @@ function critical({ drawn, settled: { outcome }, saw }: Case): void {
 }
 
 function dispatches({ drawn, settled, saw }: Case): void {
-  for (const { member, action, fuel, wh, reason } of settled.grid?.dispatches ?? []) {
+  for (const { member, action, fuel, wh, called } of settled.grid?.dispatches ?? []) {
     const offer = drawn.grid?.offers.find(
       (one) => one.member === member && one.action === action && one.fuel === fuel,
     );
     assert.ok(offer !== undefined && wh > 0n && wh <= offer.wh && wh <= (offer.total ?? wh));
-    saw(`dispatches for a ${reason}`);
+    saw(called > 0n ? "dispatches for a call" : `dispatches to ${action}`);
   }
+  const call = drawn.grid?.calls.find(({ from }) => from === drawn.interval + 2);
+  assert.ok(sum(settled.grid?.dispatches.map(({ called }) => called) ?? []) <= (call?.wh ?? 0n));
 }
 
 function readBack({ settled, state }: Case): void {

@@ -1,13 +1,13 @@
 """What devices delivered, and what they are asked next. docs/dispatch.md, "Delivery", "Plan"."""
 
-from collections import namedtuple
+from collections import Counter, namedtuple
 
 from address import member_text
 from plants import is_planted
 from policy import ceil_div, policy_at, step_at
 from provenance import FUELS
 
-Dispatch = namedtuple("Dispatch", "member action fuel wh reason")
+Dispatch = namedtuple("Dispatch", "member action fuel wh called")
 Offer = namedtuple("Offer", "member action fuel wh total price first to")
 FORGIVEN_AFTER = 96
 BARRED_FROM = 3
@@ -42,7 +42,7 @@ class Devices:
             plan["interval"]: [
                 plan["givenAt"],
                 number(plan["promised"]),
-                [Dispatch(*device_of(entry), entry["reason"]) for entry in plan["dispatches"]],
+                [Dispatch(*device_of(entry), int(entry["called"])) for entry in plan["dispatches"]],
             ]
             for plan in interval.grid["plans"]
         }
@@ -116,33 +116,35 @@ class Devices:
         )
         expected = of.net() - self.brought(offers) - held_back
         self.called = int(call["wh"]) if call else 0
-        self.dispatches = self.dispatched(*self.sought(offers, expected, call, policy and self.going_price(policy, then)))
+        self.dispatches = self.dispatched(offers, expected, call, policy and self.going_price(policy, then))
         given = sum(one.wh for one in self.dispatches if gives(one))
         self.promised = call and max(0, min(self.called, expected + given))
         self.change = sum(signed(one, one.wh) for one in self.dispatches) - self.brought(self.dispatches)
         if call or self.dispatches:
             self.plans[then] = [of.given["height"], self.promised, self.dispatches]
 
-    def sought(self, offers, expected, call, going):
-        """(reason, Wh, offers) of the first row that fits."""
-        if expected > self.called:
-            return "surplus", expected - self.called, [one for one in offers if not gives(one) and one.price >= going]
-        called = [one for one in offers if call and gives(one) and one.price <= int(call["price"])]
-        if call and expected + sum(one.wh for one in called) > 0:
-            return "call", self.called - expected, called
+    def dispatched(self, offers, expected, call, going):
         mix = self.of.mix
-        may_run = mix.behind if mix.holds and not self.of.is_islanded else FUELS
-        cheap = [one for one in offers if gives(one) and one.price <= going]
-        return "deficit", -expected, [one for one in cheap if one.action != "run" or one.fuel in may_run]
+        may_run = mix.behind if mix.holds and not self.of.is_islanded and not call else FUELS
+        giving = [one for one in offers if gives(one)]
+        cheap = [one for one in giving if one.price <= going and (one.action != "run" or one.fuel in may_run)]
+        surplus = self.seek(expected - self.called, [one for one in offers if not gives(one) and one.price >= going])
+        deficit = self.seek(-expected, cheap)
+        reached = expected + sum(deficit.values())
+        left = [one._replace(wh=one.wh - deficit[one[:3]]) for one in giving if call and one.price <= int(call["price"])]
+        called = self.seek(self.called - max(0, reached), left)
+        if reached + sum(called.values()) <= 0:
+            called.clear()
+        dispatches = [Dispatch(*device, wh, called[device]) for device, wh in (surplus + deficit + called).items()]
+        return sorted(dispatches, key=lambda one: (member_text(one.member), FUELS.index(one.fuel)))
 
-    def dispatched(self, reason, wh, offers):
+    def seek(self, wh, offers):
         def merit(one):
             tie = self.of.order.index(one.member), FUELS.index(one.fuel)
             return self.of.mix.place(one.fuel), signed(one, one.price), tie
 
-        dispatches = []
+        found = Counter()
         for offer in sorted(offers, key=merit):
-            if wh > 0:
-                dispatches.append(Dispatch(*offer[:3], min(wh, offer.wh), reason))
-                wh -= offer.wh
-        return sorted(dispatches, key=lambda one: (member_text(one.member), FUELS.index(one.fuel)))
+            found[offer[:3]] = max(0, min(wh, offer.wh))
+            wh -= offer.wh
+        return found

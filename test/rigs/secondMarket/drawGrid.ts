@@ -138,7 +138,10 @@ function planOf(devices: readonly Device[], at: number, mayBeCalled: boolean, dr
     promised: reason === "call" ? draw.energy() : null,
     dispatches: devices
       .filter((device) => gives(device) !== (reason === "surplus"))
-      .map((device) => ({ ...device, wh: draw.energy(), reason })),
+      .map((device) => {
+        const amount = draw.energy();
+        return { ...device, wh: amount, called: wh(reason === "call" ? amount / draw.one([1n, 2n]) : 0n) };
+      }),
   };
 }
 

@@ -94,7 +94,7 @@ class GridInterval(Interval):
     def reward(self, given, rate):
         delivered = Counter()
         for dispatch, wh, _ in self.devices.deliveries:
-            delivered[dispatch.member] += wh if dispatch.reason == "call" else 0
+            delivered[dispatch.member] += max(0, dispatch.called - (dispatch.wh - wh))
         own = {member: min(wh, delivered[member]) for member, wh in self.excess.items()}
         fed_in = {member: max(0, wh - self.sold[member] - own[member]) for member, wh in self.excess.items()}
         shares = serve(max(0, given - sum(own.values())), fed_in, split, self.order)

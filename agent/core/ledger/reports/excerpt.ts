@@ -6,6 +6,7 @@
 
 import type { Resolution } from "../../council/council.ts";
 import { decisionLeaf } from "../../council/councilCodec.ts";
+import { gridPartOf } from "../../market/grid/gridRecord.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { isAbout } from "../../records/act.ts";
 import type { Block } from "../blocks/block.ts";
@@ -34,12 +35,13 @@ export type ExcerptPlaces = {
 export type Excerpt = { readonly block: Block; readonly places: ExcerptPlaces };
 
 type Keys = ReadonlySet<MemberId>;
+type Part = { readonly settled: SettledInterval; readonly places: EntryPlaces };
 
 /** @param block whole @param keys that a household has had @returns its part */
 export function excerptOf({ header, body }: Block, keys: Keys): Excerpt {
   const late = placesWhere(body.late, ({ correction }) => sidesFor(correction, keys).length > 0);
   const transactions = placesWhere(body.transactions, (settled) => concerns(settled, keys));
-  const parts = body.intervals.map((settled) => partOf(settled, keys));
+  const parts = body.intervals.map((settled) => withGridPart(partOf(settled, keys), settled, keys));
   const decisions = (body.decisions ?? []).filter(explainsLines);
   const own = {
     parentCertificate: null,
@@ -88,8 +90,19 @@ function sectionPlaces({ block, places }: Excerpt, { section, interval }: LineRe
   if (section === SECTIONS.transaction) return places.transactions;
   if (section === SECTIONS.charge) return [];
   const ofInterval = places.intervals[interval - block.header.from];
+  if (section === SECTIONS.reward) return ofInterval?.rewards ?? [];
   if (section === SECTIONS.adjustment) return ofInterval?.adjustments ?? [];
   return (section === SECTIONS.trade ? ofInterval?.trades : ofInterval?.residuals) ?? [];
+}
+
+function withGridPart(part: Part, whole: SettledInterval, keys: Keys): Part {
+  const grid = gridPartOf(whole.grid, keys);
+  if (grid === undefined) return part;
+  const rewards = placesWhere(whole.grid?.rewards ?? [], ({ member }) => keys.has(member));
+  return {
+    settled: { ...part.settled, grid },
+    places: { ...part.places, ...(rewards.length > 0 && { rewards }) },
+  };
 }
 
 function partOf(

@@ -1,11 +1,13 @@
-/** Words, offers and conditions, in a few words. */
+/** Words, offers, conditions and plans, as people are told them. */
 import { toHex } from "../../bytes.ts";
 import { coinsInWords } from "../../market/coins.ts";
 import { type Condition, namesNothing } from "../../market/grid/condition.ts";
-import { type DeviceOffer, gives } from "../../market/grid/deviceOffer.ts";
+import { type DeviceOffer, type Dispatch, gives } from "../../market/grid/deviceOffer.ts";
 import type { GridRequest } from "../../market/grid/gridRequest.ts";
+import type { Plan } from "../../market/grid/gridState.ts";
 import type { Span } from "../../market/grid/spans.ts";
 import type { Word } from "../../market/grid/word.ts";
+import type { MemberId } from "../../membership/address.ts";
 
 /** @param request any @returns one line */
 export function gridRequestText(request: GridRequest): string {
@@ -47,8 +49,35 @@ export function wordText(word: Word): string {
   }
 }
 
-function offerText(offer: DeviceOffer): string {
-  if (offer.wh === 0n) return `offer to ${actionText(offer)} withdrawn`;
+/** @param plan any @param interval that it is for @param nameOf members @returns it with names and plain numbers */
+export function planFigures(
+  { promised, dispatches }: Plan,
+  interval: number,
+  nameOf: (id: MemberId) => string,
+) {
+  return {
+    interval,
+    promisedWh: promised === null ? null : Number(promised),
+    dispatches: dispatches.map((one) => dispatchFigures(one, nameOf)),
+  };
+}
+
+/** @param dispatch any @param nameOf members @returns it with a name and plain numbers */
+export function dispatchFigures(
+  { member, action, fuel, wh, called }: Dispatch,
+  nameOf: (id: MemberId) => string,
+) {
+  return { member: nameOf(member), action, fuel, wh: Number(wh), calledWh: Number(called) };
+}
+
+/** @param offer of the ledger or of the API @returns it in a few words */
+export function offerText(
+  offer: Pick<DeviceOffer, "action" | "fuel"> & {
+    readonly wh: bigint | number;
+    readonly price: bigint | string;
+  },
+): string {
+  if (Number(offer.wh) === 0) return `offer to ${actionText(offer)} withdrawn`;
   const price = `${coinsInWords(offer.price)} a kWh or ${gives(offer) ? "more" : "less"}`;
   return `offer to ${actionText(offer)} up to ${offer.wh} Wh an interval at ${price}`;
 }

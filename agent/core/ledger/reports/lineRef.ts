@@ -11,6 +11,7 @@ export const SECTIONS = {
   correction: "c",
   trade: "t",
   residual: "r",
+  reward: "g",
   adjustment: "a",
   charge: "p",
   transaction: "x",
@@ -26,7 +27,7 @@ export type LineRef = {
   readonly place: number;
 };
 
-const FORM = /^(\d{1,15})-(\d{1,15})-([pctrax])(\d{1,6})$/;
+const FORM = /^(\d{1,15})-(\d{1,15})-([pctragx])(\d{1,6})$/;
 
 /** @param ref of a fact @returns its text, such as `12-359083579-t0` */
 export function formatLineRef({ height: at, section, interval, place }: LineRef): string {

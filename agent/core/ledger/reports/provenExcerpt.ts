@@ -1,7 +1,7 @@
 /**
  * An excerpt with the Merkle path of each of its facts, so that the block's hash stands for them when the block is gone.
  *
- *     [block with these facts only, [late, [[trades, residuals, adjustments if any] …], transactions], [[is left, hash] …], paths]
+ *     [block with these facts only, [late, [[trades, residuals, adjustments and rewards if any] …], transactions], [[is left, hash] …], paths]
  *
  * Paths share most of their steps, so each is a list of places in the list of steps.
  *
@@ -69,8 +69,8 @@ export function encodeExcerpt({ block, places, paths }: ProvenExcerpt): Uint8Arr
     return place;
   };
   const placed = paths.map((path) => path.map(placeOf));
-  const intervals = places.intervals.map(({ trades, residuals, adjustments }) =>
-    withAdded([trades, residuals], adjustments ?? null),
+  const intervals = places.intervals.map(({ trades, residuals, adjustments, rewards }) =>
+    withAdded([trades, residuals], adjustments ?? null, rewards ?? null),
   );
   return encode([encodeBlock(block), [places.late, intervals, places.transactions], steps, placed]);
 }
@@ -83,10 +83,11 @@ export function readExcerpt(encoded: Uint8Array): Verdict<ProvenExcerpt, DecodeR
   const block = readBlock(thinned);
   if (block.kind !== "accept") return block;
   const steps = sides.map(([isLeft, hash]) => ({ isLeft, hash }));
-  const intervals = pairs.map(([trades, residuals, adjustments]) => ({
+  const intervals = pairs.map(([trades, residuals, adjustments, rewards]) => ({
     trades,
     residuals,
     ...(adjustments && { adjustments }),
+    ...(rewards && { rewards }),
   }));
   const paths = placed.map((path) => path.flatMap((place) => steps[place] ?? []));
   return accept({ block: block.value, places: { late, intervals, transactions }, paths });
@@ -97,7 +98,10 @@ const excerptDecoder = tuple(
   bytes(0, MAX_BODY_BYTES),
   tuple(
     placeList,
-    list(grownTuple(2, placeList, placeList, nullable(placeList)), MAX_INTERVALS_PER_BLOCK),
+    list(
+      grownTuple(2, placeList, placeList, nullable(placeList), nullable(placeList)),
+      MAX_INTERVALS_PER_BLOCK,
+    ),
     placeList,
   ),
   list(tuple(oneOf([true, false]), bytes(HASH_BYTES)), 2 * MAX_FACTS),

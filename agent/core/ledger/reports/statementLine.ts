@@ -28,6 +28,7 @@ import type { LateEntry } from "../settlement/lateSection.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
 import { bookedPostings, type CoinLine, chargeSides } from "./coinLines.ts";
 import { type LineRef, SECTIONS } from "./lineRef.ts";
+import { rewardLines } from "./rewardLines.ts";
 
 /** What a line is about; the supplier's are those of a grid-tied street, the imbalance's of an islanded one. */
 export type LineKind =
@@ -35,6 +36,7 @@ export type LineKind =
   | "sold"
   | "supplier-bought"
   | "supplier-fed-in"
+  | "call-reward"
   | "imbalance"
   | "correction"
   | "beyond-rating"
@@ -62,6 +64,8 @@ export type StatementLine = {
   /** Paid beside the price, ≥ 0. */
   readonly fee: MicroCoins;
   readonly carbon: MicroCoins;
+  /** Of energy from the supplier: the neighbours had no more that met the household's condition. */
+  readonly isRestOfCondition?: true;
   /** Of a payment: the GridAdmin's words, its number, and that of the one which it undoes. */
   readonly payment?: Pick<Payment, "reason" | "booksBack"> & { readonly sequence: number };
 };
@@ -95,6 +99,7 @@ export function statementLines(
       ...tradeLines(header.height, settled, keys),
       ...residualLines(header.height, settled, keys, supplierFuel),
       ...adjustmentLines(header.height, settled, keys),
+      ...rewardLines(header.height, settled, keys),
       ...chargeLines(header.height, settled, keys),
     ]),
     ...body.transactions.flatMap(({ signed, refusal }, place) => {
@@ -244,7 +249,7 @@ const RESIDUAL_KINDS = {
 
 function residualLines(
   height: LineRef["height"],
-  { interval, outcome, settlement }: SettledInterval,
+  { interval, outcome, settlement, grid }: SettledInterval,
   keys: ReadonlySet<MemberId>,
   supplierFuel: (policyVersion: number) => Fuel | null,
 ): readonly StatementLine[] {
@@ -259,6 +264,7 @@ function residualLines(
         interval,
         booked: interval,
         ...RESIDUAL_KINDS[kind],
+        ...(grid?.conditions.some((kept) => kept.member === member) && { isRestOfCondition: true }),
         received: isGiven ? NO_ENERGY : energy,
         given: isGiven ? energy : NO_ENERGY,
         fuels: fuel === null ? [] : [[fuel, energy]],

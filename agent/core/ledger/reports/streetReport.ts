@@ -5,6 +5,7 @@
  * @source docs/market.md, "Regulator's report"
  */
 
+import type { CallAnswer } from "../../market/grid/answer.ts";
 import { PROVENANCES, type Provenance } from "../../market/provenance.ts";
 import type { Policy } from "../../membership/policy.ts";
 import { type IntervalIndex, type Wh, wh } from "../../units.ts";
@@ -13,7 +14,10 @@ import { fuelMix, type IntervalSums, intervalSums } from "../settlement/streetTo
 import type { StreetBook } from "./streetBook.ts";
 
 /** Totals of one interval, Wh ≥ 0. */
-export type ReportedInterval = IntervalSums & { readonly interval: IntervalIndex };
+export type ReportedInterval = IntervalSums & {
+  readonly interval: IntervalIndex;
+  readonly answer?: CallAnswer;
+};
 
 /** One fuel's part of the energy that members sold and fed in, and that the supplier delivered. */
 export type MixShare = {
@@ -46,7 +50,8 @@ export function streetReport(intervals: readonly SettledInterval[], book: Street
 }
 
 function reported(settled: SettledInterval): ReportedInterval {
-  return { interval: settled.interval, ...intervalSums(settled) };
+  const answer = settled.grid?.answer;
+  return { interval: settled.interval, ...intervalSums(settled), ...(answer && { answer }) };
 }
 
 function mixOf(

@@ -39,6 +39,7 @@ export type EntryPlaces = {
   readonly trades: readonly number[];
   readonly residuals: readonly number[];
   readonly adjustments?: readonly number[];
+  readonly rewards?: readonly number[];
 };
 
 /**

@@ -102,7 +102,7 @@ function withCondition(
       : reject("CONDITION_NOT_STANDING");
   const { area } = condition;
   if (area !== null && !roster.members.some((member) => member.area === area))
-    return reject("CONDITION_AREA", area);
+    return reject("CONDITION_AREA");
   const fuels = FUELS.filter((fuel) => condition.fuels.includes(fuel));
   return accept({ ...grid, conditions: [...others, { member: id, fuels, area }].sort(byMemberId) });
 }

@@ -72,16 +72,10 @@ export function rewardsOf({
     outcome.residuals.filter(({ kind }) => kind === "fed-in").map((one) => [one.member, one.wh]),
   );
   const called = outcome.positions.map(({ member, position }) => {
-    const own = deliveries.filter((delivery) => delivery.member === member && delivery.reason === "call");
-    return {
-      member,
-      wh: wh(
-        least(
-          greatest(0n, position),
-          own.reduce((sum, { delivered }) => sum + delivered, 0n),
-        ),
-      ),
-    };
+    const delivered = deliveries
+      .filter((delivery) => delivery.member === member)
+      .reduce((sum, one) => sum + greatest(0n, one.called - (one.wh - one.delivered)), 0n);
+    return { member, wh: wh(least(greatest(0n, position), delivered)) };
   });
   const beyond = called.map(({ member, wh: own }) => ({
     member,

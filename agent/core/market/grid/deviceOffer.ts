@@ -13,10 +13,6 @@ import { gridEnergy } from "./spans.ts";
 export const DEVICE_ACTIONS = ["discharge", "charge", "run"] as const;
 export type DeviceAction = (typeof DEVICE_ACTIONS)[number];
 
-/** What a device is asked for: a call to feed in, or the street's own deficit or surplus. */
-export const DISPATCH_REASONS = ["call", "deficit", "surplus"] as const;
-export type DispatchReason = (typeof DISPATCH_REASONS)[number];
-
 /** What one device can do. A member has one offer for each action and fuel. */
 export type DeviceOffer = {
   readonly action: DeviceAction;
@@ -40,7 +36,11 @@ export type Device = { readonly member: MemberId; readonly action: DeviceAction;
 export type StandingOffer = Device & DeviceOffer;
 
 /** All that a device is to give or take in one interval, at its own terminals; Wh > 0. */
-export type Dispatch = Device & { readonly wh: Wh; readonly reason: DispatchReason };
+export type Dispatch = Device & {
+  readonly wh: Wh;
+  /** The part of it that answers a call; the rest is for the street itself. */
+  readonly called: Wh;
+};
 
 /** @param one any @param other any @returns true when both are about the same offer */
 export function isSameDevice(one: Device, other: Device): boolean {
@@ -81,18 +81,18 @@ export function offerDecoder(value: unknown): DeviceOffer {
 }
 
 /** @param dispatch any @returns its place in a block and in a state */
-export function cborDispatch({ member, action, fuel, wh, reason }: Dispatch): Cbor {
-  return [memberIdBytes(member), action, fuel, wh, reason];
+export function cborDispatch({ member, action, fuel, wh, called }: Dispatch): Cbor {
+  return [memberIdBytes(member), action, fuel, wh, called];
 }
 
 /** Decoder of {@link cborDispatch}. */
 export function dispatchDecoder(value: unknown): Dispatch {
-  const [member, action, fuel, wh, reason] = tuple(
+  const [member, action, fuel, wh, called] = tuple(
     memberDecoder,
     oneOf(DEVICE_ACTIONS),
     oneOf(FUELS),
     gridEnergy,
-    oneOf(DISPATCH_REASONS),
+    gridEnergy,
   )(value);
-  return { member, action, fuel, wh, reason };
+  return { member, action, fuel, wh, called };
 }

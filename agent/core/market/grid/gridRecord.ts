@@ -83,14 +83,9 @@ export function gridLeaves(at: IntervalIndex, record: GridRecord | undefined): r
     ...(record.tariff === null ? [] : [encode(["tariff", at, cborTariff(record.tariff)])]),
     ...record.dispatches.map((entry) => encode(["dispatch", at, cborDispatch(entry)])),
     ...record.deliveries.map((entry) => encode(["delivery", at, cborDelivery(entry)])),
-    ...record.rewards.map((entry) => rewardLeaf(at, entry)),
+    ...record.rewards.map((entry) => encode(["reward", at, cborReward(entry)])),
     ...record.conditions.map((entry) => encode(["condition", at, cborKept(entry)])),
   ];
-}
-
-/** @param at an interval @param reward in it @returns its leaf */
-export function rewardLeaf(at: IntervalIndex, reward: Reward): Uint8Array {
-  return encode(["reward", at, cborReward(reward)]);
 }
 
 /** @param at an interval @param record of it, if any @returns the leaves that stand with the street's totals: outsiders may be shown them */

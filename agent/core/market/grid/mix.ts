@@ -56,6 +56,7 @@ export function tallied(policy: Policy | null, tally: MixTally | null, fuels: Fu
   };
 }
 
-function deliveredUnder({ version }: Policy, tally: MixTally | null): FuelAmounts {
+/** @param policy any @param tally of a state @returns its fuels if it is of that policy, else none */
+export function deliveredUnder({ version }: Policy, tally: MixTally | null): FuelAmounts {
   return tally?.policyVersion === version ? tally.fuels : [];
 }

@@ -6,21 +6,14 @@
  */
 import { greatest, least } from "../../integers.ts";
 import type { MemberId } from "../../membership/address.ts";
-import { wh } from "../../units.ts";
+import { type Wh, wh } from "../../units.ts";
 import { sumOf } from "../allocation.ts";
 import type { BalanceInput } from "../balance.ts";
 import { amountOf } from "../provenance.ts";
-import { tiersOf } from "../sharing.ts";
+import { serve, tiersOf } from "../sharing.ts";
 import { rotated } from "../tieOrder.ts";
 import type { Delivery, Metered } from "./delivery.ts";
-import {
-  byDevice,
-  type Dispatch,
-  type DispatchReason,
-  gives,
-  isSameDevice,
-  type StandingOffer,
-} from "./deviceOffer.ts";
+import { type Dispatch, gives, isSameDevice, type StandingOffer } from "./deviceOffer.ts";
 import type { Plan } from "./gridState.ts";
 import { type MixOrder, placeIn } from "./mix.ts";
 import type { CallSpan } from "./spans.ts";
@@ -44,7 +37,7 @@ export type PlanInput = {
 export function planOf(planned: PlanInput): Plan {
   const { call } = planned;
   const expected = expectedWh(planned);
-  const dispatches = dispatchesOf(planned, expected).toSorted(byDevice);
+  const dispatches = dispatchesOf(planned, expected);
   const promised = call && wh(least(call.wh, greatest(0n, expected + sumOf(dispatches.filter(gives)))));
   return { promised, dispatches };
 }
@@ -55,21 +48,41 @@ export function changeBy({ deliveries, metered }: PlanInput, { dispatches }: Pla
 }
 
 function dispatchesOf(planned: PlanInput, expected: bigint): readonly Dispatch[] {
+  const own = forStreet(planned, expected);
+  const called = forCall(planned, expected + sumOf(own.filter(gives)), own);
+  return planned.offers
+    .map((offer) => {
+      const { member, action, fuel } = offer;
+      return { member, action, fuel, wh: whOf(offer, [...own, ...called]), called: whOf(offer, called) };
+    })
+    .filter((dispatch) => dispatch.wh > 0n);
+}
+
+function forStreet(planned: PlanInput, expected: bigint): readonly StandingOffer[] {
   const { offers, call, goingPrice, mix, input } = planned;
-  const lacking = (call?.wh ?? 0n) - expected;
-  if (lacking < 0n)
-    return asked(
-      planned,
-      offers.filter((offer) => !gives(offer) && offer.price >= goingPrice),
-      -lacking,
-      "surplus",
-    );
-  const giving = (price: bigint) => offers.filter((offer) => gives(offer) && offer.price <= price);
-  if (call !== null && expected + sumOf(giving(call.price)) > 0n)
-    return asked(planned, giving(call.price), lacking, "call");
-  const isWanted = ({ action, fuel }: StandingOffer) =>
-    mix === null || input.mode === "islanded" || action === "discharge" || mix.behind.has(fuel);
-  return asked(planned, giving(goingPrice).filter(isWanted), -expected, "deficit");
+  const surplus = expected - (call?.wh ?? 0n);
+  const charging = offers.filter((offer) => !gives(offer) && offer.price >= goingPrice);
+  if (surplus > 0n) return asked(planned, charging, surplus);
+  const isAnyWelcome = mix === null || call !== null || input.mode === "islanded";
+  const giving = offers
+    .filter((offer) => gives(offer) && offer.price <= goingPrice)
+    .filter(({ action, fuel }) => isAnyWelcome || action === "discharge" || mix.behind.has(fuel));
+  return asked(planned, giving, -expected);
+}
+
+/** Never more than was called for: whoever signs a call knows the most that it can cost. */
+function forCall(
+  planned: PlanInput,
+  expected: bigint,
+  taken: readonly StandingOffer[],
+): readonly StandingOffer[] {
+  const { offers, call } = planned;
+  if (call === null) return [];
+  const left = offers
+    .filter((offer) => gives(offer) && offer.price <= call.price)
+    .map((offer) => ({ ...offer, wh: wh(offer.wh - whOf(offer, taken)) }));
+  const called = asked(planned, left, call.wh - greatest(0n, expected));
+  return expected + sumOf(called) > 0n ? called : [];
 }
 
 /** One after the other, not all a little: an engine runs badly at a small part of its power. */
@@ -77,22 +90,22 @@ function asked(
   { mix, input }: PlanInput,
   offers: readonly StandingOffer[],
   total: bigint,
-  reason: DispatchReason,
-): readonly Dispatch[] {
+): readonly StandingOffer[] {
   const order = rotated(input.tieOrder, input.interval);
   const queue = tiersOf(offers, (offer) => [
     placeIn(mix, offer.fuel),
     gives(offer) ? offer.price : -offer.price,
     order.indexOf(offer.member),
   ]);
-  const dispatches: Dispatch[] = [];
-  let left = total;
-  for (const { member, action, fuel, wh: most } of queue.flat()) {
-    if (left <= 0n) break;
-    dispatches.push({ member, action, fuel, wh: wh(least(most, left)), reason });
-    left -= most;
-  }
-  return dispatches;
+  const singly = queue.flat().map((offer) => [offer]);
+  return [...serve(greatest(0n, total), singly, "pro-rata")].map(([offer, share]) => ({
+    ...offer,
+    wh: share,
+  }));
+}
+
+function whOf(offer: StandingOffer, parts: readonly StandingOffer[]): Wh {
+  return sumOf(parts.filter((part) => isSameDevice(part, offer)));
 }
 
 /** The street as it was, without its devices and with what orders held back: so obeying does not undo the reason for it. */

@@ -7,6 +7,7 @@ const OF_ENERGY = [
   "sold",
   "supplier-bought",
   "supplier-fed-in",
+  "call-reward",
   "imbalance",
   "correction",
   "fee",

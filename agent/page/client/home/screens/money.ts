@@ -65,7 +65,8 @@ export function money(live: Live, route: readonly string[]): Child {
   ];
 }
 
-export function lineTitle({ kind, counterparty, reason }: LineView): string {
+export function lineTitle({ kind, counterparty, reason, isRestOfCondition }: LineView): string {
+  if (isRestOfCondition) return t.money.rest;
   if (reason !== null) return `${t.money.kinds.payment}: ${named(reason)}`;
   if (kind === "sold") return t.money.soldTo(named(counterparty ?? ""));
   return kind === "bought" ? t.money.boughtFrom(named(counterparty ?? "")) : (t.money.kinds[kind] ?? kind);

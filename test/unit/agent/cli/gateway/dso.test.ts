@@ -54,6 +54,9 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
       asked.push(bytes.length);
       return { ...waiting, kind: "roster", signer: "grid-admin" };
     },
+    grid: never,
+    placeOffer: never,
+    placeCondition: never,
     bids: never,
     placeBid: never,
     votes: never,

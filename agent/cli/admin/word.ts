@@ -1,0 +1,38 @@
+/** `edso admin word`: the GridAdmin brings what the Regulator or the supplier has signed, and cannot change it. */
+import { Command } from "commander";
+import { readSignedFile } from "../../config/signedFile.ts";
+import { decode } from "../../core/codec.ts";
+import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
+import { partyOf, signedWordDecoder } from "../../core/market/grid/word.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { timeOf } from "../options/period.ts";
+import { wordLines } from "../terminal/wordLines.ts";
+import { type AdminFlags, adminOf, signDecision, withSigning } from "./signing.ts";
+
+export function wordCommand(dependencies: CliDependencies): Command {
+  return withSigning(new Command("word"))
+    .description("bring a call to feed in, the supplier's key, or its deficit and tariff to the street")
+    .argument(
+      "<file>",
+      "as `edso regulator call`, `edso regulator supplier` or `edso supplier state` wrote it",
+    )
+    .action(async (path: string, flags: AdminFlags) => {
+      const signing = await adminOf(flags, dependencies);
+      const signed = await readSignedFile(path, {
+        kind: "a word",
+        code: "WORD_REFUSED",
+        maxBytes: MAX_TRANSACTION_BYTES,
+        judge: (bytes) => decode(bytes, signedWordDecoder, MAX_TRANSACTION_BYTES),
+      });
+      const clock = {
+        time: timeOf({}, dependencies, "local"),
+        intervalMs: signing.context.genesis.intervalMs,
+      };
+      await signDecision(signing, {
+        content: { kind: "grid", request: { kind: "word", signed } },
+        what: `word ${signed.word.number} of the ${partyOf(signed.word)}`,
+        shown: wordLines(signed.word, clock),
+        outcome: "`edso grid` shows what stands",
+      });
+    });
+}

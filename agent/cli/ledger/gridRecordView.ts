@@ -1,0 +1,89 @@
+/** What a block says of call, devices and conditions, for scripts and for people. */
+import type { AnswerView, GridRecordView } from "../../api/printed/grid.ts";
+import { actionText, dispatchFigures, planFigures } from "../../core/ledger/reports/gridText.ts";
+import { coinsText } from "../../core/market/coins.ts";
+import { ORDER_LEAD_INTERVALS } from "../../core/market/curtail.ts";
+import type { CallAnswer } from "../../core/market/grid/answer.ts";
+import type { GridRecord } from "../../core/market/grid/gridRecord.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+
+export function gridRecordView(
+  record: GridRecord,
+  interval: number,
+  nameOf: (id: MemberId) => string,
+): GridRecordView {
+  const { tariff, answer, deliveries, rewards, conditions } = record;
+  return {
+    tariff: tariff && { supplierSells: `${tariff.supplierSells}`, supplierBuys: `${tariff.supplierBuys}` },
+    call: answer && answerView(answer),
+    deliveries: deliveries.map((one) => ({
+      ...dispatchFigures(one, nameOf),
+      deliveredWh: Number(one.delivered),
+      result: one.result,
+    })),
+    rewards: rewards.map(({ member, wh, rate, amount }) => ({
+      member: nameOf(member),
+      wh: Number(wh),
+      rate: `${rate}`,
+      amount: `${amount}`,
+    })),
+    conditions: conditions.map(({ member, met, rest }) => ({
+      member: nameOf(member),
+      metWh: Number(met),
+      restWh: Number(rest),
+    })),
+    plan: planFigures(record, interval + ORDER_LEAD_INTERVALS, nameOf),
+  };
+}
+
+export function answerView({ asked, promised, given, price, paid }: CallAnswer): AnswerView {
+  return {
+    askedWh: Number(asked),
+    promisedWh: promised === null ? null : Number(promised),
+    givenWh: Number(given),
+    price: `${price}`,
+    paid: `${paid}`,
+  };
+}
+
+export function gridRecordLines({
+  tariff,
+  call,
+  deliveries,
+  rewards,
+  conditions,
+  plan,
+}: GridRecordView): readonly string[] {
+  return [
+    ...(tariff === null
+      ? []
+      : [
+          `tariff   the supplier sells at ${coinsText(tariff.supplierSells)} and buys at ${coinsText(tariff.supplierBuys)}`,
+        ]),
+    ...conditions.map(
+      ({ member, metWh, restWh }) =>
+        `only     ${member}: ${metWh} Wh of neighbours met its condition, ${restWh} Wh were left`,
+    ),
+    ...deliveries.map(
+      (one) =>
+        `device   ${one.member} was to ${actionText(one)} ${one.wh} Wh, ${one.deliveredWh} Wh counted: ${one.result}`,
+    ),
+    ...(call === null
+      ? []
+      : [
+          `call     asked ${call.askedWh}, promised ${call.promisedWh ?? "n/a"}, given ${call.givenWh} Wh; ${coinsText(call.paid)} in rewards`,
+        ]),
+    ...rewards.map(({ member, wh, amount }) => `reward   ${member} ${wh} Wh, ${coinsText(amount)}`),
+    ...planLines(plan),
+  ];
+}
+
+export function planLines({ interval, promisedWh, dispatches }: GridRecordView["plan"]): readonly string[] {
+  return [
+    ...(promisedWh === null ? [] : [`promise  ${promisedWh} Wh in interval ${interval}`]),
+    ...dispatches.map(
+      (one) =>
+        `dispatch ${one.member} to ${actionText(one)} ${one.wh} Wh in interval ${interval}${one.calledWh > 0 ? `, ${one.calledWh} Wh of it for the call` : ""}`,
+    ),
+  ];
+}

@@ -1,0 +1,64 @@
+/** A word as whoever signs or brings it is to compare it. */
+import type { TableClock } from "../../config/spanTable.ts";
+import { wordText } from "../../core/ledger/reports/gridText.ts";
+import { shortCoins } from "../../core/market/coins.ts";
+import type { Word } from "../../core/market/grid/word.ts";
+import { figureTable } from "./text.ts";
+
+/** Beyond it a year has no four digits. */
+const LATEST_MS = Date.UTC(9999, 0);
+
+export function wordLines(word: Word, clock: TableClock): readonly string[] {
+  const title = `word ${word.number}: ${wordText(word)}`;
+  switch (word.kind) {
+    case "supplier":
+      return [title];
+    case "supply":
+      return [
+        title,
+        ...spanTable(word.spans, clock, ["lacks Wh", "sells", "buys"], (span) => [
+          `${span.deficit}`,
+          ...tariffCells(span),
+        ]),
+      ];
+    case "call":
+      return [
+        title,
+        ...spanTable(word.spans, clock, ["Wh an interval", "coins/kWh"], ({ wh, price }) => [
+          `${wh}`,
+          shortCoins(price),
+        ]),
+      ];
+    default:
+      return word satisfies never;
+  }
+}
+
+/** A row for each span: its local times, and these figures. */
+export function spanTable<Span extends { readonly from: number; readonly to: number }>(
+  spans: readonly Span[],
+  clock: TableClock,
+  headings: readonly string[],
+  cellsOf: (span: Span) => readonly string[],
+): readonly string[] {
+  const rows = spans.map((span) => [
+    beginText(span.from, clock),
+    beginText(span.to, clock),
+    ...cellsOf(span),
+  ]);
+  return figureTable([`from (${clock.time.zone})`, "to", ...headings], rows, 2);
+}
+
+export function tariffCells({
+  sells,
+  buys,
+}: Readonly<Record<"sells" | "buys", string | bigint | null>>): readonly string[] {
+  return [sells, buys].map((price) => (price === null ? "policy" : shortCoins(price)));
+}
+
+/** When an interval begins; a signed one may lie beyond any calendar. */
+export function beginText(interval: number, { time, intervalMs }: TableClock): string {
+  return interval * intervalMs > LATEST_MS
+    ? `interval ${interval}`
+    : time.textOf(interval * intervalMs).replace(/:00$/, "");
+}

@@ -1,0 +1,125 @@
+/** Calls to feed in, and the supplier's deficit and tariff, as tables: a row for each span of time. @source docs/grid.md */
+import { MAX_PRICE } from "../core/codec.ts";
+import { isCoins, microCoinsOf } from "../core/market/coins.ts";
+import { type CallSpan, MAX_GRID_WH, type Span, type SupplySpan } from "../core/market/grid/spans.ts";
+import { MAX_WORD_SPANS } from "../core/market/grid/word.ts";
+import { intervalIndex, type PricePerKwh, pricePerKwh, type Wh, wh } from "../core/units.ts";
+import { isDate } from "./calendar.ts";
+import { ConfigError, type ConfigFault, type Slip } from "./configError.ts";
+import type { LocalTime } from "./localTime.ts";
+import { numberSlip } from "./numberSlip.ts";
+import { readTable, type TableRow, tableFault } from "./tableFile.ts";
+
+const TIME =
+  /^(2\d{3}-\d\d-\d\d)(?:[T ]((?:[01]\d|2[0-3]):[0-5]\d)(?::([0-5]\d))?(?:\.0+)?(Z|[+-](?:0\d|1[0-4]):[0-5]\d)?)?$/;
+const TIMES = { from: [], to: [] };
+
+/** What the times of a table mean. */
+export type TableClock = { readonly time: LocalTime; readonly intervalMs: number };
+
+/** Reads the cells of one row; one that is wrong is noted, and reads as 0. */
+type Cells<Column> = {
+  readonly span: () => Span;
+  readonly energy: (column: Column) => Wh;
+  readonly price: (column: Column, least: bigint) => PricePerKwh;
+  readonly isEmpty: (column: Column) => boolean;
+};
+
+/** @throws as `readTable`, with every fault of a cell */
+export async function readCallTable(path: string, clock: TableClock): Promise<readonly CallSpan[]> {
+  const rows = await readTable(path, { ...TIMES, wh: [], price: [] }, ["from", "to", "wh", "price"]);
+  return spansOf(path, rows, clock, (cells) => ({
+    ...cells.span(),
+    wh: cells.energy("wh"),
+    price: cells.price("price", 0n),
+  }));
+}
+
+/** @throws as `readTable`, with every fault of a cell */
+export async function readSupplyTable(path: string, clock: TableClock): Promise<readonly SupplySpan[]> {
+  const headings = { ...TIMES, deficit: ["deficit Wh"], sells: [], buys: [] };
+  const rows = await readTable(path, headings, ["from", "to", "deficit", "sells", "buys"]);
+  return spansOf(path, rows, clock, (cells) => ({
+    ...cells.span(),
+    deficit: cells.isEmpty("deficit") ? wh(0n) : cells.energy("deficit"),
+    sells: cells.isEmpty("sells") ? null : cells.price("sells", -MAX_PRICE),
+    buys: cells.isEmpty("buys") ? null : cells.price("buys", -MAX_PRICE),
+  }));
+}
+
+function spansOf<Column extends string, Some extends Span>(
+  path: string,
+  rows: readonly TableRow<Column | keyof Span>[],
+  clock: TableClock,
+  read: (cells: Cells<Column>) => Some,
+): readonly Some[] {
+  if (rows.length === 0 || rows.length > MAX_WORD_SPANS) {
+    const fix = `give 1 to ${MAX_WORD_SPANS}; more go into a word of the next number`;
+    throw new ConfigError("TABLE_INVALID", path, [tableFault(1, "", `has ${rows.length} rows`, fix)]);
+  }
+  const faults: ConfigFault[] = [];
+  const found = rows.map((row) => ({ line: row.line, span: read(cellsOf(row, clock, faults)) }));
+  found.sort((one, other) => one.span.from - other.span.from);
+  for (const [place, { line, span }] of faults.length === 0 ? found.entries() : []) {
+    const before = found[place - 1];
+    if (span.to <= span.from)
+      faults.push(tableFault(line, "to", "is not after from", "end after the beginning"));
+    else if (before !== undefined && span.from < before.span.to)
+      faults.push(tableFault(line, "from", `overlaps line ${before.line}`, "name each time once"));
+  }
+  if (faults.length > 0) throw new ConfigError("TABLE_INVALID", path, faults);
+  return found.map(({ span }) => span);
+}
+
+function cellsOf<Column extends string>(
+  { line, cells }: TableRow<Column | keyof Span>,
+  clock: TableClock,
+  faults: ConfigFault[],
+): Cells<Column> {
+  const noted = (column: string, value: bigint | Slip) => {
+    if (typeof value === "bigint") return value;
+    faults.push(tableFault(line, column, value.message, value.fix));
+    return 0n;
+  };
+  const end = (column: keyof Span) => intervalIndex(Number(noted(column, intervalOf(cells[column], clock))));
+  return {
+    span: () => ({ from: end("from"), to: end("to") }),
+    energy: (column) => wh(noted(column, energyOf(cells[column]))),
+    price: (column, least) => pricePerKwh(noted(column, priceOf(cells[column], least))),
+    isEmpty: (column) => cells[column] === "",
+  };
+}
+
+function intervalOf(text: string, { time, intervalMs }: TableClock): bigint | Slip {
+  const [, date = "", minute = "00:00", second = "00", offset] = TIME.exec(text) ?? [];
+  if (!isDate(date))
+    return { message: "is no time", fix: "write 2027-01-04 18:00, or 2027-01-04T18:00+01:00" };
+  const minuteMs =
+    offset === undefined ? time.instantOf(`${date} ${minute}`) : Date.parse(`${date}T${minute}${offset}`);
+  const atMs = minuteMs + Number(second) * 1_000;
+  if (atMs % intervalMs === 0) return BigInt(atMs / intervalMs);
+  return {
+    message: "is within an interval",
+    fix: `write where one begins, such as ${time.textOf(atMs - (atMs % intervalMs))}`,
+  };
+}
+
+function energyOf(text: string): bigint | Slip {
+  if (/^\d{1,13}$/.test(text) && BigInt(text) <= MAX_GRID_WH) return BigInt(text);
+  return (
+    numberSlip(text, true, "Wh") ?? {
+      message: "is no energy",
+      fix: "write whole Wh of one interval, such as 2500",
+    }
+  );
+}
+
+function priceOf(text: string, least: bigint): bigint | Slip {
+  const none = {
+    message: "is no price",
+    fix: `write coins a kWh${least === 0n ? " from 0 on" : ""}, such as 0.35`,
+  };
+  if (!isCoins(text)) return numberSlip(text, false, "coins") ?? none;
+  const price = microCoinsOf(text);
+  return price >= least && price <= MAX_PRICE ? price : none;
+}
