@@ -101,7 +101,8 @@ export async function openLine(options: LineOptions): Promise<Line> {
     meter: ({ definition, unitId, invert = false }) => {
       const device: Device = {
         unitId: checkedUnit(unitId, isRtu),
-        read: (reads, canWait) => bus.read({ unitId, definition, reads, canWait }).catch(rethrow),
+        read: (reads, canWait, onceWithinMs) =>
+          bus.read({ unitId, definition, reads, canWait, onceWithinMs }).catch(rethrow),
         durationMs: (counts) => durationMs(definition, settings, tuning, counts),
         counters: () => bus.counters(unitId),
       };

@@ -219,6 +219,10 @@ export const statusView = z.object({
   sync: syncView,
   office: officeView.nullable(),
   meters: z.array(meterView),
+  points: z
+    .array(meterView.extend({ point: z.string() }))
+    .optional()
+    .describe("Meters of the points that it signs for; absent without any."),
   curtailment: z.object({
     orders: z.array(curtailmentView).describe("Own orders whose intervals are not settled yet."),
     actuators: z.array(actuatorView),

@@ -20,7 +20,7 @@ import type {
 import type { Founding } from "../ports/founding.ts";
 import type { FrameSet } from "../ports/frameStore.ts";
 import type { Invitations } from "../ports/invitations.ts";
-import type { StoredBlock, StoredHead } from "../ports/ledgerStore.ts";
+import type { LedgerStore, StoredBlock, StoredHead } from "../ports/ledgerStore.ts";
 import type { Machine } from "../ports/machine.ts";
 import type { DeviceCounters, MeterReadOut } from "../ports/meter.ts";
 import type { Release } from "../ports/outbox.ts";
@@ -165,6 +165,8 @@ export interface CliDependencies {
   loadIdentity(directory: string): Promise<Identity>;
   /** @throws StoreError `STORE_LOCKED` while the agent runs, `STORE_DAMAGED` */
   openLedger(dataDirectory: string): Promise<LedgerReader>;
+  /** To be written to; made where there is none. @throws StoreError as {@link openLedger} */
+  openStore(dataDirectory: string): Promise<LedgerStore>;
   /** @param line with a meter of it, which says what is spoken; else Modbus @throws DriverError `DRIVER_PORT_OPEN` */
   openLine(line: LineTarget & Partial<MeterTarget>, options: OpenLineOptions): Promise<OpenLine>;
   scanLine(options: ScanOptions): Promise<ScanReport>;

@@ -40,6 +40,7 @@ import { supplierCommand } from "./market/grid/words.ts";
 import { accountsCommand, policyCommand } from "./market/policy.ts";
 import { regulatorCommand } from "./market/regulator.ts";
 import { meterCommand } from "./meter/meter.ts";
+import { siteCommand } from "./site/site.ts";
 import { explainCommand } from "./statement/explain.ts";
 import { statementCommand } from "./statement/statement.ts";
 import { streetCommand } from "./street/street.ts";
@@ -54,6 +55,7 @@ const COMMANDS: readonly ((dependencies: CliDependencies) => Command)[] = [
   pageCommand,
   ownerCommand,
   streetCommand,
+  siteCommand,
   demoCommand,
   statusCommand,
   doctorCommand,

@@ -8,6 +8,14 @@ export const SITE = {
     what: "more points than a gateway carries, or than one list holds",
     next: "import the list in parts; beyond 64 points take a second gateway",
   },
+  POINTS_UNREAD: {
+    what: "The ledger has points whose meters are not configured:",
+    next: "stop the agent and run `edso site import` with their rows, or with --retire",
+  },
+  POINTS_WAITING: {
+    what: "Points wait for the ledger:",
+    next: "wait for two blocks; if it stays, stop the agent and run `edso site import` again",
+  },
   RECOVERY_SUCCESSOR: {
     what: "no gateway can take over the vote and the points of the lost",
     next: "name a witness, or the enrolment of a new gateway, with --successor",
@@ -19,6 +27,31 @@ export const SITE = {
   ROSTER_IS_POINT: {
     what: "a point has neither key nor vote",
     next: "change or retire it with `edso site import`",
+  },
+  SITE_AGENT_RUNS: {
+    what: "the agent runs",
+    next: "stop it, run this again, and start it: the meters count on meanwhile",
+    exit: 75,
+  },
+  SITE_LINE_FULL: {
+    what: "a line cannot read all its meters at a boundary",
+    next: "set meters and line to a higher speed, or divide them among more lines",
+    exit: 78,
+  },
+  SITE_METERS_DIFFER: {
+    what: "meters are silent, or not those of their points",
+    next: "compare line, unit and serial number of each that is marked with its label; `edso meter scan` finds units and speeds",
+    exit: 65,
+  },
+  SITE_REFUSED: {
+    what: "the ledger would not take the list",
+    next: "mend what is named; nothing was signed",
+    exit: 65,
+  },
+  SITE_UNCONFIRMED: {
+    what: "nothing was signed",
+    next: "run it again and answer y, or give --yes",
+    exit: 64,
   },
   TABLE_INVALID: { what: "the list cannot be used as it is", next: MEND_LINES, exit: 65 },
 };

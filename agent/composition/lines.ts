@@ -26,7 +26,7 @@ type AnyLine = Line | TelegramLine;
 type Opened = Omit<LineOptions, keyof LineTarget | "path" | "dataBits">;
 type MeterOnLine = Omit<MeterConfig, "role" | "serial">;
 type PlacedMeter = { readonly line: AnyLine; readonly meter: MeterConfig };
-type OpenedLine = { readonly config: LineConfig; readonly line: AnyLine };
+export type OpenedLine = { readonly config: LineConfig; readonly line: AnyLine };
 
 export function openLines(
   lines: readonly LineConfig[],
@@ -110,7 +110,10 @@ export async function openLineForCommand(
   const { nowMs } = systemClock({ trust: "assume" });
   const line = await openAnyLine(target, target, { ...options, nowMs, onEvent: () => {} });
   return {
-    readOut: (meter) => meterOn(line, meter).meter.readOut(),
+    readOut: async (wanted) => {
+      const { meter } = meterOn(line, wanted);
+      return { ...(await meter.readOut()), sampleDurationMs: meter.sampleDurationMs };
+    },
     counters: (meter) => meterOn(line, meter).meter.counters(),
     close: () => line.close(),
   };

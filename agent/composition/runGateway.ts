@@ -20,6 +20,7 @@ import type { RenouncedEpoch, RunningAgent } from "../cli/dependencies.ts";
 import { readOwnStreet } from "../config/directoryFiles.ts";
 import type { Config } from "../config/schema.ts";
 import { NONCE_BYTES } from "../core/ledger/state/transaction.ts";
+import { gatewaysOf } from "../core/membership/roster.ts";
 import { readInviter } from "../founding/invitations/invitationFiles.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { AgentModules } from "../services/agentModules.ts";
@@ -38,6 +39,7 @@ import { actuatorsOf, meteredMeter, openLines } from "./lines.ts";
 import { openMetrics, startOnlookers } from "./onlookers.ts";
 import { ownStreet, wordsForGridAdmin } from "./ownStreet.ts";
 import { doorsOf, waysOf } from "./reach.ts";
+import { handInPoints, pointMetersOf } from "./site.ts";
 
 const VERSION = manifest.version;
 const verifier = nodeVerifier();
@@ -80,6 +82,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   const agent = await startAgent({
     version: VERSION,
     meters,
+    pointMeters: pointMetersOf(lines, logger),
     actuators: await actuatorsOf(lines, config.dataDirectory, logger),
     signer,
     ownDirectory,
@@ -94,6 +97,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   });
   const { view, stop } = agent;
   closers.push(stop);
+  await handInPoints(config.dataDirectory, view, logger);
   closers.push(await startDesk(config, agent, { reception, clock, logger }));
   const expose = await startOnlookers(config, { agent, metrics, clock, logger }, closers);
   const served = { view: withLastUpdate(view, updateReport()), lender: lenderOf(lines), expose, logger };
@@ -114,7 +118,7 @@ function networkOf(
     secretKey,
     reception,
     ...waysOf(config, clock, logger),
-    roster: context.roster.members.filter(({ id }) => id !== self.id),
+    roster: gatewaysOf(context.roster).filter(({ id }) => id !== self.id),
     topicPrefix: `edso/1/${context.roster.chainId}`,
     logger,
     clock,

@@ -52,7 +52,7 @@ export function faultsOfMeters(
     ...sharedSerials(meters),
     ...(definitions.known === undefined ? [] : unknownDefinitions(meters, definitions.known)),
     ...definitionFiles(meters, definitions),
-    ...contradictoryRoles(meters),
+    ...contradictoryRoles(meters.filter(({ value }) => field(value, "point") === undefined)),
   ];
   return findings.map(({ path, code, message, fix }) => ({
     ...source.positionOf(path),

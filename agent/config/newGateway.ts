@@ -52,7 +52,7 @@ export type NewMeter = EnrolledMeter & {
 };
 
 /** One line with its meters. */
-export type NewLine = Pick<LineConfig, "port" | "baudRate" | "parity" | "stopBits"> & {
+export type NewLine = Pick<LineConfig, "name" | "port" | "baudRate" | "parity" | "stopBits"> & {
   readonly meters: readonly NewMeter[];
 };
 
@@ -165,7 +165,8 @@ function configInput({ name, listen, lines, openPort = false }: NewGateway): Con
     genesisFile: "genesis.cbor",
     listen: [...listen],
     ...(openPort ? { openPort } : {}),
-    lines: lines.map(({ port, baudRate, parity, stopBits, meters }) => ({
+    lines: lines.map(({ port, baudRate, parity, stopBits, meters, name: called }) => ({
+      name: called,
       port: isNetworkAddress(port) ? port : resolve(port),
       baudRate,
       parity,

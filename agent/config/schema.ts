@@ -7,6 +7,7 @@
 import * as z from "zod";
 import { ORDER_KINDS } from "../core/market/curtail.ts";
 import { MEMBER_NAME, METER_ROLES, METER_SERIAL } from "../core/membership/enrolment.ts";
+import { MAX_POINTS } from "../core/membership/points.ts";
 import { isLineAddress, LINE_ADDRESS_FORM } from "./lineAddress.ts";
 import { DEFAULT_BAUD_RATE, timeoutSchema, unitIdSchema } from "./lineSettings.ts";
 import { mqttSchema } from "./mqttSchema.ts";
@@ -54,6 +55,16 @@ const meterSchema = z
       description: "True for a meter that is wired the other way round: swaps import and export.",
     }),
     timeoutMs: timeoutSchema,
+    point: z
+      .string()
+      .regex(MEMBER_NAME)
+      .optional()
+      .meta({
+        description:
+          "The point of a site that it measures, as `edso site import` writes it; without it, this household.",
+        form: NAME_FORM,
+        examples: ["flat-7"],
+      }),
   })
   .meta({ description: "One meter of this gateway." });
 
@@ -119,7 +130,12 @@ const lineSchema = z
     keyFile: path()
       .optional()
       .meta({ description: "Key of a P1 port that encrypts, as in Luxembourg.", examples: ["p1.key"] }),
-    meters: z.array(meterSchema).min(1).max(4).meta({ description: "Meters on this line." }),
+    name: z
+      .string()
+      .regex(MEMBER_NAME)
+      .optional()
+      .meta({ description: "What a site's list calls this line.", form: NAME_FORM, examples: ["a"] }),
+    meters: z.array(meterSchema).max(MAX_POINTS).meta({ description: "Meters on this line." }),
     actuators: z.array(actuatorSchema).max(4).default([]).meta({
       description: "Relays and inverters on this line that obey curtailment orders.",
     }),
@@ -199,7 +215,7 @@ export const configSchema = z.strictObject({
     .prefault({})
     .meta({ description: "Event log on stdout." }),
   mqtt: mqttSchema,
-  lines: z.array(lineSchema).min(1).max(8).meta({ description: "RS-485 lines and the meters on them." }),
+  lines: z.array(lineSchema).max(8).meta({ description: "RS-485 lines and the meters on them." }),
 });
 
 const ROOT = configJsonSchema();

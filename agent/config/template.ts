@@ -43,7 +43,7 @@ function renderSetting(
   if (setting.type === "object") {
     return [`${key}:`, ...indented(renderMap(setting, value as Fields, comments))];
   }
-  if (Array.isArray(value) && setting.items?.type === "object") {
+  if (Array.isArray(value) && value.length > 0 && setting.items?.type === "object") {
     return [`${key}:`, ...indented(renderEntries(setting.items, value, comments))];
   }
   return [`${key}: ${JSON.stringify(value)}`];

@@ -39,6 +39,8 @@ export type MeterReadOut = {
   readonly meterSerial: string | null;
   /** As of a sample. */
   readonly resolutionMilliWh?: number;
+  /** As of its meter. */
+  readonly sampleDurationMs?: number;
   /** What is amiss with the meter's settings and what to do, a sentence each. */
   readonly notes?: readonly string[];
   readonly frames: readonly RawFrame[];
@@ -62,10 +64,11 @@ export interface Meter {
   /**
    * @param purpose `settlement`, the default: a defective meter is asked all the same, once; `profile`: it is left
    * alone for ever longer pauses
+   * @param onceWithinMs where others wait: no request is repeated, and no answer awaited for longer
    * @returns the settled registers, freshly read
    * @throws DriverError; never an old value
    */
-  sample(purpose?: "settlement" | "profile"): Promise<MeterSample>;
+  sample(purpose?: "settlement" | "profile", onceWithinMs?: number): Promise<MeterSample>;
   /** @returns every quantity of the definition, freshly read @throws DriverError */
   readOut(): Promise<MeterReadOut>;
   /** @returns the serial number the meter says of itself, freshly read; null when it has none to say @throws DriverError */

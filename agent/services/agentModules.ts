@@ -17,6 +17,7 @@ import type { VoteJournal } from "../ports/voteJournal.ts";
 import type { LimitedDevice } from "./curtailment/curtailment.ts";
 import type { OwnDirectory } from "./exchange/directoryKeeper.ts";
 import type { MeteredMeter } from "./metering/meterReader.ts";
+import type { PointMeter } from "./metering/pointMetering.ts";
 import type { ProfilePlan } from "./metering/profile.ts";
 
 /** What an agent is made of; the composition root builds and, after `stop`, closes them. */
@@ -26,6 +27,8 @@ export type AgentModules = {
   /** This gateway as it enrolled; admitted or not is the ledger's to say. */
   readonly self: RosterMember;
   readonly meters: readonly MeteredMeter[];
+  /** Of the points that it signs for. */
+  readonly pointMeters?: readonly PointMeter[];
   /** What this household can be curtailed with; none for a household that only measures. */
   readonly actuators: readonly LimitedDevice[];
   readonly clock: Clock;

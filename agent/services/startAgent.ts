@@ -60,7 +60,7 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
     (first, second) => duties.report(evidenceOfReadings(first, second)),
   );
   const agreement = await startAgreement({ ...ground, votingRight, duties, readingPool: pool }, closers);
-  const metering = startMetering({ ...ground, readingPool: pool }, closers);
+  const { metering, points } = startMetering({ ...ground, readingPool: pool }, closers);
   const republisher = new VoteRepublisher({ ...ground, republish: agreement.republishVotes });
   closers.push(async () => republisher.stop());
   republisher.start();
@@ -83,6 +83,15 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   });
   const stopNotices = logNotices(ground);
   closers.push(async () => stopNotices());
-  const view = agentView({ ...ground, votingRight, duties, agreement, metering, curtailment, keeper });
+  const view = agentView({
+    ...ground,
+    votingRight,
+    duties,
+    agreement,
+    metering,
+    points,
+    curtailment,
+    keeper,
+  });
   return { view, ledger };
 }

@@ -6,7 +6,8 @@ import type { Groundwork } from "./groundwork.ts";
 import { LateReadings } from "./metering/lateReadings.ts";
 import type { MeteringService } from "./metering/metering.ts";
 import { meteringOf } from "./metering/meteringOf.ts";
-import { ownReadings } from "./metering/ownReadings.ts";
+import { readingsByMember } from "./metering/ownReadings.ts";
+import { PointMetering } from "./metering/pointMetering.ts";
 import { forgetEarly } from "./pools/forgetEarly.ts";
 import type { ReadingPool } from "./pools/readingPool.ts";
 
@@ -16,9 +17,12 @@ export type MeteringParts = Groundwork & { readonly readingPool: ReadingPool };
 /**
  * @param modules of this gateway
  * @param closers take what stops it
- * @returns the metering, which begins once this gateway is admitted
+ * @returns the metering, which begins once this gateway is admitted, and that of its points
  */
-export function startMetering(modules: MeteringParts, closers: Closers): MeteringService {
+export function startMetering(
+  modules: MeteringParts,
+  closers: Closers,
+): { readonly metering: MeteringService; readonly points: PointMetering } {
   const { ledger, self, enrolled, readingPool, publisher, refusals, profile } = modules;
   const onReading = (signed: SignedReading) => {
     forgetEarly(modules);
@@ -26,7 +30,8 @@ export function startMetering(modules: MeteringParts, closers: Closers): Meterin
     if (pooled.kind !== "accept") refusals.note(pooled.code, "reading");
     publisher.reading(signed);
   };
-  const own = { ...modules, readings: ownReadings(modules), onReading };
+  const readingsOf = readingsByMember(modules);
+  const own = { ...modules, readings: readingsOf(self), readingsOf, onReading };
   const metering = meteringOf(own, enrolled);
   const late = new LateReadings(own);
   closers.push(async () => late.stop());
@@ -38,5 +43,8 @@ export function startMetering(modules: MeteringParts, closers: Closers): Meterin
   closers.push(async () => metering.stop());
   const stopWaiting = onceAdmitted(ledger, self, () => metering.start());
   closers.push(async () => stopWaiting());
-  return metering;
+  const points = new PointMetering(own);
+  closers.push(async () => points.stop());
+  points.start();
+  return { metering, points };
 }

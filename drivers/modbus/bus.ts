@@ -187,7 +187,7 @@ export class Bus {
   }
 
   async #readWithRetries(request: BusTask, read: LineRead): Promise<LineAnswer> {
-    const attempts = this.#attempts(request.unitId);
+    const attempts = request.onceWithinMs === undefined ? this.#attempts(request.unitId) : 1;
     for (let attempt = 1; ; attempt++) {
       try {
         return await this.#askUnambiguously(request, read, attempt);

@@ -49,6 +49,8 @@ export type BusTask = {
   readonly requests: readonly LineRequest[];
   /** True: refused while the meter rests; false: tried all the same, once. Default false. */
   readonly canWait?: boolean | undefined;
+  /** No read is repeated, and no answer awaited for longer. */
+  readonly onceWithinMs?: number | undefined;
 };
 
 /** Reads of registers alone. */

@@ -38,10 +38,10 @@ export class Pace {
   }
 
   /** @param task under way @param asked one request of it @returns ms from sending to the answer's last byte */
-  timeoutMs({ canWait, definition: { timing } }: BusTask, asked: LineRequest): number {
+  timeoutMs({ canWait, onceWithinMs, definition: { timing } }: BusTask, asked: LineRequest): number {
     const mostMs = canWait === true && this.#isShared ? SHARED_LINE_TIMEOUT_MS : Number.POSITIVE_INFINITY;
     const wireMs = exchangeMs(this.#options.settings, exchangeCharacters(asked));
-    return Math.ceil(wireMs + Math.min(timing.answerTimeoutMs, mostMs));
+    return Math.ceil(wireMs + Math.min(timing.answerTimeoutMs, onceWithinMs ?? mostMs));
   }
 
   /** @param unitId that is asked now */

@@ -34,10 +34,15 @@ export interface Device {
    *
    * @param reads wanted
    * @param canWait true: refused while the device rests. Default false
+   * @param onceWithinMs as of `Meter.sample`
    * @returns one answer each
    * @throws DriverError
    */
-  read(reads: readonly RegisterRead[], canWait?: boolean): Promise<readonly FramedRead[]>;
+  read(
+    reads: readonly RegisterRead[],
+    canWait?: boolean,
+    onceWithinMs?: number,
+  ): Promise<readonly FramedRead[]>;
   /** @param counts registers of each read @returns expected duration in ms: wire time, think time and gaps */
   durationMs(counts: readonly number[]): number;
   counters(): DeviceCounters;
@@ -76,8 +81,8 @@ function registerMeter(device: Device, definition: MeterDefinition, invert: bool
     sampleDurationMs: device.durationMs(
       [...samplePlan.reads, ...samplePlan.refusable.flat()].map(({ count }) => count),
     ),
-    sample: async (purpose): Promise<MeterSample> => {
-      const answers = await readPlan(device, samplePlan, purpose === "profile");
+    sample: async (purpose, onceWithinMs): Promise<MeterSample> => {
+      const answers = await readPlan(device, samplePlan, purpose === "profile", onceWithinMs);
       if (witness !== null) checkWitness(mounted, witness, answers);
       const wrong = await voiding(answers.at(-1)?.frame.receivedAtMs ?? 0);
       return toSample(mounted, unvoided(mounted, settled, wrong), answers);
@@ -161,7 +166,7 @@ function sunspecMeter(device: Device, definition: SunspecDefinition, invert: boo
     get sampleDurationMs() {
       return durationMs;
     },
-    sample: (purpose) => use((meter) => meter.sample(purpose)),
+    sample: (...asked) => use((meter) => meter.sample(...asked)),
     readOut: () => use((meter) => meter.readOut()),
     meterSerial: () => use((meter) => meter.meterSerial()),
     counters: (): DeviceCounters => device.counters(),
@@ -208,8 +213,13 @@ function planOf(definition: MeterDefinition, registers: readonly MeterRegister[]
   };
 }
 
-async function readPlan(device: Device, plan: ReadPlan, canWait = false): Promise<readonly FramedRead[]> {
-  const answers = [...(await device.read(plan.reads, canWait))];
+async function readPlan(
+  device: Device,
+  plan: ReadPlan,
+  canWait = false,
+  onceWithinMs?: number,
+): Promise<readonly FramedRead[]> {
+  const answers = [...(await device.read(plan.reads, canWait, onceWithinMs))];
   for (const reads of plan.refusable)
     answers.push(...(await readUnlessRefused(device, reads, ILLEGAL_DATA_ADDRESS)));
   return answers;

@@ -166,6 +166,7 @@ function fakeDependencies(): Omit<CliDependencies, "terminal"> {
     createVoteJournal: async () => {},
     loadIdentity: async (directory) => identityOf(directory),
     openLedger: never("openLedger"),
+    openStore: never("openStore"),
     openLine: never("openLine"),
     scanLine: never("scanLine"),
     testLine: never("testLine"),

@@ -33,7 +33,7 @@ import { writeNewFile } from "../terminal/files.ts";
 import { textTable } from "../terminal/text.ts";
 import { AT_NIGHT, askMode } from "./gridMode.ts";
 
-const SEED_BYTES = 32;
+export const SEED_BYTES = 32;
 const MAX_TERM = 1_000_000_000;
 const MAX_TIME_LAPSE = 86_400;
 
@@ -108,6 +108,12 @@ async function signGenesis(
     policies,
   };
   const genesis = await newGenesis(body, admin, flags.plainNames ? null : randomBytes(DIRECTORY_KEY_BYTES));
+  await writeNewFile(flags.out, judgedGenesis(genesis, dependencies));
+  tell(genesis, flags, dependencies);
+}
+
+/** @returns its bytes @throws CliError `GENESIS_REFUSED` when no gateway would take them */
+export function judgedGenesis(genesis: Genesis, dependencies: CliDependencies): Uint8Array {
   const encoded = encodeGenesis(genesis);
   const judged = readGenesis(encoded, dependencies.verify);
   if (judged.kind !== "accept") {
@@ -116,13 +122,10 @@ async function signGenesis(
       fix: "mend what is named and sign again; nothing was written",
     });
   }
-  await writeNewFile(flags.out, encoded);
-  tell(genesis, flags, dependencies);
+  return encoded;
 }
 
-function termsOf(
-  flags: GenesisFlags,
-): Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "timeLapse" | "constitution"> {
+export function termsOf(flags: Omit<GenesisFlags, "out" | "adminKeys" | "microgrid" | "mode" | "policy">): Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "timeLapse" | "constitution"> {
   const [minSeconds, maxSeconds] = [INTERVAL_RANGE_MS.min / 1000, INTERVAL_RANGE_MS.max / 1000];
   const seconds = wholeNumber("--interval-seconds", flags.intervalSeconds, minSeconds, maxSeconds);
   const intervalMs = seconds * 1000;

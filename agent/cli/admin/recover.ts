@@ -18,7 +18,9 @@ import {
 } from "../../core/ledger/state/context.ts";
 import { recoveryLine } from "../../core/ledger/state/successions.ts";
 import { type MemberId, shortName } from "../../core/membership/address.ts";
+import { enrolmentOnLedger } from "../../core/membership/aliases.ts";
 import { MAX_ENCLOSURE_BYTES, unpack } from "../../core/membership/enclosure.ts";
+import type { Enrolment } from "../../core/membership/enrolment.ts";
 import { baseOf, recoveryHash, recoverySignBytes } from "../../core/membership/epoch.ts";
 import { encodeGenesisFile, type GenesisFile, openGenesisFile } from "../../core/membership/genesisFile.ts";
 import { memberNames } from "../../core/membership/memberNames.ts";
@@ -26,10 +28,11 @@ import { learnSealed } from "../../core/membership/sealedDirectory.ts";
 import type { Verdict } from "../../core/verdict.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
+import { CliError, usageError } from "../failures/cliError.ts";
 import { exportedChain } from "../ledger/exportedChain.ts";
 import { collect } from "../options/values.ts";
 import { writeNewFile } from "../terminal/files.ts";
+import { readEnrolmentFile } from "./givenFiles.ts";
 
 /** Options as the command line gives them. */
 type RecoverFlags = {
@@ -38,6 +41,7 @@ type RecoverFlags = {
   readonly out: string;
   readonly adminKeys: string;
   readonly lost?: readonly string[];
+  readonly successor?: string;
   readonly force?: boolean;
   readonly json?: boolean;
 };
@@ -59,12 +63,19 @@ type ToldRecovery = {
 export function recoverCommand(dependencies: CliDependencies): Command {
   return new Command("recover")
     .description("sign the next epoch of a street that has lost its quorum for good")
-    .argument("<reports...>", "report of every gateway that renounced the present one")
+    .argument(
+      "[reports...]",
+      "report of every gateway that renounced the present one; none only with --successor",
+    )
     .requiredOption("--genesis <file>", "genesis of the present epoch")
     .option("--blocks <file>", "blocks of the longest chain, from `edso ledger export --format cbor --short`")
     .requiredOption("--out <file>", "genesis of the next epoch to write")
     .requiredOption("--admin-keys <dir>", "the GridAdmin's keys")
     .option("--lost <name>", "voter that is lost for good and leaves; repeat for each", collect)
+    .option(
+      "--successor <enrolment>",
+      "gateway that takes over vote and points of the lost: a witness, or a new one",
+    )
     .option("--force", "sign although blocks may be lost, and say so in the genesis")
     .option("--json", "print the result as JSON")
     .action((paths: readonly string[], flags: RecoverFlags) => recover(paths, flags, dependencies));
@@ -121,6 +132,11 @@ async function recover(
   flags: RecoverFlags,
   dependencies: CliDependencies,
 ): Promise<void> {
+  if (paths.length === 0 && (flags.successor === undefined || flags.blocks === undefined))
+    throw usageError(
+      "missing required argument 'reports'",
+      "name them; where no voter is left, give --successor and --blocks",
+    );
   if (existsSync(flags.out)) throw new CliError("CLI_FILE_EXISTS", { path: flags.out });
   const file = await readGenesisLayers(flags.genesis, dependencies.verify);
   const admin = await dependencies.loadIdentity(flags.adminKeys);
@@ -128,7 +144,15 @@ async function recover(
   for (const { enclosure } of [...reports, file.genesis]) learnSealed(file.genesis.body, enclosure, admin);
   const chain = await walkBlocks(chainContext(file, dependencies.verify), flags.blocks, reports);
   const line = entitlement(chain, admin, flags.adminKeys);
-  const plan = planFor(chain, judgeReports(reports, chain), flags.lost ?? []);
+  const { body } = file.genesis;
+  const successor =
+    flags.successor === undefined
+      ? undefined
+      : enrolmentOnLedger(
+          body,
+          await readEnrolmentFile(flags.successor, body.microgridId, dependencies.verify),
+        );
+  const plan = planFor(chain, judgeReports(reports, chain), flags.lost ?? [], successor);
   if (!isProvenBy(plan.count) && flags.force !== true) throw tooFew(plan);
   const { adopted } = plan;
   const recovery = { ...plan.recovery, line };
@@ -204,6 +228,7 @@ function planFor(
   chain: ReportedChain,
   reports: readonly JudgedReport[],
   lostNames: readonly string[],
+  successor: Enrolment | undefined,
 ): RecoveryPlan {
   const { roster } = contextOfNext(chain.context, chain.state);
   const lost = lostNames.map((typed): MemberId => {
@@ -212,7 +237,7 @@ function planFor(
     if (member === undefined) throw refused(`there is no member ${name}`);
     return member.id;
   });
-  const plan = planRecovery(chain, reports, lost);
+  const plan = planRecovery(chain, reports, lost, successor);
   if (plan.kind === "accept") return plan.value;
   const member = roster.members.find(({ id }) => id === plan.detail)?.name ?? plan.detail;
   throw refused(`${plan.code} ${member ?? ""}`);

@@ -80,6 +80,11 @@ export type CliErrorCode =
   | "RESTORE_NOT_EMPTY"
   | "DOCTOR_FOUND_FAULTS"
   | "SUPPORT_UNCONFIRMED"
+  | "SITE_AGENT_RUNS"
+  | "SITE_LINE_FULL"
+  | "SITE_METERS_DIFFER"
+  | "SITE_REFUSED"
+  | "SITE_UNCONFIRMED"
   | "RESET_AGENT_RUNS"
   | "RESET_UNCONFIRMED"
   /** This edso is not the installed package's. */

@@ -33,7 +33,7 @@ export function topLines(status: StatusView, newest: IntervalView | null): reado
     `height ${ledger.height}, round ${agreement.round}   ${dso}   outbox ${outboxReadings}`,
     `last settled: ${ownPart(name, newest)}`,
     "",
-    ...meterLines(status.meters),
+    ...meterLines(status),
     "",
     ...peerLines(peersViewOf(status)),
   ].map(inert);

@@ -14,6 +14,7 @@ import {
   type GatewayPlan,
   type MadeGateway,
   makeGateway,
+  type NewGateway,
   type NewLine,
   type NewMeter,
   planGateway,
@@ -142,7 +143,7 @@ async function withDoor(flags: InitFlags, { terminal, openPort }: CliDependencie
   return flags;
 }
 
-function checkAddresses(addresses: readonly string[]): void {
+export function checkAddresses(addresses: readonly string[]): void {
   const uncallable = addresses.find((address) => !isCallAddress(address));
   if (uncallable !== undefined)
     throw usageError(
@@ -179,10 +180,19 @@ function planOf(flags: InitFlags, dependencies: CliDependencies): GatewayPlan {
   checkAddresses(flags.address ?? []);
   if (!isMicrogridId(microgridId)) throw misnamed("--microgrid", microgridId, 63);
   if (!MEMBER_NAME.test(area)) throw misnamed("--area", area, 32);
+  return checkedPlan(flags.data, wanted, dependencies);
+}
+
+/** @throws CliError `CLI_USAGE` with the first fault of the configuration that it would have */
+export function checkedPlan(
+  directory: string,
+  wanted: NewGateway,
+  dependencies: CliDependencies,
+): GatewayPlan {
   const definitions = dependencies.meterDefinitions().map(({ id }) => id);
   const definitionFault = (path: string) => faultOfDefinition(path, dependencies);
   try {
-    return planGateway(flags.data, wanted, { definitions, definitionFault });
+    return planGateway(directory, wanted, { definitions, definitionFault });
   } catch (error) {
     const fault = error instanceof ConfigError ? error.faults[0] : undefined;
     if (fault === undefined) throw error;
@@ -205,7 +215,7 @@ function linesOf(line: NewLine, port: string | undefined): readonly NewLine[] {
   ];
 }
 
-function misnamed(option: string, text: string, maxCharacters: number): Error {
+export function misnamed(option: string, text: string, maxCharacters: number): Error {
   const fix = `give 1 to ${maxCharacters} lower-case letters, digits and inner hyphens`;
   return usageError(`${option} is ${JSON.stringify(text)}`, fix);
 }

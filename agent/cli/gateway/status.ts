@@ -55,7 +55,7 @@ export function statusText(status: StatusView, hasColour: boolean): string {
     ...updateLines(status, hasColour),
     `  clock        ${status.clock === "unsynchronised" ? paint(status.clock, "yellow", hasColour) : status.clock}, ${status.now}`,
     `  outbox       ${readings} for a block`,
-    ...indented(meterLines(status.meters)),
+    ...indented(meterLines(status)),
     ...curtailmentLines(status, hasColour),
     ...indented(counterLines(status)),
     "",
@@ -189,7 +189,8 @@ function updateLines({ update }: StatusView, hasColour: boolean): readonly strin
   ];
 }
 
-export function meterLines(meters: readonly MeterView[]): readonly string[] {
+export function meterLines({ meters: own, points = [] }: StatusView): readonly string[] {
+  const meters = [...own, ...points.map((meter) => ({ ...meter, role: meter.point }))];
   if (meters.length === 0) return ["meters       none"];
   const rows = meters.map((meter) => [
     meter.role,

@@ -16,6 +16,7 @@ import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { epochAt } from "../../core/membership/epoch.ts";
 import type { Verdict } from "../../core/verdict.ts";
 import { accept, reject } from "../../core/verdict.ts";
+import type { StoredBlock, StoredChange } from "../../ports/ledgerStore.ts";
 import type { CliErrorCode } from "../failures/cliError.ts";
 import { CliError } from "../failures/cliError.ts";
 import type { ExportItem } from "./exportFile.ts";
@@ -23,6 +24,12 @@ import { readExportFile } from "./exportFile.ts";
 
 /** A state that is proven, and the block that it was computed by; null for the state that the file begins with. */
 export type ExportedStep = { readonly state: LedgerState; readonly block: Block | null };
+
+/** A step, its block as a store holds it, and the trail that led to the first. */
+export type ExportedEntry = ExportedStep & {
+  readonly stored: StoredBlock;
+  readonly changes: readonly StoredChange[];
+};
 
 /** The trail is null until its first entry. */
 type Reading = ExportedStep & { readonly trail: TrailWalk | null };
@@ -38,7 +45,8 @@ export async function* exportedChain(
   context: LedgerContext,
   path: string,
   failure: CliErrorCode,
-): AsyncGenerator<ExportedStep, void> {
+): AsyncGenerator<ExportedEntry, void> {
+  const changes: StoredChange[] = [];
   let reading: Reading = { state: genesisState(context), block: null, trail: null };
   for await (const item of readExportFile(path)) {
     const next = follow(context, reading, item);
@@ -47,7 +55,8 @@ export async function* exportedChain(
       throw new CliError(failure, { height: item.height, reason: next.code, why });
     }
     reading = next.value;
-    if (item.kind !== "change") yield reading;
+    if (item.kind === "change") changes.push(item);
+    else yield { ...reading, stored: item, changes };
   }
 }
 

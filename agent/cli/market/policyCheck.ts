@@ -35,7 +35,7 @@ export function checkCommand(dependencies: CliDependencies): Command {
     .description("show a policy file as it is read, with its prices by the local hour; nothing is written")
     .argument("<file>", "YAML; docs/policy.md says what it may hold")
     .option("--json", "print the result as JSON")
-    .action((path: string, flags: CheckFlags) => tell(check(path), [], flags, dependencies));
+    .action((path: string, flags: CheckFlags) => tell(checkedPolicy(path), [], flags, dependencies));
 }
 
 export function signCommand(dependencies: CliDependencies): Command {
@@ -49,7 +49,7 @@ export function signCommand(dependencies: CliDependencies): Command {
 }
 
 async function sign(path: string, flags: SignFlags, dependencies: CliDependencies): Promise<void> {
-  const checked = check(path);
+  const checked = checkedPolicy(path);
   const regulator = await dependencies.loadIdentity(flags.keys);
   const files: string[] = [];
   for (const policy of checked.compiled) {
@@ -62,7 +62,7 @@ async function sign(path: string, flags: SignFlags, dependencies: CliDependencie
 }
 
 /** Compiled, and each without a fault of its own; whether it follows what is deployed, the ledger judges. */
-function check(path: string): Checked {
+export function checkedPolicy(path: string): Checked {
   const file = readPolicyFile(path);
   const compiled = compilePolicy(file);
   for (const policy of compiled) {

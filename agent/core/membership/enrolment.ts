@@ -176,6 +176,16 @@ export function claimsOf(body: EnrolmentBody & { readonly alias?: string }): rea
   ];
 }
 
+/** @param some meters @param others more @returns true when the registers of the ones go on in the others */
+export function areSameMeters(
+  some: readonly EnrolledMeter[],
+  others: readonly EnrolledMeter[] = [],
+): boolean {
+  const named = (meters: readonly EnrolledMeter[]) =>
+    meters.map(({ role, serial }) => `${role} ${serial}`).join(" ");
+  return named(some) === named(others);
+}
+
 function cborBody(body: EnrolmentBody): Cbor {
   return [
     body.microgridId,

@@ -1,7 +1,8 @@
 /** What somebody has said of the meters so far, with what the page suggests for the rest. */
+
+import { labelOf } from "../../core/membership/label.ts";
 import { FUELS, isRoleSet, METER_ROLES, type MeterRole } from "../../core/membership/meterRoles.ts";
 import type { FoundMeter } from "../pageState.ts";
-import { labelOf } from "./label.ts";
 import { type SignAdvice, signAdvice } from "./signAdvice.ts";
 import type { Ui } from "./ui.ts";
 import { t } from "./words.ts";

@@ -1,8 +1,8 @@
 /** What this phone knows: what the gateway last said, and what somebody is typing. */
 
+import { suggestedHome } from "../../core/membership/label.ts";
 import type { PageState } from "../pageState.ts";
 import { type Answer, act, askState, type Refusal } from "./gateway.ts";
-import { suggestedHome } from "./label.ts";
 import type { ShownInvitation } from "./openInvitation.ts";
 import { type Watched, watched } from "./signAdvice.ts";
 import { t } from "./words.ts";

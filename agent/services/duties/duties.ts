@@ -79,8 +79,8 @@ export class Duties {
     return this.#own.waiting();
   }
 
-  /** @param content what is asked for @returns the transaction, durable @throws ServiceError as `OwnTransactions.submit` */
-  submit(content: TransactionContent): Promise<SignedTransaction> {
-    return this.#own.submit(content);
+  /** @param content what is asked for @param signer one of its points; this gateway without it @returns the transaction, durable @throws ServiceError as `OwnTransactions.submit` */
+  submit(content: TransactionContent, signer?: MemberId): Promise<SignedTransaction> {
+    return this.#own.submit(content, signer);
   }
 }

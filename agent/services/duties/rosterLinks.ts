@@ -6,6 +6,7 @@ import { maxFaulty } from "../../core/consensus/quorum.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { gatewaysOf } from "../../core/membership/roster.ts";
 import { height } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { NamedAddress, RosterEntry, Transport } from "../../ports/transport.ts";
@@ -77,7 +78,7 @@ export class RosterLinks {
     // Whoever has only an alias here may be any of them.
     const given = (name: string, alias?: string) =>
       neighbours.flatMap((one) => (one.name === name || name === alias ? one.address : []));
-    const entries = [...members.values()].map(
+    const entries = gatewaysOf({ members: [...members.values()] }).map(
       ({ id, name, alias, peerId, addresses }): RosterEntry => ({
         peerId,
         addresses: [

@@ -2,6 +2,8 @@
 import { graceMs } from "../../core/consensus/timing.ts";
 import { contextOfNext, type LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { signerFor } from "../../core/membership/roster.ts";
 import type { IntervalIndex, UnixMs } from "../../core/units.ts";
 import { cutOffMs } from "../consensus/buildProposal.ts";
 import type { ReadingPool } from "../pools/readingPool.ts";
@@ -34,8 +36,9 @@ export function silentMembers(
   if (nowMs < askMs) return { interval, peerIds: [], inMs: askMs - nowMs };
   if (nowMs >= endMs) return { interval, peerIds: [], inMs: null };
   const held = pool.held().find((readings) => readings.interval === interval)?.members;
-  const silent = contextOfNext(context, state).roster.members.filter(({ id }) => held?.has(id) !== true);
-  return { interval, peerIds: silent.map(({ peerId }) => peerId), inMs: 0 };
+  const next = contextOfNext(context, state);
+  const silent = next.roster.members.filter(({ id }) => held?.has(id) !== true);
+  return { interval, peerIds: [...peerIdsOf(next, new Set(silent.map(({ id }) => id)), new Set())], inMs: 0 };
 }
 
 /** @param context of the epoch @param members ids of some @param otherwise whom to ask if there are none @returns gateways, as they are asked */
@@ -45,5 +48,6 @@ export function peerIdsOf(
   otherwise: ReadonlySet<string>,
 ): ReadonlySet<string> {
   if (members.size === 0) return otherwise;
-  return new Set(roster.members.filter(({ id }) => members.has(id)).map(({ peerId }) => peerId));
+  const signers = new Set([...members].map((id) => signerFor(roster, id as MemberId)));
+  return new Set(roster.members.filter(({ id }) => signers.has(id)).map(({ peerId }) => peerId));
 }

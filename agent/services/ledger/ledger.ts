@@ -20,6 +20,7 @@ import {
 import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { Roster } from "../../core/membership/roster.ts";
+import { pointsOf } from "../../core/membership/roster.ts";
 import { MAX_READING_BYTES, signedReading } from "../../core/metering/reading.ts";
 import { type Height, height as heightOf } from "../../core/units.ts";
 import type { LedgerStore, StoredBlock, StoredChange } from "../../ports/ledgerStore.ts";
@@ -213,9 +214,10 @@ export class LedgerService {
       throw new ServiceError("LEDGER_CONTRADICTS_OUTBOX", { height, blockHash, before: released.blockHash });
   }
 
-  #skipForgotten(): Promise<void> {
+  async #skipForgotten(): Promise<void> {
     const { self, outbox, logger } = this.#modules;
-    return skipForgotten(self, outbox, this.#state, logger);
+    for (const { id } of [{ id: self }, ...pointsOf(this.next.roster, self)])
+      await skipForgotten(id, outbox, this.#state, logger);
   }
 
   /** Own readings leave the outbox once their intervals are settled, by whichever reading; the others stay to be settled. */

@@ -8,6 +8,7 @@ import { isAgentError } from "../../core/errors.ts";
 import { beginBlock, type LedgerContext } from "../../core/ledger/state/context.ts";
 import { NEW_MEMBER } from "../../core/ledger/state/memberState.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { pointsOf } from "../../core/membership/roster.ts";
 import { gapsToSpan } from "../../core/metering/gapsToSpan.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -25,7 +26,7 @@ export type LateReadingsModules = {
   readonly self: MemberId;
   readonly ledger: LedgerService;
   readonly readingPool: ReadingPool;
-  readonly readings: OwnReadings;
+  readonly readingsOf: (member: MemberId) => OwnReadings;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Takes a reading that is durable. */
@@ -57,12 +58,18 @@ export class LateReadings {
   }
 
   #afterCommit(): void {
-    const { context, ledger, readingPool, onFault } = this.#modules;
-    poolPending(context, ledger.state, readingPool, this.#offered());
+    const { context, ledger, readingPool, onFault, self } = this.#modules;
+    const members = [self, ...pointsOf(ledger.next.roster, self).map(({ id }) => id)];
+    poolPending(
+      context,
+      ledger.state,
+      readingPool,
+      members.flatMap((id) => this.#offered(id)),
+    );
     forgetEarly(this.#modules);
     if (this.#isSpanning) return;
     this.#isSpanning = true;
-    this.#spanGaps()
+    this.#spanGapsOf(members)
       .catch((error: unknown) => {
         if (!this.#isStopped) onFault(error);
       })
@@ -71,21 +78,25 @@ export class LateReadings {
       });
   }
 
-  #offered(): readonly SignedReading[] {
-    const { ledger, readings, self } = this.#modules;
-    return withoutMisdated(readings.pending(), ledger.state.members.get(self) ?? NEW_MEMBER);
+  async #spanGapsOf(members: readonly MemberId[]): Promise<void> {
+    for (const member of members) if (!this.#isStopped) await this.#spanGaps(member);
+  }
+
+  #offered(id: MemberId): readonly SignedReading[] {
+    const { ledger, readingsOf } = this.#modules;
+    return withoutMisdated(readingsOf(id).pending(), ledger.state.members.get(id) ?? NEW_MEMBER);
   }
 
   /** The ledger names both ends of a gap; a span adds the gateway's word that nothing was reset between them. */
-  async #spanGaps(): Promise<void> {
-    const { context, self, ledger, readingPool, readings, clock, logger, onReading } = this.#modules;
+  async #spanGaps(id: MemberId): Promise<void> {
+    const { context, ledger, readingPool, readingsOf, clock, logger, onReading } = this.#modules;
     const time = clock.trust();
     if (time === "unsynchronised") return;
     const { state } = beginBlock(context, ledger.state);
-    const coverage = state.members.get(self)?.coverage;
-    const member = ledger.next.roster.byId.get(self);
+    const coverage = state.members.get(id)?.coverage;
+    const member = ledger.next.roster.byId.get(id);
     if (coverage === undefined || member === undefined) return;
-    const own = this.#offered().filter(({ reading }) => reading.member === self);
+    const [own, readings] = [this.#offered(id), readingsOf(id)];
     const spans = gapsToSpan(member, coverage, awaited(context, ledger.state, readingPool, own));
     for (const { interval, content } of spans) {
       const signed = await readings.sign({ interval, time, content }).catch((error: unknown) => {

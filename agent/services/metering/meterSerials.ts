@@ -6,6 +6,7 @@
 
 import { CODES } from "../../codes/codes.ts";
 import { isAgentError } from "../../core/errors.ts";
+import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import type { IntervalIndex } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Meter } from "../../ports/meter.ts";
@@ -112,14 +113,4 @@ export class MeterSerials {
     const announced = [...this.#announced.values()].filter((one) => one.place === place);
     return [enrolled, ...announced.map((one) => one.serial)].some((known) => isSameSerial(known, serial));
   }
-}
-
-/** A label pads with zeros and spaces what a register holds as a number. */
-function isSameSerial(left: string, right: string): boolean {
-  return plain(left) === plain(right);
-}
-
-function plain(serial: string): string {
-  const text = serial.trim().toUpperCase();
-  return /^\d+$/.test(text) ? text.replace(/^0+(?=\d)/, "") : text;
 }

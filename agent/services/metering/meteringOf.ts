@@ -7,6 +7,7 @@ import type { Outbox } from "../../ports/outbox.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { type MeteringModules, type MeteringOptions, MeteringService } from "./metering.ts";
 import { counterFacts } from "./ownCounters.ts";
+import { outboxOf } from "./ownReadings.ts";
 import type { OwnReadingsHeard } from "./ownReadingsHeard.ts";
 import { statable } from "./statable.ts";
 
@@ -33,7 +34,7 @@ export function meteringOf(modules: OwnMeteringModules, enrolled: RosterMember):
     statable: () => {
       const { nextInterval, members } = ledger.state;
       const settledSequence = members.get(enrolled.id)?.sequence ?? 0;
-      return statable(outbox, { nextInterval, settledSequence }, heard.lastInterval);
+      return statable(outboxOf(outbox, enrolled.id), { nextInterval, settledSequence }, heard.lastInterval);
     },
     // With the swaps of the ledger; of a gateway that no block has admitted yet, as it enrolled.
     enrolledSerial: (place) => {

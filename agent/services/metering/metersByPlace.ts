@@ -7,7 +7,7 @@ import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import { ServiceError } from "../base/serviceError.ts";
 
 /** A meter as configured, as far as its place is concerned. */
-type Configured = { readonly role: MeterRole; readonly serial: string };
+type Configured = { readonly role: MeterRole; readonly serial: string; readonly point?: string | undefined };
 type ConfiguredLine<Meter, Line> = {
   readonly config: { readonly meters: readonly Meter[] };
   readonly line: Line;
@@ -30,7 +30,9 @@ export async function metersByPlace<Meter extends Configured, Line>(
   street: WithDirectory = {},
 ): Promise<readonly { readonly meter: Meter; readonly line: Line }[]> {
   const serials = await presentSerials(self, store, street);
-  const configured = lines.flatMap(({ config, line }) => config.meters.map((meter) => ({ meter, line })));
+  const configured = lines.flatMap(({ config, line }) =>
+    config.meters.filter(({ point }) => point === undefined).map((meter) => ({ meter, line })),
+  );
   const found = self.meters.map(({ serial, role }, place) =>
     configured.find(
       ({ meter }) => meter.role === role && (serials?.[place] ?? [serial]).includes(meter.serial),

@@ -14,7 +14,7 @@ import {
   type SignedReading,
   signedReading,
 } from "../../core/metering/reading.ts";
-import type { Outbox } from "../../ports/outbox.ts";
+import type { Outbox, OutboxEntry } from "../../ports/outbox.ts";
 import type { Signer } from "../../ports/signer.ts";
 import type { Releases } from "../ledger/releases.ts";
 import type { OwnReadingsHeard } from "./ownReadingsHeard.ts";
@@ -45,21 +45,25 @@ export type OwnReadingsModules = {
 };
 
 /** @param modules of this gateway @returns its readings */
-export function ownReadings({
+export function ownReadings(modules: OwnReadingsModules): OwnReadings {
+  return readingsByMember(modules)(modules.self);
+}
+
+/** @param modules of this gateway @returns the readings of itself or of a point; all share one outbox and its numbers */
+export function readingsByMember({
   context,
-  self,
   outbox,
   signer,
   heard,
   releases,
-}: OwnReadingsModules): OwnReadings {
+}: OwnReadingsModules): (member: MemberId) => OwnReadings {
   const { chainId, epoch } = context.roster;
-  const sign = async (draft: ReadingDraft): Promise<SignedReading | null> => {
+  const sign = async (member: MemberId, draft: ReadingDraft): Promise<SignedReading | null> => {
     if (heard.withholds(draft)) return null;
     if (heard.firstFree > outbox.nextSequence()) await outbox.skipTo(heard.firstFree);
     const reading: Reading = {
       ...draft,
-      member: self,
+      member,
       sequence: outbox.nextSequence(),
       boot: outbox.boot,
       ...(releases.own === FIRST_RELEASE ? {} : { knows: releases.own }),
@@ -70,18 +74,31 @@ export function ownReadings({
     return signed;
   };
   let last: Promise<unknown> = Promise.resolve();
-  return {
+  return (member) => ({
     sign: (draft) => {
       // A reading that failed took no sequence number; the next one does not depend on it.
       const next = last.then(
-        () => sign(draft),
-        () => sign(draft),
+        () => sign(member, draft),
+        () => sign(member, draft),
       );
       last = next;
       return next;
     },
-    pending: () => pendingIn(outbox),
+    pending: () => pendingIn(outboxOf(outbox, member)),
+  });
+}
+
+/** Each of sixty points looks through the outbox at every boundary. */
+const authors = new WeakMap<Uint8Array, MemberId | undefined>();
+
+/** @param outbox of this gateway @param member itself or a point @returns that one's part of it */
+export function outboxOf(outbox: Pick<Outbox, "pending">, member: MemberId): Pick<Outbox, "pending"> {
+  const authorOf = (entry: OutboxEntry) => {
+    if (!authors.has(entry.bytes))
+      authors.set(entry.bytes, pendingIn({ pending: () => [entry] })[0]?.reading.member);
+    return authors.get(entry.bytes);
   };
+  return { pending: () => outbox.pending().filter((entry) => authorOf(entry) === member) };
 }
 
 /** @param outbox of this gateway @returns the readings in it, in the order in which they were signed */

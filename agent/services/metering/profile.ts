@@ -178,7 +178,7 @@ export function profileOf({
   readonly profile?: ProfilePlan;
   readonly context: Pick<LedgerContext, "genesis">;
 }): Profile | null {
-  if (profile === undefined || profile.everySeconds === 0) return null;
+  if (profile === undefined || profile.everySeconds === 0 || modules.meters.length === 0) return null;
   const { store, everySeconds } = profile;
   const { intervalMs } = context.genesis;
   return new Profile({ everyMs: everySeconds * MS_PER_SECOND, intervalMs }, { ...modules, store });

@@ -13,6 +13,7 @@ import {
   type Transaction,
   type TransactionContent,
   transactionId,
+  transactionOrder,
   transactionSignBytes,
 } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
@@ -76,16 +77,17 @@ export class OwnTransactions {
    * Signs, stores and publishes one transaction.
    *
    * @param content what is asked for
+   * @param self who asks: this gateway, or one of its points
    * @returns the transaction once it would survive a power cut
    * @throws ServiceError `TRANSACTIONS_WAITING` when as many as may wait for a block do, `TRANSACTION_NOT_DURABLE`
    */
-  submit(content: TransactionContent): Promise<SignedTransaction> {
-    return this.#inTurn(() => this.#submit(content));
+  submit(content: TransactionContent, self = this.#modules.self): Promise<SignedTransaction> {
+    return this.#inTurn(() => this.#submit(content, self));
   }
 
-  async #submit(content: TransactionContent): Promise<SignedTransaction> {
-    const { context, self, signer, ledger, outbox, transactionPool, publish, logger } = this.#modules;
-    const waiting = this.#waiting();
+  async #submit(content: TransactionContent, self: MemberId): Promise<SignedTransaction> {
+    const { context, signer, ledger, outbox, transactionPool, publish, logger } = this.#modules;
+    const waiting = this.#waiting().filter(({ signed }) => signed.transaction.signer === self);
     if (waiting.length >= MAX_WAITING_PER_SIGNER)
       throw new ServiceError("TRANSACTIONS_WAITING", { waiting: waiting.length });
     const reached = waiting.map(({ signed }) => signed.transaction.sequence);
@@ -111,20 +113,21 @@ export class OwnTransactions {
 
   /** What the ledger has reached without this gateway having seen it settled leaves the outbox all the same. */
   async #releaseStale(): Promise<void> {
-    const { ledger, self, outbox } = this.#modules;
+    const { ledger, outbox } = this.#modules;
     const { height, head: blockHash } = ledger.state;
     for (const { signed, outboxSequence: sequence } of this.#waiting()) {
-      if (signed.transaction.sequence <= lastSequence(ledger.state, self))
+      const { signer } = signed.transaction;
+      const hasLeft = ledger.state.roster.removed.some((member) => member === signer);
+      if (hasLeft || signed.transaction.sequence <= lastSequence(ledger.state, signer))
         await outbox.release({ sequence, height, blockHash });
     }
   }
 
   async #settle({ block, blockHash }: CommittedBlock): Promise<void> {
-    const { self, outbox, logger } = this.#modules;
+    const { outbox, logger } = this.#modules;
     for (const { signed, refusal } of block.body.transactions) {
-      const { signer, sequence, content } = signed.transaction;
-      if (signer !== self) continue;
-      const own = this.#waiting().find((entry) => entry.signed.transaction.sequence === sequence);
+      const { sequence, content } = signed.transaction;
+      const own = this.#waiting().find((entry) => transactionOrder(entry.signed, signed) === 0);
       if (own === undefined) continue;
       await outbox.release({ sequence: own.outboxSequence, height: block.header.height, blockHash });
       const isOwn = transactionId(own.signed.transaction) === transactionId(signed.transaction);

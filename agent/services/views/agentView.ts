@@ -17,6 +17,7 @@ import type { Publisher } from "../exchange/publisher.ts";
 import { ledgerHistory } from "../ledger/ledgerHistory.ts";
 import { isLedgerDamage } from "../ledger/ledgerOpening.ts";
 import type { MeteringService } from "../metering/metering.ts";
+import type { PointMetering } from "../metering/pointMetering.ts";
 import type { Profile } from "../metering/profile.ts";
 import type { VotingRight } from "../voting/votingRight.ts";
 import { bidApi } from "./bidApi.ts";
@@ -28,6 +29,7 @@ import { moneyApi } from "./moneyView.ts";
 import { neighbourViews } from "./neighbourViews.ts";
 import { type NoticeFacts, notices } from "./notices.ts";
 import { ownVoteOf } from "./ownVote.ts";
+import { pointViews } from "./pointViews.ts";
 import { type StatusFacts, statusView } from "./statusView.ts";
 import { votesApi } from "./votesApi.ts";
 
@@ -47,6 +49,7 @@ export type AgentViewModules = Pick<
     };
     readonly catchUp: CatchUpReport;
     readonly metering: MeteringService;
+    readonly points: PointMetering;
     readonly profile: Profile | null;
     readonly frames: FrameStore;
     readonly statements?: StatementShelf;
@@ -60,7 +63,7 @@ export type AgentViewModules = Pick<
 /** @param modules of the running agent @returns its answers */
 export function agentView(modules: AgentViewModules): AgentView {
   const { context, ledger, frames, profile, duties, publisher } = modules;
-  const submit: Duties["submit"] = (content) => duties.submit(content);
+  const submit: Duties["submit"] = (content, signer) => duties.submit(content, signer);
   const block = (height: Height) => storedBlock(modules, height);
   return {
     grid: gridApi({ ...modules, submit }),
@@ -70,6 +73,7 @@ export function agentView(modules: AgentViewModules): AgentView {
     money: moneyApi(() => ({ context, state: ledger.state })),
     status: async () => ({
       ...statusOf(modules),
+      ...pointViews(modules.points, modules.clock.nowMs()),
       room: modules.keeper.room,
       ...ownVoteOf(modules),
       notices: notices(modules),

@@ -12,6 +12,7 @@ import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts
 import type { MemberId } from "../../core/membership/address.ts";
 import type { Authority } from "../../core/membership/deed.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
+import { gatewaysOf } from "../../core/membership/roster.ts";
 import { sealDirectory } from "../../core/membership/sealedDirectory.ts";
 import { height } from "../../core/units.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
@@ -65,7 +66,9 @@ export function rulesSeen({ self, ledger: { state, next }, releases }: CharterFa
   const coming = state.rules?.coming ?? null;
   const needed = state.rules === null ? editionNeeds(inForce.edition) : (coming ?? inForce).edition;
   const stated = releases.stated();
-  const outdated = next.roster.members.filter(({ id }) => id !== self && (stated.get(id) ?? needed) < needed);
+  const outdated = gatewaysOf(next.roster).filter(
+    ({ id }) => id !== self && (stated.get(id) ?? needed) < needed,
+  );
   return {
     inForce: { edition: inForce.edition, fromHeight: inForce.from },
     coming: coming && { edition: coming.edition, fromHeight: coming.from },

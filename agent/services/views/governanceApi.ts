@@ -4,14 +4,15 @@ import type { GovernanceApi } from "../../api/agentView.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { SignedTransaction, TransactionContent } from "../../core/ledger/state/transaction.ts";
 import { type MemberId, shortName } from "../../core/membership/address.ts";
-import { refusalInWords } from "../../core/membership/aliases.ts";
+import { inWords, refusalInWords } from "../../core/membership/aliases.ts";
 import { learnSealed } from "../../core/membership/sealedDirectory.ts";
 import { accept } from "../../core/verdict.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
-import { type SwappedMetering, swapMeter } from "../duties/meterSwaps.ts";
+import { type MeterSwapModules, type SwappedMetering, swapMeter } from "../duties/meterSwaps.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { Releases } from "../ledger/releases.ts";
+import type { PointMetering } from "../metering/pointMetering.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
 import { charterOf } from "./charterView.ts";
 import { dsoView, evidenceViews, namesOf, transactionView } from "./governanceView.ts";
@@ -25,9 +26,10 @@ export type GovernanceApiModules = {
   readonly releases: Releases;
   readonly store: LedgerStore;
   readonly transactionPool: TransactionPool;
-  readonly submit: (content: TransactionContent) => Promise<SignedTransaction>;
+  readonly submit: (content: TransactionContent, signer?: MemberId) => Promise<SignedTransaction>;
   readonly clock: Clock;
   readonly metering: SwappedMetering;
+  readonly points?: Pick<PointMetering, "metered">;
   /** Hands a transaction to the other gateways. */
   readonly publish: (signed: SignedTransaction) => void;
 };
@@ -48,7 +50,7 @@ export function governanceApi(modules: GovernanceApiModules): GovernanceApi {
       return transactionView(signed, namesOf(ledger.next));
     },
     swapMeter: async (request) => {
-      const stated = await swapMeter(modules, request);
+      const stated = await swapMeter(ownerOf(request.oldSerial, modules), request);
       return stated.kind === "accept" ? accept(transactionView(stated.value, namesOf(ledger.next))) : stated;
     },
     take: (signed, inVain = "refused", enclosure = null) => {
@@ -59,4 +61,13 @@ export function governanceApi(modules: GovernanceApiModules): GovernanceApi {
       return accept(transactionView(signed, namesOf(ledger.next)));
     },
   };
+}
+
+/** The point that has a meter, or else this gateway. */
+function ownerOf(oldSerial: string, modules: GovernanceApiModules): MeterSwapModules {
+  const { roster, genesis } = modules.ledger.next;
+  for (const [self, { metering }] of modules.points?.metered ?? [])
+    if (roster.byId.get(self)?.meters.some(({ serial }) => inWords(genesis, serial) === oldSerial))
+      return { ...modules, self, metering, submit: (content) => modules.submit(content, self) };
+  return modules;
 }

@@ -1,6 +1,7 @@
 /** Each other member as this gateway sees it: whether it is in reach, and where it is sought. */
 import type { NeighbourView } from "../../api/status.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
+import { gatewaysOf } from "../../core/membership/roster.ts";
 import type { PeerLink, Transport } from "../../ports/transport.ts";
 import type { HeardMembers } from "../exchange/heardMembers.ts";
 import type { NeighbourClocks } from "../exchange/neighbourClocks.ts";
@@ -22,7 +23,7 @@ const UNPRINTABLE = /[^ -~]/g;
 export function neighbourViews(facts: NeighbourFacts): readonly NeighbourView[] {
   const { enrolled, ledger, transport, presence, clocks } = facts;
   const peers = new Map(transport.peers().map((peer) => [peer.peerId, peer]));
-  const others = ledger.next.roster.members.filter(({ id }) => id !== enrolled.id);
+  const others = gatewaysOf(ledger.next.roster).filter(({ id }) => id !== enrolled.id);
   return others.map(({ id, name, isVoter, peerId }): NeighbourView => {
     const peer = peers.get(peerId);
     const shown = (address: string) => address.replace(`/p2p/${peerId}`, "").replace(UNPRINTABLE, "?");

@@ -17,9 +17,12 @@ import type { LedgerService } from "../ledger/ledger.ts";
 import { type NeighbourFacts, neighbourViews } from "./neighbourViews.ts";
 import { type OwnVoteFacts, ownVoteOf } from "./ownVote.ts";
 
+
+import { type PointFacts, pointNotices } from "./pointViews.ts";
+
 /** What they are told from. */
-export type NoticeFacts = NeighbourFacts &
-  OwnVoteFacts & {
+export type NoticeFacts = PointFacts & OwnVoteFacts &
+  NeighbourFacts & {
     readonly clock: Clock;
     readonly neighbours?: readonly NamedAddress[];
   };
@@ -39,6 +42,7 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
     ...clockNotices(facts),
     ...(isBarred(gridOf(facts.ledger.state).misses, facts.enrolled.id) ? [notice("OFFER_NOT_KEPT")] : []),
     ...addressNotices(facts),
+    ...pointNotices(facts),
     ...policyNotices(facts),
   ];
 }

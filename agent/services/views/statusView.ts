@@ -174,7 +174,8 @@ function officeView(context: LedgerContext, office: OfficeRecord): OfficeView {
   };
 }
 
-function meterView(
+/** @param metered a meter @param last read from it @param nowMs the present instant @returns its line of the status */
+export function meterView(
   { role, definition, unitId, serial }: MeteredMeter,
   last: LastSample | undefined,
   nowMs: UnixMs,

@@ -5,6 +5,7 @@
 import type { Message } from "../../core/consensus/message.ts";
 import { type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
 import { rulesOf } from "../../core/ledger/state/rules.ts";
+import { gatewaysOf } from "../../core/membership/roster.ts";
 import type { Height } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { DiskSpace } from "../../ports/diskSpace.ts";
@@ -163,7 +164,7 @@ export class VotingRight {
     const facts = () => ({
       height: ledger.state.height,
       until,
-      members: context.roster.members.length,
+      members: gatewaysOf(context.roster).length,
       connected: transport.peers().filter((peer) => peer.connected).length,
       behindBy: behindBy(),
     });

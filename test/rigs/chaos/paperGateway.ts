@@ -115,7 +115,7 @@ export class PaperGateway {
       onReading: (signed: SignedReading) => void world.readingPool.add(signed),
     };
     this.#metering = meteringOf(own, this.self);
-    this.#late = new LateReadings(own);
+    this.#late = new LateReadings({ ...own, readingsOf: () => own.readings });
   }
 
   /** @param world it lives in @param place laid out, never started @returns the gateway after its first start */

@@ -51,11 +51,13 @@ async function checkPort({ port }: LineConfig): Promise<Finding> {
 
 async function checkMeter(meter: MeterTarget & MeterConfig, examined: Examined): Promise<Finding> {
   const { config, status, flags, dependencies } = examined;
-  const name = `${meter.role}, unit ${meter.unitId}`;
-  const seen = status?.meters.find(({ serial }) => serial === meter.serial);
+  const name = `${meter.point ?? meter.role}, unit ${meter.unitId}`;
+  const seen = [...(status?.meters ?? []), ...(status?.points ?? [])].find(
+    ({ serial }) => serial === meter.serial,
+  );
   if (seen?.answeredBy)
     return METER.fail("METER_OTHER", `${name}: ${seen.answeredBy} answers, not ${meter.serial}`);
-  if (seen !== undefined && isFresh(seen, config))
+  if (seen !== undefined && isFresh(seen, meter.point === undefined ? config.profile.everySeconds : 0))
     return METER.ok(`${name}: read ${seen.sampleAgeSeconds} s ago`);
   const fault = await withBorrowedLines([meter.port], flags, dependencies, () =>
     faultOf({ ...meter, ...completed(meter, dependencies) }, name, dependencies),
@@ -66,7 +68,7 @@ async function checkMeter(meter: MeterTarget & MeterConfig, examined: Examined):
     : METER.warn("CONFIG_NOT_IN_USE", `${name}: answers now, but the agent has no fresh value of it`);
 }
 
-function isFresh({ state, sampleAgeSeconds }: MeterView, { profile: { everySeconds } }: Config): boolean {
+function isFresh({ state, sampleAgeSeconds }: MeterView, everySeconds: number): boolean {
   return (
     state === "measured" && (everySeconds === 0 || (sampleAgeSeconds ?? 0) <= MISSED_LOOKS * everySeconds)
   );

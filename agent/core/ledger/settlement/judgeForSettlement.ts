@@ -49,10 +49,11 @@ export function isOpenLate(context: LedgerContext, state: LedgerState, signed: S
  * @param context of the epoch
  * @param state after the head
  * @param signed judged by itself
- * @returns true when no later block can settle it: its intervals are settled or given up, or it states no energy
+ * @returns true when no later block can settle it: its intervals are settled or given up, it states no energy, or its member has left
  */
 export function isOver(context: LedgerContext, state: LedgerState, signed: SignedReading): boolean {
   if (signed.reading.interval >= state.nextInterval) return false;
+  if (state.roster.removed.includes(signed.reading.member)) return true;
   const code = lateCode(context, state, signed);
   return code === "READING_SETTLED" || code === "READING_CLOSED_INTERVAL";
 }

@@ -10,7 +10,7 @@ import { moved } from "../../market/accounts.ts";
 import { type GridFacts, gridRekeyed } from "../../market/grid/gridState.ts";
 import { tieOrder } from "../../market/tieOrder.ts";
 import type { MemberId } from "../../membership/address.ts";
-import { type EnrolledMeter, enrolledMember } from "../../membership/enrolment.ts";
+import { areSameMeters, enrolledMember } from "../../membership/enrolment.ts";
 import { baseHeight, type Epoch, epochAt, firstEpoch } from "../../membership/epoch.ts";
 import type { Genesis, GenesisBody } from "../../membership/genesis.ts";
 import { type AdoptedBlock, epochsOf, type GenesisFile } from "../../membership/genesisFile.ts";
@@ -206,12 +206,6 @@ function inheritedBy(
     rosterOf(genesis, state.roster).byId.get(member)?.meters,
   );
   return areSame ? before : { ...before, coverage: NOTHING_CLOSED };
-}
-
-function areSameMeters(some: readonly EnrolledMeter[], others: readonly EnrolledMeter[] = []): boolean {
-  const named = (meters: readonly EnrolledMeter[]) =>
-    meters.map(({ role, serial }) => `${role} ${serial}`).join(" ");
-  return named(some) === named(others);
 }
 
 function contextOf(

@@ -1,6 +1,7 @@
 /** A home on another network is invited: its name and the street's key give a code, a picture and a file. */
+
+import { labelOf } from "../../../core/membership/label.ts";
 import { type Child, h } from "../dom.ts";
-import { labelOf } from "../label.ts";
 import { language } from "../locale.ts";
 import type { ShownInvitation } from "../openInvitation.ts";
 import { button, field, form, quiet } from "../parts.ts";

@@ -1,7 +1,8 @@
 /** Step 1: the meters of this home, found and put to use. */
+
+import { labelOf } from "../../../core/membership/label.ts";
 import { type Child, h } from "../dom.ts";
 import { choicesOf, householdOf, missingOf } from "../household.ts";
-import { labelOf } from "../label.ts";
 import { button, choice, field, form, notice, quiet } from "../parts.ts";
 import { faultOf, heading, submit } from "../stepParts.ts";
 import { change, decide, perform, type Ui } from "../ui.ts";

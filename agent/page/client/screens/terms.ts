@@ -1,7 +1,7 @@
 /** What holds for the whole street, and for good: asked before anybody is taken in. */
 import type { GridMode } from "../../../core/membership/genesis.ts";
+import { labelOf } from "../../../core/membership/label.ts";
 import { type Child, h } from "../dom.ts";
-import { labelOf } from "../label.ts";
 import { button, choice, field, form, quiet } from "../parts.ts";
 import { faultOf, heading, submit } from "../stepParts.ts";
 import { decide, perform, type Ui } from "../ui.ts";

@@ -25,8 +25,8 @@ export const CENSORSHIP_BUGS: readonly PlantedBug[] = [
     patches: [
       {
         file: `${CORE}/ledger/blocks/completeness.ts`,
-        from: "const waiting = absentTransactions(block, facts)[0];",
-        to: "const waiting = absentTransactions(block, { ...facts, transactions: [] })[0];",
+        from: "const waiting = absentTransactions(block, facts)",
+        to: "const waiting = absentTransactions(block, { ...facts, transactions: [] })",
       },
     ],
     hunts: FOUR_OR_SEVEN,

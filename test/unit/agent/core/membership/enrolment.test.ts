@@ -47,9 +47,13 @@ judging("is accepted with every set of roles that determines E_G and E_C", () =>
   for (const roles of sets) assert.is(codeOf(testEnrolment("dep1", roles)), "accept", roles.join("+"));
 });
 
+judging("may have no meter from edition 4 on", () => {
+  const kinds = [3, 4].map((edition) => judgeEnrolment(testEnrolment("dep1", []), verify, edition).kind);
+  assert.equal(kinds, ["reject", "accept"]);
+});
+
 judging("is refused with any other set of roles", () => {
   const sets: readonly (readonly MeterRole[])[] = [
-    [],
     ["grid", "consumption"],
     ["grid", "generation", "consumption"],
     ["generation", "generation", "generation", "generation", "grid"],

@@ -149,7 +149,8 @@ genesis("names the member whose enrolment does not hold", () => {
   const forged = { ...second, signature: first.signature };
   const read = readGenesis(encodeGenesis(testGenesis([first, forged])), verify);
   assert.equal(read, { kind: "reject", code: "BAD_SIGNATURE", detail: "dep2" });
-  assert.is(codeWithSecond("dep2", { meters: [] }), "ENROLMENT_ROLES");
+  const { meters } = testEnrolment("dep2", ["grid", "consumption"]).body;
+  assert.is(codeWithSecond("dep2", { meters }), "ENROLMENT_ROLES");
   assert.is(
     codeWithSecond("dep2", { meters: [{ serial: "x", role: "generation", fuel: null }] }),
     "ENROLMENT_FUEL",

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MEMBER_NAME } from "../../../../../agent/core/membership/enrolment.ts";
-import { labelOf, suggestedHome } from "../../../../../agent/page/client/label.ts";
+import { labelOf, suggestedHome } from "../../../../../agent/core/membership/label.ts";
 import { signAdvice, watched } from "../../../../../agent/page/client/signAdvice.ts";
 import { de } from "../../../../../agent/page/client/texts/de.ts";
 import { en } from "../../../../../agent/page/client/texts/en.ts";

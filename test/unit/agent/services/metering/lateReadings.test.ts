@@ -70,7 +70,7 @@ async function world(wrapOutbox: (outbox: Outbox) => Outbox = (outbox) => outbox
     self: self.id,
     ledger,
     readingPool: pool,
-    readings,
+    readingsOf: () => readings,
     clock,
     logger: log,
     onReading,

@@ -1,0 +1,219 @@
+/** `edso site import`: reads a list, asks its meters, shows both, and signs once it is told to. */
+
+import { realpath, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { Command } from "commander";
+import { readBounded } from "../../config/boundedFile.ts";
+import { keepDirectory, readOwnStreet } from "../../config/directoryFiles.ts";
+import { removeDurably, replaceDurably } from "../../config/durableFile.ts";
+import { parseConfig } from "../../config/load.ts";
+import { configuredPoints, withPointMeters } from "../../config/pointsInConfig.ts";
+import type { Config } from "../../config/schema.ts";
+import { POINTS_FILE_NAME } from "../../config/siteFiles.ts";
+import { equalBytes } from "../../core/bytes.ts";
+import { beginBlock, newestEpoch, settledRoster } from "../../core/ledger/state/context.ts";
+import { holderOf } from "../../core/ledger/state/successions.ts";
+import {
+  encodeTransaction,
+  GRID_ADMIN,
+  type Transaction,
+  transactionSignBytes,
+} from "../../core/ledger/state/transaction.ts";
+import { memberIdOf } from "../../core/membership/address.ts";
+import { METER_SERIAL } from "../../core/membership/enrolment.ts";
+import { baseHeight } from "../../core/membership/epoch.ts";
+import { labelOf } from "../../core/membership/label.ts";
+import { pointsOf, rosterOf } from "../../core/membership/roster.ts";
+import type { Identity } from "../../ports/signer.ts";
+import { KEYS_DIRECTORY } from "../backup/contents.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { CliError, usageError } from "../failures/cliError.ts";
+import { faultOfDefinition } from "../options/definitionChoice.ts";
+import { configOf, configPath, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
+import { collect } from "../options/values.ts";
+import { type ListedMeter, readPointList } from "./pointList.ts";
+import { type PointsPlan, planPoints, type SiteLedger } from "./pointsChange.ts";
+import { type Called, callRoll, refuseFaulty, rollText, roundsText } from "./rollCall.ts";
+import { ADMIN_KEYS_OPTION, adminKeysOf, withHeadState } from "./stoppedGateway.ts";
+
+type Flags = GatewayFlags & {
+  readonly adminKeys?: string;
+  readonly retire?: readonly string[];
+  readonly compare: boolean;
+  readonly dryRun?: boolean;
+  readonly yes?: boolean;
+};
+
+type Import = SiteLedger & {
+  readonly flags: Flags;
+  readonly config: Config;
+  readonly admin: Identity;
+  readonly listed: readonly ListedMeter[];
+  readonly retire: readonly string[];
+};
+
+export function siteImportCommand(dependencies: CliDependencies): Command {
+  return withGateway(new Command("import"))
+    .description("enrol the meters of a list; the agent must be stopped")
+    .argument("[list]", "CSV with the columns name, meter, line, unit, serial; points that it lacks stay")
+    .option(...ADMIN_KEYS_OPTION)
+    .option("--retire <point>", "a point that ends; repeat for each", collect)
+    .option("--no-compare", "ask no meter, as before they are wired")
+    .option("--dry-run", "show it, and sign nothing")
+    .option("--yes", "sign without the question")
+    .action((path: string | undefined, flags: Flags) => importList(path, flags, dependencies));
+}
+
+async function importList(
+  path: string | undefined,
+  flags: Flags,
+  dependencies: CliDependencies,
+): Promise<void> {
+  if (path === undefined && flags.retire === undefined)
+    throw usageError("no list is given", "name a CSV file, or give --retire");
+  const config = configOf(flags, dependencies);
+  const { dataDirectory, lines } = config;
+  const listed =
+    path === undefined
+      ? []
+      : await readPointList(path, { lines, definitions: dependencies.meterDefinitions() });
+  const keys = adminKeysOf(flags, dataDirectory);
+  const admin = await dependencies.loadIdentity(keys);
+  const gateway = memberIdOf(
+    (await dependencies.loadIdentity(join(dataDirectory, KEYS_DIRECTORY))).publicKey,
+  );
+  const street = await readOwnStreet(config, dependencies.verify, admin);
+  await withHeadState(dataDirectory, street, dependencies, async (head) => {
+    if (head.height < baseHeight(newestEpoch(street)))
+      throw new CliError("SITE_REFUSED", {
+        why: "its blocks are not here yet",
+        fix: "run `edso site restore` first",
+      });
+    if (!equalBytes(admin.publicKey, holderOf(street.genesis, head, GRID_ADMIN)))
+      throw new CliError("ADMIN_KEYS_OTHER", { why: `the keys in ${keys} are not the GridAdmin's` });
+    const retire = (flags.retire ?? []).map(labelOf);
+    await enrol({ ...beginBlock(street, head), gateway, flags, config, admin, listed, retire }, dependencies);
+  });
+}
+
+async function enrol(asked: Import, dependencies: CliDependencies): Promise<void> {
+  const { flags, config, context, retire } = asked;
+  const { terminal } = dependencies;
+  refuseUnknown(asked);
+  const called = await identified(asked, dependencies);
+  const plan = planPoints(asked, called, retire);
+  const path = await realpath(configPath(flags, dependencies.env));
+  const text = withPointMeters(readBounded(path, "CONFIG"), called, retire);
+  const after = parseConfig(text, path, { definitionFault: (file) => faultOfDefinition(file, dependencies) });
+  if (called.length > 0)
+    terminal.out(
+      rollText(called, config, {
+        kind: kindText,
+        kW: ({ ratingW }) => `${ratingW / 1_000}`,
+        ledger: ({ name }) => plan.standings.get(name) ?? "",
+      }),
+    );
+  terminal.out(roundsText(called, after, context.genesis.intervalMs) + summaryOf(plan, after, asked));
+  if (flags.dryRun) return;
+  if (!flags.yes && !/^y(es)?$/i.test((await terminal.ask("Enrol it as shown? [y/N] ", "shown")).text.trim()))
+    throw new CliError("SITE_UNCONFIRMED");
+  // The signature comes last: whatever is cut short before it is simply run again.
+  if (context.genesis.directory?.isOpen) await keepDirectory(config.dataDirectory, context.genesis.directory);
+  await replaceLike(path, text, path);
+  await leaveSigned(plan.transaction, asked);
+  const done =
+    plan.transaction === null
+      ? "the ledger has these points already"
+      : "signed; the points count from the third block on";
+  terminal.out(
+    `${done}\nnext: edso start ${flags.data === undefined ? `--config ${path}` : `--data ${flags.data}`}\n`,
+  );
+}
+
+function refuseUnknown({ retire, listed, config, context }: Import): void {
+  const known = [
+    ...configuredPoints(config).map(({ meter }) => meter.point),
+    ...pointsOf(context.roster).map(({ name }) => name),
+  ];
+  const wrong = retire.find((name) => !known.includes(name) || listed.some((one) => one.name === name));
+  if (wrong !== undefined)
+    throw usageError(
+      `--retire ${wrong} is no point, or is in the list`,
+      "`edso site check` names the points",
+    );
+}
+
+/** A serial number that the list leaves out is the device's own. */
+async function identified(
+  { flags, listed, config }: Import,
+  dependencies: CliDependencies,
+): Promise<readonly Called<ListedMeter>[]> {
+  if (flags.compare) dependencies.terminal.error(`asking ${listed.length} meters, about a second each\n`);
+  const answers = flags.compare
+    ? await callRoll(listed, config, dependencies)
+    : listed.map((one) => ({ ...one, readOut: null, fault: null }));
+  const called = answers.map((one) => {
+    const serial = one.meter.serial || (one.readOut?.meterSerial?.trim() ?? "");
+    const fault =
+      one.fault ?? (METER_SERIAL.test(serial) ? null : "its serial number is missing in the list");
+    return { ...one, meter: { ...one.meter, serial }, fault };
+  });
+  if (called.some(({ fault }) => fault !== null)) dependencies.terminal.out(rollText(called, config));
+  refuseFaulty(called);
+  return called;
+}
+
+function kindText({ kind, fuel, meter: { role, invert } }: ListedMeter): string {
+  return [kind, role !== "consumption" && role, fuel, invert && "inverted"].filter(Boolean).join(", ");
+}
+
+function summaryOf(
+  { standings, hasMain }: PointsPlan,
+  after: Config,
+  { retire, context, state }: Import,
+): string {
+  const all = [...standings.values()];
+  const counts = [...new Set(all)].map(
+    (standing) => `${all.filter((one) => one === standing).length} ${standing}`,
+  );
+  const known = new Set([
+    ...standings.keys(),
+    ...pointsOf(rosterOf(context.genesis, settledRoster(state))).map(({ name }) => name),
+  ]);
+  const left = configuredPoints(after).flatMap(({ meter: { point = "" } }) =>
+    known.has(point) ? [] : point,
+  );
+  if (left.length > 0)
+    throw new CliError("SITE_REFUSED", {
+      why: `no block has the list before yet, and this one lacks ${left.join(", ")}`,
+      fix: "list or --retire them too, or let the agent run for two blocks first",
+    });
+  const lines = [
+    `points: ${[...counts, ...retire.map((name) => `${name} retired`)].join(", ")}`,
+    !hasMain && "warning: no point is of the kind main, so nothing is held against a main meter",
+    all.includes("other meter") &&
+      "warning: an other meter begins anew, and what the old one has not settled is never billed; `edso meter swap` loses nothing",
+    context.genesis.directory === undefined &&
+      "warning: this ledger holds names and serial numbers as they are written",
+  ];
+  return `${lines.filter(Boolean).join("\n")}\n`;
+}
+
+async function leaveSigned(
+  transaction: Transaction | null,
+  { config, context, admin }: Import,
+): Promise<void> {
+  const path = join(config.dataDirectory, POINTS_FILE_NAME);
+  if (transaction === null) return removeDurably(path);
+  const signature = await admin.sign(
+    transactionSignBytes(transaction, context.roster.chainId, context.roster.epoch),
+  );
+  await replaceLike(path, encodeTransaction({ transaction, signature }), config.genesisFile);
+}
+
+/** @param like the file whose mode it gets */
+async function replaceLike(path: string, content: string | Uint8Array, like: string): Promise<void> {
+  await replaceDurably(path, content, (await stat(like)).mode).catch((cause: NodeJS.ErrnoException) => {
+    throw new CliError("CLI_FILE_UNWRITABLE", { path, errno: cause.code ?? "" }, cause);
+  });
+}

@@ -1,0 +1,194 @@
+/** `edso site init`: a gateway without meters of its own, and the ledger of its site; or one that joins a site. */
+
+import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { Command } from "commander";
+import { termsOf } from "../../../drivers/definition/register.ts";
+import { readBounded } from "../../config/boundedFile.ts";
+import { replaceDurably } from "../../config/durableFile.ts";
+import { GENESIS_FILE_NAME } from "../../config/gatheredConfig.ts";
+import { readGenesisLayers } from "../../config/genesisFile.ts";
+import {
+  DEFAULT_AREA,
+  DEFAULT_LISTEN,
+  DEFAULT_RATING_W,
+  type GatewayPlan,
+  makeGateway,
+  type NewGateway,
+  type NewLine,
+} from "../../config/newGateway.ts";
+import { OwnerFiles } from "../../config/ownerFiles.ts";
+import type { LineConfig } from "../../config/schema.ts";
+import { CONTRACTS } from "../../core/membership/contracts.ts";
+import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
+import { MEMBER_NAME } from "../../core/membership/enrolment.ts";
+import type { GenesisBody } from "../../core/membership/genesis.ts";
+import { encodeGenesisFile } from "../../core/membership/genesisFile.ts";
+import { labelOf } from "../../core/membership/label.ts";
+import { newGenesis } from "../../core/membership/newGenesis.ts";
+import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
+import { judgedGenesis, SEED_BYTES } from "../admin/genesis.ts";
+import { readEnrolmentFile } from "../admin/givenFiles.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { CliError, usageError } from "../failures/cliError.ts";
+import { checkAddresses, checkedPlan, misnamed } from "../gateway/init.ts";
+import { checkedPolicy } from "../market/policyCheck.ts";
+import { CONFIG_FILE_NAME } from "../options/gatewayOption.ts";
+import { collect, portOption } from "../options/values.ts";
+import { ADMIN_KEYS_OPTION, adminKeysOf } from "./stoppedGateway.ts";
+
+type Flags = {
+  readonly name: string;
+  readonly data: string;
+  readonly line?: readonly string[];
+  readonly baud: string;
+  readonly parity: LineConfig["parity"];
+  readonly policy?: string;
+  readonly island?: boolean;
+  readonly adminKeys?: string;
+  readonly intervalSeconds: string;
+  readonly listen?: readonly string[];
+  readonly address?: readonly string[];
+  readonly join?: string;
+};
+
+type Terms = Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "timeLapse">;
+
+const FIRST_GATEWAY = "gateway";
+
+export function siteInitCommand(dependencies: CliDependencies): Command {
+  return new Command("init")
+    .description("make keys, configuration and ledger of a new site")
+    .requiredOption("--name <name>", "of the site; with --join, of this gateway")
+    .requiredOption("--data <dir>", "data directory to make")
+    .option("--line <name=port>", "an RS-485 adapter, or tcp://host:502; repeat for each", collect)
+    .option("--baud <rate>", "speed of the lines", "9600")
+    .addOption(
+      new Option("--parity <parity>", "of the lines").choices(["none", "even", "odd"]).default("none"),
+    )
+    .option("--policy <file>", "prices, as YAML; without them energy is counted and nothing charged")
+    .option("--island", "there is no supplier and no main meter")
+    .option(...ADMIN_KEYS_OPTION)
+    .option("--interval-seconds <s>", "length of an interval", "900")
+    .option("--listen <multiaddr>", `address to listen on (default: ${DEFAULT_LISTEN})`, collect)
+    .option("--address <multiaddr>", "address under which other gateways reach it", collect)
+    .addOption(
+      new Option("--join <genesis>", "be a witness or the successor in that site").conflicts([
+        "policy",
+        "island",
+        "intervalSeconds",
+        "adminKeys",
+      ]),
+    )
+    .action((flags: Flags) =>
+      flags.join === undefined ? found(flags, dependencies) : joinSite(flags.join, flags, dependencies),
+    );
+}
+
+/** The genesis comes last: an attempt that was cut short is run again. */
+async function found(flags: Flags, dependencies: CliDependencies): Promise<void> {
+  if (flags.line === undefined) throw usageError("a site needs a line", "give --line a=/dev/serial/by-id/…");
+  const plan = planOf(flags, { name: FIRST_GATEWAY, microgridId: flags.name }, dependencies);
+  const terms = termsOf({ ...flags, firstInterval: "now", termMax: "96", timeLapse: "1" });
+  const prices = flags.policy === undefined ? [] : pricesIn(flags.policy, flags.name, terms, dependencies);
+  const { files } = await makeGateway(plan, dependencies, leftoversOf(plan));
+  const keys = adminKeysOf(flags, plan.directory);
+  if (!existsSync(keys)) await dependencies.createKeys(keys);
+  const admin = await dependencies.loadIdentity(keys);
+  const body: GenesisBody = {
+    ...terms,
+    microgridId: flags.name,
+    gridAdminKey: admin.publicKey,
+    regulatorKey: admin.publicKey,
+    seed: Uint8Array.from(randomBytes(SEED_BYTES)),
+    mode: flags.island ? "islanded" : "grid-tied",
+    members: [await readEnrolmentFile(files.enrolment, flags.name, dependencies.verify)],
+    contracts: CONTRACTS,
+    policies: await Promise.all(
+      prices.map(async (policy) => ({ policy, signature: await admin.sign(policySignBytes(policy)) })),
+    ),
+  };
+  const genesis = await newGenesis(body, admin, randomBytes(DIRECTORY_KEY_BYTES));
+  await finish(plan, judgedGenesis(genesis, dependencies), dependencies, [
+    `made site ${flags.name}, ${body.mode}, ${prices.length === 0 ? "WITHOUT PRICES: nothing is charged" : `with the prices of ${flags.policy}`}`,
+    "next:",
+    `  1. copy ${keys} and ${GENESIS_FILE_NAME} off this computer: no successor without them`,
+    `  2. edso site import LIST.csv --data ${flags.data}${flags.adminKeys ? ` --admin-keys ${keys}` : ""}`,
+  ]);
+}
+
+async function joinSite(path: string, flags: Flags, dependencies: CliDependencies): Promise<void> {
+  const file = await readGenesisLayers(path, dependencies.verify);
+  const { microgridId } = file.genesis.body;
+  const plan = planOf(flags, { name: flags.name, microgridId }, dependencies);
+  const { files } = await makeGateway(plan, dependencies, leftoversOf(plan));
+  await finish(plan, encodeGenesisFile(file), dependencies, [
+    `made gateway ${flags.name} for site ${microgridId}`,
+    "next, by the GridAdmin (docs/site-loss.md):",
+    `  as a witness      edso admin admit ${files.enrolment} --guest …`,
+    `  as the successor  edso admin recover --successor ${files.enrolment} …`,
+  ]);
+}
+
+async function finish(
+  { directory }: GatewayPlan,
+  genesis: Uint8Array,
+  { terminal }: CliDependencies,
+  [made, ...next]: readonly string[],
+): Promise<void> {
+  await replaceDurably(join(directory, GENESIS_FILE_NAME), genesis, 0o644);
+  const code = await new OwnerFiles(directory, randomBytes).firstCode();
+  const owner = code === null ? [] : [`  owner code ${code} (sets the page's password, once)`];
+  terminal.out([made, ...owner, ...next, ""].join("\n"));
+}
+
+/** Only what this very command has left is made anew. */
+function leftoversOf({ directory, config }: GatewayPlan): "replace" | "finish" {
+  const [genesis, path] = [join(directory, GENESIS_FILE_NAME), join(directory, CONFIG_FILE_NAME)];
+  const taken = [genesis, join(directory, "ledger")].find((one) => existsSync(one));
+  if (taken !== undefined) throw new CliError("CLI_FILE_EXISTS", { path: taken });
+  return existsSync(path) && readBounded(path, "CONFIG") === config ? "replace" : "finish";
+}
+
+function planOf(
+  flags: Flags,
+  names: Pick<NewGateway, "name" | "microgridId">,
+  dependencies: CliDependencies,
+): GatewayPlan {
+  if (!MEMBER_NAME.test(flags.name)) throw misnamed("--name", flags.name, 32);
+  checkAddresses(flags.address ?? []);
+  const lines = (flags.line ?? []).map((text, place): NewLine => {
+    const [, name = String.fromCharCode("a".charCodeAt(0) + place), port = ""] =
+      /^(?:([^=/]+)=)?(.*)$/s.exec(text) ?? [];
+    const settings = { baudRate: Number(flags.baud) as 9600, parity: flags.parity, stopBits: 1 } as const;
+    return { name: labelOf(name), port: portOption("--line", port), ...settings, meters: [] };
+  });
+  if (new Set(lines.map(({ name }) => name)).size < lines.length)
+    throw usageError("two lines have one name", "give --line a=PORT --line b=PORT");
+  const reach = { listen: flags.listen ?? [DEFAULT_LISTEN], addresses: flags.address };
+  return checkedPlan(
+    flags.data,
+    { ...names, ...reach, lines, connectionRatingW: DEFAULT_RATING_W, area: DEFAULT_AREA },
+    dependencies,
+  );
+}
+
+function pricesIn(
+  path: string,
+  site: string,
+  { intervalMs, firstInterval }: Terms,
+  { terminal }: CliDependencies,
+): readonly Policy[] {
+  const { file, compiled, warnings } = checkedPolicy(path);
+  if (file.microgrid !== site || file.intervalSeconds * 1_000 !== intervalMs)
+    throw new CliError("POLICY_REFUSED", {
+      why: `${path} is for ${file.microgrid}, with intervals of ${file.intervalSeconds} s`,
+      fix: `write microgrid: ${site} and intervalSeconds: ${intervalMs / 1_000}`,
+    });
+  const late = compiled.every(({ from }) => from > firstInterval)
+    ? [`nothing is charged before ${file.from}`]
+    : [];
+  for (const warning of [...warnings, ...late]) terminal.error(`warning: ${warning}\n`);
+  return compiled;
+}

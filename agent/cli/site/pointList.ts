@@ -1,0 +1,192 @@
+/** The list of a site's meters as people keep it, one meter a row; every fault is told with its line. */
+
+import { resolve } from "node:path";
+import { ConfigError, type ConfigFault } from "../../config/configError.ts";
+import { isUnitOn, UNIT_FORM } from "../../config/lineSettings.ts";
+import { nearest } from "../../config/nearest.ts";
+import { DEFAULT_RATING_W } from "../../config/newGateway.ts";
+import type { MeterOnLine } from "../../config/pointsInConfig.ts";
+import { type Config, isDefinitionFile } from "../../config/schema.ts";
+import { canShareUnit } from "../../config/sharedUnit.ts";
+import { readTable, type TableRow, tableFault } from "../../config/tableFile.ts";
+import { METER_SERIAL } from "../../core/membership/enrolment.ts";
+import { labelOf } from "../../core/membership/label.ts";
+import { FUELS, type Fuel, MAX_METERS, METER_ROLES } from "../../core/membership/meterRoles.ts";
+import {
+  type ListedPoint,
+  MAIN_NAME,
+  MAX_POINTS,
+  POINT_KINDS,
+  type PointKind,
+} from "../../core/membership/points.ts";
+import { isSameSerial } from "../../core/metering/sameSerial.ts";
+import type { MeterDefinitionInfo } from "../../ports/commissioning.ts";
+import type { LineTarget } from "../dependencies.ts";
+import { inert } from "../failures/inert.ts";
+import { ratingOption } from "../options/values.ts";
+
+const HEADINGS = {
+  name: ["point", "flat", "pitch", "berth", "wohnung", "stellplatz", "bezeichnung"],
+  meter: ["model", "definition", "meter type", "meter model", "zähler", "zählertyp", "modell"],
+  line: ["bus", "linie", "leitung"],
+  unit: ["unit id", "modbus id", "modbus address", "slave id", "modbus adresse"],
+  serial: ["serial number", "serial no", "s/n", "seriennummer", "zählernummer"],
+  kind: ["art"],
+  rating: ["rating w"],
+  role: [],
+  fuel: [],
+  invert: ["reversed"],
+} as const;
+
+/** What a kind is called in its column, or else a point of that kind. */
+const KIND_WORDS: Readonly<Record<PointKind, readonly string[]>> = {
+  flat: ["flat", "pitch", "berth", "wohnung"],
+  common: ["common", "stairwell", "allgemein", "allgemeinstrom", "treppenhaus"],
+  plant: ["plant", "solar", "pv", "pv-anlage"],
+  main: ["main", "main-meter", "hauptzaehler"],
+};
+
+const YES = ["yes", "y", "true", "1", "x", "ja", "wahr"];
+const NO = ["no", "n", "false", "0", "nein", "falsch", ""];
+
+/** Three phases of 250 A. */
+const HOUSE_RATING_W = 172_500;
+
+/** One meter of the list; its serial number is empty where the list has none. */
+export type ListedMeter = MeterOnLine &
+  Pick<ListedPoint, "name" | "kind" | "ratingW"> & { readonly fuel: Fuel | null };
+
+type Column = keyof typeof HEADINGS;
+type Cells = TableRow<Column>["cells"];
+type Known = { readonly lines: Config["lines"]; readonly definitions: readonly MeterDefinitionInfo[] };
+type Wrong = (column: Column, fix: string) => undefined;
+
+/** @returns its meters, in its order @throws ConfigError `TABLE_INVALID`; as `readTable` */
+export async function readPointList(path: string, known: Known): Promise<readonly ListedMeter[]> {
+  const rows = await readTable(path, HEADINGS, ["name", "meter", "unit"]);
+  const faults: ConfigFault[] = [];
+  const read: { readonly row: TableRow<Column>; readonly listed: ListedMeter }[] = [];
+  if (rows.length === 0 || rows.length > MAX_POINTS * MAX_METERS)
+    throw new ConfigError("TABLE_INVALID", path, [
+      tableFault(1, "", `has ${rows.length} rows`, `list 1 to ${MAX_POINTS} points`),
+    ]);
+  for (const row of rows) {
+    const wrong: Wrong = (column, fix) => {
+      const cell = row.cells[column].slice(0, 40);
+      faults.push(
+        tableFault(row.line, column, cell === "" ? "is empty" : `is ${inert(JSON.stringify(cell))}`, fix),
+      );
+    };
+    const listed = meterOf(row.cells, known, wrong);
+    if (listed === null) continue;
+    for (const earlier of read) {
+      const column = sharedBy(listed, earlier.listed, row.cells.role !== "");
+      if (column !== null)
+        wrong(column, `line ${earlier.row.line} has the same: list each meter and each point once`);
+    }
+    read.push({ row, listed });
+  }
+  if (faults.length > 0) throw new ConfigError("TABLE_INVALID", path, faults);
+  return read.map(({ listed }) => listed);
+}
+
+/** @param hasRole true where the row names one: only then is a name given twice on purpose */
+function sharedBy(one: ListedMeter, other: ListedMeter, hasRole: boolean): Column | null {
+  const [mine, theirs] = [one.meter, other.meter];
+  if (mine.serial !== "" && isSameSerial(mine.serial, theirs.serial)) return "serial";
+  if (
+    one.line === other.line &&
+    mine.unitId === theirs.unitId &&
+    !canShareUnit(mine.definition, theirs.definition)
+  )
+    return "unit";
+  return one.name === other.name && (!hasRole || one.kind !== other.kind) ? "name" : null;
+}
+
+function meterOf(cells: Cells, known: Known, wrong: Wrong): ListedMeter | null {
+  const chosen = <Word extends string>(column: Column, words: readonly Word[], usual: Word) =>
+    words.find((word) => word === (labelOf(cells[column]) || usual)) ??
+    wrong(column, `write one of ${words.filter(Boolean).join(", ")}`);
+  const called = POINT_KINDS.find((one) => KIND_WORDS[one].includes(labelOf(cells.kind || cells.name)));
+  const kind = called ?? chosen("kind", POINT_KINDS, "flat");
+  const name =
+    kind === "main" ? MAIN_NAME : labelOf(cells.name) || wrong("name", "name the place, such as flat-7");
+  const isTwoWay = kind === "main" || kind === "plant";
+  const role = chosen("role", METER_ROLES, isTwoWay ? "grid" : "consumption");
+  const fuel =
+    role === "generation" || (kind === "plant" && role === "grid") ? chosen("fuel", FUELS, "solar") : null;
+  const invert = YES.includes(chosen("invert", [...YES, ...NO], "") ?? "");
+  const ratingW =
+    cells.rating === "" ? (isTwoWay ? HOUSE_RATING_W : DEFAULT_RATING_W) : ratingOf(cells.rating, wrong);
+  const [definition, place, serial] = [
+    definitionOf(cells.meter, known, wrong),
+    placeOf(cells, known, wrong),
+    serialOf(cells.serial, wrong),
+  ];
+  if (!kind || !name || !role || !ratingW || !definition || !place || serial === undefined) return null;
+  const before = known.lines[place.line]?.meters.find(({ unitId }) => unitId === place.unitId);
+  const kept = {
+    timeoutMs: before?.timeoutMs,
+    invert: cells.invert === "" ? (before?.invert ?? false) : invert,
+  };
+  const meter = { point: name, role, definition, unitId: place.unitId, serial, ...kept };
+  return { name, kind, ratingW, fuel: fuel ?? null, line: place.line, meter };
+}
+
+function placeOf(cells: Cells, { lines }: Known, wrong: Wrong) {
+  const names = lines.map(lineName);
+  const line = cells.line === "" && lines.length === 1 ? 0 : names.indexOf(labelOf(cells.line));
+  const port = lines[line]?.port;
+  if (port === undefined)
+    return wrong("line", `write a line of the configuration: ${names.join(", ") || "it has none"}`);
+  const unitId = Number(/^\d+$/.exec(unformatted(cells.unit))?.[0]);
+  return isUnitOn(port, unitId) ? { line, unitId } : wrong("unit", `write ${UNIT_FORM}`);
+}
+
+/** A line without a name goes by its number. */
+export function lineName({ name }: LineTarget, place: number): string {
+  return name ?? `${place + 1}`;
+}
+
+function definitionOf(cell: string, { definitions }: Known, wrong: Wrong): string | undefined {
+  if (isDefinitionFile(cell)) return resolve(cell);
+  const plain = (text: string) => text.toLowerCase().replace(/[^a-z0-9]/g, "");
+  const ids = definitions.map(({ id }) => id);
+  const exact = ids.find((id) => plain(id) === plain(cell));
+  const alike = definitions
+    .filter(({ id, maker, model }) =>
+      [id.replace(/^[^-]*-/, ""), model, maker + model].map(plain).includes(plain(cell)),
+    )
+    .map(({ id }) => id);
+  if (exact !== undefined || alike.length === 1) return exact ?? alike[0];
+  return wrong(
+    "meter",
+    `write ${alike.join(" or ") || nearest(cell.toLowerCase(), ids) || "its kind of meter, as `edso meter list` names it"}`,
+  );
+}
+
+function serialOf(cell: string, wrong: Wrong): string | undefined {
+  if (/^\d([.,]\d+)?E\+\d+$/i.test(cell))
+    return wrong("serial", "the spreadsheet has rounded it: format the column as text, and type it again");
+  const serial = unformatted(cell);
+  return serial === "" || METER_SERIAL.test(serial)
+    ? serial
+    : wrong("serial", "write the number on the meter's label");
+}
+
+function ratingOf(cell: string, wrong: Wrong): number | undefined {
+  try {
+    return ratingOption("rating", cell.replace(/,(?=\d{1,2} ?kW$)/i, "."));
+  } catch {
+    return wrong("rating", "write watts or kilowatts, such as 17250 or 17.25 kW");
+  }
+}
+
+/** Without what a spreadsheet does to whole numbers, or is told in order not to. */
+function unformatted(cell: string): string {
+  const bare = cell
+    .replace(/^="(.*)"$|^'/, "$1")
+    .replace(/\s/g, "")
+    .replace(/^([\d.,']+)[.,]00?$/, "$1");
+  return /^\d{1,3}([.,'’]\d{3})+$/.test(bare) ? bare.replace(/\D/g, "") : bare;
+}

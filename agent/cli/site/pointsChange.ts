@@ -1,0 +1,111 @@
+/** From a list of meters to what the GridAdmin signs: only what the ledger does not have. */
+
+import { CODES, codeText } from "../../codes/codes.ts";
+import { DEFAULT_RATING_W } from "../../config/newGateway.ts";
+import { type LedgerContext, settledRoster } from "../../core/ledger/state/context.ts";
+import { isInForce } from "../../core/ledger/state/rules.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { GRID_ADMIN, type Transaction } from "../../core/ledger/state/transaction.ts";
+import { effectOf } from "../../core/ledger/transactions/applyTransactions.ts";
+import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { inWords, onLedger } from "../../core/membership/aliases.ts";
+import { SINCE } from "../../core/membership/contracts.ts";
+import { areSameMeters } from "../../core/membership/enrolment.ts";
+import type { GenesisBody } from "../../core/membership/genesis.ts";
+import { type ListedPoint, MAIN_NAME, MAIN_POINT, pointIdOf } from "../../core/membership/points.ts";
+import { type RosterMember, rosterOf } from "../../core/membership/roster.ts";
+import { reject } from "../../core/verdict.ts";
+import { CliError } from "../failures/cliError.ts";
+import type { ListedMeter } from "./pointList.ts";
+
+/** The ledger as the next block finds it, and the gateway that is to sign for the points. */
+export type SiteLedger = {
+  readonly context: LedgerContext;
+  readonly state: LedgerState;
+  readonly gateway: MemberId;
+};
+
+/** What a list does to a point. */
+export type Standing = "new" | "same" | "changed" | "other meter";
+
+/** What an import comes to. */
+export type PointsPlan = {
+  /** Null when the ledger has it all. */
+  readonly transaction: Transaction | null;
+  readonly standings: ReadonlyMap<string, Standing>;
+  readonly hasMain: boolean;
+};
+
+/** @param retire names of points @throws CliError `SITE_REFUSED`, `CLI_USAGE` */
+export function planPoints(
+  { context, state, gateway }: SiteLedger,
+  meters: readonly ListedMeter[],
+  retire: readonly string[],
+): PointsPlan {
+  const { genesis } = context;
+  const roster = rosterOf(genesis, settledRoster(state));
+  const wanted = new Map(meters.map((first) => [first.name, pointOf(genesis, first, meters)]));
+  if (genesis.mode === "islanded" && !roster.byId.has(MAIN_POINT) && !wanted.has(MAIN_NAME))
+    wanted.set(MAIN_NAME, { name: MAIN_NAME, kind: "main", meters: [], ratingW: DEFAULT_RATING_W });
+  const standingOf = (point: ListedPoint) => compared(point, gateway, roster.byId.get(pointIdOf(point.name)));
+  const listed = [...wanted.values()].filter((point) => standingOf(point) !== "same");
+  const retired = retire
+    .map((name) => pointIdOf(nameOnLedger(genesis, name)))
+    .filter((id) => roster.byId.has(id));
+  const content = { kind: "roster", change: { kind: "points", gateway, listed, retired } } as const;
+  const transaction: Transaction = {
+    signer: GRID_ADMIN,
+    sequence: lastSequence(state, GRID_ADMIN) + 1,
+    content,
+  };
+  const isNeeded = listed.length + retired.length > 0;
+  const effect = isInForce("points", genesis, state)
+    ? effectOf(context, state, transaction)
+    : reject("TRANSACTION_NEEDS_RULES", `edition ${SINCE.points}`);
+  if (isNeeded && effect.kind !== "accept") {
+    const { what, next } = codeText(effect.code) ?? CODES.SITE_REFUSED;
+    throw new CliError("SITE_REFUSED", {
+      why: `${what} (${inWords(genesis, `${effect.code} ${effect.detail ?? ""}`.trim())})`,
+      fix: next,
+    });
+  }
+  return {
+    transaction: isNeeded ? transaction : null,
+    standings: new Map([...wanted].map(([name, point]) => [name, standingOf(point)])),
+    hasMain: wanted.has(MAIN_NAME) || (roster.byId.has(MAIN_POINT) && !retired.includes(MAIN_POINT)),
+  };
+}
+
+/** Its meters are in the order of the configuration, by which the agent finds them. */
+function pointOf(
+  genesis: GenesisBody,
+  { name, kind, ratingW }: ListedMeter,
+  all: readonly ListedMeter[],
+): ListedPoint {
+  const own = all.filter((one) => one.name === name).sort((one, other) => one.line - other.line);
+  const meters = own.map(({ meter: { serial, role }, fuel }) => ({
+    serial: onLedger(genesis, serial),
+    role,
+    fuel: own.length === 1 || role === "generation" ? fuel : null,
+  }));
+  return { name: nameOnLedger(genesis, name), kind, meters, ratingW };
+}
+
+function nameOnLedger(genesis: GenesisBody, name: string): string {
+  return name === MAIN_NAME ? name : onLedger(genesis, name);
+}
+
+function compared(
+  { kind, meters, ratingW }: ListedPoint,
+  gateway: MemberId,
+  before: RosterMember | undefined,
+): Standing {
+  if (before === undefined) return "new";
+  if (!areSameMeters(meters, before.meters)) return "other meter";
+  const isSame =
+    before.point?.kind === kind && before.point.gateway === gateway && before.connectionRatingW === ratingW;
+  return isSame && meters.every(({ fuel }, place) => fuel === before.meters[place]?.fuel)
+    ? "same"
+    : "changed";
+}

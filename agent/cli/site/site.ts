@@ -1,0 +1,17 @@
+/** `edso site`: many meters behind one connection. */
+
+import { Command } from "commander";
+import type { CliDependencies } from "../dependencies.ts";
+import { siteCheckCommand } from "./check.ts";
+import { siteImportCommand } from "./import.ts";
+import { siteInitCommand } from "./init.ts";
+import { siteRestoreCommand } from "./restore.ts";
+
+export function siteCommand(dependencies: CliDependencies): Command {
+  const site = new Command("site").description(
+    "a house, camp site or marina: many meters behind one gateway",
+  );
+  const commands = [siteInitCommand, siteImportCommand, siteCheckCommand, siteRestoreCommand];
+  for (const command of commands) site.addCommand(command(dependencies));
+  return site;
+}

@@ -1,0 +1,47 @@
+/** What the commands share that change a site's gateway while its agent is stopped. */
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { SITE_ADMIN_KEYS } from "../../config/siteFiles.ts";
+import { isAgentError } from "../../core/errors.ts";
+import { genesisState, type LedgerContext } from "../../core/ledger/state/context.ts";
+import { type LedgerState, readState } from "../../core/ledger/state/state.ts";
+import { accept } from "../../core/verdict.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { CliError } from "../failures/cliError.ts";
+
+export const ADMIN_KEYS_OPTION = [
+  "--admin-keys <dir>",
+  `the GridAdmin's keys (default: ${SITE_ADMIN_KEYS} in the data directory)`,
+] as const;
+
+export function adminKeysOf({ adminKeys }: { readonly adminKeys?: string }, dataDirectory: string): string {
+  return adminKeys ?? join(dataDirectory, SITE_ADMIN_KEYS);
+}
+
+/**
+ * @param act gets the state after the head; meanwhile no agent starts on that ledger
+ * @throws CliError `SITE_AGENT_RUNS`, `LEDGER_DAMAGED`
+ */
+export async function withHeadState(
+  dataDirectory: string,
+  context: LedgerContext,
+  dependencies: CliDependencies,
+  act: (state: LedgerState) => Promise<void>,
+): Promise<void> {
+  if (!existsSync(join(dataDirectory, "ledger"))) return act(genesisState(context));
+  const reader = await dependencies.openLedger(dataDirectory).catch(rethrowAsRunning);
+  try {
+    const head = await reader.head();
+    const read = head === null ? accept(genesisState(context)) : readState(head.state);
+    if (read.kind !== "accept") throw new CliError("LEDGER_DAMAGED", { reason: read.code });
+    await act(read.value);
+  } finally {
+    await reader.close();
+  }
+}
+
+/** @param error of opening the ledger */
+export function rethrowAsRunning(error: unknown): never {
+  throw isAgentError(error) && error.code === "STORE_LOCKED" ? new CliError("SITE_AGENT_RUNS") : error;
+}

@@ -1,0 +1,26 @@
+/** The points of a gateway: their meters, and the list that `edso site import` has left. */
+
+import type { AgentView } from "../api/agentView.ts";
+import { readListedPoints } from "../config/siteFiles.ts";
+import type { Logger } from "../ports/logger.ts";
+import type { PointMeter } from "../services/metering/pointMetering.ts";
+import { meteredMeter, type OpenedLine } from "./lines.ts";
+
+export function pointMetersOf(lines: readonly OpenedLine[], logger: Logger): readonly PointMeter[] {
+  return lines.flatMap(({ config: { meters, port }, line }) =>
+    meters.flatMap((meter) =>
+      meter.point === undefined ? [] : { ...meteredMeter({ line, meter }, logger), point: meter.point, port },
+    ),
+  );
+}
+
+export async function handInPoints(
+  dataDirectory: string,
+  { governance }: AgentView,
+  logger: Logger,
+): Promise<void> {
+  const listed = await readListedPoints(dataDirectory);
+  const taken = listed && governance.take(listed);
+  if (taken === null || taken.kind === "accept" || taken.code === "TRANSACTION_REPLAYED") return;
+  logger.warn("points.not-taken", { code: taken.code });
+}

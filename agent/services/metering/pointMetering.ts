@@ -1,0 +1,99 @@
+/** Meters each point that the ledger gives to this gateway as a household is metered, from the block that lists it on. */
+
+import type { MemberId } from "../../core/membership/address.ts";
+import { MAIN_NAME } from "../../core/membership/points.ts";
+import { pointsOf, type RosterMember } from "../../core/membership/roster.ts";
+import type { Logger } from "../../ports/logger.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+import { LineRound } from "./lineRound.ts";
+import type { MeteringService } from "./metering.ts";
+import { meteringOf, type OwnMeteringModules } from "./meteringOf.ts";
+import type { MeteredMeter } from "./meterReader.ts";
+import type { OwnReadings } from "./ownReadings.ts";
+
+/** A configured meter of a point. */
+export type PointMeter = MeteredMeter & { readonly point: string; readonly port: string };
+
+/** What points are metered with. */
+export type PointMeteringModules = Omit<OwnMeteringModules, "meters" | "readings"> & {
+  readonly self: MemberId;
+  readonly ledger: Pick<LedgerService, "onHeight">;
+  readonly pointMeters?: readonly PointMeter[];
+  readonly readingsOf: (member: MemberId) => OwnReadings;
+};
+
+/** A point that is being metered. */
+export type MeteredPoint = {
+  readonly member: RosterMember;
+  readonly meters: readonly PointMeter[];
+  readonly metering: MeteringService;
+};
+
+/** The points of one gateway. */
+export class PointMetering {
+  readonly #modules: PointMeteringModules;
+  readonly #rounds = new Map<string, LineRound>();
+  readonly #meters: readonly PointMeter[];
+  readonly #points = new Map<MemberId, MeteredPoint>();
+  #stopListening: () => void = () => {};
+
+  constructor(modules: PointMeteringModules) {
+    const { clock, context, pointMeters = [] } = modules;
+    this.#modules = modules;
+    this.#meters = pointMeters.map((one) => {
+      const round = this.#rounds.get(one.port) ?? new LineRound(clock, context.genesis.intervalMs);
+      this.#rounds.set(one.port, round);
+      return { ...one, meter: round.seat(one.meter, one.point === MAIN_NAME) };
+    });
+  }
+
+  get metered(): ReadonlyMap<MemberId, MeteredPoint> {
+    return this.#points;
+  }
+
+  start(): void {
+    this.#stopListening = this.#modules.ledger.onHeight(() => this.#follow());
+    this.#follow();
+  }
+
+  stop(): void {
+    this.#stopListening();
+    for (const { metering } of this.#points.values()) metering.stop();
+    for (const round of this.#rounds.values()) round.stop();
+  }
+
+  #follow(): void {
+    const { ledger, self } = this.#modules;
+    const listed = pointsOf(ledger.next.roster, self);
+    for (const [id, { meters, metering }] of this.#points) {
+      if (listed.some((member) => member.id === id && areMetersOf(member, meters))) continue;
+      metering.stop();
+      this.#points.delete(id);
+    }
+    for (const member of listed) if (!this.#points.has(member.id)) this.#begin(member);
+  }
+
+  #begin(member: RosterMember): void {
+    const meters = this.#meters.filter(({ point }) => point === member.name);
+    if (!areMetersOf(member, meters)) return;
+    const { readingsOf, logger } = this.#modules;
+    const own = { meters, readings: readingsOf(member.id), logger: about(member.name, logger) };
+    const metering = meteringOf({ ...this.#modules, ...own }, member);
+    this.#points.set(member.id, { member, meters, metering });
+    metering.start();
+  }
+}
+
+/** @param member a point @param meters configured for it, in their order @returns true when they are of its roles; the devices say their serial numbers */
+export function areMetersOf(member: RosterMember, meters: readonly MeteredMeter[]): boolean {
+  return member.meters.map(({ role }) => role).join() === meters.map(({ role }) => role).join();
+}
+
+function about(point: string, logger: Logger): Logger {
+  return {
+    debug: (event, fields) => logger.debug(event, { point, ...fields }),
+    info: (event, fields) => logger.info(event, { point, ...fields }),
+    warn: (event, fields) => logger.warn(event, { point, ...fields }),
+    error: (event, error, fields) => logger.error(event, error, { point, ...fields }),
+  };
+}

@@ -1,0 +1,53 @@
+/** What a gateway says of its points: their meters, and where configuration and ledger do not agree. */
+
+import type { NoticeView, StatusView } from "../../api/status.ts";
+import { CODES, type Code } from "../../codes/codes.ts";
+import { pointsOf, type RosterMember } from "../../core/membership/roster.ts";
+import type { UnixMs } from "../../core/units.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+import { areMetersOf, type PointMeter, type PointMetering } from "../metering/pointMetering.ts";
+import { meterView } from "./statusView.ts";
+
+/** What the two are compared by. */
+export type PointFacts = {
+  readonly enrolled: RosterMember;
+  readonly ledger: Pick<LedgerService, "state" | "next">;
+  readonly pointMeters?: readonly PointMeter[];
+};
+
+/** @param points of this gateway @param nowMs the present instant @returns their part of the status; nothing without any */
+export function pointViews({ metered }: PointMetering, nowMs: UnixMs): Pick<StatusView, "points"> {
+  const points = [...metered.values()].flatMap(({ meters, metering }) => {
+    const last = metering.lastSamples();
+    return meters.map((meter, place) => ({ point: meter.point, ...meterView(meter, last[place], nowMs) }));
+  });
+  const keyOf = (name: string) => name.replace(/\d+/g, (digits) => digits.padStart(8, "0"));
+  return points.length === 0
+    ? {}
+    : { points: points.sort((one, other) => (keyOf(one.point) < keyOf(other.point) ? -1 : 1)) };
+}
+
+/** @param facts of this moment @returns the points that are not metered, and why */
+export function pointNotices({ enrolled, ledger, pointMeters = [] }: PointFacts): readonly NoticeView[] {
+  const listed = pointsOf(ledger.next.roster, enrolled.id);
+  const names = new Set(listed.map(({ name }) => name));
+  const waiting = new Set(pointMeters.map(({ point }) => point).filter((point) => !names.has(point)));
+  const unread = listed.filter((member) => {
+    const { name } = member;
+    return !areMetersOf(
+      member,
+      pointMeters.filter(({ point }) => point === name),
+    );
+  });
+  const told = (code: Code, [first, ...more]: readonly string[]) => {
+    const says = `${CODES[code].what} ${first}${more.length === 0 ? "" : ` and ${more.length} more`}.`;
+    return first === undefined ? [] : [{ code, says, next: CODES[code].next }];
+  };
+  return [
+    ...told("POINTS_WAITING", [...waiting]),
+    ...told(
+      "POINTS_UNREAD",
+      unread.map(({ name }) => name),
+    ),
+  ];
+}
