@@ -22,7 +22,7 @@ import type { FrameSet } from "../ports/frameStore.ts";
 import type { Invitations } from "../ports/invitations.ts";
 import type { LedgerStore, StoredBlock, StoredHead } from "../ports/ledgerStore.ts";
 import type { Machine } from "../ports/machine.ts";
-import type { DeviceCounters, MeterReadOut } from "../ports/meter.ts";
+import type { DeviceCounters, Meter, MeterReadOut } from "../ports/meter.ts";
 import type { Release } from "../ports/outbox.ts";
 import type { Relay, RelayedStreet } from "../ports/relay.ts";
 import type { OpenedPort } from "../ports/router.ts";
@@ -66,10 +66,13 @@ export type OpenLineOptions = {
   readonly onFrame?: (frame: WireFrame) => void;
 };
 
+/** All that a meter tells, and how long it takes at a boundary. */
+export type PacedReadOut = MeterReadOut & Partial<Pick<Meter, "sampleDurationMs">>;
+
 /** A line that a command has open. */
 export interface OpenLine {
   /** @throws DriverError */
-  readOut(target: MeterTarget): Promise<MeterReadOut>;
+  readOut(target: MeterTarget): Promise<PacedReadOut>;
   counters(target: MeterTarget): DeviceCounters;
   close(): Promise<void>;
 }

@@ -20,6 +20,7 @@ import type { LedgerReader } from "../cli/dependencies.ts";
 import { OwnerFiles } from "../config/ownerFiles.ts";
 import type { Config } from "../config/schema.ts";
 import { isAgentError } from "../core/errors.ts";
+import type { LedgerStore } from "../ports/ledgerStore.ts";
 import type { StatementShelf } from "../ports/statementShelf.ts";
 import type { Closers } from "../services/base/closers.ts";
 import { ledgerHistory } from "../services/ledger/ledgerHistory.ts";
@@ -75,6 +76,10 @@ export async function openDisk({ dataDirectory, profile }: Config, closers: Clos
     profile: points,
   };
   return { store, voteJournal, outbox, transactionOutbox, ledgersSetAside: await shelf.count(), ...beside };
+}
+
+export function storeIn(dataDirectory: string): Promise<LedgerStore> {
+  return openStore(ledgerDirectory(dataDirectory));
 }
 
 export async function openLedger(dataDirectory: string): Promise<LedgerReader> {

@@ -10,10 +10,8 @@ import { createVoteJournal } from "../adapters/journal/voteJournalAtStart.ts";
 import { homeRouter } from "../adapters/router/homeRouter.ts";
 import { createKeys, loadKeys } from "../adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
-import { openStore } from "../adapters/store/levelStore.ts";
 import type { CliDependencies } from "../cli/dependencies.ts";
 import { run } from "../cli/program.ts";
-import { ledgerDirectory } from "./disk.ts";
 import { machine, verifyKeys } from "./field.ts";
 import { openFounding } from "./founding.ts";
 import { sealAdminKeys, unsealAdminKeys } from "./gridAdminKeys.ts";
@@ -41,7 +39,7 @@ const dependencies: CliDependencies = {
   createKeys: async (directory) => identityOf(await createKeys(directory)),
   loadIdentity: async (directory) => identityOf(await loadKeys(directory)),
   openLedger: async (dataDirectory) => (await import("./disk.ts")).openLedger(dataDirectory),
-  openStore: (dataDirectory) => openStore(ledgerDirectory(dataDirectory)),
+  openStore: async (dataDirectory) => (await import("./disk.ts")).storeIn(dataDirectory),
   openLine: openLineForCommand,
   scanLine,
   testLine,

@@ -39,8 +39,7 @@ export type MeterReadOut = {
   readonly meterSerial: string | null;
   /** As of a sample. */
   readonly resolutionMilliWh?: number;
-  /** As of its meter. */
-  readonly sampleDurationMs?: number;
+
   /** What is amiss with the meter's settings and what to do, a sentence each. */
   readonly notes?: readonly string[];
   readonly frames: readonly RawFrame[];

@@ -60,13 +60,13 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
     (first, second) => duties.report(evidenceOfReadings(first, second)),
   );
   const agreement = await startAgreement({ ...ground, votingRight, duties, readingPool: pool }, closers);
-  const { metering, points } = startMetering({ ...ground, readingPool: pool }, closers);
+  const metered = startMetering({ ...ground, readingPool: pool }, closers);
   const republisher = new VoteRepublisher({ ...ground, republish: agreement.republishVotes });
   closers.push(async () => republisher.stop());
   republisher.start();
   closers.push(async () => duties.stop());
   await duties.start();
-  const lastSamples = () => metering.lastSamples();
+  const lastSamples = () => metered.metering.lastSamples();
   const curtailment = new CurtailmentService({ ...ground, own: duties, lastSamples });
   closers.push(() => curtailment.stop());
   curtailment.start();
@@ -83,15 +83,6 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   });
   const stopNotices = logNotices(ground);
   closers.push(async () => stopNotices());
-  const view = agentView({
-    ...ground,
-    votingRight,
-    duties,
-    agreement,
-    metering,
-    points,
-    curtailment,
-    keeper,
-  });
+  const view = agentView({ ...ground, votingRight, duties, agreement, ...metered, curtailment, keeper });
   return { view, ledger };
 }

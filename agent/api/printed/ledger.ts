@@ -1,5 +1,6 @@
 /** What `edso ledger` and `edso trades` print with --json: names instead of keys, energies in whole Wh. */
 import * as z from "zod";
+import { GAP_RULES } from "../../core/membership/policy.ts";
 import { orderView } from "../interval.ts";
 import { fact, hash, microCoinsText, type Told } from "../parts.ts";
 import { decisionView } from "../votes.ts";
@@ -125,6 +126,18 @@ export const settledView = z.object({
   stop: z.string(),
   grid: gridRecordView.optional(),
   adjustments: z.array(correctionView),
+  main: z
+    .object({
+      importedWh: z.int(),
+      exportedWh: z.int(),
+      gapWh: z.int(),
+      carryWh: z.int(),
+      rule: z.enum([...GAP_RULES, "silence"]),
+      houseWh: z.int(),
+      shares: z.array(z.object({ member: z.string(), wh: z.int() })),
+    })
+    .optional()
+    .describe("A site's main meter, and who bears the gap to it; absent unless one was read."),
   charges: z
     .array(z.object({ point: z.string(), account: z.string(), amount: z.string(), standing: z.string() }))
     .optional()

@@ -50,6 +50,7 @@ function intervalLines(settled: SettledView, hasColour: boolean): readonly strin
   return [
     `${paint(`interval ${settled.interval}`, "bold", hasColour)}  ${totals}; stop: ${settled.stop}`,
     ...textTable(["member", "E_G Wh", "E_C Wh", "position", "note"], readingRows(settled), RIGHT),
+    ...gapLines(settled),
     ...settled.trades.map(
       ({ from, to, wh, money }) =>
         `trade    ${from} -> ${to} ${wh} Wh${money === null ? "" : `, ${coinsText(spentOn(money))} paid, ${coinsText(money.received)} received`}`,
@@ -71,6 +72,14 @@ function intervalLines(settled: SettledView, hasColour: boolean): readonly strin
     ),
     ...(settled.settlement?.ineligible ?? []).map((member) => `credit   ${member} may not buy from others`),
     ...(settled.totals === null ? [] : [totalsLine(settled.totals)]),
+  ];
+}
+
+function gapLines({ main }: SettledView): readonly string[] {
+  if (main === undefined) return [];
+  return [
+    `gap      ${main.gapWh} Wh to the main meter, rule ${main.rule}: the house ${main.houseWh}, carried ${main.carryWh} Wh`,
+    ...main.shares.map(({ member, wh }) => `gap      ${member} ${wh} Wh`),
   ];
 }
 

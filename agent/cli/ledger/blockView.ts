@@ -8,6 +8,7 @@ import type {
 } from "../../api/printed/ledger.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import type { LateEntry } from "../../core/ledger/settlement/lateSection.ts";
+import type { MainGap } from "../../core/ledger/settlement/mainGap.ts";
 import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
 import { curtailedWh, maxOf } from "../../core/market/curtail.ts";
 import type { ResidualEntry, TradeEntry } from "../../core/market/settle.ts";
@@ -42,6 +43,7 @@ export function blockView({ blockHash }: StoredBlock, { header, body }: Block, n
       ...settledView(settled, nameOf),
       ...(settled.grid && { grid: gridRecordView(settled.grid, settled.interval, nameOf) }),
       ...chargesView(settled, nameOf),
+      ...(settled.main && { main: mainView(settled.main, nameOf) }),
     })),
     transactions: body.transactions.map((settled) => settledTransactionView(settled, nameOf)),
   };
@@ -96,6 +98,18 @@ function settledView(
       settlement === null
         ? null
         : { policyVersion: settlement.policyVersion, ineligible: settlement.ineligible.map(nameOf) },
+  };
+}
+
+function mainView({ imported, exported, gap, carry, rule, house, shares }: MainGap, nameOf: NameOf) {
+  return {
+    importedWh: whole(imported),
+    exportedWh: whole(exported),
+    gapWh: whole(gap),
+    carryWh: whole(carry),
+    rule,
+    houseWh: whole(house),
+    shares: shares.map(({ member, wh }) => ({ member: nameOf(member), wh: whole(wh) })),
   };
 }
 

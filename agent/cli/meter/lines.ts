@@ -1,20 +1,21 @@
 /** Lines that a command reads meters on: kept open over several read-outs, and borrowed from the running agent. */
 
 import { ConfigError } from "../../config/configError.ts";
-import type { DeviceCounters, MeterReadOut } from "../../ports/meter.ts";
+import type { DeviceCounters } from "../../ports/meter.ts";
 import type {
   BorrowedLine,
   CliDependencies,
   MeterTarget,
   OpenLine,
   OpenLineOptions,
+  PacedReadOut,
 } from "../dependencies.ts";
 import { type GatewayFlags, placesOf } from "../options/gatewayOption.ts";
 
 /** Lines by port. */
 export interface OpenLines {
   /** @param target meter to read @returns everything it tells @throws DriverError */
-  readOut(target: MeterTarget): Promise<MeterReadOut>;
+  readOut(target: MeterTarget): Promise<PacedReadOut>;
   /** @param target meter @returns what became of its requests; null when its line is not open */
   counters(target: MeterTarget): DeviceCounters | null;
   close(): Promise<void>;

@@ -2,7 +2,7 @@
 
 import { Command } from "commander";
 import { readGenesisFile } from "../../config/genesisFile.ts";
-import { configuredPoints } from "../../config/pointsInConfig.ts";
+import { configuredPoints, type MeterOnLine } from "../../config/pointsInConfig.ts";
 import type { MeterConfig } from "../../config/schema.ts";
 import { labelOf } from "../../core/membership/label.ts";
 import { MAIN_NAME } from "../../core/membership/points.ts";
@@ -12,6 +12,7 @@ import { sampleOf } from "../meter/direction.ts";
 import { withBorrowedLines } from "../meter/lines.ts";
 import { configOf, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { wholeNumber } from "../options/values.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 import { type Called, callRoll, refuseFaulty, rollText, roundsText } from "./rollCall.ts";
 
 type Flags = GatewayFlags & { readonly loadWatts?: string };
@@ -58,6 +59,19 @@ async function check(names: readonly string[], flags: Flags, dependencies: CliDe
   const wanted = meters.filter(({ meter }) =>
     names.length === 0 ? meter.role === "consumption" : names.includes(meter.point ?? ""),
   );
+  await followLoad(wanted, { loadW, called, look }, terminal);
+}
+
+/** Each look is held against the one before, in which the load was elsewhere. */
+async function followLoad(
+  wanted: readonly MeterOnLine[],
+  {
+    loadW,
+    called,
+    look,
+  }: { readonly loadW: number; readonly called: readonly Called[]; look(): Promise<readonly Called[]> },
+  terminal: Terminal,
+): Promise<void> {
   const findings = [];
   let before = called;
   for (const { meter } of wanted) {

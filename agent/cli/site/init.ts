@@ -3,8 +3,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { Command } from "commander";
-import { termsOf } from "../../../drivers/definition/register.ts";
+import { Command, Option } from "commander";
 import { readBounded } from "../../config/boundedFile.ts";
 import { replaceDurably } from "../../config/durableFile.ts";
 import { GENESIS_FILE_NAME } from "../../config/gatheredConfig.ts";
@@ -28,7 +27,7 @@ import { encodeGenesisFile } from "../../core/membership/genesisFile.ts";
 import { labelOf } from "../../core/membership/label.ts";
 import { newGenesis } from "../../core/membership/newGenesis.ts";
 import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
-import { judgedGenesis, SEED_BYTES } from "../admin/genesis.ts";
+import { judgedGenesis, SEED_BYTES, termsOf } from "../admin/genesis.ts";
 import { readEnrolmentFile } from "../admin/givenFiles.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";

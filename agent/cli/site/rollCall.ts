@@ -6,7 +6,7 @@ import { isAgentError } from "../../core/errors.ts";
 import { boundaryToleranceMs } from "../../core/metering/interval.ts";
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import type { MeterReadOut } from "../../ports/meter.ts";
-import type { CliDependencies } from "../dependencies.ts";
+import type { CliDependencies, PacedReadOut } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
 import { inert } from "../failures/inert.ts";
 import { sampleOf } from "../meter/direction.ts";
@@ -21,7 +21,7 @@ const SPARE_SHARE = 1 / 5;
 
 /** A meter, and what it answered. */
 export type Called<Meter extends MeterOnLine = MeterOnLine> = Meter & {
-  readonly readOut: MeterReadOut | null;
+  readonly readOut: PacedReadOut | null;
   /** What speaks against it; null for nothing. */
   readonly fault: string | null;
 };

@@ -17,7 +17,7 @@ import {
   type PointsChange,
   pointsNamedBy,
 } from "./points.ts";
-import { gatewaysOf, pointsOf, type Roster } from "./roster.ts";
+import { gatewaysOf, pointsOf, type Roster, type RosterMember } from "./roster.ts";
 import { MAX_REMOVED, type RosterDelta } from "./rosterDelta.ts";
 
 /** Codes a list has no effect with. */
@@ -55,8 +55,12 @@ export function pointsFault(
 }
 
 /** @param place a point or a household @returns those of `claimsOf` that need no key */
-export function placeClaims({ name, meters }: Pick<ListedPoint, "name" | "meters">): readonly string[] {
-  return [`name ${name}`, ...meters.map(({ serial }) => `meter ${serial}`)];
+export function placeClaims({
+  name,
+  alias,
+  meters,
+}: Pick<RosterMember, "name" | "alias" | "meters">): readonly string[] {
+  return [`name ${alias ?? name}`, ...meters.map(({ serial }) => `meter ${serial}`)];
 }
 
 function hasItsMeters({ name, kind, meters }: ListedPoint): boolean {

@@ -97,9 +97,10 @@ export class LineRound {
     for (const [place, turn] of sound.entries())
       await this.#ask(turn, (leftMs() - durationOf(sound.slice(place))) * SHARE_OF_SPARE);
     for (let attempt = 2; attempt <= ATTEMPTS; attempt += 1) {
-      const again = [...sound, ...(attempt === 2 ? silent : [])].filter(({ seat }) => seat.failure !== null);
+      const again = [...(attempt === 2 ? silent : []), ...sound].filter(({ seat }) => seat.failure !== null);
       for (const [place, turn] of again.entries())
-        if (leftMs() > 0) await this.#ask(turn, leftMs() / (again.length - place));
+        if (leftMs() > 0)
+          await this.#ask(turn, (leftMs() - durationOf(again.slice(place))) / (again.length - place));
     }
     for (const { seat, reject } of turns) if (seat.failure !== null) reject(seat.failure.error);
   }

@@ -111,7 +111,8 @@ function withPoints(book: StreetBook, points: readonly Point[]): StreetBook {
   const households = new Map(book.households);
   for (const point of points) {
     const gateway = households.get(point.gateway);
-    if (gateway !== undefined) households.set(pointIdOf(point.name), pointBody(point, gateway));
+    if (gateway !== undefined)
+      households.set(pointIdOf(point.name), enrolmentInWords(book, pointBody(point, gateway)));
   }
   return { ...book, households };
 }

@@ -8,6 +8,7 @@
 
 import { placeClaims } from "../../membership/judgePoints.ts";
 import type { ListedPoint } from "../../membership/points.ts";
+import { pointIdOf } from "../../membership/points.ts";
 import type { RosterMember } from "../../membership/roster.ts";
 import { withMeter } from "../../membership/rosterDelta.ts";
 import { type SwapRefusal, withSwap } from "../../metering/coverage.ts";
@@ -49,8 +50,7 @@ export function applyMeterSwap(
   const fault = meterFault(member, stated);
   if (fault !== null) return reject(fault, stated.oldSerial);
   // A list that is on its way would bring the old serial number back.
-  if (newcomers(state).some(({ name }) => member.point && name === member.name))
-    return reject("ROSTER_IN_FLIGHT");
+  if (newcomers(state).some(({ name }) => pointIdOf(name) === member.id)) return reject("ROSTER_IN_FLIGHT");
   const { swap, newSerial } = stated;
   if (
     isInForce("boundedRegisters", context.genesis, state) &&

@@ -1,0 +1,59 @@
+/** The meters of a house on terminal devices: flats, a solar roof, and a main meter that counts them all and 40 W more. */
+
+import { eastronSdm120 } from "../../../drivers/definitions/eastronSdm120.ts";
+import { householdLoad, solarGeneration } from "../../../drivers/simulator/curve.ts";
+import { initialEnergies } from "../../../drivers/simulator/energyCounter.ts";
+import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
+import { SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
+
+const UNMETERED_W = 40;
+const FIRST_SERIAL = 21_040_000;
+
+/** Meters are dealt out to the lines in turn: the main meter, the roof, then the flats. */
+export type HousePlan = {
+  readonly flats: number;
+  readonly lines: number;
+  readonly timeLapse?: number;
+  readonly isInstant?: boolean;
+};
+
+export async function startHouse({ flats, lines: count, timeLapse = 1, isInstant = false }: HousePlan) {
+  const behind = [
+    { name: "Solar", curve: solarGeneration({ seed: 1, peakW: 400 * flats }) },
+    ...Array.from({ length: flats }, (_, at) => ({
+      name: `Flat ${at + 1}`,
+      curve: householdLoad({ seed: at }),
+    })),
+  ];
+  const wattsInMinute = (minute: number) =>
+    behind.reduce((sum, { curve }) => sum + curve.wattsInMinute(minute), UNMETERED_W);
+  const meters = [{ name: "Main", curve: { wattsInMinute } }, ...behind].map((one, at) => ({
+    ...one,
+    line: at % count,
+    unitId: 1 + Math.floor(at / count),
+    serial: FIRST_SERIAL + 37 * at,
+    definition: eastronSdm120,
+    initial: initialEnergies(at, at === 1 ? "generation" : "consumption"),
+  }));
+  const time = { nowMs: systemNowMs, startedAtMs: systemNowMs(), startMinute: 600, timeLapse };
+  const wire = {
+    settings: SETTINGS,
+    thinkTimeMs: isInstant ? 0 : eastronSdm120.timing.thinkTimeMs,
+    hasWireTime: !isInstant,
+  };
+  const lines = await Promise.all(
+    Array.from({ length: count }, (_, at) =>
+      startSimulatedLine({ ...time, ...wire, meters: meters.filter(({ line }) => line === at) }),
+    ),
+  );
+  const rows = meters.map(
+    ({ name, line, unitId, serial }) => `${name};SDM120;${"ABCDEFGH"[line]};${unitId};${serial}\r\n`,
+  );
+  return {
+    meters,
+    lines,
+    /** As a spreadsheet saves it. */
+    list: `\ufeffName;Meter;Line;Unit;Serial number\r\n${rows.join("")}`,
+    stop: () => Promise.all(lines.map((line) => line.stop())),
+  };
+}
