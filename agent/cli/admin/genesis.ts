@@ -90,7 +90,8 @@ async function signGenesis(
   flags: GenesisFlags,
   dependencies: CliDependencies,
 ): Promise<void> {
-  const terms = termsOf(flags);
+  const timing = termsOf(flags);
+  const terms = { ...timing, ...foundingShare(flags, timing.intervalMs) };
   const contracts = contractsOf(wholeNumber("--rules", flags.rules, 1, NEWEST_RULES));
   if (existsSync(flags.out)) throw new CliError("CLI_FILE_EXISTS", { path: flags.out });
   const members = await readEnrolmentFiles(paths, flags.microgrid, dependencies.verify);
@@ -125,7 +126,9 @@ export function judgedGenesis(genesis: Genesis, dependencies: CliDependencies): 
   return encoded;
 }
 
-export function termsOf(flags: Omit<GenesisFlags, "out" | "adminKeys" | "microgrid" | "mode" | "policy">): Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "timeLapse" | "constitution"> {
+export function termsOf(
+  flags: Pick<GenesisFlags, "intervalSeconds" | "firstInterval" | "termMax" | "timeLapse">,
+): Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "timeLapse"> {
   const [minSeconds, maxSeconds] = [INTERVAL_RANGE_MS.min / 1000, INTERVAL_RANGE_MS.max / 1000];
   const seconds = wholeNumber("--interval-seconds", flags.intervalSeconds, minSeconds, maxSeconds);
   const intervalMs = seconds * 1000;
@@ -134,7 +137,6 @@ export function termsOf(flags: Omit<GenesisFlags, "out" | "adminKeys" | "microgr
     firstInterval: firstIntervalOf(flags.firstInterval, intervalMs),
     termMax: wholeNumber("--term-max", flags.termMax, 1, MAX_TERM),
     timeLapse: wholeNumber("--time-lapse", flags.timeLapse, 1, MAX_TIME_LAPSE),
-    ...foundingShare(flags, intervalMs),
   };
 }
 

@@ -30,9 +30,9 @@ import type { Identity } from "../../ports/signer.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
 import { exportedChain } from "../ledger/exportedChain.ts";
+import { readEnrolmentFile } from "../options/givenFiles.ts";
 import { collect } from "../options/values.ts";
 import { writeNewFile } from "../terminal/files.ts";
-import { readEnrolmentFile } from "./givenFiles.ts";
 
 /** Options as the command line gives them. */
 type RecoverFlags = {

@@ -28,12 +28,12 @@ import { labelOf } from "../../core/membership/label.ts";
 import { newGenesis } from "../../core/membership/newGenesis.ts";
 import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
 import { judgedGenesis, SEED_BYTES, termsOf } from "../admin/genesis.ts";
-import { readEnrolmentFile } from "../admin/givenFiles.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
 import { checkAddresses, checkedPlan, misnamed } from "../gateway/init.ts";
 import { checkedPolicy } from "../market/policyCheck.ts";
 import { CONFIG_FILE_NAME } from "../options/gatewayOption.ts";
+import { readEnrolmentFile } from "../options/givenFiles.ts";
 import { collect, portOption } from "../options/values.ts";
 import { ADMIN_KEYS_OPTION, adminKeysOf } from "./stoppedGateway.ts";
 

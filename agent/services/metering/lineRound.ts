@@ -95,7 +95,7 @@ export class LineRound {
       this.#cancel = clock.after(Math.min(Math.max(0, earlyMs), toleranceMs), resolve);
     });
     for (const [place, turn] of sound.entries())
-      await this.#ask(turn, (leftMs() - durationOf(sound.slice(place))) * SHARE_OF_SPARE);
+      await this.#ask(turn, (leftMs() - durationOf([...sound.slice(place), ...silent])) * SHARE_OF_SPARE);
     for (let attempt = 2; attempt <= ATTEMPTS; attempt += 1) {
       const again = [...(attempt === 2 ? silent : []), ...sound].filter(({ seat }) => seat.failure !== null);
       for (const [place, turn] of again.entries())

@@ -17,11 +17,11 @@ import type { LedgerService } from "../ledger/ledger.ts";
 import { type NeighbourFacts, neighbourViews } from "./neighbourViews.ts";
 import { type OwnVoteFacts, ownVoteOf } from "./ownVote.ts";
 
-
 import { type PointFacts, pointNotices } from "./pointViews.ts";
 
 /** What they are told from. */
-export type NoticeFacts = PointFacts & OwnVoteFacts &
+export type NoticeFacts = PointFacts &
+  OwnVoteFacts &
   NeighbourFacts & {
     readonly clock: Clock;
     readonly neighbours?: readonly NamedAddress[];

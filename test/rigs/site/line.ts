@@ -43,7 +43,10 @@ for (let count = 0; count < boundaries; count += 1) {
   aheadMs += boundaryMs - TOLERANCE_MS - clock.nowMs();
   await Promise.all(
     seats.map(async (seat) => {
-      const sample = await seat.meter.sample().catch(() => null);
+      const sample = await seat.meter.sample().catch((error) => {
+        if (!silent.includes(seat))
+          console.error(`boundary ${count}, at ${clock.nowMs() - boundaryMs} ms: ${error}`);
+      });
       if (!silent.includes(seat)) offsetsMs.push((sample?.takenAtMs ?? Infinity) - boundaryMs);
     }),
   );
