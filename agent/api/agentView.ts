@@ -14,6 +14,7 @@ import type { ConditionRequest, GridView, OfferRequest } from "./grid.ts";
 import type { LedgerHistory } from "./history.ts";
 import type { IntervalView } from "./interval.ts";
 import type { AccountsView, PoliciesView } from "./money.ts";
+import type { RecordsApi } from "./records.ts";
 import type { StatusView } from "./status.ts";
 import type { VotesApi } from "./votes.ts";
 
@@ -33,6 +34,8 @@ export interface AgentView {
   readonly bids: BidApi;
   readonly votes: VotesApi;
   readonly money: MoneyApi;
+  /** @returns why not, in a street that keeps none */
+  records(): Promise<Verdict<RecordsApi>>;
   /** @param listener called after each commit with its height @returns stops the calls */
   onCommit(listener: (height: Height) => void): () => void;
 }

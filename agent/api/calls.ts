@@ -41,6 +41,7 @@ import { type IntervalView, intervalView } from "./interval.ts";
 import { type AccountsView, accountsView, type PoliciesView, policiesView } from "./money.ts";
 import { hash, type Told } from "./parts.ts";
 import { PROFILE, PROFILE_QUERY } from "./profile.ts";
+import { RECORD_CALLS } from "./recordCalls.ts";
 import { type StatusView, statusView } from "./status.ts";
 import { VOTE_CALLS } from "./votes.ts";
 
@@ -169,6 +170,7 @@ export const CALLS = {
     answer: PROFILE,
     absent: () => ({ code: "API_NO_PROFILE", message: "profile.everySeconds is 0: no profile is kept" }),
   }),
+  ...RECORD_CALLS,
   dso: get<void, DsoView>({
     path: "/api/v1/dso",
     says: "Who is DSO, who comes next, and who has no vote.",

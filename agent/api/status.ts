@@ -167,6 +167,7 @@ export const statusView = z.object({
   epoch: epochView,
   now: z.string(),
   clock: clockTrust,
+  keepsRecords: z.boolean().optional().describe("The street has terms for records."),
   clockAheadMs: z.int().nullable().optional().describe("This clock against the median of the neighbours'."),
   notices: z.array(noticeView).optional().describe("The most important first; absent in older versions."),
   neighbours: z.array(neighbourView).optional().describe("Absent in older versions."),

@@ -24,6 +24,7 @@ import type { LedgerStore, StoredBlock, StoredHead } from "../ports/ledgerStore.
 import type { Machine } from "../ports/machine.ts";
 import type { DeviceCounters, Meter, MeterReadOut } from "../ports/meter.ts";
 import type { Release } from "../ports/outbox.ts";
+import type { ReaderTools } from "../ports/records.ts";
 import type { Relay, RelayedStreet } from "../ports/relay.ts";
 import type { OpenedPort } from "../ports/router.ts";
 import type { Identity } from "../ports/signer.ts";
@@ -178,6 +179,7 @@ export interface CliDependencies {
   borrowLine(socketPath: string, port: string): Promise<BorrowedLine | null>;
   /** @returns the JSON Schema of every output of --json, by its name */
   outputJsonSchemas(): Promise<ReadonlyMap<string, object>>;
+  readerTools(): Promise<ReaderTools>;
   meterDefinitions(): readonly MeterDefinitionInfo[];
   /** @param path of a YAML file @throws ConfigError `DEFINITION_…` */
   readDefinition(path: string, use?: "validate"): DefinitionSummary;

@@ -40,6 +40,8 @@ import { supplierCommand } from "./market/grid/words.ts";
 import { accountsCommand, policyCommand } from "./market/policy.ts";
 import { regulatorCommand } from "./market/regulator.ts";
 import { meterCommand } from "./meter/meter.ts";
+import { accessCommand } from "./records/access.ts";
+import { recordsCommand } from "./records/records.ts";
 import { siteCommand } from "./site/site.ts";
 import { explainCommand } from "./statement/explain.ts";
 import { statementCommand } from "./statement/statement.ts";
@@ -79,6 +81,8 @@ const COMMANDS: readonly ((dependencies: CliDependencies) => Command)[] = [
   duesCommand,
   ledgerCommand,
   meterCommand,
+  recordsCommand,
+  accessCommand,
   configCommand,
   clockCommand,
   backupCommand,

@@ -53,6 +53,7 @@ const dependencies: CliDependencies = {
     ),
   agentClient,
   openFounding,
+  readerTools: async () => (await import("./records.ts")).READER_TOOLS,
   sealAdminKeys,
   unsealAdminKeys,
 };

@@ -91,6 +91,8 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ...doorsOf(config),
     inviter: await readInviter(config.dataDirectory),
     isUpdateProved: updateReport().isProved,
+    openRecords: async () =>
+      (await import("./records.ts")).recordsWorld(config, keys.records, { ...ground, reception }),
     random: Math.random,
     drawNonce: () => Uint8Array.from(randomBytes(NONCE_BYTES)),
     ...ground,

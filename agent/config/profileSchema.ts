@@ -20,4 +20,4 @@ export const profileSchema = z
     }),
   })
   .prefault({})
-  .meta({ description: "Fine-grained profile: kept on this gateway only, for the household's own eyes." });
+  .meta({ description: "Fine-grained profile: it leaves this gateway only as encrypted records." });

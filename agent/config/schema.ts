@@ -15,6 +15,7 @@ import { isListenAddress, isRelayAddress, LISTEN_FORM, RELAY_FORM } from "./mult
 import { neighboursSchema } from "./neighboursSchema.ts";
 import { pageSchema } from "./pageSchema.ts";
 import { profileSchema } from "./profileSchema.ts";
+import { ipfsSchema, objectStoreSchema, recordsSchema } from "./recordsSchema.ts";
 
 /** Baud rates of meters. */
 const BAUD_RATES = [300, 1200, 2400, 4800, 9600, 19200, 38400, 57600, 115200] as const;
@@ -215,6 +216,9 @@ export const configSchema = z.strictObject({
     .prefault({})
     .meta({ description: "Event log on stdout." }),
   mqtt: mqttSchema,
+  records: recordsSchema,
+  objectStore: objectStoreSchema,
+  ipfs: ipfsSchema,
   lines: z.array(lineSchema).max(8).meta({ description: "RS-485 lines and the meters on them." }),
 });
 

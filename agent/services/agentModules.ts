@@ -19,9 +19,10 @@ import type { OwnDirectory } from "./exchange/directoryKeeper.ts";
 import type { MeteredMeter } from "./metering/meterReader.ts";
 import type { PointMeter } from "./metering/pointMetering.ts";
 import type { ProfilePlan } from "./metering/profile.ts";
+import type { OpenRecords } from "./records/onDemand.ts";
 
 /** What an agent is made of; the composition root builds and, after `stop`, closes them. */
-export type AgentModules = {
+export type AgentModules = OpenRecords & {
   readonly version: string;
   readonly context: LedgerContext;
   /** This gateway as it enrolled; admitted or not is the ledger's to say. */

@@ -10,9 +10,10 @@ import { type Closers, closeAll } from "./base/closers.ts";
 import { CurtailmentService, putBackLimits } from "./curtailment/curtailment.ts";
 import { Duties } from "./duties/duties.ts";
 import { LedgerKeeper } from "./duties/ledgerKeeper.ts";
-import { layGroundwork } from "./groundwork.ts";
+import { type Groundwork, layGroundwork } from "./groundwork.ts";
 import type { LedgerService } from "./ledger/ledger.ts";
 import { readingPool } from "./pools/readingPool.ts";
+import { RecordsOnDemand } from "./records/onDemand.ts";
 import { startAgreement } from "./startAgreement.ts";
 import { startMetering } from "./startMetering.ts";
 import { agentView } from "./views/agentView.ts";
@@ -50,7 +51,7 @@ export async function startAgent(modules: AgentModules): Promise<StartedAgent> {
 
 async function startServices(modules: AgentModules, closers: Closers): Promise<Omit<StartedAgent, "stop">> {
   const ground = await layGroundwork(modules, closers);
-  const { ledger, audit, clock, publisher, logger } = ground;
+  const { ledger, audit, clock, publisher } = ground;
   const votingRight = new VotingRight({ ...ground, spare: ground.profile });
   closers.push(async () => votingRight.stop());
   await votingRight.start();
@@ -75,14 +76,21 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   const keeper = new LedgerKeeper(ground);
   closers.push(async () => keeper.stop());
   await keeper.start();
-  const hasSeat = ledger.next.voters.voters.some(({ id }) => id === ground.self);
+  logStart(ground, votingRight);
+  const records = new RecordsOnDemand({ ...ground, duties });
+  closers.push(() => records.stop());
+  records.start();
+  const stopNotices = logNotices({ ...ground, records });
+  closers.push(async () => stopNotices());
+  const running = { votingRight, duties, agreement, ...metered, curtailment, keeper, records };
+  return { view: agentView({ ...ground, ...running }), ledger };
+}
+
+function logStart({ ledger, logger, self, enrolled }: Groundwork, votingRight: VotingRight): void {
+  const hasSeat = ledger.next.voters.voters.some(({ id }) => id === self);
   logger.info("agent.started", {
-    name: ground.enrolled.name,
+    name: enrolled.name,
     participation: votingRight.isVoter && hasSeat ? "voter" : "observer",
     height: ledger.state.height,
   });
-  const stopNotices = logNotices(ground);
-  closers.push(async () => stopNotices());
-  const view = agentView({ ...ground, votingRight, duties, agreement, ...metered, curtailment, keeper });
-  return { view, ledger };
 }

@@ -112,6 +112,10 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     propose: never,
     vote: never,
     swapMeter: never,
+    records: never,
+    access: never,
+    orderRecords: never,
+    askDesk: never,
     profile: never,
     submit: never,
     commits: () => {

@@ -165,6 +165,7 @@ function fakeDependencies(): Omit<CliDependencies, "terminal"> {
     },
     createVoteJournal: async () => {},
     loadIdentity: async (directory) => identityOf(directory),
+    readerTools: never("readerTools"),
     openLedger: never("openLedger"),
     openStore: never("openStore"),
     openLine: never("openLine"),
@@ -206,6 +207,10 @@ function fakeDependencies(): Omit<CliDependencies, "terminal"> {
         vote: unreachable,
         swapMeter: unreachable,
         profile: unreachable,
+        records: unreachable,
+        access: unreachable,
+        orderRecords: unreachable,
+        askDesk: unreachable,
         submit: unreachable,
         commits: () => {
           throw new Error("commits were not expected");

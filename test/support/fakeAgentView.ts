@@ -341,6 +341,10 @@ export class FakeAgentView implements AgentView {
     };
   }
 
+  async records(): ReturnType<AgentView["records"]> {
+    return reject("RECORDS_NOT_PERMITTED");
+  }
+
   async profile({ fromMs, toMs, limit }: ProfileQuery): Promise<readonly ProfilePoint[] | null> {
     return this.points?.filter(({ atMs }) => atMs >= fromMs && atMs < toMs).slice(0, limit) ?? null;
   }

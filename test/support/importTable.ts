@@ -82,7 +82,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "services-imports",
     from: /^agent\/services\//,
-    may: [/^agent\/(codes|core|ports|services)\//],
+    may: [/^agent\/(codes|core|ports|services)\//, TURNS],
     mayTypes: [/^agent\/api\//],
   },
   {
@@ -161,7 +161,8 @@ export const ROWS: readonly Row[] = [
 /** One library, one home. A package that is missing here has no home and may not be imported. */
 export const HOMES: readonly Home[] = [
   { library: /^@noble\/(ciphers|curves|hashes)\//, home: /^agent\/core\// },
-  { library: /^@ipld\/dag-cbor$/, home: /^agent\/core\// },
+  { library: /^@ipld\/dag-cbor$/, home: /^agent\/(core\/|adapters\/records\/carFile\.ts$)/ },
+  { library: /^(@ipld\/car\/|aws4fetch$)/, home: /^agent\/adapters\/records\// },
   { library: /^multiformats(\/|$)/, home: /^agent\/core\// },
   { library: /^@scure\/base$/, home: /^agent\/core\/(membership|records)\// },
   { library: /^(libp2p$|@libp2p\/|@chainsafe\/|@multiformats\/)/, home: /^agent\/adapters\/transport\// },
@@ -225,6 +226,7 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
       ["curtailment", "voting"],
       ["consensus"],
       ["exchange", "duties"],
+      ["records"],
       ["views"],
       [
         "agentModules",
@@ -265,6 +267,7 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
       ["gateway", "meter", "statement", "market", "admin", "backup", "street", "update", "demo"],
       ["vote"],
       ["site"],
+      ["records"],
       ["manual"],
       ["field"],
       ["commandLine"],
@@ -300,10 +303,10 @@ export const ROOMS: readonly RegExp[] = [
   /^agent\/(main|compat|turns)\.ts$/,
   /^agent\/(codes|config|ports|api|services|composition|founding|page)\//,
   /^agent\/cli\/(program|commandLine|dependencies)\.ts$/,
-  /^agent\/cli\/(failures|field|manual|terminal|options|gateway|meter|ledger|statement|market|admin|backup|site|street|update|demo)\//,
+  /^agent\/cli\/(failures|records|field|manual|terminal|options|gateway|meter|ledger|statement|market|admin|backup|site|street|update|demo)\//,
   /^agent\/core\/(errors|units|bytes|integers|cbor|codec|hash|signature|sealing|verdict)\.ts$/,
   /^agent\/core\/(metering|records|market|membership|consensus|ledger|wire)\//,
-  /^agent\/adapters\/(clock|machine|metrics|homeAssistant|router|transport|signer|journal|store|rings|log|http|systemd|mdns)\//,
+  /^agent\/adapters\/(clock|machine|metrics|homeAssistant|router|transport|signer|journal|store|rings|records|log|http|systemd|mdns)\//,
   /^firmware-config\/(boards|main)\.ts$/,
   /^firmware-config\/(boot|lint|system)\//,
   /^systemd\/(edso(-[a-z]+)?\.(service|path|socket|timer)|(sysusers|tmpfiles)\.d\/edso\.conf)$/,

@@ -60,6 +60,7 @@ export function createApi(modules: ApiModules): Hono {
   serveGrid(api, view);
   serveView(api, view);
   serveHistory(api, view.history);
+  serveRecords(api, view);
   serveVotes(api, view.votes);
   api.on(STREAMS.commits.method, STREAMS.commits.path, commitsRoute(modules));
   api.on(STREAMS.lineLoan.method, STREAMS.lineLoan.path, loanRoute(modules));
@@ -90,6 +91,16 @@ function serveGrid(api: Hono, { grid }: AgentView): void {
   serveCall(api, CALLS.grid, () => grid.grid());
   serveCall(api, CALLS.placeOffer, async (offer) => accepted(await grid.placeOffer(offer), inVain));
   serveCall(api, CALLS.placeCondition, async (asked) => accepted(await grid.placeCondition(asked), inVain));
+}
+
+function serveRecords(api: Hono, view: AgentView): void {
+  const records = async () => accepted(await view.records(), "no records are kept");
+  serveCall(api, CALLS.records, async () => (await records()).list());
+  serveCall(api, CALLS.access, async () => (await records()).access());
+  serveCall(api, CALLS.orderRecords, async (order) =>
+    accepted(await (await records()).order(order), "it would have no effect"),
+  );
+  serveCall(api, CALLS.askDesk, async (question) => (await records()).answer(question));
 }
 
 function serveHistory(api: Hono, history: LedgerHistory): void {

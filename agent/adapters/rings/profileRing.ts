@@ -61,6 +61,17 @@ export function profileRing(directory: string, options: ProfileRingOptions): Pro
   };
 }
 
+/** Deletes every day that has an instant in `[fromMs, toMs)`. @throws ProfileStoreError `PROFILE_WRITE` */
+export async function forgetDays(directory: string, fromMs: number, toMs: number): Promise<void> {
+  try {
+    for (const name of await days(directory))
+      if (name >= dayFile(fromMs) && name <= dayFile(toMs - 1))
+        await unlink(join(directory, name)).catch(unless("ENOENT"));
+  } catch (cause) {
+    throw new ProfileStoreError("PROFILE_WRITE", { directory }, cause);
+  }
+}
+
 /** One day is in memory at a time. */
 async function find(
   directory: string,

@@ -33,6 +33,7 @@ const homeView = z.object({
   version: z.string(),
   ageSeconds: z.int().describe("Since the agent told all this."),
   height: z.int(),
+  keepsRecords: z.boolean().optional().describe("The street has terms for records."),
   lastInterval: z.int().nullable().describe("The newest that is settled."),
   dso: z.string().nullable(),
   voters: z.object({ total: z.int(), connected: z.int() }),

@@ -16,6 +16,7 @@ import { wordView } from "./grid.ts";
 import * as ledger from "./ledger.ts";
 import * as market from "./market.ts";
 import * as meter from "./meter.ts";
+import { RECORDS_OUTPUTS } from "./records.ts";
 import * as statement from "./statement.ts";
 import * as street from "./street.ts";
 
@@ -64,6 +65,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.peers/1": peersView,
   "edso.policies/1": policiesView,
   "edso.profile-point/1": meter.profilePointView,
+  ...RECORDS_OUTPUTS,
   "edso.recovery/1": admin.recoveryView,
   "edso.regulator-key/1": admin.regulatorKeyView,
   "edso.relay/1": gateway.relayView,

@@ -5,6 +5,7 @@ import { shareCommand, stopCommand } from "./council.ts";
 import { genesisCommand } from "./genesis.ts";
 import { deployCommand, issueCommand } from "./money.ts";
 import { paymentCommand } from "./payment.ts";
+import { recordTermsCommand } from "./recordTerms.ts";
 import { recoverCommand } from "./recover.ts";
 import { admitCommand, reinstateCommand, rekeyCommand, revokeCommand } from "./roster.ts";
 import { rulesCommand } from "./rules.ts";
@@ -29,6 +30,7 @@ export function adminCommand(dependencies: CliDependencies): Command {
     issueCommand(dependencies),
     paymentCommand(dependencies),
     rulesCommand(dependencies),
+    recordTermsCommand(dependencies),
     ...successionCommands(dependencies),
     sealCommand(dependencies),
     unsealCommand(dependencies),

@@ -21,6 +21,7 @@ import {
 } from "../../core/membership/genesis.ts";
 import { newGenesis } from "../../core/membership/newGenesis.ts";
 import { intervalAt, laterInterval } from "../../core/metering/interval.ts";
+import { termsText } from "../../core/records/act.ts";
 import { PUBLIC_KEY_HEX } from "../../core/signature.ts";
 import { type IntervalIndex, intervalIndex, unixMs } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
@@ -32,30 +33,34 @@ import { collect, wholeNumber } from "../options/values.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { textTable } from "../terminal/text.ts";
 import { AT_NIGHT, askMode } from "./gridMode.ts";
+import { type RecordTermsFlags, recordsInGenesis, withRecordTerms } from "./recordTerms.ts";
 
 export const SEED_BYTES = 32;
 const MAX_TERM = 1_000_000_000;
 const MAX_TIME_LAPSE = 86_400;
 
 /** Options as the command line gives them. */
-type GenesisFlags = ShareFlags & {
-  readonly out: string;
-  readonly adminKeys: string;
-  readonly microgrid: string;
-  readonly intervalSeconds: string;
-  readonly mode: GridMode;
-  readonly termMax: string;
-  readonly firstInterval: string;
-  readonly timeLapse: string;
-  readonly rules: string;
-  readonly plainNames?: boolean;
-  readonly regulator?: string;
-  readonly policy?: readonly string[];
-  readonly json?: boolean;
-};
+type GenesisFlags = RecordTermsFlags &
+  ShareFlags & {
+    readonly out: string;
+    readonly adminKeys: string;
+    readonly microgrid: string;
+    readonly intervalSeconds: string;
+    readonly mode: GridMode;
+    readonly termMax: string;
+    readonly firstInterval: string;
+    readonly timeLapse: string;
+    readonly rules: string;
+    readonly plainNames?: boolean;
+    readonly regulator?: string;
+    readonly policy?: readonly string[];
+    readonly json?: boolean;
+  };
 
 export function genesisCommand(dependencies: CliDependencies): Command {
-  return new Command("genesis")
+  return withRecordTerms(
+    new Command("genesis").option("--records", "let every member keep encrypted records"),
+  )
     .description("sign the genesis of a microgrid from its members' enrolments")
     .argument("<enrolments...>", "enrolment.cbor of every member")
     .requiredOption("--out <file>", "genesis to write")
@@ -91,7 +96,7 @@ async function signGenesis(
   dependencies: CliDependencies,
 ): Promise<void> {
   const timing = termsOf(flags);
-  const terms = { ...timing, ...foundingShare(flags, timing.intervalMs) };
+  const terms = { ...timing, ...foundingShare(flags, timing.intervalMs), ...recordsInGenesis(flags) };
   const contracts = contractsOf(wholeNumber("--rules", flags.rules, 1, NEWEST_RULES));
   if (existsSync(flags.out)) throw new CliError("CLI_FILE_EXISTS", { path: flags.out });
   const members = await readEnrolmentFiles(paths, flags.microgrid, dependencies.verify);
@@ -205,6 +210,7 @@ function tell({ body }: Genesis, flags: GenesisFlags, { terminal }: CliDependenc
       "",
       `microgrid ${body.microgridId}, ${body.mode}, ${body.members.length} ${body.members.length === 1 ? "member" : "members"}, intervals of ${body.intervalMs / 1000} s from ${body.firstInterval}`,
       `${body.mode.padEnd(9)} ${AT_NIGHT[body.mode]}`,
+      ...(body.records ? [`records   ${termsText(body.records)}`] : []),
       `GridAdmin ${gridAdmin}`,
       ...(body.constitution ? [`votes     ${constitutionText(body.constitution)}`] : []),
       `chain id  ${chainId}`,

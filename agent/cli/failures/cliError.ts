@@ -64,6 +64,7 @@ export type CliErrorCode =
   | "METER_SIGN_CONTRADICTS"
   | "METER_SWAP_REFUSED"
   | "PROFILE_NOT_KEPT"
+  | "RECORDS_UNCONFIRMED"
   /** A file that no `edso backup` wrote. */
   | "BACKUP_FOREIGN"
   | "BACKUP_DAMAGED"

@@ -24,7 +24,7 @@ const MAX_POINTS = 345_600;
 
 export function profileCommand(dependencies: CliDependencies): Command {
   return withGateway(new Command("profile"))
-    .description("print what the meters showed between the boundaries; it never leaves this gateway")
+    .description("print what the meters showed between the boundaries")
     .option("--minutes <count>", "how far back, from --until", "60")
     .option("--until <time>", "the end, RFC 3339 (default: now)")
     .option("--socket <path>", "socket of the agent, without a configuration")
@@ -73,7 +73,7 @@ function pointsText(points: readonly ProfilePoint[], roles: readonly string[]): 
   return `${textTable(headings, rows, ["left", "left", "right", "right", "right"]).join("\n")}\n`;
 }
 
-function pointJson({ atMs, meter, ...values }: ProfilePoint, roles: readonly string[]): string {
+export function pointJson({ atMs, meter, ...values }: ProfilePoint, roles: readonly string[]): string {
   const told = {
     schema: "edso.profile-point/1",
     at: new Date(atMs).toISOString(),

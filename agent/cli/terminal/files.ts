@@ -1,8 +1,9 @@
 /** Files that a command makes, never over one that is there, and transactions in them. */
 
-import { type FileHandle, open } from "node:fs/promises";
+import { type FileHandle, open, rm, writeFile } from "node:fs/promises";
 import { readSignedFile, type SignedFile } from "../../config/signedFile.ts";
 import { decode } from "../../core/codec.ts";
+import { isAgentError } from "../../core/errors.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import {
   encodeTransaction,
@@ -26,12 +27,19 @@ import { CliError } from "../failures/cliError.ts";
  * @param mode of the file
  * @throws CliError `CLI_FILE_EXISTS`, `CLI_FILE_UNWRITABLE`
  */
-export async function writeNewFile(path: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
+export async function writeNewFile(
+  path: string,
+  content: string | Uint8Array | AsyncIterable<Uint8Array>,
+  mode = 0o644,
+): Promise<void> {
   const file = await openNew(path, mode);
   try {
-    await file.writeFile(content);
+    await writeFile(file, content);
     await file.sync();
   } catch (cause) {
+    // Half a file would be taken for a whole one, and stand in the way of the next try.
+    await rm(path, { force: true }).catch(() => {});
+    if (isAgentError(cause)) throw cause;
     throw new CliError("CLI_FILE_UNWRITABLE", { path, errno: errnoOf(cause) }, cause);
   } finally {
     await file.close();

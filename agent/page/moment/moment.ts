@@ -107,6 +107,7 @@ function homeOf({ status, money, atMs }: Heard): HomeView {
     version,
     ageSeconds: secondsSince(atMs),
     height: ledger.height,
+    keepsRecords: status.keepsRecords === true,
     lastInterval: ledger.lastInterval,
     dso: office?.dsoName ?? null,
     voters: { total: voters.total, connected: voters.connected },

@@ -3,7 +3,15 @@ import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 
 /** Where a refused input came from. */
-export type RefusalOrigin = "reading" | "transaction" | "vote" | "block" | "meter" | "sync" | "doors";
+export type RefusalOrigin =
+  | "reading"
+  | "transaction"
+  | "vote"
+  | "block"
+  | "meter"
+  | "sync"
+  | "doors"
+  | "records";
 
 /** Counts and logs refusals. */
 export type Refusals = {

@@ -4,6 +4,7 @@ import type { AgentView } from "../../api/agentView.ts";
 import type { StatusView } from "../../api/status.ts";
 import { readBlock } from "../../core/ledger/blocks/block.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
+import { registerOf } from "../../core/records/register.ts";
 import type { Height } from "../../core/units.ts";
 import type { FrameStore } from "../../ports/frameStore.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
@@ -19,6 +20,7 @@ import { isLedgerDamage } from "../ledger/ledgerOpening.ts";
 import type { MeteringService } from "../metering/metering.ts";
 import type { PointMetering } from "../metering/pointMetering.ts";
 import type { Profile } from "../metering/profile.ts";
+import type { RecordsOnDemand } from "../records/onDemand.ts";
 import type { VotingRight } from "../voting/votingRight.ts";
 import { bidApi } from "./bidApi.ts";
 import { rulesSeen } from "./charterView.ts";
@@ -55,6 +57,7 @@ export type AgentViewModules = Pick<
     readonly statements?: StatementShelf;
     readonly keeper: Pick<LedgerKeeper, "room">;
     readonly duties: Duties;
+    readonly records: RecordsOnDemand;
     readonly curtailment: CurtailmentService;
     readonly publisher: Publisher;
     readonly onFault: (error: unknown) => void;
@@ -71,6 +74,7 @@ export function agentView(modules: AgentViewModules): AgentView {
     bids: bidApi({ ...modules, submit }),
     votes: votesApi({ ...modules, submit }),
     money: moneyApi(() => ({ context, state: ledger.state })),
+    records: () => modules.records.opened(),
     status: async () => ({
       ...statusOf(modules),
       ...pointViews(modules.points, modules.clock.nowMs()),
@@ -78,6 +82,7 @@ export function agentView(modules: AgentViewModules): AgentView {
       ...ownVoteOf(modules),
       notices: notices(modules),
       neighbours: neighbourViews(modules),
+      keepsRecords: registerOf(context.genesis, ledger.state) !== null,
       clockAheadMs: modules.clocks.ownAheadMs(),
     }),
     history: ledgerHistory(modules.store, modules.statements),

@@ -14,6 +14,7 @@ import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { NamedAddress } from "../../ports/transport.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { RecordsOnDemand } from "../records/onDemand.ts";
 import { type NeighbourFacts, neighbourViews } from "./neighbourViews.ts";
 import { type OwnVoteFacts, ownVoteOf } from "./ownVote.ts";
 
@@ -24,6 +25,7 @@ export type NoticeFacts = PointFacts &
   OwnVoteFacts &
   NeighbourFacts & {
     readonly clock: Clock;
+    readonly records?: Pick<RecordsOnDemand, "notices">;
     readonly neighbours?: readonly NamedAddress[];
   };
 
@@ -44,6 +46,7 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
     ...addressNotices(facts),
     ...pointNotices(facts),
     ...policyNotices(facts),
+    ...(facts.records?.notices() ?? []).map(({ code, says }) => notice(code, says)),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** Who reaches whom through a relay: members of one street each other, a visitor its inviter, and nobody else anybody. */
+/** Who reaches whom through a relay: members of one street each other, a visitor its inviter, a reader its street. */
 import type { ConnectionGater, MultiaddrConnection } from "@libp2p/interface";
 import { rosterGater } from "../gate/connectionGater.ts";
 import { type VisitModules, Visitors } from "../visits/visitors.ts";
@@ -25,13 +25,16 @@ export function relayGater(options: RelayGaterOptions): { gater: ConnectionGater
   const isServed = (peerId: string) => budget.isLeft(register.streetOf(peerId));
   const visitors = new Visitors(
     options,
-    (peerId) => register.inviterOf(peerId) !== null && visits.isLeft(peerId),
+    (peerId) =>
+      (register.inviterOf(peerId) ?? register.streetReadBy(peerId)) !== null && visits.isLeft(peerId),
   );
   const known = visitors.widen(
     rosterGater({ roster: { has: isServed }, hosts: new Set(), clock, connectionsWith }),
   );
   const mayCall = (from: string, to: string) =>
-    isServed(to) && (register.streetOf(from) === register.streetOf(to) || register.inviterOf(from) === to);
+    isServed(to) &&
+    ((register.streetOf(from) ?? register.streetReadBy(from)) === register.streetOf(to) ||
+      register.inviterOf(from) === to);
   const gater: ConnectionGater = {
     ...known,
     denyDialPeer: () => true,

@@ -15,6 +15,8 @@ import type { Clock } from "../../../ports/clock.ts";
 import type { RelayedStreet } from "../../../ports/relay.ts";
 import type { PeerRequest } from "../../../ports/transport.ts";
 import { Turns } from "../../../turns.ts";
+import { peerIdOf } from "../peerId.ts";
+import { readersKey } from "../records/readersKey.ts";
 import { PASSES_AT_ONCE } from "../visits/visitors.ts";
 
 /** Of one street: each home of the largest one, as visitor and as member. */
@@ -40,9 +42,13 @@ export class RelayRegister {
   /** Streets with passes that are not on the disk. */
   readonly #unkept = new Set<RelayedStreet>();
   readonly #turns = new Turns();
+  readonly #readers: ReadonlyMap<string, string>;
 
   constructor(options: RegisterOptions) {
     this.#options = options;
+    this.#readers = new Map(
+      options.streets.map(({ chainId, name }) => [peerIdOf(readersKey(chainId)), name]),
+    );
   }
 
   /** Reads what was kept, and judges it anew. */
@@ -62,6 +68,11 @@ export class RelayRegister {
     if (this.#options.revoked?.includes(peerId)) return null;
     const entry = this.#entries.get(peerId);
     return entry !== undefined && (entry.pass?.untilSeconds ?? null) === null ? entry.street.name : null;
+  }
+
+  /** @returns the street whose readers of records call under that key; null for any other */
+  streetReadBy(peerId: string): string | null {
+    return this.#readers.get(peerId) ?? null;
   }
 
   /** @returns PeerIds */

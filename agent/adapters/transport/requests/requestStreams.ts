@@ -30,6 +30,10 @@ export type RequestStreamsOptions = {
   readonly protocol?: string;
   readonly clock: Clock;
   readonly refusals: RefusalLedger;
+  /** {@link MAX_REQUEST_BYTES} unless said otherwise. */
+  readonly maxRequestBytes?: number;
+  /** For a request and its answer, where they take longer than those of the sync. */
+  readonly serveMs?: number;
   /** @returns the longest answer that is given; never less than before */
   readonly maxAnswerBytes: () => number;
   /** Told of a handler that threw: a bug of ours. */
@@ -84,14 +88,19 @@ export class RequestStreams {
 
   /** Answers one stream that another gateway opened. */
   async answer(stream: Stream, peerId: string): Promise<void> {
-    const { clock, refusals } = this.#options;
+    const {
+      clock,
+      refusals,
+      serveMs = SERVE_TIMEOUT_MS,
+      maxRequestBytes = MAX_REQUEST_BYTES,
+    } = this.#options;
     if (!this.#gate.admits(peerId)) {
       refusals.count("TRANSPORT_REQUEST_FLOODED", peerId);
       return stream.abort(new Error("too many requests"));
     }
-    const cancel = clock.after(SERVE_TIMEOUT_MS, () => stream.abort(new Error("too slow")));
+    const cancel = clock.after(serveMs, () => stream.abort(new Error("too slow")));
     try {
-      const request = await readFrame(stream, MAX_REQUEST_BYTES);
+      const request = await readFrame(stream, maxRequestBytes);
       await this.#give(stream, peerId, request);
     } catch (cause) {
       refusals.count("TRANSPORT_REQUEST_BROKEN", peerId);

@@ -6,8 +6,10 @@ import { cborPass, type Pass } from "../../../core/membership/pass.ts";
 import type { Reception } from "../../../ports/invitations.ts";
 import type { RequestHandler, RosterEntry } from "../../../ports/transport.ts";
 import { parseRelays } from "../links/relayLayer.ts";
+import { RECORDS_PROTOCOL } from "../records/readersKey.ts";
 import { MAX_REQUEST_BYTES } from "../requests/requestStreams.ts";
 import { parseRoster } from "../roster.ts";
+import { TransportError } from "../transportError.ts";
 import { PASSES_AT_ONCE, VISIT_LIMITS, type VisitModules, Visitors } from "./visitors.ts";
 
 /** Until a relay that did not take passes is shown them again. */
@@ -24,12 +26,16 @@ export class GatewayReception implements Reception {
   readonly #shown = new WeakMap<Connection, Shown>();
   #expected: ReadonlySet<string> = new Set();
   #node: Libp2p | null = null;
+  #readers: string | null = null;
 
   /** @param relays as configured */
   constructor(relays: readonly string[], modules: VisitModules) {
     this.#modules = modules;
     this.#relays = new Set(parseRelays(relays).map(({ peerId }) => peerId));
-    this.#visitors = new Visitors(modules, (peerId) => this.#expected.has(peerId));
+    this.#visitors = new Visitors(
+      modules,
+      (peerId) => this.#expected.has(peerId) || peerId === this.#readers,
+    );
   }
 
   /** @param gater of the roster @param create makes a node that is not started @returns that node, open to visitors */
@@ -38,9 +44,16 @@ export class GatewayReception implements Reception {
     create: (gater: Required<ConnectionGater>) => Promise<Node>,
   ): Promise<Node> {
     const node = await create(this.#visitors.widen(gater));
-    await this.#visitors.attach(node);
+    await this.#visitors.attach(node, [RECORDS_PROTOCOL]);
     this.#node = node;
     return node;
+  }
+
+  /** @param peerId under which readers of records visit from now on @returns the node that they come to */
+  admitReaders(peerId: string): Libp2p {
+    if (this.#node === null) throw new TransportError("TRANSPORT_NOT_CONNECTED");
+    this.#readers = peerId;
+    return this.#node;
   }
 
   expect(passes: readonly Pass[]): void {

@@ -7,6 +7,8 @@ import { coins, energy, t } from "./words.ts";
 /** Share of the credit from which on its end is told of. */
 const NEAR_LIMIT = 0.8;
 
+const OF_RECORDS = ["RECORDS_ASKED_FOR", "RECORDS_READ_BY_REGULATOR", "RECORDS_INQUIRY_COMING"] as const;
+
 /** @param tab that is seen: Health tells it at length, and what is no fault is told on Now alone */
 export function noticeOf(told: Heard | null, tab: string): Child {
   if (isLost) return box("bad", t.notices.lost, t.notices.lostText);
@@ -17,7 +19,11 @@ export function noticeOf(told: Heard | null, tab: string): Child {
     return box("bad", bad, means, h("a", { href: "#/health" }, t.health.todo));
   }
   const live = liveOf(told);
-  return live !== null && tab === "now" && (order(live) ?? vote(live) ?? credit(live) ?? calm(live));
+  return (
+    live !== null &&
+    tab === "now" &&
+    (order(live) ?? vote(live) ?? records(live) ?? credit(live) ?? calm(live))
+  );
 }
 
 function order(live: Live): Child {
@@ -34,6 +40,13 @@ function vote({ home: { ownVote } }: Live): Child {
   const link = h("a", { href: "#/neighbours/votes" }, t.votes.title);
   if (ownVote?.isStopped) return box("bad", t.votes.stopped, t.votes.stoppedText, link);
   return ownVote?.due.length ? box("ask", t.votes.due, "", link) : null;
+}
+
+function records({ health }: Live): Child {
+  const found = OF_RECORDS.find((one) =>
+    health.some(({ causes }) => causes.some(({ code }) => code === one)),
+  );
+  return found ? box("ask", t.records[found], "", h("a", { href: "#/data" }, t.screens.data)) : null;
 }
 
 function credit({ home: { account } }: Live): Child {

@@ -27,6 +27,7 @@ sound("fills in every default", () => {
     page: { port: 8080 },
     clock: { trust: "ntp" },
     profile: { everySeconds: 10, keepDays: 35, maxMebibytes: 64 },
+    records: { make: true, maxMebibytes: 256 },
     log: { level: "info" },
     lines: [
       {

@@ -83,6 +83,13 @@ test("has a variable for every setting outside the lines", () => {
       "EDSO_MQTT_CA_FILE",
       "EDSO_MQTT_DISCOVERY_PREFIX",
       "EDSO_MQTT_EVERY_SECONDS",
+      "EDSO_RECORDS_MAKE",
+      "EDSO_RECORDS_MAX_MEBIBYTES",
+      "EDSO_OBJECT_STORE_URL",
+      "EDSO_OBJECT_STORE_REGION",
+      "EDSO_OBJECT_STORE_ACCESS_KEY_ID",
+      "EDSO_OBJECT_STORE_SECRET_FILE",
+      "EDSO_IPFS_URL",
     ],
   );
 });

@@ -5,6 +5,7 @@ import type { Heard } from "../live.ts";
 import { columns, head, lead, row, section, submitButton, table, typedField } from "../pieces.ts";
 import { change, perform, rights, view } from "../view.ts";
 import { age, named, t } from "../words.ts";
+import { recordSections } from "./records.ts";
 
 export function data(told: Heard | null): Child {
   const isOwner = rights.right === "change";
@@ -21,6 +22,7 @@ export function data(told: Heard | null): Child {
     columns(
       [
         section(t.data.yours, h("ul", { class: "rows" }, toggle("isOpen"), toggle("keepsProfile")), door),
+        isOwner && told?.home?.keepsRecords === true && recordSections(told),
         isOwner && programs(),
       ],
       [

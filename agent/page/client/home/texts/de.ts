@@ -1,4 +1,6 @@
 /** Every word of the household's side in German. */
+
+import { deRecords } from "./deRecords.ts";
 import type { Texts } from "./en.ts";
 
 const tries = (count: number) => (count === 1 ? "Noch 1 Versuch" : `Noch ${count} Versuche`);
@@ -152,8 +154,9 @@ export const de: Texts = {
     exact: "Genaue Daten",
     key: "Schlüssel dieses Gateways",
   },
+  records: deRecords,
   data: {
-    lead: "Ihre Daten bleiben in dieser Straße. Nichts geht in eine Cloud.",
+    lead: "Ihre Daten bleiben in dieser Straße, außer es steht hier. Es braucht keine Cloud.",
     yours: "Ihre Wahl",
     isOpen: {
       name: "Alle in diesem Netzwerk dürfen schauen",
@@ -161,7 +164,7 @@ export const de: Texts = {
     },
     keepsProfile: {
       name: "Feine Aufzeichnung erlauben",
-      text: "Ihre Leistung alle paar Sekunden, nur auf diesem Gateway. Sie kann zeigen, wann jemand daheim ist. Ausschalten löscht sie.",
+      text: "Ihre Leistung alle paar Sekunden. Sie kann zeigen, wann jemand daheim ist. Ausschalten löscht sie, auch Kopien bei Nachbarn.",
     },
     signIn: "Zum Ändern anmelden",
     signOut: "Abmelden",

@@ -1,4 +1,5 @@
 /** Every word of the household's side in English. Another language is a file like this one. */
+import { enRecords } from "./enRecords.ts";
 
 type ByName = Readonly<Record<string, string>>;
 const tries = (count: number) => (count === 1 ? "1 more try" : `${count} more tries`);
@@ -152,8 +153,9 @@ export const en = {
     exact: "Exact data",
     key: "Key of this gateway",
   },
+  records: enRecords,
   data: {
-    lead: "Your data stays in this street. Nothing goes to a cloud.",
+    lead: "Your data stays in this street, but for what you see here. No cloud is needed.",
     yours: "Your choice",
     isOpen: {
       name: "Everybody in this network may look",
@@ -161,7 +163,7 @@ export const en = {
     },
     keepsProfile: {
       name: "Allow a detailed record",
-      text: "Your power every few seconds, on this gateway only. It can show when someone is at home. Switching it off deletes it.",
+      text: "Your power every few seconds. It can show when someone is at home. Switching it off deletes it, and any copies with neighbours.",
     },
     signIn: "Sign in to change",
     signOut: "Sign out",

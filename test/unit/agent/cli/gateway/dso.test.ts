@@ -49,6 +49,10 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
       return waiting;
     },
     swapMeter: never,
+    records: never,
+    access: never,
+    orderRecords: never,
+    askDesk: never,
     profile: never,
     submit: async (bytes) => {
       asked.push(bytes.length);

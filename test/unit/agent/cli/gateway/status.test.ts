@@ -217,6 +217,10 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       propose: never,
       vote: never,
       swapMeter: never,
+      records: never,
+      access: never,
+      orderRecords: never,
+      askDesk: never,
       profile: never,
       submit: never,
       commits: () => {

@@ -1,0 +1,111 @@
+/**
+ * Where an owner has its own records copied to: a bucket that speaks S3, or the RPC port of an IPFS node.
+ *
+ * @source docs/records.md, "A store of your own"
+ */
+import { AwsV4Signer } from "aws4fetch";
+import { isAgentError } from "../../core/errors.ts";
+import { hashOf } from "../../core/hash.ts";
+import { cidOf, MAX_RECORD_BYTES } from "../../core/records/entry.ts";
+import { RecordsError } from "../../core/records/recordsError.ts";
+import type { OutsideStore } from "../../ports/records.ts";
+import { carHead } from "./carFile.ts";
+
+/** The largest block over a slow uplink. */
+const CALL_MS = 60_000;
+
+/** One bucket; its secret is read for each call, so that a mended file needs no restart. */
+export type Bucket = {
+  readonly url: string;
+  readonly region: string;
+  readonly accessKeyId: string;
+  readonly secret: () => Promise<string>;
+};
+
+/** The owner's slip lies beside each block, so that bucket and backup together bring everything back. */
+export function objectStore(
+  { url, region, accessKeyId, secret }: Bucket,
+  stopped: AbortSignal,
+): OutsideStore {
+  const ask = async (method: string, name: string, content?: Uint8Array) => {
+    const body = content === undefined ? null : new Uint8Array(content);
+    const headers = { "x-amz-content-sha256": hashOf(content ?? new Uint8Array()) };
+    const login = { accessKeyId, secretAccessKey: await secret(), region, service: "s3" };
+    const signed = await new AwsV4Signer({ ...login, url: below(url, name), method, headers }).sign();
+    return call(`${signed.url}`, { method, headers: signed.headers, body }, stopped);
+  };
+  return {
+    url,
+    put: async ({ slip, block }) => {
+      const cid = cidOf(slip.body.entry.digest);
+      await ask("PUT", `${cid}`, block);
+      await ask("PUT", `${cid}.car`, carHead([slip]));
+    },
+    get: (digest) => ask("GET", `${cidOf(digest)}`),
+    remove: async (digest) => {
+      for (const ending of [".car", ""]) await ask("DELETE", `${cidOf(digest)}${ending}`);
+    },
+  };
+}
+
+/** No slip goes there: anybody may copy what an IPFS node has, and nothing erases such a copy. */
+export function ipfsNode(url: string, stopped: AbortSignal): OutsideStore {
+  const ask = (command: string, body: FormData | null = null) =>
+    call(below(url, `api/v0/${command}`), { method: "POST", body }, stopped);
+  return {
+    url,
+    put: async ({ slip, block }) => {
+      const form = new FormData();
+      form.append("data", new Blob([new Uint8Array(block)]));
+      const answer = await ask("block/put?cid-codec=raw&mhtype=sha2-256&pin=true", form);
+      if (!answer.includes(`${cidOf(slip.body.entry.digest)}`))
+        throw new RecordsError("RECORDS_STORE", { why: "it does not answer with the block's CID" });
+    },
+    get: (digest) => ask(`block/get?offline=true&arg=${cidOf(digest)}`),
+    remove: async (digest) => {
+      await ask(`pin/rm?arg=${cidOf(digest)}`).catch((error: Error) => {
+        if (!error.message.includes("not pinned")) throw error;
+      });
+      await ask(`block/rm?force=true&arg=${cidOf(digest)}`);
+    },
+  };
+}
+
+function below(url: string, path: string): string {
+  return `${url.replace(/\/+$/, "")}/${path}`;
+}
+
+/** Only the configured address is called: no redirect is followed. */
+async function call(url: string, init: RequestInit, stopped: AbortSignal): Promise<Buffer> {
+  const late = new AbortController();
+  const timer = setTimeout(() => late.abort(), CALL_MS);
+  try {
+    const response = await fetch(url, {
+      ...init,
+      redirect: "manual",
+      signal: AbortSignal.any([stopped, late.signal]),
+    });
+    const body = await bodyOf(response);
+    if (response.ok) return body;
+    const said = /(?:<Code>|"Message":")([\w ]{1,60})/.exec(body.toString("latin1"))?.[1] ?? "";
+    throw new RecordsError("RECORDS_STORE", { why: `it answers ${response.status} ${said}`.trim() });
+  } catch (cause) {
+    throw isAgentError(cause)
+      ? cause
+      : new RecordsError("RECORDS_STORE", { why: "it does not answer" }, cause);
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/** No more is read than shows that it is longer than any block. */
+async function bodyOf({ body }: Response): Promise<Buffer> {
+  const pieces: Uint8Array[] = [];
+  let length = 0;
+  for await (const piece of body ?? []) {
+    pieces.push(piece);
+    length += piece.length;
+    if (length > MAX_RECORD_BYTES) break;
+  }
+  return Buffer.concat(pieces);
+}

@@ -1,0 +1,112 @@
+/** Questions about records over libp2p: a gateway's line to its neighbours, and a reader's to a gateway. */
+import type { Connection, Libp2p } from "@libp2p/interface";
+import { multiaddr } from "@multiformats/multiaddr";
+import type { Hash } from "../../../core/hash.ts";
+import { MAX_RECORDS_MESSAGE_BYTES } from "../../../core/records/message.ts";
+import { RecordsError } from "../../../core/records/recordsError.ts";
+import type { Clock } from "../../../ports/clock.ts";
+import type { DeskLine, RecordLine } from "../../../ports/records.ts";
+import { Turns } from "../../../turns.ts";
+import { refusalLedger } from "../refusals.ts";
+import { REQUEST_BURST, REQUESTS_PER_SECOND } from "../requests/requestGate.ts";
+import { RequestStreams } from "../requests/requestStreams.ts";
+import { visitorNode } from "../visits/callInviter.ts";
+import type { VisitModules } from "../visits/visitors.ts";
+import { RECORDS_PROTOCOL, readersKey } from "./readersKey.ts";
+
+/** An answer may wait for several holders in turn. */
+const SERVE_MS = 120_000;
+const DIAL_MS = 5_000;
+/** One in use, and those before it that are not closed on both sides yet. */
+const STREAMS = 4;
+/** A little slower than the other side's gate lets through. */
+const PACE_MS = 1_250 / REQUESTS_PER_SECOND;
+
+/** @param node of a gateway, running */
+export async function recordLine(node: Libp2p, modules: VisitModules): Promise<RecordLine> {
+  const streams = recordStreams(modules);
+  const paces = new Map<string, ReturnType<typeof paced>>();
+  await node.handle(RECORDS_PROTOCOL, (stream, { remotePeer }) => streams.answer(stream, `${remotePeer}`), {
+    maxInboundStreams: STREAMS,
+  });
+  return {
+    serve: (handler) => streams.serve(handler),
+    ask: (peerId, question, timeoutMs) => {
+      const inTurn = paces.get(peerId) ?? paced(modules.clock);
+      paces.set(peerId, inTurn);
+      return inTurn(async () => {
+        const link = node
+          .getConnections()
+          .find(({ remotePeer, status }) => status === "open" && `${remotePeer}` === peerId);
+        return link === undefined ? null : askOver(streams, link, question, timeoutMs);
+      });
+    },
+  };
+}
+
+/** Keeps to the first gateway that answers, and calls it anew when a visit is over. */
+export async function callAsReader(
+  chainId: Hash,
+  ways: readonly string[],
+  modules: VisitModules,
+): Promise<DeskLine> {
+  const node = await visitorNode(readersKey(chainId), () => {});
+  const streams = recordStreams(modules);
+  const inTurn = paced(modules.clock);
+  const links = new Map<string, Connection | null>();
+  const dial = async (way: string) => node.dial(multiaddr(way), { signal: AbortSignal.timeout(DIAL_MS) });
+  let left = ways;
+  let kept: string | null = null;
+  return {
+    ask: async (question) => {
+      for (const way of kept === null ? left : [kept, kept]) {
+        if (links.get(way)?.status !== "open") links.set(way, await dial(way).catch(() => null));
+        const link = links.get(way);
+        const answer = link && (await inTurn(() => askOver(streams, link, question, SERVE_MS)));
+        if (!answer) continue;
+        kept = way;
+        return answer;
+      }
+      throw new RecordsError("RECORDS_UNREACHABLE", {
+        why: `no answer at ${kept ?? `any of ${left.length} addresses`}`,
+      });
+    },
+    takeOther: () => {
+      left = left.slice(left.indexOf(kept ?? "") + 1);
+      kept = null;
+      return left.length > 0;
+    },
+    end: async () => node.stop(),
+  };
+}
+
+function recordStreams({ clock, logger }: VisitModules): RequestStreams {
+  return new RequestStreams({
+    protocol: RECORDS_PROTOCOL,
+    clock,
+    refusals: refusalLedger(logger),
+    maxRequestBytes: MAX_RECORDS_MESSAGE_BYTES,
+    maxAnswerBytes: () => MAX_RECORDS_MESSAGE_BYTES,
+    serveMs: SERVE_MS,
+    onFault: (error) => logger.error("records.not-answered", error),
+  });
+}
+
+function askOver(streams: RequestStreams, link: Connection, question: Uint8Array, timeoutMs: number) {
+  return streams
+    .request(link, question, { timeoutMs, maxAnswerBytes: MAX_RECORDS_MESSAGE_BYTES })
+    .catch(() => null);
+}
+
+/** One question at a time: a link carries votes, too. */
+function paced(clock: Clock): (ask: () => Promise<Uint8Array | null>) => Promise<Uint8Array | null> {
+  const turns = new Turns();
+  let dueMs = Number.NEGATIVE_INFINITY;
+  return (ask) =>
+    turns.take(async () => {
+      const nowMs = clock.monotonicMs();
+      dueMs = Math.max(dueMs + PACE_MS, nowMs - (PACE_MS * REQUEST_BURST) / 2);
+      if (dueMs > nowMs) await new Promise<void>((resolve) => clock.after(dueMs - nowMs, resolve));
+      return ask();
+    });
+}

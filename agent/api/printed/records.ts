@@ -1,0 +1,31 @@
+/** What `edso records` and `edso access` print with --json, beside the answers of the API. */
+import * as z from "zod";
+import { ACCESS_RULES } from "../../core/records/decision.ts";
+import { accessView, erasureView, recordsOrderView, recordsView, spanView } from "../records.ts";
+
+const records = z.array(z.object({ span: spanView, cid: z.string(), bytes: z.int() }));
+
+export const RECORDS_OUTPUTS = {
+  "edso.access/1": accessView,
+  "edso.access-allowed/1": z.object({
+    schema: z.literal("edso.access-allowed/1"),
+    rule: z.enum(ACCESS_RULES),
+    records,
+  }),
+  "edso.erasures/1": z.object({ schema: z.literal("edso.erasures/1"), erasures: z.array(erasureView) }),
+  "edso.reader-key/1": z.object({
+    schema: z.literal("edso.reader-key/1"),
+    key: z.string(),
+    fingerprint: z.string(),
+  }),
+  "edso.records/1": recordsView,
+  "edso.records-file/1": z.object({
+    schema: z.literal("edso.records-file/1"),
+    file: z.string(),
+    records,
+    passedOver: z
+      .int()
+      .describe("Records of an imported file that are erased, too old, or not on the ledger."),
+  }),
+  "edso.records-order/1": recordsOrderView,
+};

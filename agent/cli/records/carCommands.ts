@@ -1,0 +1,66 @@
+/** `edso records export` and `import`: records in a CAR file, encrypted as they are. */
+
+import { Command } from "commander";
+import { streamInputFile } from "../../config/inputFile.ts";
+import { encodeQuestion, readRecordsAnswer } from "../../core/records/message.ts";
+import type { Slip } from "../../core/records/slip.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { inert } from "../failures/inert.ts";
+import { type AskFlags, asking } from "../options/gatewayOption.ts";
+import { print } from "../terminal/answer.ts";
+import { writeNewFile } from "../terminal/files.ts";
+import { ownDesk, type ReadingFlags, readingOf, withReading } from "./reading.ts";
+import { slipView } from "./shown.ts";
+import { failureOfAnswer, visit } from "./visit.ts";
+
+export function exportCommand(dependencies: CliDependencies): Command {
+  return withReading(
+    new Command("export"),
+    "write records into a CAR file; it opens with the reader's keys alone",
+  )
+    .requiredOption("--out <file>", "file to write")
+    .action(async (owner: string | undefined, flags: ReadingFlags & { readonly out: string }) => {
+      const reading = await readingOf(owner, flags, dependencies);
+      await visit(reading, async ({ slips, blockOf }) => {
+        await writeNewFile(flags.out, reading.tools.writeCar(slips, blockOf), 0o600);
+        print(
+          flags,
+          dependencies,
+          fileView(flags.out, slips, 0),
+          () => `wrote ${flags.out}; records: ${slips.length}\n`,
+        );
+      });
+    });
+}
+
+export function importCommand(dependencies: CliDependencies): Command {
+  return asking(new Command("import"), "give this gateway its records back, from CAR files")
+    .argument("<files...>", "as `edso records export` wrote them, or from the own object store")
+    .action(async (files: readonly string[], flags: AskFlags) => {
+      const tools = await dependencies.readerTools();
+      const desk = ownDesk(flags, dependencies);
+      for (const file of files) {
+        const taken: Slip[] = [];
+        let passedOver = 0;
+        for await (const { slip, block } of tools.readCar(streamInputFile(file))) {
+          const answer = readRecordsAnswer(
+            await desk.ask(encodeQuestion({ kind: "hold", slips: [slip], block })),
+          );
+          if (answer.kind === "done") taken.push(slip);
+          else if (answer.kind === "refused" && answer.code === "RECORD_NOT_ON_LEDGER") passedOver += 1;
+          else throw failureOfAnswer(answer);
+        }
+        const others = passedOver === 0 ? "" : `; erased, too old or not on the ledger: ${passedOver}`;
+        print(
+          flags,
+          dependencies,
+          fileView(file, taken, passedOver),
+          () => `read ${inert(file)}; records taken: ${taken.length}${others}\n`,
+        );
+      }
+    });
+}
+
+function fileView(file: string, slips: readonly Slip[], passedOver: number) {
+  return { schema: "edso.records-file/1", file, records: slips.map(slipView), passedOver };
+}

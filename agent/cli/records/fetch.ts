@@ -1,0 +1,85 @@
+/** `edso records fetch`: records, opened on the reader's own computer. */
+import { Command } from "commander";
+import { streamInputFile } from "../../config/inputFile.ts";
+import { csvText } from "../../core/ledger/reports/csv.ts";
+import { type RecordContent, readContent } from "../../core/records/content.ts";
+import { cidOf } from "../../core/records/entry.ts";
+import { RecordsError } from "../../core/records/recordsError.ts";
+import { contentKeyOf, sealedAs } from "../../core/records/slip.ts";
+import { covers } from "../../core/records/span.ts";
+import { unixMs } from "../../core/units.ts";
+import type { CarriedRecord } from "../../ports/records.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { pointJson } from "../meter/profile.ts";
+import { spanText } from "./days.ts";
+import { type Reading, type ReadingFlags, readingOf, withReading } from "./reading.ts";
+import { refuseForged, refuseLacking, visit } from "./visit.ts";
+
+type Flags = ReadingFlags & { readonly car?: string };
+
+const HEADINGS = ["time", "meter", "role", "power_W", "import_Wh", "export_Wh"];
+
+export function fetchCommand(dependencies: CliDependencies): Command {
+  return withReading(
+    new Command("fetch"),
+    "print the points of records as CSV: your own, or those that you may read",
+  )
+    .option("--car <file>", "take them from a file that `edso records export` wrote; no gateway is asked")
+    .action(async (owner: string | undefined, flags: Flags) => {
+      const { terminal } = dependencies;
+      const reading = await readingOf(owner, flags, dependencies);
+      let shown = 0;
+      const show = async (record: CarriedRecord) => {
+        if (record.block.length === 0) return;
+        const content = await opened(reading, record);
+        await terminal.write(flags.json === true ? jsonOf(content) : csvOf(content, shown === 0));
+        shown += 1;
+      };
+      if (flags.car !== undefined) await showFile(reading, flags.car, show);
+      else
+        await visit(reading, async ({ slips, blockOf }) => {
+          for (const slip of slips) await show({ slip, block: await blockOf(slip) });
+        });
+      if (shown === 0 && flags.json !== true)
+        terminal.error(`edso: no record was found of ${spanText(reading.asked.span)}\n`);
+    });
+}
+
+async function showFile(
+  reading: Reading,
+  path: string,
+  show: (record: CarriedRecord) => Promise<void>,
+): Promise<void> {
+  let lacking = 0;
+  for await (const record of reading.tools.readCar(streamInputFile(path))) {
+    refuseForged(reading, record.slip);
+    if (!covers(reading.asked.span, record.slip.body.entry.span)) continue;
+    lacking += Number(record.block.length === 0);
+    await show(record);
+  }
+  refuseLacking(lacking);
+}
+
+async function opened({ tools, secret }: Reading, { slip, block }: CarriedRecord): Promise<RecordContent> {
+  const { ownerKey, entry } = slip.body;
+  const key = contentKeyOf(slip, secret);
+  const unpacked = key && (await tools.packing.unpack(block, key, sealedAs(ownerKey, entry.span)));
+  const content = unpacked && readContent(unpacked, entry.span);
+  if (content !== null) return content;
+  throw new RecordsError("RECORD_UNREADABLE", {
+    why: `${cidOf(entry.digest)} ${key === null ? "is wrapped to other keys" : "holds no profile that this release reads"}`,
+  });
+}
+
+function jsonOf({ roles, points }: RecordContent): string {
+  return points.map((point) => pointJson({ ...point, atMs: unixMs(point.atMs) }, roles)).join("");
+}
+
+function csvOf({ roles, points }: RecordContent, isFirst: boolean): string {
+  const rows = points.map(({ atMs, meter, activePowerW, importWh, exportWh }) =>
+    [new Date(atMs).toISOString(), meter, roles[meter], activePowerW, importWh, exportWh].map(
+      (cell) => cell ?? "",
+    ),
+  );
+  return csvText(isFirst ? [HEADINGS, ...rows] : rows);
+}

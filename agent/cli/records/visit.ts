@@ -1,0 +1,147 @@
+/** One visit of a reader to a gateway, which is not trusted: every slip and every block is checked here. */
+import { randomBytes } from "node:crypto";
+import type { Hash } from "../../core/hash.ts";
+import type { AccessRule } from "../../core/records/decision.ts";
+import { cidOf, judgeRecordBlock } from "../../core/records/entry.ts";
+import {
+  type Answered,
+  encodeQuestion,
+  MAX_RECORDS_OF_OWNER,
+  RECORDS_PER_REQUEST,
+  type RecordsAnswer,
+  type RecordsQuestion,
+  readRecordsAnswer,
+  refusedWith,
+} from "../../core/records/message.ts";
+import { RECORDS_ERROR_CODES, RecordsError } from "../../core/records/recordsError.ts";
+import { REQUEST_NONCE_BYTES, requestSignBytes } from "../../core/records/request.ts";
+import { isSlipOf, type Slip, slipOwner } from "../../core/records/slip.ts";
+import { covers } from "../../core/records/span.ts";
+import type { DeskLine } from "../../ports/records.ts";
+import type { Reading } from "./reading.ts";
+
+/** What a request has brought. */
+export type Allowed = {
+  readonly rule: AccessRule;
+  /** Oldest first. */
+  readonly slips: readonly Slip[];
+  /** @returns an empty block for one that is not to be had */
+  readonly blockOf: (slip: Slip) => Promise<Uint8Array>;
+};
+
+/** @param use gets all that is to be had @throws RecordsError with the gateway's code; after `use`, `RECORD_UNAVAILABLE` when some records were not */
+export async function visit(reading: Reading, use: (allowed: Allowed) => Promise<void>): Promise<void> {
+  const line = await reading.call();
+  try {
+    const asking = new Asking(reading, line);
+    await use({ ...(await asking.list()), blockOf: (slip) => asking.block(slip) });
+    refuseLacking(asking.lacking);
+  } finally {
+    await line.end();
+  }
+}
+
+/** @throws RecordsError `RECORD_UNAVAILABLE` unless it is 0 */
+export function refuseLacking(records: number): void {
+  if (records > 0)
+    throw new RecordsError("RECORD_UNAVAILABLE", {
+      records,
+      why: `block or key is lacking of ${records}; all others were given`,
+    });
+}
+
+/** @throws RecordsError `RECORD_FORGED` */
+export function refuseForged({ asked, street }: Reading, slip: Slip): void {
+  if (!isSlipOf(asked.owner, slip, street))
+    throw new RecordsError("RECORD_FORGED", {
+      why: `wanted are records of ${asked.owner} in this street; one names ${slipOwner(slip)}`,
+    });
+}
+
+/** @param answer that is not the wanted one @returns the error to throw */
+export function failureOfAnswer(answer: RecordsAnswer): RecordsError {
+  const said = answer.kind === "refused" ? answer.code : answer.kind;
+  return new RecordsError(RECORDS_ERROR_CODES.find((code) => code === said) ?? "RECORDS_UNREACHABLE", {
+    why: `the gateway answers ${said}`,
+  });
+}
+
+/** Owns the tickets of one line. */
+class Asking {
+  lacking = 0;
+  readonly #reading: Reading;
+  readonly #line: DeskLine;
+  readonly #tickets = new Map<Hash, string>();
+
+  constructor(reading: Reading, line: DeskLine) {
+    this.#reading = reading;
+    this.#line = line;
+  }
+
+  async list(): Promise<Omit<Allowed, "blockOf">> {
+    const { span } = this.#reading.asked;
+    const slips: Slip[] = [];
+    for (let from = span.from, listed = 0; ; listed += RECORDS_PER_REQUEST) {
+      const { rule, next, ...part } = await this.#request(from);
+      slips.push(...part.slips);
+      this.lacking += part.lacking;
+      if (next >= span.to || listed >= MAX_RECORDS_OF_OWNER) return { rule, slips };
+      from = next;
+    }
+  }
+
+  async block(slip: Slip): Promise<Uint8Array> {
+    const { entry } = slip.body;
+    if (!this.#tickets.has(entry.digest)) await this.#request(entry.span.from);
+    const ticket = this.#tickets.get(entry.digest);
+    const answer =
+      ticket === undefined
+        ? refusedWith("RECORD_UNAVAILABLE")
+        : await this.#ask({ kind: "block", ticket, digest: entry.digest });
+    if (answer.kind === "refused" && answer.code === "RECORD_UNAVAILABLE") {
+      this.lacking += 1;
+      return new Uint8Array();
+    }
+    if (answer.kind !== "block") throw failureOfAnswer(answer);
+    const judged = judgeRecordBlock(entry, answer.block);
+    if (judged.kind === "accept") return judged.value;
+    if (this.#takeOther()) return this.block(slip);
+    throw new RecordsError(judged.code, { cid: `${cidOf(entry.digest)}` });
+  }
+
+  async #request(from: number): Promise<Answered<"allowed">> {
+    const { asked, identity } = this.#reading;
+    const request = {
+      ...asked,
+      span: { ...asked.span, from },
+      atSeconds: Math.floor(Date.now() / 1_000),
+      nonce: randomBytes(REQUEST_NONCE_BYTES),
+    };
+    const answer = await this.#ask({
+      kind: "request",
+      signed: { request, signature: await identity.sign(requestSignBytes(request)) },
+    });
+    if (answer.kind === "refused" && answer.code === "ACCESS_NOT_NOW" && this.#takeOther())
+      return this.#request(from);
+    if (answer.kind !== "allowed") throw failureOfAnswer(answer);
+    const slips: Slip[] = [];
+    for (const slip of answer.slips) {
+      refuseForged(this.#reading, slip);
+      const { span, digest } = slip.body.entry;
+      // No day twice, and none that was not asked for.
+      if (!covers({ ...asked.span, from: slips.at(-1)?.body.entry.span.to ?? from }, span)) continue;
+      slips.push(slip);
+      this.#tickets.set(digest, answer.ticket);
+    }
+    return { ...answer, slips, next: Math.max(answer.next, slips.at(-1)?.body.entry.span.to ?? from) };
+  }
+
+  #takeOther(): boolean {
+    this.#tickets.clear();
+    return this.#line.takeOther();
+  }
+
+  async #ask(question: RecordsQuestion): Promise<RecordsAnswer> {
+    return readRecordsAnswer(await this.#line.ask(encodeQuestion(question)));
+  }
+}

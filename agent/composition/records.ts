@@ -1,0 +1,80 @@
+/** Records, made of a data directory and a node; and a reader's tools. Loaded when either is wanted. */
+import { randomBytes } from "node:crypto";
+import { join, resolve } from "node:path";
+import { systemClock } from "../adapters/clock/systemClock.ts";
+import { openLogger } from "../adapters/log/pinoLogger.ts";
+import { readCar, writeCar } from "../adapters/records/carFile.ts";
+import { ipfsNode, objectStore } from "../adapters/records/outsideStores.ts";
+import { PACKING } from "../adapters/records/packing.ts";
+import { recordFiles } from "../adapters/records/recordFiles.ts";
+import { forgetDays } from "../adapters/rings/profileRing.ts";
+import { loadKeys } from "../adapters/signer/keyFiles.ts";
+import { peerIdOf } from "../adapters/transport/peerId.ts";
+import { readersKey } from "../adapters/transport/records/readersKey.ts";
+import { callAsReader, recordLine } from "../adapters/transport/records/recordLine.ts";
+import type { GatewayReception } from "../adapters/transport/visits/gatewayReception.ts";
+import type { VisitModules } from "../adapters/transport/visits/visitors.ts";
+import { readInputFile } from "../config/inputFile.ts";
+import { OwnerFiles } from "../config/ownerFiles.ts";
+import type { Config } from "../config/schema.ts";
+import { savedText } from "../config/textEncoding.ts";
+import type { LedgerContext } from "../core/ledger/state/context.ts";
+import { chainIdOf } from "../core/membership/genesis.ts";
+import type { OutsideStore, ReaderTools, RecordsWorld } from "../ports/records.ts";
+
+const MIB = 1_048_576;
+const MAX_SECRET_FILE_BYTES = 4_096;
+
+type Running = VisitModules & { readonly context: LedgerContext; readonly reception: GatewayReception };
+
+export const READER_TOOLS: ReaderTools = {
+  packing: PACKING,
+  recordsSecret: async (directory) => (await loadKeys(directory)).records,
+  call: (chainId, ways) =>
+    callAsReader(chainId, ways, {
+      clock: systemClock({ trust: "assume" }),
+      // Stdout is the command's own.
+      logger: openLogger({ level: "warn", write: (line) => void process.stderr.write(line) }),
+    }),
+  writeCar,
+  readCar,
+};
+
+export async function recordsWorld(
+  config: Config,
+  recordsSecret: Uint8Array,
+  running: Running,
+): Promise<RecordsWorld> {
+  const { dataDirectory, records } = config;
+  const stopping = new AbortController();
+  const node = running.reception.admitReaders(peerIdOf(readersKey(chainIdOf(running.context.genesis))));
+  return {
+    files: recordFiles(join(dataDirectory, "records")),
+    packing: PACKING,
+    line: await recordLine(node, running),
+    outside: storesOf(config, stopping.signal),
+    close: () => stopping.abort(),
+    recordsSecret,
+    roomBytes: records.maxMebibytes * MIB,
+    makesRecords: records.make,
+    isProfileWanted: async () => (await new OwnerFiles(dataDirectory, randomBytes).choices()).keepsProfile,
+    forgetProfile: ({ from, to }) => forgetDays(join(dataDirectory, "profile"), from * 1_000, to * 1_000),
+  };
+}
+
+function storesOf(
+  { dataDirectory, objectStore: bucket, ipfs }: Config,
+  stopped: AbortSignal,
+): readonly OutsideStore[] {
+  const secretIn = (file: string) => async () =>
+    savedText(await readInputFile(resolve(dataDirectory, file), MAX_SECRET_FILE_BYTES))
+      .split("\n", 1)
+      .join("")
+      .trim();
+  return [
+    ...(bucket === undefined
+      ? []
+      : [objectStore({ ...bucket, secret: secretIn(bucket.secretFile) }, stopped)]),
+    ...(ipfs === undefined ? [] : [ipfsNode(ipfs.url, stopped)]),
+  ];
+}

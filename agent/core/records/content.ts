@@ -1,0 +1,97 @@
+/**
+ * What a record holds, before it is compressed: a column a quantity; instants and registers as steps, which repeat.
+ *
+ * @source docs/records.md, "A record"
+ */
+import { count, decode, encode, list, nullable, oneOf, shape, text, tuple } from "../codec.ts";
+import { MEMBER_NAME } from "../membership/enrolment.ts";
+import type { Span } from "./span.ts";
+
+/** Of one record: twelve meters every ten seconds. A fuller day becomes several records. */
+export const MAX_RECORD_POINTS = 110_000;
+
+/** Five integers a point, of nine bytes at most. */
+export const MAX_CONTENT_BYTES = 45 * MAX_RECORD_POINTS;
+
+const VERSION = 1;
+/** More meters than a gateway reads. */
+const MAX_PLACES = 1_024;
+
+/** One look at one meter, as the profile has it. */
+export type RecordedPoint = {
+  readonly atMs: number;
+  readonly meter: number;
+  readonly activePowerW: number | null;
+  readonly importWh: number | null;
+  readonly exportWh: number | null;
+};
+
+/** The points, and the role of each meter by its place. */
+export type RecordContent = { readonly roles: readonly string[]; readonly points: readonly RecordedPoint[] };
+
+type Column = readonly (number | null)[];
+
+/** @returns its canonical bytes */
+export function encodeContent({ roles, points }: RecordContent): Uint8Array {
+  const meters = points.map(({ meter }) => meter);
+  const column = (field: keyof RecordedPoint) =>
+    points.map((point) => (Number.isSafeInteger(point[field]) ? point[field] : null));
+  const steps = (field: keyof RecordedPoint) => alongMeters(column(field), meters, "to steps");
+  return encode([
+    VERSION,
+    roles,
+    meters,
+    steps("atMs"),
+    column("activePowerW"),
+    steps("importWh"),
+    steps("exportWh"),
+  ]);
+}
+
+/** @param encoded by an owner, who is not trusted @returns null unless it is a content within that span */
+export function readContent(encoded: Uint8Array, { from, to }: Span): RecordContent | null {
+  const column = list(nullable(whole), MAX_RECORD_POINTS);
+  const places = list(count(MAX_PLACES), MAX_RECORD_POINTS);
+  const decoder = tuple(
+    oneOf([VERSION]),
+    list(text(32, MEMBER_NAME), MAX_PLACES),
+    places,
+    column,
+    column,
+    column,
+    column,
+  );
+  const read = decode(encoded, decoder, MAX_CONTENT_BYTES);
+  if (read.kind !== "accept") return null;
+  const [, roles, meters, instants, power, ...registers] = read.value;
+  const [atMs, imported, exported] = [instants, ...registers].map((steps) =>
+    alongMeters(steps, meters, "to values"),
+  );
+  const points = meters.map((meter, at) => ({
+    atMs: atMs?.[at] ?? -1,
+    meter,
+    activePowerW: power[at] ?? null,
+    importWh: imported?.[at] ?? null,
+    exportWh: exported?.[at] ?? null,
+  }));
+  return points.every((point) => point.atMs >= from * 1_000 && point.atMs < to * 1_000)
+    ? { roles, points }
+    : null;
+}
+
+/** A step is from the last value of the same meter. */
+function alongMeters(column: Column, meters: readonly number[], way: "to steps" | "to values"): Column {
+  const last = new Map<number | undefined, number>();
+  return column.map((given, at) => {
+    if (given === null) return null;
+    const before = last.get(meters[at]) ?? 0;
+    const value = way === "to steps" ? given : before + given;
+    last.set(meters[at], value);
+    return way === "to steps" ? value - before : value;
+  });
+}
+
+function whole(value: unknown): number {
+  if (typeof value !== "number" || !Number.isSafeInteger(value)) throw shape("integer", value);
+  return value;
+}

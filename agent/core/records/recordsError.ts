@@ -1,0 +1,26 @@
+/** What goes wrong with records, wherever they are kept or read. */
+
+import { AgentError } from "../errors.ts";
+import { ACCESS_REFUSALS } from "./decision.ts";
+
+/** Codes of {@link RecordsError}. */
+export const RECORDS_ERROR_CODES = [
+  ...ACCESS_REFUSALS,
+  "ACCESS_NOT_NOW",
+  "RECORDS_CAR",
+  "RECORDS_DISK",
+  "RECORDS_NOT_PERMITTED",
+  "RECORDS_STORE",
+  "RECORDS_UNREACHABLE",
+  "RECORD_CUT_SHORT",
+  "RECORD_FORGED",
+  "RECORD_NOT_ON_LEDGER",
+  "RECORD_NO_ROOM",
+  "RECORD_TOO_LARGE",
+  "RECORD_UNAVAILABLE",
+  "RECORD_UNREADABLE",
+  "RECORD_WRONG_CID",
+] as const;
+
+/** A record that cannot be kept or had. It never ends an agent. */
+export class RecordsError extends AgentError<(typeof RECORDS_ERROR_CODES)[number]> {}

@@ -1,0 +1,123 @@
+/** Part of My data: who asks for the detailed record, who may read it, and who has. */
+
+import type { AccessView, ReaderView, RecordsOrder } from "../../../../api/records.ts";
+import { type Child, h } from "../../dom.ts";
+import { askHousehold, post } from "../../gateway.ts";
+import { button, quiet } from "../../parts.ts";
+import type { Heard } from "../live.ts";
+import { section } from "../pieces.ts";
+import { change, redraw, view } from "../view.ts";
+import { age, dateText, named, t } from "../words.ts";
+
+const ASK_EVERY_MS = 5_000;
+const GRANT_DAYS = 30;
+/** The command has the rest. */
+const MAX_ROWS = 20;
+
+const date = dateText({ dateStyle: "medium", timeZone: "UTC" });
+
+/** Null until the gateway has answered. */
+let access: AccessView | null = null;
+let dueMs = 0;
+
+export function recordSections({ nowMs }: Heard): Child {
+  if (performance.now() >= dueMs) void refresh();
+  if (access === null) return null;
+  const { terms, records, waiting, grants } = access;
+  const words = t.records;
+  const untilSeconds = Math.floor(nowMs / 1_000) + GRANT_DAYS * 86_400;
+  const order = (kind: "confirm" | "refuse" | "revoke", { fingerprint: reader }: ReaderView) =>
+    button(words[kind], () => void give({ kind, reader, untilSeconds }));
+  const standing = grants.filter(({ state }) => state === "stands");
+  return [
+    waiting.length > 0 &&
+      section(
+        words.waiting,
+        quiet(words.compare(GRANT_DAYS)),
+        rows(waiting, ({ reason, reader }) => [
+          quiet(says(reason)),
+          order("confirm", reader),
+          " ",
+          order("refuse", reader),
+        ]),
+      ),
+    section(
+      words.title,
+      quiet(words.kept(records, terms.copies)),
+      terms.inquiryDays > 0 &&
+        quiet(words.inquiry(terms.inquiryDays, terms.inquiryFrom ? date(terms.inquiryFrom * 1_000) : "")),
+      rows(standing, (grant) => [
+        quiet(words.until(date(grant.untilSeconds * 1_000))),
+        order("revoke", grant.reader),
+      ]),
+      quiet(grants.length > 0 ? words.staysRead : words.nobody),
+    ),
+    past(access, nowMs),
+  ];
+}
+
+function past({ inquiries, audit }: AccessView, nowMs: number): Child {
+  const words = t.records;
+  const ago = (atSeconds: number) => age(nowMs / 1_000 - atSeconds);
+  // Each gateway that was asked has its own entry.
+  const decided = [...new Map(audit.map((one) => [one.request + one.outcome, one])).values()];
+  return [
+    inquiries.length > 0 &&
+      section(
+        words.RECORDS_READ_BY_REGULATOR,
+        rows(inquiries, ({ atSeconds, reason }) => quiet(`${ago(atSeconds)}. ${says(reason)}`)),
+      ),
+    decided.length > 0 &&
+      section(
+        words.audit,
+        rows(decided, ({ outcome, atSeconds }) =>
+          quiet(`${outcome.includes("_") ? words.refused : words.read}, ${ago(atSeconds)}`),
+        ),
+      ),
+  ];
+}
+
+function says(reason: string): string {
+  return reason && t.records.says(named(reason));
+}
+
+function rows<Row extends Pick<AccessView["audit"][number], "reader" | "span">>(
+  all: readonly Row[],
+  more: (row: Row) => Child,
+): Child {
+  const items = all.slice(0, MAX_ROWS).map((one) => {
+    const { reader, span } = one;
+    const name = reader.isRegulator
+      ? t.records.regulator
+      : (reader.member ?? reader.fingerprint.replace(/.{4}\B/g, "$& "));
+    const days =
+      span.from === 0
+        ? t.records.allDays
+        : [...new Set([span.from, span.to - 1].map((at) => date(at * 1_000)))].join(" – ");
+    return h("li", {}, h("div", {}, h("b", {}, name), quiet(days), more(one)));
+  });
+  return h("ul", { class: "rows" }, items);
+}
+
+async function refresh(): Promise<void> {
+  dueMs = performance.now() + ASK_EVERY_MS;
+  const answer = await askHousehold<AccessView>("/api/v1/access");
+  if (answer.kind === "done") access = answer.value;
+  redraw();
+}
+
+async function give(order: RecordsOrder): Promise<void> {
+  if (view.isBusy) return;
+  change({ isBusy: true, fault: null });
+  const answer = await post("/api/v1/records/orders", order);
+  await refresh();
+  change({
+    isBusy: false,
+    fault:
+      answer.kind === "done"
+        ? null
+        : answer.kind === "lost"
+          ? t.notices.lost
+          : t.refused(answer.refusal.code),
+  });
+}

@@ -1,0 +1,68 @@
+/** Answers one question about records. A reader can ask and fetch, and change nothing. */
+
+import { isAgentError } from "../../core/errors.ts";
+import {
+  encodeRecordsAnswer,
+  type RecordsAnswer,
+  type RecordsQuestion,
+  readQuestion,
+  refusedWith,
+} from "../../core/records/message.ts";
+import type { Asker } from "./desk.ts";
+import { askLinked } from "./neighbours.ts";
+import type { RecordsParts } from "./parts.ts";
+import type { RecordsModules } from "./standing.ts";
+
+/** @param encoded untrusted @returns the answer's bytes; each refusal is counted */
+export async function answerQuestion(
+  modules: RecordsModules,
+  parts: RecordsParts,
+  encoded: Uint8Array,
+  asker: Asker,
+): Promise<Uint8Array> {
+  const read = readQuestion(encoded);
+  const failed = (error: unknown) => {
+    if (!isAgentError(error)) throw error;
+    return refusedWith(error.code);
+  };
+  const answer =
+    read.kind === "accept"
+      ? await answerTo(modules, parts, read.value, asker).catch(failed)
+      : refusedWith(read.code);
+  // What is passed on is another gateway's word, with a code of its choice.
+  const isPassed = read.kind === "accept" && read.value.kind === "pass";
+  if (answer.kind === "refused" && !isPassed) modules.refusals.note(answer.code, "records", asker);
+  return encodeRecordsAnswer(answer);
+}
+
+async function answerTo(
+  modules: RecordsModules,
+  { desk, holdings, repair, receipts }: RecordsParts,
+  question: RecordsQuestion,
+  asker: Asker,
+): Promise<RecordsAnswer> {
+  if (question.kind === "request") return desk.request(question.signed, asker);
+  if (question.kind === "block") return desk.block(question.ticket, question.digest, asker);
+  if (asker === "reader") return refusedWith("ACCESS_READ_ONLY");
+  switch (question.kind) {
+    case "stock":
+      return holdings.stock(question.owner);
+    case "hold": {
+      const code = await holdings.take(question.slips, question.block);
+      return code === null ? { kind: "done" } : refusedWith(code);
+    }
+    case "lost":
+      repair.noteLoss(question.gateway);
+      return { kind: "done" };
+    case "receipt":
+      return receipts.give(question.owner, question.span);
+    case "pass": {
+      const inner = readQuestion(question.question);
+      return inner.kind === "accept" && inner.value.kind !== "pass"
+        ? askLinked(modules, question.to, inner.value)
+        : refusedWith("BAD_SHAPE");
+    }
+    default:
+      return question satisfies never;
+  }
+}

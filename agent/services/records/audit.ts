@@ -1,0 +1,95 @@
+/** The ledger's decisions on the own records, copied out of their blocks. The state says when there are new ones. */
+import { count } from "../../core/codec.ts";
+import { readBlock } from "../../core/ledger/blocks/block.ts";
+import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { DECISION, type Decision } from "../../core/records/decision.ts";
+import { fieldsOf, listOf, MEMBER, plain } from "../../core/records/form.ts";
+import type { OwnerPage } from "../../core/records/register.ts";
+import { height } from "../../core/units.ts";
+import { Note } from "./note.ts";
+import { ownPage, type RecordsModules } from "./standing.ts";
+
+/** The newest are kept here; the ledger and the own statements have all. */
+const MAX_ENTRIES = 500;
+
+/** Looked through for one that is lacking: a month of quarters of an hour. */
+const MAX_BLOCKS = 3_000;
+
+/** A decision, who says so, and where. */
+export type AuditEntry = { readonly decision: Decision; readonly gateway: MemberId; readonly height: number };
+
+type Kept = Pick<OwnerPage, "decisions" | "decidedAt"> & { readonly entries: readonly AuditEntry[] };
+
+const KEPT = fieldsOf<Kept>({
+  decisions: plain(count()),
+  decidedAt: plain(count()),
+  entries: listOf(
+    fieldsOf<AuditEntry>({ decision: DECISION, gateway: MEMBER, height: plain(count()) }),
+    MAX_ENTRIES,
+  ),
+});
+
+/** Owns the copy. */
+export class Audit {
+  readonly #modules: RecordsModules;
+  readonly #kept: Note<Kept>;
+
+  constructor(modules: RecordsModules) {
+    this.#modules = modules;
+    this.#kept = new Note(modules, "audit", KEPT, { decisions: 0, decidedAt: 0, entries: [] });
+  }
+
+  open(): Promise<void> {
+    return this.#kept.open();
+  }
+
+  /** Newest first. */
+  get entries(): readonly AuditEntry[] {
+    return this.#kept.value.entries;
+  }
+
+  async follow(): Promise<void> {
+    const { decisions, decidedAt } = ownPage(this.#modules);
+    const before = this.#kept.value;
+    if (decidedAt <= before.decidedAt) return;
+    const lacking = Math.min(
+      MAX_ENTRIES,
+      decisions > before.decisions ? decisions - before.decisions : decisions,
+    );
+    const found: AuditEntry[] = [];
+    for (
+      let at = decidedAt;
+      at > Math.max(before.decidedAt, decidedAt - MAX_BLOCKS) && found.length < lacking;
+      at -= 1
+    ) {
+      if (this.#modules.isStopping()) return;
+      found.push(...(await this.#entriesAt(at)).toReversed());
+    }
+    await this.#kept.set({
+      decisions,
+      decidedAt,
+      entries: [...found, ...before.entries].slice(0, MAX_ENTRIES),
+    });
+  }
+
+  async #entriesAt(at: number): Promise<readonly AuditEntry[]> {
+    const { store, self } = this.#modules;
+    const stored = await store.block(height(at));
+    const read = stored && readBlock(stored.block);
+    if (read?.kind !== "accept") return [];
+    return read.value.body.transactions.flatMap(({ signed, refusal }) => {
+      const { signer: gateway, content } = signed.transaction;
+      if (
+        refusal !== null ||
+        gateway === GRID_ADMIN ||
+        content.kind !== "records" ||
+        content.act.kind !== "decisions"
+      )
+        return [];
+      return content.act.decisions
+        .filter(({ owner }) => owner === self)
+        .map((decision) => ({ decision, gateway, height: at }));
+    });
+  }
+}

@@ -1,0 +1,141 @@
+/**
+ * One allowed request while it is being served: from the own shelf, and for a reader from the holders too. Each of
+ * them is shown the request and judges it by itself.
+ */
+
+import type { Hash } from "../../core/hash.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import type { AccessRule } from "../../core/records/decision.ts";
+import type { RecordEntry } from "../../core/records/entry.ts";
+import { type Answered, RECORDS_PER_REQUEST, type RecordsAnswer } from "../../core/records/message.ts";
+import { pageOf } from "../../core/records/register.ts";
+import type { SignedRequest } from "../../core/records/request.ts";
+import { isSlipOf, type Slip } from "../../core/records/slip.ts";
+import { covers, type Span } from "../../core/records/span.ts";
+import type { Holdings } from "./holdings.ts";
+import { askGateway, holdersIn, type Stocks } from "./neighbours.ts";
+import type { OutsideCopy } from "./outsideCopy.ts";
+import type { Sealer } from "./sealer.ts";
+import type { Shelved } from "./shelf.ts";
+import { accessFacts, isErased, type RecordsModules, soundBlock } from "./standing.ts";
+
+/** Where an errand finds records on this gateway. */
+export type Sources = {
+  readonly holdings: Holdings;
+  readonly sealer: Sealer;
+  readonly copies: readonly OutsideCopy[];
+};
+
+/** Owns the tickets that other gateways have given for the request. */
+export class Errand {
+  readonly signed: SignedRequest;
+  readonly #modules: RecordsModules;
+  readonly #sources: Sources;
+  readonly #answers = new Map<MemberId, Promise<RecordsAnswer>>();
+  /** What may be fetched, and who has it. */
+  readonly #listed = new Map<Hash, { readonly entry: RecordEntry; readonly holders: readonly MemberId[] }>();
+
+  constructor(modules: RecordsModules, sources: Sources, signed: SignedRequest) {
+    this.#modules = modules;
+    this.#sources = sources;
+    this.signed = signed;
+  }
+
+  /** @param stocks of the others; none for an errand on the own shelf alone */
+  async list(
+    rule: AccessRule,
+    stocks: Stocks,
+  ): Promise<Pick<Answered<"allowed">, "slips" | "lacking" | "next">> {
+    const { owner, span: wanted } = this.signed.request;
+    const page = pageOf(accessFacts(this.#modules).register, owner);
+    const here = this.#sources.holdings.shelf.all(owner);
+    const known = [
+      ...[...stocks.values()].flatMap(({ records }) => records),
+      ...here.map(({ entry }) => entry),
+    ]
+      .map(({ span }) => span)
+      .filter(
+        (span) =>
+          covers(wanted, span) && !isErased(page, span) && (rule === "owner" || span.to <= page.recordedTo),
+      );
+    const spans = [...new Map(known.map((span) => [span.from, span])).values()].sort(
+      (one, other) => one.from - other.from,
+    );
+    const slips: Slip[] = [];
+    for (const span of spans.slice(0, RECORDS_PER_REQUEST)) {
+      const holders = [
+        ...new Set([...(stocks.has(owner) ? [owner] : []), ...holdersIn(stocks, span).keys()]),
+      ];
+      const own = here.find(({ entry }) => entry.span.from === span.from);
+      const slip = (own && (await this.#slipHere(own, rule))) ?? (await this.#slipOf(holders, span));
+      if (slip === null) continue;
+      slips.push(slip);
+      this.#listed.set(slip.body.entry.digest, { entry: slip.body.entry, holders });
+    }
+    return {
+      slips,
+      lacking: Math.min(spans.length, RECORDS_PER_REQUEST) - slips.length,
+      next: spans[RECORDS_PER_REQUEST]?.from ?? wanted.to,
+    };
+  }
+
+  /** @returns the first sound copy of a listed record; null when there is none */
+  async block(digest: Hash): Promise<Uint8Array | null> {
+    const {
+      holdings: { shelf },
+      copies,
+    } = this.#sources;
+    const { owner } = this.signed.request;
+    const { entry, holders = [] } = this.#listed.get(digest) ?? {};
+    if (entry === undefined || isErased(pageOf(accessFacts(this.#modules).register, owner), entry.span))
+      return null;
+    const here = shelf.find(digest);
+    let block = here === undefined ? null : await shelf.block(here);
+    for (const holder of holders) block ??= await this.#blockOf(holder, entry);
+    for (const copy of owner === this.#modules.self ? copies : []) block ??= await copy.block(entry);
+    return block;
+  }
+
+  /** The Regulator's slips are made for each read and kept nowhere: none is to be had without the owner being told. */
+  async #slipHere(record: Shelved, rule: AccessRule): Promise<Slip | null> {
+    const { holdings, sealer } = this.#sources;
+    const { wrapTo } = this.signed.request.reader;
+    const kept = (await holdings.shelf.slips(record)).find(({ body }) => body.wrapTo === wrapTo);
+    return (
+      kept ??
+      (record.owner === this.#modules.self && rule !== "owner" ? sealer.slipFor(record, wrapTo) : null)
+    );
+  }
+
+  async #slipOf(holders: readonly MemberId[], { from }: Span): Promise<Slip | null> {
+    const { owner, reader, span } = this.signed.request;
+    const fits = ({ body }: Slip) =>
+      body.entry.span.from === from && covers(span, body.entry.span) && body.wrapTo === reader.wrapTo;
+    for (const holder of holders) {
+      const answer = await this.#show(holder);
+      const slip = answer.kind === "allowed" ? answer.slips.find(fits) : undefined;
+      if (slip !== undefined && isSlipOf(owner, slip, this.#modules.street)) return slip;
+    }
+    return null;
+  }
+
+  async #blockOf(holder: MemberId, entry: RecordEntry): Promise<Uint8Array | null> {
+    const shown = await this.#show(holder);
+    if (shown.kind !== "allowed") return null;
+    const answer = await askGateway(this.#modules, holder, {
+      kind: "block",
+      ticket: shown.ticket,
+      digest: entry.digest,
+    });
+    return answer.kind === "block" ? soundBlock(this.#modules, entry, answer.block, holder) : null;
+  }
+
+  /** Once: a second time it would be a replay. */
+  #show(holder: MemberId): Promise<RecordsAnswer> {
+    const answer =
+      this.#answers.get(holder) ??
+      askGateway(this.#modules, holder, { kind: "request", signed: this.signed });
+    this.#answers.set(holder, answer);
+    return answer;
+  }
+}

@@ -1,0 +1,202 @@
+/**
+ * What comes onto the shelf, and what leaves it.
+ *
+ * @source docs/records.md, "Holders"
+ */
+
+import { equalBytes, toHex } from "../../core/bytes.ts";
+import { encode } from "../../core/codec.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { gatewaysOf } from "../../core/membership/roster.ts";
+import { cidOf, ENTRY, judgeRecordBlock, type RecordEntry } from "../../core/records/entry.ts";
+import { type Answered, MAX_RECORDS_OF_OWNER } from "../../core/records/message.ts";
+import { pageOf } from "../../core/records/register.ts";
+import { opens } from "../../core/records/request.ts";
+import { isSlipOf, type Slip, slipOwner } from "../../core/records/slip.ts";
+import { DAY_SECONDS, dayStart, keptFrom, overlaps } from "../../core/records/span.ts";
+import { Turns } from "../../turns.ts";
+import { MIN_FREE_BYTES } from "../voting/diskGuard.ts";
+import { Shelf, type Shelved } from "./shelf.ts";
+import {
+  isCurrent,
+  isErased,
+  ledgerSeconds,
+  nowSeconds,
+  type RecordsModules,
+  settledRegister,
+} from "./standing.ts";
+
+/** Records give way long before votes are in danger, and come back only well above that. */
+const SHED_BELOW_BYTES = 2 * MIN_FREE_BYTES;
+const TAKE_ABOVE_BYTES = 3 * MIN_FREE_BYTES;
+
+/** One neighbour gets so many times an even share of the room. */
+const SHARES = 2;
+
+/** Each block is read and checked once in so many days. */
+const CHECK_DAYS = 30;
+
+/** Owns the turns in which the shelf changes: nothing is taken while it is being erased. */
+export class Holdings {
+  readonly shelf: Shelf;
+  readonly #modules: RecordsModules;
+  readonly #turns = new Turns();
+  #checkedDay = 0;
+
+  constructor(modules: RecordsModules) {
+    this.#modules = modules;
+    this.shelf = new Shelf(modules);
+  }
+
+  /** @returns how much more of that owner is taken */
+  async roomFor(owner: MemberId): Promise<number> {
+    const { self, roomBytes, ledger } = this.#modules;
+    if (this.shelf.all(owner).length >= MAX_RECORDS_OF_OWNER) return 0;
+    const share = Math.floor((SHARES * roomBytes) / gatewaysOf(ledger.next.roster).length);
+    const used = this.shelf.usedBytes(owner);
+    const left =
+      owner === self ? roomBytes - used : Math.min(share - used, roomBytes - this.shelf.usedBytes());
+    return Math.max(0, Math.min(left, (await this.#freeBytes()) - TAKE_ABOVE_BYTES));
+  }
+
+  async stock(owner: MemberId): Promise<Answered<"stock">> {
+    const whole = this.shelf.all(owner).filter(({ hasBlock }) => hasBlock);
+    return {
+      kind: "stock",
+      records: whole.map(({ entry, mark }) => ({ span: entry.span, mark })),
+      roomBytes: await this.roomFor(owner),
+    };
+  }
+
+  /** @param slip of a record that was sealed here just now */
+  keepOwn(slip: Slip, block: Uint8Array): Promise<void> {
+    return this.#turns.take(() => this.shelf.put([slip], block));
+  }
+
+  /** @param slips untrusted, of one record @param block untrusted; empty for none @returns why not; null when it is here */
+  take(slips: readonly Slip[], block: Uint8Array): Promise<string | null> {
+    return this.#turns.take(async () => {
+      const [first] = slips;
+      if (first === undefined) return "RECORD_FORGED";
+      const record = { owner: slipOwner(first), entry: first.body.entry };
+      const fault = this.#slipsFault(record, slips) ?? (await this.#blockFault(record, block));
+      if (fault !== null) return fault;
+      const known = this.shelf.find(record.entry.digest);
+      const before = known === undefined ? [] : await this.shelf.slips(known);
+      const byKey = new Map([...slips, ...before].map((slip) => [slip.body.wrapTo, slip]));
+      const wanted = [...byKey.values()].filter(({ body }) => this.#isWanted(record, body.wrapTo));
+      if (!wanted.some(({ body }) => body.wrapTo === this.#keyOf(record.owner))) return "RECORD_UNREADABLE";
+      const isBlockNew = block.length > 0 && known?.hasBlock !== true;
+      if (isBlockNew || wanted.some((slip) => !before.includes(slip)))
+        await this.shelf.put(wanted, isBlockNew ? block : null);
+      return null;
+    });
+  }
+
+  /** Deletes what the ledger has ended: records, and the slips of grants. */
+  sweep(): Promise<void> {
+    return this.#turns.take(async () => {
+      const isKnown = isCurrent(this.#modules);
+      for (const record of this.shelf.all()) {
+        const isWanted = (wrapTo: string) => this.#isWanted(record, wrapTo);
+        if (this.#isOver(record)) await this.shelf.remove(record);
+        else if (isKnown && !record.wrapTos.every(isWanted)) {
+          const left = (await this.shelf.slips(record)).filter(({ body }) => isWanted(body.wrapTo));
+          await (left.length === 0 ? this.shelf.remove(record) : this.shelf.put(left, null));
+        }
+      }
+    });
+  }
+
+  /** Others' records go first, the oldest first; of own ones the keys stay, and the holders have the blocks. */
+  makeRoom(): Promise<void> {
+    return this.#turns.take(async () => {
+      const { self, roomBytes, logger } = this.#modules;
+      let excessBytes = Math.max(
+        this.shelf.usedBytes() - roomBytes,
+        SHED_BELOW_BYTES - (await this.#freeBytes()),
+      );
+      const others = this.shelf.all().filter(({ owner }) => owner !== self);
+      for (const record of [...others, ...this.shelf.all(self)].filter(({ hasBlock }) => hasBlock)) {
+        const isOwn = record.owner === self;
+        if (excessBytes <= 0 || (isOwn && this.shelf.usedBytes() <= roomBytes)) return;
+        await (isOwn ? this.shelf.removeBlock(record) : this.shelf.remove(record));
+        excessBytes -= record.entry.bytes;
+        this.shelf.hasLost ||= !isOwn;
+        logger.info("record.dropped", { cid: `${cidOf(record.entry.digest)}` });
+      }
+    });
+  }
+
+  /** Reads the day's share of the shelf, so that damage is found while other copies are sound. */
+  async check(): Promise<void> {
+    const turnOf = (seconds: number) => Math.floor(seconds / DAY_SECONDS) % CHECK_DAYS;
+    const today = dayStart(nowSeconds(this.#modules));
+    if (today === this.#checkedDay) return;
+    this.#checkedDay = today;
+    for (const record of this.shelf.all().filter(({ entry }) => turnOf(entry.span.from) === turnOf(today))) {
+      await this.shelf.block(record);
+      await this.shelf.slips(record);
+    }
+  }
+
+  #slipsFault(record: Named, slips: readonly Slip[]): string | null {
+    const { owner, entry } = record;
+    const written = (one: RecordEntry) => encode(ENTRY.write(one));
+    const isSame = (other: RecordEntry) => equalBytes(written(other), written(entry));
+    if (!slips.every((slip) => isSame(slip.body.entry) && isSlipOf(owner, slip, this.#modules.street)))
+      return "RECORD_FORGED";
+    const { recordedTo } = pageOf(settledRegister(this.#modules), owner);
+    const rivals = this.shelf
+      .all()
+      .filter(
+        (one) =>
+          one.entry.digest === entry.digest || (one.owner === owner && overlaps(one.entry.span, entry.span)),
+      );
+    const isAlone = rivals.every((one) => one.owner === owner && isSame(one.entry));
+    return entry.span.to <= recordedTo && isAlone && !this.#isOver(record) ? null : "RECORD_NOT_ON_LEDGER";
+  }
+
+  async #blockFault({ owner, entry }: Named, block: Uint8Array): Promise<string | null> {
+    const known = this.shelf.find(entry.digest);
+    if (block.length === 0)
+      return known !== undefined || owner === this.#modules.self ? null : "RECORD_CUT_SHORT";
+    const judged = judgeRecordBlock(entry, block);
+    if (judged.kind !== "accept") return judged.code;
+    return known?.hasBlock === true || entry.bytes <= (await this.roomFor(owner)) ? null : "RECORD_NO_ROOM";
+  }
+
+  /** Only what the ledger says, never what it lacks: one that is being fetched again knows little. */
+  #isOver({ owner, entry: { span } }: Named): boolean {
+    const { self, ledger } = this.#modules;
+    if (owner !== self && ledger.state.roster.removed.includes(owner)) return true;
+    return (
+      span.to <= keptFrom(ledgerSeconds(this.#modules)) ||
+      isErased(pageOf(settledRegister(this.#modules), owner), span)
+    );
+  }
+
+  #isWanted({ owner, entry }: Named, wrapTo: string): boolean {
+    if (wrapTo === this.#keyOf(owner)) return true;
+    const now = ledgerSeconds(this.#modules);
+    return pageOf(settledRegister(this.#modules), owner).grants.some((given) =>
+      opens(given, wrapTo, entry.span, now),
+    );
+  }
+
+  #keyOf(owner: MemberId): string | undefined {
+    const { self, enrolled, ledger } = this.#modules;
+    const member = owner === self ? enrolled : ledger.next.roster.byId.get(owner);
+    return member && toHex(member.recordsKey);
+  }
+
+  /** A disk that cannot be looked at takes nothing and loses nothing. */
+  #freeBytes(): Promise<number> {
+    return this.#modules.disk.look().then(
+      ({ freeBytes }) => freeBytes,
+      () => SHED_BELOW_BYTES,
+    );
+  }
+}
+
+type Named = Pick<Shelved, "owner" | "entry">;

@@ -1,0 +1,40 @@
+/** One small value that outlives a restart, in a file beside the records. */
+
+import { decode, encode } from "../../core/codec.ts";
+import { MAX_RECORD_BYTES } from "../../core/records/entry.ts";
+import type { Form } from "../../core/records/form.ts";
+import type { RecordsModules } from "./standing.ts";
+
+/** Owns its file. */
+export class Note<Value> {
+  readonly #modules: RecordsModules;
+  readonly #file: string;
+  readonly #form: Form<Value>;
+  #value: Value;
+
+  /** @param first what it is without a file, or with a damaged one */
+  constructor(modules: RecordsModules, name: string, form: Form<Value>, first: Value) {
+    this.#modules = modules;
+    this.#file = `${name}.cbor`;
+    this.#form = form;
+    this.#value = first;
+  }
+
+  get value(): Value {
+    return this.#value;
+  }
+
+  async open(): Promise<void> {
+    const kept = await this.#modules.files.read(this.#file);
+    if (kept === null) return;
+    const read = decode(kept, this.#form.read, MAX_RECORD_BYTES);
+    if (read.kind === "accept") this.#value = read.value;
+    else this.#modules.logger.warn("records.note-damaged", { file: this.#file });
+  }
+
+  /** It holds at once, and is durable when this returns. */
+  set(value: Value): Promise<void> {
+    this.#value = value;
+    return this.#modules.files.write(this.#file, encode(this.#form.write(value)));
+  }
+}

@@ -1,0 +1,85 @@
+/** A gateway whose street has no terms for records loads nothing of them, and lets no reader in. */
+
+import type { RecordsApi } from "../../api/records.ts";
+import { chainIdOf } from "../../core/membership/genesis.ts";
+import { registerOf } from "../../core/records/register.ts";
+import { accept, reject, type Verdict } from "../../core/verdict.ts";
+import type { RecordsWorld } from "../../ports/records.ts";
+import type { Records } from "./records.ts";
+import type { RecordsGround } from "./standing.ts";
+import type { RecordNotice } from "./told.ts";
+
+/** Absent where no records can be kept. */
+export type OpenRecords = { readonly openRecords?: () => Promise<RecordsWorld> };
+
+/** Owns the records once there are any. */
+export class RecordsOnDemand {
+  readonly #ground: RecordsGround & OpenRecords;
+  #world: Promise<RecordsWorld> | undefined;
+  #opening: Promise<void> | null = null;
+  #records: Records | null = null;
+  #hasFailed = false;
+  #isStopping = false;
+  #stopListening = () => {};
+
+  constructor(ground: RecordsGround & OpenRecords) {
+    this.#ground = ground;
+  }
+
+  start(): void {
+    const wake = async () => {
+      await this.#open();
+      if (!this.#isStopping) this.#records?.wake();
+    };
+    this.#stopListening = this.#ground.ledger.onHeight(() => void wake());
+    void wake();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopping = true;
+    this.#stopListening();
+    await this.#opening;
+    await this.#records?.stop();
+  }
+
+  notices(): readonly RecordNotice[] {
+    return this.#records?.notices() ?? (this.#hasFailed ? [{ code: "RECORDS_DISK" }] : []);
+  }
+
+  async opened(): Promise<Verdict<RecordsApi>> {
+    await this.#open();
+    if (this.#records !== null) return accept(this.#records);
+    return this.#hasFailed
+      ? reject("RECORDS_DISK", "records/ cannot be read")
+      : reject("RECORDS_NOT_PERMITTED", "the street has no terms for records");
+  }
+
+  /** What failed is tried again with the next block. */
+  async #open(): Promise<void> {
+    const { ledger, logger, openRecords } = this.#ground;
+    if (
+      openRecords === undefined ||
+      this.#isStopping ||
+      registerOf(ledger.next.genesis, ledger.state) === null
+    )
+      return;
+    this.#world ??= openRecords();
+    this.#opening ??= this.#load(this.#world).catch((error: unknown) => {
+      if (!this.#hasFailed) logger.error("records.failed", error, { work: "open" });
+      [this.#hasFailed, this.#opening] = [true, null];
+    });
+    await this.#opening;
+  }
+
+  async #load(opening: Promise<RecordsWorld>): Promise<void> {
+    const { genesis, voters } = this.#ground.ledger.next;
+    const street = { chainId: chainIdOf(genesis), verify: voters.verify };
+    const [world, loaded] = await Promise.all([opening, import("./records.ts")]);
+    this.#records = await loaded.Records.open({
+      ...this.#ground,
+      ...world,
+      street,
+      isStopping: () => this.#isStopping,
+    });
+  }
+}

@@ -1,0 +1,146 @@
+/** What an owner tells its gateway to do with its records. What would have no effect is refused at once. */
+
+import type { RecordsOrder } from "../../api/records.ts";
+import { fromHex } from "../../core/bytes.ts";
+import { isStopped } from "../../core/council/council.ts";
+import { applyRecords } from "../../core/ledger/transactions/applyRecords.ts";
+import { mayKeep } from "../../core/membership/recordTerms.ts";
+import { gatewaysOf } from "../../core/membership/roster.ts";
+import type { RecordsAct } from "../../core/records/act.ts";
+import { fingerprint, parseReader, type Reader, readerOf } from "../../core/records/reader.ts";
+import { type Grant, type OwnerPage, pageOf } from "../../core/records/register.ts";
+import { isKnownKey } from "../../core/records/request.ts";
+import { dayStart, type Span } from "../../core/records/span.ts";
+import { wrap } from "../../core/sealing.ts";
+import { unixMs } from "../../core/units.ts";
+import { accept, reject, type Verdict } from "../../core/verdict.ts";
+import type { Holdings } from "./holdings.ts";
+import type { RecordsParts } from "./parts.ts";
+import {
+  accessFacts,
+  isErased,
+  nowSeconds,
+  type RecordsModules,
+  settledRegister,
+  stateAfterActs,
+} from "./standing.ts";
+
+/** By hand, in one day; the rest of a shelf's places is for days that do not fit one block. */
+const MAX_SEALED_A_DAY = 6;
+
+/** @returns the sequence of the transaction; null where there is none yet @throws ServiceError as `Duties.submit` */
+export async function obeyOrder(
+  modules: RecordsModules,
+  parts: RecordsParts,
+  order: RecordsOrder,
+): Promise<Verdict<number | null>> {
+  switch (order.kind) {
+    case "grant": {
+      const reader = parseReader(order.reader) ?? memberReader(modules, order.reader);
+      if (reader === null)
+        return reject("ACCESS_READER_UNKNOWN", "it is neither a whole reader1… key nor a member");
+      return giveGrant(modules, parts, { reader, span: order.span, untilSeconds: order.untilSeconds });
+    }
+    case "confirm":
+    case "refuse": {
+      const request = parts.letterbox.letters.waiting.find(({ reader }) =>
+        isNamed(modules, reader, order.reader),
+      );
+      if (request === undefined) return reject("RECORDS_NO_GRANT", "no request of that reader waits");
+      const { reader, span } = request;
+      if (order.kind === "confirm")
+        return giveGrant(modules, parts, { reader, span, untilSeconds: order.untilSeconds });
+      await parts.letterbox.close(reader.key, "refused");
+      if (isKnownKey(reader.key, accessFacts(modules)))
+        await parts.decisions.log(request, "ACCESS_NOT_GRANTED");
+      return accept(null);
+    }
+    case "revoke": {
+      const given = comingPage(modules).grants.find(({ grant }) =>
+        isNamed(modules, grant.reader, order.reader),
+      );
+      return given === undefined
+        ? reject("RECORDS_NO_GRANT", "that reader has no grant")
+        : submitAct(modules, { kind: "revoke", reader: given.grant.reader.key });
+    }
+    case "erase":
+      return erase(modules, order.span);
+    case "seal":
+      return sealNow(modules, parts);
+    default:
+      return order satisfies never;
+  }
+}
+
+/** A household that switches its profile off is told that this deletes it. */
+export async function eraseIfUnwanted(modules: RecordsModules, { shelf }: Holdings): Promise<void> {
+  const page = comingPage(modules);
+  const newest = shelf.all(modules.self).findLast(({ entry }) => !isErased(page, entry.span));
+  if (newest !== undefined && !(await modules.isProfileWanted()))
+    await erase(modules, { from: 0, to: Math.max(page.recordedTo, newest.entry.span.to) });
+}
+
+/** @returns the own page once the own transactions are settled */
+export function comingPage(modules: RecordsModules): OwnerPage {
+  return pageOf(settledRegister(modules, stateAfterActs(modules, modules.duties.waiting())), modules.self);
+}
+
+async function giveGrant(
+  modules: RecordsModules,
+  { letterbox }: RecordsParts,
+  grant: Grant,
+): Promise<Verdict<number>> {
+  const nothing = new Uint8Array();
+  if (
+    wrap(nothing, fromHex(grant.reader.wrapTo), { purpose: "", boundTo: nothing }, modules.drawNonce()) ===
+    null
+  )
+    return reject("ACCESS_READER_UNKNOWN", "anybody could open what is wrapped to this key");
+  const submitted = await submitAct(modules, { kind: "grant", grant });
+  if (submitted.kind === "accept") await letterbox.close(grant.reader.key, "granted");
+  return submitted;
+}
+
+async function erase(modules: RecordsModules, { from, to }: Span): Promise<Verdict<number>> {
+  const span = { from, to: Math.min(to, nowSeconds(modules)) };
+  if (span.from >= span.to) return reject("RECORDS_SPAN", "it begins in the future");
+  const submitted = await submitAct(modules, { kind: "erase", span });
+  if (submitted.kind !== "accept") return submitted;
+  // Asking the profile makes it write what it still has in memory.
+  await modules.profile?.find({ fromMs: unixMs(0), toMs: unixMs(1), limit: 1 });
+  await modules.forgetProfile(span);
+  return submitted;
+}
+
+function sealNow(modules: RecordsModules, { holdings, sealer }: RecordsParts): Verdict<null> {
+  const { self, makesRecords, profile } = modules;
+  if (!mayKeep(settledRegister(modules).terms, self))
+    return reject("RECORDS_NOT_PERMITTED", "the terms do not name this member");
+  if (!makesRecords || profile === null)
+    return reject("PROFILE_NOT_KEPT", "records.make is false, or profile.everySeconds is 0");
+  const today = holdings.shelf
+    .all(self)
+    .filter(({ entry }) => entry.span.from >= dayStart(nowSeconds(modules)));
+  if (today.length >= MAX_SEALED_A_DAY) return reject("RECORDS_TOO_MANY", `${today.length} records of today`);
+  sealer.hurry();
+  return accept(null);
+}
+
+async function submitAct(modules: RecordsModules, act: RecordsAct): Promise<Verdict<number>> {
+  const { ledger, duties, self } = modules;
+  if (isStopped(ledger.state, self)) return reject("KEY_STOPPED");
+  const tried = applyRecords(ledger.next, stateAfterActs(modules, duties.waiting()), self, act);
+  return tried.kind === "accept"
+    ? accept((await duties.submit({ kind: "records", act })).transaction.sequence)
+    : tried;
+}
+
+function memberReader({ ledger }: RecordsModules, named: string): Reader | null {
+  const member = gatewaysOf(ledger.next.roster).find(({ id, name }) => id === named || name === named);
+  return member === undefined ? null : readerOf(member);
+}
+
+/** @param named by a fingerprint, a reader's key, or as a member */
+function isNamed(modules: RecordsModules, { key }: Reader, named: string): boolean {
+  return fingerprint(key) === named || (parseReader(named) ?? memberReader(modules, named))?.key === key;
+}

@@ -1,0 +1,94 @@
+/** Keeps one store of the owner's in step with the own records. */
+
+import { encode } from "../../core/codec.ts";
+import { isAgentError } from "../../core/errors.ts";
+import { hashOf } from "../../core/hash.ts";
+import { ENTRY, type RecordEntry } from "../../core/records/entry.ts";
+import { listOf } from "../../core/records/form.ts";
+import { MAX_RECORDS_OF_OWNER } from "../../core/records/message.ts";
+import { keptFrom } from "../../core/records/span.ts";
+import type { OutsideStore } from "../../ports/records.ts";
+import { chore } from "./chore.ts";
+import type { Holdings } from "./holdings.ts";
+import { Note } from "./note.ts";
+import type { Sealer } from "./sealer.ts";
+import type { Shelved } from "./shelf.ts";
+import { isErased, ledgerSeconds, ownPage, type RecordsModules, soundBlock } from "./standing.ts";
+
+/** Owns the list of what was put there. */
+export class OutsideCopy {
+  readonly store: OutsideStore;
+  /** Why the last try failed; null when it did not. */
+  fault: string | null = null;
+  readonly #modules: RecordsModules;
+  readonly #stored: Note<readonly RecordEntry[]>;
+  readonly #chore = chore();
+
+  constructor(modules: RecordsModules, store: OutsideStore) {
+    this.#modules = modules;
+    this.store = store;
+    this.#stored = new Note(
+      modules,
+      `store-${hashOf(encode(store.url)).slice(0, 8)}`,
+      listOf(ENTRY, 2 * MAX_RECORDS_OF_OWNER),
+      [],
+    );
+  }
+
+  open(): Promise<void> {
+    return this.#stored.open();
+  }
+
+  get stored(): readonly RecordEntry[] {
+    return this.#stored.value;
+  }
+
+  /** @returns null when the store has none, or another */
+  async block(entry: RecordEntry): Promise<Uint8Array | null> {
+    const block = await this.store.get(entry.digest).catch(() => null);
+    return block && soundBlock(this.#modules, entry, block, this.store.url);
+  }
+
+  /** Only the ledger's word deletes there: a record that the own disk has lost is what the store is for. */
+  tend(holdings: Holdings, sealer: Sealer): Promise<void> {
+    const page = ownPage(this.#modules);
+    const first = keptFrom(ledgerSeconds(this.#modules));
+    const stored = new Set(this.stored.map(({ digest }) => digest));
+    const ended = this.stored.filter(({ span }) => span.to <= first || isErased(page, span));
+    const own = holdings.shelf
+      .all(this.#modules.self)
+      .filter(({ entry }) => entry.span.to <= page.recordedTo);
+    const uneven = own.filter(({ entry, hasBlock }) => !hasBlock || !stored.has(entry.digest));
+    return this.#chore(`${ended.length} ${uneven.map(({ mark }) => mark)}`, async () => {
+      try {
+        for (const entry of ended) {
+          await this.store.remove(entry.digest);
+          await this.#stored.set(this.stored.filter((one) => one !== entry));
+        }
+        // New ones first: a block that the store lacks too holds none of them up.
+        for (const record of uneven.sort((one, other) => Number(other.hasBlock) - Number(one.hasBlock)))
+          await this.#level(record, holdings, sealer);
+        this.fault = null;
+      } catch (error) {
+        if (!isAgentError(error)) throw error;
+        this.fault = String(error.detail.why ?? error.message);
+      }
+      return this.fault === null;
+    });
+  }
+
+  /** From where the block is to where it is not. */
+  async #level(record: Shelved, holdings: Holdings, sealer: Sealer): Promise<void> {
+    const { entry, owner } = record;
+    const slip = await sealer.ownSlip(record);
+    if (slip === null) return;
+    const block = await holdings.shelf.block(record);
+    if (block !== null) {
+      await this.store.put({ slip, block });
+      await this.#stored.set([...this.stored, entry]);
+    } else if (entry.bytes <= (await holdings.roomFor(owner))) {
+      const code = await holdings.take([slip], await this.store.get(entry.digest));
+      if (code !== null) this.#modules.refusals.note(code, "records", this.store.url);
+    }
+  }
+}

@@ -1,0 +1,29 @@
+/** The parts of a gateway's records, each with what it kept before the last stop. */
+
+import { Audit } from "./audit.ts";
+import { Decisions } from "./decisions.ts";
+import { Desk } from "./desk.ts";
+import { Holdings } from "./holdings.ts";
+import { Letterbox } from "./letterbox.ts";
+import { OutsideCopy } from "./outsideCopy.ts";
+import { Receipts } from "./receipts.ts";
+import { Repair } from "./repair.ts";
+import { Sealer } from "./sealer.ts";
+import type { RecordsModules } from "./standing.ts";
+
+export type RecordsParts = Awaited<ReturnType<typeof openParts>>;
+
+/** @throws RecordsError `RECORDS_DISK` */
+export async function openParts(modules: RecordsModules) {
+  const holdings = new Holdings(modules);
+  const copies = modules.outside.map((store) => new OutsideCopy(modules, store));
+  const noted = {
+    decisions: new Decisions(modules),
+    letterbox: new Letterbox(modules),
+    audit: new Audit(modules),
+    receipts: new Receipts(modules, holdings),
+  };
+  for (const part of [holdings.shelf, ...copies, ...Object.values(noted)]) await part.open();
+  const parts = { ...noted, holdings, copies, sealer: new Sealer(modules, holdings) };
+  return { ...parts, repair: new Repair(modules, holdings), desk: new Desk(modules, parts) };
+}

@@ -1,0 +1,99 @@
+/**
+ * Collects for each own erasure the signature of every gateway, since any of them may have been a holder.
+ *
+ * @source docs/records.md, "Erasing"
+ */
+
+import { toHex } from "../../core/bytes.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { MAX_KEEPERS } from "../../core/membership/recordTerms.ts";
+import { gatewaysOf, type RosterMember } from "../../core/membership/roster.ts";
+import { fieldsOf, hexOf, listOf, MEMBER } from "../../core/records/form.ts";
+import { type RecordsAnswer, refusedWith } from "../../core/records/message.ts";
+import { SIGNING_KEY } from "../../core/records/reader.ts";
+import { MAX_ERASURES, pageOf } from "../../core/records/register.ts";
+import { receiptSignBytes } from "../../core/records/slip.ts";
+import { covers, SPAN, type Span } from "../../core/records/span.ts";
+import { SIGNATURE_BYTES } from "../../core/signature.ts";
+import { chore } from "./chore.ts";
+import type { Holdings } from "./holdings.ts";
+import { askGateway, presentGateways } from "./neighbours.ts";
+import { Note } from "./note.ts";
+import { ownPage, type RecordsModules, settledRegister } from "./standing.ts";
+
+/** One gateway's word that it has nothing of a span. */
+export type Receipt = {
+  readonly span: Span;
+  readonly gateway: MemberId;
+  readonly key: string;
+  readonly signature: string;
+};
+
+const RECEIPTS = listOf(
+  fieldsOf<Receipt>({ span: SPAN, gateway: MEMBER, key: SIGNING_KEY, signature: hexOf(SIGNATURE_BYTES) }),
+  MAX_ERASURES * MAX_KEEPERS,
+);
+
+/** Owns the receipts. */
+export class Receipts {
+  readonly #modules: RecordsModules;
+  readonly #holdings: Holdings;
+  readonly #kept: Note<readonly Receipt[]>;
+  readonly #chore = chore();
+
+  constructor(modules: RecordsModules, holdings: Holdings) {
+    this.#modules = modules;
+    this.#holdings = holdings;
+    this.#kept = new Note(modules, "receipts", RECEIPTS, []);
+  }
+
+  open(): Promise<void> {
+    return this.#kept.open();
+  }
+
+  /** @param span an own erased one */
+  of(span: Span): { readonly signed: readonly Receipt[]; readonly awaited: readonly RosterMember[] } {
+    const signed = this.#kept.value.filter((one) => one.span.from === span.from && one.span.to === span.to);
+    const awaited = gatewaysOf(this.#modules.ledger.next.roster).filter(
+      ({ id }) => !signed.some(({ gateway }) => gateway === id),
+    );
+    return { signed, awaited };
+  }
+
+  /** Signs only what its own ledger has erased, and its disk. */
+  async give(owner: MemberId, span: Span): Promise<RecordsAnswer> {
+    const { signer, street } = this.#modules;
+    if (!pageOf(settledRegister(this.#modules), owner).erased.some((one) => covers(one, span)))
+      return refusedWith("RECORD_NOT_ON_LEDGER");
+    await this.#holdings.sweep();
+    return { kind: "receipt", signature: await signer.sign(receiptSignBytes(owner, span, street.chainId)) };
+  }
+
+  collect(): Promise<void> {
+    const { erased } = ownPage(this.#modules);
+    const present = [this.#modules.self, ...presentGateways(this.#modules)];
+    return this.#chore(`${erased.map(SPAN.write)} ${present}`, async () => {
+      const wanted = erased.flatMap((span) =>
+        this.of(span)
+          .awaited.filter(({ id }) => present.includes(id))
+          .map((gateway) => ({ span, gateway })),
+      );
+      const added: Receipt[] = [];
+      for (const { span, gateway } of wanted) added.push(...(await this.#ask(gateway, span)));
+      const all = [...erased.flatMap((span) => this.of(span).signed), ...added];
+      if (added.length > 0) await this.#kept.set(all.slice(-MAX_ERASURES * MAX_KEEPERS));
+      return added.length === wanted.length;
+    });
+  }
+
+  async #ask({ id, publicKey }: RosterMember, span: Span): Promise<readonly Receipt[]> {
+    const { self, street } = this.#modules;
+    const answer = await (id === self
+      ? this.give(self, span)
+      : askGateway(this.#modules, id, { kind: "receipt", owner: self, span }));
+    const holds =
+      answer.kind === "receipt" &&
+      street.verify(publicKey, receiptSignBytes(self, span, street.chainId), answer.signature);
+    return holds ? [{ span, gateway: id, key: toHex(publicKey), signature: toHex(answer.signature) }] : [];
+  }
+}

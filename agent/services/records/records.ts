@@ -1,0 +1,120 @@
+/**
+ * The records of a running gateway. All its work follows a block, and none of its failures stops metering or voting.
+ *
+ * @source docs/records.md
+ */
+import type { AccessView, RecordsOrder, RecordsOrderView, RecordsView } from "../../api/records.ts";
+import { isStopped } from "../../core/council/council.ts";
+import { accept, type Verdict } from "../../core/verdict.ts";
+import type { Cancel } from "../../ports/clock.ts";
+import { Turns } from "../../turns.ts";
+import { answerQuestion } from "./answers.ts";
+import { eraseIfUnwanted, obeyOrder } from "./orders.ts";
+import { openParts, type RecordsParts } from "./parts.ts";
+import { isCurrent, type RecordsModules } from "./standing.ts";
+import { accessTold, type RecordNotice, recordNotices, recordsTold } from "./told.ts";
+
+/** After a block, until the other gateways have it too. */
+const PAUSE_MS = 5_000;
+
+/** Owns the work between two blocks. */
+export class Records {
+  readonly #modules: RecordsModules;
+  readonly #parts: RecordsParts;
+  readonly #orders = new Turns();
+  /** Lines of work that are under way; a slow neighbour or store holds up only its own. */
+  readonly #busy = new Set<unknown>();
+  /** What failed when it was last done. */
+  readonly #failed = new Set<unknown>();
+  #cancel: Cancel | null = null;
+  #atHome: Promise<void> = Promise.resolve();
+
+  private constructor(modules: RecordsModules, parts: RecordsParts) {
+    this.#modules = modules;
+    this.#parts = parts;
+  }
+
+  /** @throws RecordsError `RECORDS_DISK` */
+  static async open(modules: RecordsModules): Promise<Records> {
+    const parts = await openParts(modules);
+    modules.line.serve(({ peerId, bytes }) => {
+      const { next, state } = modules.ledger;
+      const isGateway = next.roster.members.some((one) => one.peerId === peerId && !isStopped(state, one.id));
+      return answerQuestion(modules, parts, bytes, isGateway ? "gateway" : "reader");
+    });
+    return new Records(modules, parts);
+  }
+
+  async stop(): Promise<void> {
+    this.#cancel?.();
+    this.#modules.line.serve(null);
+    this.#modules.close();
+    await this.#atHome;
+  }
+
+  wake(): void {
+    const { clock, ledger } = this.#modules;
+    this.#cancel ??= clock.after(Math.min(PAUSE_MS, ledger.next.genesis.intervalMs / 10), () => {
+      this.#atHome = this.#work().finally(() => {
+        this.#cancel = null;
+      });
+    });
+  }
+
+  list(): RecordsView {
+    return recordsTold(this.#modules, this.#parts);
+  }
+
+  access(): AccessView {
+    return accessTold(this.#modules, this.#parts);
+  }
+
+  notices(): readonly RecordNotice[] {
+    return [
+      ...recordNotices(this.#modules, this.#parts),
+      ...(this.#failed.size > 0 ? [{ code: "RECORDS_DISK" } as const] : []),
+    ];
+  }
+
+  async order(order: RecordsOrder): Promise<Verdict<RecordsOrderView>> {
+    const done = await this.#orders.take(() => obeyOrder(this.#modules, this.#parts, order));
+    if (done.kind !== "accept") return done;
+    if (order.kind === "seal") this.wake();
+    return accept({ schema: "edso.records-order/1", kind: order.kind, sequence: done.value });
+  }
+
+  answer(question: Uint8Array): Promise<Uint8Array> {
+    return answerQuestion(this.#modules, this.#parts, question, "home");
+  }
+
+  async #work(): Promise<void> {
+    const { holdings, desk, audit, decisions, sealer, repair, receipts, copies } = this.#parts;
+    desk.forgetOld();
+    await this.#attempt("sweep", () => holdings.sweep());
+    await this.#attempt("room", () => holdings.makeRoom());
+    await this.#attempt("audit", () => audit.follow());
+    if (!isCurrent(this.#modules)) return;
+    await this.#attempt("erase", () => eraseIfUnwanted(this.#modules, holdings));
+    await this.#attempt("decisions", () => decisions.submit());
+    await this.#attempt("seal", () => sealer.enter());
+    await this.#attempt("wrap", () => sealer.wrapForGrants());
+    await this.#attempt("check", () => holdings.check());
+    void this.#attempt("repair", () => repair.tend());
+    void this.#attempt("receipts", () => receipts.collect());
+    for (const copy of copies) void this.#attempt(copy.store.url, () => copy.tend(holdings, sealer));
+  }
+
+  async #attempt(work: string, act: () => Promise<void>): Promise<void> {
+    if (this.#busy.has(work) || this.#modules.isStopping()) return;
+    this.#busy.add(work);
+    try {
+      await act();
+      this.#failed.delete(work);
+    } catch (error) {
+      if (!this.#failed.has(work)) this.#modules.logger.error("records.failed", error, { work });
+      this.#failed.add(work);
+    } finally {
+      this.#busy.delete(work);
+    }
+  }
+}

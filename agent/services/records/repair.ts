@@ -1,0 +1,139 @@
+/**
+ * Keeps each record with as many gateways as the terms say. Its owner sees to that; for an owner that is away or has
+ * lost it, the first of its holders does. Blocks are offered, never asked for: only a request gets one out.
+ *
+ * @source docs/records.md, "Holders"
+ */
+
+import { encode } from "../../core/codec.ts";
+import { type Hash, hashOf } from "../../core/hash.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { cidOf, MAX_RECORD_BYTES } from "../../core/records/entry.ts";
+import { rankedFor } from "../../core/records/holders.ts";
+import { pageOf } from "../../core/records/register.ts";
+import { dayStart } from "../../core/records/span.ts";
+import { type Chore, chore } from "./chore.ts";
+import type { Holdings } from "./holdings.ts";
+import { askGateway, holdersIn, presentGateways, type Stocks, stocksOf } from "./neighbours.ts";
+import type { Shelved } from "./shelf.ts";
+import { nowSeconds, type RecordsModules, settledRegister } from "./standing.ts";
+
+/** One look at who has what of one owner; `room` is what each still takes. */
+type Round = { readonly stocks: Stocks; readonly room: Map<MemberId, number> };
+
+/** Owns what is known of the holders. */
+export class Repair {
+  readonly #modules: RecordsModules;
+  readonly #holdings: Holdings;
+  readonly #chores = new Map<MemberId, Chore>();
+  /** Owners that are here and lack records of their own. */
+  readonly #needy = new Set<MemberId>();
+  #holders: ReadonlyMap<Hash, readonly MemberId[]> = new Map();
+
+  constructor(modules: RecordsModules, holdings: Holdings) {
+    this.#modules = modules;
+    this.#holdings = holdings;
+  }
+
+  /** @returns who had that own record at the last look */
+  holdersOf(digest: Hash): readonly MemberId[] {
+    return this.#holders.get(digest) ?? [];
+  }
+
+  noteLoss(gateway: MemberId): void {
+    this.#chores.clear();
+    if (this.#holdings.shelf.all(gateway).length > 0) this.#needy.add(gateway);
+  }
+
+  /** Says nothing to anybody unless the day, the records or who is here have changed. */
+  async tend(): Promise<void> {
+    const { self } = this.#modules;
+    const { shelf } = this.#holdings;
+    const present = presentGateways(this.#modules);
+    const { terms, pages } = settledRegister(this.#modules);
+    const recorded = pages.filter(({ recordedTo }) => recordedTo > 0);
+    for (const { owner, recordedTo } of recorded.filter((page) => !present.includes(page.owner))) {
+      const marks = shelf.all(owner).map(({ mark, hasBlock }) => hasBlock && mark);
+      const facts = hashOf(
+        encode([dayStart(nowSeconds(this.#modules)), terms.copies, recordedTo, present, marks]),
+      );
+      const due = this.#chores.get(owner) ?? chore();
+      this.#chores.set(owner, due);
+      if (owner === self || marks.length > 0) await due(facts, () => this.#round(owner));
+    }
+    // One a block: anybody in the street can claim a loss.
+    const [needy] = this.#needy;
+    if (needy !== undefined && this.#needy.delete(needy)) await this.#round(needy);
+    if (!shelf.hasLost || present.length === 0) return;
+    shelf.hasLost = false;
+    if (recorded.length > 0)
+      await Promise.all(present.map((id) => askGateway(this.#modules, id, { kind: "lost", gateway: self })));
+  }
+
+  /** @returns true when nothing is left to do */
+  async #round(owner: MemberId): Promise<boolean> {
+    const stocks = await stocksOf(this.#modules, owner);
+    const round = { stocks, room: new Map([...stocks].map(([id, { roomBytes }]) => [id, roomBytes])) };
+    const { recordedTo } = pageOf(settledRegister(this.#modules), owner);
+    const holders = new Map<Hash, readonly MemberId[]>();
+    let isDone = true;
+    for (const record of this.#holdings.shelf.all(owner).toReversed()) {
+      if (record.entry.span.to > recordedTo) continue;
+      const placed = await this.#place(record, round);
+      holders.set(record.entry.digest, placed.holders);
+      isDone &&= placed.isDone;
+    }
+    if (owner !== this.#modules.self) return isDone;
+    this.#holders = holders;
+    const lacksOwn = await this.#lacksOwn(stocks);
+    this.#holdings.shelf.hasLost ||= lacksOwn;
+    return isDone && !lacksOwn;
+  }
+
+  async #place(record: Shelved, round: Round): Promise<{ holders: readonly MemberId[]; isDone: boolean }> {
+    const { self } = this.#modules;
+    const { owner, entry } = record;
+    const having = holdersIn(round.stocks, entry.span);
+    const holders = [...having.keys(), ...(record.hasBlock ? [self] : [])].filter((id) => id !== owner);
+    if (owner !== self && rankedFor(entry.digest, holders)[0] !== self) return { holders, isDone: true };
+    const outdated = [...having].filter(([, mark]) => mark !== record.mark);
+    for (const [id] of outdated) await this.#offer(record, id, new Uint8Array());
+    if (!having.has(owner)) await this.#copy(record, owner, round);
+    const candidates = [...presentGateways(this.#modules), self].filter((id) => id !== owner);
+    const wanted = Math.min(settledRegister(this.#modules).terms.copies, candidates.length);
+    const free = holders.length < wanted ? candidates.filter((id) => !holders.includes(id)) : [];
+    for (const id of rankedFor(entry.digest, free))
+      if (holders.length < wanted && (await this.#copy(record, id, round))) holders.push(id);
+    // A holder whose ledger is a block behind takes a record, and not yet the slip of a new grant.
+    return { holders, isDone: outdated.length === 0 && free.length === 0 };
+  }
+
+  /** Who refuses once is sent no more blocks in this round. */
+  async #copy(record: Shelved, to: MemberId, { room }: Round): Promise<boolean> {
+    const left = (room.get(to) ?? 0) - record.entry.bytes;
+    const block = left < 0 ? null : await this.#holdings.shelf.block(record);
+    if (block === null) return false;
+    const isTaken = await this.#offer(record, to, block);
+    room.set(to, isTaken ? left : 0);
+    if (isTaken)
+      this.#modules.logger.info("record.placed", { cid: `${cidOf(record.entry.digest)}`, holder: to });
+    return isTaken;
+  }
+
+  async #offer(record: Shelved, to: MemberId, block: Uint8Array): Promise<boolean> {
+    const slips = await this.#holdings.shelf.slips(record);
+    return (
+      slips.length > 0 &&
+      (await askGateway(this.#modules, to, { kind: "hold", slips, block })).kind === "done"
+    );
+  }
+
+  async #lacksOwn(stocks: Stocks): Promise<boolean> {
+    const { records, roomBytes } = await this.#holdings.stock(this.#modules.self);
+    const here = new Set(records.map(({ span }) => span.from));
+    return (
+      roomBytes >= MAX_RECORD_BYTES &&
+      [...stocks.values()].some((stock) => stock.records.some(({ span }) => !here.has(span.from)))
+    );
+  }
+}

@@ -1,0 +1,165 @@
+/**
+ * Makes the household's records of its profile, one a block and the oldest day first, and their slips.
+ *
+ * @source docs/records.md, "A record"
+ */
+
+import { toHex } from "../../core/bytes.ts";
+import { isStopped } from "../../core/council/council.ts";
+import { hashOf } from "../../core/hash.ts";
+import { MAX_WAITING_PER_SIGNER } from "../../core/ledger/state/transaction.ts";
+import { mayKeep } from "../../core/membership/recordTerms.ts";
+import { encodeContent, MAX_RECORD_POINTS } from "../../core/records/content.ts";
+import { cidOf, type RecordEntry } from "../../core/records/entry.ts";
+import { MAX_RECORDS_OF_OWNER } from "../../core/records/message.ts";
+import { readerOf } from "../../core/records/reader.ts";
+import { RecordsError } from "../../core/records/recordsError.ts";
+import { pageOf } from "../../core/records/register.ts";
+import { opens } from "../../core/records/request.ts";
+import { contentKeyOf, type Slip, sealedAs, slipBody, slipSignBytes } from "../../core/records/slip.ts";
+import { covers, DAY_SECONDS, dayStart, keptFrom, type Span } from "../../core/records/span.ts";
+import { unixMs } from "../../core/units.ts";
+import type { ProfilePoint } from "../../ports/profileStore.ts";
+import type { Holdings } from "./holdings.ts";
+import type { Shelved } from "./shelf.ts";
+import {
+  accessFacts,
+  isActOf,
+  nowSeconds,
+  ownPage,
+  type RecordsModules,
+  settledRegister,
+} from "./standing.ts";
+
+/** After midnight, until the day's last look at a meter is in the profile. */
+const DAY_CLOSED_SECONDS = 60;
+
+/** Owns how far the profile has been looked through. */
+export class Sealer {
+  readonly #modules: RecordsModules;
+  readonly #holdings: Holdings;
+  #searchedTo = 0;
+  #wantedTo = 0;
+
+  constructor(modules: RecordsModules, holdings: Holdings) {
+    this.#modules = modules;
+    this.#holdings = holdings;
+  }
+
+  /** What the profile has by now is sealed without waiting for the day's end. */
+  hurry(): void {
+    this.#wantedTo = nowSeconds(this.#modules);
+  }
+
+  /** A record is on the disk before its transaction is signed; one that a power cut left without gets it now. */
+  async enter(): Promise<void> {
+    const { self, duties, ledger } = this.#modules;
+    const waiting = duties.waiting();
+    const isBusy =
+      waiting.length >= MAX_WAITING_PER_SIGNER - 1 || waiting.some((one) => isActOf(one, "record", "erase"));
+    const isPermitted =
+      ledger.next.roster.byId.has(self) && mayKeep(settledRegister(this.#modules).terms, self);
+    if (isBusy || !isPermitted || isStopped(ledger.state, self)) return;
+    const { recordedTo } = ownPage(this.#modules);
+    const own = this.#holdings.shelf.all(self);
+    const unentered = own.find(({ entry }) => entry.span.from >= recordedTo)?.entry;
+    const entry =
+      unentered ??
+      (this.#modules.makesRecords && own.length < MAX_RECORDS_OF_OWNER ? await this.#sealNext() : null);
+    if (entry !== null) await duties.submit({ kind: "records", act: { kind: "record", entry } });
+  }
+
+  /** Gives each own record the slips that standing grants call for. */
+  async wrapForGrants(): Promise<void> {
+    const { self, isStopping } = this.#modules;
+    const { register, nowSeconds: now } = accessFacts(this.#modules);
+    const { grants, recordedTo } = pageOf(register, self);
+    for (const given of grants) {
+      const { wrapTo } = given.grant.reader;
+      for (const record of this.#holdings.shelf.all(self)) {
+        const { span } = record.entry;
+        const isDue =
+          span.to <= recordedTo && opens(given, wrapTo, span, now) && !record.wrapTos.includes(wrapTo);
+        const slip = isDue && !isStopping() ? await this.slipFor(record, wrapTo) : null;
+        if (slip !== null) await this.#holdings.take([slip], new Uint8Array());
+      }
+    }
+  }
+
+  /** @param record an own one @returns a new slip; null when the own is lost, or nothing can be wrapped to that key */
+  async slipFor(record: Shelved, wrapTo: string): Promise<Slip | null> {
+    const own = await this.ownSlip(record);
+    const contentKey = own && contentKeyOf(own, this.#modules.recordsSecret);
+    return contentKey && this.#sign(record.entry, wrapTo, contentKey);
+  }
+
+  async ownSlip(record: Shelved): Promise<Slip | null> {
+    const { wrapTo } = readerOf(this.#modules.enrolled);
+    return (await this.#holdings.shelf.slips(record)).find(({ body }) => body.wrapTo === wrapTo) ?? null;
+  }
+
+  async #sealNext(): Promise<RecordEntry | null> {
+    const now = nowSeconds(this.#modules);
+    const { recordedTo, erased } = ownPage(this.#modules);
+    const from = Math.max(this.#searchedTo, recordedTo, keptFrom(now));
+    const to = Math.max(this.#wantedTo, dayStart(now - DAY_CLOSED_SECONDS));
+    if (from >= to) return null;
+    const [first] = await this.#points({ from, to }, 1);
+    const at = Math.floor((first?.atMs ?? 0) / 1_000);
+    const skipped =
+      first === undefined ? { to } : erased.find((one) => covers(one, { from: at, to: at + 1 }));
+    if (skipped !== undefined) {
+      this.#searchedTo = skipped.to;
+      return this.#sealNext();
+    }
+    return this.#seal({
+      from: Math.max(from, dayStart(at), ...erased.map((one) => one.to).filter((end) => end <= at)),
+      to: Math.min(
+        to,
+        dayStart(at) + DAY_SECONDS,
+        ...erased.map((one) => one.from).filter((begin) => begin > at),
+      ),
+    });
+  }
+
+  /** Of a span that does not fit one block, the first half. */
+  async #seal(span: Span): Promise<RecordEntry | null> {
+    const { enrolled, packing, drawNonce, logger } = this.#modules;
+    const { key, wrapTo } = readerOf(enrolled);
+    const contentKey = drawNonce();
+    const points = await this.#points(span, MAX_RECORD_POINTS + 1);
+    const roles = enrolled.meters.map(({ role }) => role);
+    const block =
+      points.length > MAX_RECORD_POINTS
+        ? null
+        : await packing.pack(encodeContent({ roles, points }), contentKey, sealedAs(key, span));
+    if (block === null) {
+      const middle = Math.floor((span.from + span.to) / 2);
+      if (middle > span.from) return this.#seal({ ...span, to: middle });
+      this.#searchedTo = span.to;
+      throw new RecordsError("RECORD_TOO_LARGE", span);
+    }
+    const entry = { span, digest: hashOf(block), bytes: block.length };
+    const slip = await this.#sign(entry, wrapTo, contentKey);
+    if (slip === null) return null;
+    await this.#holdings.keepOwn(slip, block);
+    logger.info("record.sealed", { cid: `${cidOf(entry.digest)}`, bytes: entry.bytes });
+    return entry;
+  }
+
+  async #sign(entry: RecordEntry, wrapTo: string, contentKey: Uint8Array): Promise<Slip | null> {
+    const { signer, street, drawNonce } = this.#modules;
+    const body = slipBody({ ownerKey: toHex(signer.publicKey), entry, wrapTo }, contentKey, drawNonce());
+    return body && { body, signature: await signer.sign(slipSignBytes(body, street.chainId)) };
+  }
+
+  async #points({ from, to }: Span, limit: number): Promise<readonly ProfilePoint[]> {
+    return (
+      (await this.#modules.profile?.find({
+        fromMs: unixMs(from * 1_000),
+        toMs: unixMs(to * 1_000),
+        limit,
+      })) ?? []
+    );
+  }
+}

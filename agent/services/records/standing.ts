@@ -1,0 +1,144 @@
+/** What the parts of the records stand on, and what the ledger says of records at this moment. */
+
+import { toHex } from "../../core/bytes.ts";
+import { isStopped } from "../../core/council/council.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { holderOf } from "../../core/ledger/state/successions.ts";
+import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
+import { applyRecords } from "../../core/ledger/transactions/applyRecords.ts";
+import { gridAdminIdOf, type MemberId } from "../../core/membership/address.ts";
+import type { RosterMember } from "../../core/membership/roster.ts";
+import type { RecordsAct } from "../../core/records/act.ts";
+import { judgeRecordBlock, type RecordEntry } from "../../core/records/entry.ts";
+import { RecordsError } from "../../core/records/recordsError.ts";
+import {
+  type OwnerPage,
+  pageOf,
+  type Register,
+  registerOf,
+  settledSeconds,
+} from "../../core/records/register.ts";
+import type { AccessFacts } from "../../core/records/request.ts";
+import type { Street } from "../../core/records/slip.ts";
+import { overlaps, type Span } from "../../core/records/span.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { DiskSpace } from "../../ports/diskSpace.ts";
+import type { LedgerStore } from "../../ports/ledgerStore.ts";
+import type { Logger } from "../../ports/logger.ts";
+import type { RecordsWorld } from "../../ports/records.ts";
+import type { Signer } from "../../ports/signer.ts";
+import type { Transport } from "../../ports/transport.ts";
+import type { Refusals } from "../base/refusals.ts";
+import type { Duties } from "../duties/duties.ts";
+import type { HeardMembers } from "../exchange/heardMembers.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+import type { Profile } from "../metering/profile.ts";
+import type { TransactionPool } from "../pools/transactionPool.ts";
+
+/** A ledger that is older than this, and than two intervals, may not know of a revocation. */
+const STALE_SECONDS = 3_600;
+
+/** The running gateway, as far as records need it. */
+export type RecordsGround = {
+  readonly self: MemberId;
+  readonly enrolled: RosterMember;
+  readonly ledger: Pick<LedgerService, "state" | "next" | "onHeight">;
+  readonly store: Pick<LedgerStore, "block">;
+  readonly transactionPool: Pick<TransactionPool, "held">;
+  readonly duties: Pick<Duties, "submit" | "waiting">;
+  readonly transport: Pick<Transport, "peers">;
+  readonly presence: HeardMembers;
+  readonly profile: Pick<Profile, "find"> | null;
+  readonly disk: DiskSpace;
+  readonly signer: Signer;
+  readonly clock: Clock;
+  readonly drawNonce: () => Uint8Array;
+  readonly refusals: Refusals;
+  readonly logger: Logger;
+};
+
+export type RecordsModules = RecordsGround &
+  RecordsWorld & { readonly street: Street; readonly isStopping: () => boolean };
+
+export function nowSeconds({ clock }: RecordsGround): number {
+  return Math.floor(clock.nowMs() / 1_000);
+}
+
+export function ledgerSeconds({ ledger }: RecordsGround): number {
+  return settledSeconds(ledger.next.genesis, ledger.state);
+}
+
+/** @returns true when clock and ledger are good enough to decide by */
+export function isCurrent(ground: RecordsGround): boolean {
+  const staleSeconds = Math.max(STALE_SECONDS, (2 * ground.ledger.next.genesis.intervalMs) / 1_000);
+  return (
+    ground.clock.trust() !== "unsynchronised" &&
+    Math.abs(nowSeconds(ground) - ledgerSeconds(ground)) <= staleSeconds
+  );
+}
+
+/** @throws RecordsError `RECORDS_NOT_PERMITTED` */
+export function settledRegister({ ledger }: RecordsGround, state: LedgerState = ledger.state): Register {
+  const register = registerOf(ledger.next.genesis, state);
+  if (register === null) throw new RecordsError("RECORDS_NOT_PERMITTED");
+  return register;
+}
+
+export function ownPage(ground: RecordsGround): OwnerPage {
+  return pageOf(settledRegister(ground), ground.self);
+}
+
+/** @returns the state as it will be once those of them are settled that are about records */
+export function stateAfterActs(
+  { ledger }: RecordsGround,
+  waiting: readonly SignedTransaction[],
+): LedgerState {
+  return waiting.reduce((state, { transaction: { signer, content } }) => {
+    const after = content.kind === "records" ? applyRecords(ledger.next, state, signer, content.act) : null;
+    return after?.kind === "accept" ? after.value : state;
+  }, ledger.state);
+}
+
+export function isActOf(
+  { transaction: { content } }: SignedTransaction,
+  ...kinds: readonly RecordsAct["kind"][]
+): boolean {
+  return content.kind === "records" && kinds.includes(content.act.kind);
+}
+
+/** A revocation or an erasure holds once it is heard of, a grant once it is settled. */
+export function accessFacts(ground: RecordsGround): AccessFacts {
+  const { state, next } = ground.ledger;
+  const { genesis, roster, voters } = next;
+  const withdrawals = ground.transactionPool.held().filter((signed) => isActOf(signed, "revoke", "erase"));
+  const regulatorKey = toHex(holderOf(genesis, state, "regulator"));
+  const adminKeys = [genesis.gridAdminKey, holderOf(genesis, state, "grid-admin")].map(toHex);
+  return {
+    microgridId: genesis.microgridId,
+    gridAdminId: gridAdminIdOf(genesis.gridAdminKey),
+    register: settledRegister(ground, stateAfterActs(ground, withdrawals)),
+    // Who has left still reads at home.
+    isMember: (member) => member === ground.self || roster.byId.has(member),
+    isBarred: (member) => isStopped(state, member) || state.roster.removed.includes(member),
+    regulatorKey: adminKeys.includes(regulatorKey) ? null : regulatorKey,
+    nowSeconds: nowSeconds(ground),
+    verify: voters.verify,
+  };
+}
+
+export function isErased({ erased }: OwnerPage, span: Span): boolean {
+  return erased.some((one) => overlaps(one, span));
+}
+
+/** @param from whom it came, for the log @returns the block; null, and counted, when it is not the entry's */
+export function soundBlock(
+  { refusals }: RecordsGround,
+  entry: RecordEntry,
+  block: Uint8Array,
+  from: string,
+): Uint8Array | null {
+  const judged = judgeRecordBlock(entry, block);
+  if (judged.kind === "accept") return block;
+  refusals.note(judged.code, "records", from);
+  return null;
+}

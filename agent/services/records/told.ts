@@ -1,0 +1,134 @@
+/** What an owner is told of its records and of who reads them. */
+
+import type { AccessView, RecordsView } from "../../api/records.ts";
+import type { Code } from "../../codes/codes.ts";
+import { fromHex, toHex } from "../../core/bytes.ts";
+import { type MemberId, memberIdOf } from "../../core/membership/address.ts";
+import { cidOf } from "../../core/records/entry.ts";
+import { fingerprint } from "../../core/records/reader.ts";
+import { stands } from "../../core/records/register.ts";
+import type { AccessRequest } from "../../core/records/request.ts";
+import { receiptSignBytes } from "../../core/records/slip.ts";
+import { DAY_SECONDS, overlaps } from "../../core/records/span.ts";
+import { comingPage } from "./orders.ts";
+import type { RecordsParts } from "./parts.ts";
+import { accessFacts, nowSeconds, ownPage, type RecordsModules, settledRegister } from "./standing.ts";
+
+/** So long a read by the Regulator is a notice; the audit has it afterwards. */
+const TOLD_SECONDS = 14 * DAY_SECONDS;
+
+export function recordsTold(
+  modules: RecordsModules,
+  { holdings: { shelf }, repair, receipts, copies }: RecordsParts,
+): RecordsView {
+  const { self, roomBytes, street } = modules;
+  const nameOf = (id: MemberId) => memberName(modules, id) ?? id;
+  const { recordedTo, erased } = ownPage(modules);
+  const own = shelf.all(self);
+  return {
+    schema: "edso.records/1",
+    terms: termsTold(modules),
+    records: own.map(({ entry: { span, digest, bytes }, hasBlock }) => ({
+      span,
+      cid: `${cidOf(digest)}`,
+      bytes,
+      isOnLedger: span.to <= recordedTo,
+      isAtHome: hasBlock,
+      holders: repair.holdersOf(digest).map(nameOf).sort(),
+    })),
+    forOthers: shelf.all().length - own.length,
+    usedBytes: shelf.usedBytes(),
+    roomBytes,
+    stores: copies.map(({ store, stored, fault }) => ({ url: store.url, records: stored.length, fault })),
+    erasures: erased.map((span) => {
+      const { signed, awaited } = receipts.of(span);
+      const stores = copies.filter(({ stored }) => stored.some((entry) => overlaps(entry.span, span)));
+      return {
+        span,
+        signedBytes: toHex(receiptSignBytes(self, span, street.chainId)),
+        receipts: signed.map(({ gateway, key, signature }) => ({ gateway: nameOf(gateway), key, signature })),
+        awaited: [...awaited.map(({ name }) => name), ...stores.map(({ store }) => store.url)],
+      };
+    }),
+  };
+}
+
+export function accessTold(
+  modules: RecordsModules,
+  { letterbox, audit, holdings }: RecordsParts,
+): AccessView {
+  const { regulatorKey, nowSeconds: now } = accessFacts(modules);
+  const who = (key: string) => ({
+    fingerprint: fingerprint(key),
+    member: memberName(modules, memberIdOf(fromHex(key))),
+    isRegulator: key === regulatorKey,
+  });
+  const letter = ({ reader, span, reason, atSeconds }: AccessRequest) => ({
+    reader: who(reader.key),
+    span,
+    reason,
+    atSeconds,
+  });
+  const settled = ownPage(modules);
+  const { waiting, inquiries } = letterbox.letters;
+  return {
+    schema: "edso.access/1",
+    address: modules.enrolled.address,
+    terms: termsTold(modules),
+    records: holdings.shelf.all(modules.self).length,
+    grants: comingPage(modules).grants.map((given) => ({
+      ...given.grant,
+      reader: who(given.grant.reader.key),
+      state: given.isRevoked ? "revoked" : stands(given, now) ? "stands" : "over",
+      isSettled: settled.grants.includes(given),
+    })),
+    waiting: waiting.map(letter),
+    inquiries: inquiries.map(letter).toReversed(),
+    audit: audit.entries.map(
+      ({ decision: { request, reader, span, atSeconds, outcome }, gateway, height }) => ({
+        request,
+        reader: who(reader),
+        span,
+        atSeconds,
+        outcome,
+        gateway: memberName(modules, gateway) ?? gateway,
+        height,
+      }),
+    ),
+    unlisted: Math.max(0, settled.decisions - audit.entries.length),
+  };
+}
+
+export function recordNotices(
+  modules: RecordsModules,
+  { letterbox, copies }: RecordsParts,
+): readonly RecordNotice[] {
+  const now = nowSeconds(modules);
+  const { waiting, inquiries } = letterbox.letters;
+  const { inquiryDays, inquiryFrom } = termsTold(modules);
+  const found: RecordNotice[] = [];
+  if (inquiries.some(({ atSeconds }) => now < atSeconds + TOLD_SECONDS))
+    found.push({ code: "RECORDS_READ_BY_REGULATOR" });
+  if (inquiryDays > 0 && now < inquiryFrom) found.push({ code: "RECORDS_INQUIRY_COMING" });
+  if (waiting.length > 0) found.push({ code: "RECORDS_ASKED_FOR" });
+  for (const { store, fault } of copies)
+    if (fault !== null)
+      found.push({ code: "RECORDS_STORE", says: `Records do not reach ${store.url}: ${fault}.` });
+  return found;
+}
+
+/** What a notice is made of. */
+export type RecordNotice = { readonly code: Code; readonly says?: string };
+
+function termsTold(modules: RecordsModules): RecordsView["terms"] {
+  const { terms, inquiryFrom } = settledRegister(modules);
+  return {
+    ...terms,
+    keepers: terms.keepers?.map((id) => memberName(modules, id) ?? id) ?? null,
+    inquiryFrom,
+  };
+}
+
+function memberName({ ledger }: RecordsModules, id: MemberId): string | null {
+  return ledger.next.roster.byId.get(id)?.name ?? null;
+}
