@@ -132,7 +132,7 @@ function indexed(parts) {
 /** @returns what agent/page/assets.ts serves, as JSON: text by path. The page brings all that it needs */
 async function pageFiles() {
   const folder = resolve(root, "agent/page/client");
-  const { outputFiles } = await esbuild.build({
+  const options = {
     absWorkingDir: root,
     entryPoints: {
       page: join(folder, "main.ts"),
@@ -148,8 +148,11 @@ async function pageFiles() {
     target: ["es2022", "safari15.4", "chrome100", "firefox100"],
     logLevel: "warning",
     write: false,
-  });
-  const built = outputFiles.map(({ path, text }) => [path, text]);
+  };
+  // These are copied elsewhere, so each is whole.
+  const entryPoints = ["verify.ts", "verifier.ts", "verifier.css"].map((name) => join(folder, "verifier", name));
+  const builds = await Promise.all([options, { ...options, entryPoints, splitting: false }].map(esbuild.build));
+  const built = builds.flatMap(({ outputFiles }) => outputFiles.map(({ path, text }) => [path, text]));
   return JSON.stringify({
     "/": readFileSync(join(folder, "index.html"), "utf8"),
     ...Object.fromEntries(built),

@@ -126,6 +126,12 @@ export const CALLS = {
     answer: listedAs(z.array(intervalView)),
     absent: noBlock,
   }),
+  headers: get<Height, Uint8Array>({
+    path: "/api/v1/headers/:height",
+    says: "Headers and certificates from a height on, for a light node.",
+    asked: HEIGHT,
+    answer: encodedAs("edso.headers/1"),
+  }),
   stateAfter: get<Height, Uint8Array | null>({
     path: "/api/v1/states/:height",
     says: "The state after a block, where one is kept.",

@@ -156,6 +156,8 @@ export interface CliDependencies {
   /** @returns the page, which is done when nobody needs it @throws PageError */
   startPage(run: PageRun): Promise<RunningAgent>;
   offerPage(offer: PageOffer): Promise<OfferedPage>;
+  /** @returns the page that checks proofs, as one file */
+  verifierPage(): Promise<string>;
   /** @throws StoreError `STORE_LOCKED` while the agent runs, and as a start of the agent */
   renounceEpoch(config: Config): Promise<RenouncedEpoch>;
   /** @param directory of the keys themselves, `<dataDirectory>/keys` */

@@ -40,6 +40,9 @@ import { supplierCommand } from "./market/grid/words.ts";
 import { accountsCommand, policyCommand } from "./market/policy.ts";
 import { regulatorCommand } from "./market/regulator.ts";
 import { meterCommand } from "./meter/meter.ts";
+import { lightCommand } from "./proof/light.ts";
+import { proofCommand } from "./proof/proof.ts";
+import { verifyCommand } from "./proof/verify.ts";
 import { accessCommand } from "./records/access.ts";
 import { recordsCommand } from "./records/records.ts";
 import { siteCommand } from "./site/site.ts";
@@ -76,6 +79,9 @@ const COMMANDS: readonly ((dependencies: CliDependencies) => Command)[] = [
   tradesCommand,
   statementCommand,
   explainCommand,
+  proofCommand,
+  verifyCommand,
+  lightCommand,
   policyCommand,
   accountsCommand,
   duesCommand,

@@ -9,6 +9,7 @@ import { GRID } from "./grid.ts";
 import { HEALTH } from "./health.ts";
 import { MESSAGES } from "./messages.ts";
 import { METERS } from "./meters.ts";
+import { PROOFS } from "./proofs.ts";
 import { RECORDS } from "./records.ts";
 import { REQUESTS } from "./requests.ts";
 import { SITE } from "./site.ts";
@@ -30,6 +31,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Meters: METERS,
   Commands: COMMANDS,
   Storage: STORAGE,
+  Proofs: PROOFS,
   Requests: REQUESTS,
   Founding: FOUNDING,
   Street: STREET,
@@ -48,6 +50,7 @@ export const CODES = {
   ...METERS,
   ...COMMANDS,
   ...STORAGE,
+  ...PROOFS,
   ...REQUESTS,
   ...FOUNDING,
   ...STREET,

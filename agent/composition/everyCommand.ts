@@ -31,6 +31,7 @@ const dependencies: CliDependencies = {
   startRelay: async (plan) => (await import("./runRelay.ts")).runRelay(plan),
   openInvitations,
   openPort: (port) => homeRouter().open(port, TRIAL_SECONDS),
+  verifierPage: async () => (await import("../page/verifierPage.ts")).verifierPage(),
   startPage: async (run) => (await import("./page.ts")).startPage(run, dependencies),
   renounceEpoch: async (config) => (await import("./runGateway.ts")).renounceEpoch(config),
   rememberClockSet,

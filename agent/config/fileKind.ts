@@ -1,6 +1,7 @@
 /** What a file is, once it was refused as what it was given for: another of ours, or what mail and browsers made of it. */
 import { type Decoder, decode } from "../core/codec.ts";
 import { readReport } from "../core/ledger/chain/recoveryReport.ts";
+import { readProof } from "../core/ledger/proofs/proofFile.ts";
 import { signedTransaction } from "../core/ledger/state/transaction.ts";
 import { signedWordDecoder } from "../core/market/grid/word.ts";
 import { signedStep } from "../core/membership/deed.ts";
@@ -22,6 +23,7 @@ const OURS = {
   "a transaction": "give the file that `edso admin admit`, `policy` or the like writes with --out",
   "a word": "give the file that `edso regulator call`, `regulator supplier` or `supplier state` wrote",
   "a deed": "give the file that `edso regulator successor` or `take-over` wrote",
+  "a proof": "give the file that `edso proof` wrote",
   "a recovery report": "give the file that `edso recover renounce` wrote",
 } as const;
 
@@ -70,6 +72,7 @@ function signedKinds(bytes: Uint8Array): readonly FileKind[] {
   if (decodes(signedTransaction)) return ["a transaction"];
   if (decodes(signedWordDecoder)) return ["a word"];
   if (decodes(signedStep)) return ["a deed"];
+  if (readProof(bytes).kind === "accept") return ["a proof"];
   if (readReport(bytes).kind === "accept") return ["a recovery report"];
   // Only named, never used: whose signatures it has does not matter.
   return openGenesisFile(bytes, () => true).kind === "accept" ? ["a genesis"] : [];

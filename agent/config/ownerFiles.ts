@@ -79,11 +79,15 @@ export class OwnerFiles {
   }
 
   /** @returns a key for a program, in the place of one of that name; only its hash is kept */
-  async newKey(name: string, right: Right): Promise<string> {
+  async newKey(name: string, right: Right | "light"): Promise<string> {
     const others = (await this.choices()).keys.filter((key) => key.name !== name);
     if (others.length >= MAX_KEYS) throw new OwnerError("OWNER_TOO_MANY_KEYS", { maxKeys: MAX_KEYS });
     const key = `edso_${toHex(this.#draw(KEY_BYTES))}`;
-    await this.choose({ keys: [...others, { name, hash: keyHash(key), right }] });
+    const kept =
+      right === "light"
+        ? ({ hash: lightKeyHash(key), right: "look" } as const)
+        : { hash: keyHash(key), right };
+    await this.choose({ keys: [...others, { name, ...kept }] });
     return key;
   }
 
@@ -116,4 +120,9 @@ export class OwnerFiles {
 /** @param key of a program @returns what is kept of it */
 export function keyHash(key: string): string {
   return hashOf(new TextEncoder().encode(key));
+}
+
+/** @param key of a light node @returns what is kept of it: no {@link keyHash} equals it, so it opens nothing else, in no release */
+export function lightKeyHash(key: string): string {
+  return `light:${keyHash(key)}`;
 }

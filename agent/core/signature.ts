@@ -7,6 +7,7 @@
 import { ecdsa } from "@noble/curves/abstract/weierstrass.js";
 import { p256 } from "@noble/curves/nist.js";
 import { sha256 } from "@noble/hashes/sha2.js";
+import { fromHex, joinBytes } from "./bytes.ts";
 import { type Hash, hashBytes } from "./hash.ts";
 
 /** Length of r‖s in bytes. */
@@ -147,6 +148,17 @@ export function publicKeyOf(secretKey: Uint8Array): Uint8Array {
 /** @param bytes any @returns true for a compressed point of the curve */
 export function isPublicKey(bytes: Uint8Array): boolean {
   return p256.utils.isValidPublicKey(bytes, true);
+}
+
+/** @param signature r‖s @returns it as other programs read it @source RFC 3279 §2.2.3 */
+export function signatureDer(signature: Uint8Array): Uint8Array {
+  return p256.Signature.fromBytes(signature).toBytes("der");
+}
+
+/** @param publicKey compressed point @returns its SubjectPublicKeyInfo, with the point uncompressed @source RFC 5480 §2 */
+export function publicKeyDer(publicKey: Uint8Array): Uint8Array {
+  const head = fromHex("3059301306072a8648ce3d020106082a8648ce3d030107034200");
+  return joinBytes(head, p256.Point.fromBytes(publicKey).toBytes(false));
 }
 
 /** Judges a signature: the shape that ports and rules pass around. */

@@ -12,6 +12,8 @@ import { ownerSession } from "./owner/ownerRoutes.ts";
 import type { PageParts } from "./pageParts.ts";
 
 const EVENT_EVERY_MS = 1_000;
+
+const FOR_LIGHT_NODES = /^\/api\/v1\/(headers|trail)\/\d+$/;
 /** Of all devices, and of one, which so cannot take every place. */
 export const MAX_FOLLOWERS = { all: 200, each: 128 } as const;
 
@@ -42,7 +44,9 @@ function allowed(parts: PageParts): MiddlewareHandler {
 
 async function visitorOf(context: Context, { owner, visits }: PageParts): Promise<Visitor | null> {
   const key = context.req.header("authorization")?.replace(/^bearer +/i, "");
-  const visitor = await owner.visitor(ownerSession(context), key);
+  const light =
+    key !== undefined && FOR_LIGHT_NODES.test(context.req.path) ? await owner.lightNode(key) : null;
+  const visitor = light ?? (await owner.visitor(ownerSession(context), key));
   if (visitor !== null) visits.note(visitor, addressOf(context));
   return visitor;
 }

@@ -102,6 +102,7 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     charter: () => agent.governance.charter(),
     policies: () => agent.money.policies(),
     accounts: () => agent.money.accounts(),
+    headers: never,
     castBallot: never,
     grid: never,
     placeOffer: never,

@@ -172,6 +172,7 @@ function fakeDependencies(): Omit<CliDependencies, "terminal"> {
     scanLine: never("scanLine"),
     testLine: never("testLine"),
     borrowLine: async () => null,
+    verifierPage: never("verifierPage"),
     meterDefinitions: () => [
       definition("sdm120", "SDM120", 2400),
       definition("sdm630", "SDM630", 9600),
@@ -187,6 +188,7 @@ function fakeDependencies(): Omit<CliDependencies, "terminal"> {
         intervals: unreachable,
         block: unreachable,
         frames: unreachable,
+        headers: unreachable,
         stateAfter: unreachable,
         changeAbove: unreachable,
         volumes: unreachable,

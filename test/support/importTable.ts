@@ -213,7 +213,15 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
   {
     rule: "ledger-order",
     below: "agent/core/ledger/",
-    rooms: [["accounts"], ["state"], ["transactions", "settlement"], ["blocks"], ["chain"], ["reports"]],
+    rooms: [
+      ["accounts"],
+      ["state"],
+      ["transactions", "settlement"],
+      ["blocks"],
+      ["chain"],
+      ["reports"],
+      ["proofs"],
+    ],
   },
   {
     rule: "services-order",
@@ -268,6 +276,7 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
       ["vote"],
       ["site"],
       ["records"],
+      ["proof"],
       ["manual"],
       ["field"],
       ["commandLine"],
@@ -304,6 +313,7 @@ export const ROOMS: readonly RegExp[] = [
   /^agent\/(codes|config|ports|api|services|composition|founding|page)\//,
   /^agent\/cli\/(program|commandLine|dependencies)\.ts$/,
   /^agent\/cli\/(failures|records|field|manual|terminal|options|gateway|meter|ledger|statement|market|admin|backup|site|street|update|demo)\//,
+  /^agent\/cli\/(failures|field|manual|proof|terminal|options|gateway|meter|ledger|statement|market|admin|backup|site|street|update|demo)\//,
   /^agent\/core\/(errors|units|bytes|integers|cbor|codec|hash|signature|sealing|verdict)\.ts$/,
   /^agent\/core\/(metering|records|market|membership|consensus|ledger|wire)\//,
   /^agent\/adapters\/(clock|machine|metrics|homeAssistant|router|transport|signer|journal|store|rings|records|log|http|systemd|mdns)\//,

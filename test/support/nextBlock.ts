@@ -49,7 +49,7 @@ export const withHeader = (changes: Partial<BlockHeader>, block = good): Block =
 /** The body root follows the body, so that nothing but the change itself is wrong. */
 export function withBody(changes: Partial<BlockBody>, block = good): Block {
   const body = { ...block.body, ...changes };
-  return { header: { ...block.header, bodyRoot: bodyRoot(body) }, body };
+  return { header: { ...block.header, bodyRoot: bodyRoot(body, block.header.rules) }, body };
 }
 
 export function withReadings(

@@ -21,6 +21,7 @@ import type { LineLender } from "../../ports/commissioning.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Expose } from "../../ports/metrics.ts";
 import type { CommitFeed } from "./commitFeed.ts";
+import { headersFrom } from "./headersFrom.ts";
 import { loanRoute } from "./lineLoans.ts";
 import { accepted, type Refused, RefusedCall, refuse, serveCall } from "./serveCall.ts";
 
@@ -62,6 +63,7 @@ export function createApi(modules: ApiModules): Hono {
   serveHistory(api, view.history);
   serveRecords(api, view);
   serveVotes(api, view.votes);
+  serveCall(api, CALLS.headers, (from) => headersFrom(view, from));
   api.on(STREAMS.commits.method, STREAMS.commits.path, commitsRoute(modules));
   api.on(STREAMS.lineLoan.method, STREAMS.lineLoan.path, loanRoute(modules));
   api.notFound((context) =>

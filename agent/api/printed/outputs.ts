@@ -16,6 +16,7 @@ import { wordView } from "./grid.ts";
 import * as ledger from "./ledger.ts";
 import * as market from "./market.ts";
 import * as meter from "./meter.ts";
+import { lightView, ocmfView, provenView } from "./proof.ts";
 import { RECORDS_OUTPUTS } from "./records.ts";
 import * as statement from "./statement.ts";
 import * as street from "./street.ts";
@@ -53,6 +54,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.invitation/1": street.invitationView,
   "edso.ledger-frames/1": ledger.framesView,
   "edso.ledger-verify/1": ledger.verifyView,
+  "edso.light/1": lightView,
   "edso.log/1": logView,
   "edso.meter-load/1": meter.loadView,
   "edso.meter-monitor/1": meter.monitorView,
@@ -62,10 +64,12 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.meter-simulate/1": meter.simulateView,
   "edso.meter-test/1": meter.testView,
   "edso.meters/2": meter.metersView,
+  "edso.ocmf/1": ocmfView,
   "edso.peers/1": peersView,
   "edso.policies/1": policiesView,
   "edso.profile-point/1": meter.profilePointView,
   ...RECORDS_OUTPUTS,
+  "edso.proof/1": provenView,
   "edso.recovery/1": admin.recoveryView,
   "edso.regulator-key/1": admin.regulatorKeyView,
   "edso.relay/1": gateway.relayView,

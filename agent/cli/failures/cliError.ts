@@ -1,5 +1,6 @@
 /** What a command itself finds wrong; failures underneath keep their own codes. */
 import { AgentError } from "../../core/errors.ts";
+import type { ProofRefusal } from "../../core/ledger/proofs/checkProof.ts";
 
 /** Codes of {@link CliError}. */
 export type CliErrorCode =
@@ -41,6 +42,15 @@ export type CliErrorCode =
   | "MEMBER_UNKNOWN"
   /** A reference that names no line of the ledger. */
   | "LINE_UNKNOWN"
+  | ProofRefusal
+  | "PROOF_NO_FACT"
+  | "PROOF_TOO_LONG"
+  | "OCMF_NOT_OWN"
+  | "LIGHT_DAMAGED"
+  | "LIGHT_FORKED"
+  | "LIGHT_NO_BLOCK"
+  | "LIGHT_REFUSED"
+  | "LIGHT_UNANSWERED"
   | "GENESIS_REFUSED"
   | "ENROLMENT_REFUSED"
   /** A policy that the street would not take, or a file that says none. */

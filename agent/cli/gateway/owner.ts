@@ -1,13 +1,13 @@
 /** `edso owner`: who gets into the household's page and its API. A page that runs follows at once. */
 import { randomBytes } from "node:crypto";
 import { statSync } from "node:fs";
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import { KEY_NAME, OwnerFiles } from "../../config/ownerFiles.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { usageError } from "../failures/cliError.ts";
 import { type GatewayFlags, placesOf, withGateway } from "../options/gatewayOption.ts";
 
-type KeyFlags = GatewayFlags & { readonly change?: boolean };
+type KeyFlags = GatewayFlags & { readonly change?: boolean; readonly light?: boolean };
 
 export function ownerCommand(dependencies: CliDependencies): Command {
   const code = withGateway(new Command("code"))
@@ -24,6 +24,11 @@ export function ownerCommand(dependencies: CliDependencies): Command {
     .description("print a new key for a program that asks the API")
     .argument("<name>", "of the program; its earlier key ends")
     .option("--change", "it may also bid, vote and submit (default: only look)")
+    .addOption(
+      new Option("--light", "for a light node: headers and votes, no household's figures").conflicts(
+        "change",
+      ),
+    )
     .action((name: string, flags: KeyFlags) => printKey(name, flags, dependencies));
   return new Command("owner")
     .description("password of the household's page, and keys of its API")
@@ -40,7 +45,8 @@ async function printCode(files: OwnerFiles, { terminal }: CliDependencies): Prom
 async function printKey(name: string, flags: KeyFlags, dependencies: CliDependencies): Promise<void> {
   if (!KEY_NAME.test(name))
     throw usageError("that is no name for a key", "give 1 to 60 characters on one line");
-  const key = await filesOf(flags, dependencies).newKey(name, flags.change === true ? "change" : "look");
+  const right = flags.change === true ? "change" : "look";
+  const key = await filesOf(flags, dependencies).newKey(name, flags.light === true ? "light" : right);
   dependencies.terminal.out(`${key}\n`);
   dependencies.terminal.error('Send it as "Authorization: Bearer KEY". It is not shown again.\n');
 }

@@ -66,7 +66,12 @@ export function wantedPeriod({ from, to }: PeriodFlags, time: LocalTime, street:
 }
 
 /** The interval with that number, or the first that begins at or after that time. */
-function intervalOption(option: string, text: string, time: LocalTime, street: Intervals): IntervalIndex {
+export function intervalOption(
+  option: string,
+  text: string,
+  time: LocalTime,
+  street: Intervals,
+): IntervalIndex {
   if (NUMBER.test(text)) return numbered(option, text, street);
   const days = DAYS_FROM_TODAY.get(text);
   const written = days === undefined ? text : laterDate(dateAt(time, Date.now()), days);

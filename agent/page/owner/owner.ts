@@ -1,6 +1,12 @@
 /** Who may look at a household's figures, and who may change something. */
 import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
-import { keyHash, type OwnerChoices, type OwnerFiles, type Right } from "../../config/ownerFiles.ts";
+import {
+  keyHash,
+  lightKeyHash,
+  type OwnerChoices,
+  type OwnerFiles,
+  type Right,
+} from "../../config/ownerFiles.ts";
 import { passphraseWeakness } from "../../config/passphraseWeakness.ts";
 import { Turns } from "../../turns.ts";
 import { Door, type DoorVerdict } from "../door.ts";
@@ -55,6 +61,12 @@ export class Owner {
     )
       return { as: "owner", right: "change" };
     return isOpen ? { as: "anybody", right: "look" } : null;
+  }
+
+  /** @returns the light node that has this key, which is given headers and the trail alone */
+  async lightNode(key: string): Promise<Visitor | null> {
+    const found = (await this.#files.choices()).keys.find(({ hash }) => hash === lightKeyHash(key));
+    return found === undefined ? null : { as: "key", right: "look", name: found.name };
   }
 
   async newSession(): Promise<string> {

@@ -62,7 +62,7 @@ export function withAlteredTrade(
     ...read.value.body,
     intervals: [{ ...first, outcome: { ...first.outcome, trades } }, ...rest],
   };
-  const header = { ...read.value.header, bodyRoot: bodyRoot(body) };
+  const header = { ...read.value.header, bodyRoot: bodyRoot(body, read.value.header.rules) };
   const unsigned = { ...proposal, blockHash: blockHash(header), body: encodeBlock({ header, body }) };
   const signature = signMessage(
     secretKey,

@@ -240,7 +240,7 @@ function altered(block: Uint8Array): Uint8Array {
     },
   }));
   const lied = { ...body, intervals };
-  return encodeBlock({ header: { ...header, bodyRoot: bodyRoot(lied) }, body: lied });
+  return encodeBlock({ header: { ...header, bodyRoot: bodyRoot(lied, header.rules) }, body: lied });
 }
 
 function signedAlone(street: MemoryStreet, block: Uint8Array): Uint8Array {

@@ -204,6 +204,6 @@ function withFirst(block: Block, changes: Partial<SettledInterval>): FalseBlock 
 }
 
 function finished({ header, body }: Block): FalseBlock {
-  const sealed = { ...header, bodyRoot: bodyRoot(body) };
+  const sealed = { ...header, bodyRoot: bodyRoot(body, header.rules) };
   return { blockHash: blockHash(sealed), body: encodeBlock({ header: sealed, body }) };
 }

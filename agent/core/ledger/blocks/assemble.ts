@@ -103,7 +103,7 @@ function headerOf(
     dso: facts.claim.dso as MemberId,
     term: facts.claim.term,
     mandate: facts.claim.mandate.kind,
-    bodyRoot: bodyRoot(body),
+    bodyRoot: bodyRoot(body, rulesOf(context.genesis, state).edition),
     stateRoot: stateRoot(after),
   };
 }

@@ -109,7 +109,8 @@ export function readBlock(encoded: Uint8Array): Verdict<Block, DecodeRefusal> {
   return decode(encoded, blockDecoder, MAX_BODY_BYTES);
 }
 
-function cborHeader(header: BlockHeader): Cbor {
+/** @param header of a block @returns its place in a message */
+export function cborHeader(header: BlockHeader): Cbor {
   return [
     header.rules,
     cborHash(header.chainId),

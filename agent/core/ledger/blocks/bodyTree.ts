@@ -9,6 +9,7 @@ import { encode } from "../../codec.ts";
 import { decisionLeaf } from "../../council/councilCodec.ts";
 import { type Hash, hashFromBytes } from "../../hash.ts";
 import { callLeaves } from "../../market/grid/gridRecord.ts";
+import { SINCE } from "../../membership/contracts.ts";
 import { cborReading } from "../../metering/reading.ts";
 import { cborCorrection } from "../settlement/correction.ts";
 import type { LateEntry } from "../settlement/lateSection.ts";
@@ -18,20 +19,21 @@ import { type MerkleNode, merkleTree, nodeOver, type PathStep, pathIn } from "..
 import type { SettledTransaction } from "../state/transaction.ts";
 import { cborSettledTransaction } from "../state/transaction.ts";
 import type { Block, BlockBody } from "./block.ts";
+import { saltedTree } from "./saltedLeaves.ts";
 
-/** @param body of a block @returns the root over each of its facts */
-export function bodyRoot(body: BlockBody): Hash {
-  return hashFromBytes(treeOf(body).hash);
+/** @param body of a block @param rules its edition @returns the root over each of its facts */
+export function bodyRoot(body: BlockBody, rules: number): Hash {
+  return hashFromBytes(treeOf(body, rules).hash);
 }
 
 /** @param block as read @returns true when its header commits to its body, so that the header's hash stands for both */
 export function isBound({ header, body }: Block): boolean {
-  return bodyRoot(body) === header.bodyRoot;
+  return bodyRoot(body, header.rules) === header.bodyRoot;
 }
 
-/** @param body of a block @returns what gives the steps from one of its leaves to the root, and throws a RangeError for any other */
-export function bodyPaths(body: BlockBody): (leaf: Uint8Array) => readonly PathStep[] {
-  const tree = treeOf(body);
+/** @param block whole @returns what gives the steps from one of its leaves to the root, and throws a RangeError for any other */
+export function bodyPaths({ header, body }: Block): (leaf: Uint8Array) => readonly PathStep[] {
+  const tree = treeOf(body, header.rules);
   return (leaf) => {
     const path = pathIn(tree, leaf);
     if (path === null) throw new RangeError("no leaf of this block");
@@ -49,7 +51,7 @@ export function transactionLeaf(settled: SettledTransaction): Uint8Array {
   return encode(["transaction", cborSettledTransaction(settled)]);
 }
 
-function treeOf(body: BlockBody): MerkleNode {
+function treeOf(body: BlockBody, rules: number): MerkleNode {
   const certificates = [encode(["parent", body.parentCertificate]), encode(["mandate", body.mandateProof])];
   const street = body.intervals.flatMap(({ interval, totals, grid }) => [
     ...(totals === undefined ? [] : [streetLeaf(interval, totals)]),
@@ -63,5 +65,8 @@ function treeOf(body: BlockBody): MerkleNode {
   ];
   return street.length === 0
     ? merkleTree([...certificates, ...households])
-    : nodeOver(merkleTree([...certificates, ...street]), merkleTree(households));
+    : nodeOver(
+        merkleTree([...certificates, ...street]),
+        rules < SINCE.records ? merkleTree(households) : saltedTree(households),
+      );
 }

@@ -157,6 +157,7 @@ function partOf(
 function concerns({ signed, refusal }: SettledTransaction, keys: Keys): boolean {
   const { content } = signed.transaction;
   if (refusal !== null) return false;
+  if (content.kind === "meter-swap") return keys.has(signed.transaction.signer as MemberId);
   if (content.kind === "records") return isAbout(content.act, signed.transaction.signer, keys);
   if (bookedPostings(content).some(({ account }) => keys.has(account as MemberId))) return true;
   if (content.kind === "roster" && content.change.kind === "points") return true;

@@ -47,3 +47,8 @@ export function parseLineRef(text: string): LineRef | null {
   // One text for one fact: no leading zeros.
   return formatLineRef(ref) === text ? ref : null;
 }
+
+/** @param ref of a fact @returns true for energy that was traded in its interval: with a neighbour, the supplier or the imbalance */
+export function isTrade({ section }: LineRef): boolean {
+  return section === SECTIONS.trade || section === SECTIONS.residual;
+}

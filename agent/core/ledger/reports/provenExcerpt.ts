@@ -47,7 +47,7 @@ const HASH_BYTES = 32;
 /** @param block whole @param keys that a household has had @returns its part, with the paths */
 export function provenExcerptOf(block: Block, keys: ReadonlySet<MemberId>): ProvenExcerpt {
   const excerpt = excerptOf(block, keys);
-  return { ...excerpt, paths: excerptLeaves(excerpt).map(bodyPaths(block.body)) };
+  return { ...excerpt, paths: excerptLeaves(excerpt).map(bodyPaths(block)) };
 }
 
 /** @param excerpt as read @returns true when its header commits to each of its facts */

@@ -46,6 +46,8 @@ export type OpenedVolume = {
   readonly opening: LedgerState;
   readonly excerpts: readonly ProvenExcerpt[];
   readonly closing: LedgerState;
+  /** That decided its last block. */
+  readonly certificate: Uint8Array;
 };
 
 /** Codes a volume is refused with. */
@@ -93,7 +95,8 @@ export function openVolume(
     excerpts.push(read.value);
   }
   if (head !== closing.value.head) return reject("BLOCK_WRONG_HASH", head);
-  return accept({ keys: volume.keys, opening: opening.value, excerpts, closing: closing.value });
+  const { certificate } = volume.closing;
+  return accept({ keys: volume.keys, opening: opening.value, excerpts, closing: closing.value, certificate });
 }
 
 /** @param volume opened @returns it, when each fact is its block's and the lines lead from one balance to the other */

@@ -40,11 +40,16 @@ export function merklePath(leaves: readonly Uint8Array[], place: number): readon
 
 /** @param leaves encoded facts, in order @returns the tree over them */
 export function merkleTree(leaves: readonly Uint8Array[]): MerkleNode {
-  const [only] = leaves;
+  return treeOver(leaves.map((leaf) => ({ hash: leafHash(leaf), halves: null })));
+}
+
+/** @param nodes trees, in order @returns the tree that has them in the place of leaves */
+export function treeOver(nodes: readonly MerkleNode[]): MerkleNode {
+  const [only] = nodes;
   if (only === undefined) return { hash: sha256(new Uint8Array()), halves: null };
-  if (leaves.length === 1) return { hash: leafHash(only), halves: null };
-  const middle = largestPowerOfTwoBelow(leaves.length);
-  return nodeOver(merkleTree(leaves.slice(0, middle)), merkleTree(leaves.slice(middle)));
+  if (nodes.length === 1) return only;
+  const middle = largestPowerOfTwoBelow(nodes.length);
+  return nodeOver(treeOver(nodes.slice(0, middle)), treeOver(nodes.slice(middle)));
 }
 
 /** @param left a tree @param right another @returns the tree that has them as its halves */

@@ -54,6 +54,7 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     orderRecords: never,
     askDesk: never,
     profile: never,
+    headers: () => Promise.reject(new Error("not expected")),
     submit: async (bytes) => {
       asked.push(bytes.length);
       return { ...waiting, kind: "roster", signer: "grid-admin" };

@@ -222,6 +222,7 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       orderRecords: never,
       askDesk: never,
       profile: never,
+      headers: () => Promise.reject(new Error("not expected")),
       submit: never,
       commits: () => {
         throw new Error("not asked here");

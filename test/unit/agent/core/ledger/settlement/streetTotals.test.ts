@@ -61,7 +61,7 @@ test("are proven by a path in which all facts of households are one hash", () =>
     const { header, body } = chainOf(2).assemble([did, did, did]).block;
     return body.intervals.map(({ interval, totals }) => {
       const leaf = streetLeaf(interval, totals!);
-      const path = bodyPaths(body)(leaf);
+      const path = bodyPaths({ header, body })(leaf);
       assert.is(rootAlong(leaf, path), header.bodyRoot);
       return path;
     });
@@ -81,7 +81,7 @@ test("that are wrong by one watt-hour, or left out, make the block wrong", () =>
   for (const settled of [without, { ...without, totals: { ...totals!, traded: wh(701n) } }]) {
     const told = { ...body, intervals: [settled] };
     assert.not(isBound({ header, body: told }));
-    const block = encodeBlock({ header: { ...header, bodyRoot: bodyRoot(told) }, body: told });
+    const block = encodeBlock({ header: { ...header, bodyRoot: bodyRoot(told, header.rules) }, body: told });
     assert.equal(
       judgeBlock(chain.context, chain.state, block, null),
       reject("RECOMPUTED_OTHERWISE", "interval 1000: totals"),

@@ -1,0 +1,25 @@
+/** What a proof says, for people and for programs. */
+
+import type { CheckedProof } from "../../core/ledger/proofs/checkProof.ts";
+import { FACT_HEADINGS, type FactRows, factRows, omissionText } from "../../core/ledger/proofs/factRows.ts";
+import type { ProvenFacts } from "../../core/ledger/proofs/provenFacts.ts";
+import { figureTable } from "../terminal/text.ts";
+
+const WORD_COLUMNS = 3;
+
+export function checkedJson(checked: CheckedProof): string {
+  return `${JSON.stringify({ schema: "edso.proof/1", ...checked })}\n`;
+}
+
+export function factsText(facts: ProvenFacts): string {
+  const rows = factRows(facts, (unixMs) => new Date(unixMs).toISOString());
+  const table = (name: keyof FactRows) =>
+    rows[name].length === 0 ? [] : ["", ...figureTable(FACT_HEADINGS[name], rows[name], WORD_COLUMNS)];
+  const isStatement = facts.lines.length > 0 && facts.readings.length > 0;
+  return [
+    ...facts.addresses.map((address) => `Of ${address}`),
+    ...(["readings", "lines", "records"] as const).flatMap(table),
+    ...(isStatement ? ["", omissionText(facts.untradedWh)] : []),
+    "",
+  ].join("\n");
+}

@@ -1,0 +1,88 @@
+/** Finds the blocks that a proof is about, and makes it. */
+
+import type { BlockHeader } from "../../core/ledger/blocks/block.ts";
+import { MAX_PROOF_BYTES, makeProof, type Proof } from "../../core/ledger/proofs/proofFile.ts";
+import {
+  factsAbout,
+  isAbout,
+  ownFacts,
+  readingsIn,
+  type Subject,
+  withPathsOf,
+} from "../../core/ledger/proofs/shownFacts.ts";
+import type { Excerpt } from "../../core/ledger/reports/excerpt.ts";
+import { encodeExcerpt, type ProvenExcerpt } from "../../core/ledger/reports/provenExcerpt.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { height } from "../../core/units.ts";
+import { CliError } from "../failures/cliError.ts";
+import { trailOf } from "../ledger/history.ts";
+import { type OpenLedger, type OwnBlock, ownBlocks } from "./ownBlocks.ts";
+
+type Keys = ReadonlySet<MemberId>;
+type Found = Pick<Proof, "excerpts" | "certificate">;
+
+/**
+ * @param from the interval that the search begins with
+ * @returns the file; null when the household has no such fact
+ * @throws CliError `PROOF_TOO_LONG`
+ */
+export async function gatherProof(
+  ledger: OpenLedger,
+  keys: Keys,
+  subject: Subject,
+  from: number,
+  maxBytes = MAX_PROOF_BYTES,
+): Promise<Uint8Array | null> {
+  const first = await firstBlock(ownBlocks(ledger, keys, from), keys, subject);
+  if (first === null) return null;
+  const until = subject.kind === "statement" ? subject.period.to : first.from;
+  // A site's volume has the facts of all its points.
+  const shown = (excerpt: Excerpt) =>
+    subject.kind === "statement" ? ownFacts(excerpt, keys) : factsAbout(excerpt, subject);
+  const found = await upToCertificate(ownBlocks(ledger, keys, first.from), shown, until, maxBytes);
+  const trail: Uint8Array[] = [];
+  const last = found.excerpts.at(-1)?.block.header ?? first;
+  for await (const { entry } of trailOf(ledger.source, height(0), last.height)) trail.push(entry);
+  const proof = makeProof(ledger.context, subject, { ...found, keys, trail });
+  if (proof.length > maxBytes) throw new CliError("PROOF_TOO_LONG", { maxBytes });
+  return proof;
+}
+
+/** A reading that says only that its meter was silent gives way to a later one with the registers. */
+async function firstBlock(
+  blocks: AsyncIterable<OwnBlock>,
+  keys: Keys,
+  subject: Subject,
+): Promise<BlockHeader | null> {
+  let found: BlockHeader | null = null;
+  for await (const { excerpt } of blocks) {
+    const facts = ownFacts(factsAbout(excerpt, subject), keys);
+    if (![...keys].some((key) => isAbout(facts, key))) continue;
+    found = facts.block.header;
+    const hasRegisters = readingsIn(facts.block.body).some(
+      ({ reading }) => reading.content.kind !== "missing",
+    );
+    if (subject.kind !== "reading" || hasRegisters) break;
+  }
+  return found;
+}
+
+async function upToCertificate(
+  blocks: AsyncIterable<OwnBlock>,
+  shown: (excerpt: Excerpt) => Excerpt,
+  until: number,
+  maxBytes: number,
+): Promise<Found> {
+  const excerpts: ProvenExcerpt[] = [];
+  let certificate: Uint8Array = new Uint8Array();
+  let bytes = 0;
+  for await (const block of blocks) {
+    const excerpt = withPathsOf(shown(block.excerpt), block.proven());
+    bytes += encodeExcerpt(excerpt).length;
+    if (bytes > maxBytes) throw new CliError("PROOF_TOO_LONG", { maxBytes });
+    excerpts.push(excerpt);
+    certificate = block.certificate ?? certificate;
+    if (block.certificate !== null && excerpt.block.header.to + 1 >= until) break;
+  }
+  return { excerpts, certificate };
+}

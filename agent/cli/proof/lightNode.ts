@@ -1,0 +1,184 @@
+/**
+ * A light node's directory: `HEIGHT.trail` for each change of the members, `HEIGHT.headers` for each run of headers. A
+ * file is written whole or not at all, and nothing is written that was not verified.
+ */
+
+import { existsSync } from "node:fs";
+import { mkdir, readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { replaceDurably } from "../../config/durableFile.ts";
+import { readInputFile } from "../../config/inputFile.ts";
+import { type Hash, ZERO_HASH } from "../../core/hash.ts";
+import { blockHash } from "../../core/ledger/blocks/block.ts";
+import { MAX_TRAIL_ENTRY_BYTES, readTrailEntry } from "../../core/ledger/chain/trailEntry.ts";
+import type { KnownVoters } from "../../core/ledger/chain/votersAlong.ts";
+import {
+  type CertifiedHeader,
+  encodeHeaderRun,
+  MAX_RUN_BYTES,
+  RUN_HEADERS,
+  readHeaderRun,
+} from "../../core/ledger/proofs/headerRun.ts";
+import {
+  certificateOf,
+  epochEndAt,
+  judgeDecision,
+  judgeEpoch,
+  rosterAlong,
+} from "../../core/ledger/proofs/knownRosters.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { accept, type Refusal, type Verdict } from "../../core/verdict.ts";
+import { CliError } from "../failures/cliError.ts";
+
+type Kind = "trail" | "headers";
+
+/** Owns the directory. What reads throws CliError `LIGHT_DAMAGED`, what writes `CLI_FILE_UNWRITABLE`. */
+export class LightNode {
+  readonly #directory: string;
+  readonly #context: LedgerContext;
+  readonly #rosters: KnownVoters[] = [];
+  /** The run that the head is in. */
+  #run: readonly CertifiedHeader[] = [];
+
+  private constructor(directory: string, context: LedgerContext) {
+    this.#directory = directory;
+    this.#context = context;
+  }
+
+  /** Verifies the trail and the head again. What a recovery has given up since is passed over. */
+  static async open(directory: string, context: LedgerContext): Promise<LightNode> {
+    const node = new LightNode(directory, context);
+    for (const at of await node.#heights("trail")) {
+      const entry = await readInputFile(node.#path(at, "trail"), MAX_TRAIL_ENTRY_BYTES);
+      const along = rosterAlong(context, node.#rosters, entry);
+      if (!isGivenUp(along)) node.#rosters.push(node.#sound(along, at, "trail"));
+    }
+    for (const at of (await node.#heights("headers")).toReversed())
+      if (node.#run.length === 0) node.#run = await node.#runAt(at);
+    await node.#hashAt(node.height);
+    return node;
+  }
+
+  /** Of the newest header; 0 before the first. */
+  get height(): number {
+    return this.#run.at(-1)?.header.height ?? 0;
+  }
+
+  get head(): Hash {
+    const last = this.#run.at(-1);
+    return last === undefined ? ZERO_HASH : blockHash(last.header);
+  }
+
+  /** Of the newest change of the members that is known. */
+  get trailHeight(): number {
+    return this.#rosters.at(-1)?.height ?? 0;
+  }
+
+  /** @param entry the trail's next, untrusted @returns its height */
+  async takeChange(entry: Uint8Array): Promise<Verdict<number>> {
+    const read = readTrailEntry(entry);
+    if (read.kind !== "accept") return read;
+    const at = read.value.header.height;
+    if (epochEndAt(this.#context, at) !== null) return accept(at);
+    const along = rosterAlong(this.#context, this.#rosters, entry);
+    if (along.kind !== "accept") return along;
+    await this.#write(at, "trail", entry);
+    this.#rosters.push(along.value);
+    return accept(at);
+  }
+
+  /**
+   * @param run untrusted; it may begin above a gap, where the gateway has dropped blocks
+   * @returns why a header is refused, those before it being kept; null when none is
+   * @throws CliError `LIGHT_FORKED`
+   */
+  async takeHeaders(run: readonly CertifiedHeader[]): Promise<Refusal | null> {
+    const changed = new Map<number, readonly CertifiedHeader[]>();
+    try {
+      for (const { header, certificate } of run) {
+        const next = { header, certificate: certificateOf(this.#context, header.height, certificate) };
+        const decided = judgeDecision(this.#context, this.#rosters, header, next.certificate);
+        if (decided.kind !== "accept") return decided;
+        await this.#refuseFork(next);
+        if (header.height <= this.height) continue;
+        this.#run = runOf(header.height) === runOf(this.height) ? [...this.#run, next] : [next];
+        changed.set(runOf(header.height), this.#run);
+      }
+      return null;
+    } finally {
+      for (const [at, whole] of changed) await this.#write(at, "headers", encodeHeaderRun(whole));
+    }
+  }
+
+  /** @throws CliError `LIGHT_NO_BLOCK`, `LIGHT_FORKED` unless it has seen that block at that height */
+  async confirm(at: number, claimed: Hash): Promise<void> {
+    const seen = await this.#hashAt(at);
+    if (seen === null) throw new CliError("LIGHT_NO_BLOCK", { height: at, newestHeight: this.height });
+    if (seen !== claimed) throw new CliError("LIGHT_FORKED", { height: at, seen, claimed });
+  }
+
+  /** The other header is kept: with the own one it shows who has signed two histories. */
+  async #refuseFork(next: CertifiedHeader): Promise<void> {
+    const { header } = next;
+    const isNext = header.height === this.height + 1;
+    const seen = isNext ? this.head : await this.#hashAt(header.height);
+    const claimed = isNext ? header.parentHash : blockHash(header);
+    if (seen === null || seen === claimed) return;
+    await this.#write(header.height, "fork", encodeHeaderRun([next]));
+    throw new CliError("LIGHT_FORKED", { height: Math.min(header.height, this.height), seen, claimed });
+  }
+
+  async #hashAt(at: number): Promise<Hash | null> {
+    const run = runOf(at) >= runOf(this.height) ? this.#run : await this.#runAt(runOf(at));
+    const found = run.find(({ header }) => header.height === at);
+    if (found === undefined) return null;
+    this.#sound(
+      judgeDecision(this.#context, this.#rosters, found.header, found.certificate),
+      runOf(at),
+      "headers",
+    );
+    return blockHash(found.header);
+  }
+
+  async #runAt(at: number): Promise<readonly CertifiedHeader[]> {
+    const path = this.#path(at, "headers");
+    if (!existsSync(path)) return [];
+    const run = this.#sound(readHeaderRun(await readInputFile(path, MAX_RUN_BYTES)), at, "headers");
+    return run.filter(({ header }) => !isGivenUp(judgeEpoch(this.#context, header)));
+  }
+
+  async #heights(kind: Kind): Promise<readonly number[]> {
+    const names = existsSync(this.#directory) ? await readdir(this.#directory) : [];
+    return names
+      .flatMap((name) => new RegExp(`^(\\d+)\\.${kind}$`).exec(name)?.[1] ?? [])
+      .map(Number)
+      .sort((one, other) => one - other);
+  }
+
+  async #write(at: number, kind: Kind | "fork", content: Uint8Array): Promise<void> {
+    const path = this.#path(at, kind);
+    try {
+      await mkdir(this.#directory, { recursive: true });
+      await replaceDurably(path, content);
+    } catch (cause) {
+      throw new CliError("CLI_FILE_UNWRITABLE", { path }, cause);
+    }
+  }
+
+  #sound<Value>(verdict: Verdict<Value>, at: number, kind: Kind): Value {
+    if (verdict.kind === "accept") return verdict.value;
+    throw new CliError("LIGHT_DAMAGED", { why: `${this.#path(at, kind)}: ${verdict.code}` });
+  }
+
+  #path(at: number, kind: Kind | "fork"): string {
+    return join(this.#directory, `${at}.${kind}`);
+  }
+}
+
+function runOf(at: number): number {
+  return at - (at % RUN_HEADERS);
+}
+
+function isGivenUp(verdict: Verdict<unknown>): boolean {
+  return verdict.kind !== "accept" && verdict.code === "RECOVERED_OTHERWISE";
+}

@@ -1,0 +1,110 @@
+/** `edso proof ocmf`: settled registers, signed anew by their gateway in the form that the charging world checks. */
+
+import { join } from "node:path";
+import { Command } from "commander";
+import { equalBytes, toHex } from "../../core/bytes.ts";
+import { periodOfReading, readingsIn } from "../../core/ledger/proofs/shownFacts.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import type { SwapStatement } from "../../core/ledger/state/transaction.ts";
+import { type MemberId, memberIdOf } from "../../core/membership/address.ts";
+import { inWords } from "../../core/membership/aliases.ts";
+import type { EnrolledMeter } from "../../core/membership/enrolment.ts";
+import type { Reading } from "../../core/metering/reading.ts";
+import { publicKeyDer } from "../../core/signature.ts";
+import { KEYS_DIRECTORY } from "../backup/contents.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { CliError } from "../failures/cliError.ts";
+import { withLedger } from "../ledger/ledger.ts";
+import { configOf, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
+import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../options/period.ts";
+import { householdLedger } from "../statement/householdLedger.ts";
+import { type LabelledMeter, type OcmfGateway, ocmfDataSet, ocmfPayloads, ocmfXml } from "./ocmfDataSets.ts";
+import { type OpenLedger, ownBlocks } from "./ownBlocks.ts";
+
+type Flags = GatewayFlags &
+  PeriodFlags & { readonly member?: string; readonly each?: boolean; readonly json?: boolean };
+
+/** A member's readings of a period by time, and its swaps since that began. */
+type Stated = { readonly readings: readonly Reading[]; readonly swaps: readonly SwapStatement[] };
+
+export function ocmfCommand(dependencies: CliDependencies): Command {
+  return withPeriod(withGateway(new Command("ocmf")))
+    .description(
+      "print the registers at both ends of a period as signed OCMF, in XML for transparency software",
+    )
+    .option("--member <name>", "a point of this gateway (default: the gateway itself)")
+    .option("--each", "data sets for each reading, instead of for the whole period")
+    .option("--json", "print it as JSON")
+    .action((flags: Flags) =>
+      withLedger(flags, "agent-first", dependencies, (source, context) =>
+        print({ source, context }, flags, dependencies),
+      ),
+    );
+}
+
+async function print(ledger: OpenLedger, flags: Flags, dependencies: CliDependencies): Promise<void> {
+  const [{ genesis }, config] = [ledger.context, configOf(flags, dependencies)];
+  const name = flags.member ?? config.name;
+  const wanted = wantedPeriod(flags, timeOf(flags, dependencies, "UTC"), genesis);
+  const { keys, book, period } = await householdLedger(ledger, name, wanted);
+  const identity = await dependencies.loadIdentity(join(config.dataDirectory, KEYS_DIRECTORY));
+  const own = [...book.households].find(
+    ([id, body]) => keys.has(id) && equalBytes(body.publicKey, identity.publicKey),
+  );
+  if (own === undefined) throw new CliError("OCMF_NOT_OWN", { member: name });
+  const [member, enrolled] = own;
+  const { readings, swaps } = await statedBy(ledger, member, period);
+  const id = memberIdOf(identity.publicKey);
+  const point = member === id ? undefined : enrolled.name;
+  const configured = config.lines.flatMap(({ meters }) => meters.filter((meter) => meter.point === point));
+  const meterAt = labels(enrolled.meters, configured, swaps);
+  const gateway = { id, version: dependencies.version, intervalMs: genesis.intervalMs, meterAt };
+  const groups = flags.each === true ? readings.map((reading) => [reading]) : [readings];
+  const dataSets: string[] = [];
+  // What else this key signs begins with "EDSO/", never with a brace.
+  for (const payload of groups.flatMap((group) => ocmfPayloads(group, gateway)))
+    dataSets.push(ocmfDataSet(payload, await identity.sign(new TextEncoder().encode(payload))));
+  if (dataSets.length === 0)
+    throw new CliError("PROOF_NO_FACT", { why: `no registers of ${name} are settled in that period` });
+  const publicKey = toHex(publicKeyDer(identity.publicKey));
+  await dependencies.terminal.write(
+    flags.json === true
+      ? `${JSON.stringify({ schema: "edso.ocmf/1", publicKey, dataSets })}\n`
+      : ocmfXml(dataSets, publicKey),
+  );
+}
+
+/** To the head, since readings come late, and a later swap tells which meter it was. */
+async function statedBy(ledger: OpenLedger, member: MemberId, period: Period): Promise<Stated> {
+  const readings: Reading[] = [];
+  const swaps: SwapStatement[] = [];
+  const isWanted = (reading: Reading) =>
+    reading.member === member && periodOfReading(reading).from >= period.from && reading.interval < period.to;
+  for await (const { excerpt } of ownBlocks(ledger, new Set([member]), period.from)) {
+    const { body } = excerpt.block;
+    readings.push(
+      ...readingsIn(body)
+        .map(({ reading }) => reading)
+        .filter(isWanted),
+    );
+    for (const { signer, content } of body.transactions.map(({ signed }) => signed.transaction))
+      if (signer === member && content.kind === "meter-swap")
+        swaps.push({ ...content, oldSerial: inWords(ledger.context.genesis, content.oldSerial) });
+  }
+  return { readings: readings.sort((one, other) => one.interval - other.interval), swaps };
+}
+
+function labels(
+  enrolled: readonly EnrolledMeter[],
+  configured: readonly LabelledMeter[],
+  swaps: readonly SwapStatement[],
+): OcmfGateway["meterAt"] {
+  const found = enrolled.map((meter) => configured.find(({ serial }) => serial === meter.serial));
+  return (place, interval) => {
+    const role = enrolled[place]?.role;
+    const meter = found[place] ?? configured.find((one) => one.role === role && !found.includes(one));
+    if (meter === undefined) throw new CliError("OCMF_NOT_OWN", { role: role ?? null });
+    const later = swaps.find(({ swap }) => swap.meter === place && swap.interval >= interval);
+    return { ...meter, serial: later?.oldSerial ?? meter.serial };
+  };
+}

@@ -1,0 +1,115 @@
+/**
+ * Readings in the Open Charge Metering Format: a data set for each register and each run in which it counted on.
+ *
+ * @source S.A.F.E., OCMF-en.md, "JSON based OCMF Format"
+ */
+
+import { toHex } from "../../core/bytes.ts";
+import { periodOfReading } from "../../core/ledger/proofs/shownFacts.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import type { MeterRole } from "../../core/membership/meterRoles.ts";
+import { NOT_READ } from "../../core/metering/energy.ts";
+import type { Reading, TimeStatus } from "../../core/metering/reading.ts";
+import { signatureDer } from "../../core/signature.ts";
+
+/** A meter as its label and its display have it. */
+export type LabelledMeter = { readonly serial: string; readonly role: MeterRole; readonly invert: boolean };
+
+/** Who states the data sets. */
+export type OcmfGateway = {
+  readonly id: MemberId;
+  readonly version: string;
+  readonly intervalMs: number;
+  /** @returns the meter that had that place of the enrolment in that interval */
+  readonly meterAt: (place: number, interval: number) => LabelledMeter;
+};
+
+type Sample = { readonly time: string; readonly wh: bigint };
+type Run = {
+  readonly serial: string;
+  readonly obis: string;
+  readonly page: number;
+  readonly begin: Sample;
+  end: Sample;
+};
+
+const [IMPORT, EXPORT] = ["1-b:1.8.0", "1-b:2.8.0"];
+
+/** A time from the neighbours is informative. OCMF's "relative" would claim a calibrated clock. */
+const CLOCK: Readonly<Record<TimeStatus, string>> = { synchronised: "S", peers: "I", relative: "U" };
+
+/** @param readings of one member, by time @returns the payload sections, which are signed as they stand */
+export function ocmfPayloads(readings: readonly Reading[], gateway: OcmfGateway): readonly string[] {
+  const runs: Run[] = [];
+  for (const next of readings.flatMap((reading) => runsOf(reading, gateway))) {
+    const before = runs.findLast(({ serial, obis }) => serial === next.serial && obis === next.obis);
+    if (before !== undefined && before.end.wh === next.begin.wh) before.end = next.end;
+    else runs.push(next);
+  }
+  return runs.map((run) => payloadOf(run, gateway));
+}
+
+/** @param payload as signed @param signature r‖s @returns the data set */
+export function ocmfDataSet(payload: string, signature: Uint8Array): string {
+  return `OCMF|${payload}|${JSON.stringify({ SA: "ECDSA-secp256r1-SHA256", SD: toHex(signatureDer(signature)) })}`;
+}
+
+/** @param publicKey DER in hex @returns the file that transparency software opens */
+export function ocmfXml(dataSets: readonly string[], publicKey: string): string {
+  const values = dataSets.map(
+    (dataSet) => `  <value>
+    <publicKey encoding="hex">${publicKey}</publicKey>
+    <signedData format="OCMF" encoding="plain">${dataSet}</signedData>
+  </value>\n`,
+  );
+  return `<?xml version="1.0" encoding="UTF-8"?>\n<values>\n${values.join("")}</values>\n`;
+}
+
+function runsOf(reading: Reading, { intervalMs, meterAt }: OcmfGateway): readonly Run[] {
+  const { content, sequence: page } = reading;
+  if (content.kind === "missing") return [];
+  const { from, to } = periodOfReading(reading);
+  const isMeasured = content.kind === "measured";
+  const time = (boundary: number, offsetMs: number) =>
+    new Date(boundary * intervalMs + offsetMs)
+      .toISOString()
+      .replace(/\.(\d+)Z/, `,$1+0000 ${CLOCK[reading.time]}`);
+  const begun = time(from, isMeasured ? content.startOffsetMs : 0);
+  const ended = time(to, isMeasured ? content.endOffsetMs : 0);
+  return content.meters.flatMap(({ meter, start, end, resolutionMilliWh }) => {
+    const { serial, role, invert } = meterAt(meter, from);
+    const isSwapped = meterAt(meter, to).serial !== serial;
+    if (isSwapped || (isMeasured && resolutionMilliWh === NOT_READ)) return [];
+    return start.map((first, register) => ({
+      serial,
+      obis: (role === "generation" || register === 1) === invert ? IMPORT : EXPORT,
+      page,
+      begin: { time: begun, wh: first },
+      end: { time: ended, wh: end[register] ?? first },
+    }));
+  });
+}
+
+function payloadOf({ serial, obis, page, begin, end }: Run, { id, version }: OcmfGateway): string {
+  const read = (TX: string, { time, wh }: Sample) => ({
+    TM: time,
+    TX,
+    RV: Number(wh),
+    RI: obis,
+    RU: "Wh",
+    ST: "G",
+  });
+  const payload = {
+    FV: "1.0",
+    GI: "edso",
+    GS: id,
+    GV: version,
+    PG: `T${page}`,
+    MS: serial,
+    IS: false,
+    IT: "NONE",
+    RD: [read("B", begin), read("E", end)],
+  };
+  // A serial number may hold what ends a section, or means something to XML.
+  return JSON.stringify(payload).replace(/[|<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
+}

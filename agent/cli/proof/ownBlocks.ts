@@ -1,0 +1,40 @@
+/** A household's part of each block from some time on: from the volumes of own statements, then from the ledger. */
+import { type Excerpt, excerptOf } from "../../core/ledger/reports/excerpt.ts";
+import { type ProvenExcerpt, provenExcerptOf } from "../../core/ledger/reports/provenExcerpt.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { readBlocks, stateBefore } from "../ledger/blocks.ts";
+import { volumeOf, volumesUpTo } from "../ledger/history.ts";
+import type { LedgerSource } from "../ledger/source.ts";
+
+/** A ledger that is open. */
+export type OpenLedger = { readonly source: LedgerSource; readonly context: LedgerContext };
+
+export type OwnBlock = {
+  readonly excerpt: Excerpt;
+  /** Paths cost the hashes of a whole block. */
+  readonly proven: () => ProvenExcerpt;
+  /** Null where it was dropped: a volume keeps that of its last block. */
+  readonly certificate: Uint8Array | null;
+};
+
+/** @param from the interval whose block is the first @throws CliError as `readBlocks`, `volumeOf` */
+export async function* ownBlocks(
+  { source, context }: OpenLedger,
+  keys: ReadonlySet<MemberId>,
+  from: number,
+): AsyncGenerator<OwnBlock, void> {
+  const head = await source.head();
+  for (const span of await volumesUpTo(source, head?.base ?? 0)) {
+    if (span.to <= from) continue;
+    const { excerpts, certificate } = await volumeOf(source, context, span);
+    for (const excerpt of excerpts.filter(({ block }) => block.header.to >= from))
+      yield { excerpt, proven: () => excerpt, certificate: excerpt === excerpts.at(-1) ? certificate : null };
+  }
+  const begin = await stateBefore(from, head, source, context);
+  for await (const { block, stored } of readBlocks(source, begin.height + 1, head?.height ?? 0)) {
+    if (block.header.to < from) continue;
+    const proven = () => provenExcerptOf(block, keys);
+    yield { excerpt: excerptOf(block, keys), proven, certificate: stored.certificate };
+  }
+}

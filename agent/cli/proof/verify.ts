@@ -1,0 +1,52 @@
+/** `edso verify`: checks a proof with nothing but the genesis, and says each step. */
+
+import { Command } from "commander";
+import { otherKind } from "../../config/fileKind.ts";
+import { readGenesisFile } from "../../config/genesisFile.ts";
+import { readInputFile } from "../../config/inputFile.ts";
+import { checkProofIn } from "../../core/ledger/proofs/checkProof.ts";
+import { MAX_PROOF_BYTES } from "../../core/ledger/proofs/proofFile.ts";
+import { stepText } from "../../core/ledger/proofs/stepText.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { CliError } from "../failures/cliError.ts";
+import { wrapped } from "../terminal/text.ts";
+import { checkedJson, factsText } from "./factsText.ts";
+import { LightNode } from "./lightNode.ts";
+
+type Flags = { readonly genesis: string; readonly light?: string; readonly json?: boolean };
+
+export function verifyCommand(dependencies: CliDependencies): Command {
+  return new Command("verify")
+    .description("check a proof offline, and print what it proves")
+    .argument("<file>", "that `edso proof` wrote")
+    .requiredOption("--genesis <file>", "of the street, from somebody you trust")
+    .option("--light <dir>", "also demand that this light node has seen the same block")
+    .option("--json", "print it as JSON")
+    .action((path: string, flags: Flags) => check(path, flags, dependencies));
+}
+
+async function check(path: string, flags: Flags, { terminal, verify }: CliDependencies): Promise<void> {
+  const context = await readGenesisFile(flags.genesis, verify);
+  const proof = await readInputFile(path, MAX_PROOF_BYTES);
+  const checked = checkProofIn(context, proof);
+  const say = (text: string) =>
+    flags.json === true || terminal.out(wrapped(`ok  ${text}\n`, terminal.columns));
+  for (const step of checked.steps) say(stepText(step));
+  if (!checked.isProven) {
+    const other = checked.code === "PROOF_UNREADABLE" ? otherKind(proof, "a proof") : undefined;
+    const told =
+      other === undefined
+        ? { why: `${path}: ${checked.why}` }
+        : { why: `${path} ${other.message}`, fix: other.fix };
+    throw new CliError(checked.code, { path, ...told });
+  }
+  if (flags.light !== undefined) {
+    await (await LightNode.open(flags.light, context)).confirm(checked.height, checked.blockHash);
+    say(`The light node has seen the same block ${checked.height}.`);
+  }
+  terminal.out(
+    flags.json === true
+      ? checkedJson(checked)
+      : `\n${factsText(checked)}\nProven, by block ${checked.blockHash}.\n`,
+  );
+}

@@ -1,0 +1,189 @@
+/**
+ * Checks a proof against a genesis, and nothing else: the one check of `edso verify` and of browsers.
+ *
+ * @source docs/proofs.md, "Check one"
+ */
+
+import { equalBytes, toHex } from "../../bytes.ts";
+import type { Hash } from "../../hash.ts";
+import { costOf, worthOf } from "../../market/settle.ts";
+import type { MemberId } from "../../membership/address.ts";
+import { SINCE } from "../../membership/contracts.ts";
+import { chainIdOf } from "../../membership/genesis.ts";
+import { openGenesisFile } from "../../membership/genesisFile.ts";
+import { readingSignBytes } from "../../metering/reading.ts";
+import { verifySignature } from "../../signature.ts";
+import { accept, type Refusal, reject, type Verdict } from "../../verdict.ts";
+import { type BlockBody, blockHash } from "../blocks/block.ts";
+import { saltGivers } from "../blocks/saltedLeaves.ts";
+import type { KnownVoters } from "../chain/votersAlong.ts";
+import { excerptLeaves } from "../reports/excerpt.ts";
+import { isTrade } from "../reports/lineRef.ts";
+import type { ProvenExcerpt } from "../reports/provenExcerpt.ts";
+import { type StatementLine, statementLines } from "../reports/statementLine.ts";
+import type { SettledInterval } from "../settlement/settledInterval.ts";
+import { chainContext, type LedgerContext } from "../state/context.ts";
+import { rootAlong } from "../state/merkle.ts";
+import { GRID_ADMIN, transactionSignBytes } from "../state/transaction.ts";
+import {
+  contextAmong,
+  type Decision,
+  judgeDecision,
+  judgeEpoch,
+  type KnownRosters,
+  rosterAlong,
+} from "./knownRosters.ts";
+import { encodeProof, type Proof, readProof } from "./proofFile.ts";
+import { type ProvenFacts, provenFacts } from "./provenFacts.ts";
+import { isShown, readingsIn } from "./shownFacts.ts";
+
+/** Codes a proof is refused with: one a step. */
+export type ProofRefusal =
+  | "GENESIS_REFUSED"
+  | "GENESIS_OUTDATED"
+  | "PROOF_UNREADABLE"
+  | "PROOF_OTHER_STREET"
+  | "PROOF_VOTERS"
+  | "PROOF_UNDECIDED"
+  | "PROOF_FACT"
+  | "PROOF_SIGNATURE";
+
+/** A step that held. */
+export type ProofStep =
+  | { readonly kind: "genesis"; readonly street: string; readonly chainId: Hash; readonly recoveries: number }
+  | { readonly kind: "trail"; readonly changes: number }
+  | (Decision & { readonly height: number })
+  | { readonly kind: "paths"; readonly facts: number; readonly blocks: number }
+  | { readonly kind: "signatures"; readonly signatures: number };
+
+/** What came of a check, as JSON can say it. */
+export type CheckedProof = { readonly steps: readonly ProofStep[] } & (
+  | ({ readonly isProven: true } & ProvenFacts)
+  | { readonly isProven: false; readonly code: ProofRefusal; readonly why: string }
+);
+
+/** @param proof bytes of its file, untrusted @param genesis bytes of the street's `genesis.cbor` @returns each step, and what is proven */
+export function checkProof(proof: Uint8Array, genesis: Uint8Array): CheckedProof {
+  const file = openGenesisFile(genesis, verifySignature);
+  if (file.kind !== "accept") return { steps: [], isProven: false, code: "GENESIS_REFUSED", why: file.code };
+  return checkProofIn(chainContext(file.value, verifySignature), proof);
+}
+
+/** As {@link checkProof}. @param context of a genesis that was verified @param encoded the proof's file */
+export function checkProofIn(context: LedgerContext, encoded: Uint8Array): CheckedProof {
+  const { genesis, epochs } = context;
+  const steps: ProofStep[] = [
+    {
+      kind: "genesis",
+      street: genesis.microgridId,
+      chainId: chainIdOf(genesis),
+      recoveries: epochs.length - 1,
+    },
+  ];
+  const judged = judgeProof(context, encoded, steps);
+  return judged.kind === "accept"
+    ? { steps, isProven: true, ...provenFacts(genesis, judged.value) }
+    : { steps, isProven: false, code: judged.code, why: judged.detail ?? "" };
+}
+
+function judgeProof(
+  context: LedgerContext,
+  encoded: Uint8Array,
+  steps: ProofStep[],
+): Verdict<Proof, ProofRefusal> {
+  const read = readProof(encoded);
+  if (read.kind !== "accept") return refusedAs("PROOF_UNREADABLE", read);
+  const proof = read.value;
+  const rosters = judgeBlocks(context, proof, steps);
+  if (rosters.kind !== "accept") return rosters;
+  const unproven = proof.excerpts.find((excerpt) => !areFactsBound(excerpt, proof.keys));
+  if (unproven !== undefined) return reject("PROOF_FACT", `block ${unproven.block.header.height}`);
+  if (proof.keys.size === 0 || !equalBytes(encodeProof(context, proof), encoded))
+    return reject("PROOF_FACT", "the file holds what none of its paths proves");
+  const facts = proof.excerpts.flatMap(({ paths }) => paths.filter((path) => path.length > 0)).length;
+  steps.push({ kind: "paths", facts, blocks: proof.excerpts.length });
+  let signatures = 0;
+  for (const { block } of proof.excerpts) {
+    const held = signaturesOf(contextAmong(context, rosters.value, block.header.height), block.body);
+    if (held.includes(false)) return reject("PROOF_SIGNATURE", `block ${block.header.height}`);
+    signatures += held.length;
+  }
+  if (signatures > 0) steps.push({ kind: "signatures", signatures });
+  return accept(proof);
+}
+
+/** From the genesis to the voters, from their votes to the last header, and from that back to the first. */
+function judgeBlocks(
+  context: LedgerContext,
+  { excerpts, certificate, trail }: Proof,
+  steps: ProofStep[],
+): Verdict<KnownRosters, ProofRefusal> {
+  const last = excerpts.at(-1)?.block.header;
+  if (last === undefined) return reject("PROOF_UNREADABLE", "it has no block");
+  const placed = judgeEpoch(context, last);
+  if (placed.kind === "ignore") return reject("GENESIS_OUTDATED", `the proof is of epoch ${last.epoch}`);
+  if (placed.kind === "reject") return refusedAs("PROOF_OTHER_STREET", placed);
+  const rosters: KnownVoters[] = [];
+  for (const entry of trail) {
+    const along = rosterAlong(context, rosters, entry);
+    if (along.kind !== "accept") return refusedAs("PROOF_VOTERS", along);
+    rosters.push(along.value);
+  }
+  steps.push({ kind: "trail", changes: trail.length });
+  const decided = judgeDecision(context, rosters, last, certificate);
+  if (decided.kind !== "accept") return refusedAs("PROOF_UNDECIDED", decided);
+  steps.push({ ...decided.value, height: last.height });
+  const loose = excerpts
+    .slice(0, -1)
+    .findLast(({ block }, place) => blockHash(block.header) !== excerpts[place + 1]?.block.header.parentHash);
+  return loose === undefined
+    ? accept(rosters)
+    : reject("PROOF_UNDECIDED", `block ${loose.block.header.height} is not the parent of the next`);
+}
+
+function areFactsBound(excerpt: ProvenExcerpt, keys: Proof["keys"]): boolean {
+  const { block, paths } = excerpt;
+  const leaves = excerptLeaves(excerpt);
+  const isInBlock = (leaf: Uint8Array, place: number) =>
+    !isShown(leaf) || rootAlong(leaf, paths[place] ?? []) === block.header.bodyRoot;
+  const givers = block.header.rules < SINCE.records ? null : saltGivers(leaves);
+  // Two lots may make equal trades; their money tells them apart.
+  const paidFor = new Set(givers?.filter((giver, place) => giver !== place));
+  const single = leaves.filter((_, place) => !paidFor.has(place)).map(toHex);
+  if (new Set(single).size < single.length || !leaves.every(isInBlock)) return false;
+  if (!block.body.intervals.every(hasMoneyOfAll)) return false;
+  if (givers === null) return statementLines(block, keys).every(isPaidAsPriced);
+  const saltOf = (place: number) => paths[place]?.[0]?.hash ?? new Uint8Array();
+  return givers.every((giver, place) => equalBytes(saltOf(giver), saltOf(place)));
+}
+
+function hasMoneyOfAll({ outcome, settlement }: SettledInterval): boolean {
+  const { trades, residuals } = settlement ?? outcome;
+  return trades.length === outcome.trades.length && residuals.length === outcome.residuals.length;
+}
+
+/** Without salts, only its amount ties the money of a trade to its energy. */
+function isPaidAsPriced({ ref, price, amount, given, received }: StatementLine): boolean {
+  return !isTrade(ref) || price === null || amount === worthOf(given, price) - costOf(received, price);
+}
+
+/** What a household has signed not even all voters together can make up. The trail does not tell the GridAdmin's key. */
+function signaturesOf({ roster, voters }: LedgerContext, body: BlockBody): readonly boolean[] {
+  const { byId, chainId, epoch } = roster;
+  const holds = (member: MemberId, message: Uint8Array, signature: Uint8Array) =>
+    voters.verify(byId.get(member)?.publicKey ?? new Uint8Array(), message, signature);
+  return [
+    ...readingsIn(body).map(({ reading, signature }) =>
+      holds(reading.member, readingSignBytes(reading, chainId, epoch), signature),
+    ),
+    ...body.transactions.flatMap(({ signed: { transaction, signature } }) =>
+      transaction.signer === GRID_ADMIN
+        ? []
+        : [holds(transaction.signer, transactionSignBytes(transaction, chainId, epoch), signature)],
+    ),
+  ];
+}
+
+function refusedAs(step: ProofRefusal, { code, detail = "" }: Refusal): Refusal<ProofRefusal> {
+  return reject(step, `${code} ${detail}`.trim());
+}

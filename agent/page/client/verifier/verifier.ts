@@ -1,0 +1,105 @@
+/** The page that checks a proof: two files in, each step and what is proven out. */
+
+import { type CheckedProof, checkProof } from "../../../core/ledger/proofs/checkProof.ts";
+import { factRows } from "../../../core/ledger/proofs/factRows.ts";
+import { MAX_PROOF_BYTES } from "../../../core/ledger/proofs/proofFile.ts";
+import { MAX_GENESIS_FILE_BYTES } from "../../../core/membership/genesisFile.ts";
+import { type Child, draw, h } from "../dom.ts";
+import { language } from "../locale.ts";
+import { VERIFIER_TEXTS } from "./verifierTexts.ts";
+
+const words = VERIFIER_TEXTS[language];
+const files: { genesis?: File | undefined; proof?: File | undefined } = {};
+
+/** Long enough for a browser to draw that it is busy. */
+const DRAW_MS = 50;
+
+document.documentElement.lang = language;
+document.title = words.title;
+show(null);
+
+function show(result: Child): void {
+  const field = (name: keyof typeof files) =>
+    h(
+      "label",
+      {},
+      words[name],
+      h("input", { type: "file", id: name, onchange: (event) => void choose(name, event) }),
+    );
+  draw(
+    document.body,
+    h(
+      "main",
+      {},
+      h("h1", {}, words.title),
+      h("p", {}, words.lead),
+      field("genesis"),
+      field("proof"),
+      h("div", { role: "status" }, result),
+    ),
+  );
+}
+
+async function choose(name: keyof typeof files, { target }: Event): Promise<void> {
+  files[name] = (target as HTMLInputElement).files?.[0];
+  const { genesis, proof } = files;
+  if (genesis === undefined || proof === undefined) return show(null);
+  show(h("p", {}, words.busy));
+  const read = await Promise.all([bytesOf(proof, MAX_PROOF_BYTES), bytesOf(genesis, MAX_GENESIS_FILE_BYTES)]);
+  await new Promise((drawn) => setTimeout(drawn, DRAW_MS));
+  if (files.genesis === genesis && files.proof === proof) show(outcome(checkProof(...read)));
+}
+
+/** One byte too many is enough to be refused, and so is none of a file that cannot be read. */
+async function bytesOf(file: File, maxBytes: number): Promise<Uint8Array> {
+  return new Uint8Array(
+    await file
+      .slice(0, maxBytes + 1)
+      .arrayBuffer()
+      .catch(() => new ArrayBuffer(0)),
+  );
+}
+
+function outcome(checked: CheckedProof): Child {
+  const steps = h(
+    "ol",
+    {},
+    checked.steps.map((step) => h("li", {}, words.step(step))),
+  );
+  if (!checked.isProven)
+    return [
+      h("h2", { class: "refused" }, words.refused),
+      h("p", {}, words.refusal(checked.code)),
+      h("p", {}, h("code", {}, `${checked.code}: ${checked.why}`)),
+    ];
+  const rows = factRows(checked, (unixMs) => new Date(unixMs).toISOString());
+  return [
+    h("h2", { class: "proven" }, words.proven),
+    steps,
+    checked.addresses.map((address) => h("p", {}, words.household, h("code", {}, address))),
+    h("p", {}, `Block ${checked.height}: `, h("code", {}, checked.blockHash)),
+    checked.lines.length > 0 && checked.readings.length > 0 && h("p", {}, words.omission(checked.untradedWh)),
+    (["readings", "lines", "records"] as const).map(
+      (name) => rows[name].length > 0 && table(words.headings[name], rows[name]),
+    ),
+  ];
+}
+
+function table(headings: readonly string[], rows: readonly (readonly string[])[]): Child {
+  const row = (tag: string, cells: readonly string[]) =>
+    h(
+      "tr",
+      {},
+      cells.map((cell) => h(tag, {}, cell)),
+    );
+  return h(
+    "section",
+    { tabindex: 0, "aria-label": headings[0] },
+    h(
+      "table",
+      {},
+      row("th", headings),
+      rows.map((cells) => row("td", cells)),
+    ),
+  );
+}

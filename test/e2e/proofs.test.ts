@@ -1,0 +1,101 @@
+/** A light node follows the running demo; a proof of it is checked in an empty directory, and in Chromium. */
+
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { copyFile, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { loadPlaces } from "../../agent/config/places.ts";
+import { checkProof } from "../../agent/core/ledger/proofs/checkProof.ts";
+import { Chromium } from "../support/chromium.ts";
+import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
+import { hasPrograms } from "../support/hasPrograms.ts";
+import { withDemoPage } from "../support/householdTour.ts";
+import { PHONE } from "../support/pageFlaws.ts";
+import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { until } from "../support/until.ts";
+
+const test = suite("proofs of a running street");
+
+if (hasPrograms("proofs in a browser", "chromium"))
+  test("are checked by the command, by a light node and by a browser", async () => {
+    await buildProgram();
+    await withDemoPage((street) =>
+      withTemporaryDirectory(async (cwd) => {
+        const program = (...args: string[]) =>
+          execFileSync(process.execPath, [PROGRAM, ...args], { cwd, encoding: "utf8", stdio: "pipe" });
+        await copyFile(loadPlaces(join(street.data, "edso.yaml"), {}).genesisFile, join(cwd, "genesis.cbor"));
+        await until("two blocks", () => street.demo.lines.length >= 2, 120_000);
+        program("proof", "statement", "--data", street.data, "--out", "proof");
+        assert.match(program("verify", "proof", "--genesis", "genesis.cbor"), "Proven");
+        assert.match(program("proof", "ocmf", "--data", street.data), '"MS":"');
+        await writeFile(
+          join(cwd, "key"),
+          program("owner", "key", "regulator", "--light", "--data", street.data),
+        );
+        await followsNewBlocks(street.url, cwd);
+        assert.match(
+          program("verify", "proof", "--genesis", "genesis.cbor", "--light", "light"),
+          "has seen the same",
+        );
+        program("proof", "page", "--out", "verify.html");
+        await checksInBrowser(street.url, cwd);
+      }),
+    );
+  });
+
+async function followsNewBlocks(url: string, cwd: string): Promise<void> {
+  const headers = { authorization: `Bearer ${(await readFile(join(cwd, "key"), "utf8")).trim()}` };
+  assert.is(
+    (await fetch(new URL("/api/v1/blocks/1", url), { headers })).status,
+    401,
+    "its key opens no block",
+  );
+  const args = ["light", url, "--genesis", "genesis.cbor", "--dir", "light", "--key-file", "key"];
+  const node = spawn(process.execPath, [PROGRAM, ...args], { cwd, stdio: ["ignore", "pipe", "inherit"] });
+  const [heads, ended] = [[] as Buffer[], once(node, "exit")];
+  node.stdout.on("data", (head) => heads.push(head));
+  await until("a second head", () => heads.length >= 2, 120_000).finally(() => node.kill("SIGINT"));
+  assert.equal(await ended, [0, null]);
+}
+
+async function checksInBrowser(url: string, directory: string): Promise<void> {
+  const [proof, genesis] = [
+    await readFile(join(directory, "proof")),
+    await readFile(join(directory, "genesis.cbor")),
+  ];
+  await writeFile(
+    join(directory, "changed"),
+    proof.map((byte, at) => (at === proof.length >> 1 ? byte ^ 1 : byte)),
+  );
+  const browser = await Chromium.start();
+  try {
+    const tab = await browser.open(pathToFileURL(join(directory, "verify.html")).href, PHONE);
+    const give = async (field: string, file: string) => {
+      const { result } = await tab.send("Runtime.evaluate", {
+        expression: `document.getElementById("${field}")`,
+      });
+      await tab.send("DOM.setFileInputFiles", { objectId: result.objectId, files: [join(directory, file)] });
+    };
+    await tab.sees("Check a proof");
+    await give("genesis", "genesis.cbor");
+    await give("proof", "proof");
+    await tab.sees("of 4 voters");
+    await give("proof", "changed");
+    await tab.sees("Not proven");
+    assert.equal(tab.faults, []);
+    await tab.go(url);
+    await tab.sees("Booked up to");
+    const files = [proof, genesis].map((file) => `new Uint8Array([${file.join()}])`);
+    assert.equal(
+      await tab.evaluate(`import("/verify.js").then((m) => m.checkProof(${files}))`),
+      checkProof(proof, genesis),
+    );
+  } finally {
+    await browser.close();
+  }
+}
+
+test.run();

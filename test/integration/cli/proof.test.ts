@@ -1,0 +1,152 @@
+/** Proofs are written from a ledger, and checked with nothing but the genesis. */
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import type { LedgerSource } from "../../../agent/cli/ledger/source.ts";
+import { gatherProof } from "../../../agent/cli/proof/gatherProof.ts";
+import type { ProofStep } from "../../../agent/core/ledger/proofs/checkProof.ts";
+import type { ProvenFacts, ProvenLine } from "../../../agent/core/ledger/proofs/provenFacts.ts";
+import { NEWEST_RULES, SINCE } from "../../../agent/core/membership/contracts.ts";
+import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
+import { laterInterval } from "../../../agent/core/metering/interval.ts";
+import { cidOf } from "../../../agent/core/records/entry.ts";
+import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
+import { agedLedger, agedStreet, headStateOf, withShelf } from "../../support/agedStreet.ts";
+import { memberNamed } from "../../support/chainBuilder.ts";
+import { stopped } from "../../support/cliStreet.ts";
+import { type CliRun, edso } from "../../support/cliWorld.ts";
+import { failsWith } from "../../support/failure.ts";
+import { memoryStore } from "../../support/memoryStore.ts";
+import {
+  atDeskOf,
+  changedBytes,
+  PROVEN_FIRST,
+  type ProvingDesk,
+  provenStreet,
+  provingDesk,
+  RECORD_DIGEST,
+} from "../../support/provenStreet.ts";
+import { recoveredStreet } from "../../support/recoveredStreet.ts";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+
+const test = suite("proofs");
+const street = await provenStreet();
+const at = (block: number) => String(PROVEN_FIRST + block - 1);
+const factsOf = (run: CliRun) => run.json() as unknown as ProvenFacts & { steps: readonly ProofStep[] };
+const figures = (lines: readonly Pick<ProvenLine, "receivedWh" | "givenWh" | "changeMicroCoins">[]) =>
+  lines.map(({ receivedWh, givenWh, changeMicroCoins }) => [receivedWh, givenWh, changeMicroCoins]);
+
+async function statedLines({ ask }: ProvingDesk, ...args: string[]) {
+  return (await ask("statement", "--json", ...args)).json().lines as (ProvenLine & { reference: string })[];
+}
+
+async function provesItsStatement(desk: ProvingDesk, ...args: string[]) {
+  const facts = factsOf(await desk.check(await desk.prove("statement", ...args)));
+  assert.ok(facts.lines.length > 0);
+  assert.equal(figures(facts.lines), figures(await statedLines(desk, ...args)));
+  return facts;
+}
+
+for (let rules = 1; rules <= NEWEST_RULES; rules += 1)
+  test(`by rules ${rules} a statement is proven line by line, across an admission and a new key`, async () =>
+    atDeskOf(await provenStreet({ rules }), async (desk) => {
+      const { readings, addresses, untradedWh, steps } = await provesItsStatement(desk, "--member", "dep3");
+      assert.equal([readings.length, addresses.length, untradedWh], [12, 2, 0]);
+      assert.equal(steps.slice(1, 3), [
+        { kind: "trail", changes: 2 },
+        { kind: "votes", signers: 4, voters: 5, height: 12 },
+      ]);
+      assert.is(
+        (await desk.tryProve("reading", at(1))).error.includes("can be guessed"),
+        rules < SINCE.records,
+      );
+    }));
+
+test("a reading, a late one, a trade and a record are each proven without the others", () =>
+  atDeskOf(street, async (desk) => {
+    const proven = async (...args: string[]) => factsOf(await desk.check(await desk.prove(...args)));
+    const heights = ({ readings, lines, records }: ProvenFacts) =>
+      [readings, lines, records].map((facts) => facts.map(({ height }) => height));
+    assert.equal(heights(await proven("reading", at(9))), [[9], [], []]);
+    assert.equal(heights(await proven("reading", at(5))), [[6], [6], []], "with its correction");
+    assert.equal(heights(await proven("record", `${cidOf(RECORD_DIGEST)}`)), [[], [], [2]]);
+    for (const line of await statedLines(desk, "--from", at(2), "--to", at(4))) {
+      const { lines, readings } = await proven("trade", line.reference);
+      assert.equal([figures(lines), readings], [figures([line]), []]);
+    }
+    const { out } = await edso(["verify", desk.file, "--genesis", desk.genesisFile]);
+    assert.match(
+      out,
+      /ok {2}Block 3 is signed by 3 of 4 voters[\s\S]*Of meter1\w+\.test-street\.grid1[\s\S]*Proven/,
+    );
+  }));
+
+test("what the ledger does not hold is not written, and another kind of file is named", () =>
+  atDeskOf(street, async ({ tryProve, check, file }) => {
+    for (const args of [
+      ["reading", at(13)],
+      ["trade", `2-${at(2)}-t99`],
+      ["record", "bafk"],
+    ])
+      assert.match((await tryProve(...args)).error, "code: PROOF_NO_FACT");
+    assert.is((await tryProve("trade", `1-${at(1)}-x0`)).exit, 64);
+    assert.not.ok(existsSync(file));
+    const { code, why } = (await check(encodeGenesis(street.genesis))).errorJson();
+    assert.equal([code, why], ["PROOF_UNREADABLE", `${file} is a genesis, not a proof`]);
+  }));
+
+test("a change of any one byte is refused", () =>
+  atDeskOf(street, async ({ prove }) => {
+    const proof = await prove("statement", "--from", at(4), "--to", at(5));
+    const outcomes = Object.keys(changedBytes(street.context, proof, proof.length)).sort();
+    assert.equal(outcomes, [
+      "GENESIS_OUTDATED",
+      "PROOF_FACT",
+      "PROOF_OTHER_STREET",
+      "PROOF_UNDECIDED",
+      "PROOF_UNREADABLE",
+      "PROOF_VOTERS",
+    ]);
+  }));
+
+test("a period that no file would hold is refused", async () => {
+  const ledger = await stopped(street.disk, null).openLedger!("");
+  const source = { ...ledger, head: async () => ({ height: 12, base: 0 }) } as unknown as LedgerSource;
+  const period = { from: PROVEN_FIRST, to: laterInterval(PROVEN_FIRST, 12) };
+  const keys = new Set([memberNamed(street.context, "dep1").id]);
+  const gather = () =>
+    gatherProof({ source, ...street }, keys, { kind: "statement", period }, period.from, 4_096);
+  await failsWith(gather, "PROOF_TOO_LONG");
+});
+
+test("after pruning the ledger verifies, and own lines are proven from the volumes", async () => {
+  const [{ genesis, context }, disk] = [agedStreet(), withShelf(await agedLedger())];
+  const modules = {
+    context,
+    store: memoryStore(disk),
+    statements: disk.statements,
+    enrolled: memberNamed(context, "dep1"),
+  };
+  while ((await pruneOldest(modules, headStateOf(disk))) !== null);
+  await atDeskOf({ genesis, disk }, async (desk) => {
+    assert.is((await desk.ask("ledger", "verify", "--json")).json().base, 512);
+    const of = (block: number) => String(context.genesis.firstInterval + block - 1);
+    assert.is((await provesItsStatement(desk, "--from", of(250), "--to", of(520))).height, 513);
+    const { readings, height } = factsOf(await desk.check(await desk.prove("reading", of(3))));
+    assert.equal([readings.map((one) => one.height), height], [[3], 256]);
+  });
+});
+
+test("proofs reach across a recovery; those from before it hold, and an old genesis says that it is", () =>
+  withTemporaryDirectory(async (directory) => {
+    const { old, next, disk, before, base } = await recoveredStreet(directory);
+    const early = await provingDesk(join(directory, "early"), old, stopped(before, null));
+    const desk = await provingDesk(join(directory, "late"), next, stopped(disk, null));
+    assert.ok((await provesItsStatement(desk)).height > base);
+    assert.is((await early.check(await desk.prove("statement"))).errorJson().code, "GENESIS_OUTDATED");
+    assert.is(factsOf(await desk.check(await early.prove("statement"))).height, base);
+  }));
+
+test.run();

@@ -1,0 +1,120 @@
+/** Proofs put together from true parts, and what the hashes of an honest one give away. */
+
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { toHex } from "../../../../../../agent/core/bytes.ts";
+import { encode } from "../../../../../../agent/core/codec.ts";
+import { bodyPaths } from "../../../../../../agent/core/ledger/blocks/bodyTree.ts";
+import { leafKind } from "../../../../../../agent/core/ledger/blocks/saltedLeaves.ts";
+import { checkProofIn } from "../../../../../../agent/core/ledger/proofs/checkProof.ts";
+import { makeProof } from "../../../../../../agent/core/ledger/proofs/proofFile.ts";
+import { excerptLeaves, excerptOf } from "../../../../../../agent/core/ledger/reports/excerpt.ts";
+import { cborSignal } from "../../../../../../agent/core/ledger/settlement/outcomeCodec.ts";
+import { intervalLeaves } from "../../../../../../agent/core/ledger/settlement/settledInterval.ts";
+import { merkleRoot } from "../../../../../../agent/core/ledger/state/merkle.ts";
+import { contractsOf } from "../../../../../../agent/core/membership/contracts.ts";
+import { laterInterval } from "../../../../../../agent/core/metering/interval.ts";
+import type { SignedReading } from "../../../../../../agent/core/metering/reading.ts";
+import {
+  ChainBuilder,
+  FIRST_INTERVAL,
+  memberNamed,
+  testContext,
+} from "../../../../../support/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+
+const test = suite("checkProof");
+const PERIOD = { from: FIRST_INTERVAL, to: laterInterval(FIRST_INTERVAL, 1) };
+
+/** One block in which each of four buys from the supplier, and the proof of dep1 after `edit` of its excerpt. */
+function blockOf(rules: number, spoil = (signed: SignedReading) => signed) {
+  const policies = [signPolicy(testPolicy(FIRST_INTERVAL))];
+  const context = testContext(4, { contracts: contractsOf(rules), mode: "grid-tied", policies });
+  const chain = new ChainBuilder(context);
+  const readings = chain.readings(FIRST_INTERVAL, {
+    dep1: [0, 111],
+    dep2: [0, 222],
+    dep3: [0, 333],
+    dep4: [0, 444],
+  });
+  const { certificate } = chain.append(chain.assembleOf([readings.map(spoil)]));
+  const { block } = chain.blocks[0]!;
+  const keysOf = (name: string) => new Set([memberNamed(context, name).id]);
+  const partOf = (name: string) => {
+    const own = excerptOf(block, keysOf(name));
+    return { settled: own.block.body.intervals[0]!, places: own.places.intervals[0]! };
+  };
+  const proofOf = ({ settled, places }: ReturnType<typeof partOf>, name = "dep1") => {
+    const excerpt = {
+      block: { ...block, body: { ...block.body, intervals: [settled] } },
+      places: { late: [], transactions: [], intervals: [places] },
+    };
+    const excerpts = [{ ...excerpt, paths: excerptLeaves(excerpt).map(bodyPaths(block)) }];
+    return makeProof(
+      context,
+      { kind: "statement", period: PERIOD },
+      { keys: keysOf(name), excerpts, certificate, trail: [] },
+    );
+  };
+  const outcomeOf = (part: ReturnType<typeof partOf>) => {
+    const checked = checkProofIn(context, proofOf(part));
+    return checked.isProven ? checked.untradedWh : checked.code;
+  };
+  return { partOf, proofOf, outcomeOf };
+}
+
+for (const rules of [3, 4]) {
+  const { partOf, outcomeOf } = blockOf(rules);
+  const { settled, places } = partOf("dep1");
+  const withResiduals = (residuals: typeof settled.outcome.residuals) => ({
+    settled: { ...settled, settlement: null, outcome: { ...settled.outcome, residuals } },
+    places,
+  });
+
+  test(`by rules ${rules} the own energy with a neighbour's money is refused`, () => {
+    assert.is(outcomeOf({ settled, places }), 0);
+    const other = partOf("dep2");
+    assert.is(
+      outcomeOf({ ...other, settled: { ...settled, settlement: other.settled.settlement } }),
+      "PROOF_FACT",
+    );
+  });
+
+  test(`by rules ${rules} a line shown twice is refused, and one left out shows`, () => {
+    assert.is(
+      outcomeOf(withResiduals([...settled.outcome.residuals, ...settled.outcome.residuals])),
+      "PROOF_FACT",
+    );
+    assert.is(outcomeOf(withResiduals([])), 111);
+  });
+}
+
+test("a reading that its gateway did not sign is refused, though the voters decided it", () => {
+  const { partOf, outcomeOf } = blockOf(4, (signed) => ({
+    ...signed,
+    reading: { ...signed.reading, boot: 9 },
+  }));
+  assert.is(outcomeOf(partOf("dep1")), "PROOF_SIGNATURE");
+});
+
+test("a right guess of a neighbour's purchase finds its hash in a proof by rules 3, and not by rules 4", () => {
+  const names = ["dep1", "dep2", "dep3", "dep4"];
+  const isGuessed = (rules: number) => {
+    const { partOf, proofOf } = blockOf(rules);
+    return names.some((name) => {
+      const proof = toHex(proofOf(partOf(name), name));
+      assert.not.match(
+        proof,
+        toHex(encode(cborSignal(partOf(name).settled.outcome.signal))),
+        "the street's sums",
+      );
+      const guesses = names
+        .filter((other) => other !== name)
+        .flatMap((other) => intervalLeaves(partOf(other).settled));
+      return guesses.some((leaf) => leafKind(leaf) === "residual" && proof.includes(merkleRoot([leaf])));
+    });
+  };
+  assert.equal([3, 4].map(isGuessed), [true, false]);
+});
+
+test.run();
