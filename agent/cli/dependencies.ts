@@ -88,6 +88,22 @@ export type SimulatedLine = {
   stop(): Promise<void>;
 };
 
+/** A made-up house, and who hears what happens in it. */
+export type DemoSitePlan = {
+  readonly dataDirectory: string;
+  readonly flats: number;
+  readonly days: number;
+  readonly timeZone: string;
+  readonly tell: (line: string) => void;
+};
+
+/** That house with its past, from one day to before another. */
+export type DemoSite = {
+  readonly from: string;
+  readonly to: string;
+  startLines(): Promise<readonly SimulatedLine[]>;
+};
+
 /** How the gateway's page is to be served. */
 export type PageRun = {
   readonly port: number;
@@ -186,6 +202,7 @@ export interface CliDependencies {
   /** @param path of a YAML file @throws ConfigError `DEFINITION_…` */
   readDefinition(path: string, use?: "validate"): DefinitionSummary;
   definitionJsonSchema(): object;
+  makeDemoSite(plan: DemoSitePlan): Promise<DemoSite>;
   startSimulatedLine(plan: PlannedLine): Promise<SimulatedLine>;
   agentClient(socketPath: string, options?: { readonly timeoutMs: number }): LocalApi;
   /** @param dataDirectory of a gateway */

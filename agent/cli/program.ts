@@ -45,6 +45,7 @@ import { proofCommand } from "./proof/proof.ts";
 import { verifyCommand } from "./proof/verify.ts";
 import { accessCommand } from "./records/access.ts";
 import { recordsCommand } from "./records/records.ts";
+import { billCommand } from "./site/accounts/bill.ts";
 import { siteCommand } from "./site/site.ts";
 import { explainCommand } from "./statement/explain.ts";
 import { statementCommand } from "./statement/statement.ts";
@@ -85,6 +86,7 @@ const COMMANDS: readonly ((dependencies: CliDependencies) => Command)[] = [
   policyCommand,
   accountsCommand,
   duesCommand,
+  billCommand,
   ledgerCommand,
   meterCommand,
   recordsCommand,

@@ -31,7 +31,8 @@ const MAX_NAMED = 200;
 const MAX_ENTRIES = 96;
 
 /** A number as written: a float would not hold it exactly. */
-const money = (description: string, example: string, pattern = MONEY) =>
+/** A sum of coins in a file of YAML. */
+export const money = (description: string, example: string, pattern = MONEY) =>
   z
     .union([z.number(), z.string()])
     .transform((value) => String(value))

@@ -30,7 +30,7 @@ export function parseFile<Parsed>(
   text: string,
   path: string,
   { schema, jsonSchema, rules }: FileGrammar<Parsed>,
-  kind: "DEFINITION" | "POLICY_FILE",
+  kind: "CONFIG" | "DEFINITION" | "POLICY_FILE",
 ): Parsed {
   const source = readSource(text);
   if (source.value === undefined) throw new ConfigError(`${kind}_SYNTAX`, path, source.faults);

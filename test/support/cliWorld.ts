@@ -219,6 +219,7 @@ function fakeDependencies(): Omit<CliDependencies, "terminal"> {
         },
       };
     },
+    makeDemoSite: never("makeDemoSite"),
     startSimulatedLine: never("startSimulatedLine"),
     openFounding: () => {
       throw new Error("openFounding was not expected");

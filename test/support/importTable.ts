@@ -12,6 +12,7 @@ export const RULES = [
   "adapters-imports",
   "config-imports",
   "founding-imports",
+  "billing-imports",
   "page-imports",
   "cli-imports",
   "firmware-imports",
@@ -58,6 +59,7 @@ export type Row = {
 export type Home = { readonly library: RegExp; readonly home: RegExp };
 
 const TURNS = /^agent\/turns\.ts$/;
+const BILLING = /^agent\/(billing\/|markup\.ts$)/;
 const NODE = /^node:/;
 /** Which packages are at home where is the matter of {@link HOMES}. */
 const NPM = /^npm:/;
@@ -102,14 +104,20 @@ export const ROWS: readonly Row[] = [
     mayTypes: [/^agent\/api\//],
   },
   {
+    rule: "billing-imports",
+    from: /^agent\/billing\//,
+    may: [/^agent\/(core|config)\//, BILLING, NODE],
+    mayTypes: [/^agent\/(ports|api)\//],
+  },
+  {
     rule: "page-imports",
     from: /^agent\/page\//,
-    may: [/^agent\/(codes|core|ports|api|config|page)\//, TURNS, NODE, NPM],
+    may: [/^agent\/(codes|core|ports|api|config|page)\//, BILLING, TURNS, NODE, NPM],
   },
   {
     rule: "cli-imports",
     from: /^agent\/cli\//,
-    may: [/^agent\/(codes|core|config|cli)\//, NODE, NPM],
+    may: [/^agent\/(codes|core|config|cli)\//, BILLING, NODE, NPM],
     mayTypes: [/^agent\/(ports|api)\//],
   },
   {
@@ -309,8 +317,8 @@ export const ROOMS: readonly RegExp[] = [
   /^(README|CONTRIBUTING|SECURITY|BENCHMARKS|CHANGELOG)\.md$/,
   /^(LICENSE|package\.json|package-lock\.json|tsconfig\.json|biome\.json|build\.js|\.gitignore)$/,
   /^(\.ci|docs)\//,
-  /^agent\/(main|compat|turns)\.ts$/,
-  /^agent\/(codes|config|ports|api|services|composition|founding|page)\//,
+  /^agent\/(main|compat|markup|turns)\.ts$/,
+  /^agent\/(codes|config|ports|api|services|composition|billing|founding|page)\//,
   /^agent\/cli\/(program|commandLine|dependencies)\.ts$/,
   /^agent\/cli\/(failures|records|field|manual|terminal|options|gateway|meter|ledger|statement|market|admin|backup|site|street|update|demo)\//,
   /^agent\/cli\/(failures|field|manual|proof|terminal|options|gateway|meter|ledger|statement|market|admin|backup|site|street|update|demo)\//,

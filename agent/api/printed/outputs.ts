@@ -1,4 +1,5 @@
 /** Every output of --json. Commands import only the types, so that a running agent does not build these schemas. */
+
 import * as z from "zod";
 import { bidsView } from "../bids.ts";
 import { charterView } from "../charter.ts";
@@ -11,6 +12,7 @@ import { hash } from "../parts.ts";
 import { statusView } from "../status.ts";
 import { votesView } from "../votes.ts";
 import * as admin from "./admin.ts";
+import { billsView, billView, siteAccountsView, siteStepsView } from "./bills.ts";
 import * as gateway from "./gateway.ts";
 import { wordView } from "./grid.ts";
 import * as ledger from "./ledger.ts";
@@ -26,6 +28,8 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.accounts/1": accountsView,
   "edso.admin-transaction/1": admin.adminTransactionView,
   "edso.bids/1": bidsView,
+  "edso.bill/1": billView,
+  "edso.bills/1": billsView,
   "edso.block/2": ledger.blockView,
   "edso.charter/1": charterView,
   "edso.clock-vouch/1": gateway.clockVouchView,
@@ -75,6 +79,8 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.relay/1": gateway.relayView,
   "edso.renounced/1": admin.renouncedView,
   "edso.roster-change/1": admin.rosterChangeView,
+  "edso.site-accounts/1": siteAccountsView,
+  "edso.site-steps/1": siteStepsView,
   "edso.statement-summary/1": statement.summaryView,
   "edso.statement/1": statement.statementView,
   "edso.status/1": statusView,

@@ -182,7 +182,8 @@ function hasOwnSocket({ directory, socketPath }: GatewayPlace): boolean {
   return socketPath === join(directory, SOCKET_FILE);
 }
 
-async function prepareDataDirectory(wanted: string | null): Promise<string> {
+/** @param wanted null for a temporary one @throws DemoError `DEMO_DATA_…` */
+export async function prepareDataDirectory(wanted: string | null): Promise<string> {
   try {
     if (wanted === null) return await mkdtemp(join(tmpdir(), "edso-demo-"));
     const dataDir = resolve(wanted);

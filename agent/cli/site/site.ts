@@ -2,7 +2,11 @@
 
 import { Command } from "commander";
 import type { CliDependencies } from "../dependencies.ts";
+import { bookCommand, cashierCommand, invoiceCommand, payCommand } from "./accounts/money.ts";
+import { moveCommand } from "./accounts/move.ts";
+import { siteAccountsCommand, tenantCommand } from "./accounts/tenants.ts";
 import { siteCheckCommand } from "./check.ts";
+import { siteDemoCommand } from "./demo.ts";
 import { siteImportCommand } from "./import.ts";
 import { siteInitCommand } from "./init.ts";
 import { siteRestoreCommand } from "./restore.ts";
@@ -11,7 +15,20 @@ export function siteCommand(dependencies: CliDependencies): Command {
   const site = new Command("site").description(
     "a house, camp site or marina: many meters behind one gateway",
   );
-  const commands = [siteInitCommand, siteImportCommand, siteCheckCommand, siteRestoreCommand];
+  const commands = [
+    siteInitCommand,
+    siteImportCommand,
+    siteCheckCommand,
+    moveCommand,
+    tenantCommand,
+    siteAccountsCommand,
+    payCommand,
+    bookCommand,
+    invoiceCommand,
+    cashierCommand,
+    siteRestoreCommand,
+    siteDemoCommand,
+  ];
   for (const command of commands) site.addCommand(command(dependencies));
   return site;
 }

@@ -3,19 +3,13 @@
  * types goes on typing. Text stays text: nothing is ever parsed as markup.
  */
 
-type Listener = (event: Event) => void;
-export type Props = Readonly<Record<string, string | number | boolean | null | undefined | Listener>>;
-export type Drawn = { readonly tag: string; readonly props: Props; readonly children: readonly Child[] };
-export type Child = Drawn | string | number | null | false | readonly Child[];
+import type { Child, Drawn, Props } from "../../markup.ts";
+
+export { type Child, type Drawn, h, type Props } from "../../markup.ts";
 
 const SVG = "http://www.w3.org/2000/svg";
 /** What each element was last given; `key` says which one it is. */
 const given = new WeakMap<Element, Props>();
-
-/** h("p", { class: "quiet" }, "text") */
-export function h(tag: string, props: Props = {}, ...children: readonly Child[]): Drawn {
-  return { tag, props, children };
-}
 
 /** @param parent whose children are to be these */
 export function draw(parent: Element, ...children: readonly Child[]): void {

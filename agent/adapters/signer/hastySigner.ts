@@ -1,0 +1,34 @@
+/** Signs by OpenSSL alone, for a made-up past of millions of readings. Its nonces are random, so no agent uses it. */
+
+import { createECDH, createPrivateKey, sign } from "node:crypto";
+import { isAcceptable } from "../../core/signature.ts";
+import type { Signer } from "../../ports/signer.ts";
+
+/** @param secretKey 32 bytes of P-256 */
+export function hastySigner(secretKey: Uint8Array): Signer {
+  const pair = createECDH("prime256v1");
+  pair.setPrivateKey(secretKey);
+  const text = (part: Uint8Array) => Buffer.from(part).toString("base64url");
+  const point = pair.getPublicKey();
+  const key = createPrivateKey({
+    format: "jwk",
+    key: {
+      kty: "EC",
+      crv: "P-256",
+      d: text(secretKey),
+      x: text(point.subarray(1, 33)),
+      y: text(point.subarray(33)),
+    },
+  });
+  const publicKey = Uint8Array.from(pair.getPublicKey(null, "compressed"));
+  return {
+    publicKey,
+    async sign(message) {
+      // Every second one has the low s that is asked for.
+      for (;;) {
+        const signature = new Uint8Array(sign("sha256", message, { key, dsaEncoding: "ieee-p1363" }));
+        if (isAcceptable(publicKey, signature)) return signature;
+      }
+    },
+  };
+}

@@ -1,0 +1,117 @@
+/** What `edso bill` and the commands of a site's accounts print. Cents are a currency's smallest unit; what is owed is above 0. */
+import { z } from "zod";
+
+const span = { fromMs: z.int(), toMs: z.int() };
+
+const figures = z.object({
+  ...span,
+  stays: z.array(z.object({ point: z.string(), ...span })),
+  meters: z.array(
+    z.object({
+      point: z.string(),
+      serial: z.string(),
+      isOut: z.boolean(),
+      ...span,
+      startWh: z.int(),
+      endWh: z.int(),
+    }),
+  ),
+  meteredWh: z.int(),
+  gapWh: z.int(),
+  lines: z.array(
+    z.object({
+      kind: z.enum([
+        "energy",
+        "local",
+        "supplier",
+        "late",
+        "sold",
+        "fed-in",
+        "tariff",
+        "standing",
+        "difference",
+        "other",
+      ]),
+      wh: z.int(),
+      cents: z.int(),
+      microCoins: z.string(),
+      taxPercent: z.number(),
+    }),
+  ),
+  roundingCents: z.int(),
+  totalCents: z.int(),
+  taxes: z.array(z.object({ percent: z.number(), netCents: z.int(), taxCents: z.int() })),
+  openingCents: z.int(),
+  payments: z.array(
+    z.object({ kind: z.enum(["payment", "bounced", "refund", "transfer"]), atMs: z.int(), cents: z.int() }),
+  ),
+  dueCents: z.int(),
+  dueMicroCoins: z.string(),
+  months: z.array(z.object({ date: z.string(), localWh: z.int(), supplierWh: z.int(), lateWh: z.int() })),
+});
+export type Figures = z.infer<typeof figures>;
+
+export const billView = z.object({
+  schema: z.literal("edso.bill/1"),
+  number: z.int().nullable().describe("Null for a draft."),
+  corrects: z.int().nullable(),
+  issuedMs: z.int(),
+  site: z.string(),
+  account: z.string(),
+  letter: z.object({ issuer: z.string(), name: z.string(), address: z.string(), notes: z.string() }),
+  style: z.object({
+    language: z.enum(["en", "de"]),
+    currency: z.string().nullable(),
+    digits: z.int(),
+    timeZone: z.string(),
+  }),
+  figures,
+  ledger: z.object({ chainId: z.string(), height: z.int(), blockHash: z.string() }),
+  salt: z.string(),
+});
+export type Bill = z.infer<typeof billView>;
+
+const crossCheckView = z.object({
+  importedWh: z.int(),
+  exportedWh: z.int(),
+  billedWh: z.int(),
+  carriedWh: z.int().describe("Of the gap, left to the next period."),
+  unbilledWh: z.int(),
+  billedCents: z.int().describe("The sum of the five below."),
+  supplierCents: z.int(),
+  leviesCents: z.int().describe("Fees, carbon and imbalance."),
+  tradeRoundingCents: z.int().describe("Buyers pay rounded up to a micro-coin, sellers get rounded down."),
+  elsewhereCents: z.int().describe("Households with gateways of their own, and what outdated bills lack."),
+  billRoundingCents: z.int(),
+});
+export type CrossCheck = z.infer<typeof crossCheckView>;
+
+export const billsView = z.object({
+  schema: z.literal("edso.bills/1"),
+  bills: z.array(z.object({ standing: z.enum(["new", "issued", "outdated"]), bill: billView })),
+  check: crossCheckView.nullable().describe("With --all."),
+});
+export type BillsView = z.infer<typeof billsView>;
+
+export const siteAccountsView = z.object({
+  schema: z.literal("edso.site-accounts/1"),
+  height: z.int(),
+  accounts: z.array(
+    z.object({
+      account: z.string(),
+      name: z.string(),
+      stays: z.array(z.object({ point: z.string(), from: z.string(), to: z.string().nullable() })),
+      dueCents: z.int(),
+      billedTo: z.string().nullable(),
+    }),
+  ),
+  vacant: z.array(z.string()),
+});
+export type SiteAccountsView = z.infer<typeof siteAccountsView>;
+
+export const siteStepsView = z.object({
+  schema: z.literal("edso.site-steps/1"),
+  steps: z.array(z.string()),
+  sequences: z.array(z.int()).describe("Of the transactions that were handed in."),
+});
+export type SiteStepsView = z.infer<typeof siteStepsView>;

@@ -1,0 +1,16 @@
+/** What keeps a site's books from being read, or a bill from being made. */
+import { AgentError } from "../core/errors.ts";
+
+export class BillingError extends AgentError<
+  | "ACCOUNT_UNKNOWN"
+  | "BILL_FILE_LOST"
+  | "BILL_NOT_SETTLED"
+  | "BILL_OVERLAPS"
+  | "BOOKS_BUSY"
+  | "BOOKS_DIFFER"
+  | "BOOKS_GONE"
+  | "BOOKS_NO_SITE"
+  | "BOOKS_UNCONFIRMED"
+  | "BOOKS_UNREADABLE"
+  | "MOVE_REGISTER"
+> {}

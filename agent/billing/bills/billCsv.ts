@@ -1,0 +1,65 @@
+/** Bills for a spreadsheet. What is owed is above 0, as on the page. */
+
+import type { Bill } from "../../api/printed/bills.ts";
+import { dateAt } from "../../config/calendar.ts";
+import { type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
+import { type Books, pointName } from "../books/books.ts";
+import type { UsageItem } from "../books/usage.ts";
+
+/** @returns every sum of one bill day by day, unrounded, with the blocks that it stands in */
+export function itemsCsv(books: Books, items: readonly UsageItem[], separator: CsvSeparator): string {
+  const rows = items
+    .toSorted((one, other) => one.at - other.at)
+    .map(({ at, point, kind, wh, amount, first, last }) => {
+      const isPriced = kind !== "metered" && kind !== "gap";
+      return [
+        dateAt(books.time, at * books.genesis.intervalMs),
+        point === null ? "" : pointName(books, point),
+        kind,
+        ...(isPriced ? ["", wh, { coins: -amount }] : [wh, "", ""]),
+        first,
+        last,
+      ];
+    });
+  return csvText(
+    [
+      ["date", "point", "kind", "counted (Wh)", "priced (Wh)", "amount", "first block", "last block"],
+      ...rows,
+    ],
+    separator,
+  );
+}
+
+/** @returns a row a bill, behind the mark by which Excel knows UTF-8 */
+export function billsCsv(bills: readonly Bill[], separator: CsvSeparator): string {
+  const rows = bills.map(({ number, corrects, account, letter, style, figures }) => {
+    const { totalCents, openingCents, dueCents, taxes, stays } = figures;
+    const tax = taxes.reduce((sum, { taxCents }) => sum + taxCents, 0);
+    const sums = [totalCents, tax, openingCents, openingCents + totalCents - dueCents, dueCents];
+    return [
+      number ?? "",
+      corrects ?? "",
+      account,
+      letter.name,
+      stays.map(({ point }) => point).join(" "),
+      figures.meteredWh,
+      figures.gapWh,
+      ...sums.map((cents) => cents / 10 ** style.digits),
+    ];
+  });
+  const headings = [
+    "bill",
+    "corrects",
+    "account",
+    "name",
+    "points",
+    "metered (Wh)",
+    "gap (Wh)",
+    "total",
+    "tax in it",
+    "owed before",
+    "paid",
+    "due",
+  ];
+  return `\ufeff${csvText([headings, ...rows], separator)}`;
+}

@@ -1,0 +1,105 @@
+/** Bills as a page to print: what to pay first, then why. */
+
+import type { Bill } from "../../api/printed/bills.ts";
+import { HOUSE } from "../../core/market/siteAccount.ts";
+import { type Child, type Drawn, h } from "../../markup.ts";
+import { billHash } from "./billFiles.ts";
+import { costTable, dueTable, meterTable, paymentList, sourceChart } from "./billParts.ts";
+import { BILL_STYLE } from "./billStyle.ts";
+import { type BillWords, billWords } from "./billWords.ts";
+
+/** @param styleUrl where {@link BILL_STYLE} is served; without it the page brings it along @returns each bill beginning a sheet of paper */
+export function billHtml(bills: readonly Bill[], styleUrl?: string): string {
+  const [first] = bills;
+  const title = first && [
+    billWords(first.style).title,
+    bills.length === 1 && first.number !== null && ` ${first.number}`,
+    `, ${first.site}`,
+  ];
+  return [
+    `<!doctype html><html lang="${markupText(first?.style.language ?? "en")}"><meta charset="utf-8">`,
+    '<meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">',
+    markupText(h("title", {}, title ?? "")),
+    styleUrl === undefined ? `<style>${BILL_STYLE}</style>` : `<link rel="stylesheet" href="${styleUrl}">`,
+    markupText(h("main", {}, bills.map(articleOf))),
+    "</html>\n",
+  ].join("\n");
+}
+
+function articleOf(bill: Bill): Drawn {
+  const { figures, letter, account } = bill;
+  const w = billWords(bill.style);
+  const stays = figures.stays.map((stay) => `${stay.point}, ${w.span(stay)}`);
+  const section = (title: string, ...content: readonly Child[]) =>
+    h("section", {}, h("h2", {}, title), content);
+  const advice = figures.dueCents > 0 ? w.payWith(account) : figures.dueCents < 0 && w.creditStays;
+  return h(
+    "article",
+    { lang: bill.style.language },
+    letterhead(bill, w),
+    h("h1", {}, account === HOUSE ? w.houseTitle : w.title),
+    h("p", {}, stays.join("; ") || w.span(figures)),
+    h(
+      "section",
+      { class: "box" },
+      dueTable(figures, w),
+      account !== HOUSE && [h("p", {}, advice), h("p", { class: "lines" }, letter.notes)],
+    ),
+    figures.meters.length > 0 && section(w.used, meterTable(figures, w)),
+    section(w.costs, costTable(figures, w)),
+    paymentList(figures, w),
+    figures.months.length > 1 &&
+      figures.lines[0]?.kind !== "energy" &&
+      section(w.months, sourceChart(figures.months, w)),
+    section(w.check, h("p", {}, w.checkHow, " ", w.keep), marks(bill, w)),
+  );
+}
+
+function letterhead({ letter, site, number, corrects, issuedMs, account }: Bill, w: BillWords): Drawn {
+  return h(
+    "div",
+    { class: "letter" },
+    h(
+      "div",
+      { class: "lines" },
+      h("small", {}, letter.issuer || site),
+      h("b", {}, letter.name),
+      h("p", {}, letter.address.replaceAll(", ", "\n")),
+    ),
+    h(
+      "dl",
+      {},
+      fact(w.number, h("b", {}, number ?? w.draft)),
+      fact(w.replaces, corrects),
+      fact(w.date, w.dateOf(issuedMs)),
+      fact(w.account, account),
+    ),
+  );
+}
+
+function marks(bill: Bill, w: BillWords): Drawn {
+  const { chainId, height, blockHash } = bill.ledger;
+  return h(
+    "dl",
+    { class: "marks" },
+    fact(w.marks.chain, chainId),
+    fact(`${w.marks.block} ${height}`, blockHash),
+    fact(w.marks.bill, bill.number === null ? null : billHash(bill)),
+  );
+}
+
+function fact(name: string, value: Child): Child {
+  return value !== null && [h("dt", {}, name), h("dd", {}, value)];
+}
+
+/** Text stays text. */
+function markupText(child: Child): string {
+  if (child === null || child === false) return "";
+  if (typeof child !== "object")
+    return String(child).replace(/[&<>"]/g, (mark) => `&#${mark.charCodeAt(0)};`);
+  if (!("tag" in child)) return child.map(markupText).join("");
+  const props = Object.entries(child.props).map(([name, value]) =>
+    value === undefined ? "" : ` ${name}="${markupText(String(value))}"`,
+  );
+  return `<${child.tag}${props.join("")}>${markupText(child.children)}</${child.tag}>`;
+}

@@ -1,0 +1,149 @@
+/**
+ * The figures of one account for one period, in whole cents. Balances are rounded and the total is their difference, so
+ * no fraction of a cent is lost from one bill to the next.
+ *
+ * @source docs/bills.md, "Rounding and tax"
+ */
+
+import type { Figures } from "../../api/printed/bills.ts";
+import type { BillSettings } from "../../config/billSettings.ts";
+import { type CalendarUnit, dateAt } from "../../config/calendar.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import { byKey } from "../../core/ledger/state/governance.ts";
+import { HOUSE, type SiteAccount } from "../../core/market/siteAccount.ts";
+import { MAIN_POINT } from "../../core/membership/points.ts";
+import { type Books, pointName, settledPart, staysIn } from "../books/books.ts";
+import { type Sum, sumOf } from "../books/tally.ts";
+import { CHARGE_KINDS, PAID_KINDS, type PeriodUsage, sumOfKinds, type UsageItem } from "../books/usage.ts";
+import { meterRows } from "./meterRows.ts";
+
+/** What `basis: registers` has one line for. */
+export const ENERGY_KINDS = ["local", "supplier", "late", "sold", "fed-in", "tariff"] as const;
+
+const COIN_DIGITS = 6;
+/** Hundredths of a percent in a whole. */
+const WHOLE = 10_000n;
+
+type ExactLine = Sum & Pick<Figures["lines"][number], "kind" | "taxPercent">;
+
+export function figuresOf(usage: PeriodUsage, account: SiteAccount, settings: BillSettings): Figures {
+  const { books } = usage;
+  const { items } = usage.of(account);
+  const owed = (amount: bigint) => centsOf(-amount, settings);
+  const opening = usage.opening.get(account) ?? 0n;
+  const closing = opening + sumOf(items).amount;
+  const payments = PAID_KINDS.flatMap((kind) =>
+    items
+      .filter((item) => item.kind === kind)
+      .map(({ at, amount }) => ({ kind, atMs: at * books.genesis.intervalMs, cents: owed(amount) })),
+  ).sort((one, other) => one.atMs - other.atMs);
+  const isByRegisters = settings.basis === "registers" && account !== HOUSE;
+  const exact = linesOf(items, settings, isByRegisters);
+  const lines = exact.map(({ kind, wh, amount, taxPercent }) => ({
+    kind,
+    wh: Number(wh),
+    cents: owed(amount),
+    microCoins: `${-amount}`,
+    taxPercent,
+  }));
+  const totalCents = owed(closing) - owed(opening) - centsIn(payments);
+  return {
+    ...placesOf(usage, account),
+    meteredWh: Number(sumOfKinds(items, "metered").wh),
+    gapWh: isByRegisters ? 0 : Number(sumOfKinds(items, "gap").wh),
+    lines,
+    roundingCents: totalCents - centsIn(lines),
+    totalCents,
+    taxes: account === HOUSE ? [] : taxesOf(exact, settings),
+    openingCents: owed(opening),
+    payments,
+    dueCents: owed(closing),
+    dueMicroCoins: `${-closing}`,
+    months: partsBy("month", books, items),
+  };
+}
+
+/** @returns the energy of each day or month that has any */
+export function partsBy(
+  unit: CalendarUnit,
+  { time, genesis }: Books,
+  items: readonly UsageItem[],
+): Figures["months"] {
+  const parts = new Map<string, Figures["months"][number]>();
+  for (const { kind, at, wh } of items) {
+    if (kind !== "local" && kind !== "supplier" && kind !== "late") continue;
+    const date = dateAt(time, at * genesis.intervalMs, unit);
+    const part = parts.get(date) ?? { date, localWh: 0, supplierWh: 0, lateWh: 0 };
+    part[`${kind}Wh`] += Number(wh);
+    parts.set(date, part);
+  }
+  return byKey(parts).map(([, part]) => part);
+}
+
+/** @param amount micro-coins @returns it in the currency's smallest unit, a half rounded away from 0 */
+export function centsOf(amount: bigint, settings: Pick<BillSettings, "digits">): number {
+  return Number(rounded(amount, centOf(settings)));
+}
+
+/** @returns the micro-coins of the currency's smallest unit */
+export function centOf({ digits }: Pick<BillSettings, "digits">): bigint {
+  return 10n ** BigInt(COIN_DIGITS - digits);
+}
+
+function placesOf({ books, period, of }: PeriodUsage, account: SiteAccount) {
+  const { intervalMs } = books.genesis;
+  const inMs = ({ from, to }: Period) => ({ fromMs: from * intervalMs, toMs: to * intervalMs });
+  const stays = staysIn(books, settledPart(books, period)).filter((stay) => stay.account === account);
+  const rows = meterRows(
+    books,
+    of(account).runs.filter(({ point }) => point !== MAIN_POINT),
+  );
+  return {
+    ...inMs(period),
+    stays: stays.map((stay) => ({ point: pointName(books, stay.point), ...inMs(stay) })),
+    meters: rows.map(({ point, serial, isOut, start, end, ...row }) => ({
+      point: pointName(books, point),
+      serial,
+      isOut,
+      ...inMs(row),
+      startWh: Number(start),
+      endWh: Number(end),
+    })),
+  };
+}
+
+function linesOf(
+  items: readonly UsageItem[],
+  { taxPercent }: BillSettings,
+  isByRegisters: boolean,
+): readonly ExactLine[] {
+  const rates: Partial<Record<string, number | undefined>> = taxPercent;
+  const energy = {
+    kind: "energy",
+    wh: sumOfKinds(items, "metered").wh,
+    amount: sumOfKinds(items, ...ENERGY_KINDS).amount,
+  } as const;
+  const apart = CHARGE_KINDS.filter((kind) => !isByRegisters || ENERGY_KINDS.every((one) => one !== kind));
+  return [...(isByRegisters ? [energy] : []), ...apart.map((kind) => ({ kind, ...sumOfKinds(items, kind) }))]
+    .filter(({ wh, amount }) => wh !== 0n || amount !== 0n)
+    .map((line) => ({ ...line, taxPercent: rates[line.kind] ?? taxPercent.usual }));
+}
+
+/** Prices include tax. Per rate the net is rounded, and the tax computed from that. @source EN 16931, BR-CO-17 */
+function taxesOf(lines: readonly ExactLine[], settings: BillSettings): Figures["taxes"] {
+  if (lines.every(({ taxPercent }) => taxPercent === 0)) return [];
+  return [...new Set(lines.map(({ taxPercent }) => taxPercent))].map((percent) => {
+    const rate = BigInt(Math.round(percent * 100));
+    const gross = -sumOf(lines.filter(({ taxPercent }) => taxPercent === percent)).amount;
+    const net = rounded(gross * WHOLE, (WHOLE + rate) * centOf(settings));
+    return { percent, netCents: Number(net), taxCents: Number(rounded(net * rate, WHOLE)) };
+  });
+}
+
+function centsIn(parts: readonly { readonly cents: number }[]): number {
+  return parts.reduce((sum, { cents }) => sum + cents, 0);
+}
+
+function rounded(value: bigint, by: bigint): bigint {
+  return (2n * value + (value < 0n ? -by : by)) / (2n * by);
+}

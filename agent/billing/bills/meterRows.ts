@@ -1,0 +1,73 @@
+/** From runs of signed registers to what a tenant compares with the meter's display. */
+
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { inWords } from "../../core/membership/aliases.ts";
+import { type ListedPoint, pointIdOf } from "../../core/membership/points.ts";
+import { registerCount } from "../../core/metering/energy.ts";
+import { type Books, eventsOf } from "../books/books.ts";
+import type { SiteEvent } from "../books/sheet.ts";
+import type { PointRun } from "../books/usage.ts";
+
+/** One register of one meter between two readings. */
+export type MeterRow = Period & {
+  readonly point: MemberId;
+  readonly serial: string;
+  /** It counts what leaves the point. */
+  readonly isOut: boolean;
+  readonly start: bigint;
+  readonly end: bigint;
+};
+
+/** @returns a row for each meter and direction; a new one after a swap, a reset, or energy that is not in these runs */
+export function meterRows(books: Books, runs: readonly PointRun[]): readonly MeterRow[] {
+  const events = books.events.filter(({ kind }) => kind === "listing" || kind === "meter-swap");
+  const names = new Map(
+    eventsOf(books, "listing").flatMap(({ points }) => points.map(({ name }) => [pointIdOf(name), name])),
+  );
+  const rows: MeterRow[] = [];
+  for (const run of runs.toSorted((one, other) => one.from - other.from)) {
+    for (const row of rowsOf(events, run, names.get(run.point))) {
+      const index = rows.findLastIndex(({ serial, isOut }) => serial === row.serial && isOut === row.isOut);
+      const before = rows[index];
+      if (before?.end === row.start) rows[index] = { ...before, to: row.to, end: row.end };
+      else rows.push(row);
+    }
+  }
+  return rows.map((row) => ({ ...row, serial: inWords(books.genesis, row.serial) }));
+}
+
+function rowsOf(events: readonly SiteEvent[], run: PointRun, name: string | undefined): readonly MeterRow[] {
+  const { point, from, to, since } = run;
+  const isOwn = (listed: ListedPoint) => listed.name === name;
+  const listing = eventsOf({ events }, "listing").findLast(
+    ({ at, points }) => at <= from && points.some(isOwn),
+  );
+  const swaps = eventsOf({ events }, "meter-swap").filter(
+    (one) => one.point === point && one.height > (listing?.height ?? 0) && one.swap.interval < to,
+  );
+  const registers = (listing?.points.find(isOwn)?.meters ?? []).flatMap(({ serial, role }, meter) =>
+    Array.from({ length: registerCount(role) }, (_, place) => ({
+      serial,
+      meter,
+      place,
+      isOut: role === "generation" || place === 1,
+    })),
+  );
+  return registers.flatMap(({ serial, meter, place, isOut }, index) => {
+    const [start, end] = [run.start[index], run.end[index]];
+    if (start === undefined || end === undefined) return [];
+    const closed: MeterRow[] = [];
+    let row: MeterRow = { point, serial, isOut, from, to, start, end };
+    for (const { swap, newSerial } of swaps.filter((one) => one.swap.meter === meter)) {
+      const [oldEnd = 0n, newStart = 0n] = [swap.oldEnd[place], swap.newStart[place]];
+      if (swap.interval >= from) {
+        closed.push({ ...row, to: swap.interval, end: oldEnd });
+        row = { ...row, from: swap.interval, start: oldEnd };
+      }
+      const step = swap.interval >= since ? newStart - oldEnd : 0n;
+      row = { ...row, serial: newSerial, start: row.start + step, end: row.end + step };
+    }
+    return [...closed, row];
+  });
+}

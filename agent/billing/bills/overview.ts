@@ -1,0 +1,51 @@
+/** Every account as it stands now, for the manager. */
+
+import type { SiteAccountsView } from "../../api/printed/bills.ts";
+import type { BillSettings } from "../../config/billSettings.ts";
+import type { Tenants } from "../../config/tenantsFile.ts";
+import { holderAt } from "../../core/ledger/accounts/tenancy.ts";
+import { settledRoster } from "../../core/ledger/state/context.ts";
+import { HOUSE } from "../../core/market/siteAccount.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { pointIdOf } from "../../core/membership/points.ts";
+import { balancesBefore } from "../books/balances.ts";
+import { accountsOf, type Books, EVER, localText, pointName, staysIn } from "../books/books.ts";
+import { centsOf } from "./figures.ts";
+import { standingBills } from "./planBills.ts";
+
+export function overviewOf(books: Books, tenants: Tenants, settings: BillSettings): SiteAccountsView {
+  const { nextInterval, height } = books.state;
+  const [balances, stays] = [balancesBefore(books, EVER.to), staysIn(books, EVER)];
+  const accounts = accountsOf(books).map((account) => {
+    const billed = standingBills(books, account).at(-1);
+    return {
+      account,
+      name: tenants[account]?.name ?? "",
+      stays: stays
+        .filter((stay) => stay.account === account)
+        .map(({ point, from, to }) => ({
+          point: pointName(books, point),
+          from: localText(books, from),
+          to: to === EVER.to ? null : localText(books, to),
+        })),
+      dueCents: centsOf(-(balances.get(account) ?? 0n), settings),
+      billedTo: billed === undefined ? null : localText(books, billed.to),
+    };
+  });
+  const vacant = [...flatsOf(books)].flatMap(([name, id]) =>
+    holderAt(books.tenancies, id, nextInterval) === HOUSE ? [name] : [],
+  );
+  return { schema: "edso.site-accounts/1", height, accounts, vacant };
+}
+
+/** @returns the flats that there are now, by name */
+export function flatsOf(books: Books): ReadonlyMap<string, MemberId> {
+  const ids = (settledRoster(books.state).points ?? []).flatMap(({ kind, name }) =>
+    kind === "flat" ? [pointIdOf(name)] : [],
+  );
+  return new Map(
+    ids
+      .map((id) => [pointName(books, id), id] as const)
+      .sort(([one], [other]) => one.localeCompare(other, "en", { numeric: true })),
+  );
+}

@@ -1,0 +1,183 @@
+/** Keeps a site's sheets up with its ledger: each block is read once, whatever is asked later. */
+
+import type { LedgerHistory } from "../../api/history.ts";
+import { periodsBy } from "../../config/calendar.ts";
+import type { LocalTime } from "../../config/localTime.ts";
+import { type Block, readBlock } from "../../core/ledger/blocks/block.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import { genesisState, type LedgerContext, settledRoster } from "../../core/ledger/state/context.ts";
+import { type LedgerState, readState } from "../../core/ledger/state/state.ts";
+import { balanceOf } from "../../core/market/accounts.ts";
+import { coinsText } from "../../core/market/coins.ts";
+import { isSiteAccount } from "../../core/market/siteAccount.ts";
+import { type ListedPoint, pointIdOf } from "../../core/membership/points.ts";
+import { rosterOf } from "../../core/membership/roster.ts";
+import { type Height, height, type IntervalIndex } from "../../core/units.ts";
+import type { StoredBlock } from "../../ports/ledgerStore.ts";
+import { BillingError } from "../billingError.ts";
+import { ledgerBalances } from "./balances.ts";
+import { type Books, booksOf, localText } from "./books.ts";
+import { type Opening, type Sheet, SheetWriter } from "./sheet.ts";
+import { keepSheet, keptSheets } from "./sheetFiles.ts";
+
+/** A gateway's ledger, from its agent or its disk. */
+export type SiteLedger = {
+  head(): Promise<{ readonly height: number; readonly base: number } | null>;
+  block(at: Height): Promise<StoredBlock | null>;
+  readonly history: Pick<LedgerHistory, "stateAfter" | "changeAbove">;
+};
+
+/** Which site, and whose midnight ends its days. */
+export type SitePlace = {
+  readonly context: LedgerContext;
+  readonly dataDirectory: string;
+  readonly time: LocalTime;
+};
+
+/** A block may come between asking for the head and for its state. */
+const HEAD_TRIES = 5;
+
+/** Owns the sheets. One caller at a time. What reads throws BillingError `BOOKS_…`. */
+export class Bookkeeper {
+  readonly ledger: SiteLedger;
+  readonly place: SitePlace;
+  #sheets: Sheet[] = [];
+  #state: LedgerState | null = null;
+  #base = 0;
+
+  constructor(ledger: SiteLedger, place: SitePlace) {
+    this.ledger = ledger;
+    this.place = place;
+  }
+
+  /** @param onSheet told how far it has come, and may throw to leave the rest for later @returns the books up to the head */
+  async read(onSheet: (height: number, head: number) => void = () => {}): Promise<Books> {
+    const state = await this.#headState();
+    if (settledRoster(state).points === undefined && state.accounts === undefined)
+      throw new BillingError("BOOKS_NO_SITE", { height: state.height });
+    if (state.head !== this.#state?.head) {
+      await this.#keepSound();
+      await this.#readUpTo(state, onSheet);
+      this.#state = state;
+    }
+    const books = booksOf(this.place, state, this.#sheets);
+    refuseUnequal(books);
+    for (const { from } of books.tenancies) await this.#cut(from);
+    return { ...books, sheets: [...this.#sheets] };
+  }
+
+  /** @param books as last read @returns them with a sheet beginning at each of these intervals, as far as they are settled */
+  async cutAt(books: Books, edges: readonly IntervalIndex[]): Promise<Books> {
+    for (const edge of edges) {
+      if (edge >= books.since && (await this.#cut(edge))) continue;
+      const why = `${localText(books, edge)} is ${edge < books.since ? `before they begin, ${localText(books, books.since)}` : "within a day whose blocks are dropped"}`;
+      throw new BillingError("BOOKS_GONE", { why });
+    }
+    return { ...books, sheets: [...this.#sheets] };
+  }
+
+  async block(at: number): Promise<{ readonly stored: StoredBlock; readonly block: Block }> {
+    if (at < this.#base) throw new BillingError("BOOKS_GONE", { height: at });
+    const stored = await this.ledger.block(height(at));
+    const read = stored && readBlock(stored.block);
+    if (stored === null || read?.kind !== "accept")
+      throw new BillingError("BOOKS_UNREADABLE", { height: at });
+    return { stored, block: read.value };
+  }
+
+  async #headState(triesLeft = HEAD_TRIES): Promise<LedgerState> {
+    const { height: at = 0, base = 0 } = (await this.ledger.head()) ?? {};
+    this.#base = base;
+    return this.#stateAfter(at).catch((error) =>
+      triesLeft > 1 ? this.#headState(triesLeft - 1) : Promise.reject(error),
+    );
+  }
+
+  async #stateAfter(at: number): Promise<LedgerState> {
+    if (at === 0) return genesisState(this.place.context);
+    const read = readState((await this.ledger.history.stateAfter(height(at))) ?? new Uint8Array());
+    if (read.kind !== "accept") throw new BillingError("BOOKS_UNREADABLE", { height: at });
+    return read.value;
+  }
+
+  /** Drops the unfinished day, what a recovery has undone, and all when the ledger reaches further back by now. */
+  async #keepSound(): Promise<void> {
+    if (this.#sheets.length === 0) this.#sheets = await keptSheets(this.place.dataDirectory);
+    if (this.#state !== null) this.#sheets.pop();
+    this.#state = null;
+    if ((this.#sheets[0]?.first ?? 0) > this.#base + 1) this.#sheets = [];
+    for (const { last, blockHash } of this.#sheets.toReversed()) {
+      if (last >= this.#base && (await this.ledger.block(height(last)))?.blockHash === blockHash) return;
+      this.#sheets.pop();
+    }
+  }
+
+  async #readUpTo(head: LedgerState, onSheet: (height: number, head: number) => void): Promise<void> {
+    const { context, time } = this.place;
+    const begin = await this.#stateAfter(this.#base);
+    const opening: Opening = {
+      balances: [...begin.money.accounts].filter(([account]) => isSiteAccount(account)),
+      tenancies: begin.accounts?.tenancies ?? [],
+      points: pointsIn(context, begin),
+    };
+    const unread = { from: this.#sheets.at(-1)?.to ?? begin.nextInterval, to: head.nextInterval };
+    for (const { from, to } of periodsBy("day", time, unread, context.genesis.intervalMs)) {
+      const before = this.#sheets.at(-1);
+      const sheet = await this.#sheet(
+        { from, to },
+        before?.last ?? begin.height + 1,
+        before ? null : opening,
+      );
+      const isWhole = to < head.nextInterval;
+      this.#sheets.push(isWhole ? await keepSheet(this.place.dataDirectory, sheet) : sheet);
+      if (isWhole) onSheet(sheet.last, head.height);
+    }
+  }
+
+  /** @returns false when it lies within a sheet whose blocks are dropped */
+  async #cut(edge: IntervalIndex): Promise<boolean> {
+    const index = this.#sheets.findIndex(({ from, to }) => from < edge && edge < to);
+    const whole = this.#sheets[index];
+    if (whole === undefined || whole.first < this.#base) return whole === undefined;
+    const early = await this.#sheet({ from: whole.from, to: edge }, whole.first, whole.opening);
+    const late = await this.#sheet({ from: edge, to: whole.to }, early.last, null);
+    // The later first: after a power cut between the two, the whole one still stands.
+    if (whole !== this.#sheets.at(-1)) await keepSheet(this.place.dataDirectory, late);
+    this.#sheets.splice(index, 1, await keepSheet(this.place.dataDirectory, early), late);
+    return true;
+  }
+
+  async #sheet(period: Period, notBefore: number, opening: Opening | null): Promise<Sheet> {
+    const writer = new SheetWriter(period);
+    for (let first = notBefore, last = notBefore; ; last++) {
+      const { block, stored } = await this.block(last);
+      writer.add(block);
+      if (block.header.to < period.from) first = last + 1;
+      if (block.header.to + 1 >= period.to)
+        return writer.finish({ first, last, blockHash: stored.blockHash, opening });
+    }
+  }
+}
+
+/** With the serial numbers that swaps have left. */
+function pointsIn({ genesis }: LedgerContext, state: LedgerState): readonly ListedPoint[] {
+  const delta = settledRoster(state);
+  const { byId } = rosterOf(genesis, delta);
+  return (delta.points ?? []).map((point) => ({
+    ...point,
+    meters: byId.get(pointIdOf(point.name))?.meters ?? [],
+  }));
+}
+
+/** Nothing is shown from sheets that do not lead to the ledger's own balances. */
+function refuseUnequal(books: Books): void {
+  const { money } = books.state;
+  const summed = ledgerBalances(books);
+  for (const account of [...summed.keys(), ...money.accounts.keys()].filter(isSiteAccount)) {
+    const [here, there] = [summed.get(account) ?? 0n, balanceOf(money, account)];
+    if (here !== there)
+      throw new BillingError("BOOKS_DIFFER", {
+        why: `account ${account} comes to ${coinsText(here)}, and holds ${coinsText(there)}`,
+      });
+  }
+}

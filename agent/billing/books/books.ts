@@ -1,0 +1,127 @@
+/** A site's books at one head: its sheets, and everything that happened once. */
+
+import type { LocalTime } from "../../config/localTime.ts";
+import type { AccountStep } from "../../core/ledger/accounts/accountSteps.ts";
+import { type Tenancy, withTenancy } from "../../core/ledger/accounts/tenancy.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
+import {
+  accountNumber,
+  HOUSE,
+  isSiteAccount,
+  isTenant,
+  type SiteAccount,
+} from "../../core/market/siteAccount.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { inWords } from "../../core/membership/aliases.ts";
+import type { GenesisBody } from "../../core/membership/genesis.ts";
+import { type ListedPoint, pointIdOf } from "../../core/membership/points.ts";
+import { intervalIndex } from "../../core/units.ts";
+import { BillingError } from "../billingError.ts";
+import { eventsIn, type Opening, type Sheet, type SiteEvent } from "./sheet.ts";
+
+export type Books = {
+  readonly genesis: GenesisBody;
+  readonly time: LocalTime;
+  readonly state: LedgerState;
+  /** Nothing is known of the time before it; 0 when they begin with the site. */
+  readonly since: number;
+  readonly opening: Opening;
+  readonly sheets: readonly Sheet[];
+  readonly events: readonly SiteEvent[];
+  /** All that were ever told. */
+  readonly tenancies: readonly Tenancy[];
+  /** Every point that there was, with its name in words. */
+  readonly points: ReadonlyMap<MemberId, ListedPoint>;
+};
+
+/** A time in which one account held one point. */
+export type Stay = Period & { readonly point: MemberId; readonly account: SiteAccount };
+
+/** From the first interval to the last. */
+export const EVER: Period = { from: intervalIndex(0), to: intervalIndex(Number.MAX_SAFE_INTEGER) };
+
+export function booksOf(
+  { context: { genesis }, time }: { readonly context: LedgerContext; readonly time: LocalTime },
+  state: LedgerState,
+  sheets: readonly Sheet[],
+): Books {
+  const opening = sheets[0]?.opening;
+  if (!opening) throw new BillingError("BOOKS_GONE", { why: "the ledger begins with its newest block" });
+  const since = opening.points.length === 0 ? 0 : (sheets[0]?.from ?? 0);
+  const listing: SiteEvent = { kind: "listing", height: 0, at: 0, points: opening.points };
+  const events = asFarAsKnown([listing, ...sheets.flatMap((sheet) => sheet.events)], since);
+  const listed = eventsOf({ events }, "listing").flatMap(({ points }) => points);
+  const points = new Map(
+    listed.map((point) => [pointIdOf(point.name), { ...point, name: inWords(genesis, point.name) }]),
+  );
+  const tenancies = eventsOf({ events }, "tenancy").reduce(withTenancy, opening.tenancies);
+  return { genesis, time, state, since, opening, sheets, events, tenancies, points };
+}
+
+/** @returns the books as they will be when the next block has these steps */
+export function withSteps(books: Books, steps: readonly AccountStep[]): Books {
+  const { height, nextInterval } = books.state;
+  const content = { kind: "accounts", byCashier: false, steps } as const;
+  const events = eventsIn({ signer: GRID_ADMIN, sequence: 0, content }, height + 1, nextInterval);
+  const tenancies = eventsOf({ events }, "tenancy").reduce(withTenancy, books.tenancies);
+  return { ...books, events: [...books.events, ...events], tenancies };
+}
+
+export function eventsOf<Kind extends SiteEvent["kind"]>({ events }: Pick<Books, "events">, kind: Kind) {
+  return events.filter((event): event is Extract<SiteEvent, { kind: Kind }> => event.kind === kind);
+}
+
+/** @returns the tenants' stays, cut to a period */
+export function staysIn({ tenancies }: Books, period: Period): readonly Stay[] {
+  const moves = tenancies.filter(
+    ({ point, account }, index) =>
+      tenancies[index - 1]?.point !== point || tenancies[index - 1]?.account !== account,
+  );
+  return moves.flatMap(({ point, account, from: begin }, index) => {
+    const next = moves[index + 1];
+    const from = intervalIndex(Math.max(begin, period.from));
+    const to = next?.point === point && next.from < period.to ? next.from : period.to;
+    return from < to && account !== HOUSE ? [{ point, account, from, to }] : [];
+  });
+}
+
+/** @returns every account that there was, by number, the house last */
+export function accountsOf(books: Books): readonly SiteAccount[] {
+  const named = [...books.tenancies.map(({ account }) => account), ...books.state.money.accounts.keys()];
+  const tenants = [...new Set(named)].filter(isSiteAccount).filter(isTenant);
+  return [...tenants.sort((one, other) => accountNumber(one) - accountNumber(other)), HOUSE];
+}
+
+/** @returns what of a period is settled */
+export function settledPart({ sheets, state }: Books, { from, to }: Period): Period {
+  return {
+    from: intervalIndex(Math.max(from, sheets[0]?.from ?? 0)),
+    to: intervalIndex(Math.min(to, state.nextInterval)),
+  };
+}
+
+export function pointName({ points }: Books, point: MemberId): string {
+  return points.get(point)?.name ?? point;
+}
+
+/** @returns when an interval begins: `2027-07-01`, or `2027-07-01 10:15` */
+export function localText({ time, genesis }: Books, interval: number): string {
+  return time.textOf(interval * genesis.intervalMs).replace(/( 00:00)?:00$/, "");
+}
+
+/** A move that reaches back before the books counts from its block on, and what was booked for it stands as it is. */
+function asFarAsKnown(events: readonly SiteEvent[], since: number): readonly SiteEvent[] {
+  const early = new Set(
+    eventsOf({ events }, "tenancy").flatMap(({ from, sequence }) => (from < since ? [sequence] : [])),
+  );
+  return events.map((event) => {
+    if (event.kind === "tenancy" && early.has(event.sequence) && event.from < event.takenAt)
+      return { ...event, from: event.takenAt };
+    return event.kind === "book" && event.reason === "move" && early.has(event.sequence)
+      ? { ...event, reason: "other" }
+      : event;
+  });
+}

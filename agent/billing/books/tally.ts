@@ -1,0 +1,91 @@
+/** What each point used and paid in some intervals. Browsers sum a proven interval with it, too. */
+
+import type { LateSpan } from "../../core/ledger/accounts/tenancy.ts";
+import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { MAIN_POINT } from "../../core/membership/points.ts";
+import { laterInterval } from "../../core/metering/interval.ts";
+import type { Reading } from "../../core/metering/reading.ts";
+
+/** What energy and money are summed under. `metered` and `gap` are energy alone: together, what the others price. */
+export type TallyKind =
+  | "metered"
+  | "gap"
+  | "local"
+  | "supplier"
+  | "sold"
+  | "fed-in"
+  | "late"
+  | "standing"
+  | "other";
+
+/** Wh that came to a point less those that left it, and the micro-coins that its account changed by. */
+export type Sum = { wh: bigint; amount: bigint };
+
+/** Every register of a point at both ends of `[from, to)`. */
+export type Run = Pick<LateSpan, "from" | "to" | "start" | "end">;
+
+export type Tally = { readonly sums: Partial<Record<TallyKind, Sum>>; readonly runs: Run[] };
+export type Tallies = Record<MemberId, Tally>;
+
+/** @param tallies are added to @param settled the next interval */
+export function addToTallies(tallies: Tallies, settled: SettledInterval): void {
+  const { outcome, settlement, adjustments = [], charges = [], main } = settled;
+  const add = (point: MemberId, kind: TallyKind, wh: bigint, amount = 0n) =>
+    addSum(tallies, point, kind, { wh, amount });
+  for (const [place, { from, to, wh }] of outcome.trades.entries()) {
+    const { paid = 0n, fee = 0n, carbon = 0n, received = 0n } = settlement?.trades[place] ?? {};
+    add(to, "local", wh, -(paid + fee + carbon));
+    add(from, "sold", -wh, received);
+  }
+  for (const [place, { member, kind, wh }] of outcome.residuals.entries()) {
+    const { amount = 0n, carbon = 0n } = settlement?.residuals[place] ?? {};
+    if (kind === "fed-in") add(member, kind, -wh, amount);
+    else add(member, "supplier", wh, -(amount + carbon));
+  }
+  for (const { member, against, consumed, generated, amount } of adjustments) {
+    add(member, "late", consumed - generated, amount);
+    if (against === "house") add(MAIN_POINT, "late", generated - consumed, -amount);
+  }
+  for (const { member, wh } of main?.shares ?? []) add(member, "gap", wh);
+  add(MAIN_POINT, "gap", main?.house ?? 0n);
+  for (const { point, standing } of charges) add(point, "standing", 0n, -standing);
+  for (const { reading } of settled.readings) addReading(tallies, reading);
+}
+
+export function addSum(tallies: Tallies, point: MemberId, kind: TallyKind, { wh, amount }: Sum): void {
+  if (wh === 0n && amount === 0n) return;
+  const { sums } = tallyOf(tallies, point);
+  sums[kind] ??= { wh: 0n, amount: 0n };
+  sums[kind].wh += wh;
+  sums[kind].amount += amount;
+}
+
+export function sumOf(sums: readonly Sum[]): Sum {
+  return { wh: totalOf(sums, ({ wh }) => wh), amount: totalOf(sums, ({ amount }) => amount) };
+}
+
+export function totalOf<Item>(items: readonly Item[], part: (item: Item) => bigint): bigint {
+  return items.reduce((sum, item) => sum + part(item), 0n);
+}
+
+function addReading(tallies: Tallies, { member, interval: from, content }: Reading): void {
+  if (content.kind !== "measured") return;
+  if (member !== MAIN_POINT) addSum(tallies, member, "metered", { wh: -content.position, amount: 0n });
+  const { runs } = tallyOf(tallies, member);
+  const start = content.meters.flatMap((meter) => meter.start);
+  const last = runs.at(-1);
+  const goesOn = last?.to === from && start.every((register, place) => register === last.end[place]);
+  runs.push({
+    from,
+    start,
+    ...(goesOn && runs.pop()),
+    to: laterInterval(from, 1),
+    end: content.meters.flatMap(({ end }) => end),
+  });
+}
+
+function tallyOf(tallies: Tallies, point: MemberId): Tally {
+  tallies[point] ??= { sums: {}, runs: [] };
+  return tallies[point];
+}

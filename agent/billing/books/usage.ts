@@ -1,0 +1,123 @@
+/** Everything of a period, sorted to the accounts that it belongs to. */
+
+import { bookingPostings } from "../../core/ledger/accounts/accountSteps.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import { type AccountId, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
+import { HOUSE } from "../../core/market/siteAccount.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { MAIN_POINT } from "../../core/membership/points.ts";
+import { balancesBefore, holdersAt, type LateShare, lateShares } from "./balances.ts";
+import { type Books, eventsOf } from "./books.ts";
+import { isIn, type Sheet } from "./sheet.ts";
+import { type Run, type Sum, sumOf, type TallyKind } from "./tally.ts";
+
+/** What a bill charges or credits, in its order. */
+export const CHARGE_KINDS = [
+  "local",
+  "supplier",
+  "late",
+  "sold",
+  "fed-in",
+  "tariff",
+  "standing",
+  "difference",
+  "other",
+] as const;
+
+/** What is paid, beside the charges. */
+export const PAID_KINDS = ["payment", "bounced", "refund", "transfer"] as const;
+
+export type ItemKind = TallyKind | (typeof CHARGE_KINDS)[number] | (typeof PAID_KINDS)[number];
+
+/** One sum of one sheet, one late span or one booking, with the blocks that it stands in. */
+export type UsageItem = Sum & {
+  readonly kind: ItemKind;
+  readonly at: number;
+  readonly point: MemberId | null;
+  readonly first: number;
+  readonly last: number;
+};
+
+/** Registers that count on from those of the meters that hung there in the interval `since`. */
+export type PointRun = Run & { readonly point: MemberId; readonly since: number };
+
+export type AccountUsage = { readonly items: UsageItem[]; readonly runs: PointRun[] };
+
+export type PeriodUsage = {
+  readonly books: Books;
+  readonly period: Period;
+  readonly opening: ReadonlyMap<AccountId, bigint>;
+  of(account: AccountId): AccountUsage;
+};
+
+const KIND_OF_REASON = {
+  payment: "payment",
+  bounced: "bounced",
+  refund: "refund",
+  supplier: "difference",
+  tariff: "tariff",
+  other: "transfer",
+} as const;
+
+/** @param period at whose ends the books are cut */
+export function usageOf(books: Books, period: Period): PeriodUsage {
+  const accounts = new Map<AccountId, AccountUsage>();
+  const of = (account: AccountId) => {
+    const usage = accounts.get(account) ?? { items: [], runs: [] };
+    accounts.set(account, usage);
+    return usage;
+  };
+  const usage = { books, period, opening: balancesBefore(books, period.from), of };
+  for (const sheet of books.sheets) if (isIn(period, sheet.from)) addSheet(usage, sheet);
+  for (const share of lateShares(books, period)) addLate(usage, share);
+  for (const booking of eventsOf(books, "book")) {
+    const { reason, at, height } = booking;
+    if (reason === "move" || !isIn(period, at)) continue;
+    for (const { account, amount } of bookingPostings(booking))
+      of(account).items.push({
+        kind: KIND_OF_REASON[reason],
+        at,
+        point: null,
+        first: height,
+        last: height,
+        wh: 0n,
+        amount,
+      });
+  }
+  return usage;
+}
+
+export function sumOfKinds(items: readonly UsageItem[], ...kinds: readonly ItemKind[]): Sum {
+  return sumOf(items.filter(({ kind }) => kinds.includes(kind)));
+}
+
+function addSheet({ books, of }: PeriodUsage, sheet: Sheet): void {
+  const { from: at, first, last, posted } = sheet;
+  const tallies = sheet.tallies();
+  let standing = 0n;
+  for (const [point, account] of holdersAt(books, at)) {
+    const { sums = {}, runs = [] } = tallies[point] ?? {};
+    for (const [kind, { wh, amount }] of Object.entries(sums))
+      of(account).items.push({ kind: kind as TallyKind, at, point, first, last, wh, amount });
+    of(account).runs.push(...runs.map((run) => ({ ...run, point, since: run.from })));
+    standing -= sums.standing?.amount ?? 0n;
+  }
+  const whole = { at, point: null, first, last, wh: 0n };
+  of(HOUSE).items.push({ ...whole, kind: "standing", amount: standing });
+  for (const account of NAMED_ACCOUNTS)
+    of(account).items.push({ ...whole, kind: "other", amount: posted[account] ?? 0n });
+}
+
+function addLate(
+  { books, of }: PeriodUsage,
+  { event, account, at, wh, amount, from, to, start, end }: LateShare,
+): void {
+  const { point, height, against } = event;
+  const item: UsageItem = { kind: "late", at, point, first: height, last: height, wh, amount };
+  if (against !== "quarantined")
+    of(against === "house" ? HOUSE : against).items.push({ ...item, wh: -wh, amount: -amount });
+  if (against === "house") of(HOUSE).items.push({ ...item, kind: "gap", wh: -wh, amount: 0n });
+  if (!books.points.has(point)) return;
+  of(account).items.push(item, { ...item, kind: point === MAIN_POINT ? "gap" : "metered", amount: 0n });
+  of(account).runs.push({ point, since: event.from, from, to, start, end });
+}

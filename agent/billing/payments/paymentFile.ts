@@ -1,0 +1,185 @@
+/**
+ * A list of payments, or a bank's statement with other things between them.
+ *
+ * @source docs/tenancies.md, "Payments"
+ */
+
+import type { BillSettings } from "../../config/billSettings.ts";
+import { ConfigError, type ConfigFault } from "../../config/configError.ts";
+import { readTable, type TableRow, tableFault } from "../../config/tableFile.ts";
+import { shortCoins } from "../../core/market/coins.ts";
+import { isSiteAccount, readSiteAccount, type SiteAccount } from "../../core/market/siteAccount.ts";
+import { centOf } from "../bills/figures.ts";
+import { amountReader, type DateOrder, dateReader, type Written } from "./writtenValues.ts";
+
+/** A row that is a payment; its amount is below 0 for what went out. */
+export type PaymentRow = {
+  readonly line: number;
+  readonly account: SiteAccount;
+  readonly date: string;
+  readonly amount: bigint;
+};
+
+export type PaymentFile = {
+  readonly rows: readonly PaymentRow[];
+  readonly passedOver: readonly { readonly line: number; readonly why: string }[];
+};
+
+export type PaymentTerms = {
+  readonly accounts: ReadonlySet<SiteAccount>;
+  readonly settings: BillSettings;
+  readonly order: DateOrder | undefined;
+  /** First and last day that a payment can be of. */
+  readonly days: readonly [string, string];
+};
+
+const HEADINGS = {
+  date: [
+    "datum",
+    "booking date",
+    "buchungstag",
+    "buchungsdatum",
+    "buchung",
+    "transaction date",
+    "completed date",
+    "paid on",
+  ],
+  amount: ["betrag", "umsatz", "sum", "summe"],
+  credit: ["haben", "paid in", "money in", "credit amount", "gutschrift", "eingang"],
+  debit: ["soll", "paid out", "money out", "debit amount", "belastung", "ausgang"],
+  side: ["soll/haben", "s/h", "soll/haben-kennzeichen", "debit/credit", "credit/debit", "dr/cr"],
+  account: ["konto", "mieterkonto", "kundennummer"],
+  reference: ["verwendungszweck", "payment reference", "zahlungsreferenz", "purpose"],
+  description: ["buchungstext", "transaction description", "details", "text"],
+  memo: ["note", "notiz", "mitteilung"],
+  name: [
+    "payer",
+    "tenant",
+    "mieter",
+    "counterparty",
+    "partner name",
+    "auftraggeber",
+    "auftraggeber/empfänger",
+    "beguenstigter/zahlungspflichtiger",
+    "name zahlungsbeteiligter",
+    "zahlungspflichtiger",
+  ],
+  status: ["state", "info"],
+  currency: ["währung", "waehrung"],
+};
+type Cells = TableRow<keyof typeof HEADINGS>["cells"];
+
+const NOT_FINAL = /pending|vorgemerkt|declined|reverted|failed/i;
+const DEBIT = /^[sd]/i;
+/** Digits that are no part of a word, a date or a sum. */
+const OWN_NUMBER = /(?<![\p{L}\d]|\d[./,-])\d{4,6}(?![\p{L}\d]|[./,-]\d)/gu;
+const IBAN = /\b[A-Z]{2}\d\d( [A-Z\d]{4}){3,}/g;
+
+/** @throws as `readTable`: ConfigError `TABLE_INVALID` names every row that is a tenant's and cannot be read */
+export async function readPaymentFile(path: string, terms: PaymentTerms): Promise<PaymentFile> {
+  const table = await tableIn(path, terms.settings.currency ?? "EUR");
+  const readDate = dateReader(
+    table.map(({ cells }) => cells.date),
+    terms.order,
+  );
+  const readAmount = amountReader(
+    table.flatMap(({ cells }) => [cells.amount, cells.credit, cells.debit]),
+    terms.settings.currency,
+  );
+  const rows: PaymentRow[] = [];
+  const passedOver: PaymentFile["passedOver"][number][] = [];
+  const faults: ConfigFault[] = [];
+  for (const { line, cells } of table) {
+    const whose = accountIn(cells, terms);
+    if (whose === null || NOT_FINAL.test(cells.status)) {
+      const said = [
+        cells.amount || cells.credit || cells.debit,
+        cells.account,
+        cells.name,
+        cells.reference || cells.description,
+      ];
+      passedOver.push({
+        line,
+        why: `${whose === null ? "names no tenant" : cells.status}: ${said.filter(Boolean).join(", ").slice(0, 80)}`,
+      });
+      continue;
+    }
+    const take = takerOf(faults, line);
+    const account = take("account", whose);
+    const date = take("date", inDays(readDate(cells.date), terms));
+    const amount = take("amount", amountIn(cells, readAmount, terms.settings));
+    if (amount === 0n) passedOver.push({ line, why: "nothing was paid" });
+    else if (account !== null && date !== null && amount !== null) rows.push({ line, account, date, amount });
+  }
+  if (faults.length > 0) throw new ConfigError("TABLE_INVALID", path, faults);
+  return { rows, passedOver };
+}
+
+/** @param faults are added to @returns what gives the value of a cell of that line, or null */
+export function takerOf(faults: ConfigFault[], line: number) {
+  return <Value>(column: string, read: Written<Value>): Value | null => {
+    if ("value" in read) return read.value;
+    faults.push(tableFault(line, column, read.message, read.fix));
+    return null;
+  };
+}
+
+function tableIn(path: string, currency: string) {
+  const withUnit = (column: "amount" | "credit" | "debit") =>
+    [column, ...HEADINGS[column]].flatMap((word) => [word, `${word} ${currency}`, `${word} in ${currency}`]);
+  const headings = {
+    ...HEADINGS,
+    amount: withUnit("amount"),
+    credit: withUnit("credit"),
+    debit: withUnit("debit"),
+  };
+  return readTable(path, headings, ["date", "amount"]).catch((first) =>
+    readTable(path, headings, ["date", "credit"]).catch(() => Promise.reject(first)),
+  );
+}
+
+/** By its column, else by its number in the words. A name alone is not enough: the rent comes from the same person. */
+function accountIn(cells: Cells, { accounts }: PaymentTerms): Written<SiteAccount> | null {
+  const written = readSiteAccount(cells.account.replace(/^'|[.,]0$/g, ""));
+  if (written !== null)
+    return accounts.has(written)
+      ? { value: written }
+      : { message: `${written} is no tenant's`, fix: "`edso site accounts` lists them" };
+  const words = [cells.reference, cells.description, cells.memo].join("\n").replace(IBAN, "");
+  const [value, other] = [...new Set(words.match(OWN_NUMBER))]
+    .filter(isSiteAccount)
+    .filter((one) => accounts.has(one));
+  if (value === undefined) return null;
+  return other === undefined
+    ? { value }
+    : { message: `may be ${value} or ${other}`, fix: "name the right one in a column `account`" };
+}
+
+function inDays(date: Written<string>, { days: [first, last] }: PaymentTerms): Written<string> {
+  if (!("value" in date) || (date.value >= first && date.value <= last)) return date;
+  return {
+    message: `${date.value} is not between ${first} and today`,
+    fix: "mend the date, or take the row out",
+  };
+}
+
+function amountIn(
+  cells: Cells,
+  read: (text: string) => Written<bigint>,
+  settings: BillSettings,
+): Written<bigint> {
+  const { currency, digits } = settings;
+  if (currency !== null && /^[a-z]{3}$/i.test(cells.currency) && cells.currency.toUpperCase() !== currency)
+    return { message: `is in ${cells.currency}`, fix: `write what it came to in ${currency}` };
+  const isInDebit = cells.amount === "" && /[1-9]/.test(cells.debit);
+  if (isInDebit && /[1-9]/.test(cells.credit))
+    return { message: "is paid in and out", fix: "give each a row" };
+  const sum = read(isInDebit ? cells.debit : cells.amount || cells.credit);
+  if (!("value" in sum)) return sum;
+  if (sum.value % centOf(settings) !== 0n)
+    return {
+      message: `${shortCoins(sum.value)} has more than ${digits} decimals`,
+      fix: "write what was paid",
+    };
+  return (isInDebit || DEBIT.test(cells.side)) && sum.value > 0n ? { value: -sum.value } : sum;
+}

@@ -1,0 +1,48 @@
+/**
+ * The steps of moves: the tenancies, and for those that are told late what the ledger has charged the wrong account.
+ *
+ * @source docs/tenancies.md, "Moves"
+ */
+import type { AccountStep } from "../core/ledger/accounts/accountSteps.ts";
+import type { Tenancy } from "../core/ledger/accounts/tenancy.ts";
+import { BillingError } from "./billingError.ts";
+import { moveBookings } from "./books/balances.ts";
+import type { Bookkeeper } from "./books/bookkeeper.ts";
+import { type Books, eventsOf, pointName, withSteps } from "./books/books.ts";
+
+/** @returns nothing for what was told before @throws BillingError `MOVE_REGISTER`, `BOOKS_GONE` */
+export async function planMoves(
+  keeper: Bookkeeper,
+  read: Books,
+  moves: readonly Tenancy[],
+): Promise<readonly AccountStep[]> {
+  let books = await keeper.cutAt(
+    read,
+    moves.map(({ from }) => from),
+  );
+  const steps: AccountStep[] = [];
+  for (const { point, account, from, register } of moves.toSorted((one, other) => one.from - other.from)) {
+    const told = books.tenancies.find((one) => one.point === point && one.from === from);
+    if (told?.account === account && (register === null || register === told.register)) continue;
+    const step = { kind: "tenancy", point, account, from, register } as const;
+    refuseOtherRegister(books, step);
+    steps.push(step);
+    books = withSteps(books, [step]);
+  }
+  return [...steps, ...moveBookings(books)];
+}
+
+/** The rule passes over a register that cannot be; whoever typed it wants to know. */
+function refuseOtherRegister(books: Books, { point, from, register }: Tenancy): void {
+  const span = eventsOf(books, "late").find(
+    (late) => late.point === point && late.from < from && from < late.to,
+  );
+  if (register === null || span === undefined) return;
+  const [[start = 0n, other], [end = 0n]] = [span.start, span.end];
+  if (other === undefined && start <= register && register <= end) return;
+  const fault =
+    other === undefined
+      ? `went from ${start} to ${end} Wh in that outage, not through ${register} Wh`
+      : "has more than one register";
+  throw new BillingError("MOVE_REGISTER", { why: `${pointName(books, point)} ${fault}` });
+}

@@ -1,0 +1,194 @@
+/** `edso bill`: the bills of a period, numbered by the ledger. */
+
+import { mkdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { Command } from "commander";
+import type { BillsView, CrossCheck } from "../../../api/printed/bills.ts";
+import { BillingError } from "../../../billing/billingError.ts";
+import { billsCsv, itemsCsv } from "../../../billing/bills/billCsv.ts";
+import { billHash, billJson, keepBill } from "../../../billing/bills/billFiles.ts";
+import { billHtml } from "../../../billing/bills/billHtml.ts";
+import { crossCheck } from "../../../billing/bills/invoice.ts";
+import { type BillPlan, type PlannedBill, planBills } from "../../../billing/bills/planBills.ts";
+import { accountsOf, type Books, eventsOf, pointName } from "../../../billing/books/books.ts";
+import type { BillSettings } from "../../../config/billSettings.ts";
+import { dateAt } from "../../../config/calendar.ts";
+import type { Period } from "../../../core/ledger/reports/statement.ts";
+import type { Gap } from "../../../core/metering/coverage.ts";
+import type { CliDependencies } from "../../dependencies.ts";
+import { CliError, usageError } from "../../failures/cliError.ts";
+import { print } from "../../terminal/answer.ts";
+import { figureTable } from "../../terminal/text.ts";
+import {
+  atDesk,
+  centsText,
+  type Desk,
+  type DeskFlags,
+  handIn,
+  partyText,
+  show,
+  signing,
+  untilSettled,
+} from "./desk.ts";
+import { bookingLines } from "./money.ts";
+import { knownAccount, settledPeriod, withSettledPeriod } from "./typedValues.ts";
+
+type Flags = DeskFlags &
+  Readonly<Record<"from" | "to", string>> & {
+    readonly all?: boolean;
+    readonly out?: string;
+    readonly draft?: boolean;
+    readonly correct?: boolean;
+  };
+
+/** Bills name people. */
+const PRIVATE = { file: 0o600, directory: 0o700 } as const;
+
+export function billCommand(dependencies: CliDependencies): Command {
+  return withSettledPeriod(
+    signing("bill", "issue the bills of a site for a period, as pages to print and as CSV"),
+  )
+    .argument("[accounts...]", "their numbers")
+    .option("--all", "every account, and their sum against the main meter and the supplier")
+    .option("--out <dir>", "to write them to")
+    .option("--draft", "without numbers: nothing is signed")
+    .option("--correct", "replace issued bills that are outdated by new ones")
+    .action((named: readonly string[], flags: Flags) => {
+      if (named.length > 0 === (flags.all === true))
+        throw usageError("whose bills?", "name accounts, or give --all");
+      if (flags.out === undefined && !flags.draft)
+        throw usageError("bills need a place", "give --out DIR, or --draft to see the sums alone");
+      return atDesk(flags, dependencies, (desk) => bill(desk, named, flags));
+    });
+}
+
+async function bill(desk: Desk, named: readonly string[], flags: Flags): Promise<void> {
+  const { keeper, books, settings, tenants, dependencies } = desk;
+  const accounts = flags.all
+    ? accountsOf(books)
+    : [...new Set(named.map((text) => knownAccount(desk, text)))];
+  const period = settledPeriod(desk, flags);
+  const plan = await planBills(keeper, books, {
+    accounts,
+    period,
+    settings,
+    tenants,
+    corrects: flags.correct === true,
+    nowMs: Date.now(),
+  });
+  const isNumbered = ({ bill: { number } }: PlannedBill) =>
+    !flags.draft || (number ?? 0) <= (books.state.accounts?.bills ?? 0);
+  const bills = plan.bills.map((one) =>
+    isNumbered(one) ? one : { ...one, bill: { ...one.bill, number: null } },
+  );
+  const check = flags.all
+    ? crossCheck(
+        plan.usage,
+        bills.map((one) => one.bill.figures),
+        settings,
+      )
+    : null;
+  show(desk, [
+    ...billLines(desk, bills),
+    ...(check ? checkLines(settings, check) : []),
+    ...bookingLines(desk, plan.steps),
+    ...cautions(books, period, bills),
+  ]);
+  if (flags.out !== undefined)
+    await writing(flags.out, (path) => mkdir(path, { recursive: true, mode: PRIVATE.directory }));
+  if (!flags.draft) await issue(desk, plan);
+  if (flags.out !== undefined && bills.length > 0) await writeBills(desk, flags.out, bills);
+  const view: BillsView = {
+    schema: "edso.bills/1",
+    bills: bills.map(({ standing, bill }) => ({ standing, bill })),
+    check,
+  };
+  print(flags, dependencies, view, () => "");
+}
+
+/** No bill leaves the gateway before a block has its hash under its number. */
+async function issue(desk: Desk, { bills, steps }: BillPlan): Promise<void> {
+  const { keeper, nextSequence } = desk;
+  const handed = await handIn(desk, steps, async () => {
+    for (const { standing, bill } of bills)
+      if (standing === "new") await keepBill(keeper.place.dataDirectory, bill);
+  });
+  await untilSettled(desk, nextSequence + handed.length - 1);
+  const taken = new Set(eventsOf(await keeper.read(), "bill").map(({ hash }) => hash));
+  if (bills.some(({ bill }) => !taken.has(billHash(bill))))
+    throw new BillingError("BOOKS_BUSY", { sequence: nextSequence });
+}
+
+async function writeBills(desk: Desk, directory: string, planned: readonly PlannedBill[]): Promise<void> {
+  const { books, settings } = desk;
+  const separator = settings.language === "de" ? ";" : ",";
+  const write = (name: string, content: string) =>
+    writing(join(directory, name), (path) => writeFile(path, content, { mode: PRIVATE.file }));
+  for (const { standing, bill, items } of planned) {
+    const name = `${bill.account}-${bill.number === null ? `draft-${dateAt(books.time, bill.figures.fromMs)}` : `bill-${bill.number}`}`;
+    await write(`${name}.html`, billHtml([bill]));
+    if (bill.number !== null) await write(`${name}.json`, billJson(bill));
+    if (standing !== "outdated") await write(`${name}.csv`, itemsCsv(books, items, separator));
+  }
+  const bills = planned.map(({ bill }) => bill);
+  await write("all.html", billHtml(bills));
+  await write("all.csv", billsCsv(bills, separator));
+  show(desk, [`wrote ${bills.length} to ${directory}; all.html prints them at once`]);
+}
+
+async function writing(path: string, act: (path: string) => Promise<unknown>): Promise<void> {
+  await act(path).catch((cause: NodeJS.ErrnoException) => {
+    throw new CliError("CLI_FILE_UNWRITABLE", { path, errno: cause.code ?? "" }, cause);
+  });
+}
+
+function billLines(desk: Desk, bills: readonly PlannedBill[]): readonly string[] {
+  const rows = bills.map(({ standing, bill: { number, corrects, account, figures } }) => [
+    `${number ?? "draft"}${corrects === null ? "" : ` for ${corrects}`}${standing === "new" ? "" : `, ${standing}`}`,
+    partyText(desk, account),
+    figures.stays.map(({ point }) => point).join(", "),
+    kwhText(figures.meteredWh + figures.gapWh),
+    ...[figures.totalCents, figures.dueCents].map((cents) => centsText(desk.settings, cents)),
+  ]);
+  return rows.length === 0
+    ? ["nothing was used, charged or paid in this period"]
+    : figureTable(["bill", "account", "flat", "kWh", "total", "due"], rows, 3);
+}
+
+function checkLines(settings: BillSettings, check: CrossCheck): readonly string[] {
+  const money = (name: string, cents: number) => [name, "", centsText(settings, cents)];
+  const rows = [
+    ["main meter, taken less fed in", kwhText(check.importedWh - check.exportedWh), ""],
+    ...(check.carriedWh === 0 ? [] : [["gap carried between periods", kwhText(-check.carriedWh), ""]]),
+    ...(check.unbilledWh === 0
+      ? []
+      : [["not settled in this period, or on no bill", kwhText(-check.unbilledWh), ""]]),
+    money("supplier", check.supplierCents),
+    ...(check.leviesCents === 0 ? [] : [money("fees, carbon, imbalance", check.leviesCents)]),
+    ...(check.elsewhereCents === 0 ? [] : [money("on no bill", check.elsewhereCents)]),
+    money("rounding of trades to millionths", check.tradeRoundingCents),
+    money("rounding of bills", check.billRoundingCents),
+    ["all bills together", kwhText(check.billedWh), centsText(settings, check.billedCents)],
+  ];
+  return ["", ...figureTable(["", "kWh", settings.currency ?? "coins"], rows), ""];
+}
+
+function cautions(books: Books, period: Period, bills: readonly PlannedBill[]): readonly string[] {
+  const isOpen = ({ from, to, before }: Gap) => before !== null && from < period.to && to >= period.from;
+  const unread = [...books.points.keys()].filter((point) =>
+    books.state.members.get(point)?.coverage.gaps.some(isOpen),
+  );
+  return [
+    ...unread.map(
+      (point) =>
+        `note: energy of ${pointName(books, point)} is still to be stated; it is billed with the day on which its outage ends`,
+    ),
+    ...(bills.some(({ standing }) => standing === "outdated")
+      ? ["note: figures or words have changed since the outdated bills were issued; --correct replaces them"]
+      : []),
+  ];
+}
+
+function kwhText(wh: number): string {
+  return (wh / 1_000).toFixed(3);
+}

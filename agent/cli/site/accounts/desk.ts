@@ -1,0 +1,215 @@
+/** What the commands of a site's accounts share: the books with all that waits for a block, and showing before signing. */
+
+import { setTimeout as sleep } from "node:timers/promises";
+import { Command } from "commander";
+import type { SiteStepsView } from "../../../api/printed/bills.ts";
+import { BillingError } from "../../../billing/billingError.ts";
+import { centsOf } from "../../../billing/bills/figures.ts";
+import { Bookkeeper } from "../../../billing/books/bookkeeper.ts";
+import { type Books, pointName, withSteps } from "../../../billing/books/books.ts";
+import { type BillSettings, readBillSettings } from "../../../config/billSettings.ts";
+import { LocalTime } from "../../../config/localTime.ts";
+import { readTenants, type Tenants } from "../../../config/tenantsFile.ts";
+import { equalBytes } from "../../../core/bytes.ts";
+import { type AccountStep, accountStepText, MAX_STEPS } from "../../../core/ledger/accounts/accountSteps.ts";
+import { newestEpoch } from "../../../core/ledger/state/context.ts";
+import { holderOf } from "../../../core/ledger/state/successions.ts";
+import {
+  GRID_ADMIN,
+  MAX_WAITING_PER_SIGNER,
+  type Transaction,
+  transactionSignBytes,
+} from "../../../core/ledger/state/transaction.ts";
+import { lastSequence } from "../../../core/ledger/transactions/judgeTransaction.ts";
+import { isSiteAccount } from "../../../core/market/siteAccount.ts";
+import type { Identity } from "../../../ports/signer.ts";
+import type { CliDependencies } from "../../dependencies.ts";
+import { CliError } from "../../failures/cliError.ts";
+import { inert } from "../../failures/inert.ts";
+import { withLedger } from "../../ledger/ledger.ts";
+import type { LedgerSource } from "../../ledger/source.ts";
+import { agentOf, type GatewayFlags, placesOf, withGateway } from "../../options/gatewayOption.ts";
+import { print } from "../../terminal/answer.ts";
+import { ADMIN_KEYS_OPTION, adminKeysOf } from "../stoppedGateway.ts";
+import { WaitingSteps } from "./waitingSteps.ts";
+
+/** Options that {@link signing} adds. */
+export type DeskFlags = GatewayFlags & {
+  readonly adminKeys?: string;
+  readonly cashierKeys?: string;
+  readonly yes?: boolean;
+  readonly json?: boolean;
+};
+
+/** A command's view of its site. */
+export type Desk = {
+  readonly flags: DeskFlags;
+  readonly dependencies: CliDependencies;
+  readonly source: LedgerSource;
+  readonly keeper: Bookkeeper;
+  readonly waiting: WaitingSteps;
+  /** With the steps that wait. */
+  readonly books: Books;
+  readonly nextSequence: number;
+  readonly settings: BillSettings;
+  readonly tenants: Tenants;
+};
+
+const LOOK_EVERY_MS = 500;
+/** Fewer are read before anybody wonders. */
+const MANY_BLOCKS = 2_000;
+
+export function signing(name: string, description: string): Command {
+  return withGateway(new Command(name))
+    .description(description)
+    .option(...ADMIN_KEYS_OPTION)
+    .option("--yes", "sign without asking")
+    .option("--json", "print the result as JSON");
+}
+
+export function atDesk(
+  flags: DeskFlags,
+  dependencies: CliDependencies,
+  work: (desk: Desk) => Promise<void>,
+): Promise<void> {
+  const { terminal, env } = dependencies;
+  const { dataDirectory } = placesOf(flags, dependencies);
+  const settings = readBillSettings(dataDirectory, env);
+  return withLedger(flags, "agent-first", dependencies, async (source, context) => {
+    const keeper = new Bookkeeper(source, { context, dataDirectory, time: new LocalTime(settings.timeZone) });
+    let isTold = flags.json === true;
+    const read = await keeper.read((at, head) => {
+      if (!isTold && head - at > MANY_BLOCKS)
+        terminal.error(`edso: reading ${head - at} blocks, this once\n`);
+      isTold = true;
+    });
+    const waiting = new WaitingSteps(dataDirectory, agentOf(flags, dependencies), terminal);
+    const held = await waiting.after(read);
+    const told = withSteps(
+      read,
+      held.flatMap(({ content }) => (content.kind === "accounts" ? content.steps : [])),
+    );
+    const books = await keeper.cutAt(
+      told,
+      told.tenancies.filter((one) => !read.tenancies.includes(one)).map(({ from }) => from),
+    );
+    const nextSequence = lastSequence(read.state, GRID_ADMIN) + held.length + 1;
+    await work({
+      flags,
+      dependencies,
+      source,
+      keeper,
+      waiting,
+      books,
+      nextSequence,
+      settings,
+      tenants: await readTenants(dataDirectory),
+    });
+  });
+}
+
+/** Prints for people; nothing with --json. */
+export function show({ flags, dependencies }: Desk, lines: readonly string[]): void {
+  if (flags.json !== true) dependencies.terminal.out(lines.map((line) => `${inert(line)}\n`).join(""));
+}
+
+/** Shows, asks once, signs, hands in, and tells. @param onConsent keeps what must be there before the ledger has the steps */
+export async function decide(
+  desk: Desk,
+  steps: readonly AccountStep[],
+  shown: readonly string[],
+  onConsent?: () => Promise<unknown>,
+): Promise<void> {
+  show(desk, shown);
+  const sequences = (await handIn(desk, steps, onConsent)).map(({ sequence }) => sequence);
+  const view: SiteStepsView = {
+    schema: "edso.site-steps/1",
+    steps: steps.map((step) => accountStepText(step, (id) => pointName(desk.books, id))),
+    sequences,
+  };
+  print(desk.flags, desk.dependencies, view, () =>
+    steps.length === 0
+      ? "nothing new: nothing was signed\n"
+      : `signed; the next block takes it (transaction ${sequences.join(", ")})\n`,
+  );
+}
+
+/** @returns the transactions, which the agent holds @throws BillingError `BOOKS_UNCONFIRMED`, `BOOKS_BUSY`; CliError `ADMIN_KEYS_OTHER` */
+export async function handIn(
+  desk: Desk,
+  steps: readonly AccountStep[],
+  onConsent?: () => Promise<unknown>,
+): Promise<readonly Transaction[]> {
+  const signer = steps.length === 0 ? null : await consentingSigner(desk);
+  await onConsent?.();
+  const { chainId, number: epoch } = newestEpoch(desk.keeper.place.context);
+  const handed: Transaction[] = [];
+  for (let done = 0; signer !== null && done < steps.length; done += MAX_STEPS) {
+    const content = {
+      kind: "accounts",
+      byCashier: desk.flags.cashierKeys !== undefined,
+      steps: steps.slice(done, done + MAX_STEPS),
+    } as const;
+    const transaction: Transaction = {
+      signer: GRID_ADMIN,
+      sequence: desk.nextSequence + handed.length,
+      content,
+    };
+    await untilSettled(desk, transaction.sequence - MAX_WAITING_PER_SIGNER);
+    await desk.waiting.add({
+      transaction,
+      signature: await signer.sign(transactionSignBytes(transaction, chainId, epoch)),
+    });
+    handed.push(transaction);
+  }
+  return handed;
+}
+
+/** Waits until a block has used up that number of the GridAdmin's. @throws CliError `TRANSACTION_UNSETTLED` */
+export async function untilSettled(desk: Desk, sequence: number): Promise<void> {
+  const { flags, dependencies, books } = desk;
+  if (sequence <= lastSequence(books.state, GRID_ADMIN)) return;
+  const agent = agentOf(flags, dependencies);
+  show(desk, [
+    `waiting for the next block, up to ${Math.ceil(books.genesis.intervalMs / 60_000)} min; after Ctrl-C, the same command goes on from here`,
+  ]);
+  while ((await agent.dso()).nextAdminSequence <= sequence) {
+    if ((await agent.status()).settlement.state === "no-quorum")
+      throw new CliError("TRANSACTION_UNSETTLED", { sequence });
+    await sleep(LOOK_EVERY_MS);
+  }
+}
+
+/** @param amount micro-coins @returns it as a bill has it, without the currency */
+export function sumText({ settings }: Desk, amount: bigint): string {
+  return centsText(settings, centsOf(amount, settings));
+}
+
+export function centsText({ digits }: BillSettings, cents: number): string {
+  return (cents / 10 ** digits).toFixed(digits);
+}
+
+/** @returns number and name */
+export function partyText({ tenants }: Desk, party: string): string {
+  return `${party} ${(isSiteAccount(party) && tenants[party]?.name) || ""}`.trim();
+}
+
+async function consentingSigner({ flags, dependencies, books, keeper, source }: Desk): Promise<Identity> {
+  if (source.kind !== "agent") await agentOf(flags, dependencies).status();
+  const directory = flags.cashierKeys ?? adminKeysOf(flags, keeper.place.dataDirectory);
+  const signer = await dependencies.loadIdentity(directory);
+  const [whose, key] =
+    flags.cashierKeys === undefined
+      ? ["GridAdmin", holderOf(books.genesis, books.state, GRID_ADMIN)]
+      : ["cashier", books.state.accounts?.cashier?.key];
+  if (key === undefined || !equalBytes(key, signer.publicKey))
+    throw new CliError("ADMIN_KEYS_OTHER", {
+      why: `the keys in ${directory} are not the ${whose}'s, as of block ${books.state.height}`,
+    });
+  if (flags.yes === true) return signer;
+  const answer =
+    flags.json === true ? "" : (await dependencies.terminal.ask("sign this? [y/N] ", "shown")).text;
+  if (!/^(y|yes|j|ja)$/i.test(answer.trim()))
+    throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
+  return signer;
+}

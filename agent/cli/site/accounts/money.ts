@@ -1,0 +1,163 @@
+/** `edso site pay`, `book`, `invoice` and `cashier`: money into a site, out of it, and between its accounts. */
+
+import { existsSync } from "node:fs";
+import type { Command } from "commander";
+import { Option } from "commander";
+import { invoiceBookings, supplierReceived } from "../../../billing/bills/invoice.ts";
+import { balancesBefore, bookingOf, moveBookings } from "../../../billing/books/balances.ts";
+import { accountsOf, EVER, settledPart } from "../../../billing/books/books.ts";
+import { totalOf } from "../../../billing/books/tally.ts";
+import { usageOf } from "../../../billing/books/usage.ts";
+import { readPaymentFile } from "../../../billing/payments/paymentFile.ts";
+import { noonOf, planPayments } from "../../../billing/payments/planPayments.ts";
+import type { DateOrder } from "../../../billing/payments/writtenValues.ts";
+import { dateAt, laterDate } from "../../../config/calendar.ts";
+import { type AccountStep, CASH, type Party } from "../../../core/ledger/accounts/accountSteps.ts";
+import { isNamedAccount } from "../../../core/market/accounts.ts";
+import { shortCoins } from "../../../core/market/coins.ts";
+import { isTenant } from "../../../core/market/siteAccount.ts";
+import { microCoins } from "../../../core/units.ts";
+import type { CliDependencies } from "../../dependencies.ts";
+import { usageError } from "../../failures/cliError.ts";
+import { inert } from "../../failures/inert.ts";
+import { figureTable } from "../../terminal/text.ts";
+import { atDesk, type Desk, type DeskFlags, decide, partyText, signing, sumText } from "./desk.ts";
+import { datesOption, knownAccount, settledPeriod, sumOption, withSettledPeriod } from "./typedValues.ts";
+
+type Between = DeskFlags & Readonly<Record<"from" | "to", string>>;
+
+const CASHIER_KEYS = ["--cashier-keys <dir>", "sign as the cashier"] as const;
+/** Advances may be paid before a site begins; an earlier date is a slip. */
+const DAYS_BEFORE_SITE = 366;
+
+export function payCommand(dependencies: CliDependencies): Command {
+  return signing("pay", "book payments from a list or a bank's statement; none is booked twice")
+    .argument("<file>", "CSV with date, amount, and the account in a column or in the reference")
+    .addOption(datesOption())
+    .option(...CASHIER_KEYS)
+    .action((path: string, flags: DeskFlags & { readonly dates?: DateOrder }) =>
+      atDesk(flags, dependencies, (desk) => pay(desk, path, flags.dates)),
+    );
+}
+
+export function bookCommand(dependencies: CliDependencies): Command {
+  return signing("book", "book one sum of today: cash taken or paid out, or from one account to another")
+    .argument("<sum>", "or `rest`: what leaves the tenant's account at 0")
+    .requiredOption("--from <account>", "a tenant's number, house, supplier, fees, or cash for what comes in")
+    .requiredOption("--to <account>", "the same; cash for what goes out")
+    .option(...CASHIER_KEYS)
+    .action((sum: string, flags: Between) => atDesk(flags, dependencies, (desk) => book(desk, sum, flags)));
+}
+
+export function invoiceCommand(dependencies: CliDependencies): Command {
+  return withSettledPeriod(
+    signing("invoice", "divide what the supplier's invoice differs by from the policy's prices"),
+  )
+    .argument("<sum>", "of the period, with tax, less what feeding in earned")
+    .action((sum: string, flags: Between) =>
+      atDesk(flags, dependencies, async (desk) => {
+        const [period, invoice] = [settledPeriod(desk, flags), sumOption(desk, "sum", sum)];
+        const usage = usageOf(await desk.keeper.cutAt(desk.books, [period.from, period.to]), period);
+        const [received, steps] = [supplierReceived(usage), invoiceBookings(usage, invoice, desk.settings)];
+        const title = `invoice ${sumText(desk, invoice)} - charged ${sumText(desk, received)} = ${sumText(desk, invoice - received)} to divide`;
+        await decide(desk, steps, [title, ...bookingLines(desk, steps)]);
+      }),
+    );
+}
+
+export function cashierCommand(dependencies: CliDependencies): Command {
+  return signing("cashier", "let a key book tenants' payments up to a daily sum, and nothing else")
+    .option("--keys <dir>", "the cashier's; made when they are not there")
+    .option("--daily <sum>", "most that it books in a day")
+    .addOption(new Option("--none", "take that right back").conflicts(["keys", "daily"]))
+    .action(
+      (flags: DeskFlags & { readonly keys?: string; readonly daily?: string; readonly none?: boolean }) =>
+        atDesk(flags, dependencies, async (desk) => {
+          if (flags.none)
+            return decide(desk, [{ kind: "cashier", cashier: null }], ["nobody is cashier any more"]);
+          const daily = microCoins(sumOption(desk, "--daily", flags.daily ?? "0"));
+          if (flags.keys === undefined || daily <= 0n)
+            throw usageError(
+              "a cashier needs keys and a daily sum",
+              "give --keys DIR --daily 500, or --none",
+            );
+          if (!existsSync(flags.keys)) await dependencies.createKeys(flags.keys);
+          const { publicKey: key } = await dependencies.loadIdentity(flags.keys);
+          await decide(
+            desk,
+            [{ kind: "cashier", cashier: { key, daily } }],
+            [`the keys in ${flags.keys} book payments of up to ${sumText(desk, daily)} a day`],
+          );
+        }),
+    );
+}
+
+async function pay(desk: Desk, path: string, order: DateOrder | undefined): Promise<void> {
+  const { books, settings, flags, dependencies } = desk;
+  const begin = dateAt(books.time, settledPart(books, EVER).from * books.genesis.intervalMs);
+  // Of what was paid before the books begin nobody can tell whether it is booked.
+  const days = [
+    laterDate(begin, books.since === 0 ? -DAYS_BEFORE_SITE : 1),
+    dateAt(books.time, Date.now()),
+  ] as const;
+  const { rows, passedOver } = await readPaymentFile(path, {
+    accounts: new Set(accountsOf(books).filter(isTenant)),
+    settings,
+    order,
+    days,
+  });
+  const planned = planPayments(books, rows);
+  const fresh = planned.filter(({ steps }) => steps.length > 0);
+  const table = planned.map(({ date, account, amount, steps: [step] }) => [
+    date,
+    partyText(desk, account),
+    step?.kind === "book" ? step.reason : "booked before",
+    sumText(desk, amount),
+  ]);
+  const skipped = passedOver.map(({ line, why }) => `not booked: line ${line} ${why}`);
+  if (flags.json === true) for (const line of skipped) dependencies.terminal.error(`edso: ${inert(line)}\n`);
+  await decide(
+    desk,
+    fresh.flatMap(({ steps }) => steps),
+    [
+      ...figureTable(["date", "account", "", settings.currency ?? "coins"], table, 3),
+      ...skipped,
+      `${fresh.length} to book, together ${sumText(
+        desk,
+        totalOf(fresh, ({ amount }) => amount),
+      )}; ${planned.length - fresh.length} booked before`,
+    ],
+  );
+}
+
+async function book(desk: Desk, sum: string, flags: Between): Promise<void> {
+  const { books } = desk;
+  const party = (text: string) => (text === CASH || isNamedAccount(text) ? text : knownAccount(desk, text));
+  const [from, to] = [party(flags.from), party(flags.to)] as const;
+  const held = (account: Party) =>
+    account === CASH ? 0n : (balancesBefore(books, EVER.to).get(account) ?? 0n);
+  const rest = () => (isTenant(from) ? held(from) : isTenant(to) ? -held(to) : 0n);
+  const amount = sum === "rest" ? rest() : sumOption(desk, "sum", sum);
+  if (amount <= 0n || from === to)
+    throw usageError(
+      `${shortCoins(amount)} cannot go from ${from} to ${to}`,
+      "book a sum above 0 between two accounts; exchange them for the other way",
+    );
+  const reason = from === CASH ? "payment" : to === CASH ? "refund" : "other";
+  const steps = [
+    ...(sum === "rest" && !flags.cashierKeys ? moveBookings(books) : []),
+    ...bookingOf(reason, [from, to], amount, noonOf(books, dateAt(books.time, Date.now()))),
+  ];
+  await decide(desk, steps, bookingLines(desk, steps));
+}
+
+export function bookingLines(desk: Desk, steps: readonly AccountStep[]): readonly string[] {
+  const rows = steps.flatMap((step) =>
+    step.kind === "book"
+      ? [[step.reason, partyText(desk, step.from), partyText(desk, step.to), sumText(desk, step.amount)]]
+      : [],
+  );
+  return rows.length === 0
+    ? []
+    : figureTable(["booking", "from", "to", desk.settings.currency ?? "coins"], rows, 3);
+}

@@ -1,0 +1,176 @@
+/** `edso site move`: who pays for a flat from when on; one move, or a list of them. */
+
+import { randomBytes } from "node:crypto";
+import type { Command } from "commander";
+import { Option } from "commander";
+import { flatsOf } from "../../../billing/bills/overview.ts";
+import { localText, pointName, withSteps } from "../../../billing/books/books.ts";
+import { takerOf } from "../../../billing/payments/paymentFile.ts";
+import {
+  amountReader,
+  type DateOrder,
+  dateReader,
+  type Written,
+} from "../../../billing/payments/writtenValues.ts";
+import { planMoves } from "../../../billing/planMoves.ts";
+import { ConfigError, type ConfigFault } from "../../../config/configError.ts";
+import { readTable, tableFault } from "../../../config/tableFile.ts";
+import { changeTenants, type Tenant } from "../../../config/tenantsFile.ts";
+import { bookingPostings } from "../../../core/ledger/accounts/accountSteps.ts";
+import { holderAt, type Tenancy } from "../../../core/ledger/accounts/tenancy.ts";
+import { HOUSE, readSiteAccount, type SiteAccount } from "../../../core/market/siteAccount.ts";
+import { labelOf } from "../../../core/membership/label.ts";
+import { type Wh, wh } from "../../../core/units.ts";
+import type { CliDependencies } from "../../dependencies.ts";
+import { usageError } from "../../failures/cliError.ts";
+import { textTable } from "../../terminal/text.ts";
+import { atDesk, type Desk, type DeskFlags, decide, partyText, signing, sumText } from "./desk.ts";
+import { datesOption, intervalOf, optionOf, tenantWords } from "./typedValues.ts";
+
+const HEADINGS = {
+  flat: ["point", "pitch", "berth", "wohnung", "platz"],
+  to: ["account", "konto"],
+  on: ["from", "date", "since", "ab", "datum", "einzug"],
+  register: ["reading", "zählerstand"],
+  name: ["tenant", "mieter"],
+  address: ["adresse", "anschrift"],
+};
+type Cells = Readonly<Partial<Record<keyof typeof HEADINGS, string>>>;
+type Flags = DeskFlags & Cells & { readonly file?: string; readonly dates?: DateOrder };
+type Move = Tenancy & { readonly tenant: Partial<Tenant> };
+
+const VACANT = /^(vacant|leer|house)$/i;
+const MILLIONTHS_PER_WH = 1_000n;
+
+export function moveCommand(dependencies: CliDependencies): Command {
+  return signing("move", "give a flat to an account from a day on, also a past one")
+    .argument("[flat]", "its name")
+    .option("--to <account>", "a number of your choice for each person, or `vacant`")
+    .option("--on <day>", "their first day, or day and time: 2027-07-01, '2027-07-01 14:15'")
+    .option("--name <name>", "for their bills; stays on this gateway")
+    .option("--address <address>", "the same; commas end its lines")
+    .option("--register <kWh>", "what the meter showed: divides an outage that the move falls into")
+    .addOption(
+      new Option(
+        "--file <csv>",
+        "moves with the columns flat, account, from, name, address, register",
+      ).conflicts(Object.keys(HEADINGS)),
+    )
+    .addOption(datesOption())
+    .action((flat: string | undefined, flags: Flags) =>
+      atDesk(flags, dependencies, async (desk) => {
+        if (flags.file !== undefined && flat === undefined)
+          return move(desk, await movesIn(desk, flags.file, flags.dates));
+        if (flat === undefined || flags.to === undefined || flags.on === undefined)
+          throw usageError(
+            "a move needs flat, account and day",
+            "write FLAT --to 0031 --on 2027-07-01, or --file LIST.csv",
+          );
+        return move(desk, moveOf(desk, { ...flags, flat }, optionOf, dateReader([], flags.dates)));
+      }),
+    );
+}
+
+async function move(desk: Desk, moves: readonly Move[]): Promise<void> {
+  const { books, keeper, tenants } = desk;
+  const steps = await planMoves(keeper, books, moves);
+  const { tenancies } = withSteps(books, steps);
+  const named = new Map<SiteAccount, Partial<Tenant>>();
+  const rows = moves.map(({ point, account, from, register, tenant }) => {
+    const known = named.get(account)?.name ?? tenants[account]?.name;
+    if (known && tenant.name && known !== tenant.name)
+      throw usageError(
+        `account ${account} is that of ${known}, not of ${tenant.name}`,
+        "give each person a number of their own; `edso site tenant` changes a name",
+      );
+    if (account !== HOUSE) named.set(account, { ...named.get(account), ...tenant });
+    const next = tenancies.find((one) => one.point === point && one.from > from);
+    const remarks = [
+      tenant.address,
+      register !== null && `meter at ${register} Wh`,
+      next && `until ${localText(books, next.from)}`,
+    ];
+    return [
+      pointName(books, point),
+      localText(books, from),
+      partyText(desk, holderAt(tenancies, point, from - 1)),
+      `${account} ${tenant.name ?? known ?? ""}`,
+      remarks.filter(Boolean).join("; "),
+    ];
+  });
+  const late = steps
+    .flatMap((step) => (step.kind === "book" ? bookingPostings(step) : []))
+    .filter(({ account }) => account !== HOUSE)
+    .map(
+      ({ account, amount }) =>
+        `told late: ${account} ${amount > 0n ? `gets ${sumText(desk, amount)} back` : `is charged ${sumText(desk, -amount)}`}`,
+    );
+  const shown = [...textTable(["flat", `from (${books.time.zone})`, "before", "then", ""], rows), ...late];
+  await decide(desk, steps, shown, () => changeTenants(keeper.place.dataDirectory, named, randomBytes));
+}
+
+async function movesIn(desk: Desk, path: string, order: DateOrder | undefined): Promise<readonly Move[]> {
+  const table = await readTable(path, HEADINGS, ["flat", "to", "on"]);
+  const readDate = dateReader(
+    table.map(({ cells }) => cells.on),
+    order,
+  );
+  const faults: ConfigFault[] = [];
+  const moves: Move[] = [];
+  for (const { line, cells } of table) {
+    for (const one of moveOf(desk, cells, takerOf(faults, line), readDate)) {
+      if (moves.some(({ point, from }) => point === one.point && from === one.from))
+        faults.push(
+          tableFault(
+            line,
+            "flat",
+            `${cells.flat} has another move at that time`,
+            "keep the one of who moves in",
+          ),
+        );
+      moves.push(one);
+    }
+  }
+  if (faults.length > 0) throw new ConfigError("TABLE_INVALID", path, faults);
+  return moves;
+}
+
+/** @returns none when a cell is wrong */
+function moveOf(
+  { books }: Desk,
+  cells: Cells,
+  take: ReturnType<typeof takerOf>,
+  readDate: ReturnType<typeof dateReader>,
+): readonly Move[] {
+  const { flat = "", to = "", on = "" } = cells;
+  const [found, number] = [flatsOf(books).get(labelOf(flat)), VACANT.test(to) ? HOUSE : readSiteAccount(to)];
+  const point = take(
+    "flat",
+    found
+      ? { value: found }
+      : { message: `the site has no flat ${flat}`, fix: "`edso site accounts` lists them" },
+  );
+  const account = take(
+    "account",
+    number
+      ? { value: number }
+      : { message: `"${to}" is no account`, fix: "write a number from 1 to 999999, or vacant" },
+  );
+  const from = take("day", intervalOf(books, on, readDate));
+  const register = cells.register ? take("register", registerOf(cells.register)) : null;
+  const [name, address] = (["name", "address"] as const).map((column) =>
+    take(column, tenantWords(cells[column] ?? "")),
+  );
+  const tenant = { ...(name && { name }), ...(address && { address }) };
+  return point === null || account === null || from === null
+    ? []
+    : [{ point, account, from, register, tenant }];
+}
+
+function registerOf(text: string): Written<Wh> {
+  const read = amountReader([], null)(text);
+  if (!("value" in read)) return read;
+  return read.value < 0n
+    ? { message: `${text} is below 0`, fix: "write what the meter showed, in kWh" }
+    : { value: wh(read.value / MILLIONTHS_PER_WH) };
+}

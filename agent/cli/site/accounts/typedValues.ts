@@ -1,0 +1,106 @@
+/** Accounts, sums and times as a manager types them. Options throw CliError `CLI_USAGE`. */
+
+import type { Command } from "commander";
+import { Option } from "commander";
+import { BillingError } from "../../../billing/billingError.ts";
+import { accountsOf, type Books, EVER, localText, settledPart } from "../../../billing/books/books.ts";
+import {
+  amountReader,
+  DATE_ORDERS,
+  dateReader,
+  type Written,
+} from "../../../billing/payments/writtenValues.ts";
+import { dateAt, intervalFrom } from "../../../config/calendar.ts";
+import { TENANT_WORDS } from "../../../config/tenantsFile.ts";
+import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { readSiteAccount, type SiteAccount } from "../../../core/market/siteAccount.ts";
+import type { IntervalIndex } from "../../../core/units.ts";
+import { usageError } from "../../failures/cliError.ts";
+import type { Desk } from "./desk.ts";
+
+/** The end of a lease may be known early; a slip in the year is further off. */
+const MOST_YEARS_AHEAD = 3;
+const YEAR_MS = 366 * 86_400_000;
+
+export function optionOf<Value>(option: string, read: Written<Value>): Value {
+  if ("value" in read) return read.value;
+  throw usageError(`${option}: ${read.message}`, read.fix);
+}
+
+export function sumOption({ settings }: Desk, option: string, text: string): bigint {
+  return optionOf(option, amountReader([], settings.currency)(text));
+}
+
+/** @throws BillingError `ACCOUNT_UNKNOWN` */
+export function knownAccount({ books }: Desk, text: string): SiteAccount {
+  const account = readSiteAccount(text);
+  if (account !== null && accountsOf(books).includes(account)) return account;
+  throw new BillingError("ACCOUNT_UNKNOWN", { why: `nobody has had the account ${text}` });
+}
+
+export function tenantWords(text: string): Written<string> {
+  const value = text
+    .trim()
+    .normalize()
+    .replace(/\s*\n\s*/g, ", ")
+    .replace(/\s+/g, " ");
+  return TENANT_WORDS.test(value)
+    ? { value }
+    : { message: "is too long, or has control characters", fix: "write one line of 160 characters at most" };
+}
+
+/** @param text a day, or a day and a time of the site's clocks @returns the interval that begins then */
+export function intervalOf(books: Books, text: string, readDate = dateReader([])): Written<IntervalIndex> {
+  const { time, genesis, state } = books;
+  const [, day = "", clock = "0:00"] =
+    /^(.*?)(?:[T ]+((?:[01]?\d|2[0-3]):[0-5]\d)(?::00)?)?$/s.exec(text) ?? [];
+  if (day.includes(":"))
+    return {
+      message: `${text} is no time of the site's clocks`,
+      fix: "write it like 2027-07-01 or 2027-07-01 14:15",
+    };
+  const date =
+    day === "today"
+      ? { value: dateAt(time, Date.now()) }
+      : readDate(/^\d{4}-\d\d$/.test(day) ? `${day}-01` : day);
+  if (!("value" in date)) return date;
+  const atMs = time.instantOf(`${date.value} ${clock.padStart("00:00".length, "0")}`);
+  if (atMs < 0 || atMs > state.nextInterval * genesis.intervalMs + MOST_YEARS_AHEAD * YEAR_MS)
+    return { message: `${text} is far from today`, fix: "check the year" };
+  const value = intervalFrom(atMs, genesis.intervalMs);
+  return day === text || atMs % genesis.intervalMs === 0
+    ? { value }
+    : { message: `no interval begins at ${text}`, fix: `write ${localText(books, value)}` };
+}
+
+export function withSettledPeriod(command: Command): Command {
+  return command
+    .requiredOption("--from <day>", "that the period begins with")
+    .requiredOption("--to <day>", "that it ends before");
+}
+
+/** @throws BillingError `BILL_NOT_SETTLED` */
+export function settledPeriod({ books }: Desk, flags: Readonly<Record<"from" | "to", string>>): Period {
+  const [from, to] = [
+    optionOf("--from", intervalOf(books, flags.from)),
+    optionOf("--to", intervalOf(books, flags.to)),
+  ];
+  if (to <= from)
+    throw usageError(
+      "the period ends before it has begun",
+      "--to is left out of it: for one day, name the next",
+    );
+  const settled = settledPart(books, EVER);
+  if (to > settled.to || to <= settled.from)
+    throw new BillingError("BILL_NOT_SETTLED", {
+      why: `settled is ${localText(books, settled.from)} to ${localText(books, settled.to)}`,
+    });
+  return { from, to };
+}
+
+export function datesOption(): Option {
+  return new Option(
+    "--dates <order>",
+    "of day and month in the file, where 01/02/2027 leaves it open",
+  ).choices(DATE_ORDERS);
+}

@@ -1,0 +1,95 @@
+/** `edso site demo`: a house with a past, and then its gateway on simulated meters. */
+
+import { randomBytes } from "node:crypto";
+import { join } from "node:path";
+import { Command } from "commander";
+import { machineTimeZone } from "../../config/localTime.ts";
+import { OwnerFiles } from "../../config/ownerFiles.ts";
+import { USUAL_PAGE_PORT } from "../../config/pageSchema.ts";
+import { readTenants } from "../../config/tenantsFile.ts";
+import { showClaimCode } from "../../core/membership/claimCode.ts";
+import { DemoError, DemoGateways, type GatewayDeath } from "../demo/gateways.ts";
+import { callOf } from "../demo/report.ts";
+import { prepareDataDirectory } from "../demo/setup.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { CONFIG_FILE_NAME } from "../options/gatewayOption.ts";
+import { wholeNumber } from "../options/values.ts";
+import { billCommand } from "./accounts/bill.ts";
+
+type Flags = {
+  readonly points: string;
+  readonly days: string;
+  readonly data?: string;
+  readonly live: boolean;
+};
+
+/** Main meter, plant and stairwell come on top. */
+const FLATS = { least: 2, most: 60 } as const;
+const DAYS = { least: 2, most: 366 } as const;
+
+export function siteDemoCommand(dependencies: CliDependencies): Command {
+  return new Command("demo")
+    .description("settle the past of a made-up house, then run its gateway and page on simulated meters")
+    .option("--points <number>", `flats, ${FLATS.least} to ${FLATS.most}`, "24")
+    .option("--days <number>", "of its past; 365 for a year", "30")
+    .option("--data <dir>", "empty directory for it (default: a temporary one, kept)")
+    .option("--no-live", "end when the past is settled")
+    .action((flags: Flags) => demo(flags, dependencies));
+}
+
+async function demo(flags: Flags, dependencies: CliDependencies): Promise<void> {
+  const { terminal, env } = dependencies;
+  const flats = wholeNumber("--points", flags.points, FLATS.least, FLATS.most);
+  const days = wholeNumber("--days", flags.days, DAYS.least, DAYS.most);
+  const data = await prepareDataDirectory(flags.data ?? null);
+  terminal.out(
+    `A house of ${flats} flats with a solar roof; its last ${days} days are settled in ${data}\n\n`,
+  );
+  const site = await dependencies.makeDemoSite({
+    dataDirectory: data,
+    flats,
+    days,
+    timeZone: machineTimeZone(env),
+    tell: (line) => terminal.out(`${line}\n`),
+  });
+  const words = ["--all", "--from", site.from, "--to", site.to, "--data", data];
+  terminal.out("\n");
+  await billCommand(dependencies).parseAsync([...words, "--draft", "--out", join(data, "drafts")], {
+    from: "user",
+  });
+  if (!flags.live) return;
+  terminal.out(
+    `issue them: ${callOf(process.argv[1] ?? "", process.cwd())} bill ${words.join(" ")} --out ${join(data, "bills")}\n\n`,
+  );
+  const lines = await site.startLines();
+  await live(data, dependencies).finally(() => Promise.all(lines.map((line) => line.stop())));
+}
+
+async function live(data: string, dependencies: CliDependencies): Promise<void> {
+  const { terminal } = dependencies;
+  const configFile = join(data, CONFIG_FILE_NAME);
+  const ended = Promise.withResolvers<GatewayDeath | null>();
+  const gateways = new DemoGateways({ onDeath: ended.resolve, onLine: () => {} });
+  const [code, [tenant]] = [
+    await new OwnerFiles(data, randomBytes).newCode(),
+    Object.entries(await readTenants(data)),
+  ];
+  const page = await dependencies.offerPage({
+    configFile,
+    port: USUAL_PAGE_PORT,
+    isLoopback: true,
+    logLevel: null,
+  });
+  const unlisten = terminal.onSignal(() => ended.resolve(null));
+  const args = [...process.execArgv, process.argv[1] ?? "", "start", "--config", configFile, "--no-page"];
+  gateways.start({ name: "gateway", executable: process.execPath, args }, dependencies.env);
+  if (page.url !== null && tenant?.[1] !== undefined)
+    terminal.out(
+      `The page: ${page.url}/site\n  as a tenant     account ${tenant[0]}, code ${showClaimCode(tenant[1].code)}\n  as the manager  owner code ${code}, and a password of your choice\n`,
+    );
+  terminal.out("The gateway now reads the meters every quarter of an hour. Ctrl-C ends it.\n");
+  const death = await ended.promise;
+  await Promise.all([gateways.stop(), page.stop()]);
+  unlisten();
+  if (death !== null) throw new DemoError("DEMO_GATEWAY_FAILED", { why: death.tail.join(" ") });
+}

@@ -1,0 +1,49 @@
+/** Makes the demo's house, and settles its past up to now. */
+
+import { Bookkeeper } from "../../billing/books/bookkeeper.ts";
+import type { DemoSite, DemoSitePlan } from "../../cli/dependencies.ts";
+import { dateAt, firstOfDate, laterDate } from "../../config/calendar.ts";
+import { LocalTime } from "../../config/localTime.ts";
+import { intervalAt } from "../../core/metering/interval.ts";
+import { unixMs } from "../../core/units.ts";
+import { foundHouse, startHouseLines, writeHouseConfig } from "./foundHouse.ts";
+import type { PastGateway } from "./pastGateway.ts";
+import { QUARTER_MS } from "./pastMeter.ts";
+import { storyOf } from "./story.ts";
+
+/** Two hours a block, as of a gateway that catches up: the state is hashed and stored an eighth as often. */
+const INTERVALS_PER_BLOCK = 8;
+
+export async function makeDemoSite(plan: DemoSitePlan): Promise<DemoSite> {
+  const { dataDirectory, days, tell } = plan;
+  const time = new LocalTime(plan.timeZone);
+  // The invoice needs a block after the last midnight.
+  const today = dateAt(time, Date.now() - QUARTER_MS);
+  const dateOf = (day: number) => laterDate(today, day - days);
+  const startOf = (day: number) => firstOfDate(time, dateOf(day), QUARTER_MS);
+  const past = await foundHouse(plan, startOf(0));
+  const { context, store, meters } = past.modules;
+  try {
+    const keeper = new Bookkeeper(past.ledger, { context, dataDirectory, time });
+    for (const [day, act] of storyOf({ ...plan, past, keeper, dateOf, startOf })) {
+      await settleUntil(past, startOf(day));
+      const told = await act();
+      if (told !== null) tell(`${dateOf(day)}  ${told}`);
+    }
+    await settleUntil(past, intervalAt(unixMs(Date.now()), QUARTER_MS));
+    await writeHouseConfig(dataDirectory, meters);
+    await store.markSound();
+  } finally {
+    await store.close();
+  }
+  return { from: dateOf(0), to: today, startLines: () => startHouseLines(dataDirectory, past, startOf(0)) };
+}
+
+/** @param end the first interval that stays open */
+export async function settleUntil(past: PastGateway, end: number): Promise<void> {
+  while (past.state.nextInterval < end) {
+    const { header, body } = await past.settle(Math.min(INTERVALS_PER_BLOCK, end - past.state.nextInterval));
+    for (const { refusal } of body.transactions)
+      if (refusal !== null) throw new RangeError(`block ${header.height}: ${refusal}`);
+  }
+}

@@ -1,0 +1,202 @@
+/** Keys, genesis, prices and configuration of the demo's house. */
+
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { meterDefinition } from "../../../drivers/registry.ts";
+import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
+import { createVoteJournal } from "../../adapters/journal/voteJournalAtStart.ts";
+import { hastySigner } from "../../adapters/signer/hastySigner.ts";
+import { createKeys } from "../../adapters/signer/keyFiles.ts";
+import { nodeVerifier } from "../../adapters/signer/nodeVerifier.ts";
+import { openStore } from "../../adapters/store/levelStore.ts";
+import { demoPolicy } from "../../cli/demo/policy.ts";
+import type { DemoSitePlan } from "../../cli/dependencies.ts";
+import { CONFIG_FILE_NAME } from "../../cli/options/gatewayOption.ts";
+import { BILL_FILE_NAME } from "../../config/billSettings.ts";
+import { GENESIS_FILE_NAME } from "../../config/gatheredConfig.ts";
+import { DEFAULT_AREA, DEFAULT_RATING_W } from "../../config/newGateway.ts";
+import type { ConfigInput } from "../../config/schema.ts";
+import { SITE_ADMIN_KEYS } from "../../config/siteFiles.ts";
+import { renderConfig } from "../../config/template.ts";
+import { encode } from "../../core/codec.ts";
+import { hashBytes, hashOf } from "../../core/hash.ts";
+import { ledgerContext } from "../../core/ledger/state/context.ts";
+import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
+import { memberIdOf } from "../../core/membership/address.ts";
+import { CONTRACTS } from "../../core/membership/contracts.ts";
+import { type EnrolmentBody, enrolmentSignBytes } from "../../core/membership/enrolment.ts";
+import {
+  encodeGenesis,
+  type Genesis,
+  type GenesisBody,
+  genesisSignBytes,
+} from "../../core/membership/genesis.ts";
+import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
+import { intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
+import { type IntervalIndex, microCoins, pricePerKwh, unixMs } from "../../core/units.ts";
+import type { Identity } from "../../ports/signer.ts";
+import { ledgerDirectory, voteJournalIn } from "../disk.ts";
+import { identityOf } from "../identity.ts";
+import { madeUpHouse } from "./madeUpHouse.ts";
+import { PastGateway } from "./pastGateway.ts";
+import { PastMeter, QUARTER_MS } from "./pastMeter.ts";
+
+const SITE = "demo-house";
+const GATEWAY = "gateway";
+const DEFINITION = "sdm630";
+const METERS_PER_LINE = 24;
+const LINE = { baudRate: 9600, parity: "none", stopBits: 1 } as const;
+/** Two years: the past, and as long as anybody looks on. */
+const POLICY_INTERVALS = 2 * 366 * 96;
+/** What stands for a line while none is simulated. */
+const NO_PORT = "no-line";
+
+/** Micro-euros with tax, of a kWh. */
+export const DEMO_PRICES = {
+  trade: pricePerKwh(218_500n),
+  supplierSells: pricePerKwh(342_700n),
+  supplierBuys: pricePerKwh(79_400n),
+} as const;
+
+const BILL_YAML = `issuer: |
+  Demo House Management
+  1 Example Street, 12345 Exampletown
+  office@house.example
+currency: EUR
+taxPercent: { usual: 19 }
+notes: Sums due are payable within 14 days to IBAN XX00 0000 0000 0000 0000 00.
+`;
+
+/** @param begin the first interval that its points are read in @returns its gateway just before that; the store is to be closed */
+export async function foundHouse(
+  { dataDirectory, flats, timeZone }: Omit<DemoSitePlan, "days" | "tell">,
+  begin: IntervalIndex,
+): Promise<PastGateway> {
+  const beginMs = intervalStartMs(begin, QUARTER_MS);
+  const meters = madeUpHouse(flats, beginMs).map((point, place) => new PastMeter(point, place, beginMs));
+  const keys = await createKeys(join(dataDirectory, "keys"));
+  const admin = identityOf(await createKeys(join(dataDirectory, SITE_ADMIN_KEYS)));
+  const genesis = await genesisOf(identityOf(keys), admin, laterInterval(begin, -ACTIVE_AFTER));
+  await createVoteJournal(voteJournalIn(dataDirectory));
+  await writeFile(join(dataDirectory, GENESIS_FILE_NAME), encodeGenesis(genesis));
+  await writeFile(join(dataDirectory, BILL_FILE_NAME), `${BILL_YAML}timeZone: ${timeZone}\n`);
+  await writeHouseConfig(dataDirectory, meters);
+  const context = ledgerContext(genesis, nodeVerifier().verify);
+  const store = await openStore(ledgerDirectory(dataDirectory));
+  const past = new PastGateway({ context, store, admin, meters, gateway: hastySigner(keys.ledger) });
+  const gateway = memberIdOf(past.modules.gateway.publicKey);
+  await past.submit({
+    kind: "roster",
+    change: { kind: "points", gateway, listed: meters.map(({ listed }) => listed), retired: [] },
+  });
+  while (past.state.nextInterval < begin) await past.settle(1);
+  return past;
+}
+
+/** Puts the meters on ttys, counting on from where the past has left them. @param begin as of {@link foundHouse} */
+export async function startHouseLines(
+  dataDirectory: string,
+  { modules, state }: PastGateway,
+  begin: IntervalIndex,
+) {
+  const passedMinutes = ((state.nextInterval - begin) * QUARTER_MS) / 60_000;
+  const time = { startedAtMs: intervalStartMs(state.nextInterval, QUARTER_MS), startMinute: 0, timeLapse: 1 };
+  const simulated = (meter: PastMeter, place: number) => ({
+    definition: meterDefinition(DEFINITION),
+    unitId: place + 1,
+    serial: meter.serial,
+    initial: meter.shownAt(state.nextInterval),
+    curve: { wattsInMinute: (minute: number) => meter.point.curve.wattsInMinute(passedMinutes + minute) },
+  });
+  const lines = await Promise.all(
+    byLine(modules.meters).map((meters) =>
+      startSimulatedLine({
+        ...time,
+        settings: { ...LINE, dataBits: 8 },
+        meters: meters.map(simulated),
+        nowMs: () => unixMs(Date.now()),
+        thinkTimeMs: 20,
+        hasWireTime: true,
+      }),
+    ),
+  );
+  await writeHouseConfig(
+    dataDirectory,
+    modules.meters,
+    lines.map(({ path }) => path),
+  );
+  return lines;
+}
+
+export function writeHouseConfig(
+  dataDirectory: string,
+  all: readonly PastMeter[],
+  ports: readonly string[] = [],
+): Promise<void> {
+  const lines = byLine(all).map((meters, index) => ({
+    ...LINE,
+    port: ports[index] ?? join(dataDirectory, `${NO_PORT}-${index}`),
+    meters: meters.map(({ point, serial }, place) => ({
+      point: point.name,
+      role: point.role,
+      definition: DEFINITION,
+      unitId: place + 1,
+      serial: `${serial}`,
+    })),
+  }));
+  const config: ConfigInput = {
+    name: GATEWAY,
+    dataDirectory: ".",
+    genesisFile: GENESIS_FILE_NAME,
+    listen: ["/ip4/127.0.0.1/tcp/0"],
+    clock: { trust: "assume" },
+    lines,
+  };
+  return writeFile(join(dataDirectory, CONFIG_FILE_NAME), renderConfig(config));
+}
+
+function byLine(meters: readonly PastMeter[]): readonly (readonly PastMeter[])[] {
+  const count = Math.ceil(meters.length / METERS_PER_LINE);
+  return Array.from({ length: count }, (_, line) => meters.filter((_meter, place) => place % count === line));
+}
+
+async function genesisOf(
+  { sign, ...identity }: Identity,
+  admin: Identity,
+  from: IntervalIndex,
+): Promise<Genesis> {
+  const enrolled: EnrolmentBody = {
+    ...identity,
+    microgridId: SITE,
+    name: GATEWAY,
+    addresses: [],
+    meters: [],
+    connectionRatingW: DEFAULT_RATING_W,
+    area: DEFAULT_AREA,
+  };
+  const policy: Policy = {
+    ...demoPolicy(from),
+    microgridId: SITE,
+    to: laterInterval(from, POLICY_INTERVALS),
+    prices: [{ from, ...DEMO_PRICES }],
+    fee: pricePerKwh(0n),
+    mixTarget: [],
+    carbon: { grams: [], rate: pricePerKwh(0n) },
+    standingCharge: microCoins(200_000n),
+  };
+  const body: GenesisBody = {
+    microgridId: SITE,
+    gridAdminKey: admin.publicKey,
+    regulatorKey: admin.publicKey,
+    seed: hashBytes(hashOf(encode(SITE))),
+    intervalMs: QUARTER_MS,
+    timeLapse: 1,
+    firstInterval: from,
+    mode: "grid-tied",
+    termMax: 96,
+    members: [{ body: enrolled, signature: await sign(enrolmentSignBytes(enrolled)) }],
+    contracts: CONTRACTS,
+    policies: [{ policy, signature: await admin.sign(policySignBytes(policy)) }],
+  };
+  return { body, signature: await admin.sign(genesisSignBytes(body)) };
+}

@@ -1,0 +1,145 @@
+/** A lone gateway without clock, wire or network: it signs, settles and stores as fast as it computes, by the ledger's own rules. */
+
+import type { SiteLedger } from "../../billing/books/bookkeeper.ts";
+import { encodeCommitCertificate } from "../../core/consensus/certificateCodec.ts";
+import { NO_ITEMS } from "../../core/consensus/item.ts";
+import { mandateFor } from "../../core/consensus/mandate.ts";
+import { signBytesOf } from "../../core/consensus/message.ts";
+import { type AccountStep, MAX_STEPS } from "../../core/ledger/accounts/accountSteps.ts";
+import { type AssembledBlock, assembleBlock } from "../../core/ledger/blocks/assemble.ts";
+import { type Block, encodeBlock } from "../../core/ledger/blocks/block.ts";
+import { blockNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
+import { trailEntry } from "../../core/ledger/chain/trailEntry.ts";
+import {
+  contextOfNext,
+  genesisState,
+  type LedgerContext,
+  seatingOf,
+} from "../../core/ledger/state/context.ts";
+import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts";
+import {
+  GRID_ADMIN,
+  type SignedTransaction,
+  type TransactionContent,
+  type TransactionSigner,
+  transactionOrder,
+  transactionSignBytes,
+} from "../../core/ledger/state/transaction.ts";
+import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
+import { NEWEST_RULES } from "../../core/membership/contracts.ts";
+import { laterInterval } from "../../core/metering/interval.ts";
+import { type Reading, readingSignBytes, type SignedReading } from "../../core/metering/reading.ts";
+import { round } from "../../core/units.ts";
+import type { LedgerStore } from "../../ports/ledgerStore.ts";
+import type { Signer } from "../../ports/signer.ts";
+import { ledgerHistory } from "../../services/ledger/ledgerHistory.ts";
+import type { PastMeter, Stated } from "./pastMeter.ts";
+
+export type PastModules = {
+  readonly context: LedgerContext;
+  readonly store: LedgerStore;
+  readonly gateway: Signer;
+  readonly admin: Signer;
+  readonly meters: readonly PastMeter[];
+};
+
+/** Owns the head, and what waits for the next block. */
+export class PastGateway {
+  state: LedgerState;
+  readonly modules: PastModules;
+  readonly waiting: SignedTransaction[] = [];
+  /** The GridAdmin signs them for the next block. */
+  readonly steps: AccountStep[] = [];
+  #certificate: Uint8Array | null = null;
+  #readings = 0;
+
+  constructor(modules: PastModules) {
+    this.modules = modules;
+    this.state = genesisState(modules.context);
+  }
+
+  get ledger(): SiteLedger {
+    const { store } = this.modules;
+    return {
+      head: async () => ({ height: this.state.height, base: store.base }),
+      block: (at) => store.block(at),
+      history: ledgerHistory(store),
+    };
+  }
+
+  async submit(content: TransactionContent, signer: TransactionSigner = GRID_ADMIN): Promise<void> {
+    const { context, admin, gateway } = this.modules;
+    const earlier = this.waiting.filter(({ transaction }) => transaction.signer === signer).length;
+    const transaction = { signer, sequence: lastSequence(this.state, signer) + earlier + 1, content };
+    const message = transactionSignBytes(transaction, context.roster.chainId, context.roster.epoch);
+    this.waiting.push({
+      transaction,
+      signature: await (signer === GRID_ADMIN ? admin : gateway).sign(message),
+    });
+  }
+
+  /** @param count of intervals @returns the next block, stored */
+  async settle(count: number): Promise<Block> {
+    const { state, modules } = this;
+    while (this.steps.length > 0)
+      await this.submit({ kind: "accounts", byCashier: false, steps: this.steps.splice(0, MAX_STEPS) });
+    const next = contextOfNext(modules.context, state);
+    const meters = next.roster.members.flatMap(({ id }) => modules.meters.filter((meter) => meter.id === id));
+    const signed = (stated: readonly Stated[]) => Promise.all(stated.map((one) => this.#signed(one)));
+    const late = await signed(meters.flatMap((meter) => meter.takeSpan()));
+    const intervals: SignedReading[][] = [];
+    while (intervals.length < count)
+      intervals.push(
+        await signed(meters.map((meter) => meter.read(laterInterval(state.nextInterval, intervals.length)))),
+      );
+    const assembled = assembleBlock(next, state, {
+      parentCertificate: this.#certificate,
+      claim: mandateFor(seatingOf(next, state), round(0), null),
+      late,
+      intervals,
+      transactions: this.waiting.splice(0).sort(transactionOrder),
+    });
+    await this.#commit(next, assembled);
+    return assembled.block;
+  }
+
+  async #signed(stated: Stated): Promise<SignedReading> {
+    const { context, gateway } = this.modules;
+    const reading: Reading = {
+      ...stated,
+      sequence: ++this.#readings,
+      boot: 0,
+      knows: NEWEST_RULES,
+      time: "synchronised",
+    };
+    return {
+      reading,
+      signature: await gateway.sign(readingSignBytes(reading, context.roster.chainId, context.roster.epoch)),
+    };
+  }
+
+  async #commit({ voters }: LedgerContext, { block, state }: AssembledBlock): Promise<void> {
+    const { store, gateway } = this.modules;
+    const place = { height: state.height, blockHash: state.head };
+    const vote = {
+      ...place,
+      kind: "commit",
+      round: round(0),
+      voter: block.header.dso,
+      held: NO_ITEMS,
+    } as const;
+    const signature = await gateway.sign(signBytesOf(vote, voters.chainId, voters.epoch));
+    const certificate = encodeCommitCertificate(
+      { ...vote, signers: [{ ...vote, signature }] },
+      voters.voters,
+    );
+    const encoded = encodeBlock(block);
+    await store.requireRules(blockNeeds(block));
+    await store.commit(
+      { ...place, block: encoded, certificate },
+      encodeState(state),
+      trailEntry(encoded, certificate, state),
+    );
+    [this.state, this.#certificate] = [state, certificate];
+  }
+}

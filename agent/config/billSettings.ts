@@ -1,0 +1,93 @@
+/** `bill.yaml` of a site's data directory: what a bill says beside the ledger's figures. No law is in the code. */
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { z } from "zod";
+import { readBounded } from "./boundedFile.ts";
+import type { Environment } from "./environment.ts";
+import { lookalike } from "./inputFile.ts";
+import { isTimeZone, machineTimeZone, timeZoneFix } from "./localTime.ts";
+import { money } from "./policySchema.ts";
+import type { SettingSchema } from "./schema.ts";
+import { parseFile } from "./yamlFile.ts";
+
+export const BILL_FILE_NAME = "bill.yaml";
+
+/** What the first of two pages has room for. */
+const MAX_CHARACTERS = { issuer: 300, notes: 800 } as const;
+const COIN_DIGITS = 2;
+
+const percent = z
+  .number()
+  .min(0)
+  .max(100)
+  .multipleOf(0.01)
+  .meta({ unit: "percent", examples: [19] });
+const own = percent.optional();
+
+const schema = z.strictObject({
+  issuer: z.string().trim().max(MAX_CHARACTERS.issuer).default(""),
+  notes: z.string().trim().max(MAX_CHARACTERS.notes).default(""),
+  language: z.enum(["en", "de"]).default("en"),
+  currency: z
+    .string()
+    .regex(/^[A-Z]{3}$/)
+    .optional()
+    .meta({ form: "three capitals of ISO 4217", examples: ["EUR"] }),
+  timeZone: z.string().optional(),
+  taxPercent: z
+    .strictObject({
+      usual: percent.default(0),
+      local: own,
+      supplier: own,
+      late: own,
+      standing: own,
+      difference: own,
+      sold: own,
+      "fed-in": own,
+    })
+    .prefault({}),
+  basis: z.enum(["intervals", "registers"]).default("intervals"),
+  price: money("Of a kWh with tax, where the basis is registers.", "0.30").optional(),
+});
+type BillFile = z.infer<typeof schema>;
+
+/** The file with its defaults; a coin is one of the currency, which has `digits` decimals. */
+export type BillSettings = Readonly<
+  Omit<BillFile, "currency" | "timeZone"> & { currency: string | null; digits: number; timeZone: string }
+>;
+
+/** @returns the defaults where there is no file @throws ConfigError */
+export function readBillSettings(dataDirectory: string, env: Environment): BillSettings {
+  const path = join(dataDirectory, BILL_FILE_NAME);
+  const jsonSchema = z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as SettingSchema;
+  const isMeant = existsSync(path) || lookalike(path).fix !== undefined;
+  const file = parseFile(
+    isMeant ? readBounded(path, "CONFIG") : "{}",
+    path,
+    { schema, jsonSchema, rules },
+    "CONFIG",
+  );
+  const { currency = null, timeZone = machineTimeZone(env) } = file;
+  const format = currency === null ? null : new Intl.NumberFormat("en", { style: "currency", currency });
+  return {
+    ...file,
+    currency,
+    timeZone,
+    digits: format?.resolvedOptions().maximumFractionDigits ?? COIN_DIGITS,
+  };
+}
+
+function rules({ timeZone, basis, price }: BillFile) {
+  const fault = (key: string, message: string, fix: string) => [
+    { path: [key], code: "CONFIG_FORM" as const, message, fix },
+  ];
+  return [
+    ...(timeZone === undefined || isTimeZone(timeZone)
+      ? []
+      : fault("timeZone", "is no time zone", timeZoneFix(timeZone))),
+    ...((basis === "registers") === (price !== undefined)
+      ? []
+      : fault("price", "goes with `basis: registers`", "write both, or neither")),
+  ];
+}
