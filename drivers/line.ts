@@ -19,6 +19,7 @@ import { rs485ModeOf } from "./modbus/rs485.ts";
 import { type LineSettings, readDurationMs, silentIntervalMs } from "./modbus/timing.ts";
 import { startWireLog } from "./modbus/wireLog.ts";
 import { type Device, deviceMeter } from "./reading/deviceMeter.ts";
+import type { RegisterAccess } from "./reading/registerAccess.ts";
 
 const MAX_UNIT_ID = 247;
 
@@ -63,6 +64,8 @@ export interface Line {
   meter(options: MeterOptions): Meter;
   /** @param options of the actuator @returns it, in the same queue as the meters @throws DriverError `DRIVER_OPTION` */
   actuator(options: ActuatorOnLine): Actuator;
+  /** @param unitId of a device @returns its registers and coils, in that queue too @throws DriverError `DRIVER_OPTION` */
+  access(unitId: number): RegisterAccess;
   /**
    * Lets another process have the port; whoever waits or comes is told `DRIVER_PORT_LENT`.
    *
@@ -97,7 +100,9 @@ export async function openLine(options: LineOptions): Promise<Line> {
   });
   const rethrow = namingOpeners(path);
   await bus.open(options.keepsTrying ?? false).catch(rethrow);
+  const access = (unitId: number) => busAccess(bus, checkedUnit(unitId, isRtu));
   return {
+    access,
     meter: ({ definition, unitId, invert = false }) => {
       const device: Device = {
         unitId: checkedUnit(unitId, isRtu),
@@ -109,12 +114,7 @@ export async function openLine(options: LineOptions): Promise<Line> {
       return deviceMeter(device, definition, invert);
     },
     actuator: ({ definition, unitId, holds }) =>
-      createActuator({
-        definition,
-        access: busAccess(bus, checkedUnit(unitId, isRtu)),
-        nowMs: options.nowMs,
-        holds,
-      }),
+      createActuator({ definition, access: access(unitId), nowMs: options.nowMs, holds }),
     lend: () => bus.lend(),
     close: () => bus.close().then(() => log?.end()),
   };

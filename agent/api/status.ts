@@ -1,6 +1,7 @@
 /** What a running gateway tells of itself: the body of `GET /api/v1/status`. Energies are whole Wh, instants RFC 3339 UTC; null is unknown, never zero. */
 import * as z from "zod";
 import { rulesView } from "./charter.ts";
+import { dispatchableView } from "./dispatchables.ts";
 import { mandateView } from "./governance.ts";
 import { roomView } from "./history.ts";
 import { clockTrust, hash, type Told } from "./parts.ts";
@@ -172,6 +173,7 @@ export const statusView = z.object({
   notices: z.array(noticeView).optional().describe("The most important first; absent in older versions."),
   neighbours: z.array(neighbourView).optional().describe("Absent in older versions."),
   ownVote: ownVoteView.optional().describe("Absent where the households do not decide."),
+  dispatchables: z.array(dispatchableView).optional().describe("Batteries and generators; absent for none."),
   participation: z.enum(["voter", "observer"]),
   observesBecause: z.string().nullable().describe("Why it only observes; null for a voter."),
   observesCode: z

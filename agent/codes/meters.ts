@@ -7,6 +7,9 @@ const COMPARE_METERS = "compare roles and serial numbers with `edso status`";
 
 // biome-ignore format: a row a code
 export const METERS = {
+  BATTERY_CHARGE_UNMETERED: { what: "without a grid meter nobody would pay for what the battery takes", next: "enrol a meter with the role grid, or take buyAt out of the configuration" },
+  BATTERY_NO_FAILSAFE: { what: "the battery has neither a revert time nor a reserve, so it would run empty if this gateway failed", next: "update its inverter, or take sellAt out of the configuration" },
+  DEVICE_NOT_READY: { what: "A battery or a generator cannot do what its owner allows.", next: "`edso status` tells why" },
   DEFINITION_INVALID: { exit: 65, what: "the meter definition cannot be used", next: MEND_LINES },
   DEFINITION_MISSING: { exit: 66, what: "there is no such meter definition", next: "check the path" },
   DEFINITION_SYNTAX: { exit: 65, what: "the meter definition is not YAML", next: MEND_LINES },

@@ -17,6 +17,7 @@ import { answerTimeoutMs, telegramBaudRate } from "../config/lineSettings.ts";
 import { readMeterKey } from "../config/meterKeyFile.ts";
 import { isDefinitionFile, type LineConfig, type MeterConfig } from "../config/schema.ts";
 import type { Clock } from "../ports/clock.ts";
+import type { Dispatchable } from "../ports/dispatchable.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { Closers } from "../services/base/closers.ts";
 import { lineEventLog } from "../services/metering/lineEventLog.ts";
@@ -56,9 +57,15 @@ export async function actuatorsOf(lines: readonly OpenedLine[], dataDirectory: s
   const actuators = lines.flatMap(({ config, line }) =>
     line instanceof TelegramLine ? [] : configuredActuators(line, config, holds.of),
   );
+  const dispatchables: Dispatchable[] = [];
+  for (const { config, line } of lines) {
+    if (line instanceof TelegramLine || (config.batteries ?? config.generators) === undefined) continue;
+    const { dispatchablesOn } = await import("../../drivers/configuredDispatchables.ts");
+    dispatchables.push(...dispatchablesOn(line, config, holds.of));
+  }
   const next = "start once with this actuator configured as it was, or lift its limit at the device";
   for (const actuator of holds.unclaimed()) logger.warn("curtailment.limit-left", { actuator, next });
-  return actuators;
+  return { actuators, dispatchables };
 }
 
 /** Its first meter says what is spoken on a line. */

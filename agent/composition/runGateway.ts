@@ -83,7 +83,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     version: VERSION,
     meters,
     pointMeters: pointMetersOf(lines, logger),
-    actuators: await actuatorsOf(lines, config.dataDirectory, logger),
+    ...(await actuatorsOf(lines, config.dataDirectory, logger)),
     signer,
     ownDirectory,
     ...disk,

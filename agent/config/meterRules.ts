@@ -49,6 +49,7 @@ export function faultsOfMeters(
     ...lines.flatMap(sharedTelegramLine),
     ...metersByLine.flatMap(sharedUnitIds),
     ...lines.flatMap(sharedActuators),
+    ...sharedFuels(lines),
     ...sharedSerials(meters),
     ...(definitions.known === undefined ? [] : unknownDefinitions(meters, definitions.known)),
     ...definitionFiles(meters, definitions),
@@ -101,7 +102,11 @@ function sharedTelegramLine(line: Placed): readonly Finding[] {
 }
 
 function devicesOf(line: Placed): readonly Placed[] {
-  return ["meters", "actuators"].flatMap((key) => entries(field(line.value, key), [...line.path, key]));
+  return listedIn(line, ["meters", "actuators", "batteries", "generators"]);
+}
+
+function listedIn(line: Placed, keys: readonly string[]): readonly Placed[] {
+  return keys.flatMap((key) => entries(field(line.value, key), [...line.path, key]));
 }
 
 function sharedUnitIds(metersOfLine: readonly Placed[]): readonly Finding[] {
@@ -125,9 +130,11 @@ function sharedUnitIds(metersOfLine: readonly Placed[]): readonly Finding[] {
 
 /** An actuator may have a meter's unit id, as an inverter does; not another actuator's, but for relays of one board. */
 function sharedActuators(line: Placed): readonly Finding[] {
-  const placed = entries(field(line.value, "actuators"), [...line.path, "actuators"]);
+  const placed = listedIn(line, ["actuators", "generators"]);
   const named = placed.map(({ path, value }) => {
-    const [definition, unitId, coil = 0] = ["definition", "unitId", "coil"].map((key) => field(value, key));
+    const [definition = "relay-coil", unitId, coil = 0] = ["definition", "unitId", "coil"].map((key) =>
+      field(value, key),
+    );
     return { path, value: { unitId: `${definition}/${unitId}/${coil}` } };
   });
   return repeated(named, "unitId").map(({ path }) => ({
@@ -135,6 +142,22 @@ function sharedActuators(line: Placed): readonly Finding[] {
     code: "CONFIG_DUPLICATE_UNIT",
     message: "another actuator of this line is the same device",
     fix: "list each device once; give relays of one board a coil each",
+  }));
+}
+
+/** The street asks a household for a fuel, not for a device. */
+function sharedFuels(lines: readonly Placed[]): readonly Finding[] {
+  const fuels = lines
+    .flatMap((line) => listedIn(line, ["batteries", "generators"]))
+    .map(({ path, value }) => ({
+      path,
+      value: { unitId: path.includes("batteries") ? "battery" : field(value, "fuel") },
+    }));
+  return repeated(fuels, "unitId").map(({ path, value }) => ({
+    path,
+    code: "CONFIG_DUPLICATE_UNIT",
+    message: `another device has the fuel ${value}, too`,
+    fix: "list one battery, and one generator of each fuel",
   }));
 }
 

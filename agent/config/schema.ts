@@ -8,6 +8,7 @@ import * as z from "zod";
 import { ORDER_KINDS } from "../core/market/curtail.ts";
 import { MEMBER_NAME, METER_ROLES, METER_SERIAL } from "../core/membership/enrolment.ts";
 import { MAX_POINTS } from "../core/membership/points.ts";
+import { dispatchSettings } from "./dispatchSchema.ts";
 import { isLineAddress, LINE_ADDRESS_FORM } from "./lineAddress.ts";
 import { DEFAULT_BAUD_RATE, timeoutSchema, unitIdSchema } from "./lineSettings.ts";
 import { mqttSchema } from "./mqttSchema.ts";
@@ -140,6 +141,7 @@ const lineSchema = z
     actuators: z.array(actuatorSchema).max(4).default([]).meta({
       description: "Relays and inverters on this line that obey curtailment orders.",
     }),
+    ...dispatchSettings,
   })
   .meta({ description: "One RS-485 line." });
 

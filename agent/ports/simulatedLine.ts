@@ -15,6 +15,14 @@ export type PlannedLimiter = {
   readonly isObeyed: boolean;
 };
 
+/** A battery that answers at the unit of its meter; `ratedW` up to 65,534. */
+export type PlannedBattery = {
+  readonly kind: "battery";
+  readonly capacityWh: number;
+  readonly ratedW: number;
+  readonly chargePercent: number;
+};
+
 /** One meter of a plan. */
 export type PlannedMeter = {
   readonly role: "generation" | "consumption";
@@ -23,7 +31,7 @@ export type PlannedMeter = {
   readonly unitId: number;
   /** Digits. */
   readonly serial: string;
-  readonly curve: PlannedCurve;
+  readonly curve: PlannedCurve | PlannedBattery;
   /** Draws what the registers show before the start. */
   readonly registerSeed: number;
   /** A limiter at the meter's own unit, of what the meter measures; null for none. */

@@ -4,6 +4,7 @@ import type { RosterMember } from "../core/membership/roster.ts";
 import type { AddressStore } from "../ports/addressStore.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { DiskSpace } from "../ports/diskSpace.ts";
+import type { Dispatchable } from "../ports/dispatchable.ts";
 import type { FrameStore } from "../ports/frameStore.ts";
 import type { LedgerStore } from "../ports/ledgerStore.ts";
 import type { Logger } from "../ports/logger.ts";
@@ -32,6 +33,8 @@ export type AgentModules = OpenRecords & {
   readonly pointMeters?: readonly PointMeter[];
   /** What this household can be curtailed with; none for a household that only measures. */
   readonly actuators: readonly LimitedDevice[];
+  /** Batteries and generators; absent for none. */
+  readonly dispatchables?: readonly Dispatchable[];
   readonly clock: Clock;
   readonly signer: Signer;
   /** Opened before the outbox, so that it has counted at least as many starts. */

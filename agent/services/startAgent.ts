@@ -8,6 +8,8 @@ import { evidenceOfReadings } from "../core/ledger/state/evidence.ts";
 import type { AgentModules } from "./agentModules.ts";
 import { type Closers, closeAll } from "./base/closers.ts";
 import { CurtailmentService, putBackLimits } from "./curtailment/curtailment.ts";
+import { releaseAll } from "./dispatch/releaseAll.ts";
+import { startDispatch } from "./dispatch/startDispatch.ts";
 import { Duties } from "./duties/duties.ts";
 import { LedgerKeeper } from "./duties/ledgerKeeper.ts";
 import { type Groundwork, layGroundwork } from "./groundwork.ts";
@@ -45,6 +47,7 @@ export async function startAgent(modules: AgentModules): Promise<StartedAgent> {
   } catch (error) {
     await closeAll(closers);
     await putBackLimits(modules);
+    await releaseAll(modules);
     throw error;
   }
 }
@@ -71,6 +74,7 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   const curtailment = new CurtailmentService({ ...ground, own: duties, lastSamples });
   closers.push(() => curtailment.stop());
   curtailment.start();
+  const dispatch = await startDispatch({ ...ground, own: duties, lastSamples }, closers);
   closers.push(async () => audit.stop());
   audit.start(ledger.unaudited);
   const keeper = new LedgerKeeper(ground);
@@ -80,9 +84,9 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   const records = new RecordsOnDemand({ ...ground, duties });
   closers.push(() => records.stop());
   records.start();
-  const stopNotices = logNotices({ ...ground, records });
+  const stopNotices = logNotices({ ...ground, records, dispatch });
   closers.push(async () => stopNotices());
-  const running = { votingRight, duties, agreement, ...metered, curtailment, keeper, records };
+  const running = { votingRight, duties, agreement, ...metered, curtailment, dispatch, keeper, records };
   return { view: agentView({ ...ground, ...running }), ledger };
 }
 

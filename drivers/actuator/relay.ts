@@ -1,6 +1,10 @@
 /** A relay that stops a generator or a load: it knows all or nothing, and has no time of its own. */
-import type { LimitCommand } from "../../agent/ports/actuator.ts";
+
+import { unixMs } from "../../agent/core/units.ts";
+import type { HoldKeeper, LimitCommand } from "../../agent/ports/actuator.ts";
+import type { Starter } from "../../agent/ports/dispatchable.ts";
 import type { RelayDefinition } from "../definition/actuatorDefinition.ts";
+import { relayCoil } from "../definitions/relayCoil.ts";
 import { DriverError } from "../driverError.ts";
 import type { RegisterAccess } from "../reading/registerAccess.ts";
 import { type Control, UNLIMITED_PERMILLE } from "./control.ts";
@@ -32,5 +36,30 @@ export function relayControl({ id, coil, runsWhen }: RelayDefinition, access: Re
       return { liftsItself: false };
     },
     restore: ([wasOn]) => write(wasOn === 1),
+  };
+}
+
+/**
+ * @param coil that makes the generator run while it is on, so that a dead board stops it
+ * @param access to its board
+ * @param holds keeps that it was started
+ * @returns its contact
+ */
+export function relayStarter(coil: number, access: RegisterAccess, holds: HoldKeeper): Starter {
+  const control = relayControl({ ...relayCoil, coil }, access);
+  let isHeld = holds.held() !== null;
+  return {
+    isHeld: () => isHeld,
+    isOn: async () => (await control.read()).raw[0] === 1,
+    start: async () => {
+      if (!isHeld) await holds.keep({ before: [0], endsAtMs: unixMs(0), liftsItself: false });
+      isHeld = true;
+      await control.restore([1]);
+    },
+    release: async () => {
+      await control.restore([0]);
+      if (isHeld) await holds.keep(null);
+      isHeld = false;
+    },
   };
 }

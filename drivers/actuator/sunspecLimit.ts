@@ -8,40 +8,17 @@ import type { LimitCommand } from "../../agent/ports/actuator.ts";
 import type { SunspecLimitDefinition } from "../definition/actuatorDefinition.ts";
 import { DriverError } from "../driverError.ts";
 import type { RegisterAccess } from "../reading/registerAccess.ts";
-import { type SunspecModelPlace, walkSunspec } from "../reading/sunspec.ts";
 import { type Control, UNLIMITED_PERMILLE } from "./control.ts";
+import { type ModelBlock, modelReader, NOT_IMPLEMENTED, readBack, scaleExponent } from "./sunspecModel.ts";
 
-const HEAD_REGISTERS = 2;
-const NOT_IMPLEMENTED = 0xffff;
-const SCALE_NOT_IMPLEMENTED = -0x8000;
-const MAX_SCALE_EXPONENT = 10;
 /** A revert time of zero: the limit stays until it is lifted. */
 const NEVER_REVERTS = 0;
 const ENABLED = 1;
 const DISABLED = 0;
-/** Reads until a device shows what it was told; slower ones take a moment. */
-const MAX_READ_BACKS = 3;
-
-/** The model as it stands, its head included. */
-type Block = { readonly place: SunspecModelPlace; readonly words: readonly number[] };
 
 /** @param definition of the model @param access to the device @returns what it can be told */
 export function sunspecControl(definition: SunspecLimitDefinition, access: RegisterAccess): Control {
-  let found: SunspecModelPlace | null = null;
-  const block = async (): Promise<Block> => {
-    found ??= await locate(definition, access);
-    const place = found;
-    const words = await readModel(definition, access, place);
-    if (words?.[0] === place.id && words[1] === place.length) return { place, words };
-    // The chain has shifted, or is not there at night: a limit must not be written into something else.
-    found = null;
-    throw new DriverError("DRIVER_WRONG_MODEL", {
-      actuator: definition.id,
-      address: place.address,
-      expected: place.id,
-      found: words?.[0] ?? null,
-    });
-  };
+  const block = modelReader(definition, access);
   return {
     stepPermille: 1,
     read: async () => {
@@ -89,57 +66,17 @@ function limiting(
   return { wanted, liftsItself };
 }
 
-async function locate(
-  definition: SunspecLimitDefinition,
-  access: RegisterAccess,
-): Promise<SunspecModelPlace> {
-  const chain = await walkSunspec(access.read);
-  const models = chain?.devices.flatMap((device) => device.models) ?? [];
-  const place = models.find(({ id, length }) => id === definition.modelId && length >= definition.length);
-  if (place !== undefined) return place;
-  const ids = models.map(({ id }) => id).join(" ");
-  throw new DriverError("DRIVER_NO_MODEL", {
-    actuator: definition.id,
-    model: definition.modelId,
-    found: ids,
-  });
-}
-
-/** A device that is busy with a write refuses to be read. */
-async function readModel(
-  { length }: SunspecLimitDefinition,
-  access: RegisterAccess,
-  { address }: SunspecModelPlace,
-): Promise<readonly number[] | null> {
-  for (let reads = 1; ; reads++) {
-    const words = await access.read({ table: "holding", address, count: HEAD_REGISTERS + length });
-    if (words !== null || reads === MAX_READ_BACKS) return words;
-  }
-}
-
 async function write(
   { id, points: { limit, enable }, takesLimitOnEnabling }: SunspecLimitDefinition,
   access: RegisterAccess,
-  { place, words: present }: Block,
+  { place, words: present }: ModelBlock,
   wanted: ReadonlyMap<number, number>,
-  block: () => Promise<Block>,
+  block: () => Promise<ModelBlock>,
 ): Promise<void> {
   if (takesLimitOnEnabling && present[enable] === ENABLED && present[limit] !== wanted.get(limit))
     await access.writeRegisters(place.address + enable, [DISABLED]);
   for (const [offset, word] of wanted) await access.writeRegisters(place.address + offset, [word]);
-  for (let readBacks = 1; ; readBacks++) {
-    const { words } = await block();
-    const differing = [...wanted].find(([offset, word]) => words[offset] !== word);
-    if (differing === undefined) return;
-    const [offset, word] = differing;
-    if (readBacks === MAX_READ_BACKS)
-      throw new DriverError("DRIVER_NOT_TAKEN", {
-        actuator: id,
-        address: place.address + offset,
-        wanted: word,
-        found: words[offset] ?? null,
-      });
-  }
+  await readBack(id, wanted, block);
 }
 
 /** Thousandths, cut off: more than is shown may be fed in by less than one of them. */
@@ -170,11 +107,7 @@ function rawLimit(
 
 /** A percent is ten thousandths: the scale factor of the limit, one more. */
 function permilleExponent(definition: SunspecLimitDefinition, words: readonly number[]): number {
-  const word = words[definition.points.limitScale] ?? 0;
-  const exponent = word >= 0x8000 ? word - 0x10000 : word;
-  if (exponent === SCALE_NOT_IMPLEMENTED || Math.abs(exponent) > MAX_SCALE_EXPONENT)
-    throw badValue(definition, "scale-factor");
-  return exponent + 1;
+  return scaleExponent(definition.id, words[definition.points.limitScale]) + 1;
 }
 
 function rawOf({ points }: SunspecLimitDefinition, words: readonly number[]): readonly number[] {

@@ -21,8 +21,8 @@ export type SimulatedLimiter = {
 /** Where the chain begins. @source SunSpec Information Model Specification, "Starting Address" */
 export const CHAIN = 40_000;
 const COMMON_LENGTH = 66;
-const MODEL = CHAIN + 2 + 2 + COMMON_LENGTH;
-const END = MODEL + 2 + sunspecLimit.length;
+/** Where the one model behind the common block begins. */
+export const MODEL = CHAIN + 2 + 2 + COMMON_LENGTH;
 const NOT_IMPLEMENTED = 0xffff;
 /** Tenths of a percent. */
 const SCALE_MINUS_ONE = 0xffff;
@@ -71,9 +71,12 @@ export function simulatedLimiter({ ratedW, isObeyed }: PlannedLimiter, time: Vir
   };
 }
 
-/** 100.0 %, no revert time set, disabled. */
-function chain(): ReadonlyMap<number, number> {
-  const { modelId, length, points } = sunspecLimit;
+/** @param model its identifier and length @returns the registers of a chain with it alone, no point of it implemented */
+export function bareChain({
+  modelId,
+  length,
+}: Readonly<Record<"modelId" | "length", number>>): Map<number, number> {
+  const end = MODEL + 2 + length;
   const registers = new Map<number, number>([
     [CHAIN, 0x5375],
     [CHAIN + 1, 0x6e53],
@@ -81,11 +84,18 @@ function chain(): ReadonlyMap<number, number> {
     [CHAIN + 3, COMMON_LENGTH],
     [MODEL, modelId],
     [MODEL + 1, length],
-    [END, NOT_IMPLEMENTED],
-    [END + 1, 0],
+    [end, NOT_IMPLEMENTED],
+    [end + 1, 0],
   ]);
   for (let offset = 0; offset < COMMON_LENGTH; offset++) registers.set(CHAIN + 4 + offset, 0);
   for (let offset = 2; offset < length + 2; offset++) registers.set(MODEL + offset, NOT_IMPLEMENTED);
+  return registers;
+}
+
+/** 100.0 %, no revert time set, disabled. */
+function chain(): ReadonlyMap<number, number> {
+  const { points } = sunspecLimit;
+  const registers = bareChain(sunspecLimit);
   registers.set(MODEL + points.limit, UNLIMITED_PERMILLE);
   registers.set(MODEL + points.revertTime, 0);
   registers.set(MODEL + points.enable, 0);

@@ -2,6 +2,7 @@
 import type { UnixMs } from "../../agent/core/units.ts";
 import type { PlannedCurve, PlannedLine, PlannedMeter } from "../../agent/ports/simulatedLine.ts";
 import { meterDefinition } from "../registry.ts";
+import { simulatedBattery } from "./battery.ts";
 import { constantCurve, householdLoad, type PowerCurve, solarGeneration, windGeneration } from "./curve.ts";
 import { initialEnergies } from "./energyCounter.ts";
 import { simulatedLimiter } from "./limiter.ts";
@@ -37,14 +38,17 @@ export function startPlannedLine(plan: PlannedLine, nowMs: () => UnixMs): Promis
 export function plannedMeter(meter: PlannedMeter, time: VirtualTime): SimulatedMeterOptions {
   const { definition, unitId, serial, registerSeed, role } = meter;
   const limiter = meter.limiter === null ? null : simulatedLimiter(meter.limiter, time);
-  const curve = curveOf(meter.curve);
+  const { curve, space } =
+    meter.curve.kind === "battery"
+      ? simulatedBattery(meter.curve, time)
+      : { curve: curveOf(meter.curve), space: limiter?.space };
   return {
     definition: meterDefinition(definition),
     unitId,
     serial: Number(serial),
     curve: limiter?.limited(curve) ?? curve,
     initial: initialEnergies(registerSeed, role),
-    ...(limiter === null ? {} : { writable: limiter.space }),
+    ...(space && { writable: space }),
   };
 }
 

@@ -16,6 +16,8 @@ export type WritableSpaceOptions = {
   readonly registers?: ReadonlyMap<number, number>;
   readonly coils?: ReadonlyMap<number, boolean>;
   readonly revert?: SimulatedRevert;
+  /** Registers that change by themselves, as they stand at an instant; asked before each request. */
+  readonly live?: (nowMs: UnixMs) => ReadonlyMap<number, number>;
   /** Told after each write that was taken. */
   readonly onWrite?: (nowMs: UnixMs) => void;
 };
@@ -35,11 +37,13 @@ export class WritableSpace {
   readonly #revert: SimulatedRevert | null;
   readonly #writes: LineWrite[] = [];
   readonly #onWrite: (nowMs: UnixMs) => void;
+  readonly #live: WritableSpaceOptions["live"];
   #writtenAtMs = 0;
 
-  constructor({ registers, coils, revert, onWrite }: WritableSpaceOptions) {
+  constructor({ registers, coils, revert, live, onWrite }: WritableSpaceOptions) {
     this.#registers = new Map(registers);
     this.#coils = new Map(coils);
+    this.#live = live;
     this.#revert = revert ?? null;
     this.#onWrite = onWrite ?? (() => {});
   }
@@ -51,7 +55,7 @@ export class WritableSpace {
 
   /** @param read of registers or coils @param nowMs now @returns what stands there; null when nothing of it is in this space */
   read({ table, address, count }: LineRead, nowMs: UnixMs): SpaceAnswer | null {
-    this.#revertWhenDue(nowMs);
+    this.#advanceTo(nowMs);
     if (table === "input") return null;
     const values: ReadonlyMap<number, number | boolean> = table === "coil" ? this.#coils : this.#registers;
     const found = Array.from({ length: count }, (_, index) => values.get(address + index));
@@ -62,7 +66,7 @@ export class WritableSpace {
 
   /** @param write asked for @param nowMs now @returns whether it was taken */
   write(write: LineWrite, nowMs: UnixMs): SpaceAnswer {
-    this.#revertWhenDue(nowMs);
+    this.#advanceTo(nowMs);
     const { address } = write;
     if (write.kind === "coil") {
       if (!this.#coils.has(address)) return ADDRESS_REFUSED;
@@ -77,7 +81,8 @@ export class WritableSpace {
     return { kind: "written" };
   }
 
-  #revertWhenDue(nowMs: UnixMs): void {
+  #advanceTo(nowMs: UnixMs): void {
+    for (const [address, word] of this.#live?.(nowMs) ?? []) this.#registers.set(address, word);
     if (this.#revert === null) return;
     const holdS = this.#registers.get(this.#revert.revertTime) ?? 0;
     if (holdS > 0 && nowMs >= this.#writtenAtMs + holdS * 1000) this.#registers.set(this.#revert.enable, 0);

@@ -8,6 +8,7 @@ import { print } from "../terminal/answer.ts";
 import { paint } from "../terminal/terminal.ts";
 import { textTable, wrapped } from "../terminal/text.ts";
 import { rulesLines } from "./charter.ts";
+import { dispatchableLine } from "./dispatchableLine.ts";
 
 const RIGHT = ["left", "left", "right", "right", "right", "left"] as const;
 /** With less left, the room is a warning: time enough to get another card. */
@@ -57,6 +58,7 @@ export function statusText(status: StatusView, hasColour: boolean): string {
     `  outbox       ${readings} for a block`,
     ...indented(meterLines(status)),
     ...curtailmentLines(status, hasColour),
+    ...(status.dispatchables ?? []).map(dispatchableLine),
     ...indented(counterLines(status)),
     "",
   ].join("\n");

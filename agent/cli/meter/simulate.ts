@@ -15,10 +15,16 @@ type SimulateFlags = {
   readonly port?: string;
   readonly home: string;
   readonly solarWatts: string;
+  readonly battery?: boolean;
   readonly json?: boolean;
 };
 
 const FIRST_SERIAL = 90_000_000;
+const BATTERY = {
+  role: "generation",
+  definition: "eastron-sdm120",
+  curve: { kind: "battery", capacityWh: 10_000, ratedW: 5_000, chargePercent: 80 },
+} as const;
 
 export function simulateCommand(dependencies: CliDependencies): Command {
   return new Command("simulate")
@@ -26,6 +32,7 @@ export function simulateCommand(dependencies: CliDependencies): Command {
     .option("--port <path>", "name to give the port, the same at every run (default: a temporary one)")
     .option("--home <number>", "which household: each has its own serial numbers and habits", "1")
     .option("--solar-watts <W>", "peak of the roof; the sun goes by the local time", "4000")
+    .option("--battery", "also a battery of 10 kWh and 5 kW with its meter, both at unit 3")
     .option("--json", "print port and meters as JSON")
     .action((flags: SimulateFlags) => simulate(flags, dependencies));
 }
@@ -35,7 +42,11 @@ async function simulate(
   { terminal, startSimulatedLine }: CliDependencies,
 ): Promise<void> {
   const home = wholeNumber("--home", flags.home, 1, 9_999);
-  const plan = planOf(home, wholeNumber("--solar-watts", flags.solarWatts, 0, 15_000));
+  const plan = planOf(
+    home,
+    wholeNumber("--solar-watts", flags.solarWatts, 0, 15_000),
+    flags.battery === true,
+  );
   await untilInterrupted(terminal, async (signal) => {
     const line = await startSimulatedLine(plan);
     try {
@@ -57,7 +68,7 @@ async function simulate(
 }
 
 /** The counters run from midnight, so that they go on where they were when it is started again that day. */
-function planOf(seed: number, ratedW: number): PlannedLine {
+function planOf(seed: number, ratedW: number, hasBattery: boolean): PlannedLine {
   const unit = (unitId: number) => ({
     unitId,
     serial: String(FIRST_SERIAL + 10 * seed + unitId),
@@ -77,6 +88,7 @@ function planOf(seed: number, ratedW: number): PlannedLine {
         curve: { kind: "solar", seed, ratedW },
       },
       { ...unit(2), role: "consumption", definition: "eastron-sdm630", curve: { kind: "household", seed } },
+      ...(hasBattery ? [{ ...unit(3), ...BATTERY }] : []),
     ],
   };
 }
@@ -89,8 +101,8 @@ async function linked(path: string, device: string): Promise<string> {
   return path;
 }
 
-function specOf({ role, definition, unitId, serial }: PlannedMeter): string {
-  return `${role}:${definition}:${unitId}:${serial}${role === "generation" ? ":solar" : ""}`;
+function specOf({ role, definition, unitId, serial, curve }: PlannedMeter): string {
+  return `${role}:${definition}:${unitId}:${serial}${role === "generation" ? `:${curve.kind}` : ""}`;
 }
 
 function textOf(name: string, port: string, meters: readonly string[]): string {
@@ -100,5 +112,5 @@ function textOf(name: string, port: string, meters: readonly string[]): string {
     `--line ${quoted}`,
     ...meters.map((meter) => `--meter ${meter}`),
   ];
-  return `two simulated meters answer until Ctrl-C; in another terminal:\n  ${init.join(" \\\n    ")}\n  edso meter read --data ${name}\n`;
+  return `${meters.length === 2 ? "two" : "three"} simulated meters answer until Ctrl-C; in another terminal:\n  ${init.join(" \\\n    ")}\n  edso meter read --data ${name}\n`;
 }

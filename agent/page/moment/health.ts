@@ -10,6 +10,7 @@ const FEW_YEARS = 0.25;
 /** The part that a code is about, by how it begins; any other is about the books. */
 const PARTS: Readonly<Record<string, FindingView["part"]>> = {
   METER: "meters",
+  DEVICE: "meters",
   CLOCK: "clock",
   DISK: "disk",
   NEIGHBOUR: "neighbours",

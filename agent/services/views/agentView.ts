@@ -11,6 +11,7 @@ import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import type { StatementShelf } from "../../ports/statementShelf.ts";
 import { ServiceError } from "../base/serviceError.ts";
 import type { CurtailmentService } from "../curtailment/curtailment.ts";
+import type { DispatchService } from "../dispatch/dispatch.ts";
 import type { Duties } from "../duties/duties.ts";
 import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
 import type { CatchUpReport } from "../exchange/catchUpReport.ts";
@@ -59,6 +60,7 @@ export type AgentViewModules = Pick<
     readonly duties: Duties;
     readonly records: RecordsOnDemand;
     readonly curtailment: CurtailmentService;
+    readonly dispatch: Pick<DispatchService, "views"> | null;
     readonly publisher: Publisher;
     readonly onFault: (error: unknown) => void;
   };
@@ -79,6 +81,7 @@ export function agentView(modules: AgentViewModules): AgentView {
       ...statusOf(modules),
       ...pointViews(modules.points, modules.clock.nowMs()),
       room: modules.keeper.room,
+      ...(modules.dispatch && { dispatchables: modules.dispatch.views() }),
       ...ownVoteOf(modules),
       notices: notices(modules),
       neighbours: neighbourViews(modules),

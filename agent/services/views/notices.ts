@@ -1,6 +1,8 @@
 /** What somebody has to see to though the gateway runs: its clock, its admission, its key, its neighbours' addresses, the prices. */
+
+import type { DispatchableView } from "../../api/dispatchables.ts";
 import type { NoticeView } from "../../api/status.ts";
-import { CODES, type Code } from "../../codes/codes.ts";
+import { CODES, type Code, codeText } from "../../codes/codes.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import { policyWarning } from "../../core/ledger/reports/policyWarning.ts";
 import { rulesOf } from "../../core/ledger/state/rules.ts";
@@ -13,6 +15,7 @@ import { intervalStartMs } from "../../core/metering/interval.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { NamedAddress } from "../../ports/transport.ts";
+import type { DispatchService } from "../dispatch/dispatch.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { RecordsOnDemand } from "../records/onDemand.ts";
 import { type NeighbourFacts, neighbourViews } from "./neighbourViews.ts";
@@ -26,6 +29,7 @@ export type NoticeFacts = PointFacts &
   NeighbourFacts & {
     readonly clock: Clock;
     readonly records?: Pick<RecordsOnDemand, "notices">;
+    readonly dispatch?: Pick<DispatchService, "views"> | null;
     readonly neighbours?: readonly NamedAddress[];
   };
 
@@ -43,6 +47,7 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
     ...voteNotices(facts),
     ...clockNotices(facts),
     ...(isBarred(gridOf(facts.ledger.state).misses, facts.enrolled.id) ? [notice("OFFER_NOT_KEPT")] : []),
+    ...dispatchNotices(facts.dispatch?.views() ?? []),
     ...addressNotices(facts),
     ...pointNotices(facts),
     ...policyNotices(facts),
@@ -137,6 +142,18 @@ function voteNotices(facts: NoticeFacts): readonly NoticeView[] {
   return [
     notice("VOTE_DUE", `The street waits for this household's vote on proposal ${ownVote.due.join(", ")}.`),
   ];
+}
+
+/** @returns one for each battery or generator that cannot do what its owner allows */
+export function dispatchNotices(devices: readonly DispatchableView[]): readonly NoticeView[] {
+  return devices.flatMap(({ kind, unitId, reason }) => {
+    if (reason === null) return [];
+    const { what, next } = codeText(reason) ?? CODES.DEVICE_NOT_READY;
+    return {
+      ...notice("DEVICE_NOT_READY", `The ${kind} at unit ${unitId} is not ready: ${what} (${reason}).`),
+      next,
+    };
+  });
 }
 
 function addressNotices(facts: NoticeFacts): readonly NoticeView[] {

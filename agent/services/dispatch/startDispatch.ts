@@ -1,0 +1,20 @@
+/** Loads the dispatch service only where there is something to dispatch. */
+
+import type { Closers } from "../base/closers.ts";
+import type { DispatchModules, DispatchService } from "./dispatch.ts";
+
+/** @returns the service, started; null for a household without battery or generator */
+export async function startDispatch(
+  {
+    dispatchables = [],
+    ...modules
+  }: Omit<DispatchModules, "dispatchables"> & Partial<Pick<DispatchModules, "dispatchables">>,
+  closers: Closers,
+): Promise<DispatchService | null> {
+  if (dispatchables.length === 0) return null;
+  const loaded = await import("./dispatch.ts");
+  const service = new loaded.DispatchService({ ...modules, dispatchables });
+  closers.push(() => service.stop());
+  service.start();
+  return service;
+}

@@ -1,0 +1,225 @@
+/** A household whose battery and generator are simulated, in a street on paper; time is the test's. */
+
+import type { LineConfig } from "../../agent/config/schema.ts";
+import { genesisState, ledgerContext } from "../../agent/core/ledger/state/context.ts";
+import type { SignedTransaction, TransactionContent } from "../../agent/core/ledger/state/transaction.ts";
+import { applyTransactions } from "../../agent/core/ledger/transactions/applyTransactions.ts";
+import type { DeviceAction, DeviceOffer } from "../../agent/core/market/grid/deviceOffer.ts";
+import { gridOf } from "../../agent/core/market/grid/gridState.ts";
+import type { MemberId } from "../../agent/core/membership/address.ts";
+import type { MeterRole } from "../../agent/core/membership/meterRoles.ts";
+import { intervalAt, laterInterval } from "../../agent/core/metering/interval.ts";
+import { height, type UnixMs, unixMs, type W } from "../../agent/core/units.ts";
+import type { ActuatorHold } from "../../agent/ports/actuator.ts";
+import type { MeterSample } from "../../agent/ports/meter.ts";
+import { DispatchService } from "../../agent/services/dispatch/dispatch.ts";
+import type { MeteredMeter } from "../../agent/services/metering/meterReader.ts";
+import { dispatchablesOn } from "../../drivers/configuredDispatchables.ts";
+import { DriverError } from "../../drivers/driverError.ts";
+import type { LineRead } from "../../drivers/modbus/lineRequest.ts";
+import type { RegisterAccess } from "../../drivers/reading/registerAccess.ts";
+import { simulatedBattery } from "../../drivers/simulator/battery.ts";
+import { createEnergyCounter } from "../../drivers/simulator/energyCounter.ts";
+import { MODEL } from "../../drivers/simulator/limiter.ts";
+import { WritableSpace } from "../../drivers/simulator/writableSpace.ts";
+import { FIRST_INTERVAL, signTransaction, testEnrolment, testGenesis, verify } from "./chainBuilder.ts";
+import { eventLog } from "./eventLog.ts";
+import { FakeClock } from "./fakeClock.ts";
+import { energyWh } from "./testPolicy.ts";
+
+/** 10 kWh, 5 kW, half full; the street may have 4 kW of it, down to 30 %. */
+export const BATTERY = {
+  definition: "sunspec-model-124",
+  unitId: 3,
+  capacityWh: 10_000,
+  ratedW: 4_000,
+  reservePercent: 30,
+  sellAt: 0.15,
+} as const;
+export const GENERATOR = {
+  unitId: 5,
+  coil: 0,
+  fuel: "diesel",
+  ratedW: 6_000,
+  sellAt: 0.15,
+  leastRunSeconds: 300,
+} as const;
+const INTERVAL_MS = 900_000;
+const ROLES = ["generation", "generation", "grid"] as const;
+
+type Settings = Pick<LineConfig, "batteries" | "generators">;
+
+/** The drivers and the service are the product's; only the wire is left out. */
+export class BatteryHome {
+  readonly clock = new FakeClock(FIRST_INTERVAL * INTERVAL_MS);
+  readonly logger = eventLog();
+  readonly offers: DeviceOffer[] = [];
+  readonly board = new WritableSpace({ coils: new Map([[0, false]]) });
+  readonly battery: ReturnType<typeof simulatedBattery>;
+  readonly holds = new Map<string, ActuatorHold | null>();
+  /** Words that the battery shows in place of its own, by offset in its model. */
+  readonly shows = new Map<number, number>();
+  readonly counter: ReturnType<typeof createEnergyCounter>;
+  readonly ledger;
+  roles: readonly MeterRole[] = ROLES;
+  isSilent = false;
+  /** Of what the cells give, so much reaches the meter. */
+  efficiency = 1;
+  #life = 0;
+  #onCommit = () => {};
+
+  constructor(chargePercent = 50) {
+    const time = { startedAtMs: this.clock.nowMs(), startMinute: 0, timeLapse: 1 };
+    this.battery = simulatedBattery(
+      { kind: "battery", capacityWh: 10_000, ratedW: 5_000, chargePercent },
+      time,
+    );
+    this.counter = createEnergyCounter({
+      ...time,
+      curve: this.battery.curve,
+      initial: { importWh: 0n, exportWh: 0n },
+    });
+    const meters = ROLES.map((role, at) => ({
+      role,
+      serial: `${at}`,
+      fuel: (["battery", "diesel", null] as const)[at] ?? null,
+    }));
+    const next = ledgerContext(testGenesis([testEnrolment("dep1", ROLES, { meters })]), verify);
+    const onCommit = (listener: (block: never) => void) => {
+      this.#onCommit = () => listener(null as never);
+      return () => {};
+    };
+    this.ledger = { next, state: genesisState(next), onCommit };
+  }
+
+  get self(): MemberId {
+    return this.ledger.next.roster.members[0]!.id;
+  }
+
+  get givenWh(): number {
+    return Number(this.#sample(this.clock.nowMs()).activeEnergyExport);
+  }
+
+  get isRunning(): boolean {
+    return this.#words(this.board, { table: "coil", address: 0, count: 1 })?.[0] === 1;
+  }
+
+  /** @returns the word at that offset of the battery's model */
+  at(offset: number): number {
+    return this.#words(this.battery.space, { table: "holding", address: MODEL + offset, count: 1 })![0]!;
+  }
+
+  /** Begins a life of the gateway, and ends the one before without a word. */
+  async start(settings: Settings): Promise<DispatchService> {
+    this.crash();
+    const life = this.#life;
+    const holdsOf = (name: string) => ({
+      held: () => this.holds.get(name) ?? null,
+      keep: async (hold: ActuatorHold | null) => void this.holds.set(name, hold),
+    });
+    const meter = { sample: async () => this.#sample(this.clock.nowMs()) };
+    const service = new DispatchService({
+      ...{
+        self: this.self,
+        ledger: this.ledger,
+        clock: this.clock,
+        logger: this.logger,
+        isBehind: () => false,
+      },
+      dispatchables: dispatchablesOn(
+        { access: (unitId) => this.#access(unitId, life) },
+        { port: "line", ...settings },
+        holdsOf,
+      ),
+      meters: this.roles.map((role) => ({ role, meter }) as unknown as MeteredMeter),
+      lastSamples: () => [
+        {
+          kind: "measured",
+          sample: this.#sample(unixMs(this.clock.nowMs() - (this.clock.nowMs() % INTERVAL_MS))),
+        },
+      ],
+      own: { waiting: () => [], submit: async (content) => this.#take(content) },
+    });
+    service.start();
+    await this.clock.advance(0);
+    return service;
+  }
+
+  crash(): void {
+    this.#life += 1;
+  }
+
+  /** A block that asks so many Wh in the intervals from the running one on. */
+  async ask(action: DeviceAction, ...amounts: readonly number[]): Promise<void> {
+    const { state } = this.ledger;
+    const device = {
+      member: this.self,
+      action,
+      fuel: action === "run" ? "diesel" : "battery",
+      called: energyWh(0),
+    } as const;
+    const nextInterval = intervalAt(this.clock.nowMs(), INTERVAL_MS);
+    const plans = amounts.map((amount, ahead) => ({
+      interval: laterInterval(nextInterval, ahead),
+      givenAt: state.height,
+      promised: null,
+      dispatches: [{ ...device, wh: energyWh(amount) }],
+    }));
+    this.ledger.state = {
+      ...state,
+      nextInterval,
+      height: height(state.height + 1),
+      grid: { ...gridOf(state), plans },
+    };
+    this.#onCommit();
+    await this.clock.advance(0);
+  }
+
+  minutes(count: number): Promise<void> {
+    return this.clock.advance(count * 60_000);
+  }
+
+  #take(content: TransactionContent): SignedTransaction {
+    const signed = signTransaction(this.ledger.next, { signer: this.self, sequence: 1, content });
+    if (content.kind === "grid" && content.request.kind === "offer") this.offers.push(content.request.offer);
+    this.ledger.state = applyTransactions(this.ledger.next, this.ledger.state, [signed]).state;
+    return signed;
+  }
+
+  #sample(takenAtMs: UnixMs): MeterSample {
+    const { powerW, importMilliWh, exportMilliWh } = this.counter(takenAtMs);
+    const activeEnergyExport = energyWh(Math.floor((Number(exportMilliWh) * this.efficiency) / 1_000));
+    return {
+      takenAtMs,
+      activeEnergyImport: energyWh(importMilliWh / 1_000n),
+      activeEnergyExport,
+      activePower: powerW as W,
+      resolutionMilliWh: 1_000,
+      frames: [],
+    };
+  }
+
+  #words(space: WritableSpace, read: LineRead): readonly number[] | null {
+    const answer = space.read(read, this.clock.nowMs());
+    return answer?.kind === "registers"
+      ? answer.words.map((word, at) => this.shows.get(read.address + at - MODEL) ?? word)
+      : null;
+  }
+
+  #access(unitId: number, life: number): RegisterAccess {
+    const space = unitId === BATTERY.unitId ? this.battery.space : this.board;
+    const wire = async <Answer>(answer: () => Answer): Promise<Answer> => {
+      if (life !== this.#life) return new Promise(() => {});
+      if (this.isSilent) throw new DriverError("DRIVER_TIMEOUT", { unitId });
+      return answer();
+    };
+    return {
+      read: (read) => wire(() => this.#words(space, read)),
+      readCoil: () => wire(() => this.isRunning),
+      writeRegisters: (address, words) =>
+        wire(() => void space.write({ kind: "registers", address, words }, this.clock.nowMs())),
+      writeCoil: (address, isOn) =>
+        wire(() => void space.write({ kind: "coil", address, isOn }, this.clock.nowMs())),
+    };
+  }
+}

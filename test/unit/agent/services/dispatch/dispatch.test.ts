@@ -1,0 +1,214 @@
+/** Batteries and generators keep what the street asks, within what their owner allows. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { dispatchableLine } from "../../../../../agent/cli/gateway/dispatchableLine.ts";
+import type { DispatchService } from "../../../../../agent/services/dispatch/dispatch.ts";
+import { dispatchNotices } from "../../../../../agent/services/views/notices.ts";
+import { MODEL } from "../../../../../drivers/simulator/limiter.ts";
+import { BATTERY, BatteryHome, GENERATOR } from "../../../../support/batteryHome.ts";
+import { FIRST_INTERVAL } from "../../../../support/chainBuilder.ts";
+
+const test = suite("dispatch");
+/** Offsets of smdx_00124.xml, and two for the model's head. */
+const [MODE, RESERVE, CHARGE, OUT, IN, REVERT, GRID] = [5, 7, 8, 12, 13, 15, 17];
+const UNTOUCHED = [0, 0, 10_000, 10_000, 0, 0];
+const controls = (home: BatteryHome) =>
+  [MODE, RESERVE, OUT, IN, REVERT, GRID].map((offset) => home.at(offset));
+const offered = ({ offers }: BatteryHome) =>
+  offers.map(({ action, wh, total, price }) => `${action} ${wh} ${total} ${price}`);
+const selling = { batteries: [BATTERY] };
+const buying = { batteries: [{ ...BATTERY, buyAt: 0.1 }] };
+
+test("half of the power is written as in the manual's sixth example, after revert time and reserve", async () => {
+  const home = new BatteryHome();
+  await home.start(selling);
+  await home.ask("discharge", 625);
+  assert.equal(controls(home), [3, 3_000, 5_000, 0xec78, 90, 0]);
+  assert.equal(
+    home.battery.space.writes.map(({ address }) => address - MODEL),
+    [REVERT, RESERVE, OUT, MODE],
+  );
+});
+
+test("a dispatch is kept by the meter though the inverter loses some, and then nothing runs or is held", async () => {
+  const home = new BatteryHome();
+  home.efficiency = 0.85;
+  const service = await home.start(selling);
+  await home.ask("discharge", 600);
+  await home.minutes(5);
+  assert.match(
+    dispatchableLine(service.views()[0]!),
+    /% charged, reserve 30 %, gives 2\d{3} W .*discharges for the street, 600 Wh/,
+  );
+  await home.minutes(10);
+  assert.ok(Math.abs(home.givenWh - 600) < 30, `${home.givenWh} Wh`);
+  assert.equal([controls(home), [...home.holds.values()], home.clock.pendingCount()], [UNTOUCHED, [null], 0]);
+});
+
+for (const [lacks, offset] of [
+  ["a reserve", RESERVE],
+  ["a revert time", REVERT],
+] as const)
+  test(`a battery without ${lacks} of its own keeps the owner's, in whichever minute the gateway dies`, async () => {
+    let least = Infinity;
+    for (let minute = 1; minute <= 16; minute += 1) {
+      const home = new BatteryHome(35);
+      home.shows.set(offset, 0xffff);
+      await home.start({ batteries: [{ ...BATTERY, ratedW: 5_000 }] });
+      await home.ask("discharge", 1_250, 1_250);
+      await home.minutes(minute);
+      home.crash();
+      await home.minutes(120);
+      least = Math.min(least, home.at(CHARGE));
+    }
+    assert.ok(least >= 3_000 && least < 3_200, `${least / 100} %`);
+  });
+
+test("a battery that could not stop by itself is neither offered nor discharged", async () => {
+  const home = new BatteryHome();
+  home.shows.set(RESERVE, 0xffff).set(REVERT, 0xffff);
+  const service = await home.start(selling);
+  await home.ask("discharge", 500);
+  assert.equal(
+    [home.offers, home.battery.space.writes, service.views()[0]?.reason],
+    [[], [], "BATTERY_NO_FAILSAFE"],
+  );
+  assert.equal(
+    dispatchNotices(service.views()).map(({ code }) => code),
+    ["DEVICE_NOT_READY"],
+  );
+});
+
+test("a restart puts back what a crash left, also when the device answers only later", async () => {
+  const home = new BatteryHome();
+  await home.start(selling);
+  await home.ask("discharge", 500);
+  home.crash();
+  await home.minutes(20);
+  home.isSilent = true;
+  await home.start(selling);
+  assert.is(home.at(RESERVE), 3_000);
+  home.isSilent = false;
+  await home.minutes(1);
+  assert.equal(controls(home), UNTOUCHED);
+});
+
+const DOUBTS: Record<string, (home: BatteryHome, service: DispatchService) => unknown> = {
+  "the agent ends": (_, service) => service.stop(),
+  "the clock is not trusted": (home) => home.clock.setTrust("unsynchronised"),
+  "its charge is not known": (home) => home.shows.set(CHARGE, 0xffff),
+  "its charge is above 100 %": (home) => home.shows.set(CHARGE, 10_001),
+};
+for (const [when, doubt] of Object.entries(DOUBTS))
+  test(`a battery is let go of when ${when}`, async () => {
+    const home = new BatteryHome();
+    const service = await home.start(selling);
+    await home.ask("discharge", 500);
+    assert.is(home.at(MODE), 3);
+    await doubt(home, service);
+    await home.minutes(0.5);
+    assert.equal(controls(home), UNTOUCHED);
+  });
+
+test("no power is asked of a battery that did not take its reserve", async () => {
+  const home = new BatteryHome();
+  home.shows.set(RESERVE, 0);
+  const service = await home.start(selling);
+  await home.ask("discharge", 500);
+  assert.is(service.views()[0]?.reason, "DRIVER_NOT_TAKEN");
+  assert.not.ok(home.battery.space.writes.some(({ address }) => address === MODEL + MODE));
+});
+
+test("a limit and a reserve that somebody else has set are kept, and put back", async () => {
+  const home = new BatteryHome();
+  for (const [offset, word] of [
+    [MODE, 2],
+    [OUT, 1_000],
+    [RESERVE, 4_000],
+  ] as const)
+    home.battery.space.write(
+      { kind: "registers", address: MODEL + offset, words: [word] },
+      home.clock.nowMs(),
+    );
+  const service = await home.start(selling);
+  await home.ask("discharge", 1_000);
+  assert.equal([home.at(OUT), home.at(RESERVE), offered(home)], [1_000, 4_000, ["discharge 125 810 150000"]]);
+  await service.stop();
+  assert.equal(controls(home), [2, 4_000, 1_000, 10_000, 0, 0]);
+});
+
+test("a battery charges only with a price for it, behind a grid meter, and under no order", async () => {
+  const charged = async (settings: typeof selling, prepare: (home: BatteryHome) => unknown = () => {}) => {
+    const home = new BatteryHome();
+    prepare(home);
+    const service = await home.start(settings);
+    await home.ask("charge", 500);
+    await home.minutes(15);
+    return [Math.floor(home.at(CHARGE) / 100), service.views()[0]?.reason];
+  };
+  const curtail = ({ ledger, self }: BatteryHome) =>
+    Object.assign(ledger.state, {
+      orders: [{ member: self, interval: FIRST_INTERVAL, kind: "consumption" }],
+    });
+  assert.equal(await charged(buying), [55, null]);
+  assert.equal(await charged(selling), [50, null]);
+  assert.equal(await charged(buying, curtail), [50, null]);
+  assert.equal(
+    await charged(buying, (home) =>
+      Object.assign(home, { roles: ["generation", "generation", "consumption"] }),
+    ),
+    [50, "BATTERY_CHARGE_UNMETERED"],
+  );
+});
+
+test("an offer follows the charge, is renewed before its end, and is withdrawn when the device is silent", async () => {
+  const home = new BatteryHome();
+  await home.start(selling);
+  for (const charge of [5_000, 5_300, 8_100]) {
+    home.shows.set(CHARGE, charge);
+    await home.ask("discharge");
+  }
+  await home.minutes(13 * 60);
+  await home.ask("discharge");
+  home.isSilent = true;
+  await home.ask("discharge");
+  await home.ask("discharge");
+  assert.equal(offered(home), [
+    "discharge 1000 1710 150000",
+    "discharge 1000 4500 150000",
+    "discharge 1000 4500 150000",
+    "discharge 0 null 150000",
+  ]);
+});
+
+for (const [name, amounts, minutes] of [
+  ["until it has given what is asked", [800], 8],
+  ["no shorter than its least run", [100], 5],
+  ["through a pause that would be too short", [1_200, 600], 21],
+] as const)
+  test(`a generator runs ${name}`, async () => {
+    const home = new BatteryHome();
+    await home.start({ generators: [GENERATOR] });
+    await home.ask("run", ...amounts);
+    await home.minutes(minutes - 0.5);
+    assert.ok(home.isRunning);
+    await home.minutes(0.5);
+    assert.equal(
+      [home.isRunning, home.board.writes.length, offered(home)],
+      [false, 2, ["run 1500 null 150000"]],
+    );
+  });
+
+test("a generator that a crash left running is stopped at the next start, also when the hold is lost", async () => {
+  const home = new BatteryHome();
+  await home.start({ generators: [GENERATOR] });
+  await home.ask("run", 1_500);
+  home.crash();
+  home.holds.clear();
+  await home.minutes(20);
+  assert.ok(home.isRunning);
+  await home.start({ generators: [GENERATOR] });
+  assert.not.ok(home.isRunning);
+});
+
+test.run();
