@@ -4,10 +4,11 @@
  *
  * @source docs/consensus.md, "Messages and signatures"
  */
+
 import { ecdsa } from "@noble/curves/abstract/weierstrass.js";
 import { p256 } from "@noble/curves/nist.js";
 import { sha256 } from "@noble/hashes/sha2.js";
-import { fromHex, joinBytes } from "./bytes.ts";
+import { fromHex, joinBytes, toHex } from "./bytes.ts";
 import { type Hash, hashBytes } from "./hash.ts";
 
 /** Length of r‖s in bytes. */
@@ -138,6 +139,13 @@ export function signingWith(multiply: (scalar: Uint8Array) => Uint8Array): typeo
 /** @param bytes any @returns true for 32 bytes of a number in [1, n) */
 export function isSecretKey(bytes: Uint8Array): boolean {
   return p256.utils.isValidSecretKey(bytes);
+}
+
+/** @param signature r‖s as any ECDSA makes it @returns the one of its two forms that is acceptable */
+export function withLowS(signature: Uint8Array): Uint8Array {
+  const s = BigInt(`0x${toHex(signature.subarray(32))}`);
+  const low = s > HALF_ORDER ? CURVE_ORDER - s : s;
+  return joinBytes(signature.subarray(0, 32), fromHex(low.toString(16).padStart(64, "0")));
 }
 
 /** @param secretKey 32 bytes @returns the compressed public key */

@@ -1,7 +1,7 @@
 /** Signs by OpenSSL alone, for a made-up past of millions of readings. Its nonces are random, so no agent uses it. */
 
 import { createECDH, createPrivateKey, sign } from "node:crypto";
-import { isAcceptable } from "../../core/signature.ts";
+import { withLowS } from "../../core/signature.ts";
 import type { Signer } from "../../ports/signer.ts";
 
 /** @param secretKey 32 bytes of P-256 */
@@ -23,12 +23,6 @@ export function hastySigner(secretKey: Uint8Array): Signer {
   const publicKey = Uint8Array.from(pair.getPublicKey(null, "compressed"));
   return {
     publicKey,
-    async sign(message) {
-      // Every second one has the low s that is asked for.
-      for (;;) {
-        const signature = new Uint8Array(sign("sha256", message, { key, dsaEncoding: "ieee-p1363" }));
-        if (isAcceptable(publicKey, signature)) return signature;
-      }
-    },
+    sign: async (message) => withLowS(sign("sha256", message, { key, dsaEncoding: "ieee-p1363" })),
   };
 }

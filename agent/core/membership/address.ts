@@ -39,6 +39,11 @@ export type AddressedStreet = { readonly microgridId: string; readonly gridAdmin
 
 /** Bytes of the public key's SHA-256 that an address keeps. */
 const KEY_HASH_BYTES = 20;
+
+/** More than a street has members: a block names each a dozen times, and the checksum is a third of reading it. */
+const MAX_REMEMBERED = 512;
+const payloads = new Map<string, Uint8Array | undefined>();
+const addresses = new Map<string, MemberId>();
 /** What a microgrid may be called: a DNS label. @source RFC 1123 §2.1 */
 const MICROGRID_ID = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
@@ -69,15 +74,19 @@ export function isMicrogridId(text: string): boolean {
 
 /** @param member a member @returns the 20 bytes of the key's hash that its address carries */
 export function memberIdBytes(member: MemberId): Uint8Array {
-  const found = decodeAddress("meter", member);
+  const found = remembered(payloads, member, () => decodeAddress("meter", member));
   if (found === undefined) throw new RangeError(`not a meter address: ${member}`);
-  return found;
+  return found.slice();
 }
 
 /** @param payload 20 bytes of a key's hash @returns the member they name @throws RangeError on another length */
 export function memberIdFromBytes(payload: Uint8Array): MemberId {
   if (payload.length !== KEY_HASH_BYTES) throw new RangeError(`a meter address has ${KEY_HASH_BYTES} bytes`);
-  return encodeAddress("meter", payload) as MemberId;
+  return remembered(
+    addresses,
+    String.fromCharCode(...payload),
+    () => encodeAddress("meter", payload) as MemberId,
+  );
 }
 
 /** @param address the three parts @returns `smartMeterAddress.microgridId.gridAdminId` */
@@ -133,6 +142,13 @@ export function shortName(typed: string, street: AddressedStreet): string {
     address: typed,
     why: `${typed}: ${judged.detail ?? "a character is wrong or missing"}`,
   });
+}
+
+function remembered<Value>(known: Map<string, Value>, key: string, compute: () => Value): Value {
+  if (known.size >= MAX_REMEMBERED) known.clear();
+  const value = known.get(key) ?? compute();
+  known.set(key, value);
+  return value;
 }
 
 function keyHash(publicKey: Uint8Array): Uint8Array {
