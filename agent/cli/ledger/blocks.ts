@@ -16,6 +16,7 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { inWords } from "../../core/membership/aliases.ts";
+import type { Roster } from "../../core/membership/roster.ts";
 import { height } from "../../core/units.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import { CliError } from "../failures/cliError.ts";
@@ -135,7 +136,7 @@ export async function* namedBlocks(
   from: number,
   to: number,
 ): AsyncGenerator<NamedBlock, void> {
-  const later = await laterHouseholds(source, to).catch(nullFor(OLDER_AGENT));
+  const later = await laterHouseholds(source, roster, to).catch(nullFor(OLDER_AGENT));
   const nameOf = (id: MemberId) => inWords(genesis, (roster.byId.get(id) ?? later?.get(id))?.name ?? id);
   for await (const { stored, block } of readBlocks(source, from, to)) {
     const view = blockView(stored, block, nameOf);
@@ -151,8 +152,12 @@ export async function noBlock(source: LedgerSource, at: number): Promise<CliErro
   return new CliError("LEDGER_NO_BLOCK", { height: at, ...(at <= base && base > 0 ? goneBelow(base) : {}) });
 }
 
-async function laterHouseholds(source: LedgerSource, to: number): Promise<StreetBook["households"]> {
-  let book: StreetBook = { households: new Map(), successors: new Map(), policies: new Map(), bylaws: [] };
+async function laterHouseholds(
+  source: LedgerSource,
+  { byId }: Roster,
+  to: number,
+): Promise<StreetBook["households"]> {
+  let book: StreetBook = { households: byId, successors: new Map(), policies: new Map(), bylaws: [] };
   for await (const { entry } of trailOf(source, height(0), height(to))) book = withTrailEntry(book, entry);
   return book.households;
 }

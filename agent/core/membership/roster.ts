@@ -53,10 +53,12 @@ export function rosterOf(
       named(genesis, memberOf(id, body, isVoter)),
       ...(delta.points ?? [])
         .filter(({ gateway }) => gateway === id)
-        .map((point) => ({
-          ...memberOf(pointIdOf(point.name), pointBody(point, body), false),
-          point: { kind: point.kind, gateway: id },
-        })),
+        .map((point) =>
+          named(genesis, {
+            ...memberOf(pointIdOf(point.name), pointBody(point, body), false),
+            point: { kind: point.kind, gateway: id },
+          }),
+        ),
     ])
     .sort((one, other) => (one.id < other.id ? -1 : 1));
   return {
