@@ -59,6 +59,22 @@ export function outcomeViolations(
   outcome: IntervalOutcome,
   pricing: "schedule" | "auction" = "schedule",
 ): readonly MarketViolation[] {
+  const sides = sidesOf(input, outcome);
+  const apart = sides
+    .filter((side) => input.mode === "islanded" && side.unserved > 0n)
+    .map(({ member }) => ({ member, reason: "ineligible" }));
+  // Orders know nothing of a deficit that took no part: its member is to them as if it were missing.
+  const asOrdered = { ...input, missing: [...input.missing, ...apart] };
+  const needs = sides.filter(({ member }) => apart.every((other) => other.member !== member));
+  return [...energyViolations(input, outcome, pricing), ...orderViolations(asOrdered, outcome, needs)];
+}
+
+/** As {@link outcomeViolations}, without the orders. */
+export function energyViolations(
+  input: BalanceInput,
+  outcome: IntervalOutcome,
+  pricing: "schedule" | "auction",
+): readonly MarketViolation[] {
   const isAuction = pricing === "auction";
   const sides = sidesOf(input, outcome);
   const { excess, deficit, unmet, unsold } = outcome.signal;
@@ -80,16 +96,7 @@ export function outcomeViolations(
   };
   const broken = Object.entries(holds).filter(([, isHeld]) => !isHeld);
   const names = broken.map(([name]) => name as MarketViolation);
-  const apart = sides
-    .filter((side) => input.mode === "islanded" && side.unserved > 0n)
-    .map(({ member }) => ({ member, reason: "ineligible" }));
-  // Orders know nothing of a deficit that took no part: its member is to them as if it were missing.
-  const asOrdered = { ...input, missing: [...input.missing, ...apart] };
-  const needs = sides.filter(({ member }) => apart.every((other) => other.member !== member));
-  return [
-    ...names.filter((name) => !isAuction || !OF_THE_SPLIT.has(name)),
-    ...orderViolations(asOrdered, outcome, needs),
-  ];
+  return names.filter((name) => !isAuction || !OF_THE_SPLIT.has(name));
 }
 
 /**

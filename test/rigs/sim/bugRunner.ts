@@ -4,6 +4,7 @@ import { withPlantedBug } from "../../support/plantedBug.ts";
 import { AGREEMENT_BUGS } from "./bugs/agreementBugs.ts";
 import { AUCTION_BUGS } from "./bugs/auctionBugs.ts";
 import { CENSORSHIP_BUGS } from "./bugs/censorshipBugs.ts";
+import { GRID_BUGS } from "./bugs/gridBugs.ts";
 import { LATE_BUGS } from "./bugs/lateBugs.ts";
 import { LIVENESS_BUGS } from "./bugs/livenessBugs.ts";
 import { MONEY_BUGS } from "./bugs/moneyBugs.ts";
@@ -34,6 +35,7 @@ export const BUGS: readonly PlantedBug[] = [
   ...LATE_BUGS,
   ...MONEY_BUGS,
   ...AUCTION_BUGS,
+  ...GRID_BUGS,
   ...ROSTER_BUGS,
   ...RECOVERY_BUGS,
   ...SUSPENSION_BUGS,

@@ -18,6 +18,7 @@ import { ComplianceBook } from "./complianceBook.ts";
 import { CorrectionBook } from "./correctionBook.ts";
 import type { Counts } from "./counts.ts";
 import type { EpochBooks } from "./epochBooks.ts";
+import { GridBook } from "./grid/gridBook.ts";
 import { MoneyBook } from "./money/moneyBook.ts";
 import { OfficeWatch } from "./officeWatch.ts";
 import { OutcomeBook } from "./outcomeBook.ts";
@@ -47,6 +48,7 @@ export class ChainWatch {
   readonly #outcomes: OutcomeBook;
   readonly #money: MoneyBook;
   readonly #bids: BidBook;
+  readonly #grid: GridBook;
   readonly #orders = new ComplianceBook();
   readonly #offices: OfficeWatch;
   #state: LedgerState;
@@ -62,11 +64,16 @@ export class ChainWatch {
     const say = (fault: string) => void this.faults.push(fault);
     this.rules = new RulesBook({ ...modules, say }, modules.rules?.edition ?? NEWEST);
     this.#keys = new KeyBook({ ...modules, say });
+    const regulatorKey = () => this.#keys.holder("regulator");
+    const ratingOf: MoneyBook["ratingOf"] = (...of) => this.#money.ratingOf(...of);
+    const grid = new GridBook({ ...modules, context, present, say, regulatorKey, ratingOf });
+    this.#grid = grid;
     this.#money = new MoneyBook({
       ...genesis,
-      regulatorKey: () => this.#keys.holder("regulator"),
+      regulatorKey,
       present,
       edition,
+      grid,
       counts: modules.counts,
       fuelOf: (member) => fuelOf(books.newest.roster.enrolled(member)!),
       verify: context.voters.verify,
@@ -76,7 +83,7 @@ export class ChainWatch {
     const nextInterval = () => this.#state.nextInterval;
     const corrections = new CorrectionBook({ ...modules, genesis, present, edition, money, say });
     this.#readings = new ReadingBook({ ...modules, present, edition, nextInterval, corrections, say });
-    this.#outcomes = new OutcomeBook({ genesis, present, edition, money, bids, orders, say });
+    this.#outcomes = new OutcomeBook({ genesis, present, edition, money, bids, grid, orders, say });
     this.#offices = new OfficeWatch({ ...modules, genesis, demoted: this.rules.demoted, say });
   }
 
@@ -153,7 +160,7 @@ export class ChainWatch {
   #succeed(): void {
     const { from, succession } = this.#roster;
     if (succession === null || from !== this.#state.height + 1) return;
-    for (const book of [this.#readings, this.#outcomes, this.#money])
+    for (const book of [this.#readings, this.#outcomes, this.#grid, this.#money])
       book.succeed(succession.from, succession.to);
   }
 
@@ -188,6 +195,7 @@ export class ChainWatch {
     for (const settled of transactions) {
       if (!this.#keys.enter(height, settled)) continue;
       this.rules.enter(settled, nextInterval);
+      this.#grid.enterTransaction(settled, nextInterval);
       this.faults.push(
         ...this.#money.enterTransaction(settled, nextInterval),
         ...this.#bids.enterTransaction(settled, nextInterval),

@@ -25,6 +25,18 @@ export const RULES_CASES = [
   "gaps ended with their member",
 ] as const;
 
+/** What mode "grid" is there to bring about. */
+export const GRID_CASES = [
+  "words taken",
+  "offers taken",
+  "conditions taken",
+  "requests refused",
+  "trades under a condition",
+  "dispatches kept",
+  "dispatches short",
+  "calls paid",
+] as const;
+
 /** What edition 3 is there for, in any mode. */
 export const THIRD_EDITION_CASES = [
   "dips",
@@ -41,7 +53,7 @@ export const THIRD_EDITION_CASES = [
   "payments refused",
 ] as const;
 
-const CASES = [...RULES_CASES, ...THIRD_EDITION_CASES];
+const CASES = [...RULES_CASES, ...THIRD_EDITION_CASES, ...GRID_CASES];
 type CaseCounts = Record<(typeof CASES)[number], number>;
 
 /** What happened often enough to be worth counting: a campaign shows with it that its faults were real. */

@@ -22,6 +22,7 @@ const CI_SEEDS = {
   straggler: 200,
   censor: 200,
   recovery: 40,
+  grid: 10,
   suspension: 2,
   rules: 60,
 } as const satisfies Record<Mode, number>;

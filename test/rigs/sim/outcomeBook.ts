@@ -9,9 +9,10 @@ import type { MemberPosition } from "../../../agent/core/market/position.ts";
 import { tieOrder } from "../../../agent/core/market/tieOrder.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { GenesisBody } from "../../../agent/core/membership/genesis.ts";
-import { outcomeViolations } from "../../support/marketProperties.ts";
+import { energyViolations, outcomeViolations } from "../../support/marketProperties.ts";
 import type { BidBook } from "./bidBook.ts";
 import type { ComplianceBook } from "./complianceBook.ts";
+import type { GridBook } from "./grid/gridBook.ts";
 import type { MoneyBook } from "./money/moneyBook.ts";
 import { unreadByHand } from "./readingByHand.ts";
 import type { RosterByHand } from "./rosterBook.ts";
@@ -26,6 +27,7 @@ export type OutcomeBookModules = {
   readonly edition: () => number;
   readonly money: MoneyBook;
   readonly bids: BidBook;
+  readonly grid: GridBook;
   readonly orders: ComplianceBook;
   readonly say: (fault: string) => void;
 };
@@ -49,12 +51,16 @@ export class OutcomeBook {
   /** @param settled an interval of the block @param height of the block */
   enter(settled: SettledInterval, height: number): void {
     const { interval, outcome } = settled;
-    const { money, bids, orders, say } = this.#modules;
+    const { money, bids, grid, orders, say } = this.#modules;
     const input = this.#inputOf(settled);
     const policy = money.policyAt(interval);
-    for (const violation of outcomeViolations(input, outcome, policy?.pricing))
-      say(`interval ${interval}: ${violation}`);
-    if (policy?.pricing === "auction")
+    grid.enterInterval(settled, height);
+    // Conditions and plans move shares and orders; all that conserves energy holds as in an auction.
+    const violations = grid.isUsed
+      ? energyViolations(input, outcome, "auction")
+      : outcomeViolations(input, outcome, policy?.pricing);
+    for (const violation of violations) say(`interval ${interval}: ${violation}`);
+    if (policy?.pricing === "auction" && !grid.isUsed)
       for (const what of bids.enterInterval(settled, input, policy)) say(what);
     bids.closeInterval(interval);
     const listed = settled.settlement?.ineligible ?? [];

@@ -4,6 +4,7 @@ import { graceMs, roundTimeoutMs } from "../../../agent/core/consensus/timing.ts
 import { round } from "../../../agent/core/units.ts";
 import type { Counts } from "./counts.ts";
 import type { Gateway } from "./gateway.ts";
+import { startGridWishes } from "./grid/simGrid.ts";
 import { NEWEST } from "./rules/rulesPlan.ts";
 import { SimRules } from "./rules/simRules.ts";
 import { type Scenario, type SeedSpec, scenarioOf } from "./scenario.ts";
@@ -48,6 +49,7 @@ export function playSeed(spec: SeedSpec): { readonly result: SeedResult; readonl
   const world = new World(scenario);
   const unexpected: string[] = [];
   try {
+    if (spec.mode === "grid") startGridWishes(world);
     play(world);
   } catch (error) {
     unexpected.push(`thrown: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);

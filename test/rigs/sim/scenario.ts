@@ -2,6 +2,7 @@
 
 import { steadyNetwork } from "./censorship.ts";
 import { type Draw, drawFor } from "./draw.ts";
+import { withGrid } from "./grid/gridPlan.ts";
 import { USUAL_MANNERS } from "./household.ts";
 import { type Liar, liarsOf } from "./lies.ts";
 import { type RecoveryPlan, withRecovery } from "./recoveryPlan.ts";
@@ -26,6 +27,7 @@ export const MODES = [
   "straggler",
   "censor",
   "recovery",
+  "grid",
   "suspension",
   "rules",
 ] as const;
@@ -122,11 +124,15 @@ const ROUNDS_TO_STRAGGLE = 20;
 const LONGEST_ROUND_MS = 60_000;
 /** For a change of rules to be named and to hold, and for a successor to be named and to take over. */
 const INTERVALS_FOR_RULES = 6;
+/** For a supplier to be named, a call to be planned for, and its answer. */
+const INTERVALS_FOR_GRID = 8;
 const RULES_RECOVERY_SHARE = 0.2;
 const RULES_ROSTER_SHARE = 0.5;
 
 /** @param spec asked for @returns the whole plan of the seed */
 export function scenarioOf(spec: SeedSpec): Scenario {
+  if (spec.mode === "grid")
+    return withGrid(planOf({ ...spec, mode: "liveness" }, INTERVALS_FOR_GRID, RULES_ROSTER_SHARE));
   if (spec.mode !== "rules") return planOf(spec);
   const isLost = spec.members >= 4 && drawFor(spec.seed, "rules faults").chance(RULES_RECOVERY_SHARE);
   return withRules(

@@ -19,6 +19,7 @@ import {
 import type { Verify } from "../../../../agent/core/signature.ts";
 import type { Wh } from "../../../../agent/core/units.ts";
 import type { Counts } from "../counts.ts";
+import type { GridBook } from "../grid/gridBook.ts";
 import { down, up } from "../integersByHand.ts";
 import type { RosterByHand } from "../rosterBook.ts";
 import { PaymentBook } from "./paymentBook.ts";
@@ -32,6 +33,7 @@ export type MoneyBookModules = {
   readonly edition: () => number;
   readonly mode: string;
   readonly counts: Counts;
+  readonly grid: Pick<GridBook, "withTariff">;
   readonly policies: readonly SignedPolicy[];
   /** What a member's excess is made from. */
   readonly fuelOf: (member: MemberId) => string;
@@ -91,13 +93,13 @@ export class MoneyBook {
   }
 
   /** @returns what is wrong with the money of an interval */
-  enterInterval({ interval, outcome, settlement }: SettledInterval): readonly string[] {
+  enterInterval({ interval, outcome, settlement, grid }: SettledInterval): readonly string[] {
     const policy = this.policyAt(interval);
     if (policy === undefined || settlement === null)
       return (policy === undefined) === (settlement === null)
         ? []
         : [`settled by ${settlement?.policyVersion}`];
-    const { step } = termsAt(this.#priceFacts, interval)!;
+    const step = this.#modules.grid.withTariff(termsAt(this.#priceFacts, interval)!.step, interval);
     const isAuction = policy.pricing === "auction";
     // What an auction's price must be is told by the book of bids; here it only has to be paid.
     const traded = isAuction ? settlement.price : step.trade;
@@ -122,6 +124,8 @@ export class MoneyBook {
       const { amount, carbon } = settlement.residuals[index]!;
       check(`residual ${index}`, [amount, carbon], this.#payResidual(residual, policy, step));
     }
+    for (const { member, wh } of grid?.rewards ?? [])
+      this.#move("supplier", member, down(wh * (grid!.answer!.price - step.supplierBuys), 1_000n));
     return faults;
   }
 

@@ -1,0 +1,39 @@
+/** An island with a clinic whose hydro plant fails and comes back; everybody obeys its orders. */
+import { maxOf } from "../../../agent/core/market/curtail.ts";
+import type { Did } from "../../support/chainBuilder.ts";
+import { GridStreet } from "../../support/gridStreet.ts";
+
+/** What each would use in an interval, Wh. */
+export const WANTED = { clinic: 600, bakery: 900, home: 300 } as const;
+/** What the plant gives, interval by interval. */
+const SUPPLY = [1_800, 1_000, 1_000, 1_000, 1_000, 400, 400, 400, 400, 1_000, 1_000, 1_800, 1_800, 1_800];
+
+/** One interval; by home as {@link WANTED}, Wh. */
+export type ShortageRow = {
+  readonly supply: number;
+  readonly served: readonly number[];
+  readonly curtailed: readonly number[];
+};
+
+/** @param isCritical whether the street has voted the clinic critical */
+export function shortage(isCritical: boolean): readonly ShortageRow[] {
+  const fuels = { plant: "hydro", clinic: "solar", bakery: "solar", home: "solar" } as const;
+  const street = new GridStreet(fuels, {}, { mode: "islanded", constitution: { share: [1, 2], period: 8 } });
+  if (isCritical) street.makeCritical("clinic");
+  return SUPPLY.map((supply) => {
+    const { orders, nextInterval } = street.chain.state;
+    const homes = Object.entries(WANTED).map(([name, wanted]) => {
+      const order = orders.find(
+        ({ member, interval }) => member === street.idOf(name) && interval === nextInterval,
+      );
+      return { name, wanted, used: order === undefined ? wanted : Number(maxOf(order)) };
+    });
+    const did = Object.fromEntries(homes.map(({ name, used }): [string, Did] => [name, [0, used]]));
+    const { trades } = street.pass({ ...did, plant: [supply, 0] }).outcome;
+    return {
+      supply,
+      served: homes.map(({ name }) => Number(trades.find(({ to }) => to === street.idOf(name))?.wh ?? 0n)),
+      curtailed: homes.map(({ wanted, used }) => wanted - used),
+    };
+  });
+}

@@ -1,0 +1,95 @@
+/** A week of a street with two solar roofs, a battery and two generators, under calls to feed in and a target mix. */
+import assert from "node:assert/strict";
+import { openStreetBook } from "../../../agent/core/ledger/reports/streetBook.ts";
+import { type StreetReport, streetReport } from "../../../agent/core/ledger/reports/streetReport.ts";
+import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
+import { pricePerKwh } from "../../../agent/core/units.ts";
+import { keyOf } from "../../support/governedChain.ts";
+import { GridStreet } from "../../support/gridStreet.ts";
+import { type Draw, drawFor } from "../sim/draw.ts";
+
+/** Intervals of a day. */
+export const DAY = 96;
+/** Each lasts two hours; Wh of one interval. */
+export const CALLS = [
+  { day: 0, hour: 11, wh: 500, what: "noon, from excess" },
+  { day: 1, hour: 18, wh: 800, what: "evening, from devices" },
+  { day: 3, hour: 18, wh: 6_000, what: "more than the street has" },
+  { day: 5, hour: 18, wh: 2_000, what: "the diesel does not start" },
+] as const;
+
+const CALL_INTERVALS = 8;
+const DIESEL_FAILS = { from: 5 * DAY + 18 * 4, to: 6 * DAY };
+const CLEARNESS = [1, 0.8, 0.3, 0.5, 0.9, 0.6, 1];
+const BATTERY = { capacityWh: 10_000, reserveWh: 2_000, wh: 1_000 };
+const POLICY = {
+  mixTarget: [
+    ["solar", 400],
+    ["biogas", 350],
+    ["battery", 50],
+    ["grid-mix", 200],
+  ],
+  carbon: {
+    grams: [
+      ["diesel", 800],
+      ["grid-mix", 400],
+    ],
+    rate: pricePerKwh(50_000n),
+  },
+} as const;
+
+/** @param isReached whether the policy has `reachMix` @returns the Regulator's report, from Monday 00:00 on */
+export function week(isReached: boolean): StreetReport {
+  const fuels = { roof: "solar", barn: "solar", store: "battery", farm: "biogas", garage: "diesel" } as const;
+  const street = new GridStreet(fuels, { ...POLICY, ...(isReached && { reachMix: true }) });
+  street
+    .offer("farm", "run", { wh: 1_200, price: 190_000 })
+    .offer("garage", "run", { wh: 1_500, price: 170_000 });
+  street.word({ kind: "supplier", key: keyOf("supplier") });
+  const draw = drawFor(1, "week");
+  const settled: SettledInterval[] = [];
+  let storedWh = BATTERY.reserveWh;
+  for (let at = 0; at < CLEARNESS.length * DAY; at++) {
+    const [given, taken] = [street.dispatched("store", "discharge"), street.dispatched("store", "charge")];
+    storedWh += taken - given;
+    assert.ok(storedWh >= BATTERY.reserveWh && storedWh <= BATTERY.capacityWh, `battery in interval ${at}`);
+    if (at % 4 === 0) offerBattery(street, storedWh);
+    announce(street, at);
+    const isDieselSound = at < DIESEL_FAILS.from || at >= DIESEL_FAILS.to;
+    settled.push(
+      street.pass({
+        roof: [sun(at, 1_000, draw), load(at, draw)],
+        barn: [sun(at, 1_400, draw), load(at, draw)],
+        store: [given, load(at, draw) + taken],
+        farm: [street.dispatched("farm", "run"), load(at, draw)],
+        garage: [isDieselSound ? street.dispatched("garage", "run") : 0, load(at, draw)],
+      }),
+    );
+    assert.deepEqual(street.refusals.filter(Boolean), []);
+  }
+  return streetReport(settled, openStreetBook(street.chain.context.genesis, street.chain.state));
+}
+
+/** In the night before, the supplier states its deficit and the Regulator calls for it. */
+function announce(street: GridStreet, at: number): void {
+  for (const { hour, wh } of CALLS.filter(({ day }) => at === day * DAY + 1)) {
+    const from = hour * 4 - 1;
+    street.supply(from, from + CALL_INTERVALS, wh).call(from, from + CALL_INTERVALS, wh);
+  }
+}
+
+function offerBattery(street: GridStreet, storedWh: number): void {
+  const { wh, reserveWh, capacityWh } = BATTERY;
+  street.offer("store", "discharge", { wh, price: 200_000, total: storedWh - reserveWh });
+  street.offer("store", "charge", { wh, price: 200_000, total: capacityWh - storedWh });
+}
+
+function sun(at: number, peakWh: number, draw: Draw): number {
+  const height = Math.max(0, -Math.cos((2 * Math.PI * at) / DAY));
+  return Math.round(peakWh * height * CLEARNESS[Math.floor(at / DAY)]! * draw.within(0.9, 1));
+}
+
+function load(at: number, draw: Draw): number {
+  const hour = (at % DAY) / 4;
+  return Math.round((hour >= 17 && hour < 22 ? 280 : 160) * draw.within(0.8, 1.2));
+}

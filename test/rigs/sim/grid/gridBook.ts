@@ -1,0 +1,173 @@
+/**
+ * Books of words, offers and conditions, kept without the product's: what has to take effect, and what must never happen
+ * from block to block. The amounts of one interval are the second market's to compare.
+ */
+import { isDeepStrictEqual } from "node:util";
+import type { SettledInterval } from "../../../../agent/core/ledger/settlement/settledInterval.ts";
+import type { LedgerContext } from "../../../../agent/core/ledger/state/context.ts";
+import { GRID_ADMIN, type SettledTransaction } from "../../../../agent/core/ledger/state/transaction.ts";
+import type { Condition } from "../../../../agent/core/market/grid/condition.ts";
+import type { DeviceOffer } from "../../../../agent/core/market/grid/deviceOffer.ts";
+import type { GridRequest } from "../../../../agent/core/market/grid/gridRequest.ts";
+import type { Plan } from "../../../../agent/core/market/grid/gridState.ts";
+import type { MemberId } from "../../../../agent/core/membership/address.ts";
+import type { PriceStep } from "../../../../agent/core/membership/policy.ts";
+import { fuelOf } from "../bidBook.ts";
+import type { Counts } from "../counts.ts";
+import { up } from "../integersByHand.ts";
+import type { RosterByHand } from "../rosterBook.ts";
+import { WordBook } from "./wordBook.ts";
+
+/** What the book is kept with. */
+export type GridBookModules = {
+  readonly context: LedgerContext;
+  readonly regulatorKey: () => Uint8Array;
+  readonly present: () => RosterByHand;
+  readonly ratingOf: (member: MemberId, interval: number, enrolledW: number) => number;
+  readonly counts: Counts;
+  readonly say: (fault: string) => void;
+};
+
+/** One book. A simulated home has one fuel, so one offer. */
+export class GridBook {
+  /** True once a transaction of the kind has taken effect. */
+  isUsed = false;
+  readonly #modules: GridBookModules;
+  readonly #words: WordBook;
+  readonly #conditions = new Map<string, Condition>();
+  readonly #offers = new Map<string, DeviceOffer>();
+  readonly #misses = new Map<string, readonly number[]>();
+  readonly #plans = new Map<number, Plan & { readonly height: number }>();
+
+  constructor(modules: GridBookModules) {
+    this.#modules = modules;
+    this.#words = new WordBook(modules.context, modules.regulatorKey);
+  }
+
+  succeed(from: MemberId, to: MemberId): void {
+    const condition = this.#conditions.get(from);
+    if (condition !== undefined) this.#conditions.set(to, condition);
+    this.#misses.set(to, this.#misses.get(from) ?? []);
+  }
+
+  /** @returns the prices of a policy, with the supplier's own where they are better */
+  withTariff(step: PriceStep, interval: number): PriceStep {
+    const { sells = null, buys = null } = this.#words.supply.get(interval) ?? {};
+    return {
+      ...step,
+      ...(sells !== null && sells < step.supplierSells && { supplierSells: sells }),
+      ...(buys !== null && buys > step.supplierBuys && { supplierBuys: buys }),
+    };
+  }
+
+  enterTransaction({ signed, refusal }: SettledTransaction, nextInterval: number): void {
+    const { signer, content } = signed.transaction;
+    if (content.kind !== "grid") return;
+    const isDue = this.#takes(signer, content.request, nextInterval);
+    this.isUsed ||= isDue;
+    this.#modules.counts[isDue ? (`${content.request.kind}s taken` as const) : "requests refused"] += 1;
+    this.#expect(isDue === (refusal === null), `${content.request.kind} ${refusal ?? "taken"}`);
+  }
+
+  enterInterval(settled: SettledInterval, height: number): void {
+    const made = this.#plans.get(settled.interval);
+    const plan = made?.height === height ? undefined : made;
+    this.#checkConditions(settled);
+    this.#enterDeliveries(settled, plan);
+    this.#checkAnswer(settled, plan);
+    for (const { member, wh } of settled.grid?.dispatches ?? [])
+      this.#expect(
+        wh <= (this.#offers.get(member)?.wh ?? 0n) && !this.#isBarred(member),
+        "a dispatch beyond what may be asked",
+      );
+    if (settled.grid !== undefined) this.#plans.set(settled.interval + 2, { ...settled.grid, height });
+  }
+
+  #takes(signer: string, request: GridRequest, nextInterval: number): boolean {
+    const { present, ratingOf } = this.#modules;
+    const members = [...present().members.values()];
+    // Every simulated interval meters a quarter of an hour.
+    const carried = (some: typeof members) =>
+      some.reduce(
+        (sum, one) => sum + up(BigInt(ratingOf(one.id, nextInterval, one.connectionRatingW)), 4n),
+        0n,
+      );
+    if (request.kind === "word")
+      return signer === GRID_ADMIN && this.#words.takes(request.signed, nextInterval, carried(members));
+    const own = members.find(({ id }) => id === signer);
+    if (own === undefined) return false;
+    if (request.kind === "condition") return this.#takesCondition(signer, request.condition);
+    const { offer } = request;
+    if (offer.wh === 0n) return this.#offers.delete(signer);
+    const isDue = fuelOf(own) === offer.fuel && offer.wh <= carried([own]) && !this.#isBarred(signer);
+    if (isDue) this.#offers.set(signer, offer);
+    return isDue;
+  }
+
+  #takesCondition(signer: string, { fuels, area }: Condition): boolean {
+    if (fuels.length === 0 && area === null) return this.#conditions.delete(signer);
+    const isDue = [...this.#modules.present().members.values()].some(
+      (one) => (area ?? one.area) === one.area,
+    );
+    if (isDue) this.#conditions.set(signer, { fuels, area });
+    return isDue;
+  }
+
+  #checkConditions({ outcome }: SettledInterval): void {
+    for (const { from, to } of outcome.trades.filter((trade) => this.#conditions.has(trade.to))) {
+      const [{ fuels, area }, seller] = [
+        this.#conditions.get(to)!,
+        this.#modules.present().members.get(from)!,
+      ];
+      const isOfFuel = fuels.length === 0 || fuels.some((fuel) => fuel === fuelOf(seller));
+      this.#expect(isOfFuel && (area ?? seller.area) === seller.area, "a condition is not kept");
+      this.#modules.counts["trades under a condition"] += 1;
+    }
+  }
+
+  #enterDeliveries({ grid, outcome, interval }: SettledInterval, plan: Plan | undefined): void {
+    const due = plan?.dispatches.filter(({ member }) => this.#modules.present().members.has(member)) ?? [];
+    const deliveries = grid?.deliveries ?? [];
+    this.#expect(
+      isDeepStrictEqual(
+        deliveries.map(({ delivered, result, ...dispatch }) => dispatch),
+        due,
+      ),
+      "deliveries of another plan",
+    );
+    for (const { member, delivered, result } of deliveries) {
+      const generated = outcome.positions.find((one) => one.member === member)?.generated ?? 0n;
+      this.#expect(delivered <= generated, "more delivered than generated");
+      if (result === "unknown") continue;
+      this.#misses.set(member, result === "short" ? [interval, ...(this.#misses.get(member) ?? [])] : []);
+      this.#modules.counts[`dispatches ${result}`] += 1;
+    }
+    for (const [member, [last = 0]] of this.#misses) if (interval >= last + 96) this.#misses.delete(member);
+  }
+
+  #checkAnswer({ interval, grid, totals }: SettledInterval, plan: Plan | undefined): void {
+    const call = this.#words.calls.get(interval);
+    const { answer = null, rewards = [] } = grid ?? {};
+    this.#expect((answer?.asked ?? 0n) === (call?.wh ?? 0n), "an answer to another call");
+    if (answer === null) return;
+    const net = Number(totals!.fedIn - totals!.baseLoad);
+    this.#expect(
+      Number(answer.given) === Math.max(0, Math.min(net, Number(answer.asked))),
+      "given is not what left the street",
+    );
+    this.#expect(
+      answer.promised === (plan?.promised ?? null) && answer.price === call?.price,
+      "another promise or price",
+    );
+    this.#expect(rewards.reduce((sum, { wh }) => sum + wh, 0n) <= answer.asked, "more rewarded than asked");
+    this.#modules.counts["calls paid"] += Number(rewards.length > 0);
+  }
+
+  #isBarred(member: string): boolean {
+    return (this.#misses.get(member)?.length ?? 0) >= 3;
+  }
+
+  #expect(holds: boolean, otherwise: string): void {
+    if (!holds) this.#modules.say(`GRID: ${otherwise}`);
+  }
+}

@@ -1,0 +1,64 @@
+/** What the Regulator and the supplier have said of each interval, kept without the product's spans. */
+import { equalBytes } from "../../../../agent/core/bytes.ts";
+import type { LedgerContext } from "../../../../agent/core/ledger/state/context.ts";
+import type { CallSpan, Span, SupplySpan } from "../../../../agent/core/market/grid/spans.ts";
+import { type SignedWord, type Word, wordSignBytes } from "../../../../agent/core/market/grid/word.ts";
+import { chainIdOf } from "../../../../agent/core/membership/genesis.ts";
+
+/** One book. */
+export class WordBook {
+  readonly calls = new Map<number, CallSpan>();
+  readonly supply = new Map<number, SupplySpan>();
+  readonly #context: LedgerContext;
+  readonly #regulatorKey: () => Uint8Array;
+  readonly #numbers = { regulator: 0, supplier: 0 };
+  #supplierKey: Uint8Array | null = null;
+
+  constructor(context: LedgerContext, regulatorKey: () => Uint8Array) {
+    this.#regulatorKey = regulatorKey;
+    this.#context = context;
+  }
+
+  /** @param carriedWh by all connections @returns true when it has to take effect, and then it is entered */
+  takes({ word, signature }: SignedWord, nextInterval: number, carriedWh: bigint): boolean {
+    const { genesis, voters } = this.#context;
+    const party = word.kind === "supply" ? "supplier" : "regulator";
+    const key = party === "supplier" ? this.#supplierKey : this.#regulatorKey();
+    const isDue =
+      genesis.mode === "grid-tied" &&
+      key !== null &&
+      voters.verify(key, wordSignBytes(chainIdOf(genesis), word), signature) &&
+      word.number === this.#numbers[party] + 1 &&
+      this.#isSound(word, nextInterval, carriedWh);
+    if (!isDue) return false;
+    this.#numbers[party] += 1;
+    if (word.kind === "call") enter(this.calls, word.spans);
+    else if (word.kind === "supply") enter(this.supply, word.spans);
+    else {
+      this.#supplierKey = word.key;
+      this.supply.clear();
+    }
+    return true;
+  }
+
+  #isSound(word: Word, nextInterval: number, carriedWh: bigint): boolean {
+    if (word.kind === "supplier") return !equalBytes(word.key, this.#regulatorKey());
+    if (word.spans.some(({ from, to }) => to <= from || from < nextInterval + 2)) return false;
+    const lacked = (at: number) =>
+      this.#supplierKey === null ? carriedWh : (this.supply.get(at)?.deficit ?? 0n);
+    return (
+      word.kind === "supply" ||
+      word.spans.every(
+        (span) => span.wh <= carriedWh && intervalsOf(span).every((at) => span.wh <= lacked(at)),
+      )
+    );
+  }
+}
+
+function enter<Some extends Span>(book: Map<number, Some>, spans: readonly Some[]): void {
+  for (const span of spans) for (const at of intervalsOf(span)) book.set(at, span);
+}
+
+function intervalsOf({ from, to }: Span): readonly number[] {
+  return Array.from({ length: to - from }, (_, later) => from + later);
+}

@@ -1,0 +1,188 @@
+/** A street on paper whose homes have fuels, with a Regulator and a supplier; every block is judged and read back. */
+import { motionHash } from "../../agent/core/council/motion.ts";
+import type { SettledInterval } from "../../agent/core/ledger/settlement/settledInterval.ts";
+import { contextOfNext, ledgerContext } from "../../agent/core/ledger/state/context.ts";
+import {
+  GRID_ADMIN,
+  type SignedTransaction,
+  type TransactionContent,
+  transactionOrder,
+} from "../../agent/core/ledger/state/transaction.ts";
+import { lastSequence } from "../../agent/core/ledger/transactions/judgeTransaction.ts";
+import type { DeviceAction } from "../../agent/core/market/grid/deviceOffer.ts";
+import { dispatchesFor, gridOf } from "../../agent/core/market/grid/gridState.ts";
+import { partyOf, type WordContent, wordSignBytes } from "../../agent/core/market/grid/word.ts";
+import type { MemberId } from "../../agent/core/membership/address.ts";
+import { chainIdOf, type GenesisBody } from "../../agent/core/membership/genesis.ts";
+import type { Fuel } from "../../agent/core/membership/meterRoles.ts";
+import type { Policy } from "../../agent/core/membership/policy.ts";
+import { signMessage } from "../../agent/core/signature.ts";
+import { intervalIndex, pricePerKwh } from "../../agent/core/units.ts";
+import {
+  ChainBuilder,
+  type Did,
+  FIRST_INTERVAL,
+  memberNamed,
+  signTransaction,
+  testEnrolment,
+  testGenesis,
+  verify,
+} from "./chainBuilder.ts";
+import { appendJudged } from "./governedChain.ts";
+import { secretKeyOf } from "./memoryStreet.ts";
+import { energyWh, signPolicy, testPolicy } from "./testPolicy.ts";
+
+/** Wh, and µcoin per kWh. */
+type Offered = { readonly wh: number; readonly price: number; readonly total?: number; readonly to?: number };
+
+/** Grid-tied, at the prices of `testPolicy`, unless told otherwise. */
+export class GridStreet {
+  readonly chain: ChainBuilder;
+  /** What came of the transactions of the last block. */
+  refusals: readonly (string | null)[] = [];
+  readonly #fuels: Readonly<Record<string, Fuel>>;
+  readonly #waiting: SignedTransaction[] = [];
+
+  /** @param fuels of each home's generation meter; a home is its own area */
+  constructor(
+    fuels: Readonly<Record<string, Fuel>>,
+    policy: Partial<Policy> = {},
+    genesis: Partial<GenesisBody> = {},
+  ) {
+    this.#fuels = fuels;
+    const members = Object.entries(fuels).map(([name, fuel]) =>
+      testEnrolment(name, undefined, {
+        area: name,
+        meters: [
+          { serial: `${name}-1`, role: "generation", fuel },
+          { serial: `${name}-2`, role: "consumption", fuel: null },
+        ],
+      }),
+    );
+    const policies = [signPolicy(testPolicy(FIRST_INTERVAL, policy))];
+    this.chain = new ChainBuilder(
+      ledgerContext(testGenesis(members, { mode: "grid-tied", policies, ...genesis }), verify),
+    );
+  }
+
+  get grid() {
+    return gridOf(this.chain.state);
+  }
+
+  idOf(name: string): MemberId {
+    return memberNamed(this.#context, name).id;
+  }
+
+  nameOf(id: MemberId): string {
+    return this.#context.roster.byId.get(id)?.name ?? id;
+  }
+
+  /** @returns intervals, counted from the next to be settled */
+  span(from: number, to: number) {
+    const next = this.chain.state.nextInterval;
+    return { from: intervalIndex(next + from), to: intervalIndex(next + to) };
+  }
+
+  /** Signs a transaction for the next block. */
+  ask(name: string, content: TransactionContent): this {
+    const signer = name === GRID_ADMIN ? name : this.idOf(name);
+    const before = this.#waiting.filter(({ transaction }) => transaction.signer === signer).length;
+    const sequence = lastSequence(this.chain.state, signer) + before + 1;
+    this.#waiting.push(signTransaction(this.#context, { signer, sequence, content }));
+    return this;
+  }
+
+  /** By default with its party's key and next number, brought by the GridAdmin. */
+  word(content: WordContent, other: { key?: string; number?: number; broughtBy?: string } = {}): this {
+    const party = partyOf(content);
+    const word = { ...content, number: other.number ?? this.grid.words[party] + 1 };
+    const signature = signMessage(
+      secretKeyOf(other.key ?? party),
+      wordSignBytes(chainIdOf(this.#context.genesis), word),
+    );
+    return this.ask(other.broughtBy ?? GRID_ADMIN, {
+      kind: "grid",
+      request: { kind: "word", signed: { word, signature } },
+    });
+  }
+
+  call(from: number, to: number, wh: number, price = 350_000n): this {
+    return this.word({
+      kind: "call",
+      spans: [{ ...this.span(from, to), wh: energyWh(wh), price: pricePerKwh(price) }],
+    });
+  }
+
+  supply(from: number, to: number, deficit: number, sells?: bigint, buys?: bigint): this {
+    const stated = (price?: bigint) => (price === undefined ? null : pricePerKwh(price));
+    const span = {
+      ...this.span(from, to),
+      deficit: energyWh(deficit),
+      sells: stated(sells),
+      buys: stated(buys),
+    };
+    return this.word({ kind: "supply", spans: [span] });
+  }
+
+  offer(
+    name: string,
+    action: DeviceAction,
+    { wh, price, total, to }: Offered,
+    fuel = this.#fuels[name]!,
+  ): this {
+    const offer = {
+      action,
+      fuel,
+      wh: energyWh(wh),
+      total: total === undefined ? null : energyWh(total),
+      price: pricePerKwh(BigInt(price)),
+      from: FIRST_INTERVAL,
+      to: to === undefined ? null : this.span(0, to).to,
+    };
+    return this.ask(name, { kind: "grid", request: { kind: "offer", offer } });
+  }
+
+  condition(name: string, fuels: readonly Fuel[], area: string | null = null): this {
+    return this.ask(name, { kind: "grid", request: { kind: "condition", condition: { fuels, area } } });
+  }
+
+  /** In two blocks, by the votes of all; the genesis needs a constitution. */
+  makeCritical(name: string): this {
+    const motion = { kind: "critical", member: this.idOf(name) } as const;
+    this.ask(name, { kind: "council", act: { kind: "propose", motion } }).pass();
+    const act = {
+      kind: "vote",
+      number: this.chain.state.council!.proposed,
+      motion: motionHash(motion),
+      isYes: true,
+    } as const;
+    for (const other of Object.keys(this.#fuels))
+      if (other !== name) this.ask(other, { kind: "council", act });
+    this.pass();
+    return this;
+  }
+
+  /** @returns the Wh that a home is asked for in the next interval */
+  dispatched(name: string, action: DeviceAction): number {
+    const { state } = this.chain;
+    return Number(
+      dispatchesFor(state, this.idOf(name), state.nextInterval).find((one) => one.action === action)?.wh ??
+        0n,
+    );
+  }
+
+  /** Appends a block. @param did of homes; the others rest @param intervals alike in it @returns the last, as settled */
+  pass(did: Readonly<Record<string, Did>> = {}, intervals = 1): SettledInterval {
+    const resting = Object.fromEntries(Object.keys(this.#fuels).map((name): [string, Did] => [name, [0, 0]]));
+    const readings = Array.from({ length: intervals }, (_, later) =>
+      this.chain.readings(this.span(0, later).to, { ...resting, ...did }),
+    );
+    const assembled = this.chain.assembleOf(readings, 0, this.#waiting.splice(0).sort(transactionOrder));
+    this.refusals = appendJudged(this.chain, assembled);
+    return assembled.block.body.intervals.at(-1)!;
+  }
+
+  get #context() {
+    return contextOfNext(this.chain.context, this.chain.state);
+  }
+}

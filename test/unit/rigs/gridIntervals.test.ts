@@ -1,0 +1,27 @@
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { checkRandomIntervals } from "../../rigs/grid/randomIntervals.ts";
+import { withPlantedBug } from "../../support/plantedBug.ts";
+
+const test = suite("random intervals with a grid");
+const [INTERVALS, SEED] = [120, 1];
+
+test("keep every condition, and their energy and money add up", () => {
+  const seen = checkRandomIntervals(INTERVALS, SEED);
+  for (const what of [
+    "trades under a condition, auction",
+    "trades under a condition, schedule",
+    "calls paid",
+  ])
+    assert.ok(seen[what], what);
+});
+
+test("show a condition that looks at the area alone", () =>
+  withPlantedBug(
+    "test/rigs/grid/randomIntervals.ts",
+    [{ file: "agent/core/market/grid/condition.ts", from: "return isOfFuel &&", to: "return" }],
+    (planted: { checkRandomIntervals: typeof checkRandomIntervals }) =>
+      assert.throws(() => planted.checkRandomIntervals(INTERVALS, SEED), /^conditions: interval/),
+  ));
+
+test.run();
