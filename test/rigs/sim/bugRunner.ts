@@ -16,6 +16,7 @@ import { RULES_BUGS } from "./bugs/rulesBugs.ts";
 import { SETTLEMENT_BUGS } from "./bugs/settlementBugs.ts";
 import { SUSPENSION_BUGS } from "./bugs/suspensionBugs.ts";
 import { THIRD_EDITION_BUGS } from "./bugs/thirdEditionBugs.ts";
+import { VOTES_BUGS } from "./bugs/votesBugs.ts";
 import type { PlantedBug } from "./plantedBugSpec.ts";
 import type { SeedResult } from "./runSeed.ts";
 import type { SeedSpec } from "./scenario.ts";
@@ -40,6 +41,7 @@ export const BUGS: readonly PlantedBug[] = [
   ...RECOVERY_BUGS,
   ...SUSPENSION_BUGS,
   ...RULES_BUGS,
+  ...VOTES_BUGS,
   ...THIRD_EDITION_BUGS,
 ];
 

@@ -28,6 +28,7 @@ import { KeyBook } from "./rules/keyBook.ts";
 import { RulesBook } from "./rules/rulesBook.ts";
 import { NEWEST, type RulesPlan } from "./rules/rulesPlan.ts";
 import { wrongTotals } from "./rules/totalsByHand.ts";
+import { CouncilBook } from "./votes/councilBook.ts";
 
 /** What the onlooker is told of the run. */
 export type ChainWatchModules = {
@@ -43,6 +44,7 @@ export class ChainWatch {
   readonly faults: string[] = [];
   readonly rules: RulesBook;
   readonly #keys: KeyBook;
+  readonly #council: CouncilBook;
   readonly #modules: ChainWatchModules;
   readonly #readings: ReadingBook;
   readonly #outcomes: OutcomeBook;
@@ -68,7 +70,14 @@ export class ChainWatch {
     const ratingOf: MoneyBook["ratingOf"] = (...of) => this.#money.ratingOf(...of);
     const grid = new GridBook({ ...modules, context, present, say, regulatorKey, ratingOf });
     this.#grid = grid;
+    const roster = () => books.at(this.#state.height + 1).roster;
+    const council = new CouncilBook(
+      { ...modules, roster, say, boundsAt: (at) => this.#money.boundsAt(at) },
+      genesis.constitution,
+    );
+    this.#council = council;
     this.#money = new MoneyBook({
+      council,
       ...genesis,
       regulatorKey,
       present,
@@ -111,7 +120,7 @@ export class ChainWatch {
 
   /** @returns intervals of members that were measured, or lie between measured ones, and are closed but not settled */
   unsettled(isOfInterest: (member: MemberId) => boolean): readonly string[] {
-    return this.#readings.unsettled(isOfInterest);
+    return this.#readings.unsettled((member) => isOfInterest(member) && !this.#council.isStopped(member));
   }
 
   /** @param entry as a sound gateway is about to store it; heights that were seen are passed over */
@@ -126,6 +135,7 @@ export class ChainWatch {
     if (read.kind !== "accept") return;
     const { late, intervals, transactions } = read.value.body;
     this.#succeed();
+    this.#council.begin(read.value);
     this.#offices.sawBlock(entry, read.value);
     this.rules.begin(read.value);
     this.#money.beginBlock();
@@ -144,8 +154,10 @@ export class ChainWatch {
     }
     this.#enterAbsences(read.value);
     this.#enterTransactions(entry.height, transactions, next);
+    this.#council.end(read.value, verified.value.state);
     this.rules.end(read.value, this.#state, verified.value.state);
-    if (this.#modules.rules !== null) this.rules.checkReadBack(read.value, verified.value.state);
+    if (this.#modules.rules !== null || verified.value.state.council !== null)
+      this.rules.checkReadBack(read.value, verified.value.state);
     this.#state = verified.value.state;
     this.#compare();
   }
@@ -191,9 +203,9 @@ export class ChainWatch {
     transactions: readonly SettledTransaction[],
     nextInterval: number,
   ): void {
-    this.faults.push(...this.#orders.acknowledge(transactions));
     for (const settled of transactions) {
-      if (!this.#keys.enter(height, settled)) continue;
+      if (!this.#keys.enter(height, settled) || this.#council.takes(settled)) continue;
+      this.faults.push(...this.#orders.acknowledge([settled]));
       this.rules.enter(settled, nextInterval);
       this.#grid.enterTransaction(settled, nextInterval);
       this.faults.push(

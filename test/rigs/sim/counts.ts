@@ -53,7 +53,20 @@ export const THIRD_EDITION_CASES = [
   "payments refused",
 ] as const;
 
-const CASES = [...RULES_CASES, ...THIRD_EDITION_CASES, ...GRID_CASES];
+/** What mode "votes" is there to bring about. */
+export const VOTES_CASES = [
+  "proposals carried",
+  "proposals rejected",
+  "proposals lapsed",
+  "proposals void",
+  "changes of the roster carried",
+  "stops provisional",
+  "stops confirmed",
+  "stops undone",
+  "words without effect",
+] as const;
+
+const CASES = [...GRID_CASES, ...VOTES_CASES, ...RULES_CASES, ...THIRD_EDITION_CASES];
 type CaseCounts = Record<(typeof CASES)[number], number>;
 
 /** What happened often enough to be worth counting: a campaign shows with it that its faults were real. */

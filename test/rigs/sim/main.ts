@@ -25,6 +25,7 @@ const CI_SEEDS = {
   grid: 10,
   suspension: 2,
   rules: 60,
+  votes: 10,
 } as const satisfies Record<Mode, number>;
 const FAILURES_SHOWN = 3;
 const LINES_SHOWN = 60;

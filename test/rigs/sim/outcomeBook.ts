@@ -56,11 +56,12 @@ export class OutcomeBook {
     const policy = money.policyAt(interval);
     grid.enterInterval(settled, height);
     // Conditions and plans move shares and orders; all that conserves energy holds as in an auction.
-    const violations = grid.isUsed
+    const isByLots = grid.isUsed || !money.isProRata(interval);
+    const violations = isByLots
       ? energyViolations(input, outcome, "auction")
       : outcomeViolations(input, outcome, policy?.pricing);
     for (const violation of violations) say(`interval ${interval}: ${violation}`);
-    if (policy?.pricing === "auction" && !grid.isUsed)
+    if (policy?.pricing === "auction" && !isByLots)
       for (const what of bids.enterInterval(settled, input, policy)) say(what);
     bids.closeInterval(interval);
     const listed = settled.settlement?.ineligible ?? [];

@@ -94,7 +94,7 @@ export class RosterBook {
         this.#isDue(height, signer, content.change);
       if (signer !== GRID_ADMIN) this.absences.heard(signer);
       if (content.kind !== "roster") return [];
-      if (isDue) this.#make(height, content.change);
+      if (isDue) this.make(height, content.change);
       this.counts[isDue ? "changes" : "withoutEffect"] += 1;
       return isDue === (refusal === null)
         ? []
@@ -105,22 +105,28 @@ export class RosterBook {
   /** One change at a time; who takes part is the GridAdmin's to say; who left never comes back. */
   #isDue(height: number, signer: string, change: RosterChange): boolean {
     if (this.newest.from > height) return false;
+    return this.allows(height, signer, change);
+  }
+
+  /** @returns true when the roster of that height could take the change, were none on its way */
+  allows(height: number, signer: string, change: RosterChange): boolean {
+    const roster = this.at(height);
     const isAdmin = signer === GRID_ADMIN;
-    if (change.kind === "admit") return isAdmin && this.#fits(change.enrolment, null);
+    if (change.kind === "admit") return isAdmin && this.#fits(roster, change.enrolment, null);
     // Lists that have an effect are the site's simulator's.
     if (change.kind === "points") return false;
-    const member = this.newest.members.get(change.member);
+    const member = roster.members.get(change.member);
     if (member === undefined) return false;
     switch (change.kind) {
       case "rekey":
-        return isAdmin && this.#fits(change.enrolment, change.member);
+        return isAdmin && this.#fits(roster, change.enrolment, change.member);
       case "revoke":
-        return isAdmin && !(member.isVoter && this.newest.voters.length === 1);
+        return isAdmin && !(member.isVoter && roster.voters.length === 1);
       case "suspend":
         return (
-          this.newest.members.get(signer)?.isVoter === true &&
+          roster.members.get(signer)?.isVoter === true &&
           member.isVoter &&
-          this.newest.voters.length > FEWEST_VOTERS &&
+          roster.voters.length > FEWEST_VOTERS &&
           this.absences.isAway(member.id)
         );
       case "reinstate":
@@ -131,11 +137,12 @@ export class RosterBook {
   }
 
   #fits(
+    roster: RosterByHand,
     { body, signature }: { readonly body: EnrolmentBody; readonly signature: Uint8Array },
     replaces: string | null,
   ): boolean {
     const id = memberIdOf(body.publicKey);
-    const others = [...this.newest.members.values()].filter((other) => other.id !== replaces);
+    const others = [...roster.members.values()].filter((other) => other.id !== replaces);
     const isTaken = (of: (body: EnrolmentBody) => readonly string[]) =>
       others.some((other) => of(other).some((claim) => of(body).includes(claim)));
     return (
@@ -147,7 +154,8 @@ export class RosterBook {
     );
   }
 
-  #make(height: number, change: RosterChange): void {
+  /** Enters a change that the block of that height has made. */
+  make(height: number, change: RosterChange): void {
     const members = new Map(this.newest.members);
     const before = "member" in change ? members.get(change.member) : undefined;
     if (change.kind === "revoke" || change.kind === "rekey") {
@@ -164,6 +172,7 @@ export class RosterBook {
       const isVoter = change.kind === "admit" ? change.isVoter : before!.isVoter;
       const added = memberOf(change.enrolment.body, isVoter);
       members.set(added.id, added);
+      if (before !== undefined && this.#suspended.has(before.id)) this.#suspended.add(added.id);
     }
     const succession =
       change.kind === "rekey"

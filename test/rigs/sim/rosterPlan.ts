@@ -83,7 +83,7 @@ function rosterPlan(plan: Scenario, draw: Draw, endMs: number): RosterPlan {
 }
 
 /** @returns true when the street bears that any of these are gone, and the others not */
-function isBearable(plan: Scenario, leavers: readonly number[]): boolean {
+export function isBearable(plan: Scenario, leavers: readonly number[]): boolean {
   const { members, mode, liars, crashes } = plan;
   const lying = liars.map(({ member }) => member);
   const lost = crashes.filter(({ disk }) => disk !== "cache-only").flatMap((crash) => crash.members);

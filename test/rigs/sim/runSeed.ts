@@ -10,6 +10,7 @@ import { SimRules } from "./rules/simRules.ts";
 import { type Scenario, type SeedSpec, scenarioOf } from "./scenario.ts";
 import { forgetSharedWork } from "./shared/sharedWork.ts";
 import type { SimRecovery } from "./simRecovery.ts";
+import { startVotes } from "./votes/simVotes.ts";
 import { World } from "./world.ts";
 
 /** What came of a seed. */
@@ -69,6 +70,7 @@ function play(world: World): void {
   const { scenario } = world;
   const rules = scenario.rules === null ? null : new SimRules(world, scenario.rules);
   rules?.start();
+  if (scenario.votes !== null) startVotes(world, scenario.votes);
   world.begin();
   world.runUntil(scenario.faultsEndMs, () => world.recovery?.isOver === true);
   if (scenario.mode === "safety") return;

@@ -11,6 +11,7 @@ import { type RulesPlan, withRules } from "./rules/rulesPlan.ts";
 import { hasReturns, homesOf, withRareFaults } from "./scenarioApart.ts";
 import { clockStepsOf, crashesOf, cutsOf } from "./scenarioFaults.ts";
 import { type SuspensionPlan, withSuspension } from "./suspensionPlan.ts";
+import { type VotesPlan, withVotes } from "./votes/votesPlan.ts";
 
 /**
  * Safety: faults to the end. Liveness: faults, then a heal. Liar: a DSO that lies on a sound network. Straggler: rounds
@@ -18,7 +19,8 @@ import { type SuspensionPlan, withSuspension } from "./suspensionPlan.ts";
  * Censor: members that keep items out of blocks, or depose DSOs by what they send when, on a sound network. Recovery:
  * faults, then more voters are gone for good than the street can spare, and what is left goes on in a new epoch.
  * Suspension: voters are away for a hundred blocks, lose their vote to that, and come back. Rules: a seed of
- * liveness or recovery, in a street of several releases that changes its rules and its keys.
+ * liveness or recovery, in a street of several releases that changes its rules and its keys. Votes: such a seed in a
+ * street whose households decide.
  */
 export const MODES = [
   "safety",
@@ -30,6 +32,7 @@ export const MODES = [
   "grid",
   "suspension",
   "rules",
+  "votes",
 ] as const;
 export type Mode = (typeof MODES)[number];
 
@@ -104,6 +107,8 @@ export type Scenario = SeedSpec & {
   readonly suspension: SuspensionPlan | null;
   /** Null but for a seed of mode "rules", whose scenario has the mode of its faults. */
   readonly rules: RulesPlan | null;
+  /** The same for mode "votes". */
+  readonly votes: VotesPlan | null;
 };
 
 /** Until the heal one gateway is alone and one kind of vote reaches nobody; from then on another one is gone. */
@@ -126,6 +131,8 @@ const LONGEST_ROUND_MS = 60_000;
 const INTERVALS_FOR_RULES = 6;
 /** For a supplier to be named, a call to be planned for, and its answer. */
 const INTERVALS_FOR_GRID = 8;
+/** For a stop to lapse, and a proposal that waited for it too. */
+const INTERVALS_FOR_VOTES = 10;
 const RULES_RECOVERY_SHARE = 0.2;
 const RULES_ROSTER_SHARE = 0.5;
 
@@ -133,11 +140,13 @@ const RULES_ROSTER_SHARE = 0.5;
 export function scenarioOf(spec: SeedSpec): Scenario {
   if (spec.mode === "grid")
     return withGrid(planOf({ ...spec, mode: "liveness" }, INTERVALS_FOR_GRID, RULES_ROSTER_SHARE));
-  if (spec.mode !== "rules") return planOf(spec);
+  if (spec.mode !== "rules" && spec.mode !== "votes") return planOf(spec);
   const isLost = spec.members >= 4 && drawFor(spec.seed, "rules faults").chance(RULES_RECOVERY_SHARE);
-  return withRules(
-    planOf({ ...spec, mode: isLost ? "recovery" : "liveness" }, INTERVALS_FOR_RULES, RULES_ROSTER_SHARE),
-  );
+  const longer = (intervals: number) =>
+    planOf({ ...spec, mode: isLost ? "recovery" : "liveness" }, intervals, RULES_ROSTER_SHARE);
+  return spec.mode === "rules"
+    ? withRules(longer(INTERVALS_FOR_RULES))
+    : withVotes(longer(INTERVALS_FOR_VOTES));
 }
 
 function planOf(spec: SeedSpec, moreIntervals = 0, rosterShare?: number): Scenario {
@@ -171,6 +180,7 @@ function planOf(spec: SeedSpec, moreIntervals = 0, rosterShare?: number): Scenar
     recovery: null,
     suspension: null,
     rules: null,
+    votes: null,
   };
   if (spec.mode === "suspension") return withSuspension(plan);
   if (spec.mode === "recovery") return withRecovery(plan);

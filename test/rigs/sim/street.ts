@@ -5,6 +5,7 @@ import { equalBytes, joinBytes } from "../../../agent/core/bytes.ts";
 import { hashBytes, hashOf } from "../../../agent/core/hash.ts";
 import { type LedgerContext, ledgerContext } from "../../../agent/core/ledger/state/context.ts";
 import { type MemberId, memberIdOf } from "../../../agent/core/membership/address.ts";
+import type { Constitution } from "../../../agent/core/membership/constitution.ts";
 import { contractsOf, NEWEST_RULES } from "../../../agent/core/membership/contracts.ts";
 import {
   type EnrolledMeter,
@@ -28,6 +29,7 @@ export type StreetPlan = {
   readonly termMax: number;
   /** Of the genesis; the newest without it. */
   readonly rules?: { readonly edition: number } | null;
+  readonly votes?: { readonly constitution: Constitution; readonly isInGenesis: boolean } | null;
   /** Real P-256 instead of a keyed hash. */
   readonly hasRealSignatures: boolean;
   /** Who generates has two meters for it: every newcomer, and whoever the edition of the genesis allows to. */
@@ -118,6 +120,7 @@ export function simStreet(plan: StreetPlan): SimStreet {
     members: members.map(({ enrolment }) => enrolment),
     contracts: contractsOf(editionOf(plan)),
     policies: policy === null ? [] : [signPolicy(policy)],
+    ...(plan.votes?.isInGenesis && { constitution: plan.votes.constitution }),
   };
   const verify = plan.hasRealSignatures ? realVerifier.verify : verifyKeyed;
   const context = ledgerContext({ body, signature: new Uint8Array(SIGNATURE_BYTES) }, verify);

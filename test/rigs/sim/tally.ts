@@ -1,6 +1,6 @@
 /** What many seeds came to, by mode and number of members; tallies add up. */
 
-import { type Counts, GRID_CASES, RULES_CASES, THIRD_EDITION_CASES } from "./counts.ts";
+import { type Counts, GRID_CASES, RULES_CASES, THIRD_EDITION_CASES, VOTES_CASES } from "./counts.ts";
 import type { SeedResult } from "./runSeed.ts";
 import type { Mode } from "./scenario.ts";
 
@@ -95,6 +95,11 @@ export function tallyLines(tallies: readonly Tally[]): readonly string[] {
     ),
     ...caseLines("edition 3", THIRD_EDITION_CASES, tallies),
     ...caseLines("rules", RULES_CASES, ofRules),
+    ...caseLines(
+      "votes",
+      VOTES_CASES,
+      tallies.filter(({ mode }) => mode === "votes"),
+    ),
   ];
 }
 

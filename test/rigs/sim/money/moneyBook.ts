@@ -22,6 +22,7 @@ import type { Counts } from "../counts.ts";
 import type { GridBook } from "../grid/gridBook.ts";
 import { down, up } from "../integersByHand.ts";
 import type { RosterByHand } from "../rosterBook.ts";
+import type { CouncilBook } from "../votes/councilBook.ts";
 import { PaymentBook } from "./paymentBook.ts";
 import { gramsOf, type LateEnergy, lateAmount, type PriceFacts, termsAt } from "./pricesByHand.ts";
 
@@ -32,6 +33,7 @@ export type MoneyBookModules = {
   readonly present: () => RosterByHand;
   readonly edition: () => number;
   readonly mode: string;
+  readonly council: Pick<CouncilBook, "bylaws" | "critical">;
   readonly counts: Counts;
   readonly grid: Pick<GridBook, "withTariff">;
   readonly policies: readonly SignedPolicy[];
@@ -71,6 +73,19 @@ export class MoneyBook {
     return termsAt(this.#priceFacts, interval)?.policy;
   }
 
+  /** @returns the Regulator's own policy of an interval, or else the next to come */
+  boundsAt(interval: number): Policy | undefined {
+    const coming = this.#policies
+      .filter(({ from }) => from > interval)
+      .sort((one, other) => one.from - other.from);
+    return termsAt({ ...this.#priceFacts, bylaws: [] }, interval)?.policy ?? coming[0];
+  }
+
+  /** @returns true unless the households have put some first or chosen a split: the market's own rigs judge those */
+  isProRata(interval: number): boolean {
+    return this.#modules.council.critical.size === 0 && this.policyAt(interval)?.split === undefined;
+  }
+
   /** @returns what the street may feed in in an interval, null for any amount */
   feedInLimit(interval: number): Wh | null {
     return this.policyAt(interval)?.feedInLimit ?? null;
@@ -88,7 +103,9 @@ export class MoneyBook {
     if (policy === undefined) return [];
     const single = new Map<string, bigint>(policy.creditLimits);
     return lacking.filter(
-      (member) => (this.#found.get(member) ?? 0n) + (single.get(member) ?? policy.creditLimit) <= 0n,
+      (member) =>
+        !this.#modules.council.critical.has(member) &&
+        (this.#found.get(member) ?? 0n) + (single.get(member) ?? policy.creditLimit) <= 0n,
     );
   }
 
@@ -180,8 +197,13 @@ export class MoneyBook {
   }
 
   get #priceFacts(): PriceFacts {
-    const { edition, mode } = this.#modules;
-    return { policies: this.#policies, edition: edition(), isIslanded: mode === "islanded" };
+    const { edition, mode, council } = this.#modules;
+    return {
+      policies: this.#policies,
+      bylaws: council.bylaws,
+      edition: edition(),
+      isIslanded: mode === "islanded",
+    };
   }
 
   /** @returns paid, received, fee, carbon, fuel and its Wh */

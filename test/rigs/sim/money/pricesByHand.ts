@@ -1,10 +1,14 @@
 /** What holds in an interval, and what late energy is worth, worked out interval by interval from the documents. */
+
+import type { Bylaws } from "../../../../agent/core/council/bylaws.ts";
 import type { Policy, PriceStep } from "../../../../agent/core/membership/policy.ts";
+import { pricePerKwh } from "../../../../agent/core/units.ts";
 import { down, highest, lowest, up } from "../integersByHand.ts";
 
 /** What a block finds. */
 export type PriceFacts = {
   readonly policies: readonly Policy[];
+  readonly bylaws: readonly { readonly from: number; readonly decided: Partial<Bylaws> }[];
   readonly edition: number;
   readonly isIslanded: boolean;
 };
@@ -17,7 +21,7 @@ export type LateEnergy = Readonly<
 type Terms = { readonly policy: Policy; readonly step: PriceStep };
 
 /** No simulated policy lasts a day, so one that repeats does so whole. */
-export function termsAt({ policies, edition }: PriceFacts, interval: number): Terms | undefined {
+export function termsAt({ policies, edition, bylaws }: PriceFacts, interval: number): Terms | undefined {
   const [policy] = policies
     .filter(({ from }) => from <= interval)
     .sort((one, other) => other.from - one.from);
@@ -25,7 +29,19 @@ export function termsAt({ policies, edition }: PriceFacts, interval: number): Te
   if (interval >= policy.to && (edition < 3 || policy.afterEnd === "free")) return undefined;
   const repeated = policy.from + ((interval - policy.from) % (policy.to - policy.from));
   const at = policy.afterEnd === "last-price" ? interval : repeated;
-  return { policy, step: policy.prices.findLast(({ from }) => from <= at)! };
+  const step = policy.prices.findLast(({ from }) => from <= at)!;
+  const { pricing, split, price, fee, credit } =
+    bylaws.findLast(({ from }) => from <= interval)?.decided ?? {};
+  return {
+    policy: {
+      ...policy,
+      ...(split && { split }),
+      ...(typeof credit === "bigint" && { creditLimit: credit, creditLimits: [] }),
+      pricing: pricing ?? policy.pricing,
+      fee: pricePerKwh(lowest(fee ?? policy.fee, highest(policy.cap, policy.fee))),
+    },
+    step: { ...step, trade: pricePerKwh(highest(policy.floor, lowest(price ?? step.trade, policy.cap))) },
+  };
 }
 
 /** @returns what the member's account changes by, µcoin */

@@ -15,6 +15,7 @@ export function releaseForTransaction({ transaction: { content } }: SignedTransa
   if (content.kind === "records") return 4;
   if (content.kind === "payment" || (content.kind === "bid" && content.bid.limit < 0n)) return 3;
   if (content.kind === "grid") return 4;
+  if (content.kind === "council") return 4;
   if (content.kind === "succession") return 2;
   return content.kind === "rules" ? 1 : 0;
 }
