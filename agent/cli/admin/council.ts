@@ -19,6 +19,7 @@ export function shareCommand(dependencies: CliDependencies): Command {
         what: "the households decide",
         shown: [
           `votes      ${constitutionText(constitution)}`,
+          "who        every gateway of `edso charter` has one vote, also a guest",
           "for good   admit, revoke, rekey and reinstate only propose from then on",
         ],
         outcome: `it needs rules ${SINCE.council}, and holds from the block that takes it`,

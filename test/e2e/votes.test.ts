@@ -1,0 +1,81 @@
+// time limit: 600 s
+/** A running street is handed to its two households, who decide by page and by command. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { votesView } from "../../agent/api/votes.ts";
+import { Chromium } from "../support/chromium.ts";
+import { withCommandStreet } from "../support/commandStreet.ts";
+import { buildProgram } from "../support/demoProcess.ts";
+import { freePorts } from "../support/freePorts.ts";
+import { PHONE, pageFlaws } from "../support/pageFlaws.ts";
+
+const test = suite("votes, as shipped");
+const HOMES = ["haus1", "haus2"];
+const PASSWORD = "kettle orbit velvet sandal";
+
+test.before(buildProgram);
+
+test("the GridAdmin only proposes, a stop is undone by phone, and a price from the page is the street's", () =>
+  withCommandStreet(1, async (street) => {
+    for (const name of HOMES) await street.enrol(name);
+    await street.found(HOMES);
+    const [port] = await freePorts(1);
+    await Promise.all([street.start("haus1", { EDSO_PAGE_PORT: `${port}` }), street.start("haus2")]);
+    const second = (line: string, exit = 0) => street.run(`${line} --data ~/haus2`, exit);
+    const admin = async (sequence: number, line: string) => {
+      await street.run(
+        `admin ${line} --genesis ~/genesis.cbor --admin-keys ~/admin --sequence ${sequence} --out ~/${sequence}.tx`,
+      );
+      return second(`submit ~/${sequence}.tx --wait`);
+    };
+    assert.match(await second("vote", 65), "code: SHARE_NONE");
+    await admin(1, "share 2/3 --open-for 1h");
+    await admin(2, "stop haus2");
+    assert.match(await second("vote no 1", 77), "code: KEY_STOPPED");
+
+    const browser = await Chromium.start();
+    try {
+      const code = (await street.run("owner code --data ~/haus1")).trim();
+      const tab = await browser.open(`http://127.0.0.1:${port}/#/start/${code}`, PHONE);
+      for (const label of ["Password", "Once more"]) await tab.fill(label, PASSWORD);
+      await tab.press("Set the password");
+      await tab.press("Open the page");
+      await tab.sees("The street waits for your vote");
+      await tab.press("Votes");
+      await tab.sees("Stop a stolen key: haus2");
+      assert.equal(await pageFlaws(tab), []);
+      await tab.press("No");
+      await tab.sees("Rejected.");
+      await tab.choose("About", "Price in coins a kWh");
+      for (const [typed, told] of [
+        ["cheap", "Write a number"],
+        ["0.5", "outside the Regulator’s bounds"],
+        ["0,12", "Your vote: Yes"],
+      ] as const) {
+        await tab.fill("Price in coins a kWh", typed);
+        await tab.type("Enter");
+        await tab.sees(told);
+      }
+      await street.until("haus2", async (agent) =>
+        (await agent.status()).notices?.some((one) => one.code === "VOTE_DUE"),
+      );
+      await second("vote yes 2");
+      await tab.sees("Carried. 2 yes, 0 no, 2 needed.");
+      const price =
+        "fetch('/api/v1/household/now').then((got) => got.json()).then(({ home }) => home.prices.trade)";
+      await street.until("haus1", async () => (await tab.evaluate(price)) === "120000");
+      const bad = (path: string) =>
+        tab.evaluate(
+          `fetch("/api/v1/${path}", { method: "POST", body: '{"kind":"critical","member":"haus1","reason":"x"}' }).then((got) => got.json())`,
+        );
+      assert.is((await bad("vote")).code, "API_BAD_VOTE");
+      assert.is((await bad("proposal")).code, "API_BAD_PROPOSAL");
+    } finally {
+      await browser.close();
+    }
+    assert.match(await admin(3, "revoke haus2"), "became a proposal");
+    const { households, open } = votesView.parse(JSON.parse(await second("vote --json")));
+    assert.equal([households, open.map(({ motion }) => motion.what)], [HOMES, ["revoke haus2"]]);
+  }));
+
+test.run();

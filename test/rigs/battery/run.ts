@@ -1,0 +1,54 @@
+/** `npm run battery`: a real gateway offers a battery on a tty, is killed while it discharges, and goes on down to the reserve. */
+import { readFile, writeFile } from "node:fs/promises";
+import * as assert from "uvu/assert";
+import type { DispatchableView } from "../../../agent/api/dispatchables.ts";
+import { withCommandStreet } from "../../support/commandStreet.ts";
+import { buildProgram } from "../../support/demoProcess.ts";
+import { until } from "../../support/until.ts";
+
+const BATTERY = {
+  definition: "sunspec-model-124",
+  unitId: 2,
+  capacityWh: 4_000,
+  ratedW: 3_000,
+  reservePercent: 30,
+  sellAt: 0.15,
+};
+
+await buildProgram();
+await withCommandStreet(10, async (street) => {
+  await street.enrol("haus1", { kind: "battery", capacityWh: 4_000, ratedW: 3_000, chargePercent: 55 });
+  await street.enrol("haus2");
+  const file = street.path("haus1", "edso.yaml");
+  await writeFile(
+    file,
+    (await readFile(file, "utf8")).replace(/# batteries:.*/, `batteries: [${JSON.stringify(BATTERY)}]`),
+  );
+  await street.found(["haus1", "haus2"]);
+  await Promise.all(["haus1", "haus2"].map((name) => street.start(name)));
+  const battery = (holds: (view: DispatchableView) => boolean) =>
+    street.until("haus1", async (agent) => {
+      const view = (await agent.status()).dispatchables?.[0];
+      assert.ok((view?.chargePercent ?? 100) >= BATTERY.reservePercent);
+      return view !== undefined && holds(view) && view;
+    });
+  const show = async () =>
+    console.log((await street.run("status --data ~/haus1")).match(/^ *battery.*/m)?.[0]);
+  const powerW = () => street.lines.get("haus1")!.stateOf(2).powerW;
+
+  await battery(({ chargePercent }) => chargePercent !== null);
+  await show();
+  await battery((view) => (view.powerW ?? 0) > 0);
+  await show();
+  await until("it discharges", () => powerW() < 0);
+  await street.end("haus1", "SIGKILL");
+  const killedMs = Date.now();
+  await until("it has stopped by itself", () => powerW() === 0);
+  console.log(`  killed: the battery stopped by itself after ${Date.now() - killedMs} ms`);
+  await street.start("haus1");
+  await battery(({ chargePercent, doing }) => (chargePercent ?? 100) < 37 && doing === null);
+  await show();
+  console.log(await street.run("trades --last 100 --data ~/haus1"));
+  await street.end("haus1");
+  assert.is(await readFile(street.path("haus1", "actuators.json"), "utf8"), "[]");
+});

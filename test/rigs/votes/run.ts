@@ -1,0 +1,88 @@
+/** `npm run votes`: five real gateways govern themselves after the GridAdmin's key is destroyed. Prints commands and blocks. */
+import { rm } from "node:fs/promises";
+import * as assert from "uvu/assert";
+import { type BlockBody, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
+import { height } from "../../../agent/core/units.ts";
+import { withCommandStreet } from "../../support/commandStreet.ts";
+import { buildProgram } from "../../support/demoProcess.ts";
+
+const FIVE = ["haus1", "haus2", "haus3", "haus4", "haus5"];
+
+await buildProgram();
+await withCommandStreet(5, async (street) => {
+  for (const name of [...FIVE, "haus6"])
+    await street.enrol(name, name === "haus1" ? { kind: "steady", ratedW: 3_000 } : undefined);
+  await street.found(FIVE, "--share 2/3");
+  await rm(street.path("admin"), { recursive: true });
+  await Promise.all(FIVE.map((name) => street.start(name)));
+  street.tell = console.log;
+
+  const at = (home: number, line: string, exit = 0) => street.run(`${line} --data ~/haus${home}`, exit);
+  const refused = async (home: number, line: string, code: string, exit = 65) =>
+    assert.match(await at(home, line, exit), `code: ${code}`);
+  const seen = (home: number, number: number, list: "open" | "decided") =>
+    street.until(`haus${home}`, async (agent) =>
+      (await agent.votes())[list].some((one) => one.number === number),
+    );
+  const vote = (answer: string, number: number, ...homes: readonly number[]) =>
+    Promise.all(
+      homes.map((home) => seen(home, number, "open").then(() => at(home, `vote ${answer} ${number}`))),
+    );
+  let read = 0;
+  /** Shows the next block that is wanted. */
+  const block = async (isWanted: (body: BlockBody) => unknown) => {
+    await street.until("haus1", async (agent) => {
+      const stored = await agent.block(height(read + 1));
+      const found = stored && readBlock(stored.block);
+      read += Number(found !== null);
+      return found?.kind === "accept" && isWanted(found.value.body);
+    });
+    return at(1, `ledger show ${read}`);
+  };
+  const decided = async (text: string) => assert.match(await block(({ decisions }) => decisions), text);
+  const tradedAt = (price: bigint) =>
+    block(({ intervals }) => intervals.some(({ settlement }) => settlement?.trades[0]?.price === price));
+
+  await tradedAt(180_000n);
+  await refused(1, "vote propose bylaws --price 0.41", "PROPOSAL_OUT_OF_BOUNDS");
+  await at(1, "vote propose bylaws --pricing auction");
+  await vote("yes", 1, 2);
+  await refused(2, "vote no 1", "VOTE_TWICE");
+  await at(3, "vote");
+  await vote("yes", 1, 3, 4);
+  await decided("proposal 1 carried: pricing auction; 4 yes, 0 no, 4 needed");
+  await seen(5, 1, "decided");
+  await refused(5, "vote no 1", "VOTE_AFTER_END");
+  await block(({ intervals }) =>
+    intervals.some(({ settlement }) => (settlement?.trades[0]?.price ?? 180_000n) !== 180_000n),
+  );
+  assert.match(await at(1, "bid list"), "auction between");
+
+  await at(2, "vote propose admit ~/haus6/enrolment.cbor");
+  await street.start("haus6");
+  await vote("yes", 2, 1, 3, 5);
+  await decided("proposal 2 carried: admit haus6");
+  await block(({ intervals }) => intervals.some(({ outcome }) => outcome.positions.length === 6));
+
+  await at(6, "vote propose critical haus3");
+  await vote("yes", 3, 1, 2, 3);
+  await decided("proposal 3 carried: haus3 is critical");
+
+  await at(4, "vote propose bylaws --fee 0.2");
+  await vote("no", 4, 1, 2, 6);
+  await decided("proposal 4 rejected");
+
+  await at(5, "vote propose revoke haus5");
+  await vote("yes", 5, 1, 2, 3);
+  await decided("proposal 5 carried: revoke haus5");
+  await seen(5, 5, "decided");
+  await refused(5, "vote yes 5", "VOTE_NOT_HOUSEHOLD", 77);
+  await block(({ intervals }) =>
+    intervals.some(({ outcome }) => outcome.positions.length + outcome.missing.length === 5),
+  );
+  await refused(1, "vote propose critical haus1", "CRITICAL_TOO_MANY");
+
+  await at(6, "vote");
+  await street.end("haus6");
+  await at(6, "ledger verify");
+});

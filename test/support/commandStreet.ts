@@ -1,0 +1,175 @@
+/** A street of real gateways on loopback, each with simulated meters on a tty, founded and used by commands alone. */
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { copyFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import * as assert from "uvu/assert";
+import { agentClient } from "../../agent/adapters/http/client.ts";
+import type { LocalApi } from "../../agent/api/calls.ts";
+import { unixMs } from "../../agent/core/units.ts";
+import type { PlannedMeter } from "../../agent/ports/simulatedLine.ts";
+import { startPlannedLine } from "../../drivers/simulator/plannedLine.ts";
+import type { SimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
+import { edso, PROGRAM } from "./demoProcess.ts";
+import { freePorts } from "./freePorts.ts";
+import { logged } from "./inNetwork.ts";
+import { withTemporaryDirectory } from "./temporaryDirectory.ts";
+
+/** Metered seconds of an interval. */
+const QUARTER_S = 900;
+const ASK_EVERY_MS = 200;
+
+/** Owns the processes and the lines. */
+export class CommandStreet {
+  /** Hears each command with what it printed. */
+  tell: (text: string) => void = () => {};
+  readonly lines = new Map<string, SimulatedLine>();
+  readonly #root: string;
+  readonly #intervalS: number;
+  readonly #running = new Map<string, ChildProcess>();
+
+  constructor(root: string, intervalS: number) {
+    this.#root = root;
+    this.#intervalS = intervalS;
+  }
+
+  path(...parts: readonly string[]): string {
+    return join(this.#root, ...parts);
+  }
+
+  /** @param line words without quotes; `~/` stands for the street's directory @returns what it printed, which must have had that exit code */
+  async run(line: string, exit = 0): Promise<string> {
+    const { code, stdout, stderr } = await edso(
+      ...line.split(" ").map((word) => word.replace("~", this.#root)),
+    );
+    this.tell(`$ edso ${line.replaceAll("~/", "")}\n${stdout}${stderr}`);
+    assert.is(code, exit, `${line}: ${stderr}`);
+    return exit === 0 ? stdout : stderr;
+  }
+
+  /** A home with a household's load, and with what it generates at unit 2. */
+  async enrol(name: string, source?: PlannedMeter["curve"]): Promise<void> {
+    const seed = this.lines.size + 1;
+    const meter = (role: PlannedMeter["role"], unitId: number, curve: PlannedMeter["curve"]) => ({
+      role,
+      unitId,
+      curve,
+      definition: "eastron-sdm120",
+      serial: `${seed}0${unitId}`,
+      registerSeed: seed,
+      limiter: null,
+    });
+    const meters = [
+      meter("consumption", 1, { kind: "household", seed }),
+      ...(source ? [meter("generation", 2, source)] : []),
+    ];
+    const nowMs = () => unixMs(Date.now());
+    const line = await startPlannedLine(
+      {
+        baudRate: 38_400,
+        meters,
+        timeLapse: QUARTER_S / this.#intervalS,
+        startedAtMs: nowMs(),
+        startMinute: 600,
+      },
+      nowMs,
+    );
+    this.lines.set(name, line);
+    const fuel = source?.kind === "battery" ? ":battery" : ":hydro";
+    const specs = meters.map(
+      (one) =>
+        `--meter ${one.role}:${one.definition}:${one.unitId}:${one.serial}${one.role === "generation" ? fuel : ""}`,
+    );
+    const address = `/ip4/127.0.0.1/tcp/${await freePorts(1)}`;
+    await this.run(
+      `init --name ${name} --microgrid street --data ~/${name} --line ${line.path} --baud 38400 ${specs.join(" ")} --listen ${address} --address ${address}`,
+    );
+  }
+
+  /** Signs a policy by schedule and the genesis of these homes, with the keys in `~/admin`. */
+  async found(names: readonly string[], ...options: readonly string[]): Promise<void> {
+    const day = (ahead: number) => new Date(Date.now() + ahead * 86_400_000).toISOString().slice(0, 10);
+    const tariff = [{ from: "00:00", trade: 0.18, supplierSells: 0.3, supplierBuys: 0.08 }];
+    const span = { intervalSeconds: this.#intervalS, timeZone: "UTC", from: day(-1), to: day(20) };
+    const policy = {
+      microgrid: "street",
+      version: 1,
+      ...span,
+      tariff,
+      floor: 0.05,
+      cap: 0.4,
+      creditLimit: 100,
+      fee: 0.003,
+      carbonRate: 0,
+    };
+    await writeFile(this.path("policy.yaml"), JSON.stringify(policy));
+    await this.run("admin regulator-key --keys ~/admin");
+    await this.run("policy sign ~/policy.yaml --keys ~/admin --out ~/policy");
+    const terms = `--mode grid-tied --interval-seconds ${this.#intervalS} --time-lapse ${QUARTER_S / this.#intervalS}`;
+    const files = names.map((name) => `~/${name}/enrolment.cbor`);
+    await this.run(
+      [
+        "admin genesis --out ~/genesis.cbor --admin-keys ~/admin --microgrid street --policy ~/policy-1.cbor",
+        terms,
+        ...options,
+        ...files,
+      ].join(" "),
+    );
+  }
+
+  /** @param settings as variables; without one for it, there is no page */
+  async start(name: string, settings: Readonly<Record<string, string>> = {}): Promise<void> {
+    await copyFile(this.path("genesis.cbor"), this.path(name, "genesis.cbor"));
+    const env = {
+      ...process.env,
+      EDSO_CLOCK_TRUST: "assume",
+      EDSO_PAGE_PORT: "0",
+      ...settings,
+    };
+    const child = spawn(process.execPath, [PROGRAM, "start", "--data", this.path(name)], {
+      env,
+      stdio: ["ignore", "pipe", "inherit"],
+    });
+    this.#running.set(name, child);
+    await logged(child, "agent.started");
+    await this.until(name, (agent) => agent.status().catch(() => null));
+  }
+
+  /** @returns the first answer of that gateway that is something */
+  async until<Found>(
+    name: string,
+    ask: (agent: LocalApi) => Promise<Found | null | undefined | false>,
+  ): Promise<Found> {
+    for (
+      const agent = agentClient(this.path(name, "agent.sock"), { timeoutMs: 60_000 });
+      ;
+      await sleep(ASK_EVERY_MS)
+    ) {
+      const found = await ask(agent);
+      if (found) return found;
+    }
+  }
+
+  async end(name: string, signal: NodeJS.Signals = "SIGTERM"): Promise<void> {
+    const child = this.#running.get(name);
+    this.#running.delete(name);
+    if (child?.kill(signal)) await once(child, "exit");
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#running.keys()].map((name) => this.end(name)));
+    await Promise.all([...this.lines.values()].map((line) => line.stop()));
+  }
+}
+
+/** @param intervalS divides 900 */
+export function withCommandStreet(
+  intervalS: number,
+  use: (street: CommandStreet) => Promise<void>,
+): Promise<void> {
+  return withTemporaryDirectory((root) => {
+    const street = new CommandStreet(root, intervalS);
+    return use(street).finally(() => street.close());
+  });
+}
