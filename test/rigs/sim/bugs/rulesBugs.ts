@@ -1,7 +1,7 @@
 /** Planted bugs of editions, releases and successors. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
-/** Name, file, its text, the text in its place, and a seed of four members that shows it. */
+/** Name, file, its text, the text in its place, a seed of four members that shows it, and its mode unless "rules". */
 const TABLE = [
   [
     "registers have no bound in edition 2",
@@ -68,6 +68,7 @@ const TABLE = [
     "pricesBelowZero: 2",
     0,
   ],
+  ["votes in edition 3", "agent/core/membership/contracts.ts", "council: 4", "council: 3", 0, "votes"],
   ["payments in edition 2", "agent/core/membership/contracts.ts", "payments: 3", "payments: 2", 37],
   [
     "an edition begins a block before its height",
@@ -148,9 +149,9 @@ const TABLE = [
   ],
 ] as const;
 
-export const RULES_BUGS: readonly PlantedBug[] = TABLE.map(([name, file, from, to, firstSeed]) => ({
+export const RULES_BUGS: readonly PlantedBug[] = TABLE.map(([name, file, from, to, firstSeed, mode]) => ({
   name: `rules: ${name}`,
   patches: [{ file, from, to }],
-  hunts: [{ mode: "rules", members: 4 }],
+  hunts: [{ mode: mode ?? "rules", members: 4 }],
   firstSeed,
 }));
