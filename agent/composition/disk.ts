@@ -78,8 +78,15 @@ export async function openDisk({ dataDirectory, profile }: Config, closers: Clos
   return { store, voteJournal, outbox, transactionOutbox, ledgersSetAside: await shelf.count(), ...beside };
 }
 
-export function storeIn(dataDirectory: string): Promise<LedgerStore> {
-  return openStore(ledgerDirectory(dataDirectory));
+/** Filling a new gateway's ledger counts as its first start: blocks that are older than its journals mean lost votes. */
+export async function storeIn(dataDirectory: string): Promise<LedgerStore> {
+  const store = await openStore(ledgerDirectory(dataDirectory));
+  if ((await store.head()) === null) {
+    const votes = await voteJournalAtStart(voteJournalIn(dataDirectory));
+    await votes.close();
+    if (votes.epoch() === null) await (await openOutbox(join(dataDirectory, "outbox.journal"))).close();
+  }
+  return store;
 }
 
 export async function openLedger(dataDirectory: string): Promise<LedgerReader> {

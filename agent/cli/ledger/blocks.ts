@@ -13,10 +13,10 @@ import {
   withTrailEntry,
 } from "../../core/ledger/reports/streetBook.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { genesisState } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { inWords } from "../../core/membership/aliases.ts";
-import type { Roster } from "../../core/membership/roster.ts";
 import { height } from "../../core/units.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import { CliError } from "../failures/cliError.ts";
@@ -73,7 +73,7 @@ export async function* bookedBlocks(
 ): AsyncGenerator<ReadBlock & { readonly book: StreetBook }, void> {
   const head = await source.head();
   const begin = await firstState(head, source, context);
-  let book = openStreetBook(context.genesis, begin);
+  let book = openStreetBook(context.genesis, begin, context.epochs);
   for await (const found of readBlocks(source, begin.height + 1, to ?? head?.height ?? 0)) {
     book = withBlock(book, found.block);
     yield { ...found, book };
@@ -132,11 +132,12 @@ export async function stateBefore(
 /** As {@link readBlocks}. @param context of the genesis; the trail names who came later */
 export async function* namedBlocks(
   source: LedgerSource,
-  { genesis, roster }: LedgerContext,
+  context: LedgerContext,
   from: number,
   to: number,
 ): AsyncGenerator<NamedBlock, void> {
-  const later = await laterHouseholds(source, roster, to).catch(nullFor(OLDER_AGENT));
+  const { genesis, roster } = context;
+  const later = await laterHouseholds(source, context, to).catch(nullFor(OLDER_AGENT));
   const nameOf = (id: MemberId) => inWords(genesis, (roster.byId.get(id) ?? later?.get(id))?.name ?? id);
   for await (const { stored, block } of readBlocks(source, from, to)) {
     const view = blockView(stored, block, nameOf);
@@ -154,10 +155,10 @@ export async function noBlock(source: LedgerSource, at: number): Promise<CliErro
 
 async function laterHouseholds(
   source: LedgerSource,
-  { byId }: Roster,
+  context: LedgerContext,
   to: number,
 ): Promise<StreetBook["households"]> {
-  let book: StreetBook = { households: byId, successors: new Map(), policies: new Map(), bylaws: [] };
+  let book = openStreetBook(context.genesis, genesisState(context), context.epochs);
   for await (const { entry } of trailOf(source, height(0), height(to))) book = withTrailEntry(book, entry);
   return book.households;
 }

@@ -66,7 +66,7 @@ async function duesView(
   if (begin.height > 0 && period.from < begin.nextInterval)
     throw new CliError("LEDGER_NO_INTERVAL", { interval: period.from, ...goneBelow(begin.height) });
   const dues = openDues(period, begin.money);
-  let [book, isWhole] = [openStreetBook(context.genesis, begin), false];
+  let [book, isWhole] = [openStreetBook(context.genesis, begin, context.epochs), false];
   for await (const booked of bookedBlocks(source, context)) {
     addToDues(dues, booked.block);
     [book, isWhole] = [booked.book, booked.block.header.to + 1 >= period.to];

@@ -202,7 +202,11 @@ async function streetOf(flags: Flags, dependencies: CliDependencies): Promise<St
   if (flags.blocks !== undefined) return exportedStreet(flags.blocks, flags.genesis, dependencies);
   let street: Street | null = null;
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
-    let book = openStreetBook(context.genesis, await firstState(await source.head(), source, context));
+    let book = openStreetBook(
+      context.genesis,
+      await firstState(await source.head(), source, context),
+      context.epochs,
+    );
     const intervals: SettledInterval[] = [];
     let edition = editionOf(context.genesis.contracts);
     for await (const booked of bookedBlocks(source, context)) {
@@ -223,7 +227,7 @@ async function exportedStreet(
 ): Promise<Street> {
   if (genesis === undefined) throw usageError("--blocks needs --genesis", "name the street's genesis.cbor");
   const context = await readGenesisFile(genesis, verify);
-  let book = openStreetBook(context.genesis, genesisState(context));
+  let book = openStreetBook(context.genesis, genesisState(context), context.epochs);
   const intervals: SettledInterval[] = [];
   let edition = editionOf(context.genesis.contracts);
   for await (const { state, block } of exportedChain(context, blocks, "LEDGER_DAMAGED")) {

@@ -104,7 +104,7 @@ async function excerptAt(
   const within = excerpt === undefined ? null : refWithin(excerpt, ref);
   if (excerpt === undefined || within === null) throw await noBlock(source, ref.height);
   if (!isExcerptBound(excerpt)) throw volumeRefused(span, "VOLUME_UNPROVEN");
-  const book = withVolume(openStreetBook(context.genesis, volume.opening), volume);
+  const book = withVolume(openStreetBook(context.genesis, volume.opening, context.epochs), volume);
   return { block: excerpt.block, ref: within, book, isBound: true, isDropped: true };
 }
 

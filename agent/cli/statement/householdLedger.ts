@@ -87,7 +87,7 @@ function emptyPeriod({ from, to }: WantedPeriod): CliError {
 
 /** A first reading of everything, since a household may have had another key; also finds the interval after the last. */
 async function whoIsWho({ source, context }: Ledger, begin: LedgerState, newest: number) {
-  let [book, end] = [openStreetBook(context.genesis, begin), begin.nextInterval];
+  let [book, end] = [openStreetBook(context.genesis, begin, context.epochs), begin.nextInterval];
   for await (const { block } of readBlocks(source, begin.height + 1, newest))
     [book, end] = [withBlock(book, block), laterInterval(block.header.to, 1)];
   for await (const { entry } of trailOf(source, height(0), begin.height)) book = withTrailEntry(book, entry);

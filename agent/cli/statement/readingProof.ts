@@ -3,6 +3,7 @@ import type { MeterProof, ReadingProof } from "../../api/printed/statement.ts";
 import type { Hash } from "../../core/hash.ts";
 import type { BlockHeader } from "../../core/ledger/blocks/block.ts";
 import type { StreetBook } from "../../core/ledger/reports/streetBook.ts";
+import { signingKeysOf } from "../../core/ledger/reports/streetBook.ts";
 import type { EnrolledMeter } from "../../core/membership/enrolment.ts";
 import { NOT_READ } from "../../core/metering/energy.ts";
 import {
@@ -38,7 +39,9 @@ export async function readingProof(
   const household = modules.book.households.get(member);
   const isSignatureValid =
     household !== undefined &&
-    modules.verify(household.publicKey, readingSignBytes(reading, chainId, epoch), signature);
+    signingKeysOf(modules.book, member).some((key) =>
+      modules.verify(key, readingSignBytes(reading, chainId, epoch), signature),
+    );
   const isMeasured = content.kind === "measured";
   return {
     member: household?.name ?? member,

@@ -51,7 +51,7 @@ export class OwnLedger {
   constructor(context: LedgerContext, agent: LedgerCalls) {
     this.context = context;
     this.#agent = agent;
-    this.book = openStreetBook(context.genesis, genesisState(context));
+    this.book = openStreetBook(context.genesis, genesisState(context), context.epochs);
   }
 
   /** The first interval that is not settled. */

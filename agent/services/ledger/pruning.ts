@@ -88,7 +88,7 @@ async function ownKeys(
   opening: LedgerState,
   head: LedgerState,
 ): Promise<ReadonlySet<MemberId>> {
-  let book = openStreetBook(context.genesis, opening);
+  let book = openStreetBook(context.genesis, opening, context.epochs);
   for await (const { entry } of changesBetween(store, opening.height, head.height))
     book = withTrailEntry(book, entry);
   return new Set([enrolled.id, ...keysOf(book, enrolled.id), ...keysOf(book, enrolled.name)]);

@@ -8,6 +8,7 @@ import { isSiteAccount } from "../../market/siteAccount.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { enrolmentInWords, type WithDirectory } from "../../membership/aliases.ts";
 import { type EnrolmentBody, enrolledMember, type Fuel } from "../../membership/enrolment.ts";
+import type { Epoch } from "../../membership/epoch.ts";
 import type { GenesisBody } from "../../membership/genesis.ts";
 import { MAIN_POINT, type Point, pointBody, pointIdOf } from "../../membership/points.ts";
 import type { Policy } from "../../membership/policy.ts";
@@ -29,11 +30,20 @@ export type StreetBook = WithDirectory & {
 /**
  * @param genesis of the street
  * @param state that the blocks at hand begin after; what was exchanged before it is not known
+ * @param epochs of the chain: no block names the successors that they bring
  * @returns its book at that state
  */
-export function openStreetBook({ members, directory }: GenesisBody, state: LedgerState): StreetBook {
+export function openStreetBook(
+  { members, directory }: GenesisBody,
+  state: LedgerState,
+  epochs: readonly Epoch[] = [],
+): StreetBook {
+  const successors = epochs.flatMap(({ recovery }) => recovery?.successor ?? []);
   const households = new Map(
-    members.map(({ body }) => [enrolledMember(body), enrolmentInWords({ directory }, body)]),
+    [...members, ...successors].map(({ body }) => [
+      enrolledMember(body),
+      enrolmentInWords({ directory }, body),
+    ]),
   );
   return withState(
     { ...(directory && { directory }), households, successors: new Map(), policies: new Map(), bylaws: [] },
@@ -105,6 +115,14 @@ export function keysOf({ households, successors }: StreetBook, name: string): Re
 /** @param book of the street @returns what tells the fuel of the supplier's energy by the version of a policy; null for one that is not known */
 export function supplierFuelIn({ policies }: StreetBook): (policyVersion: number) => Fuel | null {
   return (version) => policies.get(version)?.supplierFuel ?? null;
+}
+
+/** @param book of the street @param member any @returns the keys that may have signed for it: its own; of a point, which changes hands, those of all gateways */
+export function signingKeysOf({ households }: StreetBook, member: MemberId): readonly Uint8Array[] {
+  const own = households.get(member);
+  if (own === undefined) return [];
+  if (enrolledMember(own) === member) return [own.publicKey];
+  return [...households].flatMap(([id, body]) => (enrolledMember(body) === id ? [body.publicKey] : []));
 }
 
 function withPoints(book: StreetBook, points: readonly Point[]): StreetBook {

@@ -1,0 +1,229 @@
+/** A site of real agents in one process, on a clock that is moved by hand. A signature is a hash of key and message. */
+
+import { createHash } from "node:crypto";
+import { equalBytes } from "../../../agent/core/bytes.ts";
+import { planRecovery } from "../../../agent/core/ledger/chain/recover.ts";
+import { chainContext } from "../../../agent/core/ledger/state/context.ts";
+import {
+  GRID_ADMIN,
+  type Transaction,
+  type TransactionContent,
+  transactionSignBytes,
+} from "../../../agent/core/ledger/state/transaction.ts";
+import { lastSequence } from "../../../agent/core/ledger/transactions/judgeTransaction.ts";
+import { enrolledMember, enrolmentSignBytes } from "../../../agent/core/membership/enrolment.ts";
+import type { GenesisBody } from "../../../agent/core/membership/genesis.ts";
+import type { GenesisFile } from "../../../agent/core/membership/genesisFile.ts";
+import type { PointKind } from "../../../agent/core/membership/points.ts";
+import { type Policy, policySignBytes, type SignedPolicy } from "../../../agent/core/membership/policy.ts";
+import { publicKeyOf, type Verify } from "../../../agent/core/signature.ts";
+import type { Meter } from "../../../agent/ports/meter.ts";
+import type { PointMeter } from "../../../agent/services/metering/pointMetering.ts";
+import { memberOfKey } from "../../../agent/services/ownMember.ts";
+import { outboxesInEpoch } from "../../../agent/services/pools/outboxInEpoch.ts";
+import { type StartedAgent, startAgent } from "../../../agent/services/startAgent.ts";
+import { DriverError } from "../../../drivers/driverError.ts";
+import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
+import { FIRST_INTERVAL, testEnrolment, testGenesis } from "../../support/chainBuilder.ts";
+import { counterMeter } from "../../support/counterMeter.ts";
+import { eventLog } from "../../support/eventLog.ts";
+import { FakeClock } from "../../support/fakeClock.ts";
+import { memoryFrames } from "../../support/memoryFrames.ts";
+import { emptyOutboxDisk, memoryOutbox } from "../../support/memoryOutbox.ts";
+import { emptyStoreDisk, memoryStore } from "../../support/memoryStore.ts";
+import { secretKeyOf } from "../../support/memoryStreet.ts";
+import { MemoryHub } from "../../support/memoryTransport.ts";
+import { emptyVoteJournalDisk, memoryVoteJournal } from "../../support/memoryVoteJournal.ts";
+import type { Power } from "../../support/poweredModules.ts";
+import { powered } from "../../support/poweredModules.ts";
+import { energyWh } from "../../support/testPolicy.ts";
+
+export const QUARTER_MS = 900_000;
+
+const GATEWAYS = ["gateway", "witness", "successor"] as const;
+export type GatewayName = (typeof GATEWAYS)[number];
+
+const METERS_A_LINE = 24;
+
+/** A point with its one meter, as it is in the cellar. */
+export type Place = {
+  readonly name: string;
+  readonly kind: PointKind;
+  serial: string;
+  importWh: number;
+  exportWh: number;
+  isSilent: boolean;
+};
+
+const mark = (key: Uint8Array, message: Uint8Array) =>
+  Uint8Array.from(createHash("sha512").update(key).update(message).digest());
+const verify: Verify = (key, message, signature) => equalBytes(mark(key, message), signature);
+
+export const roleOf = ({ kind }: Place) => (kind === "main" || kind === "plant" ? "grid" : "consumption");
+
+export function signedByRegulator(policy: Policy): SignedPolicy {
+  return { policy, signature: mark(publicKeyOf(secretKeyOf("regulator")), policySignBytes(policy)) };
+}
+
+function gatewayOf(name: GatewayName) {
+  const { body } = testEnrolment(name, [], { peerId: name, addresses: [`/memory/${name}`] });
+  return {
+    id: enrolledMember(body),
+    enrolment: { body, signature: mark(body.publicKey, enrolmentSignBytes(body)) },
+    disks: {
+      outbox: emptyOutboxDisk(),
+      transactions: emptyOutboxDisk(),
+      store: emptyStoreDisk(),
+      votes: emptyVoteJournalDisk(),
+    },
+    run: null as (StartedAgent & Power) | null,
+  };
+}
+
+export class MemorySite {
+  readonly clock = new FakeClock(FIRST_INTERVAL * QUARTER_MS - QUARTER_MS / 2);
+  readonly gateways = {
+    gateway: gatewayOf("gateway"),
+    witness: gatewayOf("witness"),
+    successor: gatewayOf("successor"),
+  };
+  readonly places: readonly Place[];
+  readonly faults: unknown[] = [];
+  /** Who has the lines. */
+  reader: GatewayName = "gateway";
+  readonly #hub = new MemoryHub(this.clock);
+  #file: GenesisFile;
+
+  constructor(places: readonly Place[], changes: Partial<GenesisBody>) {
+    this.places = places;
+    this.#file = {
+      genesis: testGenesis([this.gateways.gateway.enrolment], changes),
+      recoveries: [],
+      adopted: null,
+    };
+  }
+
+  /** The reader's; null while it is off. */
+  get agent(): StartedAgent | null {
+    return this.gateways[this.reader].run;
+  }
+
+  async start(name: GatewayName): Promise<void> {
+    const gateway = this.gateways[name];
+    const { enrolment, disks } = gateway;
+    const { publicKey } = enrolment.body;
+    const context = chainContext(this.#file, verify);
+    const signer = { publicKey, sign: async (message: Uint8Array) => mark(publicKey, message) };
+    const onFault = (error: unknown) => void this.faults.push(error);
+    const outboxes = {
+      outbox: memoryOutbox(disks.outbox),
+      transactionOutbox: memoryOutbox(disks.transactions),
+    };
+    const power = powered({
+      ...(await outboxesInEpoch(outboxes, { signer, verify, roster: context.roster })),
+      ...{ version: "0.0.0", context, signer, clock: this.clock, ledgersSetAside: 0, failedRuns: 0, onFault },
+      self: memberOfKey(context, publicKey, enrolment),
+      meters: [],
+      pointMeters: name === this.reader ? this.places.map((place, at) => this.#meterOf(place, at)) : [],
+      actuators: [],
+      voteJournal: memoryVoteJournal(disks.votes),
+      store: memoryStore(disks.store),
+      frames: memoryFrames(),
+      disk: { look: async () => ({ freeBytes: 2 ** 32, isWritable: true }), makeRoom: async () => 0 },
+      transport: this.#hub.join({
+        peerId: name,
+        roster: GATEWAYS.filter((other) => other !== name),
+        onFault,
+      }),
+      random: seededRandom(1),
+      drawNonce: () => new Uint8Array(32),
+      logger: eventLog(),
+      onRenew: () => onFault(new Error("a new run was asked for")),
+    });
+    gateway.run = { ...(await startAgent(power.modules)), ...power };
+  }
+
+  /** From the middle of one interval to that of the next; the minutes in which agents only wait are leapt over. */
+  async pass(): Promise<void> {
+    const boundaryMs = this.clock.nowMs() + QUARTER_MS / 2;
+    await this.clock.advance(5_000);
+    this.clock.leapTo(boundaryMs - 10_000);
+    await this.clock.advance(45_000);
+    this.clock.leapTo(boundaryMs + QUARTER_MS / 2);
+  }
+
+  cutPower(name: GatewayName): void {
+    this.gateways[name].run?.cut();
+    this.gateways[name].run = null;
+  }
+
+  /** Hands in the GridAdmin's next transaction; one a block. @returns `accept`, or why not */
+  submit(content: TransactionContent): string {
+    const { ledger, view } = this.agent!;
+    const { roster, genesis } = ledger.next;
+    const transaction: Transaction = {
+      signer: GRID_ADMIN,
+      sequence: lastSequence(ledger.state, GRID_ADMIN) + 1,
+      content,
+    };
+    const signature = mark(
+      genesis.gridAdminKey,
+      transactionSignBytes(transaction, roster.chainId, roster.epoch),
+    );
+    const taken = view.governance.take({ transaction, signature });
+    return taken.kind === "accept" ? taken.kind : taken.code;
+  }
+
+  /** The first gateway is gone for good; the GridAdmin goes on from the witness's blocks. Both others are off then. */
+  succeedBy(name: GatewayName): void {
+    const { gateway, witness } = this.gateways;
+    const { next: context, state } = witness.run!.ledger;
+    const plan = planRecovery(
+      { context, state, hashAt: () => null },
+      [],
+      [gateway.id],
+      this.gateways[name].enrolment,
+    );
+    if (plan.kind !== "accept") throw new Error(`${plan.code} ${plan.detail}`);
+    this.cutPower("gateway");
+    this.cutPower("witness");
+    this.#file = {
+      ...this.#file,
+      recoveries: [{ recovery: plan.value.recovery, signature: new Uint8Array() }],
+    };
+    this.reader = name;
+    if (name === "witness") return;
+    // As `edso site restore` leaves it.
+    const { disks } = this.gateways[name];
+    memoryVoteJournal(disks.votes);
+    memoryOutbox(disks.outbox);
+    disks.store = structuredClone(witness.disks.store);
+  }
+
+  #meterOf(place: Place, at: number): PointMeter {
+    const meter: Meter = {
+      ...counterMeter(this.clock, "consumption"),
+      meterSerial: async () => place.serial,
+      sample: async () => {
+        if (place.isSilent) throw new DriverError("DRIVER_TIMEOUT", { unitId: at });
+        const [activeEnergyImport, activeEnergyExport] = [energyWh(place.importWh), energyWh(place.exportWh)];
+        return {
+          takenAtMs: this.clock.nowMs(),
+          activeEnergyImport,
+          activeEnergyExport,
+          activePower: null,
+          resolutionMilliWh: 1_000,
+          frames: [],
+        };
+      },
+    };
+    return {
+      point: place.name,
+      port: `${Math.floor(at / METERS_A_LINE)}`,
+      role: roleOf(place),
+      definition: "counter",
+      unitId: at,
+      meter,
+    };
+  }
+}
