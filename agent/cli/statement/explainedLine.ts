@@ -45,7 +45,7 @@ function lineText(line: ExplainedLine["lines"][number]): readonly string[] {
     `  ${line.member}: ${line.kind}${line.counterparty === null ? "" : `, ${line.counterparty}`}; interval ${line.interval} from ${line.start}`,
     `           ${[energy, fuels, price, line.payment ? paymentText(line.payment, BigInt(line.amountMicroCoins)) : ""].filter((part) => part !== "").join("; ")}`,
     `           account ${coinsText(line.changeMicroCoins)} coins: ${parts}`,
-  ];
+  ].filter((text) => text.trim() !== "");
 }
 
 function readingText(reading: ReadingProof): readonly string[] {

@@ -46,7 +46,7 @@ test("a supplier states its deficit, the Regulator calls, the street answers and
     await writeFile(file("call.csv"), `from,to,wh,price\n${span},900,0.35\n`);
     await writeFile(file("large.csv"), `from,to,wh,price\n${span},900000,0.35\n`);
     assert.match(
-      (await ask("offer", "run", "--fuel", "solar", "--wh", "600", "--price", "0.3")).out,
+      (await ask("offer", "run", "--fuel", "solar", "--wh", "650", "--price", "0.3")).out,
       "0.30 coins a kWh or more",
     );
     await settle(word(office, "regulator", "supplier", toHex(keyOf("supplier"))));
@@ -59,21 +59,21 @@ test("a supplier states its deficit, the Regulator calls, the street answers and
     );
     assert.match(
       (await ask("grid")).out,
-      /900 +policy +0\.10.*900 +0\.35 +600.*dep1: offer to run on solar/s,
+      /900 +policy +0\.10.*900 +0\.35 +650.*dep1: offer to run on solar/s,
     );
     await street.pass(9, { dep1: [600, 0], dep2: [200, 0] });
 
-    assert.match((await read("regulator", "report")).out, /not met\s+together +1800 +1600 +1600 +0\.400000/);
-    assert.match((await read("regulator", "report", "--csv")).out, ",900,800,800,0.2");
+    assert.match((await read("regulator", "report")).out, /not met\s+together +1800 +1700 +1600 +0\.400000/);
+    assert.match((await read("regulator", "report", "--csv")).out, ",900,850,800,0.2");
     assert.match((await read("regulator", "report", "--json")).out, '"givenWh":800');
     const why = await explained(office, "reward for a call");
     assert.match(why, /account 0\.150000.*its own tariff.*600 Wh answered a call/s);
     const height = why.split("-")[0]!;
     assert.match(
       (await read("ledger", "show", height)).out,
-      /600 Wh counted: kept.*asked 900, promised 800, given 800/s,
+      /600 Wh counted: kept.*asked 900, promised 850, given 800/s,
     );
-    assert.match((await read("ledger", "show", height, "--json")).out, '"calledWh":600');
+    assert.match((await read("ledger", "show", height, "--json")).out, '"calledWh":50');
     assert.match(
       (await read("statement", "--summary", "--csv", "--from", "2026-01")).out,
       "closing balance (coins),rewards for calls",

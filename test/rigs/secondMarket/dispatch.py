@@ -94,10 +94,9 @@ class Devices:
             if holds and wh > 0 and offer.member in self.of.measured and not is_barred:
                 yield offer._replace(wh=wh)
 
-    def brought(self, devices):
-        unasked = [one for one in devices if gives(one) and one[:3] not in self.delivered]
-        by_themselves = sum(min(one.wh, self.of.generated(one.member).get(one.fuel, 0)) for one in unasked)
-        return by_themselves + sum(signed(one, wh) for one, wh, _ in self.deliveries)
+    def unasked(self, member, action, fuel):
+        is_its_own = action != "charge" and (member, action, fuel) not in self.delivered
+        return self.of.generated(member).get(fuel, 0) if is_its_own else 0
 
     def going_price(self, policy, then):
         if policy["pricing"] != "auction":
@@ -109,17 +108,20 @@ class Devices:
         of, then = self.of, self.of.at + 2
         policy, call = policy_at(of.given, then), span_at(of.grid["calls"], then)
         offers = list(self.open_offers(then)) if policy else []
+        offers = [one._replace(wh=max(0, one.wh - self.unasked(*one[:3]))) for one in offers]
+        brought = sum(signed(one, wh) for one, wh, _ in self.deliveries)
         held_back = sum(
             max(0, wanted - max(0, -of.measured[member].position))
             for member, (_, wanted) in of.standing("consumption").items()
             if member in of.measured
         )
-        expected = of.net() - self.brought(offers) - held_back
+        expected = of.net() - brought - held_back
         self.called = int(call["wh"]) if call else 0
-        self.dispatches = self.dispatched(offers, expected, call, policy and self.going_price(policy, then))
-        given = sum(one.wh for one in self.dispatches if gives(one))
+        asked = self.dispatched(offers, expected, call, policy and self.going_price(policy, then))
+        self.dispatches = [one._replace(wh=one.wh + self.unasked(*one[:3])) for one in asked]
+        given = sum(one.wh for one in asked if gives(one))
         self.promised = call and max(0, min(self.called, expected + given))
-        self.change = sum(signed(one, one.wh) for one in self.dispatches) - self.brought(self.dispatches)
+        self.change = sum(signed(one, one.wh) for one in asked) - brought
         if call or self.dispatches:
             self.plans[then] = [of.given["height"], self.promised, self.dispatches]
 

@@ -13,7 +13,7 @@ import { amountOf } from "../provenance.ts";
 import { serve, tiersOf } from "../sharing.ts";
 import { rotated } from "../tieOrder.ts";
 import type { Delivery, Metered } from "./delivery.ts";
-import { type Dispatch, gives, isSameDevice, type StandingOffer } from "./deviceOffer.ts";
+import { type Device, type Dispatch, gives, isSameDevice, type StandingOffer } from "./deviceOffer.ts";
 import type { Plan } from "./gridState.ts";
 import { type MixOrder, placeIn } from "./mix.ts";
 import type { CallSpan } from "./spans.ts";
@@ -38,24 +38,29 @@ export function planOf(planned: PlanInput): Plan {
   const { call } = planned;
   const expected = expectedWh(planned);
   const dispatches = dispatchesOf(planned, expected);
-  const promised = call && wh(least(call.wh, greatest(0n, expected + sumOf(dispatches.filter(gives)))));
+  const promised =
+    call && wh(least(call.wh, greatest(0n, expected + addedBy(planned, dispatches.filter(gives)))));
   return { promised, dispatches };
 }
 
 /** @param planned any @param plan made of it @returns how much more energy the street will have by its devices, Wh of any sign */
-export function changeBy({ deliveries, metered }: PlanInput, { dispatches }: Plan): bigint {
-  return net(dispatches) - broughtBy(dispatches, deliveries, metered);
+export function changeBy(planned: PlanInput, { dispatches }: Plan): bigint {
+  return addedBy(planned, dispatches) - deliveredWh(planned);
 }
 
 function dispatchesOf(planned: PlanInput, expected: bigint): readonly Dispatch[] {
-  const own = forStreet(planned, expected);
-  const called = forCall(planned, expected + sumOf(own.filter(gives)), own);
-  return planned.offers
-    .map((offer) => {
-      const { member, action, fuel } = offer;
-      return { member, action, fuel, wh: whOf(offer, [...own, ...called]), called: whOf(offer, called) };
-    })
-    .filter((dispatch) => dispatch.wh > 0n);
+  const offers = planned.offers.map((offer) => ({
+    ...offer,
+    wh: wh(greatest(0n, offer.wh - unaskedWh(planned, offer))),
+  }));
+  const own = forStreet({ ...planned, offers }, expected);
+  const called = forCall({ ...planned, offers }, expected + sumOf(own.filter(gives)), own);
+  return offers.flatMap((offer) => {
+    const { member, action, fuel } = offer;
+    const more = whOf(offer, own) + whOf(offer, called);
+    if (more === 0n) return [];
+    return [{ member, action, fuel, wh: wh(unaskedWh(planned, offer) + more), called: whOf(offer, called) }];
+  });
 }
 
 function forStreet(planned: PlanInput, expected: bigint): readonly StandingOffer[] {
@@ -108,31 +113,28 @@ function whOf(offer: StandingOffer, parts: readonly StandingOffer[]): Wh {
   return sumOf(parts.filter((part) => isSameDevice(part, offer)));
 }
 
-/** The street as it was, without its devices and with what orders held back: so obeying does not undo the reason for it. */
-function expectedWh({ input, metered, offers, deliveries }: PlanInput): bigint {
+/** The street as it was, without what was dispatched and with what orders held back: so obeying does not undo the reason for it. */
+function expectedWh(planned: PlanInput): bigint {
+  const { input, metered } = planned;
   const heldBack = input.standingOrders.reduce((sum, { kind, member, wanted }) => {
     const position = metered.get(member)?.position;
     if (kind !== "consumption" || position === undefined) return sum;
     return sum + greatest(0n, wanted + least(0n, position));
   }, 0n);
   const positions = input.positions.reduce((sum, { position }) => sum + position, 0n);
-  return positions - broughtBy(offers, deliveries, metered) - heldBack;
+  return positions - deliveredWh(planned) - heldBack;
 }
 
-/** What was delivered, and what those of these devices gave that had not been asked. */
-function broughtBy(
-  devices: readonly (Dispatch | StandingOffer)[],
-  deliveries: readonly Delivery[],
-  metered: PlanInput["metered"],
-): bigint {
-  const unasked = devices
-    .filter((device) => gives(device) && !deliveries.some((delivery) => isSameDevice(delivery, device)))
-    .map(({ member, fuel, wh: most }) => ({
-      wh: wh(least(most, amountOf(metered.get(member)?.fuels ?? [], fuel))),
-    }));
-  return net(deliveries.map((delivery) => ({ ...delivery, wh: delivery.delivered }))) + sumOf(unasked);
+/** A battery that serves its own home goes on doing so: only what it has beyond that is news to the street. */
+function unaskedWh({ deliveries, metered }: PlanInput, device: Device): bigint {
+  if (!gives(device) || deliveries.some((delivery) => isSameDevice(delivery, device))) return 0n;
+  return amountOf(metered.get(device.member)?.fuels ?? [], device.fuel);
 }
 
-function net(dispatches: readonly Dispatch[]): bigint {
-  return dispatches.reduce((sum, dispatch) => sum + (gives(dispatch) ? dispatch.wh : -dispatch.wh), 0n);
+function addedBy(planned: PlanInput, dispatches: readonly Dispatch[]): bigint {
+  return dispatches.reduce((sum, one) => sum + (gives(one) ? one.wh - unaskedWh(planned, one) : -one.wh), 0n);
+}
+
+function deliveredWh({ deliveries }: PlanInput): bigint {
+  return deliveries.reduce((sum, one) => sum + (gives(one) ? one.delivered : -one.delivered), 0n);
 }

@@ -9,8 +9,8 @@ import { MODES } from "../../../rigs/sim/scenario.ts";
 const seeds = suite("simulated seeds");
 
 const SEEDS = 20;
-/** A hundred blocks a seed take too long for many: `suspension.test.ts`. Votes are in `sim:ci`. */
-const SHORT_MODES = MODES.filter((mode) => mode !== "suspension" && mode !== "votes");
+/** A hundred blocks a seed take too long for many: `suspension.test.ts`. Votes are in `sim:ci`. Those of "grid" are long too, and left to `sim:ci`. */
+const SHORT_MODES = MODES.filter((mode) => mode !== "suspension" && mode !== "grid" && mode !== "votes");
 
 for (const mode of SHORT_MODES) {
   seeds(`of mode ${mode} pass, and their faults were real`, () => {

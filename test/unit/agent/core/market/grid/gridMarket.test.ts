@@ -69,6 +69,17 @@ test("what the street lacks itself does not raise the cost of a call", () => {
   );
 });
 
+test("what a battery gives its own home is neither replaced by a generator nor promised", () => {
+  const quiet = new GridStreet(HOMES).offer("engine", "run", { wh: 900, price: 0 });
+  quiet.offer("store", "discharge", { wh: 800, price: 300_000 }).pass();
+  assert.is(quiet.pass({ store: [300, 300] }).grid, undefined);
+  const { dispatches } = called().pass({ store: [300, 300] }).grid!;
+  assert.equal(dispatches.map((one) => `${one.fuel} ${one.wh} ${one.called}`).sort(), [
+    "battery 800 500",
+    "diesel 500 500",
+  ]);
+});
+
 test("a call lifts the feed-in limit for its interval", () => {
   const street = called({ feedInLimit: energyWh(100) });
   const ordered = () => street.pass({ sun: [1_000, 0] }).outcome.orders.length;
