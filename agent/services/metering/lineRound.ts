@@ -100,7 +100,10 @@ export class LineRound {
       const again = [...(attempt === 2 ? silent : []), ...sound].filter(({ seat }) => seat.failure !== null);
       for (const [place, turn] of again.entries())
         if (leftMs() > 0)
-          await this.#ask(turn, (leftMs() - durationOf(again.slice(place))) / (again.length - place));
+          await this.#ask(
+            turn,
+            (leftMs() - durationOf(again.slice(place))) / (again.length - place + ATTEMPTS - attempt),
+          );
     }
     for (const { seat, reject } of turns) if (seat.failure !== null) reject(seat.failure.error);
   }

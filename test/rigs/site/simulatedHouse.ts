@@ -1,5 +1,6 @@
 /** The meters of a house on terminal devices: flats, a solar roof, and a main meter that counts them all and 40 W more. */
 
+import { readFile } from "node:fs/promises";
 import { eastronSdm120 } from "../../../drivers/definitions/eastronSdm120.ts";
 import { householdLoad, solarGeneration } from "../../../drivers/simulator/curve.ts";
 import { initialEnergies } from "../../../drivers/simulator/energyCounter.ts";
@@ -56,4 +57,13 @@ export async function startHouse({ flats, lines: count, timeLapse = 1, isInstant
     list: `\ufeffName;Meter;Line;Unit;Serial number\r\n${rows.join("")}`,
     stop: () => Promise.all(lines.map((line) => line.stop())),
   };
+}
+
+/** @returns the policy file of docs/site.md for shorter intervals; one day of it, which runs on */
+export async function pricesOfManual(intervalSeconds: number): Promise<string> {
+  const manual = await readFile(new URL("../../../docs/site.md", import.meta.url), "utf8");
+  return `${/```yaml\n(.*?)```/s.exec(manual)?.[1]}intervalSeconds: ${intervalSeconds}\n`.replace(
+    "2027-01-01",
+    "2026-01-02",
+  );
 }

@@ -1,0 +1,90 @@
+/**
+ * `npm run site:load -- [BLOCKS]`: what the agent needs for 60 flats, a plant and a main meter on eight terminal devices.
+ * An interval lasts 10 s, so the meters answer at once, and the lines make no pauses.
+ */
+
+import type { ChildProcess } from "node:child_process";
+import { readFile, writeFile } from "node:fs/promises";
+import { setTimeout as sleep } from "node:timers/promises";
+import { agentClient } from "../../../agent/adapters/http/client.ts";
+import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
+import { height } from "../../../agent/core/units.ts";
+import { buildProgram, edso } from "../../support/demoProcess.ts";
+import { inNetwork, logged } from "../../support/inNetwork.ts";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { pricesOfManual, startHouse } from "./simulatedHouse.ts";
+
+const WARM_BLOCKS = 6;
+const MS_PER_TICK = 10;
+
+const blocks = Number(process.argv[2] ?? 20);
+
+async function usageOf(pid: number | undefined) {
+  const [stat = "", status, io] = await Promise.all(
+    ["stat", "status", "io"].map((name) => readFile(`/proc/${pid}/${name}`, "utf8")),
+  );
+  const field = (name: string) => Number(new RegExp(`^${name}:\\s+(\\d+)`, "m").exec(`${status}${io}`)?.[1]);
+  const [user = 0, system = 0] = stat.split(" ").slice(13, 15).map(Number);
+  return {
+    cpuMs: (user + system) * MS_PER_TICK,
+    rssKib: field("VmRSS"),
+    peakKib: field("VmHWM"),
+    written: field("write_bytes"),
+  };
+}
+
+async function setUp(root: string, house: Awaited<ReturnType<typeof startHouse>>): Promise<void> {
+  const run = async (line: string) => {
+    const { code, stderr } = await edso(...line.split(" "), "--data", root);
+    if (code !== 0) throw new Error(stderr);
+  };
+  await writeFile(`${root}/flats.csv`, house.list);
+  await writeFile(`${root}/prices.yaml`, await pricesOfManual(10));
+  const lines = house.lines.map(({ path }) => `--line ${path}`).join(" ");
+  await run(
+    `site init --name elm-house ${lines} --policy ${root}/prices.yaml --interval-seconds 10 --listen /ip4/127.0.0.1/tcp/4001`,
+  );
+  await run(`site import ${root}/flats.csv --no-compare --yes`);
+  const config = await readFile(`${root}/edso.yaml`, "utf8");
+  await writeFile(`${root}/edso.yaml`, config.replaceAll("stopBits: 1", "$&\n    unitChangeGapMs: 0"));
+}
+
+async function measure(root: string, { pid }: ChildProcess): Promise<void> {
+  const blockAt = async (at: number): Promise<Uint8Array> =>
+    (
+      await agentClient(`${root}/agent.sock`)
+        .block(height(at))
+        .catch(() => null)
+    )?.block ?? sleep(2_000).then(() => blockAt(at));
+  await blockAt(WARM_BLOCKS);
+  const before = await usageOf(pid);
+  await blockAt(WARM_BLOCKS + blocks);
+  const after = await usageOf(pid);
+  let [bytes, missing] = [0, 0];
+  for (let at = 1; at <= blocks; at += 1) {
+    const block = await blockAt(WARM_BLOCKS + at);
+    const read = readBlock(block);
+    bytes += block.length;
+    missing += read.kind === "accept" ? (read.value.body.intervals[0]?.outcome.missing.length ?? 0) : 0;
+  }
+  const each = (all: number) => Math.round(all / blocks);
+  console.log(`${blocks} blocks of 62 points, ${missing} readings not in time`);
+  console.log(
+    `memory   ${Math.round(after.rssKib / 1_024)} MiB resident, ${Math.round(after.peakKib / 1_024)} at most`,
+  );
+  console.log(
+    `a block  ${each(after.cpuMs - before.cpuMs)} ms of CPU, ${each(bytes)} bytes, ${each(after.written - before.written)} bytes written`,
+  );
+}
+
+await buildProgram();
+const house = await startHouse({ flats: 60, lines: 8, timeLapse: 4, isInstant: true });
+await withTemporaryDirectory(async (root) => {
+  await setUp(root, house);
+  await inNetwork(async (network, running) => {
+    const agent = network.start("start", "--no-page", "--data", root);
+    running.push(agent);
+    await logged(agent, "agent.started");
+    await measure(root, agent);
+  });
+}).finally(house.stop);

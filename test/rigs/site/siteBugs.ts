@@ -1,0 +1,23 @@
+/** Planted bugs of a site, each with a seed whose books show it. */
+
+import type { Patch } from "../../support/plantedBug.ts";
+
+const SETTLEMENT = "agent/core/ledger/settlement";
+
+export const SITE_BUGS: readonly (Patch & { readonly seed: number })[] = [
+  { file: "agent/core/membership/contracts.ts", from: "points: 4", to: "points: 3", seed: 4 },
+  { file: "agent/core/membership/contracts.ts", from: "accounts: 4", to: "accounts: 3", seed: 4 },
+  { file: `${SETTLEMENT}/divideGap.ts`, from: "found + carried - carry", to: "found - carry", seed: 1 },
+  {
+    file: `${SETTLEMENT}/correct.ts`,
+    from: "count.consumed - taken.consumed",
+    to: "count.consumed",
+    seed: 1,
+  },
+  {
+    file: `${SETTLEMENT}/passOn.ts`,
+    from: "point, settled.interval)",
+    to: "point, settled.interval - 1)",
+    seed: 1,
+  },
+];

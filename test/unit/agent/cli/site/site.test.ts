@@ -1,0 +1,154 @@
+/** `edso site init | import | check` on made-up meters: unit n has the serial number 2104000n. */
+
+import { readFile, writeFile } from "node:fs/promises";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import type { PacedReadOut } from "../../../../../agent/cli/dependencies.ts";
+import { loadConfig } from "../../../../../agent/config/load.ts";
+import { configuredPoints } from "../../../../../agent/config/pointsInConfig.ts";
+import { readListedPoints } from "../../../../../agent/config/siteFiles.ts";
+import { unixMs } from "../../../../../agent/core/units.ts";
+import { DriverError } from "../../../../../drivers/driverError.ts";
+import { type CliOverrides, edso, linesThatRead } from "../../../../support/cliWorld.ts";
+import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+
+const test = suite("edso site");
+const LIST =
+  "name,meter,line,unit,serial\nMain,sdm630,a,1,21040001\nTür 1,sdm120,a,2,21040002\nTür 2,sdm120,a,3,21040003\n";
+
+function meters(
+  changed: (unitId: number) => Partial<PacedReadOut> & { powerW?: number } = () => ({}),
+): CliOverrides {
+  const openLine = linesThatRead(async ({ unitId }) => {
+    if (unitId > 4) throw new DriverError("DRIVER_TIMEOUT", { unitId });
+    const { powerW = 100, ...rest } = changed(unitId);
+    const values = Object.entries({
+      activeEnergyImport: 5_000,
+      activeEnergyExport: 0,
+      activePower: powerW,
+    }).map(([quantity, value]) => ({ quantity, value, unit: "", obis: null }));
+    return {
+      takenAtMs: unixMs(0),
+      values,
+      meterSerial: `2104000${unitId}`,
+      frames: [],
+      sampleDurationMs: 500,
+      ...rest,
+    };
+  });
+  return { openLine };
+}
+
+async function siteIn(data: string) {
+  const run = (line: string, overrides: CliOverrides = {}) =>
+    edso(["site", ...line.split(" "), "--data", data], { ...meters(), ...overrides });
+  assert.is((await run("init --name elm --line a=/dev/ttyUSB0")).error, "");
+  const enrol = async (list: string | Uint8Array, flags = "--yes", overrides: CliOverrides = {}) => {
+    await writeFile(`${data}/list.csv`, list);
+    return run(`import ${data}/list.csv ${flags}`.trim(), overrides);
+  };
+  const configured = () =>
+    configuredPoints(loadConfig(`${data}/edso.yaml`, {})).map(
+      ({ meter }) => `${meter.point} ${meter.role} ${meter.serial}`,
+    );
+  return { data, run, enrol, configured };
+}
+
+const inSite = (use: (site: Awaited<ReturnType<typeof siteIn>>) => Promise<void>) => () =>
+  withTemporaryDirectory(async (data) => use(await siteIn(data)));
+
+test(
+  "signs after the question, with no name or serial number in it, and the same when run again",
+  inSite(async ({ data, enrol, configured, run }) => {
+    assert.match((await enrol(LIST, "", { answers: "n" })).error, "SITE_UNCONFIRMED");
+    assert.equal([configured(), await readListedPoints(data)], [[], null]);
+    assert.match(
+      (await enrol(LIST, "", { answers: "y" })).out,
+      /tuer-1 +sdm120 +a\/2 +21040002 +5\.0 +100 +flat +17.25 +new +ok/,
+    );
+    const signed = await readFile(`${data}/points.tx`, "latin1");
+    assert.not.match(signed, /tuer|2104000/);
+    await enrol(LIST);
+    assert.is(await readFile(`${data}/points.tx`, "latin1"), signed);
+    assert.equal(configured(), [
+      "main grid 21040001",
+      "tuer-1 consumption 21040002",
+      "tuer-2 consumption 21040003",
+    ]);
+    assert.match(
+      (await enrol("name,meter,unit\nShed,sdm120,4")).error,
+      /lacks main, tuer-1, tuer-2.*SITE_REFUSED/s,
+    );
+    assert.match((await run("init --name elm --line a=/dev/ttyUSB0")).error, "CLI_FILE_EXISTS");
+  }),
+);
+
+test(
+  "reads a list as spreadsheets save it",
+  inSite(async ({ enrol }) => {
+    const { out } = await enrol(LIST, "--dry-run");
+    for (const saved of [
+      Buffer.from(
+        `sep=;\r\nHaus;;\r\n\r\n${LIST.replaceAll(",", ";").replace("meter", "Zähler")};;;;\r\n`,
+        "latin1",
+      ),
+      Buffer.from(`\ufeff${LIST.replaceAll(",", "\t")}`, "utf16le"),
+      'Unit ID,Notes,S/N,Model,Flat\n1.0,"a, b","21,040,001",Eastron SDM630,MAIN\n2,,="21040002",SDM 120, Tür 1\n3,,,SDM120,Tür 2',
+    ])
+      assert.is((await enrol(saved, "--dry-run")).out, out);
+  }),
+);
+
+test(
+  "signs nothing of a list with a fault, and names its line",
+  inSite(async ({ data, enrol, configured }) => {
+    for (const [list, told] of [
+      [`${LIST}Shed,sdm120,a,4,021040002`, /:5:1 serial .*line 3 has the same.*TABLE_INVALID/s],
+      [`${LIST}Shed,sdm120,a,3,9`, /:5:1 unit .*line 4 has the same/],
+      [`${LIST}TÜR 1,sdm120,a,4,9`, /:5:1 name .*line 3 has the same/],
+      [`${LIST}Shed,,,,`, /:5:1 meter is empty/],
+      [`${LIST}Shed,sdm120,b,4,9`, /:5:1 line is "b"/],
+      [`${LIST}Shed,sdm120,a,4,2.1E+07`, /has rounded it/],
+      [`${LIST}Shed,sdm120,a,4,21,04`, /more cells than headings/],
+      [`${LIST}"Shed,sdm120,a,4,9`, /:5:1 .*quote/],
+      [`${LIST}Gateway,sdm120,a,4,`, /ROSTER_DUPLICATE name gateway/],
+      [`${LIST}Shed,sdm120,a,5,9`, /shed: silent.*SITE_METERS_DIFFER/s],
+      [LIST.replace("a,3", "a,4").replace("a,2", "a,3"), /tuer-1: 21040003 answers, the meter of tuer-2/],
+      [LIST.replace("unit", "floor"), /no column unit/],
+      ["PK\u0003\u0004", /save it as CSV/],
+    ] as const)
+      assert.match((await enrol(list)).error, told);
+    assert.match(
+      (
+        await enrol(
+          LIST,
+          "--yes",
+          meters(() => ({ sampleDurationMs: 6_100 })),
+        )
+      ).error,
+      "SITE_LINE_FULL",
+    );
+    assert.equal([configured(), await readListedPoints(data)], [[], null]);
+  }),
+);
+
+test(
+  "finds exchanged meters without serial numbers by a known load",
+  inSite(async ({ enrol, run }) => {
+    await enrol(LIST);
+    const walk = (units: number[]) => {
+      let loaded: number | undefined;
+      const seen = meters((unitId) => ({ meterSerial: null, powerW: unitId === loaded ? 2_100 : 100 }));
+      return run("check --load-watts 2000", {
+        ...seen,
+        onQuestion: () => {
+          loaded = units.shift();
+        },
+      });
+    };
+    assert.is((await walk([2, 3])).exit, 0);
+    assert.match((await walk([3, 2])).error, "tuer-1: the load shows on the meter of tuer-2");
+  }),
+);
+
+test.run();
