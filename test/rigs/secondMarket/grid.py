@@ -45,7 +45,8 @@ class GridInterval(Interval):
         return self.is_islanded and member in self.critical
 
     def generated(self, member):
-        return self.measured[member].by_fuel
+        found = self.measured[member]
+        return split(min(found.generated, sum(found.by_fuel.values())), found.by_fuel, FUELS)
 
     def net(self):
         return sum(found.position for found in self.measured.values())

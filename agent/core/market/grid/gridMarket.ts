@@ -12,6 +12,7 @@ import { sumOf } from "../allocation.ts";
 import type { IntervalOutcome } from "../balance.ts";
 import { ORDER_LEAD_INTERVALS } from "../curtail.ts";
 import { stepAt } from "../policy.ts";
+import { excessByFuel } from "../provenance.ts";
 import type { Tariff } from "../settle.ts";
 import type { Sharing } from "../sharing.ts";
 import { rotated } from "../tieOrder.ts";
@@ -139,7 +140,8 @@ function meteredOf({ input, sources, resolutions }: GridInput): ReadonlyMap<Memb
   return new Map(
     input.positions.map((position) => {
       const { member } = position;
-      const fuels = sources.get(member)?.generated ?? [];
+      // What was set apart as beyond belief is in the meters, and proves nothing.
+      const fuels = excessByFuel(position.generated, sources.get(member)?.generated ?? []);
       return [member, { ...position, fuels, resolutionMilliWh: resolutions.get(member) ?? 0 }];
     }),
   );

@@ -3,22 +3,22 @@ import type { PlantedBug } from "../plantedBugSpec.ts";
 
 /** Name, file below `agent/core/`, its text, the text in its place, and a seed of four members that shows it. */
 const TABLE = [
-  ["offers and conditions in edition 3", "membership/contracts.ts", "grid: 4", "grid: 3", 0],
+  ["offers and conditions in edition 3", "membership/contracts.ts", "grid: 4", "grid: 3", 1],
   [
     "a word is taken twice",
     "ledger/transactions/applyWord.ts",
     "word.number !== due",
     "word.number > due",
-    0,
+    2,
   ],
-  ["a wish for solar brings diesel", "market/grid/condition.ts", "return isOfFuel &&", "return", 0],
-  ["a plan of the same block is judged", "market/grid/gridMarket.ts", " && givenAt !== height", "", 0],
+  ["a wish for solar brings diesel", "market/grid/condition.ts", "return isOfFuel &&", "return", 1],
+  ["a plan of the same block is judged", "market/grid/gridMarket.ts", " && givenAt !== height", "", 3],
   [
     "a reward comes on top of the price",
     "market/grid/answer.ts",
     "call.price - supplierBuys",
     "call.price",
-    0,
+    11,
   ],
 ] as const;
 

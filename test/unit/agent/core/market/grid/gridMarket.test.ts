@@ -13,9 +13,10 @@ import { changeOf, statementLines } from "../../../../../../agent/core/ledger/re
 import { openStreetBook, supplierFuelIn } from "../../../../../../agent/core/ledger/reports/streetBook.ts";
 import { rootAlong } from "../../../../../../agent/core/ledger/state/merkle.ts";
 import { balanceOf } from "../../../../../../agent/core/market/accounts.ts";
+import { intervalIndex } from "../../../../../../agent/core/units.ts";
 import { keyOf } from "../../../../../support/governedChain.ts";
 import { GridStreet } from "../../../../../support/gridStreet.ts";
-import { energyWh } from "../../../../../support/testPolicy.ts";
+import { energyWh, testStep } from "../../../../../support/testPolicy.ts";
 
 const test = suite("calls and dispatch");
 const HOMES = { sun: "solar", store: "battery", engine: "diesel" } as const;
@@ -39,7 +40,7 @@ test("a call is met from excess, then by the cheapest offer; block, statement an
   const { interval } = street.pass({ sun: [300, 0], store: [600, 0] });
   const { block, state } = street.chain.blocks.at(-1)!;
   const leaf = encode(["answer", interval, [1_000, 1_000, 900, 350_000, 243_000]]);
-  assert.is(rootAlong(leaf, bodyPaths(block.body)(leaf)), block.header.bodyRoot);
+  assert.is(rootAlong(leaf, bodyPaths(block)(leaf)), block.header.bodyRoot);
   const book = openStreetBook(street.chain.context.genesis, state);
   for (const [name, market, reward] of [
     ["sun", 24_000n, 81_000n],
@@ -78,6 +79,17 @@ test("what a battery gives its own home is neither replaced by a generator nor p
     "battery 800 500",
     "diesel 500 500",
   ]);
+});
+
+test("generation that is set apart is not delivered", () => {
+  const street = called({
+    from: intervalIndex(1_003),
+    prices: [testStep(1_003)],
+    connectionRatings: [[called().idOf("store"), 400]],
+  });
+  street.pass({}, 2);
+  const { deliveries } = street.pass({ store: [800, 0] }).grid!;
+  assert.is(deliveries.find(({ fuel }) => fuel === "battery")?.delivered, 100n);
 });
 
 test("a call lifts the feed-in limit for its interval", () => {
