@@ -9,6 +9,7 @@ import { voteJournalAtStart } from "../adapters/journal/voteJournalAtStart.ts";
 import { VOTE_JOURNAL } from "../adapters/journal/voteRecord.ts";
 import { allowedProfile } from "../adapters/rings/allowedProfile.ts";
 import { frameRing } from "../adapters/rings/frameRing.ts";
+import { gatheredProfile } from "../adapters/rings/gatheredProfile.ts";
 import { profileRing } from "../adapters/rings/profileRing.ts";
 import { dataDisk } from "../adapters/store/dataDisk.ts";
 import { existingStore } from "../adapters/store/existingStore.ts";
@@ -16,6 +17,7 @@ import { refuseNewerLedger } from "../adapters/store/ledgerFormat.ts";
 import { ledgerShelf } from "../adapters/store/ledgerShelf.ts";
 import { openStore } from "../adapters/store/levelStore.ts";
 import { statementFiles } from "../adapters/store/statementFiles.ts";
+import { updateReport } from "../adapters/systemd/updateReport.ts";
 import type { LedgerReader } from "../cli/dependencies.ts";
 import { OwnerFiles } from "../config/ownerFiles.ts";
 import type { Config } from "../config/schema.ts";
@@ -52,12 +54,13 @@ export async function refuseNewerDisk(dataDirectory: string): Promise<void> {
 
 /** The store first: its lock holds the whole directory. The vote journal before the outbox: it counts every start. */
 export async function openDisk({ dataDirectory, profile }: Config, closers: Closers, start: DiskStart) {
-  let store = await openStore(ledgerDirectory(dataDirectory));
+  const { isProved } = updateReport();
+  let store = await openStore(ledgerDirectory(dataDirectory), isProved);
   closers.push(() => store.close());
   const voteJournal = await voteJournalAtStart(voteJournalIn(dataDirectory));
   closers.push(() => voteJournal.close());
   const outboxPath = join(dataDirectory, "outbox.journal");
-  const shelf = ledgerShelf(ledgerDirectory(dataDirectory));
+  const shelf = ledgerShelf(ledgerDirectory(dataDirectory), isProved);
   const released = await readLastRelease(outboxPath);
   store = await ledgerAtStart({ ...start, store, voteJournal, released, shelf });
   const outbox = await openOutbox(outboxPath);
@@ -65,7 +68,8 @@ export async function openDisk({ dataDirectory, profile }: Config, closers: Clos
   const transactionOutbox = await openOutbox(join(dataDirectory, "transactions.journal"), TRANSACTION_OUTBOX);
   closers.push(() => transactionOutbox.close());
   const { everySeconds } = profile;
-  const ring = profileRing(join(dataDirectory, "profile"), profile);
+  const ring = gatheredProfile(profileRing(join(dataDirectory, "profile"), profile));
+  closers.push(() => ring.write().catch(() => {}));
   const isAllowed = async () => (await new OwnerFiles(dataDirectory, randomBytes).choices()).keepsProfile;
   const points = { store: allowedProfile(ring, isAllowed), everySeconds };
   const frames = frameRing(join(dataDirectory, "frames"));

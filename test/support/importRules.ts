@@ -101,11 +101,12 @@ function homeBreach(edge: Edge): Violation | undefined {
   return breach("library-home", edge, `${name} is at home in ${homes.map(({ home }) => home.source).join()}`);
 }
 
-/** An adapter knows no other. */
+/** An adapter knows no other, but that the ledger's tail is a journal file. */
 function adapterBreach(edge: Edge): Violation | undefined {
   const own = adapterOf(edge.file);
   const other = adapterOf(edge.target);
   if (own === undefined || other === undefined || own === other) return undefined;
+  if (edge.file.endsWith("store/ledgerTail.ts") && edge.target.endsWith("/journalFile.ts")) return undefined;
   return breach("adapters-apart", edge, `adapter ${own} may not import adapter ${other}`);
 }
 

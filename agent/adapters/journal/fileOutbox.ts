@@ -13,6 +13,8 @@ import { SerialQueue } from "./serialQueue.ts";
 
 /** Room for all pending readings at 700 bytes each with a quarter to spare. */
 const CAPACITY_BYTES = 4_194_304;
+/** A month of readings with their releases. */
+const USUAL_BYTES = 1_048_576;
 /** 35 days of readings every 900 s are 3,360. */
 const MAX_PENDING = 4_096;
 /** What must be kept may fill this part of the file, so that every rewrite frees the rest. */
@@ -24,7 +26,7 @@ const MAX_WAITING = 64;
 
 /** Limits of an outbox; the defaults hold 35 days. */
 export type OutboxLimits = {
-  /** Size of the file. */
+  /** Largest size of the file. */
   readonly capacityBytes?: number;
   /** Most readings that no block contains. */
   readonly maxPending?: number;
@@ -40,7 +42,11 @@ export type OutboxLimits = {
  */
 export async function openOutbox(path: string, limits: OutboxLimits = {}): Promise<Outbox> {
   const { capacityBytes = CAPACITY_BYTES, maxPending = MAX_PENDING } = limits;
-  const { journal, records, damage } = await openJournal(path, { ...OUTBOX_JOURNAL, capacityBytes });
+  const { journal, records, damage } = await openJournal(path, {
+    ...OUTBOX_JOURNAL,
+    capacityBytes,
+    usualBytes: USUAL_BYTES,
+  });
   try {
     if (damage !== null) throw damageError(path, damage);
     const outbox = new FileOutbox(journal, readState(path, records), capacityBytes, maxPending);
@@ -77,6 +83,8 @@ class FileOutbox implements Outbox {
   #nextSequence: number;
   #lastRelease: Release | null;
   #keptBytes: number;
+  /** The newest release, until it is written with the next record: the ledger would tell it again. */
+  #unwritten: Uint8Array | null = null;
 
   constructor(journal: JournalFile, state: OutboxState, capacityBytes: number, maxPending: number) {
     this.#journal = journal;
@@ -129,7 +137,11 @@ class FileOutbox implements Outbox {
   }
 
   async close(): Promise<void> {
-    await this.#queue.run(() => this.#journal.close());
+    await this.#queue.run(async () => {
+      if (this.#unwritten !== null) await this.#journal.append(this.#unwritten).catch(() => {});
+      this.#unwritten = null;
+      await this.#journal.close();
+    });
   }
 
   async #append(entry: OutboxEntry): Promise<void> {
@@ -154,7 +166,12 @@ class FileOutbox implements Outbox {
     const entry = this.#pending.get(sequence);
     // Released before: a block is applied again when the agent stopped between the outbox and the ledger.
     if (entry === undefined) return;
-    await this.#write({ kind: "release", release });
+    const record = { kind: "release", release } as const;
+    const payload = encodeOutboxRecord(record);
+    const canWait =
+      this.#unwritten === null && this.#journal.isWritable && this.#journal.fits(payload.length);
+    if (canWait) this.#unwritten = payload;
+    else await this.#write(record);
     this.#keptBytes -= entryBytes(entry);
     this.#pending.delete(sequence);
     this.#lastRelease = release;
@@ -162,16 +179,18 @@ class FileOutbox implements Outbox {
 
   async #write(record: OutboxRecord): Promise<void> {
     const payload = encodeOutboxRecord(record);
-    if (!this.#journal.fits(payload.length)) {
+    if (!this.#journal.fits(payload.length, this.#unwritten)) {
       const state = {
         boot: this.#boot,
         nextSequence: this.#nextSequence,
         lastRelease: this.#lastRelease,
         pending: this.#pending,
       };
-      await this.#journal.rewrite(summariseOutbox(state).map(encodeOutboxRecord));
+      await this.#journal.rewrite(summariseOutbox(state).map(encodeOutboxRecord), payload.length);
+      this.#unwritten = null;
     }
-    await this.#journal.append(payload);
+    await this.#journal.append(payload, this.#unwritten);
+    this.#unwritten = null;
   }
 }
 

@@ -22,12 +22,15 @@ import { decodeVoteRecord, encodeVoteRecord, VOTE_JOURNAL, type VoteRecord } fro
 
 /** Twice what one height of 8 rounds with the longest bodies and certificates needs. */
 const CAPACITY_BYTES = 8_388_608;
+/** A day and a half of seven homes. */
+const USUAL_BYTES = 524_288;
+const JOURNAL = { ...VOTE_JOURNAL, usualBytes: USUAL_BYTES };
 /** Calls in line; there is one agreement and one guard of the key. */
 const MAX_WAITING = 16;
 
 /** What a vote journal is opened with. */
 export type VoteJournalOptions = {
-  /** Size of the file. */
+  /** Largest size of the file. */
   readonly capacityBytes?: number;
 };
 
@@ -41,7 +44,7 @@ export type VoteJournalOptions = {
  */
 export async function openVoteJournal(path: string, options: VoteJournalOptions = {}): Promise<VoteJournal> {
   const { capacityBytes = CAPACITY_BYTES } = options;
-  const { journal, records, damage } = await openJournal(path, { ...VOTE_JOURNAL, capacityBytes });
+  const { journal, records, damage } = await openJournal(path, { ...JOURNAL, capacityBytes });
   if (damage !== null) return new FileVoteJournal(journal, `${damage.reason} damaged`);
   const state = readState(records);
   if (state === null) return new FileVoteJournal(journal, "content damaged");
@@ -57,7 +60,7 @@ export async function openVoteJournal(path: string, options: VoteJournalOptions 
 
 /** @param path where no journal is @throws JournalError `JOURNAL_WRITE` */
 export async function openEmptyVoteJournal(path: string): Promise<void> {
-  const { journal } = await openJournal(path, { ...VOTE_JOURNAL, capacityBytes: CAPACITY_BYTES });
+  const { journal } = await openJournal(path, { ...JOURNAL, capacityBytes: CAPACITY_BYTES });
   await journal.close();
 }
 
@@ -138,15 +141,18 @@ class FileVoteJournal implements VoteJournal {
     const next = followVoteRecord(this.#state, record, false);
     if (next === null) throw new JournalError("JOURNAL_SEQUENCE", placeOf(record));
     const payload = encodeVoteRecord(record, this.#state.electors);
-    if (!this.#journal.fits(payload.length)) await this.#rewrite();
+    if (!this.#journal.fits(payload.length)) await this.#rewrite(payload.length);
     await this.#journal.append(payload);
     this.#state = next;
   }
 
   /** The votes that the next record may make dispensable stay until it is durable. */
-  async #rewrite(): Promise<void> {
+  async #rewrite(nextBytes: number): Promise<void> {
     const summary = summariseVotes(this.#state);
-    await this.#journal.rewrite(summary.map((kept) => encodeVoteRecord(kept, this.#state.electors)));
+    await this.#journal.rewrite(
+      summary.map((kept) => encodeVoteRecord(kept, this.#state.electors)),
+      nextBytes,
+    );
   }
 }
 

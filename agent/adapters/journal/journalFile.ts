@@ -8,6 +8,7 @@ import { constants } from "node:fs";
 import { type FileHandle, mkdir, open } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { renameDurably, syncDirectory } from "./durableName.ts";
+import { openIfPresent, readWhole, writeAt, writeZeros } from "./fileBytes.ts";
 import { JournalError } from "./journalError.ts";
 import {
   encodeHeader,
@@ -17,20 +18,22 @@ import {
   type JournalDamage,
   type JournalRecord,
   RECORD_OVERHEAD_BYTES,
+  SECTOR_BYTES,
 } from "./journalFormat.ts";
 import type { JournalMeaning } from "./knownJournal.ts";
 import { knownJournal } from "./knownJournal.ts";
 
 const FILE_MODE = 0o600;
 const DIRECTORY_MODE = 0o700;
-/** Most that is read of a file: far above any capacity, so that a size gone wrong cannot exhaust the memory. */
-const MAX_FILE_BYTES = 67_108_864;
-const ZEROS = Buffer.alloc(65_536);
+/** A new file is so many times what it must hold, so that rewriting is a small part of all writing. */
+const ROOM_FACTOR = 4;
 
 /** What a journal file is for, and how large it is. */
 export type JournalOptions = JournalMeaning & {
-  /** Size of the file, constant for its life. */
+  /** Largest size of the file. */
   readonly capacityBytes: number;
+  /** Its size while it has little to keep, since a start reads all of it; by default the largest. */
+  readonly usualBytes?: number;
 };
 
 /** An opened journal and what it held. */
@@ -71,7 +74,7 @@ export async function openJournal(path: string, options: JournalOptions): Promis
     await makeDirectory(dirname(resolve(path)));
     file = await openIfPresent(path, constants.O_RDWR);
     const isNew = file === null;
-    file ??= await createFile(path, options, 1, []);
+    file ??= await createFile(path, sizedFor(options, 0), 1, []);
     const bytes = await readWhole(file);
     const { records, damage, endOffset, nextNumber, tornBytes } = knownJournal(path, bytes, options);
     if (damage === null) {
@@ -127,22 +130,31 @@ export class JournalFile {
     this.#fault = state.damage === null ? null : damageError(path, state.damage);
   }
 
-  /** @param payloadBytes length of a payload @returns true when its record fits behind the last one */
-  fits(payloadBytes: number): boolean {
-    return this.#endOffset + recordBytes(payloadBytes) <= this.#capacityBytes;
+  /** False once it is damaged, closed, or a write has failed. */
+  get isWritable(): boolean {
+    return this.#fault === null;
+  }
+
+  /** @param payloadBytes length of a payload @param earlier as of {@link append} @returns true when there is room */
+  fits(payloadBytes: number, earlier: Uint8Array | null = null): boolean {
+    return (
+      this.#endOffset + (earlier === null ? 0 : recordBytes(earlier.length)) + recordBytes(payloadBytes) <=
+      this.#capacityBytes
+    );
   }
 
   /**
    * Appends one record; durable when it returns.
    *
    * @param payload what to keep
+   * @param earlier a short record that stands before it, and shares its sync where that is safe
    * @returns the record's number
    * @throws JournalError `JOURNAL_FULL` (nothing written), `JOURNAL_WRITE` (and every append after it),
    *   `JOURNAL_DAMAGED`, `JOURNAL_CLOSED`
    */
-  async append(payload: Uint8Array): Promise<number> {
+  async append(payload: Uint8Array, earlier: Uint8Array | null = null): Promise<number> {
     if (this.#fault !== null) throw this.#fault;
-    if (!this.fits(payload.length)) {
+    if (!this.fits(payload.length, earlier)) {
       const { capacityBytes } = this.#options;
       throw new JournalError("JOURNAL_FULL", {
         path: this.#path,
@@ -150,8 +162,16 @@ export class JournalFile {
         payloadBytes: payload.length,
       });
     }
-    const number = this.#nextNumber;
-    const bytes = encodeRecord({ number, payload });
+    if (earlier === null) return this.#write([payload]);
+    // Wholly in the sector in which the next record begins, it cannot be lost while that one is kept.
+    const isInSector = (this.#endOffset % SECTOR_BYTES) + recordBytes(earlier.length) < SECTOR_BYTES;
+    if (isInSector) return this.#write([earlier, payload]);
+    await this.#write([earlier]);
+    return this.#write([payload]);
+  }
+
+  async #write(payloads: readonly Uint8Array[]): Promise<number> {
+    const bytes = Buffer.concat(recordsOf(this.#nextNumber, payloads));
     try {
       await writeAt(this.#file, bytes, this.#endOffset);
       await this.#file.datasync();
@@ -159,24 +179,26 @@ export class JournalFile {
       throw this.#fail(cause);
     }
     this.#endOffset += bytes.length;
-    this.#nextNumber += 1;
-    return number;
+    this.#nextNumber += payloads.length;
+    return this.#nextNumber - 1;
   }
 
   /**
    * Replaces the file by one that holds only these records, numbered on; the change is atomic and durable.
    *
    * @param payloads what still matters, in order
+   * @param nextBytes length of the payload that is to follow
    * @throws JournalError `JOURNAL_FULL` when they do not fit (nothing written), `JOURNAL_WRITE`, `JOURNAL_CLOSED`
    */
-  async rewrite(payloads: readonly Uint8Array[]): Promise<void> {
+  async rewrite(payloads: readonly Uint8Array[], nextBytes = 0): Promise<void> {
     if (this.#fault !== null && this.#fault.code !== "JOURNAL_DAMAGED") throw this.#fault;
-    const { capacityBytes } = this.#options;
     const neededBytes = payloads.reduce((sum, payload) => sum + recordBytes(payload.length), HEADER_BYTES);
+    const sized = sizedFor(this.#options, neededBytes + nextBytes);
+    const { capacityBytes } = sized;
     if (neededBytes > capacityBytes)
       throw new JournalError("JOURNAL_FULL", { path: this.#path, capacityBytes, neededBytes });
     try {
-      const file = await createFile(this.#path, this.#options, this.#nextNumber, payloads);
+      const file = await createFile(this.#path, sized, this.#nextNumber, payloads);
       await this.#file.close();
       this.#file = file;
     } catch (cause) {
@@ -208,6 +230,15 @@ export function damageError(path: string, damage: JournalDamage): JournalError {
   return new JournalError("JOURNAL_DAMAGED", { path, ...damage, fix });
 }
 
+function sizedFor(options: JournalOptions, neededBytes: number): JournalOptions {
+  const { capacityBytes: most, usualBytes = most } = options;
+  return { ...options, capacityBytes: Math.min(most, Math.max(usualBytes, ROOM_FACTOR * neededBytes)) };
+}
+
+function recordsOf(firstNumber: number, payloads: readonly Uint8Array[]): readonly Buffer[] {
+  return payloads.map((payload, index) => encodeRecord({ number: firstNumber + index, payload }));
+}
+
 /** Makes a directory whose name survives a power cut. */
 async function makeDirectory(path: string): Promise<void> {
   const firstCreated = await mkdir(path, { recursive: true, mode: DIRECTORY_MODE });
@@ -215,15 +246,6 @@ async function makeDirectory(path: string): Promise<void> {
   for (let at = path; ; at = dirname(at)) {
     await syncDirectory(dirname(at));
     if (at === firstCreated) return;
-  }
-}
-
-async function openIfPresent(path: string, access: number): Promise<FileHandle | null> {
-  try {
-    return await open(path, access | constants.O_NOFOLLOW);
-  } catch (cause) {
-    if (cause instanceof Error && "code" in cause && cause.code === "ENOENT") return null;
-    throw cause;
   }
 }
 
@@ -238,38 +260,16 @@ async function createFile(
   const file = await open(`${path}.new`, flags, FILE_MODE);
   try {
     const { format, capacityBytes } = options;
-    const records = payloads.map((payload, index) => encodeRecord({ number: firstNumber + index, payload }));
+    const records = recordsOf(firstNumber, payloads);
     const content = Buffer.concat([encodeHeader(format, capacityBytes, firstNumber), ...records]);
     await writeAt(file, content, 0);
-    for (let offset = content.length; offset < capacityBytes; offset += ZEROS.length)
-      await writeAt(file, ZEROS.subarray(0, Math.min(ZEROS.length, capacityBytes - offset)), offset);
+    await writeZeros(file, content.length, capacityBytes);
     await file.sync();
     await renameDurably(`${path}.new`, path);
     return file;
   } catch (error) {
     await file.close();
     throw error;
-  }
-}
-
-async function readWhole(file: FileHandle): Promise<Buffer> {
-  const size = Math.min((await file.stat()).size, MAX_FILE_BYTES);
-  const bytes = Buffer.alloc(size);
-  const piece = Buffer.alloc(ZEROS.length);
-  for (let offset = 0; offset < size; ) {
-    const { bytesRead } = await file.read(piece, 0, Math.min(piece.length, size - offset), offset);
-    if (bytesRead === 0) return bytes.subarray(0, offset);
-    // Most of a journal is zeros, and memory that nobody writes to is not resident.
-    if (!piece.equals(ZEROS)) piece.copy(bytes, offset, 0, bytesRead);
-    offset += bytesRead;
-  }
-  return bytes;
-}
-
-async function writeAt(file: FileHandle, bytes: Buffer, position: number): Promise<void> {
-  for (let done = 0; done < bytes.length; ) {
-    const { bytesWritten } = await file.write(bytes, done, bytes.length - done, position + done);
-    done += bytesWritten;
   }
 }
 

@@ -21,7 +21,7 @@ export const HEADER_BYTES = 64;
 export const RECORD_OVERHEAD_BYTES = 24;
 
 /** The smallest unit a disk writes whole. @source ATA/ATAPI Command Set, logical sector */
-const SECTOR_BYTES = 512;
+export const SECTOR_BYTES = 512;
 const ZEROS = Buffer.alloc(4_096);
 const RECORD_HEAD_BYTES = 20;
 const FORMAT_NAME_BYTES = 16;

@@ -9,8 +9,8 @@ import { syncDirectory } from "./storeDirectory.ts";
 /** A file in a ledger that was opened again after it had been set aside; LevelDB leaves it alone. */
 const EXAMINED = "examined";
 
-/** @param directory of the ledger in use @returns those beside it */
-export function ledgerShelf(directory: string): LedgerShelf {
+/** @param directory of the ledger in use @param mayUseTail as of {@link openStore} @returns those beside it */
+export function ledgerShelf(directory: string, mayUseTail?: () => Promise<boolean>): LedgerShelf {
   const parent = dirname(directory);
   const note = (ledger: string) => writeFile(join(ledger, EXAMINED), "");
   return {
@@ -30,7 +30,7 @@ export function ledgerShelf(directory: string): LedgerShelf {
       await note(directory);
       await syncDirectory(parent);
       if (replaced !== null) await rm(replaced, { recursive: true });
-      return openStore(directory);
+      return openStore(directory, mayUseTail);
     },
   };
 }

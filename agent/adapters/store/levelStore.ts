@@ -1,7 +1,8 @@
 /**
- * The ledger in LevelDB: one atomic, synced batch per block. LevelDB drops damaged parts of its log without a word,
+ * The ledger in LevelDB: each block atomic and synced. LevelDB drops damaged parts of its log without a word,
  * so every value is sealed and the newest block must be the head; the hash links between are the ledger's to check.
  */
+
 import { equalBytes } from "../../core/bytes.ts";
 import type { Hash } from "../../core/hash.ts";
 import { isSnapshotHeight } from "../../core/ledger/chain/snapshotPlan.ts";
@@ -14,6 +15,7 @@ import type {
   StoredPast,
   StoredSnapshot,
 } from "../../ports/ledgerStore.ts";
+import { Turns } from "../../turns.ts";
 import {
   BASE_KEY,
   BLOCK_RANGE,
@@ -57,17 +59,18 @@ import { StoreError } from "./storeError.ts";
  * Opens or creates the ledger of one gateway, and holds it against every other process.
  *
  * @param directory of the database; created when absent
+ * @param mayUseTail asked at each block; false while a release without ledgerTail may come back by itself
  * @returns the store
  * @throws StoreError `STORE_LOCKED`, `STORE_DAMAGED`, `STORE_FORMAT`, `STORE_READ`, `STORE_WRITE`
  */
-export async function openStore(directory: string): Promise<LedgerStore> {
+export async function openStore(directory: string, mayUseTail = async () => true): Promise<LedgerStore> {
   await refuseNewerLedger(directory);
   await prepareDirectory(directory);
   await refuseFatal(directory);
   let database: SealedDatabase | null = null;
   try {
     database = await openDatabase(directory);
-    const store = new LevelStore(directory, database);
+    const store = new LevelStore(directory, database, mayUseTail);
     await store.checkEnds();
     return store;
   } catch (error) {
@@ -80,6 +83,9 @@ export async function openStore(directory: string): Promise<LedgerStore> {
 class LevelStore implements LedgerStore {
   readonly #directory: string;
   readonly #database: SealedDatabase;
+  readonly #mayUseTail: () => Promise<boolean>;
+  /** For writes that depend on what the one before has left. */
+  readonly #turns = new Turns();
   #headHeight: Height = height(0);
   #base: Height = height(0);
   #isSound = false;
@@ -87,11 +93,11 @@ class LevelStore implements LedgerStore {
   #isCommitting = false;
   #isMarked = true;
   #format = FIRST_FORMAT;
-  #turn: Promise<unknown> = Promise.resolve();
 
-  constructor(directory: string, database: SealedDatabase) {
+  constructor(directory: string, database: SealedDatabase, mayUseTail: () => Promise<boolean>) {
     this.#directory = directory;
     this.#database = database;
+    this.#mayUseTail = mayUseTail;
   }
 
   get isSound(): boolean {
@@ -176,11 +182,12 @@ class LevelStore implements LedgerStore {
   async commit(block: StoredBlock, state: Uint8Array, entry: Uint8Array | null = null): Promise<void> {
     await this.#advance(block, block.height === this.#headHeight + 1, async () => {
       const isKept = isSnapshotHeight(block.height);
-      await this.#database.write([
+      const puts = [
         ...blockChanges(block, state),
         ...(entry === null ? [] : [trailChange({ height: block.height, entry })]),
         ...(isKept ? [snapshotChange(block, state)] : []),
-      ]);
+      ] as const;
+      await ((await this.#mayUseTail()) ? this.#database.writeToTail(puts) : this.#database.write(puts));
       if (isKept) this.#noteSnapshot(block.height);
     });
   }
@@ -188,7 +195,7 @@ class LevelStore implements LedgerStore {
   async adopt(block: StoredBlock, state: Uint8Array, changes: readonly StoredChange[]): Promise<void> {
     const batch = adoptionChanges(block, state, changes);
     await this.#advance(block, block.height > this.#headHeight, () =>
-      this.#inTurn(async () => {
+      this.#turns.take(async () => {
         await this.#database.write(batch);
         this.#base = block.height;
         this.#noteSnapshot(block.height);
@@ -202,7 +209,7 @@ class LevelStore implements LedgerStore {
   }
 
   async dropBelow(at: Height, state: Uint8Array | null): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#turns.take(async () => {
       const first = await this.block(at);
       const isBase = at > this.#base;
       if (first === null || (isBase && state === null))
@@ -222,7 +229,7 @@ class LevelStore implements LedgerStore {
 
   prepend(past: StoredPast): Promise<void> {
     const { blocks, snapshot } = past;
-    return this.#inTurn(async () => {
+    return this.#turns.take(async () => {
       if (blocks.at(-1)?.height !== this.#base) return;
       await this.#database.write(pastChanges(past));
       this.#base = snapshot?.height ?? height(0);
@@ -235,7 +242,7 @@ class LevelStore implements LedgerStore {
   }
 
   async requireRules(rules: number): Promise<void> {
-    if (rules > this.rules) await this.#inTurn(() => this.#raiseFormat(rules));
+    if (rules > this.rules) await this.#turns.take(() => this.#raiseFormat(rules));
   }
 
   async markSound(): Promise<void> {
@@ -261,13 +268,6 @@ class LevelStore implements LedgerStore {
     await noteFormat(this.#directory, format);
     await this.#database.write([[FORMAT_KEY, encodeFormat(format)]]);
     this.#format = format;
-  }
-
-  /** For writes that depend on what the one before has left. */
-  #inTurn(write: () => Promise<void>): Promise<void> {
-    const written = this.#turn.then(write);
-    this.#turn = written.catch(() => {});
-    return written;
   }
 
   /** Once a block was read, judged and added, the database has shown that it works. */

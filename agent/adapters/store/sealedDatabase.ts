@@ -1,24 +1,30 @@
 /** LevelDB as the ledger uses it: every value sealed, every batch synced, every failure told as a StoreError. */
+
 import { Level } from "level";
 import type { Height } from "../../core/units.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
+import { Turns } from "../../turns.ts";
 import type { KeyRange } from "./keySpace.ts";
 import {
   blockKey,
   certificateKey,
+  HEAD_KEY,
   heightOfHashKey,
   heightOfKey,
   rangesBelow,
   snapshotKey,
 } from "./keySpace.ts";
+import { LedgerTail } from "./ledgerTail.ts";
 import { openFault, readFault, writeFault } from "./levelFault.ts";
 import { makeDatabase } from "./newDatabase.ts";
 import { openValue } from "./sealedValue.ts";
-import type { Change } from "./storeChanges.ts";
+import type { Change, Put } from "./storeChanges.ts";
 import { operationOf } from "./storeChanges.ts";
 import { blockOf } from "./storedValues.ts";
 import { QUARANTINE_FIX, StoreError } from "./storeError.ts";
 
+/** LevelDB would fill 8 MiB with what a start has read once, and 4 MiB with the blocks of two weeks. */
+const BUFFERS = { cacheSize: 262_144, writeBufferSize: 1_048_576 } as const;
 const ENCODING = { keyEncoding: "view", valueEncoding: "view" } as const;
 
 /** The types of `level` leave out what only its LevelDB has, and browsers lack. */
@@ -30,27 +36,48 @@ type Database = Level<Uint8Array, Uint8Array> & {
 export async function openDatabase(directory: string): Promise<SealedDatabase> {
   await makeDatabase(directory);
   // It begins to open by itself as soon as it is made.
-  const database = new Level<Uint8Array, Uint8Array>(directory, ENCODING) as Database;
+  const database = new Level<Uint8Array, Uint8Array>(directory, { ...ENCODING, ...BUFFERS }) as Database;
   await database.open().catch((cause: unknown) => {
     throw openFault(directory, cause);
   });
-  return new SealedDatabase(directory, database);
+  const sealed = new SealedDatabase(directory, database);
+  await sealed.recoverTail().catch(async (error: unknown) => {
+    await database.close();
+    throw error;
+  });
+  return sealed;
 }
 
 /** One open database. `what` and `at` name a value in the failure that it causes. */
 export class SealedDatabase {
   readonly #directory: string;
   readonly #database: Database;
+  readonly #tail: LedgerTail;
+  readonly #turns = new Turns();
+  #closed: Promise<void> | null = null;
   #writeError: StoreError | null = null;
 
   constructor(directory: string, database: Database) {
     this.#directory = directory;
     this.#database = database;
+    this.#tail = new LedgerTail(directory);
+  }
+
+  /** Called once, by {@link openDatabase}. */
+  async recoverTail(): Promise<void> {
+    const head = (await this.read(HEAD_KEY, "head")) ?? new Uint8Array();
+    const isSound = await this.#tail.recover(head).catch((cause: unknown) => {
+      throw new StoreError("STORE_READ", { directory: this.#directory, what: "newest blocks" }, cause);
+    });
+    if (!isSound) throw this.damaged("newest blocks", "bytes changed since they were stored");
+    await this.#writing(() => this.#endTail([]));
   }
 
   /** Block and certificate as of one moment: a commit between two reads would look like damage. */
   async block(at: Height): Promise<StoredBlock | null> {
     const keys = [blockKey(at), certificateKey(at)] as const;
+    const [newBlock, newCertificate] = keys.map((key) => this.#tail.valueAt(key));
+    if (newBlock && newCertificate) return blockOf(at, newBlock, newCertificate);
     const sealed = await this.#database.getMany([...keys]).catch((cause: unknown) => {
       throw this.#readError(cause, "block", at);
     });
@@ -88,11 +115,17 @@ export class SealedDatabase {
     if (this.#writeError !== null) throw this.#writeError;
   }
 
+  /** Leaves all in the database, where every release finds it. What a disk refuses stays in the tail. */
   close(): Promise<void> {
-    return this.#database.close();
+    this.#closed ??= this.#writing(() => this.#endTail([]))
+      .catch(() => this.#tail.close().catch(() => {}))
+      .then(() => this.#database.close());
+    return this.#closed;
   }
 
   async read(key: Uint8Array, what: string, at?: Height): Promise<Uint8Array | null> {
+    const newer = this.#tail.valueAt(key);
+    if (newer !== undefined) return newer;
     const sealed = await this.#database.get(key).catch((cause: unknown) => {
       throw this.#readError(cause, what, at);
     });
@@ -110,25 +143,51 @@ export class SealedDatabase {
 
   /** @returns heights of the keys in that range, lowest first unless reversed */
   async heights(range: KeyRange, order: { limit?: number; reverse?: boolean }): Promise<readonly Height[]> {
-    const heights: Height[] = [];
+    const heights = new Set(this.#tail.keysIn(range).map(heightOfKey));
     try {
-      for await (const key of this.#database.keys({ ...range, ...order })) heights.push(heightOfKey(key));
-      return heights;
+      for await (const key of this.#database.keys({ ...range, ...order })) heights.add(heightOfKey(key));
+      return [...heights]
+        .sort((left, right) => (order.reverse ? right - left : left - right))
+        .slice(0, order.limit);
     } catch (cause) {
       throw this.#readError(cause, "heights");
     }
   }
 
+  write(changes: readonly Change[]): Promise<void> {
+    return this.#writing(() => this.#batch(changes));
+  }
+
+  /** As durable as {@link write}, at less cost to a card; until the next close only a release with a tail finds it. */
+  async writeToTail([head, ...puts]: readonly [head: Put, ...Put[]]): Promise<void> {
+    const before = await this.read(HEAD_KEY, "head");
+    await this.#writing(async () => {
+      const isKept = before !== null && (await this.#tail.append(before, head[1], puts));
+      if (!isKept) await this.#endTail([head, ...puts]);
+    });
+  }
+
+  async #endTail(changes: readonly Change[]): Promise<void> {
+    await this.#batch(changes);
+    await this.#tail.close();
+  }
+
+  /** The tail goes first, so that the database never has a gap. */
+  async #batch(changes: readonly Change[]): Promise<void> {
+    await this.#database.batch([...this.#tail.puts, ...changes].map(operationOf), { sync: true });
+    this.#tail.forget();
+  }
+
   /** A failed write leaves unknown what is on the disk, so nothing is written after it. */
-  async write(changes: readonly Change[]): Promise<void> {
-    this.refuseAfterFailure();
-    try {
-      await this.#database.batch(changes.map(operationOf), { sync: true });
-    } catch (cause) {
-      const fault = writeFault(this.#directory, cause);
-      if (fault.code === "STORE_WRITE") this.#writeError = fault;
-      throw fault;
-    }
+  async #writing(write: () => Promise<void>): Promise<void> {
+    if (this.#closed !== null) throw new StoreError("STORE_CLOSED", { directory: this.#directory });
+    await this.#turns.take(async () => {
+      this.refuseAfterFailure();
+      await write().catch((cause: unknown) => {
+        this.#writeError = writeFault(this.#directory, cause);
+        throw this.#writeError;
+      });
+    });
   }
 
   #readError(cause: unknown, what: string, at?: Height): StoreError {

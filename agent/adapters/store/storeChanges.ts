@@ -23,6 +23,9 @@ import { sealValue } from "./sealedValue.ts";
 /** Puts a value, or takes away what stands under a key. */
 export type Change = readonly [key: Uint8Array, value: Uint8Array | null];
 
+/** A change that takes nothing away. */
+export type Put = readonly [key: Uint8Array, value: Uint8Array];
+
 /** @param change any @returns it as an operation of a batch, its value sealed */
 export function operationOf([key, value]: Change) {
   return value === null
@@ -33,10 +36,10 @@ export function operationOf([key, value]: Change) {
 /**
  * @param block to be the head
  * @param state after it
- * @returns block, certificate, index and head
+ * @returns head, block, certificate and index
  */
-export function blockChanges(block: StoredBlock, state: Uint8Array): readonly Change[] {
-  return [...certifiedChanges(block), [HEAD_KEY, joinBytes(placeOf(block), state)]];
+export function blockChanges(block: StoredBlock, state: Uint8Array): readonly [head: Put, ...Put[]] {
+  return [[HEAD_KEY, joinBytes(placeOf(block), state)], ...certifiedChanges(block)];
 }
 
 /** @returns what makes a block both head and base, with the trail that leads to it */
@@ -54,13 +57,13 @@ export function pastChanges({ blocks, snapshot, changes }: StoredPast): readonly
 }
 
 /** @param block stored @param state after it @returns how it is kept as a snapshot */
-export function snapshotChange(block: Pick<StoredBlock, "height" | "blockHash">, state: Uint8Array): Change {
+export function snapshotChange(block: Pick<StoredBlock, "height" | "blockHash">, state: Uint8Array): Put {
   return [snapshotKey(block.height), joinBytes(hashBytes(block.blockHash), state)];
 }
 
 /** @param changed by a block @returns how its entry of the trail is kept */
-export function trailChange({ height: at, entry }: StoredChange): Change {
-  return [changeKey(at), entry];
+export function trailChange({ height: at, entry }: StoredChange): Put {
+  return [changeKey(at), Uint8Array.from(entry)];
 }
 
 /** @param place of a block @returns height ‖ hash, as the notes have it */
@@ -76,7 +79,7 @@ function baseChanges(first: StoredSnapshot | null): readonly Change[] {
 }
 
 /** @param block any @returns block, certificate and index */
-function certifiedChanges(block: StoredBlock): readonly Change[] {
+function certifiedChanges(block: StoredBlock): readonly Put[] {
   const hash = hashBytes(block.blockHash);
   return [
     [blockKey(block.height), joinBytes(hash, block.block)],

@@ -33,7 +33,7 @@ export type ProfileOptions = {
 };
 
 const MS_PER_SECOND = 1_000;
-/** Points are written together, to spare the card; a power cut takes as much. */
+/** Points go to the store together. */
 const WRITE_EVERY_MS = 60_000;
 /** Most of an interval, on either side of a boundary, in which nothing is asked. */
 const MAX_GUARD_SHARE = 1 / 4;

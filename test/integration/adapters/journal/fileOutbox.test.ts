@@ -93,11 +93,16 @@ test(
 test(
   "the default holds 35 days of quarter-hourly readings of 700 bytes",
   withPath(async (path) => {
-    await (await openOutbox(path)).close();
-    const { size } = await stat(path);
-    const entryBytes = 700 + 24 + 24;
-    assert.ok(size * 0.75 >= 4_096 * entryBytes);
-    assert.ok(4_096 > (35 * 86_400) / 900);
+    const readings = 35 * 96;
+    const outbox = await openOutbox(path);
+    assert.is((await stat(path)).size, 1_048_576);
+    // Ten to an entry, to spare the test syncs; 48 bytes are what a record adds at most.
+    for (let sequence = 1; sequence <= readings / 10; sequence += 1)
+      await outbox.append({ sequence, bytes: new Uint8Array(10 * (700 + 48)).fill(1) });
+    await outbox.close();
+    const again = await openOutbox(path);
+    await again.close();
+    assert.is(again.pending().length, readings / 10);
   }),
 );
 

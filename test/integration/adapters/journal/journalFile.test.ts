@@ -1,9 +1,14 @@
-import { mkdir, open, readFile, stat, truncate, writeFile } from "node:fs/promises";
+import { type FileHandle, mkdir, open, readFile, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { openJournal } from "../../../../agent/adapters/journal/journalFile.ts";
-import { HEADER_BYTES } from "../../../../agent/adapters/journal/journalFormat.ts";
+import { JournalFile, openJournal } from "../../../../agent/adapters/journal/journalFile.ts";
+import {
+  decodeJournal,
+  encodeHeader,
+  HEADER_BYTES,
+  SECTOR_BYTES,
+} from "../../../../agent/adapters/journal/journalFormat.ts";
 import { failsWith } from "../../../support/failure.ts";
 import { journalBytes } from "../../../support/journalBytes.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
@@ -283,5 +288,37 @@ test(
     await failsWith(() => journal.rewrite([]), "JOURNAL_CLOSED");
   }),
 );
+
+test("two records that share a sync are no damage, wherever they lie and whichever sector is lost", async () => {
+  let shared = 0;
+  for (let fill = 0; fill < SECTOR_BYTES; fill += 1) {
+    const written = Buffer.concat([encodeHeader("test", 4_096, 1)], 4_096);
+    let [durable, syncs] = [Buffer.from(written), 0];
+    const file = {
+      write: async (bytes: Buffer, _: number, __: number, at: number) => ({
+        bytesWritten: bytes.copy(written, at),
+      }),
+      datasync: async () => {
+        for (let lost = 0; lost < 3 * SECTOR_BYTES; lost += SECTOR_BYTES) {
+          const cut = Buffer.from(written);
+          durable.copy(cut, lost, lost, lost + SECTOR_BYTES);
+          assert.is(decodeJournal(cut, "test").damage, null);
+        }
+        [durable, syncs] = [Buffer.from(written), syncs + 1];
+      },
+    } as unknown as FileHandle;
+    const journal = new JournalFile("", OPTIONS, {
+      ...OPTIONS,
+      file,
+      endOffset: HEADER_BYTES,
+      nextNumber: 1,
+      damage: null,
+    });
+    await journal.append(text("f".repeat(fill)));
+    assert.is(await journal.append(text("r".repeat(200)), text("e".repeat(50))), 3);
+    if (syncs === 2) shared += 1;
+  }
+  assert.is(shared, SECTOR_BYTES - (50 + 24));
+});
 
 test.run();

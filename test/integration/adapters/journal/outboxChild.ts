@@ -12,10 +12,13 @@ if (path === undefined) throw new Error("usage: outboxChild.ts PATH CAPACITY_BYT
 
 const outbox = await openOutbox(path, { capacityBytes: Number(capacityBytes) });
 tell(`boot ${outbox.boot}`);
+/** A release is promised with the next append. */
+let released: number | null = null;
 for (;;) {
   const sequence = outbox.nextSequence();
   await outbox.append({ sequence, bytes: new Uint8Array(300 + (sequence % 700)).fill(sequence % 251) });
   tell(`kept ${sequence}`);
+  if (released !== null) tell(`freed ${released}`);
   const oldest = outbox.pending()[0];
   if (oldest === undefined || outbox.pending().length <= 10) continue;
   await outbox.release({
@@ -23,7 +26,7 @@ for (;;) {
     height: height(oldest.sequence),
     blockHash: hashOf(oldest.bytes),
   });
-  tell(`freed ${oldest.sequence}`);
+  released = oldest.sequence;
 }
 
 function tell(promise: string): void {

@@ -257,9 +257,9 @@ async function withBatch(
 }
 
 test(
-  "a commit is one synced batch",
+  "without a tail a commit is one synced batch",
   withLedger(async (directory) => {
-    const store = await openStore(directory);
+    const store = await openStore(directory, async () => false);
     const batches: unknown[] = [];
     await withBatch(
       (real, operations, options) => {
@@ -276,7 +276,7 @@ test(
 test(
   "after a write that failed nothing is written, and the head is still told",
   withLedger(async (directory) => {
-    const store = await openStore(directory);
+    const store = await openStore(directory, async () => false);
     const refuse = async () => {
       throw Object.assign(new Error("IO error: no space left on device"), { code: "LEVEL_IO_ERROR" });
     };
