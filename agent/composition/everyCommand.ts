@@ -8,8 +8,8 @@ import { borrowLine } from "../adapters/http/borrowLine.ts";
 import { agentClient } from "../adapters/http/client.ts";
 import { createVoteJournal } from "../adapters/journal/voteJournalAtStart.ts";
 import { homeRouter } from "../adapters/router/homeRouter.ts";
+import { batchVerify } from "../adapters/signer/batchVerify.ts";
 import { createKeys, loadKeys } from "../adapters/signer/keyFiles.ts";
-import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import type { CliDependencies } from "../cli/dependencies.ts";
 import { run } from "../cli/program.ts";
 import { machine, verifyKeys } from "./field.ts";
@@ -25,7 +25,7 @@ const TRIAL_SECONDS = 3_600;
 
 const dependencies: CliDependencies = {
   ...startDependencies,
-  verify: nodeVerifier().verify,
+  verify: batchVerify(),
   machine,
   verifyKeys,
   startRelay: async (plan) => (await import("./runRelay.ts")).runRelay(plan),

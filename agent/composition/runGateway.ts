@@ -8,9 +8,9 @@ import { openClock } from "../adapters/clock/openClock.ts";
 import { systemClock } from "../adapters/clock/systemClock.ts";
 import { ApiServer } from "../adapters/http/server.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
+import { batchVerify } from "../adapters/signer/batchVerify.ts";
 import { openSigner } from "../adapters/signer/fileSigner.ts";
 import { loadKeys } from "../adapters/signer/keyFiles.ts";
-import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import { setAside } from "../adapters/store/quarantine.ts";
 import { systemd } from "../adapters/systemd/systemd.ts";
 import { updateReport } from "../adapters/systemd/updateReport.ts";
@@ -42,7 +42,7 @@ import { doorsOf, waysOf } from "./reach.ts";
 import { handInPoints, pointMetersOf } from "./site.ts";
 
 const VERSION = manifest.version;
-const verifier = nodeVerifier();
+const verifier = { verify: batchVerify() };
 
 /**
  * Runs one gateway until it is stopped or fails; a damaged ledger or a disk that refused begins a new run.

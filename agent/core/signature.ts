@@ -49,8 +49,9 @@ export type SignDomain = {
   readonly round: number;
 };
 
-const CURVE_ORDER = p256.Point.Fn.ORDER;
-const HALF_ORDER = CURVE_ORDER / 2n;
+const { Fn } = p256.Point;
+const MOST_R = Fn.toBytes(Fn.ORDER - 1n);
+const MOST_S = Fn.toBytes(Fn.ORDER / 2n);
 const DIGEST_BYTES = 32;
 const INTEGER_BYTES = 8;
 const UTF8 = new TextEncoder();
@@ -88,9 +89,7 @@ export function signBytes(domain: SignDomain, digest: Hash): Uint8Array {
 export function isAcceptable(publicKey: Uint8Array, signature: Uint8Array): boolean {
   if (publicKey.length !== PUBLIC_KEY_BYTES || (publicKey[0] !== 2 && publicKey[0] !== 3)) return false;
   if (signature.length !== SIGNATURE_BYTES) return false;
-  const r = bigEndianInteger(signature.subarray(0, 32));
-  const s = bigEndianInteger(signature.subarray(32));
-  return r >= 1n && r < CURVE_ORDER && s >= 1n && s <= HALF_ORDER;
+  return isFromOneTo(MOST_R, signature, 0) && isFromOneTo(MOST_S, signature, MOST_R.length);
 }
 
 /**
@@ -125,7 +124,7 @@ export function signMessage(secretKey: Uint8Array, message: Uint8Array): Uint8Ar
  */
 export function signingWith(multiply: (scalar: Uint8Array) => Uint8Array): typeof signMessage {
   const { Point } = p256;
-  const times = (scalar: bigint) => Point.fromBytes(multiply(Point.Fn.toBytes(scalar)));
+  const times = (scalar: bigint) => Point.fromBytes(multiply(Fn.toBytes(scalar)));
   const base = Object.create(Point.BASE, { multiply: { value: times } });
   const curve = Object.defineProperty(
     Object.setPrototypeOf(() => {}, Point),
@@ -182,8 +181,9 @@ function prefixOf(type: SignedType): Uint8Array {
   return prefix;
 }
 
-function bigEndianInteger(bytes: Uint8Array): bigint {
-  let value = 0n;
-  for (const byte of bytes) value = (value << 8n) | BigInt(byte);
-  return value;
+/** Both are big-endian and of one length, so the first byte that differs decides. */
+function isFromOneTo(most: Uint8Array, bytes: Uint8Array, offset: number): boolean {
+  const differs = most.findIndex((byte, at) => byte !== bytes[offset + at]);
+  const isAbove = differs >= 0 && (bytes[offset + differs] ?? 0) > (most[differs] ?? 0);
+  return !isAbove && most.some((_, at) => bytes[offset + at] !== 0);
 }

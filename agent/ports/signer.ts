@@ -29,3 +29,14 @@ export type Identity = PublicIdentity & Pick<Signer, "sign"> & DirectoryReader;
 export interface Verifier {
   readonly verify: Verify;
 }
+
+/** The same for whoever can wait. */
+export type BatchVerify = Verify & {
+  /**
+   * Runs `judge` as if every signature held, while other threads verify them; where one does not, runs it again.
+   *
+   * @param judge pure: it keeps no verdict but in what it returns
+   * @returns what it returns by the true verdicts
+   */
+  readonly together: <Result>(judge: () => Result) => Promise<Result>;
+};

@@ -60,6 +60,7 @@ export type Home = { readonly library: RegExp; readonly home: RegExp };
 
 const TURNS = /^agent\/turns\.ts$/;
 const BILLING = /^agent\/(billing\/|markup\.ts$)/;
+const REPLAY = /^agent\/replay\.ts$/;
 const NODE = /^node:/;
 /** Which packages are at home where is the matter of {@link HOMES}. */
 const NPM = /^npm:/;
@@ -73,6 +74,7 @@ export const ROWS: readonly Row[] = [
   },
   { rule: "compat-imports", from: /^agent\/compat\.ts$/, may: [NODE] },
   { rule: "core-imports", from: /^agent\/core\//, may: [/^agent\/core\//, NPM] },
+  { rule: "services-imports", from: REPLAY, may: [/^agent\/core\//], mayTypes: [/^agent\/ports\//] },
   { rule: "codes-imports", from: /^agent\/codes\//, may: [/^agent\/codes\//] },
   { rule: "ports-imports", from: /^agent\/ports\//, may: [], mayTypes: [/^agent\/(core|ports)\//] },
   {
@@ -117,7 +119,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "cli-imports",
     from: /^agent\/cli\//,
-    may: [/^agent\/(codes|core|config|cli)\//, BILLING, NODE, NPM],
+    may: [/^agent\/(codes|core|config|cli)\//, BILLING, REPLAY, NODE, NPM],
     mayTypes: [/^agent\/(ports|api)\//],
   },
   {

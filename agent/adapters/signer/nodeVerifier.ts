@@ -4,7 +4,7 @@
  */
 import { createPublicKey, type KeyObject, verify as opensslVerify } from "node:crypto";
 import { joinBytes, toHex } from "../../core/bytes.ts";
-import { isAcceptable } from "../../core/signature.ts";
+import { isAcceptable, type Verify } from "../../core/signature.ts";
 import type { Verifier } from "../../ports/signer.ts";
 
 /** Parsed keys kept: more than a cell has gateways, so that a street never parses one twice. */
@@ -17,13 +17,18 @@ const MAX_CACHED_KEYS = 256;
  */
 const SPKI_PREFIX = Buffer.from("3039301306072a8648ce3d020106082a8648ce3d030107032200", "hex");
 
+/** `verifyLater` gives the same verdict from another thread. */
+export type NodeVerifier = Verifier & {
+  readonly verifyLater: (...asked: Parameters<Verify>) => Promise<boolean>;
+};
+
 /**
  * Verifies P-256 signatures; false for everything malformed, never a throw.
  *
  * @param maxCachedKeys how many parsed keys are kept, least recently used dropped first; ≥ 1
  * @returns the verifier
  */
-export function nodeVerifier(maxCachedKeys: number = MAX_CACHED_KEYS): Verifier {
+export function nodeVerifier(maxCachedKeys: number = MAX_CACHED_KEYS): NodeVerifier {
   const cache = new Map<string, KeyObject>();
   return {
     verify(publicKey, message, signature) {
@@ -36,6 +41,12 @@ export function nodeVerifier(maxCachedKeys: number = MAX_CACHED_KEYS): Verifier 
         return false;
       }
     },
+    verifyLater: (publicKey, message, signature) =>
+      new Promise<boolean>((resolve) => {
+        if (!isAcceptable(publicKey, signature)) return resolve(false);
+        const key = { key: cachedKey(cache, maxCachedKeys, publicKey), dsaEncoding: "ieee-p1363" } as const;
+        opensslVerify("sha256", message, key, signature, (error, holds) => resolve(!error && holds));
+      }).catch(() => false),
   };
 }
 

@@ -2,10 +2,10 @@
  * Walks a ledger from the genesis, or from the certified state that it begins with: every block is recomputed, every
  * signature checked, and what the gateway stores beside the blocks is compared with what they come to.
  */
+
 import type { VerifiedTrail, VerifyReport } from "../../api/printed/ledger.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import type { Hash } from "../../core/hash.ts";
-import { verifyNext } from "../../core/ledger/chain/chain.ts";
 import { beginWalk, isTrailCutShort } from "../../core/ledger/chain/trailWalk.ts";
 import { judgeTrailEnd, votersAlongStored } from "../../core/ledger/chain/votersAlong.ts";
 import { judgeVolume } from "../../core/ledger/reports/volume.ts";
@@ -14,6 +14,7 @@ import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts"
 import { baseHeight } from "../../core/membership/epoch.ts";
 import { type Height, height } from "../../core/units.ts";
 import type { Refusal } from "../../core/verdict.ts";
+import { replay } from "../../replay.ts";
 import type { LedgerReader } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
 import { damaged, firstState, trailOf, volumeOf, volumeRefused, volumesUpTo } from "./history.ts";
@@ -57,19 +58,28 @@ async function walkTo(head: SourceHead, source: LedgerSource, context: LedgerCon
   let state = await firstState(head, source, context);
   let signatures = 0;
   const hashes = new Map<number, Hash>([[state.height, state.head]]);
-  while (state.height < (head?.height ?? 0)) {
+  for await (const { entry: stored, verdict } of replay(
+    context,
+    state,
+    blocksAbove(source, state.height, head?.height ?? 0),
+  )) {
     const at = height(state.height + 1);
-    const stored = await source.block(at);
-    if (stored === null && at < ((await source.head())?.base ?? 0))
-      throw new CliError("LEDGER_BEGINS_LATER", { height: at });
-    if (stored === null) throw damaged(at, "BLOCK_MISSING");
-    const verdict = verifyNext(context, state, stored);
     if (verdict.kind !== "accept") throw damaged(at, verdict.code, verdict.detail);
     state = verdict.value.state;
     signatures += verdict.value.signatures;
     hashes.set(at, stored.blockHash);
   }
   return { state, signatures, hashes };
+}
+
+async function* blocksAbove(source: LedgerSource, above: number, to: number) {
+  for (let at = height(above + 1); at <= to; at = height(at + 1)) {
+    const stored = await source.block(at);
+    if (stored === null && at < ((await source.head())?.base ?? 0))
+      throw new CliError("LEDGER_BEGINS_LATER", { height: at });
+    if (stored === null) throw damaged(at, "BLOCK_MISSING");
+    yield stored;
+  }
 }
 
 /** The outbox remembers the last block with an own reading: a ledger that went back is behind it. */

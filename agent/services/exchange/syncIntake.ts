@@ -2,11 +2,14 @@
  * Takes an answer of another gateway: every vote, transaction and reading through the judge of the gossip, every block recomputed
  * and with its own certificate. What does not hold is refused by code, and blames whoever sent it.
  */
+
 import { decodeCommitCertificate } from "../../core/consensus/certificateCodec.ts";
+import { ZERO_HASH } from "../../core/hash.ts";
 import { blockHash } from "../../core/ledger/blocks/block.ts";
-import { readKnownBlock, snapshotNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
+import { blockNeeds, readKnownBlock, snapshotNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
-import { verifyNext } from "../../core/ledger/chain/chain.ts";
+import { readHeader } from "../../core/ledger/blocks/header.ts";
+import type { ChainEntry } from "../../core/ledger/chain/chain.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";
@@ -16,6 +19,7 @@ import type { CertifiedBlock, SyncAnswer } from "../../core/wire/syncAnswer.ts";
 import type { SyncSummary } from "../../core/wire/syncRequest.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Channel, Judge } from "../../ports/transport.ts";
+import { type Replayed, replay } from "../../replay.ts";
 import type { ConsensusService } from "../consensus/consensus.ts";
 import type { RoundTrips } from "../consensus/roundTrips.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
@@ -122,37 +126,50 @@ function adoptBlocks(modules: IntakeModules, askedHead: Height, answer: SyncAnsw
   return new Promise((resolve) => {
     modules.consensus.adopt(async () => {
       let blocks = 0;
-      for (const [index, block] of answer.blocks.entries()) {
-        const adopted = await adoptBlock(modules, heightOf(askedHead + 1 + index), block);
+      const { context, ledger } = modules;
+      const entries = answer.blocks
+        .map((block, index) => entryOf(heightOf(askedHead + 1 + index), block))
+        .filter(({ height }) => height > ledger.state.height);
+      for await (const replayed of replay(context, ledger.state, entries)) {
+        const adopted = await adoptBlock(modules, replayed);
         if (adopted.kind !== "accept") {
           resolve({ blocks, refusal: adopted });
           return false;
         }
-        if (adopted.value) blocks += 1;
+        blocks += 1;
       }
       resolve({ blocks, refusal: null });
-      return answer.head > modules.ledger.state.height;
+      return answer.head > ledger.state.height;
     });
   });
 }
 
-/** @returns false when this gateway has that height by now */
+/** A block without a header is refused before its hash is looked at. */
+function entryOf(height: Height, { block, certificate }: CertifiedBlock): ChainEntry {
+  const read = readHeader(block);
+  return {
+    height,
+    blockHash: read.kind === "accept" ? read.value.blockHash : ZERO_HASH,
+    block,
+    certificate,
+  };
+}
+
 async function adoptBlock(
-  { context, ledger, releases }: IntakeModules,
-  height: Height,
-  { block, certificate }: CertifiedBlock,
-): Promise<Verdict<boolean>> {
-  if (height <= ledger.state.height) return accept(false);
-  const read = readKnownBlock(block, releases.own);
-  if (read.kind !== "accept") return read;
-  const entry = { height, blockHash: blockHash(read.value.header), block, certificate };
-  const verified = verifyNext(context, ledger.state, entry);
+  { ledger, releases }: IntakeModules,
+  { entry: { height, block, certificate }, verdict: verified }: Replayed,
+): Promise<Verdict<null>> {
+  if (verified.kind !== "accept" || blockNeeds(verified.value.judged.block) > releases.own) {
+    // What is of newer rules blames nobody.
+    const read = readKnownBlock(block, releases.own);
+    if (read.kind !== "accept") return read;
+  }
   if (verified.kind !== "accept") return verified;
   const { voters } = ledger.contextAt(height).voters;
   const decoded = decodeCommitCertificate(certificate, height, voters);
   if (decoded.kind !== "accept") return decoded;
   await ledger.commit(verified.value.judged, decoded.value);
-  return accept(true);
+  return accept(null);
 }
 
 /** [REJECT] only bodies that were asked for, and only what hashes to that. */

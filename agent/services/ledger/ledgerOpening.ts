@@ -5,6 +5,7 @@
  *
  * @source docs/sync.md, "A ledger that is not trusted"
  */
+
 import { equalBytes } from "../../core/bytes.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { judgeLink, proveState } from "../../core/ledger/chain/certifiedState.ts";
@@ -14,6 +15,7 @@ import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts"
 import { type Height, height as heightOf } from "../../core/units.ts";
 import type { Refusal } from "../../core/verdict.ts";
 import type { LedgerStore, StoredBlock, StoredHead } from "../../ports/ledgerStore.ts";
+import { replay } from "../../replay.ts";
 import { ServiceError } from "../base/serviceError.ts";
 import { faultOfTrail } from "./storedTrail.ts";
 
@@ -134,11 +136,22 @@ function proven(context: LedgerContext, block: StoredBlock, state: Uint8Array): 
   return verdict.value;
 }
 
-/** @returns the state at that height, by {@link recomputeNext} */
+/** @returns the state at that height @throws as {@link recomputeNext} */
 export async function recompute(modules: ChainModules, start: LedgerState, to: Height): Promise<LedgerState> {
   let state = start;
-  while (state.height < to) state = await recomputeNext(modules, state);
+  for await (const { entry, verdict } of replay(
+    modules.context,
+    start,
+    blocksAbove(modules.store, start.height, to),
+  )) {
+    if (verdict.kind !== "accept") throw damagedBy(entry.height, verdict);
+    state = verdict.value.state;
+  }
   return state;
+}
+
+async function* blocksAbove(store: LedgerStore, above: Height, to: Height): AsyncGenerator<StoredBlock> {
+  for (let at = above + 1; at <= to; at += 1) yield storedBlock(store, heightOf(at));
 }
 
 /** @returns a block that must be there @throws ServiceError `LEDGER_DAMAGED` */
