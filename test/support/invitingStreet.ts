@@ -10,6 +10,7 @@ import { addRelays } from "../../agent/config/addRelays.ts";
 import { contextOfNext, type LedgerContext } from "../../agent/core/ledger/state/context.ts";
 import { successionsOf } from "../../agent/core/ledger/state/successions.ts";
 import type { SignedTransaction } from "../../agent/core/ledger/state/transaction.ts";
+import type { Share } from "../../agent/core/membership/constitution.ts";
 import { foundingOf } from "../../agent/founding/founding.ts";
 import { InvitationDesk } from "../../agent/founding/invitations/invitationDesk.ts";
 import { type InviteOptions, invite } from "../../agent/founding/invitations/invite.ts";
@@ -36,12 +37,13 @@ export const ADMIN = { ...drawKeys(), ledger: secretKeyOf("grid-admin") };
 export function withInvitingStreet(
   use: (street: InvitingStreet) => Promise<void>,
   changed = (genesis: Uint8Array) => genesis,
+  share?: Share,
 ): Promise<void> {
   return withTemporaryDirectory(async (parent) => {
     const options = optionsOf(await initGateway(parent, "anna"), new Board());
     const drawAdmin = () => ({ identity: identityOf(ADMIN), seal: async () => new Uint8Array(1) });
     await foundingOf({ ...options, drawAdmin }).begin(
-      { microgridId: "lindenweg", mode: "islanded", mayBeAlone: true },
+      { microgridId: "lindenweg", mode: "islanded", mayBeAlone: true, share },
       "",
     );
     const path = genesisPath(options.gateway.dataDirectory);

@@ -118,11 +118,13 @@ function newKeys(propose: Propose, { verify }: CliDependencies): readonly Comman
 function share(propose: Propose): Command {
   return wordCommand("share", "that another share carries a proposal")
     .argument("<share>", SHARE_HELP)
-    .option(...OPEN_FOR_OPTION)
+    .option(OPEN_FOR_OPTION[0], "how long a proposal is open, such as 36h (default: as now)")
     .action((typed: string, flags: WordFlags & ShareFlags) =>
       propose(flags, async (agent) => {
-        const { intervalMs } = await byOwnCode(agent.votes());
-        return { kind: "share", constitution: constitutionOption(typed, flags.openFor, intervalMs) };
+        const { intervalMs, constitution } = await byOwnCode(agent.votes());
+        const wanted = constitutionOption(typed, flags.openFor, intervalMs);
+        const { period } = flags.openFor === undefined ? constitution : wanted;
+        return { kind: "share", constitution: { ...wanted, period } };
       }),
     );
 }

@@ -24,7 +24,7 @@ const CALM_SHARE = 0.7;
 /** @param faulty of mode "liveness" or "recovery" @returns the same in a street that votes, at times among older releases */
 export function withVotes(faulty: Scenario): Scenario {
   const draw = drawFor(faulty.seed, `votes ${faulty.members}`);
-  const plan = draw.chance(MIXED_RELEASES_SHARE) ? withRules(faulty) : faulty;
+  const plan = draw.chance(MIXED_RELEASES_SHARE) ? amongOlder(faulty) : faulty;
   const calm = { cuts: plan.cuts.slice(0, 1), network: { ...plan.network, dropShare: 0 }, clockSteps: [] };
   const votes: VotesPlan = {
     constitution: drawnConstitution(draw),
@@ -45,6 +45,15 @@ export function drawnConstitution(draw: Draw): Constitution {
       [1, 1],
     ]),
     period: draw.integer(4, 6),
+  };
+}
+
+/** Every other such street begins with the last edition that has no votes. */
+function amongOlder(plan: Scenario): Scenario {
+  if (plan.seed % 2 === 1) return withRules(plan);
+  return {
+    ...plan,
+    rules: { edition: 3, newestFromMs: plan.faultsEndMs / 4, releases: [], installs: [], retreating: [] },
   };
 }
 

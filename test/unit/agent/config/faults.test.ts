@@ -136,6 +136,21 @@ const SINGLE: readonly (readonly [what: string, text: string, expected: string, 
     "a coil each",
   ],
   [
+    "a generator on the relay of an actuator",
+    `${SOUND}    actuators: [{ definition: relay-coil, unitId: 3, limits: consumption, ratedW: 1 }]
+    generators: [{ unitId: 3, fuel: diesel, ratedW: 900, sellAt: 0.3 }]\n`,
+    "11:28 lines[0].generators[0].unitId CONFIG_DUPLICATE_UNIT",
+    "a coil each",
+  ],
+  [
+    "two generators of one fuel",
+    `${SOUND}    generators:
+      - { unitId: 3, fuel: diesel, ratedW: 900, sellAt: 0.3 }
+      - { unitId: 4, fuel: diesel, ratedW: 900, sellAt: 0.3 }\n`,
+    "12:19 lines[0].generators[1].unitId CONFIG_DUPLICATE_UNIT",
+    "one generator of each fuel",
+  ],
+  [
     "an actuator that the drivers do not know",
     `${SOUND}    actuators: [{ definition: relay, unitId: 3, limits: consumption, ratedW: 1 }]\n`,
     "10:31 lines[0].actuators[0].definition CONFIG_CHOICE",

@@ -5,11 +5,13 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { RelayPlan } from "../../../../../agent/cli/dependencies.ts";
 import { toHex } from "../../../../../agent/core/bytes.ts";
+import { encode } from "../../../../../agent/core/codec.ts";
 import {
   encodeTransaction,
   GRID_ADMIN,
   type Transaction,
 } from "../../../../../agent/core/ledger/state/transaction.ts";
+import { cborEnrolment } from "../../../../../agent/core/membership/enrolment.ts";
 import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
 import {
   signTransaction,
@@ -74,6 +76,16 @@ test("takes a successor's admission with the charter that names it", async () =>
   assert.match((await given()).run.error, "ENROLMENT_REFUSED");
   assert.match((await given("--charter", "foreign")).run.error, "CHARTER_REFUSED");
   assert.is((await given("--charter", "ours")).plans[0]?.streets[0]?.members.length, 3);
+});
+
+test("serves a home that the households admitted, by its enrolment for that street", async () => {
+  const enrolledIn = (microgridId: string) =>
+    relayWith(
+      { genesis: GENESIS, dep3: encode(cborEnrolment(testEnrolment("dep3", ["grid"], { microgridId }))) },
+      ["genesis", "--enrolled", "dep3"],
+    );
+  assert.ok((await enrolledIn("test-street")).plans[0]?.streets[0]?.members.includes("peer-dep3"));
+  assert.match((await enrolledIn("other")).run.error, "ENROLMENT_REFUSED");
 });
 
 test("refuses an admission that is none", async () => {
