@@ -221,6 +221,9 @@ function licenceText(folder, name, license) {
       .sort()
       .map((file) => readFileSync(join(folder, file), "utf8").replaceAll("\r\n", "\n").trim())
       .join("\n\n");
+  // It names its licence and its author, and ships no text.
+  if (name === "varint" && license === "MIT")
+    return "By Chris Dickinson, under the MIT License, whose terms stand in full with other packages in this file.";
   if (/\bApache-2\.0\b/.test(license))
     return "Apache License 2.0: the text is edso's own, in the file LICENSE.";
   throw new Error(
