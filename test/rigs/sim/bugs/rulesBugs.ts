@@ -68,7 +68,7 @@ const TABLE = [
     "pricesBelowZero: 2",
     0,
   ],
-  ["votes in edition 3", "agent/core/membership/contracts.ts", "council: 4", "council: 3", 0, "votes"],
+  ["votes in edition 3", "agent/core/membership/contracts.ts", "council: 4", "council: 3", 20, "votes"],
   ["payments in edition 2", "agent/core/membership/contracts.ts", "payments: 3", "payments: 2", 37],
   [
     "an edition begins a block before its height",
