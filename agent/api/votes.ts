@@ -106,13 +106,15 @@ export type OwnVoteView = Told<typeof ownVoteView>;
 const member = z.string().max(256).describe("Name or address.");
 const enrolmentFile = z.base64().describe("The bytes of `enrolment.cbor`.");
 
-const proposalRequest = z.discriminatedUnion("kind", [
-  z.strictObject({ kind: z.literal("bylaws"), bylaws: bylawsView }),
-  z.strictObject({ kind: z.literal("admit"), enrolment: enrolmentFile, isGuest: z.boolean().optional() }),
-  z.strictObject({ kind: z.literal("rekey"), member, enrolment: enrolmentFile }),
-  z.strictObject({ kind: z.enum(MEMBER_MOTIONS), member }),
-  z.strictObject({ kind: z.literal("share"), constitution: constitutionView }),
-]);
+const proposalRequest = z
+  .discriminatedUnion("kind", [
+    z.strictObject({ kind: z.literal("bylaws"), bylaws: bylawsView }),
+    z.strictObject({ kind: z.literal("admit"), enrolment: enrolmentFile, isGuest: z.boolean().optional() }),
+    z.strictObject({ kind: z.literal("rekey"), member, enrolment: enrolmentFile }),
+    z.strictObject({ kind: z.enum(MEMBER_MOTIONS), member }),
+    z.strictObject({ kind: z.literal("share"), constitution: constitutionView }),
+  ])
+  .meta({ type: "object" });
 export type ProposalRequest = Told<typeof proposalRequest>;
 
 const voteRequest = z.strictObject({ number: z.int().min(0), isYes: z.boolean() });
