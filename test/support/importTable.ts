@@ -86,7 +86,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "services-imports",
     from: /^agent\/services\//,
-    may: [/^agent\/(codes|core|ports|services)\//, TURNS],
+    may: [/^agent\/(codes|core|ports|services)\//, REPLAY, TURNS],
     mayTypes: [/^agent\/api\//],
   },
   {
@@ -320,7 +320,7 @@ export const ROOMS: readonly RegExp[] = [
   /^(README|CONTRIBUTING|SECURITY|BENCHMARKS|CHANGELOG)\.md$/,
   /^(LICENSE|package\.json|package-lock\.json|tsconfig\.json|biome\.json|build\.js|\.gitignore)$/,
   /^(\.ci|docs)\//,
-  /^agent\/(main|compat|markup|turns)\.ts$/,
+  /^agent\/(main|compat|replay|markup|turns)\.ts$/,
   /^agent\/(codes|config|ports|api|services|composition|billing|founding|page)\//,
   /^agent\/cli\/(program|commandLine|dependencies)\.ts$/,
   /^agent\/cli\/(failures|records|field|manual|terminal|options|gateway|meter|ledger|statement|market|admin|backup|site|street|update|demo|vote)\//,
