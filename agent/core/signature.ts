@@ -143,7 +143,7 @@ export function isSecretKey(bytes: Uint8Array): boolean {
 /** @param signature r‖s as any ECDSA makes it @returns the one of its two forms that is acceptable */
 export function withLowS(signature: Uint8Array): Uint8Array {
   const s = BigInt(`0x${toHex(signature.subarray(32))}`);
-  const low = s > HALF_ORDER ? CURVE_ORDER - s : s;
+  const low = s > Fn.ORDER / 2n ? Fn.ORDER - s : s;
   return joinBytes(signature.subarray(0, 32), fromHex(low.toString(16).padStart(64, "0")));
 }
 
