@@ -2,15 +2,14 @@
 
 import { type GossipSub, gossipsub } from "@chainsafe/libp2p-gossipsub";
 import type { MetricsRegister } from "@chainsafe/libp2p-gossipsub/metrics";
-import { circuitRelayTransport } from "@libp2p/circuit-relay-v2";
 import { type Identify, identify } from "@libp2p/identify";
 import type { ConnectionGater, Libp2p, PrivateKey } from "@libp2p/interface";
-import { noise } from "@libp2p/noise";
 import { type Ping, ping } from "@libp2p/ping";
 import { tcp } from "@libp2p/tcp";
 import { type YamuxMuxerInit, yamux } from "@libp2p/yamux";
 import { createLibp2p, type Libp2pOptions } from "libp2p";
 import type { Clock } from "../../ports/clock.ts";
+import { encryption } from "./encryption.ts";
 import { WAITING_CALLERS } from "./gate/waitingRoom.ts";
 import { gossipOptions } from "./gossip/gossipOptions.ts";
 import {
@@ -20,6 +19,7 @@ import {
   STREAM_BUFFER_BYTES,
   STREAM_WINDOW_BYTES,
 } from "./limits.ts";
+import { SILENT_LINK_MS } from "./links/linkKeeper.ts";
 import { lookupInTurn } from "./links/nameLookup.ts";
 import { tendConnections } from "./links/tendConnections.ts";
 
@@ -60,19 +60,18 @@ export type NodeSetup = {
 export async function createNode(setup: NodeSetup): Promise<GossipNode> {
   // The library hands all of it to the socket, and names only a part of that.
   const dialling = { noDelay: true, lookup: lookupInTurn() };
-  // The first place that is given empties the library's queue, and whoever waited in it waits for ever.
-  const relaying = { reservationConcurrency: setup.relays };
   const options: Libp2pOptions<Services> = {
     start: false,
     privateKey: setup.privateKey,
     addresses: { listen: [...setup.listen] },
-    transports: [tcp({ dialOpts: dialling }), ...(setup.relays > 0 ? [circuitRelayTransport(relaying)] : [])],
-    connectionEncrypters: [noise()],
+    transports: [tcp({ dialOpts: dialling }), ...(await relayTransports(setup.relays))],
+    connectionEncrypters: [encryption()],
     streamMuxers: [yamux(muxerOptions())],
     connectionManager: connectionOptions(setup.relays),
     connectionMonitor: { enabled: false },
     services: {
-      identify: identify(),
+      // Gossip begins only after it, and nobody tries it twice.
+      identify: identify({ timeout: SILENT_LINK_MS }),
       ping: ping(),
       gossip: gossipsub(gossipOptions(setup)),
     },
@@ -81,6 +80,13 @@ export async function createNode(setup: NodeSetup): Promise<GossipNode> {
   const node = await (setup.reception?.around(setup.gater, create) ?? create(setup.gater));
   tendConnections(node, setup.clock);
   return node;
+}
+
+async function relayTransports(relays: number): Promise<NonNullable<Libp2pOptions["transports"]>> {
+  if (relays === 0) return [];
+  const { circuitRelayTransport } = await import("@libp2p/circuit-relay-v2");
+  // The first place that is given empties the library's queue, and whoever waited in it waits for ever.
+  return [circuitRelayTransport({ reservationConcurrency: relays })];
 }
 
 function muxerOptions(): YamuxMuxerInit {

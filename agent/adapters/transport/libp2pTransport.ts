@@ -235,7 +235,7 @@ class GossipTransport implements Libp2pTransport {
 
   #setMembers(roster: readonly RosterEntry[]): void {
     this.#members.set(usableRoster(this.#selfPeerId, roster));
-    this.#talk.setRoster([...this.#members.peerIds.keys()]);
+    this.#talk.setRoster(this.#members.list());
     this.#table.forget();
   }
 

@@ -1,10 +1,12 @@
 /**
  * On the own network a gateway tells everybody itself and says so, and nobody passes the message on to those that were
  * told. Only the routes differ: frames, bounds, judge and blame are gossipsub's, for older releases too.
+ * A note counts from the own network and about it alone: no word of a neighbour closes a door.
  *
  * @source docs/sync.md, "Told directly"
  */
 import type { RPC } from "@chainsafe/libp2p-gossipsub/message";
+import { ringAfter } from "../ringAfter.ts";
 import type { GossipRouter } from "./gossipRouter.ts";
 import { type Told, type ToldNotes, toldNotes } from "./toldNote.ts";
 
@@ -29,23 +31,21 @@ export class DirectTalk {
   /** Forgotten when gossipsub forgets the message. */
   readonly #tellings = new WeakMap<RPC.Message, Telling>();
   #notes: ToldNotes = toldNotes([]);
-  /** The others in the order of their PeerIds, from the next after the own on. */
   #ring: readonly string[] = [];
 
   constructor(options: DirectTalkOptions) {
     this.#options = options;
   }
 
-  /** @param peerIds of the other gateways */
-  setRoster(peerIds: readonly string[]): void {
-    const all = [this.#options.selfPeerId, ...peerIds].sort();
-    const own = all.indexOf(this.#options.selfPeerId);
-    this.#notes = toldNotes(all);
-    this.#ring = [...all.slice(own + 1), ...all.slice(0, own)];
+  setRoster(others: readonly { readonly peerId: string }[]): void {
+    const { selfPeerId } = this.#options;
+    this.#ring = ringAfter(selfPeerId, others).map(({ peerId }) => peerId);
+    this.#notes = toldNotes([selfPeerId, ...this.#ring]);
   }
 
   /** @param router not started yet, and with `batchPublish` */
   steer(router: GossipRouter): void {
+    const { isNear } = this.#options;
     const { sendRpcInBatch, handleReceivedRpc, forwardMessage, doEmitGossip } = router;
     router.sendRpcInBatch = (peerIds, rpc) => {
       const near = this.#toTell(router, rpc.messages[0]);
@@ -58,13 +58,16 @@ export class DirectTalk {
       handleReceivedRpc.call(router, from, this.#takeNote(rpc, from.toString()));
     router.forwardMessage = (id, message, from, except) => {
       const told = this.#tellings.get(message)?.told;
-      forwardMessage.call(router, id, message, from, told === undefined ? except : { has: told });
+      const spared = told && { has: (peerId: string) => told(peerId) && isNear(peerId) };
+      forwardMessage.call(router, id, message, from, spared ?? except);
     };
     router.doEmitGossip = (topic, outsideMesh, ids) => {
       if (ids.length === 0) return;
       const tellings = ids.map((id) => this.#tellingOf(router.mcache.get(id)));
-      const lacking = [...outsideMesh].filter((peerId) => tellings.some((one) => !one?.told(peerId)));
-      const lacked = ids.filter((_, at) => lacking.some((peerId) => !tellings[at]?.told(peerId)));
+      const near = new Set([...outsideMesh].filter(isNear));
+      const lacks = (peerId: string, at: number) => !(near.has(peerId) && tellings[at]?.told(peerId));
+      const lacking = [...outsideMesh].filter((peerId) => ids.some((_, at) => lacks(peerId, at)));
+      const lacked = ids.filter((_, at) => lacking.some((peerId) => lacks(peerId, at)));
       doEmitGossip.call(router, topic, new Set(lacking), lacked);
       const fresh = ids.filter((_, at) => tellings[at]?.isOffered === false);
       for (const telling of tellings) if (telling !== undefined) telling.isOffered = true;
@@ -85,13 +88,11 @@ export class DirectTalk {
     return { ...rpc, subscriptions: [{ subscribe: false, topic }] };
   }
 
-  /** A note counts from the own network and about it alone: no word of a neighbour closes a door. */
   #takeNote(rpc: RPC, from: string): RPC {
-    const { isNear } = this.#options;
     const [first, ...subscriptions] = rpc.subscriptions;
     const told = this.#notes.read(first?.topic ?? "");
     if (told === null) return rpc;
-    if (isNear(from)) this.#remember(rpc, (peerId) => told(peerId) && isNear(peerId));
+    if (this.#options.isNear(from)) this.#remember(rpc, told);
     return { ...rpc, subscriptions };
   }
 

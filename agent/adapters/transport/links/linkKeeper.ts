@@ -8,6 +8,7 @@ import type { Connection } from "@libp2p/interface";
 import type { Multiaddr } from "@multiformats/multiaddr";
 import type { Cancel, Clock } from "../../../ports/clock.ts";
 import type { Logger } from "../../../ports/logger.ts";
+import { ringAfter } from "../ringAfter.ts";
 
 const LOOK_INTERVAL_MS = 250;
 /** Between two looks while no link is being made, and none is to be dialled before the next. */
@@ -15,7 +16,7 @@ const CALM_LOOK_MS = 2_000;
 /** Head start of the lower PeerId, so that two gateways seldom dial each other at once. */
 const HIGHER_PEER_DELAY_MS = 5_000;
 /** How long a connection may take from open to gossiping: identify and two streams on a slow, cold gateway. */
-const SILENT_LINK_MS = 15_000;
+export const SILENT_LINK_MS = 15_000;
 /** Dials at once: a handshake is work for both sides, and a whole street may start in the same second. */
 const MAX_DIALS = 4;
 const FIRST_BACK_OFF_MS = 500;
@@ -79,7 +80,7 @@ export class LinkKeeper {
   /** @param roster to keep links with from now on; a link that stays goes on as it is */
   setRoster(roster: readonly RosterPeer[]): void {
     const known = new Map(this.#links.map((link) => [link.peer.peerId, link]));
-    this.#links = roster.map((peer): Link => {
+    this.#links = ringAfter(this.#options.selfPeerId, roster).map((peer): Link => {
       const kept = known.get(peer.peerId);
       if (kept !== undefined) return this.#renewed(kept, peer);
       const link: Link = {

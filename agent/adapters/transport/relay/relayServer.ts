@@ -9,7 +9,6 @@ import { setMaxListeners } from "node:events";
 import { type CircuitRelayService, circuitRelayServer, RELAY_V2_HOP_CODEC } from "@libp2p/circuit-relay-v2";
 import { type Identify, identify } from "@libp2p/identify";
 import type { ConnectionGater, Libp2p } from "@libp2p/interface";
-import { noise } from "@libp2p/noise";
 import { peerIdFromString } from "@libp2p/peer-id";
 import { type Ping, ping } from "@libp2p/ping";
 import { tcp } from "@libp2p/tcp";
@@ -18,6 +17,7 @@ import { createLibp2p } from "libp2p";
 import type { Clock } from "../../../ports/clock.ts";
 import type { Logger } from "../../../ports/logger.ts";
 import type { Relay, RelayedStreet, RelayUse } from "../../../ports/relay.ts";
+import { encryption } from "../encryption.ts";
 import { WAITING_CALLERS } from "../gate/waitingRoom.ts";
 import { CONNECTIONS_PER_GATEWAY, STREAM_WINDOW_BYTES } from "../limits.ts";
 import { tendConnections } from "../links/tendConnections.ts";
@@ -100,7 +100,7 @@ async function createNode(
     privateKey: transportKey(secretKey),
     addresses: { listen: [...listen] },
     transports: [tcp()],
-    connectionEncrypters: [noise()],
+    connectionEncrypters: [encryption()],
     streamMuxers: [yamux(muxerOptions())],
     connectionGater,
     connectionManager: {

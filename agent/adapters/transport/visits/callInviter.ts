@@ -2,7 +2,6 @@
 import { circuitRelayTransport } from "@libp2p/circuit-relay-v2";
 import { identify } from "@libp2p/identify";
 import type { Connection, Libp2p } from "@libp2p/interface";
-import { noise } from "@libp2p/noise";
 import { tcp } from "@libp2p/tcp";
 import { yamux } from "@libp2p/yamux";
 import { multiaddr } from "@multiformats/multiaddr";
@@ -10,6 +9,7 @@ import { createLibp2p } from "libp2p";
 import { decode, encode } from "../../../core/codec.ts";
 import { MAX_PASS_BYTES, peerIdText } from "../../../core/membership/pass.ts";
 import type { CallInviter, VisitPlan } from "../../../ports/invitations.ts";
+import { encryption } from "../encryption.ts";
 import { transportKey } from "../peerId.ts";
 import { VISIT_LIMITS, type VisitModules, visitStreams } from "./visitors.ts";
 
@@ -53,7 +53,7 @@ export function visitorNode(secretKey: Uint8Array, onHandshake: () => void): Pro
   return createLibp2p({
     privateKey: transportKey(secretKey),
     transports: [tcp(), circuitRelayTransport()],
-    connectionEncrypters: [noise()],
+    connectionEncrypters: [encryption()],
     streamMuxers: [yamux()],
     connectionGater: {
       denyInboundRelayedConnection: () => true,

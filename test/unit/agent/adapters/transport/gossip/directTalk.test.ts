@@ -37,7 +37,7 @@ function scene(bytes = 100) {
     pushGossip: (to) => note("offered", to),
   };
   const talk = new DirectTalk({ selfPeerId: "c", isNear: (peerId) => peerId < "x" });
-  talk.setRoster(OTHERS);
+  talk.setRoster(OTHERS.map((peerId) => ({ peerId })));
   talk.steer(router);
   return {
     sent,

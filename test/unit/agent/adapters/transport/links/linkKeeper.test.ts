@@ -93,6 +93,13 @@ test("at most four are dialled at once, those that were tried least first", asyn
   keeper.stop();
 });
 
+test("each begins with the PeerIds after its own, so that a street that starts does not call on one", () => {
+  const { keeper, dials } = scene([..."zyaqpon"]);
+  keeper.start();
+  assert.is(dials.map(({ peerId }) => peerId).join(""), "nopq");
+  keeper.stop();
+});
+
 test("a gateway without an address is waited for, not dialled", async () => {
   const { keeper, dials, clock } = scene(["z"], "m", []);
   keeper.start();
