@@ -84,7 +84,7 @@ function valuesOf(samples: Samples, name: string): readonly number[] {
   return values;
 }
 
-function tableOf([head = [], ...rows]: readonly (readonly string[])[]): string {
+export function tableOf([head = [], ...rows]: readonly (readonly string[])[]): string {
   const lines = [head, head.map(() => "---"), ...rows];
   return lines.map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }

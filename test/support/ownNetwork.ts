@@ -60,6 +60,11 @@ export class OwnNetwork {
     return Number((await run("nsenter", [...this.#into(), process.execPath, "-e", script, url])).stdout);
   }
 
+  /** @returns the command, run in this network; the process keeps its id */
+  inside(command: readonly string[]): readonly [string, ...string[]] {
+    return ["nsenter", ...this.#into(), ...command];
+  }
+
   async close(): Promise<void> {
     this.#holder.kill();
     await once(this.#holder, "close");

@@ -29,6 +29,7 @@ export class GatewayProcess {
   readonly name: string;
   readonly place: GatewayPlace;
   readonly #onUnaskedEnd: (end: UnaskedEnd) => void;
+  readonly #command: readonly [string, ...string[]];
   #child: ChildProcess | null = null;
   #ended: Promise<ProcessEnd> = Promise.resolve({ exitCode: null, signal: null });
   #startedAtMs = 0;
@@ -36,7 +37,13 @@ export class GatewayProcess {
   #isEndAsked = false;
   #starts = 0;
 
-  constructor(place: GatewayPlace, onUnaskedEnd: (end: UnaskedEnd) => void) {
+  /** @param command what stands for `edso` */
+  constructor(
+    place: GatewayPlace,
+    onUnaskedEnd: (end: UnaskedEnd) => void,
+    command: readonly [string, ...string[]] = [process.execPath, PROGRAM],
+  ) {
+    this.#command = command;
     this.name = place.household.name;
     this.place = place;
     this.#onUnaskedEnd = onUnaskedEnd;
@@ -62,7 +69,8 @@ export class GatewayProcess {
     const { directory } = this.place;
     const log = openSync(join(directory, LOG_FILE), "a");
     this.#logFromByte = fstatSync(log).size;
-    const child = spawn(process.execPath, [PROGRAM, "start", "--config", join(directory, CONFIG_FILE_NAME)], {
+    const [file, ...args] = this.#command;
+    const child = spawn(file, [...args, "start", "--config", join(directory, CONFIG_FILE_NAME)], {
       stdio: ["ignore", log, log, "ipc"],
       detached: true,
       env: environment(),

@@ -1,5 +1,8 @@
 /** What a street goes through when its gateways are updated one by one. Each step tells its figures, or throws. */
+import { execFile } from "node:child_process";
 import { readFile, rm, writeFile } from "node:fs/promises";
+import { resolve } from "node:path";
+import { promisify } from "node:util";
 import * as assert from "uvu/assert";
 import type { CharterView } from "../../../agent/api/charter.ts";
 import { NEWEST_RULES } from "../../../agent/core/membership/contracts.ts";
@@ -16,14 +19,16 @@ export async function withoutNewerRules(
   today: string,
   use: (program: string) => Promise<void>,
 ): Promise<void> {
-  const parts = (await readFile(today, "utf8")).split(new RegExp(`NEWEST_RULES ?= ?${NEWEST_RULES}\\b`));
-  assert.is(parts.length, 2, "the program says once which rules it has");
   const program = today.replace(/\.js$/, `-${process.pid}.js`);
-  await writeFile(program, parts.join("NEWEST_RULES = 1"));
+  const build = resolve(import.meta.dirname, "../../../build.js");
+  await promisify(execFile)(process.execPath, [build, "agent/main.ts", program, "--plain"]);
   try {
+    const parts = (await readFile(program, "utf8")).split(new RegExp(`NEWEST_RULES ?= ?${NEWEST_RULES}\\b`));
+    assert.is(parts.length, 2, "the program says once which rules it has");
+    await writeFile(program, parts.join("NEWEST_RULES = 1"));
     await use(program);
   } finally {
-    await rm(program);
+    await Promise.all([rm(program), rm(`${program}.map`)]);
   }
 }
 
@@ -55,7 +60,8 @@ export async function agree(street: MixedStreet, blocks: number, names = ALL): P
 
 /** @returns the newest edition of a built program; 0 for the first release, which does not say */
 export async function editionOfProgram(program: string): Promise<number> {
-  return Number(/NEWEST_RULES ?= ?(\d+)/.exec(await readFile(program, "utf8"))?.[1] ?? 0);
+  const text = await readFile(`${program}.parts`, "utf8").catch(() => readFile(program, "utf8"));
+  return Number(/NEWEST_RULES ?= ?(\d+)/.exec(text)?.[1] ?? 0);
 }
 
 /** Names an edition once a quorum knows it, and sees it begin. */

@@ -1,0 +1,82 @@
+/** What a gateway of a running street uses, by the kernel's counts. */
+import { readdirSync, readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { memoryOf } from "../targets/smallMachine.ts";
+import { median } from "../timing.ts";
+import { blocksOf } from "./gatewayLog.ts";
+import { type MeasuredStreet, untilQuiet, untilSteady } from "./measuredStreet.ts";
+
+/** Around an interval's end a street is not idle: meters, the longest grace, the votes. */
+const BUSY_MS = { before: 5_000, after: 50_000 } as const;
+
+/** Of one gateway: the median's CPU, all threads; the mean of what is received, with headers and acknowledgements. */
+export type Costs = { readonly cpuMs: number; readonly bytes: number; readonly packets: number };
+
+/** Of the median interval, and the median gateway's memory after the last. */
+export type IntervalCosts = Costs &
+  ReturnType<typeof memoryOf> & {
+    /** Intervals that had a block of their own with every reading, in the first round. */
+    readonly smooth: number;
+  };
+
+/** @param intervals how many pass first, for the compiler, and how many are measured */
+export async function intervalCosts(
+  street: MeasuredStreet,
+  intervals: { readonly warming: number; readonly measured: number },
+): Promise<IntervalCosts> {
+  await untilSteady(street);
+  for (let passed = 0; passed <= intervals.warming; passed += 1) await untilQuiet(street);
+  const fromMs = Date.now();
+  const all: Costs[] = [];
+  while (all.length < intervals.measured) all.push(await costsDuring(street, untilQuiet(street)));
+  const memory = pidsOf(street).map(memoryOf);
+  const blocks = blocksOf(street.gateways[0]!).filter(({ atMs }) => atMs > fromMs);
+  return {
+    cpuMs: median(all.map(({ cpuMs }) => cpuMs)),
+    bytes: median(all.map(({ bytes }) => bytes)),
+    packets: median(all.map(({ packets }) => packets)),
+    residentMiB: median(memory.map(({ residentMiB }) => residentMiB)),
+    anonymousMiB: median(memory.map(({ anonymousMiB }) => anonymousMiB)),
+    smooth: blocks.filter((block) => block.intervals === 1 && block.missing === 0 && block.round === 0)
+      .length,
+  };
+}
+
+/** @param street of quarters of an hour @returns the costs of so long a time in which no interval ends */
+export async function idleCosts(street: MeasuredStreet, forMs: number): Promise<Costs> {
+  const untilIdleMs = street.intervalMs - ((Date.now() - BUSY_MS.after) % street.intervalMs);
+  if (untilIdleMs < forMs + BUSY_MS.before + BUSY_MS.after) await sleep(untilIdleMs);
+  return costsDuring(street, sleep(forMs));
+}
+
+/** @throws Error when one has ended */
+export function pidsOf({ gateways }: MeasuredStreet): readonly number[] {
+  return gateways.map(({ pid, name }) => {
+    if (pid === null) throw new Error(`${name} has ended`);
+    return pid;
+  });
+}
+
+/** @source Linux, Documentation/scheduler/sched-stats.rst: the first field is time on the CPU in ns */
+export function cpuMsOf(pid: number): number {
+  const ofThread = (thread: string) =>
+    Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, "latin1"), 10);
+  return readdirSync(`/proc/${pid}/task`).reduce((sum, thread) => sum + ofThread(thread) / 1e6, 0);
+}
+
+async function costsDuring(street: MeasuredStreet, time: Promise<void>): Promise<Costs> {
+  const pids = pidsOf(street);
+  const [cpu, before] = [pids.map(cpuMsOf), loopbackOf(pids[0]!)];
+  await time;
+  const after = loopbackOf(pids[0]!);
+  return {
+    cpuMs: median(pidsOf(street).map((pid, index) => cpuMsOf(pid) - cpu[index]!)),
+    bytes: (after.bytes - before.bytes) / pids.length,
+    packets: (after.packets - before.packets) / pids.length,
+  };
+}
+
+function loopbackOf(pid: number): Omit<Costs, "cpuMs"> {
+  const [, bytes, packets] = /lo: *(\d+) +(\d+)/.exec(readFileSync(`/proc/${pid}/net/dev`, "latin1")) ?? [];
+  return { bytes: Number(bytes), packets: Number(packets) };
+}

@@ -1,0 +1,139 @@
+/** A street of real processes of any release, all at 127.0.0.1, each shown the memory of a Pi Zero 2 W. */
+import { rm, writeFile } from "node:fs/promises";
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  gatewayConfig,
+  layOutStreet,
+  type Street,
+  type StreetOptions,
+} from "../../../agent/cli/demo/setup.ts";
+import { timeLapseOf, USUAL_STREET } from "../../../agent/cli/demo/street.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
+import { renderConfig } from "../../../agent/config/template.ts";
+import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
+import { GatewayProcess } from "../../rigs/chaos/gatewayProcess.ts";
+import { DEPENDENCIES, startHouseholdLine } from "../../rigs/chaos/simulatedMeters.ts";
+import { editionOfProgram } from "../../rigs/releases/steps.ts";
+import { OwnNetwork } from "../../support/ownNetwork.ts";
+import type { Run } from "../targets/figure.ts";
+import { onSmallMachine, SMALL_MACHINE_ENV } from "../targets/smallMachine.ts";
+import { blocksOf, peersOf } from "./gatewayLog.ts";
+
+/** CPU of a start, roughly: the first interval is to begin when all are linked. */
+const START_MS = { gateway: 1_000, link: 80 } as const;
+const PATIENCE_MS = 900_000;
+const LOOK_MS = 1_000;
+
+/** What is to run. Without `addressesOf` it has a network of its own, in which every packet is the street's. */
+export type StreetPlan = Pick<StreetOptions, "gateways" | "intervalSeconds" | "addressesOf"> & {
+  /** For Node, by the gateway's place. */
+  readonly nodeFlags?: (index: number) => readonly string[];
+};
+
+/** A street whose gateways are all linked with each other. */
+export type MeasuredStreet = {
+  readonly gateways: readonly GatewayProcess[];
+  readonly intervalMs: number;
+  readonly firstIntervalAtMs: number;
+  /** @throws Error when a gateway has ended unasked, or after a quarter of an hour */
+  readonly until: (what: string, holds: () => boolean) => Promise<void>;
+};
+
+/** @param use the street, which is stopped and gone afterwards */
+export async function withStreet<Result>(
+  run: Pick<Run, "program" | "tell">,
+  plan: StreetPlan,
+  use: (street: MeasuredStreet) => Promise<Result>,
+): Promise<Result> {
+  const laidOut = await layOut(run.program, plan);
+  const network = plan.addressesOf === undefined ? await OwnNetwork.open() : null;
+  const lines: SimulatedLine[] = [];
+  const ends: string[] = [];
+  const gateways = laidOut.places.map((place, index) => {
+    const command = commandOf([...(plan.nodeFlags?.(index) ?? []), run.program]);
+    return new GatewayProcess(
+      place,
+      (end) => ends.push(`${end.name} has ended`, ...end.tail),
+      network?.inside(command) ?? command,
+    );
+  });
+  const until = async (what: string, holds: () => boolean) => {
+    const fromMs = Date.now();
+    for (; !holds(); await sleep(LOOK_MS)) {
+      if (ends.length > 0) throw new Error(ends.join("\n"));
+      if (Date.now() - fromMs > PATIENCE_MS) throw new Error(`still not so: ${what}`);
+    }
+    run.tell(`${plan.gateways} gateways: ${what}, after ${Math.round((Date.now() - fromMs) / 1000)} s`);
+  };
+  try {
+    await startLines(laidOut, plan, lines);
+    for (const gateway of gateways) gateway.start();
+    await until("each is linked with all", () => gateways.every((one) => peersOf(one) === plan.gateways - 1));
+    return await use({ ...laidOut, gateways, intervalMs: plan.intervalSeconds * 1000, until });
+  } finally {
+    await Promise.all(gateways.map((gateway) => gateway.kill()));
+    await Promise.allSettled([
+      ...lines.map((line) => line.stop()),
+      network?.close(),
+      laidOut.removeSockets(),
+    ]);
+    await rm(laidOut.dataDir, { recursive: true, force: true });
+  }
+}
+
+/** Waits until the start has left no trace: the newest block has one interval, and every reading in time. */
+export function untilSteady({ gateways, until }: MeasuredStreet): Promise<void> {
+  return until("a block has every reading", () =>
+    gateways.every((gateway) => {
+      const block = blocksOf(gateway).at(-1);
+      return block?.intervals === 1 && block.missing === 0;
+    }),
+  );
+}
+
+/** Waits for the quiet before the next interval's end, when no meter is read for it yet. */
+export function untilQuiet({ intervalMs }: MeasuredStreet): Promise<void> {
+  return sleep(intervalMs - ((Date.now() + intervalMs / 10) % intervalMs) + 5);
+}
+
+async function layOut(program: string, plan: StreetPlan): Promise<Street> {
+  const edition = Math.max(1, await editionOfProgram(program));
+  const startMs = plan.gateways * (START_MS.gateway + plan.gateways * START_MS.link);
+  const street = {
+    ...plan,
+    edition,
+    seed: "42",
+    mode: "islanded",
+    plan: USUAL_STREET,
+    dataDir: null,
+  } as const;
+  return layOutStreet(street, DEPENDENCIES, Math.round(startMs / availableParallelism()));
+}
+
+async function startLines(street: Street, plan: StreetPlan, started: SimulatedLine[]): Promise<void> {
+  for (const place of street.places) {
+    const line = await startHouseholdLine(
+      place.household,
+      street.firstIntervalAtMs,
+      timeLapseOf(plan.intervalSeconds),
+    );
+    started.push(line);
+    const config = gatewayConfig(place, line.path);
+    // With no fixed port first it seeks nobody by mDNS, which would find a way around the enrolled addresses.
+    const listen = [
+      ...(plan.addressesOf === undefined ? [] : ["/ip4/127.0.0.1/tcp/0"]),
+      ...(config.listen ?? []),
+    ];
+    await writeFile(
+      join(place.directory, CONFIG_FILE_NAME),
+      renderConfig({ ...config, listen, page: { port: 0 } }),
+    );
+  }
+}
+
+function commandOf(forNode: readonly string[]): readonly [string, ...string[]] {
+  const settings = Object.entries(SMALL_MACHINE_ENV).map(([name, value]) => `${name}=${value}`);
+  return onSmallMachine(["env", ...settings, process.execPath, ...forNode]);
+}
