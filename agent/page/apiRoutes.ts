@@ -4,6 +4,7 @@ import type { Context, Hono, MiddlewareHandler } from "hono";
 import { streamSSE } from "hono/streaming";
 import { HOUSEHOLD_EVENTS } from "../api/household/calls.ts";
 import { OPEN_API_PATH } from "../api/openApi.ts";
+import { RECORD_CALLS } from "../api/recordCalls.ts";
 import { MAX_TRANSACTION_BYTES } from "../core/ledger/state/transaction.ts";
 import { addressOf, boundedBody, refuse } from "./guards.ts";
 import { isOwnOrigin } from "./hosts.ts";
@@ -34,7 +35,9 @@ function allowed(parts: PageParts): MiddlewareHandler {
       context.header("www-authenticate", "Bearer");
       return refuse(context, 401, "PAGE_NOT_SIGNED_IN");
     }
-    if (req.method === "GET" || req.method === "HEAD") return next();
+    const isLook = req.method === "GET" || req.method === "HEAD";
+    // Why the Regulator has read is nothing for guests in the wifi.
+    if (isLook && (req.path !== RECORD_CALLS.access.path || visitor.as !== "anybody")) return next();
     if (visitor.right !== "change") return refuse(context, 403, "PAGE_LOOK_ONLY");
     // A browser sends a cookie by itself, and a key never.
     const isMeant = visitor.as === "key" || isOwnOrigin(req.header("origin"), req.header("host") ?? "");

@@ -131,7 +131,7 @@ async function savesLines(tab: Tab, downloadPath: string): Promise<void> {
   );
 }
 
-async function choosePassword(tab: Tab, code: string): Promise<void> {
+export async function choosePassword(tab: Tab, code: string): Promise<void> {
   await tab.fill("Owner code", code.trim());
   for (const label of ["Password", "Once more"]) await tab.fill(label, PASSWORD);
   await tab.press("Set the password");

@@ -88,6 +88,9 @@ export type StreetOptions = {
   readonly release?: (name: string) => Pick<AgentModules, "newestRules" | "isUpdateProved">;
   /** Policies of the genesis, from its first interval; none by default. */
   readonly policiesFrom?: (firstInterval: IntervalIndex) => readonly SignedPolicy[];
+  readonly amendGenesis?: (body: GenesisBody) => Partial<GenesisBody>;
+  /** Asked again at every restart. */
+  readonly moreModules?: (name: string) => Pick<AgentModules, "profile" | "openRecords">;
   /** Gateways that the genesis does not know. */
   readonly newcomers?: readonly string[];
   /** Length of an interval; with it, meters at the pace of real ones. */
@@ -248,6 +251,7 @@ export class MemoryStreet {
     return powered({
       version: "0.0.0",
       ...this.#options.release?.(name),
+      ...this.#options.moreModules?.(name),
       context: this.context,
       self: memberOfKey(this.context, publicKeyOf(secretKey), enrolmentOf(name)),
       meters: [
@@ -325,6 +329,7 @@ function streetGenesis(
     contracts: contractsOf(options.rules ?? NEWEST_RULES),
     policies: options.policiesFrom?.(firstInterval) ?? [],
   };
+  Object.assign(body, options.amendGenesis?.(body));
   return { body, signature: signMessage(adminKey, genesisSignBytes(body)) };
 }
 

@@ -29,8 +29,8 @@ import { nowSeconds, type RecordsModules } from "./standing.ts";
 /** Of one known key, and of all strangers together: five years of records. */
 export const REQUESTS_AN_HOUR = 30;
 
-/** Refusals under one key that go to the ledger; anybody can send a bad request in another's name. */
-const REFUSALS_AN_HOUR = 16;
+/** Refusals of one code under one key that go to the ledger; anybody can send a bad request in another's name. */
+const REFUSALS_AN_HOUR = 4;
 
 /** That wait for a transaction. Refusals fill half of it at most, and so keep nobody from reading. */
 const MAX_UNLOGGED = 10 * MAX_DECISIONS;
@@ -88,7 +88,7 @@ export class Decisions {
     const hasRoom = isAllowed(outcome)
       ? unlogged.length < MAX_UNLOGGED
       : unlogged.length < MAX_UNLOGGED / 2 &&
-        this.#count(`refused ${request.reader.key}`) <= REFUSALS_AN_HOUR;
+        this.#count(`${outcome} ${request.reader.key}`) <= REFUSALS_AN_HOUR;
     if (!hasRoom) return false;
     await this.#kept.set({
       seen: this.#seen,

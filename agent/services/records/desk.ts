@@ -89,8 +89,11 @@ export class Desk {
       judged === "ACCESS_NOT_GRANTED" && (await this.#lodge(signed, asker, isKnown))
         ? "ACCESS_WAITS"
         : judged;
-    const isLogged = isKnown && (await decisions.log(request, outcome));
-    return isAllowed(outcome) && !isLogged && !this.#isAtHome(request, asker) ? "ACCESS_TOO_MANY" : outcome;
+    if (!isKnown) return outcome;
+    const logged = decisions.log(request, outcome);
+    // Also from a card that takes no more writes.
+    if (this.#isAtHome(request, asker)) return logged.catch(() => false).then(() => outcome);
+    return (await logged) || !isAllowed(outcome) ? outcome : "ACCESS_TOO_MANY";
   }
 
   /** @returns true when the request waits for the owner, or for the block with the owner's answer */

@@ -90,7 +90,8 @@ export class Errand {
     if (entry === undefined || isErased(pageOf(accessFacts(this.#modules).register, owner), entry.span))
       return null;
     const here = shelf.find(digest);
-    let block = here === undefined ? null : await shelf.block(here);
+    // Anybody can sign a slip of its own that names a neighbour's CID.
+    let block = here?.owner === owner ? await shelf.block(here) : null;
     for (const holder of holders) block ??= await this.#blockOf(holder, entry);
     for (const copy of owner === this.#modules.self ? copies : []) block ??= await copy.block(entry);
     return block;

@@ -32,7 +32,7 @@ import {
 } from "./standing.ts";
 
 /** After midnight, until the day's last look at a meter is in the profile. */
-const DAY_CLOSED_SECONDS = 60;
+const DAY_CLOSED_SECONDS = 5;
 
 /** Owns how far the profile has been looked through. */
 export class Sealer {

@@ -1,10 +1,12 @@
 /** What members and the GridAdmin, or whoever poses as it, hand in while a street runs: roster changes, policies, payments, bids. */
 
 import { MAX_WAITING_PER_SIGNER } from "../../../agent/core/ledger/state/transaction.ts";
+import { settledSeconds } from "../../../agent/core/records/register.ts";
 import { simTransaction, wantedContent } from "./censorship.ts";
 import { type Draw, drawFor } from "./draw.ts";
 import type { Gateway } from "./gateway.ts";
 import { drawnPayment } from "./money/drawnPayment.ts";
+import { drawnRecordsAct } from "./rules/drawnRecordsAct.ts";
 import type { Scenario } from "./scenario.ts";
 import { drawnBid } from "./simBids.ts";
 import { drawnDeployment } from "./simPolicy.ts";
@@ -15,6 +17,9 @@ import { submitAsAdmin } from "./submitAsAdmin.ts";
 
 /** Of the streets with a policy, those in which payments are booked. */
 const PAYING_SHARE = 0.3;
+
+/** Of the streets that change their rules, those in which records are spoken of. */
+const RECORDING_SHARE = 0.15;
 
 /** What wishes are handed in with. */
 export type SimWishesModules = {
@@ -42,6 +47,8 @@ export class SimWishes {
       new SimRoster({ ...this.#modules, plan, draw: drawFor(seed, "roster wishes") }).start();
     if (suspension !== null) new SimSuspension({ ...this.#modules, plan: suspension, intervalMs }).start();
     if (mode === "censor") this.#submit();
+    const records = drawFor(seed, "records");
+    if (this.#modules.scenario.rules !== null && records.chance(RECORDING_SHARE)) this.#record(records);
     if (!this.#hasDeployments) return;
     this.#deploy(drawFor(seed, "deployments"));
     this.#bid(drawFor(seed, "bids"));
@@ -78,6 +85,26 @@ export class SimWishes {
       else submitAsAdmin(street, gateway, () => content);
     }
     after(draw.within(0.2, 1) * scenario.intervalMs, () => this.#pay(draw));
+  }
+
+  /** Now and then the GridAdmin names terms for records, or a member acts on them. */
+  #record(draw: Draw): void {
+    const { scenario, street, gateways, after } = this.#modules;
+    const gateway = draw.one(gateways);
+    if (gateway.isAdmitted) {
+      const now = settledSeconds(gateway.context.genesis, gateway.life.ledger.state);
+      const content = {
+        kind: "records",
+        act: drawnRecordsAct(
+          draw,
+          street.members.map(({ id }) => id),
+          now,
+        ),
+      } as const;
+      if (content.act.kind === "terms") submitAsAdmin(street, gateway, () => content);
+      else gateway.submit((sequence) => simTransaction(gateway, sequence, content));
+    }
+    after(draw.within(0.2, 1) * scenario.intervalMs, () => this.#record(draw));
   }
 
   /** Now and then a member bids. */

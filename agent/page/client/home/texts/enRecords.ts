@@ -13,7 +13,7 @@ export const enRecords = {
   compare: (days: number) =>
     `Allow only a name or number that the person has told you. It holds for ${days} days.`,
   says: (reason: string) => `They say: “${reason}”`,
-  confirm: "Allow",
+  confirm: "Let them read",
   refuse: "Refuse",
   revoke: "Withdraw",
   audit: "Who asked",

@@ -1,0 +1,56 @@
+/** An owner answers requests for its records on a phone; the agents behind the page are real. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { Chromium, type Tab } from "../support/chromium.ts";
+import { choosePassword } from "../support/householdTour.ts";
+import { PHONE, pageFlaws } from "../support/pageFlaws.ts";
+import { householdIn, withPage } from "../support/pageWorld.ts";
+import { withCommands } from "../support/recordsCommands.ts";
+import { type RecordsStreet, withRecords } from "../support/recordsStreet.ts";
+import { until } from "../support/until.ts";
+
+const test = suite("My data");
+const MARKUP = `<img src=x onerror=alert(1)>${"W".repeat(80)}`;
+
+async function answer(tab: Tab, records: RecordsStreet): Promise<void> {
+  await tab.evaluate('location.hash = "#/now"');
+  await tab.sees("Somebody asks for your detailed record");
+  await tab.press("My data");
+  for (const text of [MARKUP, "The Regulator has read", "a meter is doubted", "31 Dec 2025"])
+    await tab.sees(text);
+  assert.equal(await pageFlaws(tab), []);
+  await tab.press("Let them read");
+  await tab.sees("Allowed until 31 Jan 2026");
+  await tab.press("Refuse");
+  const api = await records.api();
+  await until("no request waits", () => api.access().waiting.length === 0);
+  await records.pass(2);
+  assert.equal(
+    [(await records.read("adviser", "dep2")).length, await records.read("seller", "dep2")],
+    [288, "ACCESS_NOT_GRANTED"],
+  );
+  while (await tab.evaluate('document.body.innerText.includes("Refuse")'));
+  await tab.press("Withdraw");
+  await until("it is revoked", () => api.access().grants[0]?.state === "revoked");
+  assert.equal([await records.read("adviser", "dep1"), tab.faults], ["ACCESS_REVOKED", []]);
+}
+
+test("shows who asks and who has read, and confirms, refuses and revokes", () =>
+  withRecords({ gateways: 2, terms: { inquiryDays: 30 } }, (records) =>
+    withCommands(records, async (_, directory) => {
+      await records.verdict("dep2", records.request("adviser", { reason: MARKUP }));
+      for (const name of ["seller", "regulator"]) await records.read(name, "dep2");
+      await records.pass(2);
+      const household = householdIn(directory, { street: async () => records.street.context });
+      const browser = await Chromium.start();
+      await withPage({ directory, household }, async ({ url, ask }) => {
+        const tab = await browser.open(url, PHONE);
+        await choosePassword(tab, await household.files.newCode());
+        await answer(tab, records);
+        await household.files.choose({ isOpen: true });
+        assert.is((await ask("/api/v1/access")).status, 403);
+      }).finally(() => browser.close());
+    }),
+  ));
+
+test.run();

@@ -1,0 +1,165 @@
+/** Records on a real disk, over real libp2p, and over HTTP. `npm run records` has a real S3 server and IPFS node. */
+import "../../../agent/compat.ts";
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { readdir, stat } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { multiaddr } from "@multiformats/multiaddr";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { ipfsNode, objectStore } from "../../../agent/adapters/records/outsideStores.ts";
+import { PACKING } from "../../../agent/adapters/records/packing.ts";
+import { recordFiles } from "../../../agent/adapters/records/recordFiles.ts";
+import { forgetDays, profileRing } from "../../../agent/adapters/rings/profileRing.ts";
+import { createTransport } from "../../../agent/adapters/transport/libp2pTransport.ts";
+import { peerIdOf } from "../../../agent/adapters/transport/peerId.ts";
+import { readersKey } from "../../../agent/adapters/transport/records/readersKey.ts";
+import { callAsReader, recordLine } from "../../../agent/adapters/transport/records/recordLine.ts";
+import { refusalLedger } from "../../../agent/adapters/transport/refusals.ts";
+import { startRelay } from "../../../agent/adapters/transport/relay/relayServer.ts";
+import { RequestStreams } from "../../../agent/adapters/transport/requests/requestStreams.ts";
+import { visitorNode } from "../../../agent/adapters/transport/visits/callInviter.ts";
+import { GatewayReception } from "../../../agent/adapters/transport/visits/gatewayReception.ts";
+import { VISIT_LIMITS } from "../../../agent/adapters/transport/visits/visitors.ts";
+import { toHex } from "../../../agent/core/bytes.ts";
+import { type Hash, hashOf, ZERO_HASH } from "../../../agent/core/hash.ts";
+import { encodeContent, MAX_CONTENT_BYTES, readContent } from "../../../agent/core/records/content.ts";
+import { MAX_RECORD_BYTES } from "../../../agent/core/records/entry.ts";
+import { DAY_SECONDS } from "../../../agent/core/records/span.ts";
+import { publicKeyOf, verifySignature } from "../../../agent/core/signature.ts";
+import { accept } from "../../../agent/core/verdict.ts";
+import { eventLog } from "../../support/eventLog.ts";
+import { liveClock } from "../../support/liveClock.ts";
+import { DAY_MS, plantedDay } from "../../support/plantedDay.ts";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { until } from "../../support/until.ts";
+
+const test = suite("adapters of records");
+const MODULES = { clock: liveClock, logger: eventLog(), listen: ["/ip4/127.0.0.1/tcp/0"] };
+const KEY = new Uint8Array(32).fill(1);
+const codeOf = (work: Promise<unknown>) =>
+  work.then(
+    () => "none",
+    ({ code }) => code,
+  );
+
+test("a busy and a quiet day have one size, what does not fit has none, and nothing unpacks without bound", async () => {
+  const points = plantedDay(DAY_MS, 10);
+  const sizeOf = async (content: Uint8Array) => (await PACKING.pack(content, KEY, KEY))?.length;
+  for (const day of [points, []]) assert.is(await sizeOf(encodeContent({ roles: [], points: day })), 131_072);
+  assert.is(await sizeOf(randomBytes(MAX_RECORD_BYTES)), undefined);
+  assert.is(
+    await PACKING.unpack((await PACKING.pack(new Uint8Array(MAX_CONTENT_BYTES + 1), KEY, KEY))!, KEY, KEY),
+    null,
+  );
+  assert.is(readContent(encodeContent({ roles: [], points }), { from: 0, to: DAY_SECONDS }), null);
+});
+
+test("files are the agent's alone, and days of the profile are deleted whole", () =>
+  withTemporaryDirectory(async (root) => {
+    const files = recordFiles(`${root}/records`);
+    assert.equal([await files.names(), await files.read("one")], [[], null]);
+    await Promise.all([files.write("one", KEY), files.write("two", KEY), files.remove("two")]);
+    assert.equal([await files.names(), toHex((await files.read("one"))!)], [["one"], toHex(KEY)]);
+    assert.is((await stat(`${root}/records/one`)).mode & 0o777, 0o600);
+    await profileRing(`${root}/profile`, { keepDays: 9, maxMebibytes: 16 }).add(
+      [1, 2, 3].flatMap((day) => plantedDay(day * DAY_MS, 43_200)),
+    );
+    await forgetDays(`${root}/profile`, 2 * DAY_MS, 3 * DAY_MS);
+    assert.equal(await readdir(`${root}/profile`), ["1970-01-02.log", "1970-01-04.log"]);
+  }));
+
+test("a reader gets the largest block at a door and through a relay, once the street keeps records, and no sync", async () => {
+  const street = {
+    name: "ours",
+    members: [peerIdOf(KEY)],
+    chainId: ZERO_HASH,
+    gridAdminKey: publicKeyOf(KEY),
+  };
+  const passStore = () => ({ load: async () => null, keep: async () => {} });
+  const relay = await startRelay({
+    ...MODULES,
+    streets: [street],
+    passStore,
+    verify: verifySignature,
+    secretKey: KEY.with(0, 2),
+    bytesADay: 1e9,
+  });
+  const relays = relay.addresses();
+  const reception = new GatewayReception(relays, MODULES);
+  const transport = createTransport({
+    ...MODULES,
+    secretKey: KEY,
+    relays,
+    reception,
+    roster: [],
+    topicPrefix: "test",
+    onFault: () => {},
+  });
+  const visitor = await visitorNode(readersKey(ZERO_HASH), () => {});
+  const call = async (chainId: Hash, way: string) => {
+    const line = await callAsReader(chainId, ["no address", way], MODULES);
+    return line
+      .ask(new Uint8Array(MAX_RECORD_BYTES))
+      .then(
+        ({ length }) => length,
+        ({ code }) => code,
+      )
+      .finally(line.end);
+  };
+  try {
+    await transport.start(() => accept(null));
+    await until("it has its place", () => transport.listenAddresses().length > 1);
+    const ways = transport.listenAddresses();
+    assert.is(await call(ZERO_HASH, ways[0]!), "RECORDS_UNREACHABLE");
+    for (const line of [transport, await recordLine(reception.admitReaders(`${visitor.peerId}`), MODULES)])
+      line.serve(async ({ bytes }) => bytes);
+    for (const way of ways)
+      assert.equal(
+        [await call(ZERO_HASH, way), await call(hashOf(KEY), way)],
+        [MAX_RECORD_BYTES, "RECORDS_UNREACHABLE"],
+        way,
+      );
+    const sync = new RequestStreams({
+      ...MODULES,
+      refusals: refusalLedger(MODULES.logger),
+      maxAnswerBytes: () => 99,
+      onFault: () => {},
+    });
+    assert.is(
+      await codeOf(sync.request(await visitor.dial(multiaddr(ways[0])), KEY, VISIT_LIMITS)),
+      "TRANSPORT_UNANSWERED",
+    );
+  } finally {
+    for (const part of [visitor, transport, relay]) await part.stop();
+  }
+});
+
+test("a store is not followed elsewhere, and not read without end", async () => {
+  const asked: string[] = [];
+  const server = createServer(({ method, url = "" }, response) => {
+    asked.push(`${method} ${url.replace(/bafkrei\w+/, "CID")}`);
+    if (method === "GET") response.write(new Uint8Array(2 * MAX_RECORD_BYTES));
+    else response.writeHead(307, { location: "/elsewhere" }).end();
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const [url, { signal }] = [
+    `http://127.0.0.1:${(server.address() as AddressInfo).port}/own/`,
+    new AbortController(),
+  ];
+  const bucket = objectStore(
+    { url, region: "here", accessKeyId: "edso", secret: async () => "secret" },
+    signal,
+  );
+  try {
+    assert.ok((await bucket.get(ZERO_HASH)).length > MAX_RECORD_BYTES);
+    for (const store of [bucket, ipfsNode(url, signal)])
+      assert.is(await codeOf(store.remove(ZERO_HASH)), "RECORDS_STORE");
+    assert.equal(asked, ["GET /own/CID", "DELETE /own/CID.car", "POST /own/api/v0/pin/rm?arg=CID"]);
+  } finally {
+    server.close().closeAllConnections();
+  }
+});
+
+test.run();

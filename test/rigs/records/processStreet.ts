@@ -1,0 +1,103 @@
+/** Gateways as processes on loopback, set up by the commands; the first has a planted day in its profile. */
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, openSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { profileRing } from "../../../agent/adapters/rings/profileRing.ts";
+import { edso, PROGRAM } from "../../support/demoProcess.ts";
+import { DAY_MS, plantedDay } from "../../support/plantedDay.ts";
+
+export const OWNER = "haus1";
+/** So many that two can go and blocks are still made. */
+export const NAMES = Array.from({ length: 7 }, (_, at) => `haus${at + 1}`);
+export const INTERVAL_SECONDS = 5;
+
+const LIMIT_MS = 180_000;
+
+/** Owns the processes. */
+export class ProcessStreet {
+  readonly root: string;
+  readonly #running = new Map<string, ChildProcess>();
+
+  constructor(root: string) {
+    this.root = root;
+  }
+
+  path(...parts: readonly string[]): string {
+    return join(this.root, ...parts);
+  }
+
+  /** @param line of edso, in which `~` is the root @returns its stdout, or the code that it fails with */
+  async edso(line: string): Promise<string> {
+    const { code, stdout, stderr } = await edso(
+      ...line.split(" ").map((word) => word.replace("~", this.root)),
+    );
+    return code === 0 ? stdout : (/code: (\w+)/.exec(stderr)?.[1] ?? stderr);
+  }
+
+  async found(): Promise<void> {
+    for (const [at, name] of NAMES.entries()) {
+      const address = `/ip4/127.0.0.1/tcp/${4001 + at}`;
+      // No meter is needed: blocks are made without its readings.
+      await this.edso(
+        `init --name ${name} --microgrid street --data ~/${name} --line ~/no-line --meter grid:eastron-sdm630:1:${at} --listen ${address} --address ${address}`,
+      );
+    }
+    const regulator = /\b0[23][0-9a-f]{64}/.exec(await this.edso("admin regulator-key --keys ~/regulator"));
+    const enrolments = NAMES.map((name) => `~/${name}/enrolment.cbor`).join(" ");
+    const terms = `--microgrid street --interval-seconds ${INTERVAL_SECONDS} --records --regulator ${regulator} --inquiry-days 30`;
+    const said = await this.edso(
+      `admin genesis ${enrolments} --admin-keys ~/admin --out ~/genesis.cbor ${terms}`,
+    );
+    if (!existsSync(this.path("genesis.cbor"))) throw new Error(said);
+    const yesterday = plantedDay((Math.floor(Date.now() / DAY_MS) - 1) * DAY_MS, 10);
+    await profileRing(this.path(OWNER, "profile"), { keepDays: 35, maxMebibytes: 64 }).add(yesterday);
+  }
+
+  startGateway(name: string, settings: NodeJS.ProcessEnv = {}): void {
+    const common = {
+      EDSO_CLOCK_TRUST: "assume",
+      EDSO_PAGE_PORT: "0",
+      EDSO_GENESIS_FILE: this.path("genesis.cbor"),
+    };
+    this.start(name, [process.execPath, PROGRAM, "start", "--data", this.path(name)], {
+      ...common,
+      ...settings,
+    });
+  }
+
+  start(name: string, [program = "", ...args]: readonly string[], env: NodeJS.ProcessEnv = {}): void {
+    const log = openSync(this.path(`${name}.log`), "a");
+    this.#running.set(
+      name,
+      spawn(program, args, { env: { ...process.env, ...env }, stdio: ["ignore", log, log] }),
+    );
+  }
+
+  /** @param names without any, all */
+  async kill(names: readonly string[] = [...this.#running.keys()]): Promise<void> {
+    for (const name of names) {
+      const child = this.#running.get(name);
+      this.#running.delete(name);
+      if (child?.kill("SIGKILL")) await once(child, "close");
+    }
+  }
+
+  get others(): readonly string[] {
+    return NAMES.filter((name) => name !== OWNER && this.#running.has(name));
+  }
+
+  holders(cid: string): readonly string[] {
+    return this.others.filter((name) => existsSync(this.path(name, "records", `${cid}.slips`)));
+  }
+}
+
+/** @param holds a failure counts as no @throws Error after three minutes */
+export async function eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
+  const endMs = performance.now() + LIMIT_MS;
+  while (!(await holds().catch(() => false))) {
+    if (performance.now() > endMs) throw new Error(`never so: ${what}`);
+    await sleep(250);
+  }
+}

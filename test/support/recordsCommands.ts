@@ -1,0 +1,63 @@
+/** The commands against a street in memory: dep1's API on a socket, readers' calls over its links. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { agentClient } from "../../agent/adapters/http/client.ts";
+import { ApiServer } from "../../agent/adapters/http/server.ts";
+import { READER_TOOLS } from "../../agent/composition/records.ts";
+import { encodeGenesis } from "../../agent/core/membership/genesis.ts";
+import type { DeskLine } from "../../agent/ports/records.ts";
+import { type CliRun, edso, writeConfig } from "./cliWorld.ts";
+import { identityNamed, type RecordsStreet, recordsSecretOf } from "./recordsStreet.ts";
+import { withTemporaryDirectory } from "./temporaryDirectory.ts";
+
+/** @param line words of a command; `--keys NAME` is that test key, and `--genesis` needs no file */
+export type RunLine = (line: string) => Promise<CliRun>;
+
+/** Commands go by the street's clock meanwhile. */
+export function withCommands(
+  records: RecordsStreet,
+  use: (run: RunLine, directory: string) => Promise<void>,
+): Promise<void> {
+  return withTemporaryDirectory(async (directory) => {
+    const { street } = records;
+    const genesis = join(directory, "genesis.cbor");
+    await writeConfig(directory);
+    await writeFile(genesis, encodeGenesis(street.genesis));
+    const { agent: view, log: logger } = street.gateway("dep1");
+    const server = new ApiServer(
+      { socketPath: join(directory, "agent.sock") },
+      { view, logger, lender: { lend: async () => null } },
+    );
+    await server.start();
+    const nameOf = (keys: string) => (keys.startsWith(directory) ? "dep1" : keys);
+    const run: RunLine = (line) =>
+      edso(line.replace("--genesis", `$& ${genesis}`).split(" "), {
+        env: { EDSO_CONFIG: join(directory, "edso.yaml") },
+        agentClient: (socket) => agentClient(socket, { timeoutMs: 120_000 }),
+        createKeys: async () => {},
+        loadIdentity: async (keys) => identityNamed(nameOf(keys)),
+        readerTools: async () => ({
+          ...READER_TOOLS,
+          recordsSecret: async (keys) => recordsSecretOf(nameOf(keys)),
+          call: async (_, ways) => lineAlong(records, ways),
+        }),
+      });
+    const { now } = Date;
+    Date.now = () => street.clock.nowMs();
+    try {
+      await use(run, directory);
+    } finally {
+      Date.now = now;
+      await server.stop();
+    }
+  });
+}
+
+function lineAlong(records: RecordsStreet, ways: readonly string[]): DeskLine {
+  const names = ways.map((way) => way.split("/").at(-1)!);
+  return {
+    ask: async (question) => (await records.carry("a reader", names[0]!, question))!,
+    takeOther: () => names.shift() !== undefined && names.length > 0,
+    end: async () => {},
+  };
+}
