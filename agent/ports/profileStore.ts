@@ -1,6 +1,6 @@
 /**
- * The fine-grained profile of a household: what its meters showed between the boundaries. It stays on the gateway; the
- * ledger never gets it, and nothing is settled by it.
+ * The fine-grained profile of a household: what its meters showed between the boundaries. It leaves the gateway in
+ * encrypted records alone; the ledger never gets it, and nothing is settled by it.
  */
 import type { UnixMs } from "../core/units.ts";
 
