@@ -1,0 +1,20 @@
+/** A straight line through points, by least squares. */
+
+export type Estimate = { readonly value: number; readonly error: number };
+
+/** @param points at least three @returns the slope with its standard error, as if the deviations were independent */
+export function slopeOf(points: readonly (readonly [x: number, y: number])[]): Estimate {
+  const [meanX, meanY] = [meanOf(points.map(([x]) => x)).value, meanOf(points.map(([, y]) => y)).value];
+  const sum = (of: (x: number, y: number) => number) =>
+    points.reduce((all, [x, y]) => all + of(x - meanX, y - meanY), 0);
+  const spread = sum((x) => x * x);
+  const value = sum((x, y) => x * y) / spread;
+  return { value, error: Math.sqrt(sum((x, y) => (y - value * x) ** 2) / (points.length - 2) / spread) };
+}
+
+/** @param values at least two @returns their mean with its standard error */
+export function meanOf(values: readonly number[]): Estimate {
+  const value = values.reduce((sum, one) => sum + one, 0) / values.length;
+  const squares = values.reduce((sum, one) => sum + (one - value) ** 2, 0);
+  return { value, error: Math.sqrt(squares / (values.length - 1) / values.length) };
+}
