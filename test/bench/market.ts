@@ -1,7 +1,8 @@
 /**
- * `npm run bench [-- --rounds 21 --stdout]`: what the contracts of the market cost for 200 and 10,000 members, as multiples
+ * `npm run bench:market [-- --rounds 21 --stdout]`: what the contracts of the market cost for 200 and 10,000 members, as multiples
  * of sorting the members' positions in the same rounds, and how balancing grows. Writes its part of BENCHMARKS.md.
  */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus, loadavg } from "node:os";
 import { parseArgs } from "node:util";
@@ -16,6 +17,7 @@ import {
   type SizeSamples,
   withPart,
 } from "./report.ts";
+import { cpuMs } from "./targets/computed/cpuTime.ts";
 import { type Subject, timed } from "./timing.ts";
 
 const FILE = "BENCHMARKS.md";
@@ -59,12 +61,6 @@ function factsOf(rounds: number): Omit<RunFacts, "load"> {
     runtime: `Node ${process.versions.node}, ${process.platform} ${process.arch}`,
     rounds,
   };
-}
-
-/** Time that this process had a core, ms: others that wait for one do not count. */
-function cpuMs(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1_000;
 }
 
 function loadNow(): number {

@@ -1,4 +1,4 @@
-/** What `npm run bench` found, as its part of BENCHMARKS.md: the same figures, the same text. */
+/** What `npm run bench:market` found, as its part of BENCHMARKS.md: the same figures, the same text. */
 import { growthExponent, median, medianRatio, type Samples } from "./timing.ts";
 
 /** What was timed for one number of members; every name of a table is in each of its sizes. */
@@ -14,7 +14,10 @@ export type RunFacts = {
 };
 
 /** Between these stands what the program wrote; the rest of the page is written by hand. */
-export const PART = { begin: "<!-- npm run bench writes from here -->", end: "<!-- to here -->" } as const;
+export const PART = {
+  begin: "<!-- npm run bench:market writes from here -->",
+  end: "<!-- to here -->",
+} as const;
 
 /** A figure with what it is to be at most. */
 export type Goal = { readonly what: string; readonly most: number; readonly found: number };
@@ -72,10 +75,15 @@ export function factsText({ machine, runtime, load, rounds }: RunFacts): string 
  * @returns the page with that part, and all else as it was
  * @throws RangeError where a mark is missing: nothing says then what may be replaced
  */
-export function withPart(page: string, part: string): string {
-  const [begin, end] = [page.indexOf(PART.begin), page.indexOf(PART.end)];
-  if (begin < 0 || end < begin) throw new RangeError(`${PART.begin} and ${PART.end} must stand in the page`);
-  return `${page.slice(0, begin + PART.begin.length)}\n\n${part}\n\n${page.slice(end)}`;
+export function withPart(
+  page: string,
+  part: string,
+  marks: Readonly<Record<keyof typeof PART, string>> = PART,
+): string {
+  const [begin, end] = [page.indexOf(marks.begin), page.indexOf(marks.end)];
+  if (begin < 0 || end < begin)
+    throw new RangeError(`${marks.begin} and ${marks.end} must stand in the page`);
+  return `${page.slice(0, begin + marks.begin.length)}\n\n${part}\n\n${page.slice(end)}`;
 }
 
 function valuesOf(samples: Samples, name: string): readonly number[] {

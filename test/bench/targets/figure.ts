@@ -19,3 +19,8 @@ export type Figure = {
   /** What was measured beside it in the same run, in words. */
   readonly baseline: string;
 };
+
+/** @returns it with three digits that count, and all before the point */
+export function rounded(value: number): number {
+  return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
+}

@@ -1,6 +1,7 @@
 /**
  * The household's page against the demo, on a phone and a desk, light and dark: `npm run page -- [DIRECTORY]`. With a
- * directory it takes every picture there; without one, those of docs/household.md anew.
+ * directory it takes every picture there; without one, those of docs/household.md anew. With `--sizes` it takes none,
+ * and tells what the browser has loaded.
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -15,17 +16,21 @@ import { until } from "../../support/until.ts";
 const IN_DOCS =
   /^(now-desk-light|history-desk-dark|(start|neighbours|money|why)-phone-light|(now|killed)-phone-dark)$/;
 const [directory] = process.argv.slice(2);
+const isSizesOnly = directory === "--sizes";
 const into = directory ?? "docs/pictures";
-const INTERVAL_SECONDS = 5;
+const INTERVAL_SECONDS = isSizesOnly ? 2 : 5;
 /** For a screen's questions to be answered. */
 const SETTLE_MS = 400;
 const flaws: string[] = [];
 let looks = 0;
 
-await mkdir(into, { recursive: true });
+if (!isSizesOnly) await mkdir(into, { recursive: true });
 await buildProgram();
 const assets = pageAssets();
-await withDemoPage((street) => householdTour(street, { intervals: 50, at }), INTERVAL_SECONDS);
+await withDemoPage(
+  (street) => householdTour(street, { intervals: isSizesOnly ? 4 : 50, at }),
+  INTERVAL_SECONDS,
+);
 console.log(`every file, with set-up and both languages: ${kilobytes(assets.map(({ path }) => path))}`);
 console.log([...flaws, `${looks} looks, ${flaws.length} flaws`].join("\n"));
 process.exitCode = flaws.length === 0 ? 0 : 1;
@@ -33,7 +38,8 @@ process.exitCode = flaws.length === 0 ? 0 : 1;
 async function at(screen: string, tab: Tab, { demo }: DemoWithPage): Promise<void> {
   // A server's own font is unlike any phone's; Debian has this one as fonts-inter.
   await tab.evaluate("document.documentElement.style.setProperty('--font', 'Inter, system-ui')");
-  if (screen === "now") await measureDelay(tab, demo);
+  await tab.evaluate("performance.setResourceTimingBufferSize(1e5)");
+  if (screen === "now" && !isSizesOnly) await measureDelay(tab, demo);
   if (screen === "now" || screen === "locked") {
     const paths = await tab.evaluate(
       "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
@@ -42,6 +48,7 @@ async function at(screen: string, tab: Tab, { demo }: DemoWithPage): Promise<voi
       `${screen === "now" ? "first screen" : "all that the household has loaded"}: ${kilobytes(["/", ...paths])}`,
     );
   }
+  if (isSizesOnly) return;
   if (screen === "locked") console.log(`console:\n${tab.faults.join("\n")}`);
   for (const [size, look] of Object.entries({ desk: DESK, phone: PHONE }))
     for (const scheme of ["dark", "light"] as const) {
@@ -57,7 +64,6 @@ async function at(screen: string, tab: Tab, { demo }: DemoWithPage): Promise<voi
 }
 
 async function measureDelay(tab: Tab, demo: DemoWithPage["demo"]): Promise<void> {
-  await tab.evaluate("performance.setResourceTimingBufferSize(1e5)");
   await until("the street has run for a while", () => demo.lines.length >= 4);
   const delays: number[] = [];
   while (delays.length < 8) {

@@ -1,0 +1,50 @@
+/** Runs computed/main.ts bundled as the product is, from the sources of the checkout that the program was built in. */
+import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { join, relative, resolve } from "node:path";
+import { promisify } from "node:util";
+import { build, type Plugin } from "esbuild";
+import type { Figure, Run } from "./figure.ts";
+
+const ROOT = resolve(import.meta.dirname, "../../..");
+const ONE_BY_ONE =
+  'import { nodeVerifier } from "./nodeVerifier.ts"; export const batchVerify = () => nodeVerifier().verify;';
+
+export async function measureComputed(id: string, { program, isQuick }: Run): Promise<readonly Figure[]> {
+  const outfile = join(ROOT, `dist/bench-${process.pid}.js`);
+  await build({
+    entryPoints: [join(import.meta.dirname, "computed/main.ts")],
+    outfile,
+    bundle: true,
+    platform: "node",
+    format: "esm",
+    packages: "external",
+    plugins: [sourcesOf(resolve(program, "../.."))],
+  });
+  const running = promisify(execFile)(process.execPath, [outfile, id, isQuick ? "quick" : "whole"], {
+    cwd: ROOT,
+  });
+  return JSON.parse((await running.finally(() => rm(outfile))).stdout);
+}
+
+function sourcesOf(checkout: string): Plugin {
+  if (!existsSync(join(checkout, "agent"))) throw new Error(`${checkout} has no sources`);
+  return {
+    name: "checkout",
+    setup(bundler) {
+      if (checkout === ROOT) return;
+      bundler.onResolve({ filter: /^\..*\.ts$/ }, ({ path, resolveDir }) => {
+        const own = join(resolveDir, path);
+        const other = join(checkout, relative(ROOT, own));
+        return own.startsWith(`${ROOT}/`) && !own.startsWith(import.meta.dirname) && existsSync(other)
+          ? { path: other }
+          : null;
+      });
+      // Ours is asked for only where that release has none.
+      bundler.onLoad({ filter: /batchVerify\.ts$/ }, ({ path }) =>
+        path.startsWith(`${checkout}/`) ? null : { contents: ONE_BY_ONE },
+      );
+    },
+  };
+}

@@ -1,0 +1,58 @@
+/** P12 and P14, by the rigs of the checkout that the program was built in. */
+import { spawnSync } from "node:child_process";
+import { resolve } from "node:path";
+import type { Figure, Run } from "./figure.ts";
+
+export async function measureBus(run: Run): Promise<readonly Figure[]> {
+  const printed = printedBy(
+    run,
+    "test/bench/bus.ts",
+    "--only",
+    "default",
+    "--minutes",
+    run.isQuick ? "0.1" : "0.5",
+  );
+  const [cycleMs, plannedMs, share] = found(
+    printed,
+    /^\| default pauses \|.*?\|.*?\| (\S+) \| (\S+) \| (\S+)/m,
+  );
+  const baseline = `${plannedMs} against ${cycleMs} ms, by the clock`;
+  return [
+    {
+      id: "P12",
+      what: "planned against measured cycle, 9600 baud",
+      unit: "",
+      value: share!,
+      target: { atLeast: 0.85 },
+      baseline,
+    },
+  ];
+}
+
+export async function measurePage(run: Run): Promise<readonly Figure[]> {
+  const printed = printedBy(run, "test/rigs/page/household.ts", "--sizes");
+  const kilobytes = (what: string) => found(printed, new RegExp(`^${what}.*: (\\S+) kB`, "m"))[0]!;
+  const common = {
+    id: "P14",
+    unit: "kB",
+    baseline: `every file of every page: ${kilobytes("every file")} kB`,
+  } as const;
+  return [
+    { ...common, what: "first screen, gzipped", value: kilobytes("first screen"), target: { atMost: 30 } },
+    { ...common, what: "all that a household loads", value: kilobytes("all that"), target: { atMost: 80 } },
+  ];
+}
+
+function printedBy({ program }: Run, ...rig: readonly string[]): string {
+  const { stdout, stderr } = spawnSync(process.execPath, ["--import", "tsx", ...rig], {
+    cwd: resolve(program, "../.."),
+    encoding: "utf8",
+  });
+  return stdout + stderr;
+}
+
+function found(printed: string, pattern: RegExp): readonly number[] {
+  const match = pattern.exec(printed);
+  if (match === null) throw new Error(printed);
+  return match.slice(1).map(Number);
+}

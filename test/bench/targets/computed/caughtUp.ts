@@ -1,0 +1,90 @@
+/** A gateway with an empty disk fetches a chain. Real services, signatures and LevelDB; one process, no network. */
+
+import { openStore } from "../../../../agent/adapters/store/levelStore.ts";
+import type { LedgerContext } from "../../../../agent/core/ledger/state/context.ts";
+import { publicKeyOf, signMessage } from "../../../../agent/core/signature.ts";
+import type { LedgerStore } from "../../../../agent/ports/ledgerStore.ts";
+import { openChain } from "../../../../agent/services/ledger/ledgerOpening.ts";
+import { memberOfKey } from "../../../../agent/services/ownMember.ts";
+import { type StartedAgent, startAgent } from "../../../../agent/services/startAgent.ts";
+import { counterMeter } from "../../../support/counterMeter.ts";
+import { eventLog } from "../../../support/eventLog.ts";
+import { FakeClock } from "../../../support/fakeClock.ts";
+import { liveClock } from "../../../support/liveClock.ts";
+import { memoryFrames } from "../../../support/memoryFrames.ts";
+import { emptyOutboxDisk, memoryOutbox } from "../../../support/memoryOutbox.ts";
+import { memoryStore, type StoreDisk } from "../../../support/memoryStore.ts";
+import { secretKeyOf } from "../../../support/memoryStreet.ts";
+import { MemoryHub } from "../../../support/memoryTransport.ts";
+import { memoryVoteJournal } from "../../../support/memoryVoteJournal.ts";
+import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { until } from "../../../support/until.ts";
+import { timeOf } from "./cpuTime.ts";
+import { asGateway } from "./signedChain.ts";
+
+export const MONTH_OF_QUARTERS = 31 * 96;
+const LIMIT_MS = 1_800_000;
+
+/** @returns the time that it takes, the givers' work included, and that of opening the ledger again */
+export function caughtUp(context: LedgerContext, disk: StoreDisk, blocksBeforeSnapshot: number) {
+  return withTemporaryDirectory(async (directory) => {
+    const hub = new MemoryHub(liveClock);
+    const [taker, ...others] = context.roster.members;
+    const store = await openStore(directory);
+    const running: StartedAgent[] = [];
+    for (const { name } of others.slice(0, 3))
+      running.push(await started(context, hub, name, memoryStore(disk), Infinity));
+    const took = await timeOf(async () => {
+      const agent = await started(asGateway(context), hub, taker!.name, store, blocksBeforeSnapshot);
+      running.unshift(agent);
+      await until("caught up", () => agent.ledger.state.height >= disk.blocks.length, LIMIT_MS);
+    });
+    for (const { stop } of running) await stop();
+    await store.close();
+    const again = await openStore(directory);
+    const opening = await timeOf(() => openChain({ context, store: again }));
+    await again.close();
+    return { ...took, openingMs: opening.cpuMs };
+  });
+}
+
+function started(
+  context: LedgerContext,
+  hub: MemoryHub,
+  name: string,
+  store: LedgerStore,
+  blocksBeforeSnapshot: number,
+) {
+  const secretKey = secretKeyOf(name);
+  const meter = counterMeter(new FakeClock(), "generation");
+  const onFault = (error: unknown) => {
+    throw error;
+  };
+  const self = memberOfKey(context, publicKeyOf(secretKey));
+  const roster = context.roster.members.flatMap(({ id, peerId }) => (id === self.id ? [] : [peerId]));
+  return startAgent({
+    version: "0.0.0",
+    context,
+    self,
+    meters: [{ role: "generation", definition: "counter", unitId: 1, meter }],
+    clock: liveClock,
+    signer: { publicKey: publicKeyOf(secretKey), sign: async (message) => signMessage(secretKey, message) },
+    voteJournal: memoryVoteJournal(),
+    // Started before without its votes: it only follows, so that nothing but the catch-up goes on.
+    outbox: memoryOutbox({ ...emptyOutboxDisk(), boot: 1 }),
+    transactionOutbox: memoryOutbox(),
+    store,
+    ledgersSetAside: 0,
+    frames: memoryFrames(),
+    disk: { look: async () => ({ freeBytes: 1e12, isWritable: true }), makeRoom: async () => 0 },
+    failedRuns: 0,
+    transport: hub.join({ peerId: self.peerId, roster, onFault }),
+    random: Math.random,
+    actuators: [],
+    drawNonce: () => new Uint8Array(32),
+    logger: eventLog(),
+    blocksBeforeSnapshot,
+    onFault,
+    onRenew: () => {},
+  });
+}

@@ -1,0 +1,15 @@
+/** Time on a core, which other work on the machine changes little. */
+import { readFileSync } from "node:fs";
+
+/** Of all threads. */
+export function cpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1_000;
+}
+
+export async function timeOf(work: () => unknown) {
+  const mainMs = () => Number.parseInt(readFileSync("/proc/thread-self/schedstat", "latin1"), 10) / 1e6;
+  const [cpu, main, wall] = [cpuMs(), mainMs(), performance.now()];
+  await work();
+  return { cpuMs: cpuMs() - cpu, mainMs: mainMs() - main, wallMs: performance.now() - wall };
+}

@@ -1,0 +1,166 @@
+/** The targets that need no process but this one: `main.ts P1 [quick]` prints that one's figures as JSON. */
+
+import { openStore } from "../../../../agent/adapters/store/levelStore.ts";
+import { quorum } from "../../../../agent/core/consensus/quorum.ts";
+import { type ChainEntry, verifyNext } from "../../../../agent/core/ledger/chain/chain.ts";
+import { genesisState, type LedgerContext } from "../../../../agent/core/ledger/state/context.ts";
+import { encodeState, type LedgerState } from "../../../../agent/core/ledger/state/state.ts";
+import { encodeReading } from "../../../../agent/core/metering/reading.ts";
+import { intervalIndex } from "../../../../agent/core/units.ts";
+import { replay } from "../../../../agent/replay.ts";
+import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { BALANCE, balanceSubjects, SORT } from "../../marketSubjects.ts";
+import { exponentOf } from "../../report.ts";
+import { growthExponent, median, timed } from "../../timing.ts";
+import { type Figure, rounded } from "../figure.ts";
+import { caughtUp, MONTH_OF_QUARTERS } from "./caughtUp.ts";
+import { cpuMs, timeOf } from "./cpuTime.ts";
+import { asGateway, signedChain, verifyRaw } from "./signedChain.ts";
+import { solidityRoundMs } from "./solidity.ts";
+
+type Figures = readonly Omit<Figure, "id">[];
+
+const [id, pace] = process.argv.slice(2);
+const isQuick = pace === "quick";
+const MEASURES = { P1: balancing, P2: wholeRound, P3: judging, P4: replaying, P8: sizes };
+const figures = await MEASURES[id as keyof typeof MEASURES]();
+console.log(JSON.stringify(figures.map((figure) => ({ id, ...figure }))));
+
+function balancing(): Figures {
+  const [street, ...large] = [200, 1_000, 10_000, 100_000].map((members) => {
+    const subjects = balanceSubjects(members).filter(({ name }) => name === SORT || name === BALANCE);
+    return {
+      members,
+      samples: timed(subjects, { rounds: isQuick ? 3 : 7, leastMs: 20, warmUpMs: 500, nowMs: cpuMs }),
+    };
+  });
+  const msOf = (name: string) => median(street!.samples.get(name)!);
+  return [
+    {
+      what: "balancing 200 members",
+      unit: "ms",
+      value: msOf(BALANCE),
+      target: { atMost: 1 },
+      baseline: `a sort of their positions: ${rounded(msOf(SORT))} ms`,
+    },
+    {
+      what: "its exponent, 1,000 to 100,000",
+      unit: "",
+      value: exponentOf(large, BALANCE),
+      target: { atMost: 1.15 },
+      baseline: `of the sort: ${rounded(exponentOf(large, SORT))}`,
+    },
+  ];
+}
+
+/** Readings and COMMITs are verified with their block; as many signatures again stand for the PREPAREs. */
+async function wholeRound(): Promise<Figures> {
+  const members = 100;
+  const chain = signedChain(members, isQuick ? 12 : 30);
+  const context = asGateway(chain.context);
+  const times: number[] = [];
+  await withTemporaryDirectory(async (directory) => {
+    const store = await openStore(directory);
+    let state = genesisState(context);
+    for (const entry of chain.entries) {
+      const fromMs = cpuMs();
+      state = stateAfter(context, state, entry);
+      verifyRaw(quorum(members));
+      await store.commit(entry, encodeState(state));
+      times.push(cpuMs() - fromMs);
+    }
+    await store.close();
+  });
+  const [ourMs, compared] = [median(times), isQuick ? [3, 7] : [3, 4, 5, 7, 12, 30, 200, 500]];
+  const { javascript, revm } = solidityRoundMs(members, compared);
+  const against = (evm: string, evmMs: number, atLeast: number) => ({
+    what: `a round of 100 against Solidity on ${evm}`,
+    unit: "×",
+    value: evmMs / ourMs,
+    target: { atLeast },
+    baseline: `${rounded(ourMs)} against ${rounded(evmMs)} ms; equal trades for 3 to ${Math.max(members, ...compared)}`,
+  });
+  return [against("@ethereumjs/evm", javascript, 500), against("revm", revm, 15)];
+}
+
+function judging(): Figures {
+  const streets = [10, 30, 100, 200];
+  const subjects = streets.map((members) => {
+    const { context, entries, blocks } = signedChain(members, 2);
+    return { name: `${members}`, run: () => stateAfter(context, blocks[0]!.state, entries[1]!) };
+  });
+  const samples = timed(subjects, { rounds: isQuick ? 3 : 11, leastMs: 20, warmUpMs: 500, nowMs: cpuMs });
+  const points = streets.map((size) => ({ size, cost: median(samples.get(`${size}`)!) }));
+  const baseline = `${rounded(points[0]!.cost)} to ${rounded(points.at(-1)!.cost)} ms, no signature known`;
+  return [
+    {
+      what: "exponent of judging a block, 10 to 200",
+      unit: "",
+      value: growthExponent(points),
+      target: { atMost: 1.05 },
+      baseline,
+    },
+  ];
+}
+
+/** A rate counts the signatures as blocks and certificates hold them, a certificate twice. */
+async function replaying(): Promise<Figures> {
+  const { context, entries, state } = signedChain(7, isQuick ? 500 : MONTH_OF_QUARTERS);
+  const own = asGateway(context);
+  let signatures = 0;
+  const replayed = await timeOf(async () => {
+    for await (const { verdict } of replay(own, genesisState(own), entries)) {
+      if (verdict.kind !== "accept") throw new Error(verdict.code);
+      signatures += verdict.value.signatures;
+    }
+  });
+  const rawMs = (await timeOf(() => verifyRaw(signatures))).cpuMs;
+  const fetched = await caughtUp(
+    context,
+    { blocks: [...entries], state: encodeState(state), isSound: true },
+    Infinity,
+  );
+  const seconds = (ms: number) => `${rounded(ms / 1000)} s`;
+  const rate = (what: string, took: typeof replayed) => ({
+    what: `${what}, seven homes, of the raw verify rate`,
+    unit: "",
+    // On two idle cores it takes no less than its main thread, nor than half of all its work.
+    value: rawMs / Math.max(took.mainMs, took.cpuMs / 2),
+    target: { atLeast: 0.9 },
+    baseline: `${entries.length} blocks: main thread ${seconds(took.mainMs)}, all ${seconds(took.cpuMs)}, by the clock ${seconds(took.wallMs)}; raw ${seconds(rawMs)}`,
+  });
+  return [rate("replay", replayed), rate("catching up", fetched)];
+}
+
+function sizes(): Figures {
+  const [members, votes] = [100, quorum(100)];
+  const { entries, blocks } = signedChain(members, 2);
+  // Numbers as large as in the tenth year.
+  const readings = blocks[1]!.block.body.intervals[0]!.readings.map((signed) => ({
+    ...signed,
+    reading: { ...signed.reading, interval: intervalIndex(2_400_000), sequence: 350_000, boot: 300 },
+  }));
+  const longest = Math.max(...readings.map((signed) => encodeReading(signed).length));
+  return [
+    {
+      what: "a signed reading of two meters",
+      unit: "B",
+      value: longest,
+      target: { atMost: 192 },
+      baseline: "its signature: 64 B",
+    },
+    {
+      what: `a certificate of ${votes} votes of ${members}`,
+      unit: "B",
+      value: entries[1]!.certificate.length,
+      target: { atMost: 64 * votes + 40 + Math.ceil(members / 8) },
+      baseline: `its signatures: ${64 * votes} B`,
+    },
+  ];
+}
+
+function stateAfter(context: LedgerContext, state: LedgerState, entry: ChainEntry): LedgerState {
+  const verdict = verifyNext(context, state, entry);
+  if (verdict.kind !== "accept") throw new Error(verdict.code);
+  return verdict.value.state;
+}

@@ -1,0 +1,81 @@
+/** The paper's steps as a contract on two EVMs, whose trades must be ours. Their packages are installed into dist/evm. */
+import { deepStrictEqual } from "node:assert";
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, readFileSync } from "node:fs";
+import { toHex } from "../../../../agent/core/bytes.ts";
+import { balance } from "../../../../agent/core/market/balance.ts";
+import { positionOf } from "../../../../agent/core/market/position.ts";
+import { memberIdBytes } from "../../../../agent/core/membership/address.ts";
+import { intervalIndex, wh } from "../../../../agent/core/units.ts";
+import { paperStreet } from "../../paperMembers.ts";
+import { median } from "../../timing.ts";
+import { energyOf } from "./signedChain.ts";
+
+const [SOURCES, INSTALLED] = ["test/bench/evm", "dist/evm"];
+const ROUNDS = { timed: 5, compared: 2 } as const;
+const EVMS = ["javascript", "revm"] as const;
+
+type ByEvm<Value> = Readonly<Record<(typeof EVMS)[number], Value>>;
+
+/** @param timed members of the street that is timed @param compared of others @returns CPU of a round @throws AssertionError */
+export function solidityRoundMs(timed: number, compared: readonly number[]): ByEvm<number> {
+  install();
+  const streets = [...compared.map((size) => streetOf(size, ROUNDS.compared)), streetOf(timed, ROUNDS.timed)];
+  const printed = execFileSync(process.execPath, [`${INSTALLED}/rounds.js`], {
+    input: JSON.stringify(streets),
+  });
+  const results: ByEvm<{ cpuMs: number; outcome: unknown }[]>[] = JSON.parse(printed.toString());
+  for (const [at, { rounds }] of streets.entries())
+    for (const evm of EVMS)
+      deepStrictEqual(
+        results[at]?.[evm].map(({ outcome }) => outcome),
+        rounds.map(({ outcome }) => outcome),
+      );
+  const [javascript, revm] = EVMS.map((evm) => median(results.at(-1)![evm].map(({ cpuMs }) => cpuMs)));
+  return { javascript: javascript!, revm: revm! };
+}
+
+function install(): void {
+  const lockIn = (folder: string) => readFileSync(`${folder}/package-lock.json`, "utf8");
+  const isInstalled =
+    existsSync(`${INSTALLED}/node_modules/.package-lock.json`) && lockIn(INSTALLED) === lockIn(SOURCES);
+  cpSync(SOURCES, INSTALLED, { recursive: true });
+  if (!isInstalled)
+    execFileSync("npm", ["ci", "--ignore-scripts", "--no-audit", "--no-fund"], { cwd: INSTALLED });
+}
+
+function streetOf(size: number, count: number) {
+  const { roster, genesis, tieOrder } = paperStreet(size, "schedule").context;
+  const members = roster.members.map(({ id }) => id);
+  const rounds = Array.from({ length: count }, (_, round) => {
+    const interval = intervalIndex(genesis.firstInterval + round);
+    const energies = members.map((_, at) => energyOf(at, round));
+    const positions = energies.map(([generated, consumed], at) =>
+      positionOf({ member: members[at]!, generated: wh(BigInt(generated)), consumed: wh(BigInt(consumed)) }),
+    );
+    const { trades, signal } = balance({
+      interval,
+      positions,
+      missing: [],
+      tieOrder,
+      mode: "islanded",
+      standingOrders: [],
+      feedInLimit: null,
+      ineligible: new Set(),
+    });
+    const outcome = {
+      trades: trades.map((trade) => [
+        members.indexOf(trade.from),
+        members.indexOf(trade.to),
+        Number(trade.wh),
+      ]),
+      left: [signal.unmet, signal.unsold].map(Number),
+    };
+    return { interval, energies, outcome };
+  });
+  return {
+    seed: `0x${toHex(genesis.seed)}`,
+    ids: members.map((id) => `0x${toHex(memberIdBytes(id))}`),
+    rounds,
+  };
+}
