@@ -9,7 +9,7 @@ import { measureComputed } from "./bundled.ts";
 import { measureBus, measurePage } from "./busAndPage.ts";
 import type { Figure, Run } from "./figure.ts";
 import { measureCard, measureStart } from "./gateway.ts";
-import { measureStreet } from "./street.ts";
+import { measureCommits, measureCrowd, measureIdle, measureIntervals } from "./street.ts";
 import { merged, moved, type Row, targetTable } from "./table.ts";
 
 const STORED = join(import.meta.dirname, "stored.json");
@@ -25,7 +25,10 @@ const MEASURES: readonly Measure[] = [
   [["P9"], measureStart],
   [["P12"], measureBus],
   [["P14"], measurePage],
-  [["P5", "P6", "P10", "P11", "P13"], measureStreet],
+  [["P5"], measureCommits],
+  [["P6", "P10"], measureIntervals],
+  [["P11"], measureIdle],
+  [["P13"], measureCrowd],
 ];
 
 process.exitCode = await runRig({
@@ -52,7 +55,7 @@ function read(args: readonly string[]) {
 
 async function run({ quick, store, program, only }: ReturnType<typeof read>): Promise<number> {
   if (program === undefined) await buildProgram();
-  const given = { isQuick: quick, program: resolve(program ?? PROGRAM), tell: console.error, only };
+  const given = { isQuick: quick, program: resolve(program ?? PROGRAM), tell: console.error };
   const [figures, broken]: [Figure[], string[]] = [[], []];
   for (const [ids, measure] of MEASURES.filter(([some]) => some.some((id) => only.includes(id)))) {
     console.error(`${ids.join(", ")} …`);
