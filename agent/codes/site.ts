@@ -10,7 +10,7 @@ export const SITE = {
   },
   POINTS_UNREAD: {
     what: "The ledger has points whose meters are not configured:",
-    next: "stop the agent and run `edso site import` with their rows, or with --retire",
+    next: "unless an import waits for its block, stop the agent and run `edso site import` with their rows, or with --retire",
   },
   POINTS_WAITING: {
     what: "Points wait for the ledger:",

@@ -105,7 +105,12 @@ function rowsOf(
         onRecord: (values: string[], { lines }) => {
           rows.push({
             line: line - 1 + lines,
-            values: values.map((value) => value.replace(/\p{Cf}/gu, "").trim()),
+            values: values.map((value) =>
+              value
+                .normalize("NFKC")
+                .replace(/\p{Cf}/gu, "")
+                .trim(),
+            ),
           });
           return null;
         },

@@ -176,7 +176,7 @@ function serialOf(cell: string, wrong: Wrong): string | undefined {
 
 function ratingOf(cell: string, wrong: Wrong): number | undefined {
   try {
-    return ratingOption("rating", cell.replace(/,(?=\d{1,2} ?kW$)/i, "."));
+    return ratingOption("rating", unformatted(cell).replace(/,(?=\d{1,2}kW$)/i, "."));
   } catch {
     return wrong("rating", "write watts or kilowatts, such as 17250 or 17.25 kW");
   }

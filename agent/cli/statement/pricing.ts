@@ -8,6 +8,7 @@ import type { Block } from "../../core/ledger/blocks/block.ts";
 import { type LineRef, SECTIONS } from "../../core/ledger/reports/lineRef.ts";
 import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
 import type { StreetBook } from "../../core/ledger/reports/streetBook.ts";
+import { isPointIn } from "../../core/ledger/reports/streetBook.ts";
 import { bylawsText } from "../../core/ledger/reports/transactionText.ts";
 import type { Correction } from "../../core/ledger/settlement/correction.ts";
 import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
@@ -15,6 +16,7 @@ import { coinsText } from "../../core/market/coins.ts";
 import { stepAt } from "../../core/market/policy.ts";
 import { policiesUnder } from "../../core/market/runOn.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
+import { MAIN_POINT } from "../../core/membership/points.ts";
 import type { IntervalIndex } from "../../core/units.ts";
 import { beyondRating, correctionView } from "../ledger/correctionView.ts";
 
@@ -115,11 +117,19 @@ function lateWhy(
   const met = basis?.met ?? (from === to ? least(generated, consumed) : 0n);
   const since = basis?.since ?? from;
   const isUnsold = basis !== undefined && terms.genesis.mode === "islanded";
+  const period = `policy ${policyVersion}, ${local(since, terms)} to ${local(to + 1, terms)} (${terms.time.zone})`;
+  const ofSite = siteWhy(entry, terms);
+  if (ofSite !== null)
+    return [
+      period,
+      ofSite,
+      `${consumed - met} Wh drawn at ${perKwh(prices.consumed)}, ${generated - met} Wh given at ${perKwh(prices.generated)}`,
+    ];
   const lowest = isUnsold
     ? "without a supplier it might have stayed unsold"
     : "the least that supplier or neighbours paid then";
   return [
-    `policy ${policyVersion}, ${local(since, terms)} to ${local(to + 1, terms)} (${terms.time.zone})`,
+    period,
     `${since < from ? "a generator was not read" : "stated late"}: too late to be traded, and being late must not pay`,
     ...(met > 0n ? [`${met} Wh generated and consumed covered each other: no price`] : []),
     ...(consumed === met
@@ -139,4 +149,12 @@ function local(interval: number, { time, genesis }: PricingTerms): string {
 
 function perKwh(price: bigint): string {
   return `${coinsText(price)} coins/kWh`;
+}
+
+function siteWhy({ member, against }: Correction, { book }: PricingTerms): string | null {
+  if (member === MAIN_POINT)
+    return "the main meter was read late: what it counted, less what the points settled with the supplier meanwhile";
+  return against === "house" && isPointIn(book, member)
+    ? "read late: the house bore it meanwhile, and settles it at the best prices for the point that held then"
+    : null;
 }

@@ -12,6 +12,8 @@ export type LineFacts = {
   readonly line: StatementLine;
   readonly signed: SignedReading | null;
   readonly adjustment: Correction | undefined;
+  /** Of the gap to a site's main meter, Wh. */
+  readonly gapShare: bigint;
 };
 
 /** @returns null when the reference is of no line of those keys */
@@ -21,11 +23,11 @@ export function lineFacts(excerpt: Excerpt, keys: ReadonlySet<MemberId>, ref: Li
   const line = statementLines(excerpt.block, keys).find(
     (one) => formatLineRef(one.ref) === formatLineRef(within),
   );
-  const adjustment = excerpt.block.body.intervals.find(({ interval }) => interval === ref.interval)
-    ?.adjustments?.[0];
+  const settled = excerpt.block.body.intervals.find(({ interval }) => interval === ref.interval);
+  const [adjustment, gapShare] = [settled?.adjustments?.[0], settled?.main?.shares[0]?.wh ?? 0n];
   return line === undefined
     ? null
-    : { line: { ...line, ref }, signed: readingOf(excerpt, within) ?? null, adjustment };
+    : { line: { ...line, ref }, signed: readingOf(excerpt, within) ?? null, adjustment, gapShare };
 }
 
 export function lineFigures(line: StatementLine): Omit<LineView, "counterparty"> {

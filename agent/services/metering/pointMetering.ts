@@ -1,8 +1,11 @@
 /** Meters each point that the ledger gives to this gateway as a household is metered, from the block that lists it on. */
 
 import type { MemberId } from "../../core/membership/address.ts";
+import { inWords } from "../../core/membership/aliases.ts";
+import type { EnrolledMeter } from "../../core/membership/enrolment.ts";
 import { MAIN_NAME } from "../../core/membership/points.ts";
 import { pointsOf, type RosterMember } from "../../core/membership/roster.ts";
+import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { LineRound } from "./lineRound.ts";
@@ -66,7 +69,7 @@ export class PointMetering {
     const { ledger, self } = this.#modules;
     const listed = pointsOf(ledger.next.roster, self);
     for (const [id, { meters, metering }] of this.#points) {
-      if (listed.some((member) => member.id === id && areMetersOf(member, meters))) continue;
+      if (listed.some((member) => member.id === id && areMetersOf(member, meters, ledger))) continue;
       metering.stop();
       this.#points.delete(id);
     }
@@ -75,7 +78,7 @@ export class PointMetering {
 
   #begin(member: RosterMember): void {
     const meters = this.#meters.filter(({ point }) => point === member.name);
-    if (!areMetersOf(member, meters)) return;
+    if (!areMetersOf(member, meters, this.#modules.ledger)) return;
     const { readingsOf, logger } = this.#modules;
     const own = { meters, readings: readingsOf(member.id), logger: about(member.name, logger) };
     const metering = meteringOf({ ...this.#modules, ...own }, member);
@@ -84,9 +87,23 @@ export class PointMetering {
   }
 }
 
-/** @param member a point @param meters configured for it, in their order @returns true when they are of its roles; the devices say their serial numbers */
-export function areMetersOf(member: RosterMember, meters: readonly MeteredMeter[]): boolean {
-  return member.meters.map(({ role }) => role).join() === meters.map(({ role }) => role).join();
+/**
+ * Another meter that is listed and not on the ledger yet must not go on from the old one's registers.
+ *
+ * @param member a point
+ * @param meters configured for it, in their order; after a swap they may name a former serial number
+ * @returns true when they are those of the ledger
+ */
+export function areMetersOf(
+  member: RosterMember,
+  meters: readonly MeteredMeter[],
+  { state, next }: Pick<LedgerService, "state" | "next">,
+): boolean {
+  const isSwapped = state.roster.meters.some((one) => one.member === member.id);
+  const fits = ({ role, serial }: EnrolledMeter, place: number) =>
+    meters[place]?.role === role &&
+    (isSwapped || isSameSerial(meters[place].serial ?? "", inWords(next.genesis, serial)));
+  return member.meters.length === meters.length && member.meters.every(fits);
 }
 
 function about(point: string, logger: Logger): Logger {

@@ -37,6 +37,7 @@ export function pointNotices({ enrolled, ledger, pointMeters = [] }: PointFacts)
     return !areMetersOf(
       member,
       pointMeters.filter(({ point }) => point === name),
+      ledger,
     );
   });
   const told = (code: Code, [first, ...more]: readonly string[]) => {

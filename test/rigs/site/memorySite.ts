@@ -222,6 +222,7 @@ export class MemorySite {
       port: `${Math.floor(at / METERS_A_LINE)}`,
       role: roleOf(place),
       definition: "counter",
+      serial: place.serial.replace(/n+$/, ""),
       unitId: at,
       meter,
     };

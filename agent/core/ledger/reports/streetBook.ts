@@ -117,12 +117,18 @@ export function supplierFuelIn({ policies }: StreetBook): (policyVersion: number
   return (version) => policies.get(version)?.supplierFuel ?? null;
 }
 
+/** @param book of the street @param member any @returns true for a point: its id is not that of its key */
+export function isPointIn({ households }: StreetBook, member: MemberId): boolean {
+  const body = households.get(member);
+  return body !== undefined && enrolledMember(body) !== member;
+}
+
 /** @param book of the street @param member any @returns the keys that may have signed for it: its own; of a point, which changes hands, those of all gateways */
-export function signingKeysOf({ households }: StreetBook, member: MemberId): readonly Uint8Array[] {
-  const own = households.get(member);
-  if (own === undefined) return [];
-  if (enrolledMember(own) === member) return [own.publicKey];
-  return [...households].flatMap(([id, body]) => (enrolledMember(body) === id ? [body.publicKey] : []));
+export function signingKeysOf(book: StreetBook, member: MemberId): readonly Uint8Array[] {
+  const signers = isPointIn(book, member)
+    ? [...book.households.keys()].filter((id) => !isPointIn(book, id))
+    : [member];
+  return signers.flatMap((id) => book.households.get(id)?.publicKey ?? []);
 }
 
 function withPoints(book: StreetBook, points: readonly Point[]): StreetBook {

@@ -65,7 +65,7 @@ export function checkLine(proof: ProofView, isTampered = false): Checks {
 /** A correction also makes up for the readings around it, which are not here. */
 function followsFromCounters(
   reading: Reading,
-  { line, adjustment }: LineFacts,
+  { line, adjustment, gapShare }: LineFacts,
   shown: ProofView["meters"],
 ): boolean | null {
   if (!isSame(shown, metersOf(reading, shown))) return false;
@@ -79,7 +79,7 @@ function followsFromCounters(
   }));
   const { generated, consumed } = energyOf(spans, content.carryIn);
   const traded = tradedEnergy({ generated, consumed }, adjustment);
-  const position = traded.generated - traded.consumed;
+  const position = traded.generated - traded.consumed - gapShare;
   return (
     generated - consumed === content.position &&
     (line.given > 0n ? line.given <= position : line.received <= -position)

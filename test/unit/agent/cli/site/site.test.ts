@@ -93,6 +93,7 @@ test(
         "latin1",
       ),
       Buffer.from(`\ufeff${LIST.replaceAll(",", "\t")}`, "utf16le"),
+      LIST.normalize("NFD"),
       'Unit ID,Notes,S/N,Model,Flat\n1.0,"a, b","21,040,001",Eastron SDM630,MAIN\n2,,="21040002",SDM 120, Tür 1\n3,,,SDM120,Tür 2',
     ])
       assert.is((await enrol(saved, "--dry-run")).out, out);

@@ -27,6 +27,7 @@ import { expectedRegisters } from "../../../../../../agent/core/metering/validat
 import { type Wh, wh } from "../../../../../../agent/core/units.ts";
 import { accept } from "../../../../../../agent/core/verdict.ts";
 import type { PointMeter } from "../../../../../../agent/services/metering/pointMetering.ts";
+import { areMetersOf } from "../../../../../../agent/services/metering/pointMetering.ts";
 import { pointNotices } from "../../../../../../agent/services/views/pointViews.ts";
 import { drawFor } from "../../../../../rigs/sim/draw.ts";
 import {
@@ -226,6 +227,9 @@ test("are told of where ledger and configuration have other points", () => {
   const { chain, roster } = site();
   const ledger = { state: chain.state, next: contextOfNext(chain.context, chain.state) };
   const pointMeters = [{ point: "c", role: "consumption" } as PointMeter];
+  const fits = (serial: string) =>
+    areMetersOf(roster().byId.get(pointIdOf("a"))!, [{ ...pointMeters[0]!, serial }], ledger);
+  assert.equal(["a", "other"].map(fits), [true, false]);
   const told = pointNotices({ enrolled: roster().byId.get(gateway)!, ledger, pointMeters });
   assert.equal(
     told.map(({ code }) => code),
