@@ -43,6 +43,7 @@ export function addToTallies(tallies: Tallies, settled: SettledInterval): void {
     if (kind === "fed-in") add(member, kind, -wh, amount);
     else add(member, "supplier", wh, -(amount + carbon));
   }
+  for (const { member, amount } of settled.grid?.rewards ?? []) add(member, "fed-in", 0n, amount);
   for (const { member, against, consumed, generated, amount } of adjustments) {
     add(member, "late", consumed - generated, amount);
     if (against === "house") add(MAIN_POINT, "late", generated - consumed, -amount);
