@@ -1,0 +1,115 @@
+// time limit: 600 s
+/** A site by the commands of its manual: meters on terminal devices, a witness, a burnt gateway, and its successor. */
+
+import { once } from "node:events";
+import { copyFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { agentClient } from "../../agent/adapters/http/client.ts";
+import { type Block, readBlock } from "../../agent/core/ledger/blocks/block.ts";
+import { height } from "../../agent/core/units.ts";
+import { pricesOfManual, startHouse } from "../rigs/site/simulatedHouse.ts";
+import { buildProgram } from "../support/demoProcess.ts";
+import { inNetwork, logged } from "../support/inNetwork.ts";
+import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+
+const test = suite("a site");
+
+test.before(buildProgram);
+
+/** @returns once a block from that height on is as wanted */
+async function blockWith(
+  directory: string,
+  from: number,
+  isWanted: (block: Block) => boolean,
+): Promise<Block> {
+  for (let at = from; ; ) {
+    const stored = await agentClient(join(directory, "agent.sock"))
+      .block(height(at))
+      .catch(() => null);
+    const read = stored && readBlock(stored.block);
+    if (read?.kind !== "accept") await sleep(200);
+    else if (isWanted(read.value)) return read.value;
+    else at += 1;
+  }
+}
+
+test("settles what its main meter counts, and goes on with a successor from the witness's blocks", () =>
+  withTemporaryDirectory(async (root) => {
+    const house = await startHouse({ flats: 2, lines: 2, timeLapse: 10, isInstant: true });
+    await inNetwork(async (network, running) => {
+      const wordsOf = (line: string) => line.replaceAll("~", root).split(" ");
+      const edso = async (line: string, exit = 0) => {
+        const { code, stdout, stderr } = await network.edso(...wordsOf(line));
+        assert.is(code, exit, `${line}\n${stdout}${stderr}`);
+        return stdout + stderr;
+      };
+      const start = (name: string) => {
+        running.push(network.start(...wordsOf(`start --no-page --data ~/${name}`)));
+        return logged(running.at(-1)!, "agent.started");
+      };
+      const killOldest = async () => {
+        running[0]!.kill("SIGKILL");
+        await once(running.shift()!, "close");
+      };
+      await writeFile(`${root}/prices.yaml`, await pricesOfManual(2));
+      await writeFile(`${root}/flats.csv`, house.list);
+      const lines = house.lines.map(({ path }) => `--line ${path}`).join(" ");
+      const listen = "--listen /ip4/127.0.0.1/tcp/400";
+      const admin = "--genesis ~/site/genesis.cbor --admin-keys ~/site/grid-admin";
+
+      await edso(
+        `site init --name elm-house --data ~/site ${lines} --policy ~/prices.yaml --interval-seconds 2 ${listen}1`,
+      );
+      assert.match(await edso("site import ~/flats.csv --data ~/site --yes"), "points: 4 new");
+      await start("site");
+      assert.match(await edso("site import ~/flats.csv --data ~/site --yes", 75), "SITE_AGENT_RUNS");
+      await edso(`site init --join ~/site/genesis.cbor --name witness --data ~/witness ${listen}2`);
+      await edso(`site init --join ~/site/genesis.cbor --name gateway-2 --data ~/next ${lines} ${listen}3`);
+      await edso(`admin admit ~/witness/enrolment.cbor --guest ${admin} --sequence 2 --out ~/admit.tx`);
+      await blockWith(`${root}/site`, 2, () => true);
+      await edso("submit ~/admit.tx --wait --data ~/site");
+      await start("witness");
+      const isWhole = ({ body }: Block) => body.intervals[0]?.main?.rule === "consumption";
+      const { header } = await blockWith(`${root}/witness`, 1, isWhole);
+      assert.match(
+        await edso(`ledger show ${header.height} --data ~/site`),
+        /flat-1[\s\S]*Wh to the main meter/,
+      );
+      assert.match(await edso("status --data ~/site"), /flat-2 +eastron-sdm120/);
+
+      await killOldest();
+      await killOldest();
+      const blocks = await buffer(
+        network.start(...wordsOf("ledger export --format cbor --data ~/witness")).stdout!,
+      );
+      assert.not.match(blocks.toString("latin1"), /flat-1|21040000/);
+      await writeFile(`${root}/blocks.cbor`, blocks);
+      const recover = `admin recover --lost gateway --successor ~/next/enrolment.cbor --blocks ~/blocks.cbor ${admin}`;
+      const { head } = JSON.parse(await edso(`${recover} --force --out ~/next.cbor --json`));
+      for (const name of ["next", "witness"])
+        await copyFile(`${root}/next.cbor`, `${root}/${name}/genesis.cbor`);
+      await edso("site restore ~/blocks.cbor --data ~/next");
+      assert.match(
+        await edso("site import ~/flats.csv --data ~/next --admin-keys ~/site/grid-admin --yes"),
+        "points: 4 same",
+      );
+      await Promise.all([start("next"), start("witness")]);
+      const spanned = new Map<string, string>();
+      await blockWith(`${root}/witness`, head.height + 1, ({ body }) => {
+        for (const { signed, correction } of body.late) {
+          const { content } = signed.reading;
+          if (content.kind === "spanning" && content.meters.length > 0)
+            spanned.set(correction.member, correction.against);
+        }
+        return spanned.size === 4;
+      });
+      assert.equal([...spanned.values()].sort(), ["house", "house", "house", "supplier"]);
+      await edso("ledger verify --data ~/next");
+    }).finally(house.stop);
+  }));
+
+test.run();
