@@ -16,17 +16,19 @@ const PASSWORD = "kettle orbit velvet sandal";
 test.before(buildProgram);
 
 test("the GridAdmin only proposes, a stop is undone by phone, and a price from the page is the street's", () =>
-  withCommandStreet(1, async (street) => {
+  withCommandStreet(2, async (street) => {
     for (const name of HOMES) await street.enrol(name);
     await street.found(HOMES);
     const [port] = await freePorts(1);
     await Promise.all([street.start("haus1", { EDSO_PAGE_PORT: `${port}` }), street.start("haus2")]);
     const second = (line: string, exit = 0) => street.run(`${line} --data ~/haus2`, exit);
-    const admin = async (sequence: number, line: string) => {
+    const admin = async (sequence: number, line: string, wait = "") => {
       await street.run(
         `admin ${line} --genesis ~/genesis.cbor --admin-keys ~/admin --sequence ${sequence} --out ~/${sequence}.tx`,
       );
-      return second(`submit ~/${sequence}.tx --wait`);
+      const told = await second(`submit ~/${sequence}.tx${wait}`);
+      await street.until("haus2", async (agent) => (await agent.dso()).nextAdminSequence > sequence);
+      return told;
     };
     assert.match(await second("vote", 65), "code: SHARE_NONE");
     await admin(1, "share 2/3 --open-for 1h");
@@ -73,7 +75,7 @@ test("the GridAdmin only proposes, a stop is undone by phone, and a price from t
     } finally {
       await browser.close();
     }
-    assert.match(await admin(3, "revoke haus2"), "became a proposal");
+    assert.match(await admin(3, "revoke haus2", " --wait"), "became a proposal");
     const { households, open } = votesView.parse(JSON.parse(await second("vote --json")));
     assert.equal([households, open.map(({ motion }) => motion.what)], [HOMES, ["revoke haus2"]]);
   }));

@@ -37,18 +37,19 @@ async function submit(path: string, flags: Flags, dependencies: CliDependencies)
   await handIn(flags, dependencies, (agent) => agent.submit(bytes));
 }
 
-/** Has the agent take a transaction, and tells what came of it as far as anybody waits for that. */
+/** Has the agent take a transaction, and tells what came of it as far as anybody waits for that. @param called for people, in place of its kind */
 export async function handIn(
   flags: Flags,
   dependencies: CliDependencies,
   send: (agent: Agent) => Promise<TransactionView>,
+  called?: string,
 ): Promise<void> {
   const { terminal } = dependencies;
   const agent = agentOf(flags, dependencies);
   const patienceMs = flags.wait === true ? Infinity : terminal.isAttended === true ? PATIENCE_MS : 0;
   const head = patienceMs === 0 ? 0 : (await agent.status()).ledger.height;
   const view = await send(agent);
-  if (flags.json !== true) terminal.out(waitingText(view));
+  if (flags.json !== true) terminal.out(waitingText({ ...view, kind: called ?? view.kind }));
   const outcome = await outcomeAfter(agent, view, head, patienceMs);
   if (outcome === null && flags.wait === true)
     throw new CliError("TRANSACTION_UNSETTLED", { sequence: view.sequence });

@@ -41,7 +41,7 @@ const ABOUT_A_MEMBER = [
 
 export function proposeCommand(dependencies: CliDependencies): Command {
   const propose: Propose = (flags, request) =>
-    handIn(flags, dependencies, async (agent) => byOwnCode(agent.propose(await request(agent))));
+    handIn(flags, dependencies, async (agent) => byOwnCode(agent.propose(await request(agent))), "proposal");
   const aboutMembers = ABOUT_A_MEMBER.map(([kind, description]) =>
     wordCommand(kind, description)
       .argument("<member>", "name or address")

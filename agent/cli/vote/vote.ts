@@ -30,7 +30,7 @@ function casting(isYes: boolean, dependencies: CliDependencies): Command {
     .argument("<number>", "of the proposal")
     .action(async (typed: string, flags: WordFlags) => {
       const number = wholeNumber("the proposal", typed, 1, Number.MAX_SAFE_INTEGER);
-      await handIn(flags, dependencies, (agent) => byOwnCode(agent.vote({ number, isYes })));
+      await handIn(flags, dependencies, (agent) => byOwnCode(agent.vote({ number, isYes })), "vote");
     });
 }
 
