@@ -67,20 +67,32 @@ export function rollText<Meter extends Called>(
   const rows = called.map((one) => {
     const { meter, line, readOut, fault } = one;
     const shown = readOut && sampleOf(readOut);
-    const registerWh = (meter.role === "generation" ? shown?.exportWh : shown?.importWh) ?? null;
+    const counters = [
+      meter.role !== "generation" && shown?.importWh,
+      meter.role !== "consumption" && shown?.exportWh,
+    ];
     const found = readOut === null ? "not asked" : readOut.meterSerial === null ? "tells no serial" : "ok";
     return [
       meter.point ?? "",
       meter.definition,
       `${lines.map(lineName)[line]}/${meter.unitId}`,
       meter.serial,
-      registerWh === null ? "" : (registerWh / 1_000).toFixed(1),
+      counters.flatMap((wh) => (typeof wh === "number" ? (wh / 1_000).toFixed(1) : [])).join("/"),
       shown?.activePowerW?.toFixed(0) ?? "",
       ...Object.values(more).map((cell) => cell(one)),
       fault === null ? found : `! ${fault}`,
     ].map(inert);
   });
-  const headings = ["point", "meter", "line/unit", "serial", "kWh", "W", ...Object.keys(more), "found"];
+  const headings = [
+    "point",
+    "meter",
+    "line/unit",
+    "serial",
+    "kWh in/out",
+    "W",
+    ...Object.keys(more),
+    "found",
+  ];
   return `${textTable(headings, rows, ["left", "left", "left", "left", "right", "right"]).join("\n")}\n`;
 }
 

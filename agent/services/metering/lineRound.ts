@@ -15,7 +15,7 @@ const SHARE_BEFORE = 0.7;
 /** Of the time to spare, what one meter may be waited for. */
 const SHARE_OF_SPARE = 1 / 6;
 
-/** Four times what most meters think; a wait so long takes about the time of an answer. */
+/** Four times what most meters think. A slower kind gets half of what its answers take. */
 const LEAST_WAIT_MS = 200;
 
 /** Tries of a meter that answered at the boundary before. */
@@ -111,7 +111,12 @@ export class LineRound {
   async #ask({ seat, resolve }: Turn, waitMs: number): Promise<void> {
     if (this.#isStopped) return;
     try {
-      resolve(await seat.meter.sample("settlement", Math.max(LEAST_WAIT_MS, Math.floor(waitMs))));
+      resolve(
+        await seat.meter.sample(
+          "settlement",
+          Math.floor(Math.max(LEAST_WAIT_MS, seat.meter.sampleDurationMs / 2, waitMs)),
+        ),
+      );
       seat.failure = null;
     } catch (error) {
       seat.failure = { error, atMs: this.#clock.monotonicMs() };

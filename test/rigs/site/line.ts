@@ -1,5 +1,5 @@
 /**
- * `npm run site:line -- [BOUNDARIES]`: 24 SDM120 on one terminal device at the pace of 9600 baud, three of them silent,
+ * `npm run site:line -- [BOUNDARIES] [SEED]`: 24 SDM120 on one terminal device at the pace of 9600 baud, three of them silent,
  * three others at every second boundary. Rounds take their real time; the clock leaps over the quarter-hours between.
  */
 
@@ -32,7 +32,7 @@ const seats = house.meters.map(({ unitId }) => ({
   unitId,
   meter: round.seat(line.meter({ definition, unitId }), unitId === 1),
 }));
-const draw = drawFor(1, "silent");
+const draw = drawFor(Number(process.argv[3] ?? 1), "silent");
 const offsetsMs: number[] = [];
 let silent: readonly (typeof seats)[number][] = [];
 

@@ -74,8 +74,12 @@ export function counterpartyOf(against: (typeof ACCOUNTS)[number]): MemberId | N
 }
 
 /** @param correction any @param keys of a household or of points @returns those of them whose accounts it changes */
-export function sidesFor({ member, against }: Correction, keys: ReadonlySet<MemberId>): readonly MemberId[] {
-  return (against === "house" ? [member, MAIN_POINT] : [member]).filter((side) => keys.has(side));
+export function sidesFor(
+  { member, against, generated, consumed }: Correction,
+  keys: ReadonlySet<MemberId>,
+): readonly MemberId[] {
+  const isHouses = against === "house" && (generated !== 0n || consumed !== 0n);
+  return (isHouses ? [member, MAIN_POINT] : [member]).filter((side) => keys.has(side));
 }
 
 /** @param stated by a timely reading @param adjustment of it, if it has one @returns what is left to trade */
