@@ -29,6 +29,7 @@ const FLAGS = {
 
 const TEST_DIR = relative(process.cwd(), fileURLToPath(new URL(".", import.meta.url)));
 
+process.env.TESTS_BEGAN_MS = `${Date.now()}`;
 const interrupted = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => interrupted.abort());
 process.exitCode = (await main(process.argv.slice(2))) ? 0 : 1;

@@ -10,7 +10,7 @@ import {
   INTERVAL_RANGE_MS,
   readGenesis,
 } from "../core/membership/genesis.ts";
-import { newGenesis } from "../core/membership/newGenesis.ts";
+import { newGenesis } from "../config/newGenesis.ts";
 import { intervalAt, laterInterval } from "../core/metering/interval.ts";
 import type { Verify } from "../core/signature.ts";
 import type { UnixMs } from "../core/units.ts";

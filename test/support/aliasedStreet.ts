@@ -3,7 +3,7 @@
 import { type LedgerContext, ledgerContext } from "../../agent/core/ledger/state/context.ts";
 import { contractsOf, NEWEST_RULES } from "../../agent/core/membership/contracts.ts";
 import { encodeGenesis, readGenesis } from "../../agent/core/membership/genesis.ts";
-import { newGenesis } from "../../agent/core/membership/newGenesis.ts";
+import { newGenesis } from "../../agent/config/newGenesis.ts";
 import { learnSealed, readerOf } from "../../agent/core/membership/sealedDirectory.ts";
 import { signMessage } from "../../agent/core/signature.ts";
 import { testEnrolment, testGenesis, verify } from "./chainBuilder.ts";

@@ -1,4 +1,5 @@
 /** The real program, bundled as it ships: `edso demo` as a process, and `edso` commands beside it. */
+import { statSync } from "node:fs";
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdir, readFile } from "node:fs/promises";
@@ -18,8 +19,10 @@ export type DemoLine = IntervalView & { readonly heads: Readonly<Record<string, 
 /** How a command ended. */
 export type CommandResult = { readonly code: number; readonly stdout: string; readonly stderr: string };
 
-/** Bundles the program, as `npm start` does. */
+/** Bundles the program, as `npm start` does; once in a run of the tests. */
 export async function buildProgram(): Promise<void> {
+  const built = statSync(`${ROOT}/dist/metafile.json`, { throwIfNoEntry: false });
+  if (built !== undefined && built.mtimeMs > Number(process.env.TESTS_BEGAN_MS)) return;
   await run(process.execPath, ["build.js"], { cwd: ROOT });
 }
 

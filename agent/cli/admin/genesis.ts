@@ -19,7 +19,7 @@ import {
   INTERVAL_RANGE_MS,
   readGenesis,
 } from "../../core/membership/genesis.ts";
-import { newGenesis } from "../../core/membership/newGenesis.ts";
+import { newGenesis } from "../../config/newGenesis.ts";
 import { intervalAt, laterInterval } from "../../core/metering/interval.ts";
 import { termsText } from "../../core/records/act.ts";
 import { PUBLIC_KEY_HEX } from "../../core/signature.ts";

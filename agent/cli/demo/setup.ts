@@ -15,7 +15,7 @@ import { CONTRACTS, contractsOf } from "../../core/membership/contracts.ts";
 import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
 import { type Enrolment, type EnrolmentBody, enrolmentSignBytes } from "../../core/membership/enrolment.ts";
 import { encodeGenesis, type GenesisBody, type GridMode } from "../../core/membership/genesis.ts";
-import { newGenesis } from "../../core/membership/newGenesis.ts";
+import { newGenesis } from "../../config/newGenesis.ts";
 import { policySignBytes, type SignedPolicy } from "../../core/membership/policy.ts";
 import { intervalAt, intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
 import { type IntervalIndex, type UnixMs, unixMs } from "../../core/units.ts";

@@ -25,7 +25,7 @@ import { MEMBER_NAME } from "../../core/membership/enrolment.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { encodeGenesisFile } from "../../core/membership/genesisFile.ts";
 import { labelOf } from "../../core/membership/label.ts";
-import { newGenesis } from "../../core/membership/newGenesis.ts";
+import { newGenesis } from "../../config/newGenesis.ts";
 import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
 import { judgedGenesis, SEED_BYTES, termsOf } from "../admin/genesis.ts";
 import type { CliDependencies } from "../dependencies.ts";

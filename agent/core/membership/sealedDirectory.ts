@@ -24,7 +24,6 @@ export type DirectoryReader = {
 };
 
 const PURPOSE = encode("edso directory/1");
-const SEED_BYTES = 48;
 /** Members, the GridAdmin, and whom a copy of the genesis was handed on to. */
 const MAX_READERS = 512;
 
@@ -55,7 +54,8 @@ export function withReaders(sealed: Uint8Array, key: Uint8Array, readers: readon
   const read = decode(sealed, recordDecoder, MAX_ENCLOSURE_BYTES);
   if (read.kind !== "accept" || readers.length === 0) return sealed;
   const [, before, box] = read.value;
-  const secret = p256.utils.randomSecretKey(hkdf(sha256, key, undefined, encode("sender"), SEED_BYTES));
+  // With this first byte, any others make a private key.
+  const secret = keyedHash(key, "sender", "").with(0, 1);
   const sender = publicKeyOf(secret);
   const added = readers
     .filter(isPublicKey)

@@ -5,7 +5,7 @@
 import { equalBytes } from "../../core/bytes.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import { judgeEnrolment } from "../../core/membership/enrolment.ts";
-import { genesisFor } from "../../core/membership/newGenesis.ts";
+import { genesisFor } from "../../config/newGenesis.ts";
 import { isExpired, isHeard, isPassPeerId } from "../../core/membership/pass.ts";
 import {
   encodeVisitAnswer,

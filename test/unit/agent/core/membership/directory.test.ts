@@ -11,7 +11,7 @@ import { aliasOf, MAX_WORDS } from "../../../../../agent/core/membership/directo
 import { unpack } from "../../../../../agent/core/membership/enclosure.ts";
 import { type Enrolment, judgeEnrolment } from "../../../../../agent/core/membership/enrolment.ts";
 import { readGenesis } from "../../../../../agent/core/membership/genesis.ts";
-import { genesisFor } from "../../../../../agent/core/membership/newGenesis.ts";
+import { genesisFor } from "../../../../../agent/config/newGenesis.ts";
 import {
   learnSealed,
   readerOf,

@@ -3,11 +3,11 @@
  *
  * @source docs/names.md, "The directory"
  */
-import { aliased, type WithDirectory, wordsOf } from "./aliases.ts";
-import { editionOf, SINCE } from "./contracts.ts";
-import { type Genesis, type GenesisBody, genesisSignBytes, withDirectory } from "./genesis.ts";
-import { encodeGenesisFile, openGenesisFile } from "./genesisFile.ts";
-import { sealDirectory, withReaders } from "./sealedDirectory.ts";
+import { aliased, type WithDirectory, wordsOf } from "../core/membership/aliases.ts";
+import { editionOf, SINCE } from "../core/membership/contracts.ts";
+import { type Genesis, type GenesisBody, genesisSignBytes, withDirectory } from "../core/membership/genesis.ts";
+import { encodeGenesisFile, openGenesisFile } from "../core/membership/genesisFile.ts";
+import { sealDirectory, withReaders } from "../core/membership/sealedDirectory.ts";
 
 /**
  * @param stated with judged enrolments, in words
