@@ -5,7 +5,12 @@
  */
 import { aliased, type WithDirectory, wordsOf } from "../core/membership/aliases.ts";
 import { editionOf, SINCE } from "../core/membership/contracts.ts";
-import { type Genesis, type GenesisBody, genesisSignBytes, withDirectory } from "../core/membership/genesis.ts";
+import {
+  type Genesis,
+  type GenesisBody,
+  genesisSignBytes,
+  withDirectory,
+} from "../core/membership/genesis.ts";
 import { encodeGenesisFile, openGenesisFile } from "../core/membership/genesisFile.ts";
 import { sealDirectory, withReaders } from "../core/membership/sealedDirectory.ts";
 

@@ -1,7 +1,7 @@
 /** What a founder tells its homes until each has heard it: the genesis, and before it that their papers are due again. */
 import { readFile } from "node:fs/promises";
-import { enrolledMember } from "../core/membership/enrolment.ts";
 import { genesisFor } from "../config/newGenesis.ts";
+import { enrolledMember } from "../core/membership/enrolment.ts";
 import { FoundingError } from "./foundingError.ts";
 import { forgetHome, type Home, keepHome, readHomes } from "./foundingFiles.ts";
 import type { FoundingOptions } from "./foundingOptions.ts";

@@ -1,16 +1,12 @@
 /** The genesis of a street that was founded by codes: the GridAdmin is the Regulator too, and no policy is in force yet. */
 
+import { newGenesis } from "../config/newGenesis.ts";
 import { inWords } from "../core/membership/aliases.ts";
 import { periodRange } from "../core/membership/constitution.ts";
 import { CONTRACTS } from "../core/membership/contracts.ts";
 import type { Enrolment } from "../core/membership/enrolment.ts";
-import {
-  encodeGenesis,
-  type GenesisBody,
-  INTERVAL_RANGE_MS,
-  readGenesis,
-} from "../core/membership/genesis.ts";
-import { newGenesis } from "../config/newGenesis.ts";
+import { encodeGenesis, type GenesisBody, INTERVAL_RANGE_MS } from "../core/membership/genesis.ts";
+import { readGenesis } from "../core/membership/readGenesis.ts";
 import { intervalAt, laterInterval } from "../core/metering/interval.ts";
 import type { Verify } from "../core/signature.ts";
 import type { UnixMs } from "../core/units.ts";

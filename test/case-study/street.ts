@@ -21,9 +21,9 @@ import {
   type Genesis,
   type GenesisBody,
   genesisSignBytes,
-  readGenesis,
 } from "../../agent/core/membership/genesis.ts";
 import { policySignBytes } from "../../agent/core/membership/policy.ts";
+import { readGenesis } from "../../agent/core/membership/readGenesis.ts";
 import type { RosterMember } from "../../agent/core/membership/roster.ts";
 import { publicKeyOf, signMessage } from "../../agent/core/signature.ts";
 import { intervalIndex } from "../../agent/core/units.ts";

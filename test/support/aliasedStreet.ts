@@ -1,9 +1,10 @@
 /** A street of `dep1` and `dep2` with a directory. */
 
+import { newGenesis } from "../../agent/config/newGenesis.ts";
 import { type LedgerContext, ledgerContext } from "../../agent/core/ledger/state/context.ts";
 import { contractsOf, NEWEST_RULES } from "../../agent/core/membership/contracts.ts";
-import { encodeGenesis, readGenesis } from "../../agent/core/membership/genesis.ts";
-import { newGenesis } from "../../agent/config/newGenesis.ts";
+import { encodeGenesis } from "../../agent/core/membership/genesis.ts";
+import { readGenesis } from "../../agent/core/membership/readGenesis.ts";
 import { learnSealed, readerOf } from "../../agent/core/membership/sealedDirectory.ts";
 import { signMessage } from "../../agent/core/signature.ts";
 import { testEnrolment, testGenesis, verify } from "./chainBuilder.ts";

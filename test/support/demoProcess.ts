@@ -1,7 +1,8 @@
 /** The real program, bundled as it ships: `edso demo` as a process, and `edso` commands beside it. */
-import { statSync } from "node:fs";
+
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
+import { statSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline";

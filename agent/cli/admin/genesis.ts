@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
+import { newGenesis } from "../../config/newGenesis.ts";
 import { fromHex } from "../../core/bytes.ts";
 import { constitutionText } from "../../core/ledger/reports/transactionText.ts";
 import { gridAdminIdOf } from "../../core/membership/address.ts";
@@ -17,9 +18,8 @@ import {
   GRID_MODES,
   type GridMode,
   INTERVAL_RANGE_MS,
-  readGenesis,
 } from "../../core/membership/genesis.ts";
-import { newGenesis } from "../../config/newGenesis.ts";
+import { readGenesis } from "../../core/membership/readGenesis.ts";
 import { intervalAt, laterInterval } from "../../core/metering/interval.ts";
 import { termsText } from "../../core/records/act.ts";
 import { PUBLIC_KEY_HEX } from "../../core/signature.ts";

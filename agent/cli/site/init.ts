@@ -17,6 +17,7 @@ import {
   type NewGateway,
   type NewLine,
 } from "../../config/newGateway.ts";
+import { newGenesis } from "../../config/newGenesis.ts";
 import { OwnerFiles } from "../../config/ownerFiles.ts";
 import type { LineConfig } from "../../config/schema.ts";
 import { CONTRACTS } from "../../core/membership/contracts.ts";
@@ -25,7 +26,6 @@ import { MEMBER_NAME } from "../../core/membership/enrolment.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { encodeGenesisFile } from "../../core/membership/genesisFile.ts";
 import { labelOf } from "../../core/membership/label.ts";
-import { newGenesis } from "../../config/newGenesis.ts";
 import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
 import { judgedGenesis, SEED_BYTES, termsOf } from "../admin/genesis.ts";
 import type { CliDependencies } from "../dependencies.ts";

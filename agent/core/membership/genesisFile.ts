@@ -19,13 +19,8 @@ import {
   recoveryDecoder,
   recoverySignBytes,
 } from "./epoch.ts";
-import {
-  encodeGenesis,
-  type Genesis,
-  type GenesisRefusal,
-  MAX_GENESIS_BYTES,
-  readGenesis,
-} from "./genesis.ts";
+import { encodeGenesis, type Genesis, MAX_GENESIS_BYTES } from "./genesis.ts";
+import { type GenesisRefusal, readGenesis } from "./readGenesis.ts";
 import { rosterOf } from "./roster.ts";
 
 /** A recovery with the GridAdmin's signature. */

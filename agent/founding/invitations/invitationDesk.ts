@@ -2,10 +2,11 @@
  * The invitations of a running gateway: answers their visitors, hands the ledger one admission after the other, and
  * destroys its half of the GridAdmin's key as soon as an invitation is used or over.
  */
+
+import { genesisFor } from "../../config/newGenesis.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import { judgeEnrolment } from "../../core/membership/enrolment.ts";
-import { genesisFor } from "../../config/newGenesis.ts";
 import { isExpired, isHeard, isPassPeerId } from "../../core/membership/pass.ts";
 import {
   encodeVisitAnswer,

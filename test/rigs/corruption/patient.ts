@@ -11,7 +11,7 @@ import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
 import { loadConfig } from "../../../agent/config/load.ts";
 import type { Config } from "../../../agent/config/schema.ts";
 import { type LedgerContext, ledgerContext } from "../../../agent/core/ledger/state/context.ts";
-import { readGenesis } from "../../../agent/core/membership/genesis.ts";
+import { readGenesis } from "../../../agent/core/membership/readGenesis.ts";
 import { height as heightOf } from "../../../agent/core/units.ts";
 import type { StoredBlock } from "../../../agent/ports/ledgerStore.ts";
 import { ServiceError } from "../../../agent/services/base/serviceError.ts";

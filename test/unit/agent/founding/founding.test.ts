@@ -15,8 +15,8 @@ import { MAX_TRANSACTION_BYTES, signedTransaction } from "../../../../agent/core
 import { claimCodeOf } from "../../../../agent/core/membership/claimCode.ts";
 import { unpack } from "../../../../agent/core/membership/enclosure.ts";
 import { enrolledMember } from "../../../../agent/core/membership/enrolment.ts";
-import { readGenesis } from "../../../../agent/core/membership/genesis.ts";
 import { beginRun, encodeHello, founderData, writeNote } from "../../../../agent/core/membership/pairing.ts";
+import { readGenesis } from "../../../../agent/core/membership/readGenesis.ts";
 import { publicKeyOf } from "../../../../agent/core/signature.ts";
 import { askNeighbour } from "../../../../agent/founding/askNeighbour.ts";
 import { readHomes } from "../../../../agent/founding/foundingFiles.ts";

@@ -14,7 +14,8 @@ import {
   enrolmentSignBytes,
   judgeEnrolment,
 } from "../../../../../agent/core/membership/enrolment.ts";
-import { chainIdOf, MAX_GENESIS_BYTES, readGenesis } from "../../../../../agent/core/membership/genesis.ts";
+import { chainIdOf, MAX_GENESIS_BYTES } from "../../../../../agent/core/membership/genesis.ts";
+import { readGenesis } from "../../../../../agent/core/membership/readGenesis.ts";
 import { learnSealed } from "../../../../../agent/core/membership/sealedDirectory.ts";
 import { verifySignature } from "../../../../../agent/core/signature.ts";
 import { edso, identityOf } from "../../../../support/cliWorld.ts";

@@ -1,5 +1,6 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { genesisFor } from "../../../../../agent/config/newGenesis.ts";
 import { encodeBlock } from "../../../../../agent/core/ledger/blocks/block.ts";
 import { judgeBlock } from "../../../../../agent/core/ledger/blocks/judgeBlock.ts";
 import { genesisState, type LedgerContext } from "../../../../../agent/core/ledger/state/context.ts";
@@ -10,8 +11,7 @@ import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import { aliasOf, MAX_WORDS } from "../../../../../agent/core/membership/directory.ts";
 import { unpack } from "../../../../../agent/core/membership/enclosure.ts";
 import { type Enrolment, judgeEnrolment } from "../../../../../agent/core/membership/enrolment.ts";
-import { readGenesis } from "../../../../../agent/core/membership/genesis.ts";
-import { genesisFor } from "../../../../../agent/config/newGenesis.ts";
+import { readGenesis } from "../../../../../agent/core/membership/readGenesis.ts";
 import {
   learnSealed,
   readerOf,

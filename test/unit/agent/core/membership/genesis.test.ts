@@ -10,8 +10,8 @@ import {
   type Genesis,
   type GenesisBody,
   MAX_GENESIS_BYTES,
-  readGenesis,
 } from "../../../../../agent/core/membership/genesis.ts";
+import { readGenesis } from "../../../../../agent/core/membership/readGenesis.ts";
 import { publicKeyOf } from "../../../../../agent/core/signature.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
 import { testEnrolment, testGenesis, verify } from "../../../../support/chainBuilder.ts";

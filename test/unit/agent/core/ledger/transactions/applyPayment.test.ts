@@ -15,14 +15,11 @@ import {
   judgeTransaction,
   lastSequence,
 } from "../../../../../../agent/core/ledger/transactions/judgeTransaction.ts";
-import { type StreetAccount, NO_MONEY } from "../../../../../../agent/core/market/accounts.ts";
+import { NO_MONEY, type StreetAccount } from "../../../../../../agent/core/market/accounts.ts";
 import { contractsOf } from "../../../../../../agent/core/membership/contracts.ts";
 import { enrolledMember } from "../../../../../../agent/core/membership/enrolment.ts";
-import {
-  encodeGenesis,
-  type GenesisBody,
-  readGenesis,
-} from "../../../../../../agent/core/membership/genesis.ts";
+import { encodeGenesis, type GenesisBody } from "../../../../../../agent/core/membership/genesis.ts";
+import { readGenesis } from "../../../../../../agent/core/membership/readGenesis.ts";
 import { laterInterval } from "../../../../../../agent/core/metering/interval.ts";
 import { microCoins, pricePerKwh } from "../../../../../../agent/core/units.ts";
 import {

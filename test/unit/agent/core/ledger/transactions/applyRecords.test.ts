@@ -10,11 +10,8 @@ import {
 import { type MemberId, memberIdFromBytes } from "../../../../../../agent/core/membership/address.ts";
 import { contractsOf } from "../../../../../../agent/core/membership/contracts.ts";
 import { enrolledMember } from "../../../../../../agent/core/membership/enrolment.ts";
-import {
-  encodeGenesis,
-  type GenesisBody,
-  readGenesis,
-} from "../../../../../../agent/core/membership/genesis.ts";
+import { encodeGenesis, type GenesisBody } from "../../../../../../agent/core/membership/genesis.ts";
+import { readGenesis } from "../../../../../../agent/core/membership/readGenesis.ts";
 import { MAX_DECISIONS, type RecordsAct } from "../../../../../../agent/core/records/act.ts";
 import type { Decision } from "../../../../../../agent/core/records/decision.ts";
 import { settledSeconds } from "../../../../../../agent/core/records/register.ts";

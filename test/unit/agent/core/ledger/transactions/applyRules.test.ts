@@ -24,8 +24,9 @@ import {
   judgeContracts,
   NEWEST_RULES,
 } from "../../../../../../agent/core/membership/contracts.ts";
-import { encodeGenesis, readGenesis } from "../../../../../../agent/core/membership/genesis.ts";
+import { encodeGenesis } from "../../../../../../agent/core/membership/genesis.ts";
 import { policyFault } from "../../../../../../agent/core/membership/judgePolicy.ts";
+import { readGenesis } from "../../../../../../agent/core/membership/readGenesis.ts";
 import { intervalIndex } from "../../../../../../agent/core/units.ts";
 import { reject } from "../../../../../../agent/core/verdict.ts";
 import {

@@ -22,7 +22,8 @@ import { enactMotion } from "../../../../../../agent/core/ledger/transactions/en
 import { judgeTransaction } from "../../../../../../agent/core/ledger/transactions/judgeTransaction.ts";
 import { carryingVotes, type Share } from "../../../../../../agent/core/membership/constitution.ts";
 import { contractsOf } from "../../../../../../agent/core/membership/contracts.ts";
-import { encodeGenesis, readGenesis } from "../../../../../../agent/core/membership/genesis.ts";
+import { encodeGenesis } from "../../../../../../agent/core/membership/genesis.ts";
+import { readGenesis } from "../../../../../../agent/core/membership/readGenesis.ts";
 import type { RosterChange } from "../../../../../../agent/core/membership/rosterDelta.ts";
 import { intervalIndex, pricePerKwh } from "../../../../../../agent/core/units.ts";
 import { hasEffect } from "../../../../../../agent/founding/invitations/admissions.ts";

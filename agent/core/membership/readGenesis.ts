@@ -1,0 +1,182 @@
+/** What a genesis must satisfy to be taken. */
+
+import {
+  bytes,
+  count,
+  type DecodeRefusal,
+  decode,
+  grownTuple,
+  list,
+  nullable,
+  oneOf,
+  shape,
+  text,
+  tuple,
+} from "../codec.ts";
+import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, type Verify } from "../signature.ts";
+import { intervalIndex } from "../units.ts";
+import { accept, reject, type Verdict } from "../verdict.ts";
+import { isMicrogridId } from "./address.ts";
+import { constitutionDecoder, judgeConstitution } from "./constitution.ts";
+import { type ContractRefusal, contractsDecoder, editionOf, judgeContracts, SINCE } from "./contracts.ts";
+import { unpack } from "./enclosure.ts";
+import { claimsOf, type EnrolmentRefusal, enrolment, judgeEnrolment } from "./enrolment.ts";
+import {
+  GENESIS_VERSION,
+  type Genesis,
+  type GenesisBody,
+  GRID_MODES,
+  genesisSignBytes,
+  INTERVAL_RANGE_MS,
+  MAX_GENESIS_BYTES,
+  MAX_MEMBERS,
+  officeClaims,
+  withDirectory,
+} from "./genesis.ts";
+import {
+  judgePolicyForm,
+  judgePolicyPlace,
+  type PolicyFormRefusal,
+  type PolicyPlaceRefusal,
+} from "./judgePolicy.ts";
+import { MAX_POLICIES, policyNeeds, signedPolicy } from "./policy.ts";
+import { recordTermsDecoder } from "./recordTerms.ts";
+
+/** Codes a genesis is refused with. */
+export type GenesisRefusal =
+  | DecodeRefusal
+  | EnrolmentRefusal
+  | ContractRefusal
+  | PolicyFormRefusal
+  | PolicyPlaceRefusal
+  | "SHARE_RANGE"
+  | "GENESIS_VERSION"
+  | "GENESIS_MICROGRID"
+  | "GENESIS_EMPTY"
+  | "GENESIS_DUPLICATE";
+
+/** Year 10000: no interval begins later, and every instant stays a safe integer. */
+const LATEST_MS = 253_402_300_800_000;
+
+/**
+ * Reads an untrusted genesis: shape, uniqueness, every enrolment and policy, and the GridAdmin's signature.
+ *
+ * @param encoded bytes of `genesis.cbor`
+ * @param verify judges the signatures
+ * @returns the genesis, or the first reason to refuse it
+ */
+export function readGenesis(encoded: Uint8Array, verify: Verify): Verdict<Genesis, GenesisRefusal> {
+  const { signed, enclosure } = unpack(encoded);
+  const decoded = decode(signed, genesisDecoder, MAX_GENESIS_BYTES);
+  if (decoded.kind !== "accept")
+    return isOtherVersion(encoded) ? reject("GENESIS_VERSION", `not ${GENESIS_VERSION}`) : decoded;
+  const body = withDirectory(decoded.value.body);
+  const genesis = { ...decoded.value, body, ...(enclosure && { enclosure }) };
+  const contracts = judgeContracts(body.contracts);
+  if (contracts.kind !== "accept") return contracts;
+  if (body.records && editionOf(body.contracts) < SINCE.records)
+    return reject("GENESIS_CONTRACT_MISSING", "records/1");
+  if (!isMicrogridId(body.microgridId)) return reject("GENESIS_MICROGRID", body.microgridId);
+  if (body.members.length === 0) return reject("GENESIS_EMPTY");
+  const duplicate = firstDuplicate(body);
+  if (duplicate !== undefined) return reject("GENESIS_DUPLICATE", duplicate);
+  for (const member of body.members) {
+    if (member.body.microgridId !== body.microgridId) return reject("ENROLMENT_MICROGRID", member.body.name);
+    const judged = judgeEnrolment(member, verify, editionOf(body.contracts), body.directory !== undefined);
+    if (judged.kind !== "accept") return reject(judged.code, member.body.name);
+  }
+  for (const [index, policy] of body.policies.entries()) {
+    if (policyNeeds(policy.policy) > editionOf(body.contracts))
+      return reject("POLICY_RANGE", `it needs rules ${policyNeeds(policy.policy)}`);
+    const judged = judgePolicyForm(policy, body, verify);
+    if (judged.kind !== "accept") return judged;
+    const placed = judgePolicyPlace(policy, body.policies.slice(0, index));
+    if (placed.kind !== "accept") return placed;
+  }
+  if (body.constitution !== undefined) {
+    if (editionOf(body.contracts) < SINCE.council)
+      return reject("SHARE_RANGE", `it needs rules ${SINCE.council}`);
+    const judged = judgeConstitution(body.constitution, body.intervalMs);
+    if (judged.kind !== "accept") return judged;
+  }
+  if (!verify(body.gridAdminKey, genesisSignBytes(body), genesis.signature))
+    return reject("BAD_SIGNATURE", "grid-admin");
+  return accept(genesis);
+}
+
+/** Told apart from a file that is no genesis at all. */
+function isOtherVersion(encoded: Uint8Array): boolean {
+  const version = decode(encoded, versionDecoder, MAX_GENESIS_BYTES);
+  return version.kind === "accept" && version.value !== GENESIS_VERSION;
+}
+
+function versionDecoder(value: unknown): number {
+  if (!Array.isArray(value) || !Array.isArray(value[0])) throw shape("genesis", value);
+  return count()(value[0][0]);
+}
+
+const fieldsDecoder = grownTuple(
+  13,
+  oneOf([GENESIS_VERSION]),
+  text(63),
+  bytes(PUBLIC_KEY_BYTES),
+  bytes(PUBLIC_KEY_BYTES),
+  bytes(32),
+  count(INTERVAL_RANGE_MS.max),
+  count(86_400),
+  count(),
+  oneOf(GRID_MODES),
+  count(1_000_000_000),
+  list(enrolment, MAX_MEMBERS),
+  contractsDecoder,
+  list(signedPolicy, MAX_POLICIES),
+  nullable(constitutionDecoder),
+  nullable(recordTermsDecoder),
+);
+
+function genesisDecoder(value: unknown): Genesis {
+  const [fields, signature] = tuple(fieldsDecoder, bytes(SIGNATURE_BYTES))(value);
+  const [, microgridId, gridAdminKey, regulatorKey, seed, intervalMs, timeLapse, firstInterval, ...rest] =
+    fields;
+  const [mode, termMax, members, contracts, policies, constitution, records] = rest;
+  return {
+    body: {
+      microgridId,
+      gridAdminKey,
+      regulatorKey,
+      seed,
+      intervalMs: atLeast(INTERVAL_RANGE_MS.min, intervalMs),
+      timeLapse: atLeast(1, timeLapse),
+      firstInterval: intervalIndex(atMost(Math.floor(LATEST_MS / intervalMs), firstInterval)),
+      mode,
+      termMax: atLeast(1, termMax),
+      members,
+      contracts,
+      policies,
+      ...(constitution && { constitution }),
+      ...(records && { records }),
+    },
+    signature,
+  };
+}
+
+function atMost(max: number, value: number): number {
+  if (value > max) throw shape(`at most ${max}`, value);
+  return value;
+}
+
+function atLeast(min: number, value: number): number {
+  if (value < min) throw shape(`at least ${min}`, value);
+  return value;
+}
+
+function firstDuplicate(body: GenesisBody): string | undefined {
+  const seen = new Set(officeClaims(body));
+  for (const member of body.members) {
+    for (const claim of claimsOf(member.body)) {
+      if (seen.has(claim)) return claim;
+      seen.add(claim);
+    }
+  }
+  return undefined;
+}
