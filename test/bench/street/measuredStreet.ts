@@ -23,6 +23,8 @@ import { blocksOf, peersOf } from "./gatewayLog.ts";
 
 /** CPU of a start, roughly: the first interval is to begin when all are linked. */
 const START_MS = { gateway: 1_000, link: 80 } as const;
+/** Gateways that start at once. With too many for the cores, handshakes time out and are made again and again. */
+const WAVE = 5 * availableParallelism();
 const PATIENCE_MS = 900_000;
 const LOOK_MS = 1_000;
 
@@ -69,8 +71,7 @@ export async function withStreet<Result>(
   };
   try {
     await startLines(laidOut, plan, lines);
-    for (const gateway of gateways) gateway.start();
-    await until("each is linked with all", () => gateways.every((one) => peersOf(one) === plan.gateways - 1));
+    await startInWaves({ gateways, until });
     return await use({ ...laidOut, gateways, intervalMs: plan.intervalSeconds * 1000, until });
   } finally {
     await Promise.all(gateways.map((gateway) => gateway.kill()));
@@ -129,6 +130,16 @@ async function startLines(street: Street, plan: StreetPlan, started: SimulatedLi
     await writeFile(
       join(place.directory, CONFIG_FILE_NAME),
       renderConfig({ ...config, listen, page: { port: 0 } }),
+    );
+  }
+}
+
+async function startInWaves({ gateways, until }: Pick<MeasuredStreet, "gateways" | "until">): Promise<void> {
+  for (let count = WAVE; count < gateways.length + WAVE; count += WAVE) {
+    const started = gateways.slice(0, count);
+    for (const gateway of started) gateway.start();
+    await until(`${started.length} are linked`, () =>
+      started.every((one) => peersOf(one) === started.length - 1),
     );
   }
 }
