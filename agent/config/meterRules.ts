@@ -45,6 +45,7 @@ export function faultsOfMeters(
   const meters = metersByLine.flat();
   const findings = [
     ...sharedPorts(lines),
+    ...lines.flatMap(emptyLine),
     ...lines.flatMap(impossibleUnits),
     ...lines.flatMap(sharedTelegramLine),
     ...metersByLine.flatMap(sharedUnitIds),
@@ -71,6 +72,20 @@ function sharedPorts(lines: readonly Placed[]): readonly Finding[] {
     message: `another line has the port ${value}, too`,
     fix: "list all meters of a port under one line",
   }));
+}
+
+/** A line with a name is a site's, and waits for its list. */
+function emptyLine({ path, value }: Placed): readonly Finding[] {
+  const meters = field(value, "meters");
+  if (!Array.isArray(meters) || meters.length > 0 || field(value, "name") !== undefined) return [];
+  return [
+    {
+      path: [...path, "meters"],
+      code: "CONFIG_RANGE",
+      message: "is empty",
+      fix: "list its meters; or, in a site, give the line a name",
+    },
+  ];
 }
 
 function impossibleUnits(line: Placed): readonly Finding[] {
