@@ -1,6 +1,7 @@
 /** What a running gateway tells of itself: the body of `GET /api/v1/status`. Energies are whole Wh, instants RFC 3339 UTC; null is unknown, never zero. */
 import * as z from "zod";
 import { rulesView } from "./charter.ts";
+import { cutView } from "./cuts.ts";
 import { dispatchableView } from "./dispatchables.ts";
 import { mandateView } from "./governance.ts";
 import { roomView } from "./history.ts";
@@ -226,6 +227,7 @@ export const statusView = z.object({
     .array(meterView.extend({ point: z.string() }))
     .optional()
     .describe("Meters of the points that it signs for; absent without any."),
+  cuts: z.array(cutView).optional().describe("Points that are low, warned, cut or protected."),
   curtailment: z.object({
     orders: z.array(curtailmentView).describe("Own orders whose intervals are not settled yet."),
     actuators: z.array(actuatorView),

@@ -56,7 +56,7 @@ export interface LedgerReader {
 }
 
 /** One line, as it is to be opened. */
-export type LineTarget = Omit<LineConfig, "meters" | "actuators" | "batteries" | "generators">;
+export type LineTarget = Omit<LineConfig, "meters" | "actuators" | "switches" | "batteries" | "generators">;
 
 /** One meter on one line, as it is to be read. */
 export type MeterTarget = LineTarget & Pick<MeterConfig, "definition" | "unitId" | "invert" | "timeoutMs">;

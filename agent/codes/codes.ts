@@ -2,6 +2,7 @@
 
 import { ACCOUNTS } from "./accounts.ts";
 import { COMMANDS } from "./commands.ts";
+import { CUTS } from "./cuts.ts";
 import { DEPLOYMENT } from "./deployment.ts";
 import { FAULTS } from "./faults.ts";
 import { FOUNDING } from "./founding.ts";
@@ -32,6 +33,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Commands: COMMANDS,
   Storage: STORAGE,
   Proofs: PROOFS,
+  Cuts: CUTS,
   Requests: REQUESTS,
   Founding: FOUNDING,
   Street: STREET,
@@ -51,6 +53,7 @@ export const CODES = {
   ...COMMANDS,
   ...STORAGE,
   ...PROOFS,
+  ...CUTS,
   ...REQUESTS,
   ...FOUNDING,
   ...STREET,

@@ -1,12 +1,13 @@
 /** Lines, meters and actuators of a configuration, opened with the drivers. */
 
 import { join } from "node:path";
+import { pointSwitch } from "../../drivers/actuator/pointSwitch.ts";
 import { DEFINITION_GRAMMAR } from "../../drivers/commissioning/definitionSummary.ts";
 import { configuredActuators } from "../../drivers/configuredActuators.ts";
 import { defineMeter, type MeterDefinition } from "../../drivers/definition/definition.ts";
 import { type Line, type LineOptions, openLine } from "../../drivers/line.ts";
 import type { OnRequest } from "../../drivers/modbus/counters.ts";
-import { knownMeter, telegramDefinition } from "../../drivers/registry.ts";
+import { actuatorDefinition, knownMeter, telegramDefinition } from "../../drivers/registry.ts";
 import { TelegramLine } from "../../drivers/telegram/telegramLine.ts";
 import { telegramMeter } from "../../drivers/telegram/telegramMeter.ts";
 import { systemClock } from "../adapters/clock/systemClock.ts";
@@ -16,10 +17,12 @@ import { readDefinitionFile } from "../config/definitionFile.ts";
 import { answerTimeoutMs, telegramBaudRate } from "../config/lineSettings.ts";
 import { readMeterKey } from "../config/meterKeyFile.ts";
 import { isDefinitionFile, type LineConfig, type MeterConfig } from "../config/schema.ts";
+import { isAgentError } from "../core/errors.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { Dispatchable } from "../ports/dispatchable.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { Closers } from "../services/base/closers.ts";
+import { closeAll } from "../services/base/closers.ts";
 import { lineEventLog } from "../services/metering/lineEventLog.ts";
 import type { MeteredMeter } from "../services/metering/meterReader.ts";
 
@@ -66,6 +69,48 @@ export async function actuatorsOf(lines: readonly OpenedLine[], dataDirectory: s
   const next = "start once with this actuator configured as it was, or lift its limit at the device";
   for (const actuator of holds.unclaimed()) logger.warn("curtailment.limit-left", { actuator, next });
   return { actuators, dispatchables };
+}
+
+export function switchesOf(lines: readonly OpenedLine[]) {
+  return lines.flatMap(({ config: { switches = [] }, line }) =>
+    line instanceof TelegramLine
+      ? []
+      : switches.map(({ unitId, ...one }) => {
+          const definition = actuatorDefinition(one.definition, one.coil);
+          return {
+            unitId,
+            ...pointSwitch(one, definition, (holds) => line.actuator({ definition, unitId, holds })),
+          };
+        }),
+  );
+}
+
+/** Before keys or ledger are looked at: a gateway that cannot start leaves nobody in the dark. */
+export async function switchEverythingOn(
+  lines: readonly LineConfig[],
+  clock: Clock,
+  logger: Logger,
+): Promise<void> {
+  const closers: Closers = [];
+  const opened = await openLines(
+    lines.filter(({ switches }) => switches !== undefined),
+    clock,
+    logger,
+    closers,
+    () => {},
+  );
+  const supplyAll = async (line: OpenedLine) => {
+    const silent = new Set<number>();
+    for (const { unitId, point, supply } of switchesOf([line])) {
+      if (silent.has(unitId)) continue;
+      await supply().catch((error: unknown) => {
+        logger.error("cuts.switch-failed", error, { point });
+        if (isAgentError(error) && error.code === "DRIVER_TIMEOUT") silent.add(unitId);
+      });
+    }
+  };
+  await Promise.all(opened.map(supplyAll));
+  await closeAll(closers);
 }
 
 /** Its first meter says what is spoken on a line. */

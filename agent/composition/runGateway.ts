@@ -35,11 +35,12 @@ import { renounce } from "../services/voting/renounce.ts";
 import { startDesk } from "./desk.ts";
 import { ledgerDirectory, openDisk, refuseNewerDisk } from "./disk.ts";
 import { withLastUpdate } from "./lastUpdate.ts";
-import { actuatorsOf, meteredMeter, openLines } from "./lines.ts";
+import { actuatorsOf, meteredMeter, openLines, switchEverythingOn, switchesOf } from "./lines.ts";
 import { openMetrics, startOnlookers } from "./onlookers.ts";
 import { ownStreet, wordsForGridAdmin } from "./ownStreet.ts";
 import { doorsOf, waysOf } from "./reach.ts";
 import { handInPoints, pointMetersOf } from "./site.ts";
+import { handInWaiting } from "./waitingTransactions.ts";
 
 const VERSION = manifest.version;
 const verifier = { verify: batchVerify() };
@@ -51,9 +52,10 @@ const verifier = { verify: batchVerify() };
  * @returns how to stop it, and when it has ended: `done` rejects with the failure that ended it
  */
 export async function superviseAgent(config: Config): Promise<RunningAgent> {
-  await refuseNewerDisk(config.dataDirectory);
   const logger = openLogger({ level: config.log.level });
   const clock = systemClock({ trust: "assume" });
+  await switchEverythingOn(config.lines, clock, logger);
+  await refuseNewerDisk(config.dataDirectory);
   const signs = new LifeSigns(systemd(process.env, process.pid), clock);
   const begin = async (start: RunStart, closers: Closers) =>
     void closers.push(signs.follow(await composeAgent(config, logger, closers, start)));
@@ -81,6 +83,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   const { transport, reception } = networkOf(config, keys.transport, ground);
   const agent = await startAgent({
     version: VERSION,
+    switches: switchesOf(lines),
     meters,
     pointMeters: pointMetersOf(lines, logger),
     ...(await actuatorsOf(lines, config.dataDirectory, logger)),
@@ -97,16 +100,23 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     drawNonce: () => Uint8Array.from(randomBytes(NONCE_BYTES)),
     ...ground,
   });
-  const { view, stop } = agent;
-  closers.push(stop);
-  await handInPoints(config.dataDirectory, view, logger);
+  closers.push(agent.stop);
+  for (const handIn of [handInPoints, handInWaiting]) await handIn(config.dataDirectory, agent.view, logger);
   closers.push(await startDesk(config, agent, { reception, clock, logger }));
   const expose = await startOnlookers(config, { agent, metrics, clock, logger }, closers);
-  const served = { view: withLastUpdate(view, updateReport()), lender: lenderOf(lines), expose, logger };
-  const api = new ApiServer({ socketPath: config.api.socket }, served);
+  await serveApi(config, { view: agent.view, lender: lenderOf(lines), expose, logger }, closers);
+  return agent.view;
+}
+
+async function serveApi(
+  config: Config,
+  served: ConstructorParameters<typeof ApiServer>[1],
+  closers: Closers,
+) {
+  const view = withLastUpdate(served.view, updateReport());
+  const api = new ApiServer({ socketPath: config.api.socket }, { ...served, view });
   await api.start();
   closers.push(() => api.stop());
-  return view;
 }
 
 function networkOf(

@@ -33,6 +33,12 @@ export function machineTimeZone(env: Environment): string {
   return names.find((name) => name !== undefined && isTimeZone(name)) ?? "UTC";
 }
 
+/** @param time such as `06:30` @returns minutes of the day */
+export function minutesOf(time: string): number {
+  const [hours = "0", minutes = "0"] = time.split(":");
+  return Number(hours) * 60 + Number(minutes);
+}
+
 /** A zone of the IANA list. */
 export class LocalTime {
   readonly zone: string;
@@ -75,6 +81,11 @@ export class LocalTime {
     const candidates = [wallMs - DAY_MS, wallMs + DAY_MS].map((near) => wallMs - this.#offsetAt(near));
     const sorted = candidates.sort((one, other) => one - other);
     return sorted.find((instant) => instant + this.#offsetAt(instant) === wallMs) ?? sorted.at(-1) ?? wallMs;
+  }
+
+  /** @param instantMs of Unix time @returns how far clocks on the wall are ahead of UTC then */
+  offsetMinutesAt(instantMs: number): number {
+    return Math.round(this.#offsetAt(instantMs) / MINUTE_MS);
   }
 
   #offsetAt(instantMs: number): number {

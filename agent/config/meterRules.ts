@@ -117,7 +117,7 @@ function sharedTelegramLine(line: Placed): readonly Finding[] {
 }
 
 function devicesOf(line: Placed): readonly Placed[] {
-  return listedIn(line, ["meters", "actuators", "batteries", "generators"]);
+  return listedIn(line, ["meters", "actuators", "switches", "batteries", "generators"]);
 }
 
 function listedIn(line: Placed, keys: readonly string[]): readonly Placed[] {
@@ -145,7 +145,7 @@ function sharedUnitIds(metersOfLine: readonly Placed[]): readonly Finding[] {
 
 /** An actuator may have a meter's unit id, as an inverter does; not another actuator's, but for relays of one board. */
 function sharedActuators(line: Placed): readonly Finding[] {
-  const placed = listedIn(line, ["actuators", "generators"]);
+  const placed = listedIn(line, ["actuators", "switches", "generators"]);
   const named = placed.map(({ path, value }) => {
     const [definition = "relay-coil", unitId, coil = 0] = ["definition", "unitId", "coil"].map((key) =>
       field(value, key),

@@ -13,6 +13,7 @@ import { FOSSIL_FUELS } from "../core/membership/judgePolicy.ts";
 import { AFTER_ENDS, GAP_RULES, KEEP_DAYS, NETTING_HOURS, PRICINGS } from "../core/membership/policy.ts";
 import { isDate } from "./calendar.ts";
 import type { Slip } from "./configError.ts";
+import { cutOffSchema } from "./cutOffSchema.ts";
 import { isTimeZone, timeZoneFix } from "./localTime.ts";
 import type { SettingSchema } from "./schema.ts";
 
@@ -195,6 +196,7 @@ export const policyFileSchema = z.strictObject({
     `What each flat of a site pays the house in a day. Needs rules ${SINCE.accounts}.`,
     "0.25",
   ).optional(),
+  cutOff: cutOffSchema.optional(),
   nettingHours: z
     .int()
     .min(0)

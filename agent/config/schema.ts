@@ -5,9 +5,9 @@
  */
 
 import * as z from "zod";
-import { ORDER_KINDS } from "../core/market/curtail.ts";
 import { MEMBER_NAME, METER_ROLES, METER_SERIAL } from "../core/membership/enrolment.ts";
 import { MAX_POINTS } from "../core/membership/points.ts";
+import { actuatorSchema, switchesSchema } from "./actuatorSchema.ts";
 import { dispatchSettings } from "./dispatchSchema.ts";
 import { isLineAddress, LINE_ADDRESS_FORM } from "./lineAddress.ts";
 import { DEFAULT_BAUD_RATE, timeoutSchema, unitIdSchema } from "./lineSettings.ts";
@@ -26,8 +26,6 @@ const path = () => z.string().min(1).max(MAX_PATH_CHARACTERS);
 const NAME_FORM = "lower-case letters, digits and inner hyphens, 1 to 32 characters";
 const SERIAL_FORM = "1 to 32 printable characters without a space, in quotes";
 const DEFINITION_FORM = "an identifier that `edso meter list` names, or a file that ends in .yaml";
-/** Identifiers of the actuators that the drivers know. */
-export const ACTUATOR_KINDS = ["relay-coil", "sunspec-fronius-gen24", "sunspec-model-123"] as const;
 const DEFINITION_FILE = /\.ya?ml$/i;
 
 const meterSchema = z
@@ -69,33 +67,6 @@ const meterSchema = z
       }),
   })
   .meta({ description: "One meter of this gateway." });
-
-const actuatorSchema = z
-  .strictObject({
-    definition: z.enum(ACTUATOR_KINDS).meta({
-      description: "Kind of actuator; sunspec-model-123 is the power limit of an inverter.",
-    }),
-    unitId: unitIdSchema("Modbus unit id, as set on the device; it may be a meter's.", 3),
-    limits: z.enum(ORDER_KINDS).meta({
-      description: "What it limits: loads of the household, or its generation.",
-    }),
-    ratedW: z
-      .int()
-      .min(1)
-      .max(1_000_000)
-      .meta({
-        description: "Power of what it limits, when nothing is limited.",
-        unit: "W",
-        examples: [8000],
-      }),
-    coil: z
-      .int()
-      .min(0)
-      .max(65_535)
-      .default(0)
-      .meta({ description: "Which relay of a board, from 0; means nothing for other kinds." }),
-  })
-  .meta({ description: "One actuator on this line, to obey curtailment orders with." });
 
 const lineSchema = z
   .strictObject({
@@ -141,6 +112,7 @@ const lineSchema = z
     actuators: z.array(actuatorSchema).max(4).default([]).meta({
       description: "Relays and inverters on this line that obey curtailment orders.",
     }),
+    switches: switchesSchema,
     ...dispatchSettings,
   })
   .meta({ description: "One RS-485 line." });

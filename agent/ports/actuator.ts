@@ -59,3 +59,13 @@ export interface HoldKeeper {
   /** @param hold from now on, null for none @returns once it is durable @throws what the disk refuses with */
   keep(hold: ActuatorHold | null): Promise<void>;
 }
+
+/** What cuts one point of a site. On is its only other state, so nothing needs to be remembered through a crash. */
+export interface PointSwitch {
+  /** Name of the point. */
+  readonly point: string;
+  /** Ends any cut, whoever made it, and reads that back. @throws DriverError */
+  supply(): Promise<void>;
+  /** @param floorW what is left where the device can limit @param holdS after which one with a timer ends it @throws DriverError */
+  cut(floorW: number, holdS: number): Promise<void>;
+}

@@ -1,6 +1,7 @@
 /** What an agent is made of. */
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import type { RosterMember } from "../core/membership/roster.ts";
+import type { PointSwitch } from "../ports/actuator.ts";
 import type { AddressStore } from "../ports/addressStore.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { DiskSpace } from "../ports/diskSpace.ts";
@@ -33,6 +34,8 @@ export type AgentModules = OpenRecords & {
   readonly pointMeters?: readonly PointMeter[];
   /** What this household can be curtailed with; none for a household that only measures. */
   readonly actuators: readonly LimitedDevice[];
+  /** What cuts the points of a site; absent without any. */
+  readonly switches?: readonly PointSwitch[];
   /** Batteries and generators; absent for none. */
   readonly dispatchables?: readonly Dispatchable[];
   readonly clock: Clock;

@@ -8,6 +8,7 @@ import { evidenceOfReadings } from "../core/ledger/state/evidence.ts";
 import type { AgentModules } from "./agentModules.ts";
 import { type Closers, closeAll } from "./base/closers.ts";
 import { CurtailmentService, putBackLimits } from "./curtailment/curtailment.ts";
+import { startCuts } from "./curtailment/startCuts.ts";
 import { releaseAll } from "./dispatch/releaseAll.ts";
 import { startDispatch } from "./dispatch/startDispatch.ts";
 import { Duties } from "./duties/duties.ts";
@@ -75,6 +76,7 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   closers.push(() => curtailment.stop());
   curtailment.start();
   const dispatch = await startDispatch({ ...ground, own: duties, lastSamples }, closers);
+  const cuts = await startCuts({ ...ground, own: duties }, closers);
   closers.push(async () => audit.stop());
   audit.start(ledger.unaudited);
   const keeper = new LedgerKeeper(ground);
@@ -84,10 +86,10 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   const records = new RecordsOnDemand({ ...ground, duties });
   closers.push(() => records.stop());
   records.start();
-  const stopNotices = logNotices({ ...ground, records, dispatch });
+  const stopNotices = logNotices({ ...ground, records, dispatch, cuts });
   closers.push(async () => stopNotices());
   const running = { votingRight, duties, agreement, ...metered, curtailment, dispatch, keeper, records };
-  return { view: agentView({ ...ground, ...running }), ledger };
+  return { view: agentView({ ...ground, ...running, cuts }), ledger };
 }
 
 function logStart({ ledger, logger, self, enrolled }: Groundwork, votingRight: VotingRight): void {

@@ -19,7 +19,7 @@ import { relayControl } from "./relay.ts";
 import { sunspecControl } from "./sunspecLimit.ts";
 
 /** Eight hours: inverters refuse a longer one. @source Fronius Datamanager Modbus manual 42,0410,2049, RvrtTms 0 to 28,800 */
-const MAX_HOLD_S = 28_800;
+export const MAX_HOLD_S = 28_800;
 
 /** What an actuator is made of. */
 export type ActuatorOptions = {

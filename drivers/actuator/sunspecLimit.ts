@@ -16,6 +16,9 @@ const NEVER_REVERTS = 0;
 const ENABLED = 1;
 const DISABLED = 0;
 
+/** Raw registers that, put back, disable the limit and touch nothing else. */
+export const NO_LIMIT: readonly number[] = [NOT_IMPLEMENTED, NOT_IMPLEMENTED, DISABLED];
+
 /** @param definition of the model @param access to the device @returns what it can be told */
 export function sunspecControl(definition: SunspecLimitDefinition, access: RegisterAccess): Control {
   const block = modelReader(definition, access);

@@ -138,6 +138,21 @@ export const settledView = z.object({
     })
     .optional()
     .describe("A site's main meter, and who bears the gap to it; absent unless one was read."),
+  cuts: z
+    .array(
+      z.object({
+        kind: z.enum(["stage", "order", "outcome"]),
+        point: z.string(),
+        account: z.string().optional(),
+        stage: z.string().optional(),
+        interval: z.int().optional(),
+        maxWh: z.int().optional(),
+        acknowledged: z.boolean().optional(),
+        result: z.string().optional(),
+      }),
+    )
+    .optional()
+    .describe("Warnings, orders with the reason credit, and what came of those before."),
   charges: z
     .array(z.object({ point: z.string(), account: z.string(), amount: z.string(), standing: z.string() }))
     .optional()

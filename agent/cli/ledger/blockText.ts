@@ -11,6 +11,7 @@ import { coinsText } from "../../core/market/coins.ts";
 import { paint } from "../terminal/terminal.ts";
 import { spentOn, textTable } from "../terminal/text.ts";
 import { adjustmentLines, beyondRating } from "./correctionView.ts";
+import { cutEventLine } from "./cutEventView.ts";
 import { gridRecordLines } from "./gridRecordView.ts";
 import { totalsLine } from "./totalsView.ts";
 import { decisionLine, transactionLine } from "./transactionView.ts";
@@ -66,6 +67,7 @@ function intervalLines(settled: SettledView, hasColour: boolean): readonly strin
     ),
     ...(settled.grid === undefined ? [] : gridRecordLines(settled.grid)),
     ...settled.adjustments.flatMap(adjustmentLines),
+    ...(settled.cuts ?? []).map(cutEventLine),
     ...(settled.charges ?? []).map(
       ({ point, account, amount, standing }) =>
         `charge   ${point} -> ${account} ${coinsText(amount)}, standing ${coinsText(standing)}`,

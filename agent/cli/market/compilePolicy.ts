@@ -3,7 +3,7 @@
  * as it takes for each to fit a transaction.
  */
 
-import { LocalTime } from "../../config/localTime.ts";
+import { LocalTime, minutesOf } from "../../config/localTime.ts";
 import { compileFaults, policySpan } from "../../config/policyRules.ts";
 import type { PolicyFile, TariffEntry } from "../../config/policySchema.ts";
 import { encode } from "../../core/codec.ts";
@@ -22,10 +22,10 @@ import {
 import { SIGNATURE_BYTES } from "../../core/signature.ts";
 import { intervalIndex, microCoins, pricePerKwh, wh } from "../../core/units.ts";
 import { usageError } from "../failures/cliError.ts";
+import { compileCutOff } from "./compileCutOff.ts";
 
 /** What surrounds a signed policy in a transaction: its signer, number, kind and signature. */
 const TRANSACTION_AROUND_BYTES = 128;
-const MINUTES_PER_HOUR = 60;
 /** Longest signed policy that a transaction holds. */
 export const MAX_POLICY_BYTES = MAX_TRANSACTION_BYTES - TRANSACTION_AROUND_BYTES;
 
@@ -141,6 +141,7 @@ function policyOf(file: PolicyFile, part: number, prices: readonly PriceStep[], 
     carbon: { grams: byFuel(file.carbonGrams), rate: priceOf(file.carbonRate) },
     connectionRatings: byMember(file.connectionRatingsW, (ratingW) => ratingW),
     ...(file.standingCharge && { standingCharge: microCoins(microCoinsOf(file.standingCharge)) }),
+    ...(file.cutOff && { cutOff: compileCutOff(file.cutOff, file) }),
     ...(file.keepDays === undefined ? {} : { keepDays: file.keepDays }),
     ...(file.afterEnd === undefined ? {} : { afterEnd: file.afterEnd }),
     ...(file.gap && { gap: file.gap }),
@@ -166,9 +167,4 @@ function byFuel(entries: Readonly<Partial<Record<string, number>>>): readonly (r
 
 function priceOf(coins: string) {
   return pricePerKwh(microCoinsOf(coins));
-}
-
-function minutesOf(time: string): number {
-  const [hours = "0", minutes = "0"] = time.split(":");
-  return Number(hours) * MINUTES_PER_HOUR + Number(minutes);
 }

@@ -9,6 +9,7 @@ import { SINCE } from "../../core/membership/contracts.ts";
 import { KEEP_DAYS, NETTING_HOURS } from "../../core/membership/policy.ts";
 import { inert } from "../failures/inert.ts";
 import { figureTable, textTable } from "../terminal/text.ts";
+import { cutOffRows } from "./compileCutOff.ts";
 
 /** Usual lengths of an interval in minutes. */
 const USUAL_MINUTES = [15, 30, 60];
@@ -84,6 +85,7 @@ function termRows(file: PolicyFile): readonly (readonly string[])[] {
     ...(file.standingCharge ? [["standing", `${inWords(file.standingCharge)} a flat and day`]] : []),
     ["credit", inWords(file.creditLimit)],
     ...Object.entries(file.creditLimits).map(([member, limit]) => ["", `${member} ${inWords(limit)}`]),
+    ...(file.cutOff ? cutOffRows(file.cutOff) : []),
     ["feed-in", feedInLimitWh === undefined ? "without limit" : `at most ${feedInLimitWh} Wh an interval`],
     ["supplier", file.supplierFuel],
     ["mix", `${mix.join(", ") || "no target"}${file.reachMix ? "; it steers the market" : ""}`],

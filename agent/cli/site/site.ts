@@ -6,6 +6,7 @@ import { bookCommand, cashierCommand, invoiceCommand, payCommand } from "./accou
 import { moveCommand } from "./accounts/move.ts";
 import { siteAccountsCommand, tenantCommand } from "./accounts/tenants.ts";
 import { siteCheckCommand } from "./check.ts";
+import { cutCommand, cutsCommand, protectCommand } from "./cuts.ts";
 import { siteDemoCommand } from "./demo.ts";
 import { siteImportCommand } from "./import.ts";
 import { siteInitCommand } from "./init.ts";
@@ -26,6 +27,9 @@ export function siteCommand(dependencies: CliDependencies): Command {
     bookCommand,
     invoiceCommand,
     cashierCommand,
+    cutsCommand,
+    cutCommand,
+    protectCommand,
     siteRestoreCommand,
     siteDemoCommand,
   ];

@@ -29,6 +29,7 @@ import { SIGNATURE_BYTES, signBytes } from "../signature.ts";
 import type { IntervalIndex, MicroCoins, PricePerKwh, Wh } from "../units.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "./address.ts";
 import { FIRST_RELEASE, SINCE } from "./contracts.ts";
+import { type CutTerms, cborCutTerms, cutTermsDecoder } from "./cutTerms.ts";
 import { FUELS, type Fuel } from "./enrolment.ts";
 
 /** How the price of a trade comes about: from the policy's steps, or from bids between its floor and its cap. */
@@ -105,6 +106,8 @@ export type Policy = {
   readonly gap?: GapRule;
   /** What each flat of a site pays the house in a day; absent for nothing. */
   readonly standingCharge?: MicroCoins;
+  /** Absent where nobody is warned or cut off. */
+  readonly cutOff?: CutTerms;
 };
 
 /** A policy with the Regulator's signature. */
@@ -144,7 +147,7 @@ export function policySignBytes(policy: Policy): Uint8Array {
 export function policyNeeds(policy: Policy): number {
   const { keepDays, afterEnd, nettingHours, floor, cap, prices, gap } = policy;
   if (gap !== undefined) return SINCE.points;
-  if (policy.standingCharge !== undefined) return SINCE.accounts;
+  if (policy.standingCharge !== undefined || policy.cutOff !== undefined) return SINCE.accounts;
   if (policy.reachMix !== undefined) return SINCE.grid;
   const isBelowZero = (step: PriceStep) => least(step.trade, step.supplierSells, step.supplierBuys) < 0n;
   if (floor < 0n || cap < 0n || prices.some(isBelowZero)) return SINCE.pricesBelowZero;
@@ -197,6 +200,7 @@ function cborPolicy(policy: Policy): Cbor {
     policy.gap ?? null,
     policy.standingCharge ?? null,
     policy.reachMix ?? null,
+    policy.cutOff ? cborCutTerms(policy.cutOff) : null,
   );
 }
 
@@ -234,6 +238,7 @@ const fieldsDecoder = grownTuple(
   nullable(oneOf(GAP_RULES)),
   nullable(coins),
   nullable(oneOf([true])),
+  nullable(cutTermsDecoder),
 );
 
 /** Decoder of a policy without its signature. */
@@ -250,7 +255,7 @@ export const policyDecoder: Decoder<Policy> = (value) => {
     connectionRatings,
     ...added
   ] = rest;
-  const [keepDays, afterEnd, nettingHours, gap, standingCharge, reachMix] = added;
+  const [keepDays, afterEnd, nettingHours, gap, standingCharge, reachMix, cutOff] = added;
   return {
     microgridId,
     version,
@@ -274,5 +279,6 @@ export const policyDecoder: Decoder<Policy> = (value) => {
     ...(nettingHours === null ? {} : { nettingHours }),
     ...(gap === null ? {} : { gap }),
     ...(standingCharge === null ? {} : { standingCharge }),
+    ...(cutOff === null ? {} : { cutOff }),
   };
 };

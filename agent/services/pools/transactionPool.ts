@@ -13,6 +13,7 @@ import {
 import { isByCashier } from "../../core/ledger/transactions/applyAccountSteps.ts";
 import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
 import { accept, ignore, type Verdict } from "../../core/verdict.ts";
+import { type Signal, signal } from "../base/signal.ts";
 
 /** Codes a transaction is not pooled with. */
 export type TransactionPoolRefusal = "TRANSACTION_DUPLICATE" | "TRANSACTION_CONTRADICTED" | "RULES_NOT_READY";
@@ -26,6 +27,8 @@ export type TransactionPool = {
    *   gap, in the block's order
    */
   readonly next: (state: LedgerState) => readonly SignedTransaction[];
+  /** Tells each that is taken from now on. */
+  readonly onAdded: Signal<SignedTransaction>["listen"];
   /** @returns the same with when each came */
   readonly since: (state: LedgerState) => readonly HeldTransaction[];
   /** @returns all that wait, in the block's order */
@@ -51,7 +54,9 @@ export function transactionPool(
       .flatMap((own) => [...own.values()])
       .sort((left, right) => transactionOrder(left.signed, right.signed));
   const since = (state: LedgerState) => takenNext(context, state, entries());
+  const added = signal<SignedTransaction>();
   return {
+    onAdded: added.listen,
     add: (signed) => {
       if (!isReadable(signed)) return ignore("RULES_NOT_READY");
       const { signer, sequence } = signed.transaction;
@@ -59,6 +64,7 @@ export function transactionPool(
       const known = own.get(sequence)?.signed;
       if (known === undefined) {
         waiting.set(signer, own.set(sequence, { signed, sinceMs: monotonicMs() }));
+        added.send(signed);
         return accept(signed);
       }
       const isSame = transactionId(known.transaction) === transactionId(signed.transaction);

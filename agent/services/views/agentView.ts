@@ -25,6 +25,7 @@ import type { RecordsOnDemand } from "../records/onDemand.ts";
 import type { VotingRight } from "../voting/votingRight.ts";
 import { bidApi } from "./bidApi.ts";
 import { rulesSeen } from "./charterView.ts";
+import { cutsView } from "./cutsView.ts";
 import { type GovernanceApiModules, governanceApi } from "./governanceApi.ts";
 import { gridApi } from "./gridApi.ts";
 import { intervalViews } from "./intervalView.ts";
@@ -80,6 +81,7 @@ export function agentView(modules: AgentViewModules): AgentView {
     status: async () => ({
       ...statusOf(modules),
       ...pointViews(modules.points, modules.clock.nowMs()),
+      ...cutsView(modules),
       room: modules.keeper.room,
       ...(modules.dispatch && { dispatchables: modules.dispatch.views() }),
       ...ownVoteOf(modules),

@@ -18,6 +18,7 @@ import type { NamedAddress } from "../../ports/transport.ts";
 import type { DispatchService } from "../dispatch/dispatch.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { RecordsOnDemand } from "../records/onDemand.ts";
+import { type CutFacts, switchFaults } from "./cutsView.ts";
 import { type NeighbourFacts, neighbourViews } from "./neighbourViews.ts";
 import { type OwnVoteFacts, ownVoteOf } from "./ownVote.ts";
 
@@ -25,6 +26,7 @@ import { type PointFacts, pointNotices } from "./pointViews.ts";
 
 /** What they are told from. */
 export type NoticeFacts = PointFacts &
+  CutFacts &
   OwnVoteFacts &
   NeighbourFacts & {
     readonly clock: Clock;
@@ -51,6 +53,9 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
     ...addressNotices(facts),
     ...pointNotices(facts),
     ...policyNotices(facts),
+    ...switchFaults(facts).map(([code, points]) =>
+      notice(code, `${points.join(", ")}: ${CODES[code].what}.`),
+    ),
     ...(facts.records?.notices() ?? []).map(({ code, says }) => notice(code, says)),
   ];
 }

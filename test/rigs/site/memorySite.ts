@@ -17,6 +17,7 @@ import type { GenesisFile } from "../../../agent/core/membership/genesisFile.ts"
 import type { PointKind } from "../../../agent/core/membership/points.ts";
 import { type Policy, policySignBytes, type SignedPolicy } from "../../../agent/core/membership/policy.ts";
 import { publicKeyOf, type Verify } from "../../../agent/core/signature.ts";
+import type { PointSwitch } from "../../../agent/ports/actuator.ts";
 import type { Meter } from "../../../agent/ports/meter.ts";
 import type { PointMeter } from "../../../agent/services/metering/pointMetering.ts";
 import { memberOfKey } from "../../../agent/services/ownMember.ts";
@@ -91,6 +92,7 @@ export class MemorySite {
   readonly faults: unknown[] = [];
   /** Who has the lines. */
   reader: GatewayName = "gateway";
+  switches: readonly PointSwitch[] = [];
   readonly #hub = new MemoryHub(this.clock);
   #file: GenesisFile;
 
@@ -126,6 +128,7 @@ export class MemorySite {
       meters: [],
       pointMeters: name === this.reader ? this.places.map((place, at) => this.#meterOf(place, at)) : [],
       actuators: [],
+      switches: name === this.reader ? this.switches : [],
       voteJournal: memoryVoteJournal(disks.votes),
       store: memoryStore(disks.store),
       frames: memoryFrames(),

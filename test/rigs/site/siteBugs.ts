@@ -20,4 +20,11 @@ export const SITE_BUGS: readonly (Patch & { readonly seed: number })[] = [
     to: "point, settled.interval - 1)",
     seed: 1,
   },
+  { file: `${SETTLEMENT}/cutDue.ts`, from: "return watch.since +", to: "return watch.since - 2 +", seed: 6 },
+  {
+    file: "agent/services/curtailment/cuts.ts",
+    from: "genesis, after, order",
+    to: "genesis, state, order",
+    seed: 11,
+  },
 ];

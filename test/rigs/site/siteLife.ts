@@ -13,6 +13,7 @@ import { testPolicy } from "../../support/testPolicy.ts";
 import { type Draw, drawFor } from "../sim/draw.ts";
 import { MemorySite, type Place, QUARTER_MS, roleOf, signedByRegulator } from "./memorySite.ts";
 import { RATING_W, SiteBooks, TARIFF, type Truth } from "./siteBooks.ts";
+import { SiteCuts, STRICT_TERMS } from "./siteCuts.ts";
 
 /** Intervals in which things go wrong, and those before and after in which nothing does. */
 const INTERVALS = { eventful: 24, calm: 4 } as const;
@@ -34,6 +35,7 @@ class SiteLife {
   readonly #site: MemorySite;
   readonly #truth: Truth;
   readonly #books: SiteBooks;
+  readonly #cuts: SiteCuts;
   readonly #isIsland: boolean;
   readonly #rules: number;
   readonly #gap: GapRule;
@@ -58,6 +60,7 @@ class SiteLife {
       mode: this.#isIsland ? "islanded" : "grid-tied",
       contracts: contractsOf(this.#rules),
     });
+    this.#cuts = new SiteCuts(this.#site, this);
   }
 
   async live(): Promise<readonly string[]> {
@@ -131,6 +134,8 @@ class SiteLife {
     return testPolicy(this.#now + 3, {
       ...free,
       gap: this.#gap,
+      creditLimit: microCoins(0n),
+      cutOff: STRICT_TERMS,
       standingCharge: microCoins(96n * BigInt(TARIFF.standing)),
     });
   }
@@ -226,6 +231,7 @@ class SiteLife {
 
   #submit(content: TransactionContent, due = "accept"): void {
     const outcome = this.#site.submit(content);
+    this.#cuts.waiting = content;
     if (outcome !== due) this.faults.push(`${content.kind}: ${outcome}, not ${due}`);
   }
 
@@ -235,7 +241,8 @@ class SiteLife {
       const sampled = new Set(
         site.agent === null || !this.#isListed ? [] : site.places.filter(({ isSilent }) => !isSilent),
       );
-      for (const [place, netWh] of flowsOf(site.places, this.#draw)) {
+      await this.#cuts.look();
+      for (const [place, netWh] of flowsOf(site.places, this.#draw, this.#cuts)) {
         const flow = {
           inWh: Math.max(0, netWh),
           outWh: Math.max(0, -netWh),
@@ -262,12 +269,14 @@ function listedAs(place: Place): ListedPoint {
 }
 
 /** The battery charges now and then; the main meter counts skew, losses, and at times what no sub-meter sees. */
-function flowsOf(places: readonly Place[], draw: Draw): ReadonlyMap<Place, number> {
+function flowsOf(places: readonly Place[], draw: Draw, cuts: SiteCuts): ReadonlyMap<Place, number> {
   const behind = places.filter(({ kind }) => kind !== "main");
   const flows = new Map(
     behind.map((place) => [
       place,
-      place.kind === "plant" ? draw.integer(-1_500, 300) : draw.one([0, draw.integer(1, 300)]),
+      place.kind === "plant"
+        ? draw.integer(-1_500, 300)
+        : draw.one([0, draw.integer(1, 300)]) * Number(!cuts.isOff(place)),
     ]),
   );
   const gapWh = draw.chance(0.2) ? draw.integer(-900, 900) : draw.integer(-60, 60);

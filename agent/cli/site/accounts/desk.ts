@@ -194,7 +194,14 @@ export function partyText({ tenants }: Desk, party: string): string {
   return `${party} ${(isSiteAccount(party) && tenants[party]?.name) || ""}`.trim();
 }
 
-async function consentingSigner({ flags, dependencies, books, keeper, source }: Desk): Promise<Identity> {
+/** Asks once. @throws as {@link handIn} */
+export async function consentingSigner({
+  flags,
+  dependencies,
+  books,
+  keeper,
+  source,
+}: Desk): Promise<Identity> {
   if (source.kind !== "agent") await agentOf(flags, dependencies).status();
   const directory = flags.cashierKeys ?? adminKeysOf(flags, keeper.place.dataDirectory);
   const signer = await dependencies.loadIdentity(directory);

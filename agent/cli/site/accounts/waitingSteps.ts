@@ -78,7 +78,7 @@ export class WaitingSteps {
 
   async #forget(books: Books, transaction: Transaction): Promise<void> {
     const { sequence, content } = transaction;
-    if (!isTaken(books, transaction))
+    if (content.kind === "accounts" && !isTaken(books, transaction))
       this.#terminal.error(
         `edso: transaction ${sequence} had no effect; give it again: ${transactionText(content, (id) => pointName(books, id))}\n`,
       );

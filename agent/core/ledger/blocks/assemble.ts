@@ -9,6 +9,7 @@ import { type MandateClaim, mandateRound } from "../../consensus/mandate.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { SignedReading } from "../../metering/reading.ts";
 import { type LateEntry, settleLate } from "../settlement/lateSection.ts";
+import { orderCuts } from "../settlement/orderCuts.ts";
 import { passOn } from "../settlement/passOn.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
 import { settleInterval } from "../settlement/settleInterval.ts";
@@ -73,12 +74,13 @@ export function assembleBlock(
   }
   const applied = applyTransactions(context, withOffice(after, facts.claim), facts.transactions);
   const { state: decided, decisions } = decideProposals(context, applied.state);
-  after = withDueRules(context, withEncodableTotals(decided), facts.intervals.at(-1) ?? []);
+  const cut = orderCuts(context, decided, intervals);
+  after = withDueRules(context, withEncodableTotals(cut.state), facts.intervals.at(-1) ?? []);
   const body: BlockBody = {
     parentCertificate: facts.parentCertificate,
     mandateProof: mandateProof(context, facts.claim),
     late,
-    intervals,
+    intervals: cut.intervals,
     transactions: applied.settled,
     ...(decisions.length === 0 ? {} : { decisions }),
   };

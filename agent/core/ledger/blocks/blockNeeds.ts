@@ -32,7 +32,7 @@ export function blockNeeds({ header, body }: Block): number {
     // A proposal may have more than its header admits to.
     body.intervals.some(({ totals }) => totals !== undefined) ? SINCE.streetTotals : FIRST_RELEASE,
     hasSiteForms(body) ? SINCE.points : FIRST_RELEASE,
-    body.intervals.some(({ charges }) => charges !== undefined) ? SINCE.accounts : FIRST_RELEASE,
+    body.intervals.some(({ charges, cuts }) => charges ?? cuts) ? SINCE.accounts : FIRST_RELEASE,
     body.intervals.some(({ grid }) => grid !== undefined) ? SINCE.grid : FIRST_RELEASE,
     hasThirdForms(body) ? SINCE.countedEnergy : FIRST_RELEASE,
     body.decisions === undefined ? FIRST_RELEASE : SINCE.council,

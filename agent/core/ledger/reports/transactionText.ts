@@ -9,6 +9,7 @@ import type { Constitution } from "../../membership/constitution.ts";
 import type { RosterChange } from "../../membership/rosterDelta.ts";
 import { recordsActText } from "../../records/act.ts";
 import { accountStepText } from "../accounts/accountSteps.ts";
+import { cutActText } from "../accounts/cutRecord.ts";
 import type { TransactionContent } from "../state/transaction.ts";
 import { gridRequestText } from "./gridText.ts";
 
@@ -33,6 +34,8 @@ export function transactionText(content: TransactionContent, nameOf: NameOf): st
       return `issue ${coinsInWords(content.amount)} to ${nameOf(content.to)}`;
     case "accounts":
       return `${content.byCashier ? "by the cashier: " : ""}${content.steps.map((step) => accountStepText(step, nameOf)).join("; ")}`;
+    case "cut":
+      return cutActText(content.act, nameOf);
     case "payment":
       return `${coinsInWords(content.amount)} for ${nameOf(content.account as MemberId)}, ${paymentText(content, content.amount)}`;
     case "bid":

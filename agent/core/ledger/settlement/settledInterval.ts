@@ -36,6 +36,7 @@ import {
   chargesDecoder,
   MAX_CHARGE_BYTES,
 } from "../accounts/charge.ts";
+import { CUT_EVENT, CUT_EVENTS, type CutEvent, MAX_CUT_EVENT_BYTES } from "../accounts/cutRecord.ts";
 import { cborCompliance, cborOrder, complianceDecoder, orderDecoder } from "../state/orderCodec.ts";
 import {
   type Correction,
@@ -80,6 +81,8 @@ export type SettledInterval = {
   readonly main?: MainGap;
   /** By point; absent where none passes anything on. */
   readonly charges?: readonly Charge[];
+  /** Only in a block's last interval; absent where nothing is to be said of warnings and cuts. */
+  readonly cuts?: readonly CutEvent[];
 };
 
 /** No reading and no entry of an interval takes more bytes than these, the money of it included. */
@@ -102,6 +105,7 @@ export function intervalBytesAtMost(settled: SettledInterval): number {
     (settled.main === undefined ? 0 : settled.main.shares.length + 1) * MOST_BYTES.entry +
     (settled.adjustments?.length ?? 0) * MAX_CORRECTION_BYTES +
     (settled.charges?.length ?? 0) * MAX_CHARGE_BYTES +
+    (settled.cuts?.length ?? 0) * MAX_CUT_EVENT_BYTES +
     paid * MOST_BYTES.money
   );
 }
@@ -126,6 +130,7 @@ export function intervalPostings({
 export function intervalLeaves({
   interval: at,
   charges = [],
+  cuts = [],
   readings,
   outcome,
   compliance,
@@ -147,6 +152,7 @@ export function intervalLeaves({
     ...adjustments.map((entry) => leaf("adjustment", cborCorrection(entry))),
     ...mainLeaves(at, main),
     ...charges.map((charge) => leaf("charge", cborCharge(charge))),
+    ...cuts.map((event) => leaf("cut", CUT_EVENT.write(event))),
     ...gridLeaves(at, grid),
     ...settlementLeaves(at, settlement),
   ];
@@ -156,6 +162,7 @@ export function intervalLeaves({
 export function cborInterval({
   interval: at,
   charges,
+  cuts,
   readings,
   outcome,
   compliance,
@@ -184,6 +191,7 @@ export function cborInterval({
     main === undefined ? null : cborMainGap(main),
     charges?.map(cborCharge) ?? null,
     grid === undefined ? null : cborGridRecord(grid),
+    cuts === undefined ? null : CUT_EVENTS.write(cuts),
   );
 }
 
@@ -206,8 +214,9 @@ export function intervalDecoder(value: unknown): SettledInterval {
     nullable(mainGapDecoder),
     nullable(chargesDecoder),
     nullable(gridRecordDecoder),
+    nullable(CUT_EVENTS.read),
   )(value);
-  const [compliance, settlement, totals, adjustments, main, charges, grid] = rest;
+  const [compliance, settlement, totals, adjustments, main, charges, grid, cuts] = rest;
   const positions = positionsOf(readings, missing, adjustments ?? [], main ?? undefined);
   return {
     interval: at,
@@ -220,6 +229,7 @@ export function intervalDecoder(value: unknown): SettledInterval {
     ...(adjustments === null ? {} : { adjustments }),
     ...(main === null ? {} : { main }),
     ...(charges === null ? {} : { charges }),
+    ...(cuts === null ? {} : { cuts }),
   };
 }
 

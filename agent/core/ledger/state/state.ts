@@ -46,6 +46,7 @@ import {
   accountsRecordDecoder,
   cborAccountsRecord,
 } from "../accounts/accountsRecord.ts";
+import { CUT_RECORD, type CutRecord } from "../accounts/cutRecord.ts";
 import {
   cborGovernance,
   type Governance,
@@ -107,6 +108,8 @@ export type LedgerState = Governance &
     readonly main: MainState | null;
     /** Absent until a site's first move or booking. */
     readonly accounts?: AccountsRecord;
+    /** Absent until a point is protected, or watched under a policy that cuts off. */
+    readonly cuts?: CutRecord;
   };
 
 /** Longest state that is fetched, in bytes: 200 members, each with all its gaps open, need less than half of it. */
@@ -169,6 +172,7 @@ export function stateLeaves(state: LedgerState): readonly Uint8Array[] {
     ...(state.council === null ? [] : [encode(["council", cborCouncil(state.council)])]),
     ...(state.accounts ? [encode(["accounts", cborAccountsRecord(state.accounts)])] : []),
     ...(state.grid === null ? [] : [encode(["grid", cborGridState(state.grid)])]),
+    ...(state.cuts ? [encode(["cuts", CUT_RECORD.write(state.cuts)])] : []),
   ];
 }
 
@@ -198,6 +202,7 @@ export function encodeState(state: LedgerState): Uint8Array {
       state.council && cborCouncil(state.council),
       state.accounts ? cborAccountsRecord(state.accounts) : null,
       state.grid && cborGridState(state.grid),
+      state.cuts ? CUT_RECORD.write(state.cuts) : null,
     ),
   );
 }
@@ -238,12 +243,13 @@ const fieldsDecoder = grownTuple(
   nullable(councilDecoder),
   nullable(accountsRecordDecoder),
   nullable(gridStateDecoder),
+  nullable(CUT_RECORD.read),
 );
 
 function stateDecoder(value: unknown): LedgerState {
   const [at, head, nextInterval, office, members, orders, money, policies, bids, ...rest] =
     fieldsDecoder(value);
-  const [governance, rules, successions, payments, records, main, council, accounts, grid] = rest;
+  const [governance, rules, successions, payments, records, main, council, accounts, grid, cuts] = rest;
   return {
     height: height(at),
     head,
@@ -262,6 +268,7 @@ function stateDecoder(value: unknown): LedgerState {
     successions,
     records,
     ...(accounts && { accounts }),
+    ...(cuts && { cuts }),
     ...governance,
   };
 }

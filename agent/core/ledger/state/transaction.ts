@@ -37,6 +37,7 @@ import { RECORDS_ACT, type RecordsAct } from "../../records/act.ts";
 import { SIGNATURE_BYTES, signBytes } from "../../signature.ts";
 import type { IntervalIndex, MicroCoins, Wh } from "../../units.ts";
 import { type AccountSteps, accountStepsDecoder, cborAccountSteps } from "../accounts/accountSteps.ts";
+import { CUT_ACT, type CutAct } from "../accounts/cutRecord.ts";
 import { cborEvidence, type Evidence, evidenceDecoder } from "./evidence.ts";
 import { cborRulesAt, type RulesAt, rulesAtDecoder } from "./rules.ts";
 
@@ -63,6 +64,7 @@ export type TransactionContent =
   | { readonly kind: "bid"; readonly bid: Bid }
   /** A word of the Regulator or the supplier, or a member's offer or condition. */
   | { readonly kind: "grid"; readonly request: GridRequest }
+  | { readonly kind: "cut"; readonly act: CutAct }
   /** A meter of the signer was taken off, and another put in its place. */
   | ({ readonly kind: "meter-swap" } & SwapStatement)
   /** A member under a curtailment order says that it will act; interval, kind and limit name the order. */
@@ -201,6 +203,10 @@ const CONTENT: {
     toCbor: ({ request }) => cborGridRequest(request),
     decoder: (value) => ({ kind: "grid", request: gridRequestDecoder(value) }),
   },
+  cut: {
+    toCbor: ({ act }) => CUT_ACT.write(act),
+    decoder: (value) => ({ kind: "cut", act: CUT_ACT.read(value) }),
+  },
 };
 const KINDS = Object.keys(CONTENT) as readonly TransactionContent["kind"][];
 
@@ -238,7 +244,7 @@ export function transactionNeeds({ transaction: { content } }: SignedTransaction
   if (content.kind === "roster" && "enrolment" in content.change)
     return enrolmentNeeds(content.change.enrolment);
   if (content.kind === "succession") return SINCE.successors;
-  if (content.kind === "accounts") return SINCE.accounts;
+  if (content.kind === "accounts" || content.kind === "cut") return SINCE.accounts;
   if (content.kind === "payment") return SINCE.payments;
   if (content.kind === "records") return SINCE.records;
   if (content.kind === "roster" && content.change.kind === "points") return SINCE.points;

@@ -21,6 +21,7 @@ import {
 } from "./applyAccountSteps.ts";
 import { applyBid, type BidEffectRefusal } from "./applyBid.ts";
 import { applyCouncilAct, type CouncilRefusal, motionInstead, PUT_TO_VOTE } from "./applyCouncilAct.ts";
+import { applyCutAct, type CutRefusal } from "./applyCutAct.ts";
 import { applyGrid, type GridRefusal } from "./applyGrid.ts";
 import { applyMeterSwap, type SwapEffectRefusal } from "./applyMeterSwap.ts";
 import { applyPayment, type PaymentRefusal } from "./applyPayment.ts";
@@ -45,6 +46,7 @@ export type EffectRefusal =
   | RulesEffectRefusal
   | SuccessionRefusal
   | PaymentRefusal
+  | CutRefusal
   | AccountsRefusal
   | CouncilRefusal
   | "KEY_STOPPED"
@@ -142,6 +144,8 @@ function askedEffect(
       return applyRules(context, state, content);
     case "succession":
       return applySuccession(context, state, sequence, content);
+    case "cut":
+      return applyCutAct(context, state, signer, content.act);
     case "accounts":
       return applyAccountSteps(context, state, content);
     case "payment":

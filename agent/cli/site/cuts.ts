@@ -1,0 +1,113 @@
+/** `edso site cuts`, `cut` and `protect`: who is warned or cut, and the manager's word on it. */
+
+import { Command } from "commander";
+import type { CutView } from "../../api/cuts.ts";
+import type { SiteStepsView } from "../../api/printed/bills.ts";
+import { flatsOf } from "../../billing/bills/overview.ts";
+import { pointName } from "../../billing/books/books.ts";
+import { LocalTime, machineTimeZone } from "../../config/localTime.ts";
+import { cutActText } from "../../core/ledger/accounts/cutRecord.ts";
+import { holderAt } from "../../core/ledger/accounts/tenancy.ts";
+import { newestEpoch } from "../../core/ledger/state/context.ts";
+import {
+  GRID_ADMIN,
+  MAX_WAITING_PER_SIGNER,
+  type Transaction,
+  transactionSignBytes,
+} from "../../core/ledger/state/transaction.ts";
+import { balanceOf } from "../../core/market/accounts.ts";
+import { coinsText } from "../../core/market/coins.ts";
+import { isMemberId, shortName } from "../../core/membership/address.ts";
+import { labelOf } from "../../core/membership/label.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { usageError } from "../failures/cliError.ts";
+import { type AskFlags, agentOf, asking } from "../options/gatewayOption.ts";
+import { textTable } from "../terminal/text.ts";
+import {
+  atDesk,
+  consentingSigner,
+  type Desk,
+  type DeskFlags,
+  partyText,
+  show,
+  signing,
+  sumText,
+  untilSettled,
+} from "./accounts/desk.ts";
+
+export function cutsCommand(dependencies: CliDependencies): Command {
+  return asking(new Command("cuts"), "list the points that are low, warned, cut or protected").action(
+    async (flags: AskFlags) => {
+      const { cuts = [] } = await agentOf(flags, dependencies).status();
+      const time = new LocalTime(machineTimeZone(dependencies.env));
+      const lines = cuts.length === 0 ? ["nobody is low, warned, cut or protected"] : cutTable(cuts, time);
+      dependencies.terminal.out(
+        `${flags.json === true ? JSON.stringify({ schema: "edso.cuts/1", cuts }) : lines.join("\n")}\n`,
+      );
+    },
+  );
+}
+
+export function cutCommand(dependencies: CliDependencies): Command {
+  return signing("cut", "let a flat be cut once its warning has run, within the policy's hours")
+    .argument("<flat>", "its name")
+    .option("--lift", "switch it on at once; its warning begins anew")
+    .action((flat: string, flags: DeskFlags & { readonly lift?: boolean }) =>
+      atDesk(flags, dependencies, (desk) => signAct(desk, "cut", flat, flags.lift !== true)),
+    );
+}
+
+export function protectCommand(dependencies: CliDependencies): Command {
+  return signing("protect", "never cut a flat, whatever is owed")
+    .argument("<flat>", "its name")
+    .option("--end", "protect it no more")
+    .action((flat: string, flags: DeskFlags & { readonly end?: boolean }) =>
+      atDesk(flags, dependencies, (desk) => signAct(desk, "protect", flat, flags.end !== true)),
+    );
+}
+
+async function signAct(desk: Desk, kind: "cut" | "protect", flat: string, isWanted: boolean): Promise<void> {
+  const { books, nextSequence: sequence } = desk;
+  const named = shortName(flat, books.genesis);
+  const point = isMemberId(named) ? named : flatsOf(books).get(labelOf(named));
+  if (point === undefined)
+    throw usageError(`the site has no flat ${flat}`, "`edso site accounts` lists them");
+  const act = { kind, point, isWanted };
+  const account = holderAt(books.tenancies, point, books.state.nextInterval);
+  const says = cutActText(act, (id) => pointName(books, id));
+  show(desk, [
+    says,
+    `held by ${partyText(desk, account)}, balance ${sumText(desk, balanceOf(books.state.money, account))}`,
+  ]);
+  const signer = await consentingSigner(desk);
+  await untilSettled(desk, sequence - MAX_WAITING_PER_SIGNER);
+  const transaction: Transaction = { signer: GRID_ADMIN, sequence, content: { kind: "cut", act } };
+  const { chainId, number: epoch } = newestEpoch(desk.keeper.place.context);
+  await desk.waiting.add({
+    transaction,
+    signature: await signer.sign(transactionSignBytes(transaction, chainId, epoch)),
+  });
+  const view: SiteStepsView = { schema: "edso.site-steps/1", steps: [says], sequences: [sequence] };
+  desk.dependencies.terminal.out(
+    desk.flags.json === true ? `${JSON.stringify(view)}\n` : `signed (transaction ${sequence})\n`,
+  );
+}
+
+function cutTable(cuts: readonly CutView[], time: LocalTime): readonly string[] {
+  const rows = cuts.map(({ point, account, creditMicroCoins: credit, stage, ...cut }) => {
+    const remarks = [
+      cut.isProtected && "protected",
+      cut.isOff && "off now",
+      cut.earliest !== null && `no cut before ${time.textOf(Date.parse(cut.earliest))} ${time.zone}`,
+      cut.awaitsManager && "not signed",
+    ];
+    return [
+      point,
+      account ?? "–",
+      credit === null ? "–" : coinsText(credit),
+      stage,
+      remarks.filter(Boolean).join(", "),
+    ];
+  });
+  return textTable(["point", "account", "credit left", "stage", ""], rows, ["left", "left", "right"]);
+}

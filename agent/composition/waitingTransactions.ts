@@ -1,0 +1,28 @@
+/** What a site's manager has signed waits in files. Handed in at each start, a payment outlives a crash before its block. */
+
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import type { AgentView } from "../api/agentView.ts";
+import { readInputFile } from "../config/inputFile.ts";
+import { ACCOUNTS_DIRECTORY } from "../config/tenantsFile.ts";
+import { decode } from "../core/codec.ts";
+import { MAX_TRANSACTION_BYTES, signedTransaction } from "../core/ledger/state/transaction.ts";
+import type { Logger } from "../ports/logger.ts";
+
+export async function handInWaiting(
+  dataDirectory: string,
+  { governance }: AgentView,
+  logger: Logger,
+): Promise<void> {
+  const directory = join(dataDirectory, ACCOUNTS_DIRECTORY, "waiting");
+  const names = (await readdir(directory).catch(() => [])).filter((name) => /^\d+\.tx$/.test(name));
+  for (const name of names.sort((one, other) => Number.parseInt(one, 10) - Number.parseInt(other, 10))) {
+    const encoded = await readInputFile(join(directory, name), MAX_TRANSACTION_BYTES).catch(
+      () => new Uint8Array(),
+    );
+    const read = decode(encoded, signedTransaction, MAX_TRANSACTION_BYTES);
+    const taken = read.kind === "accept" ? governance.take(read.value) : read;
+    if (taken.kind !== "accept" && taken.code !== "TRANSACTION_REPLAYED")
+      logger.warn("accounts.not-taken", { file: name, code: taken.code });
+  }
+}

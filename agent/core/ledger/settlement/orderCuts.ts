@@ -1,0 +1,84 @@
+/**
+ * The last step of a block, after its payments: who is warned, what came of the cuts before, and who is cut next.
+ *
+ * @source docs/cuts.md, "On the ledger"
+ */
+import { type ComplianceResult, toleratedWh } from "../../market/compliance.ts";
+import { cutHourOf } from "../../membership/cutTerms.ts";
+import type { GenesisBody } from "../../membership/genesis.ts";
+import { laterInterval } from "../../metering/interval.ts";
+import { type CutEvent, type CutOrder, NO_CUTS } from "../accounts/cutRecord.ts";
+import type { LedgerContext } from "../state/context.ts";
+import type { LedgerState } from "../state/state.ts";
+import { cutTermsAt, floorWh, isCutDue } from "./cutDue.ts";
+import type { SettledInterval } from "./settledInterval.ts";
+import { watchCredit } from "./watchCredit.ts";
+
+type Settled = { readonly state: LedgerState; readonly intervals: readonly SettledInterval[] };
+
+/**
+ * @param context with the roster of the block
+ * @param before the state after its transactions
+ * @param intervals that it settles
+ * @returns both with the cuts; the block's events stand in its last interval
+ */
+export function orderCuts(
+  context: LedgerContext,
+  before: LedgerState,
+  intervals: readonly SettledInterval[],
+): Settled {
+  const watched = watchCredit(context, before, intervals);
+  if (watched.length === 0 && before.cuts === undefined) return { state: before, intervals };
+  const { genesis, roster } = context;
+  const known = before.cuts ?? NO_CUTS;
+  const protectedPoints = known.protectedPoints.filter((point) => roster.byId.has(point));
+  const state = { ...before, cuts: { ...known, protectedPoints, watched } };
+  const standing = known.orders.filter(
+    (order) => order.interval >= state.nextInterval && isCutDue(genesis, state, order),
+  );
+  const given = newOrders(genesis, state, standing);
+  const cuts = [
+    ...known.orders
+      .filter((order) => !standing.includes(order))
+      .map((order): CutEvent => {
+        const result = isCutDue(genesis, state, order) ? obedience(order, intervals) : "lifted";
+        return { kind: "outcome", ...order, result };
+      }),
+    ...watched
+      .filter(({ since }) => since === state.height)
+      .map(({ point, account, stage }): CutEvent => ({ kind: "stage", point, account, stage })),
+    ...given.map((order): CutEvent => ({ kind: "order", ...order })),
+  ];
+  const orders = [...standing, ...given.map((order) => ({ ...order, acknowledged: false }))];
+  return {
+    state: { ...state, cuts: { ...state.cuts, orders } },
+    intervals: intervals.map((one) => (one === intervals.at(-1) && cuts.length > 0 ? { ...one, cuts } : one)),
+  };
+}
+
+/** The next interval has begun when a block is decided, so an order binds the one after it. */
+function newOrders(
+  genesis: GenesisBody,
+  state: LedgerState,
+  standing: readonly CutOrder[],
+): readonly CutOrder[] {
+  const interval = laterInterval(state.nextInterval, 1);
+  const terms = cutTermsAt(state, interval);
+  if (terms === undefined) return [];
+  const mayBegin = cutHourOf(terms, interval, genesis.intervalMs) === "begin";
+  return (mayBegin ? (state.cuts ?? NO_CUTS).watched : standing)
+    .map(({ point }) => ({ point, interval, max: floorWh(genesis, terms) }))
+    .filter((order) => isCutDue(genesis, state, order));
+}
+
+/** By the reading itself: a share of the gap is nothing that a relay could stop. */
+function obedience(
+  { point, interval, max }: CutOrder,
+  intervals: readonly SettledInterval[],
+): ComplianceResult {
+  const readings = intervals.find((settled) => settled.interval === interval)?.readings;
+  const content = readings?.find(({ reading }) => reading.member === point)?.reading.content;
+  if (content?.kind !== "measured") return "unknown";
+  const resolution = content.meters.reduce((sum, meter) => sum + meter.resolutionMilliWh, 0);
+  return -content.position <= toleratedWh(max, resolution) ? "complied" : "exceeded";
+}

@@ -1,0 +1,91 @@
+/**
+ * Follows the credit of every rented point from block to block.
+ *
+ * @source docs/cuts.md, "When a point is cut"
+ */
+
+import { MAX_COINS } from "../../codec.ts";
+import { least } from "../../integers.ts";
+import { isTenant, type SiteAccount } from "../../market/siteAccount.ts";
+import type { MemberId } from "../../membership/address.ts";
+import type { CutTerms } from "../../membership/cutTerms.ts";
+import { pointsOf } from "../../membership/roster.ts";
+import { microCoins } from "../../units.ts";
+import { type CreditStage, NO_CUTS, type Watch } from "../accounts/cutRecord.ts";
+import { holderAt } from "../accounts/tenancy.ts";
+import type { LedgerContext } from "../state/context.ts";
+import type { LedgerState } from "../state/state.ts";
+import { creditLeft, cutTermsAt, isNeverCut } from "./cutDue.ts";
+import type { SettledInterval } from "./settledInterval.ts";
+
+const DAY_MS = 86_400_000;
+
+/** After so many days what a point has cost counts half, so that its use follows the seasons. */
+const HALVED_AFTER_DAYS = 14;
+
+/**
+ * @param context with the roster of the block
+ * @param state after its transactions
+ * @param intervals that it settles
+ * @returns the watches after it; none unless the policy has terms
+ */
+export function watchCredit(
+  { genesis, roster }: LedgerContext,
+  state: LedgerState,
+  intervals: readonly SettledInterval[],
+): readonly Watch[] {
+  const terms = cutTermsAt(state, state.nextInterval);
+  if (terms === undefined) return [];
+  const perDay = Math.ceil(DAY_MS / (genesis.intervalMs * genesis.timeLapse));
+  const charges = intervals.flatMap((settled) => settled.charges ?? []);
+  const costOf = (account: SiteAccount) =>
+    charges.reduce((sum, one) => (one.account === account ? sum + one.standing - one.amount : sum), 0n);
+  return pointsOf(roster).flatMap(({ id: point }) => {
+    const account = holderAt(state.accounts?.tenancies ?? [], point, state.nextInterval);
+    if (!isTenant(account)) return [];
+    const cost = costOf(account);
+    const watch = withCost(watchOf(state, point, account), cost, intervals.length, perDay);
+    const left = creditLeft(genesis, state, watch);
+    const stage =
+      left < 0n && !isNeverCut(state, point) ? "warned" : stageWithCredit(watch, left, terms, perDay);
+    // Who paid all that the block before showed is warned anew, though this one has cost more.
+    const hasPaid = stage === "warned" && left + cost >= 0n;
+    return stage === watch.stage && !hasPaid
+      ? watch
+      : { ...watch, stage, since: state.height, isSigned: false };
+  });
+}
+
+function watchOf({ cuts = NO_CUTS, height }: LedgerState, point: MemberId, account: SiteAccount): Watch {
+  const known = cuts.watched.find((one) => one.point === point && one.account === account);
+  return (
+    known ?? {
+      point,
+      account,
+      stage: "sound",
+      since: height,
+      isSigned: false,
+      spent: microCoins(0n),
+      intervals: 0,
+    }
+  );
+}
+
+function withCost(watch: Watch, cost: bigint, count: number, perDay: number): Watch {
+  const spent = least(MAX_COINS, watch.spent + (cost > 0n ? cost : 0n));
+  const intervals = watch.intervals + count;
+  return intervals < HALVED_AFTER_DAYS * perDay
+    ? { ...watch, spent: microCoins(spent), intervals }
+    : { ...watch, spent: microCoins(spent / 2n), intervals: Math.floor(intervals / 2) };
+}
+
+/** Low ends a day above where it begins, or every night would end it. A first kettle is no day's use. */
+function stageWithCredit(
+  { stage, spent, intervals }: Watch,
+  left: bigint,
+  terms: CutTerms,
+  perDay: number,
+): CreditStage {
+  const days = terms.lowDays + (stage === "low" ? 1 : 0);
+  return left * BigInt(Math.max(intervals, perDay)) < spent * BigInt(days * perDay) ? "low" : "sound";
+}

@@ -1,0 +1,198 @@
+/**
+ * Works the switches of a site's points. A point is off only while an order binds this very interval and still holds with
+ * what the manager has signed since; in every doubt it is on.
+ *
+ * @source docs/cuts.md, "On again"
+ */
+
+import { isAgentError } from "../../core/errors.ts";
+import { type CutEvent, type CutOrder, MAX_ACKNOWLEDGED } from "../../core/ledger/accounts/cutRecord.ts";
+import type { Block } from "../../core/ledger/blocks/block.ts";
+import { cutTermsAt, isCutDue } from "../../core/ledger/settlement/cutDue.ts";
+import { beginBlock } from "../../core/ledger/state/context.ts";
+import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
+import { applyTransactions } from "../../core/ledger/transactions/applyTransactions.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { intervalAt, intervalEndMs, laterInterval } from "../../core/metering/interval.ts";
+import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
+import type { PointSwitch } from "../../ports/actuator.ts";
+import type { Cancel } from "../../ports/clock.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+import type { TransactionPool } from "../pools/transactionPool.ts";
+import type { AcknowledgementsModules } from "./acknowledgements.ts";
+
+/** What the service is made of. */
+export type CutModules = Pick<AcknowledgementsModules, "self" | "clock" | "isBehind" | "own" | "logger"> & {
+  readonly ledger: Pick<LedgerService, "state" | "next" | "onCommit">;
+  readonly transactionPool: Pick<TransactionPool, "next" | "onAdded">;
+  readonly switches: readonly PointSwitch[];
+};
+
+/** What is known of a switch. */
+export type SwitchState = {
+  /** The first interval of the cut that it holds; null while it is on. */
+  readonly offSince: number | null;
+  /** Code of its last command, when that failed. */
+  readonly failure: string | null;
+  /** It said off, and the meter counted on. */
+  readonly hasDisobeyed: boolean;
+};
+
+/** While anything is cut or has failed: the clock may be stepped or lose its trust, a board may come back. */
+const LOOK_EVERY_MS = 10_000;
+
+/** The switches of one gateway. */
+export class CutService {
+  readonly #modules: CutModules;
+  readonly #states = new Map<PointSwitch, SwitchState>();
+  /** The interval in which it started: everything stays on for the rest of it. */
+  readonly #startedIn: number;
+  #cancel: Cancel = () => {};
+  #stopListening = () => {};
+  #isStopped = false;
+  #waiting = 0;
+  #turn: Promise<unknown> = Promise.resolve();
+
+  constructor(modules: CutModules) {
+    this.#modules = modules;
+    this.#startedIn = this.#present();
+  }
+
+  start(): void {
+    const { ledger, transactionPool } = this.#modules;
+    this.#stopListening = ledger.onCommit(({ block }) => this.#inTurn(() => this.#follow(block)));
+    transactionPool.onAdded(({ transaction }) => {
+      if (transaction.signer === GRID_ADMIN && !this.#isStopped) this.#inTurn(() => this.#look());
+    });
+    this.#inTurn(() => this.#look());
+  }
+
+  /** Switches on: nobody stays cut by a gateway that does not run. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#stopListening();
+    this.#inTurn(() => this.#look());
+    await this.#turn;
+  }
+
+  /** @returns each switch that was told something, by the name of its point */
+  states(): readonly (SwitchState & { readonly point: string })[] {
+    return [...this.#states].map(([{ point }, state]) => ({ point, ...state }));
+  }
+
+  /** Cuts are repeated here, not at a boundary, where the line is the meters'. That also tries a switch before its first. */
+  async #follow({ header, body }: Block): Promise<void> {
+    for (const event of body.intervals.flatMap(({ cuts = [] }) => cuts))
+      if (event.kind === "outcome") this.#noteOutcome(event);
+    if (header.height < this.#modules.ledger.state.height) return;
+    await this.#look(this.#dueIn(this.#present() + 1).map(({ point }) => point));
+    await this.#acknowledge(intervalIndex(this.#present() + 1));
+  }
+
+  /** @param repeated points whose switches are told even what they hold */
+  async #look(repeated: readonly MemberId[] = []): Promise<void> {
+    const { ledger, switches } = this.#modules;
+    const at = this.#present();
+    const isBegun = at !== this.#startedIn;
+    const off = isBegun ? this.#dueIn(at).flatMap(({ point }) => this.#switchesOf(point)) : [];
+    const again = repeated.flatMap((point) => this.#switchesOf(point));
+    const floorW = cutTermsAt(ledger.state, at)?.floorW ?? 0;
+    // Who gets power waits neither for a cut nor for a board that is silent.
+    const rank = (one: PointSwitch) => (this.#states.get(one)?.failure ? 2 : Number(off.includes(one)));
+    for (const one of switches.toSorted((left, right) => rank(left) - rank(right))) {
+      const known = this.#states.get(one);
+      // A dead board has many switches, each with a timeout. The look that waits may be a payment's, and tries them too.
+      if (known?.failure && this.#waiting > 0) break;
+      const isRight = known?.failure === null && (known.offSince !== null) === off.includes(one);
+      if (!isRight || again.includes(one)) await this.#tell(one, off.includes(one) ? floorW : null);
+    }
+    this.#schedule(at);
+  }
+
+  /** @param floorW of a cut; null switches on */
+  async #tell(one: PointSwitch, floorW: number | null): Promise<void> {
+    const { ledger, logger } = this.#modules;
+    const known = this.#states.get(one) ?? { offSince: null, failure: null, hasDisobeyed: false };
+    try {
+      await (floorW === null
+        ? one.supply()
+        : one.cut(floorW, Math.ceil((2 * ledger.next.genesis.intervalMs) / 1000)));
+      const offSince = floorW === null ? null : (known.offSince ?? this.#present());
+      if (offSince !== known.offSince)
+        logger.info(offSince === null ? "cuts.on" : "cuts.off", { point: one.point });
+      this.#states.set(one, { ...known, offSince, failure: null });
+    } catch (error) {
+      if (!isAgentError(error)) throw error;
+      if (known.failure === null) logger.error("cuts.switch-failed", error, { point: one.point });
+      this.#states.set(one, { ...known, failure: error.code });
+    }
+  }
+
+  async #acknowledge(interval: IntervalIndex): Promise<void> {
+    const answers = (one: PointSwitch) => this.#states.get(one)?.failure === null;
+    const points = this.#dueIn(interval).flatMap(({ point }) =>
+      this.#switchesOf(point).some(answers) ? [point] : [],
+    );
+    while (points.length > 0) {
+      const act = { kind: "acknowledge", interval, points: points.splice(0, MAX_ACKNOWLEDGED) } as const;
+      await this.#modules.own.submit({ kind: "cut", act });
+    }
+  }
+
+  /** The first interval of a cut may have begun with power. */
+  #noteOutcome({ point, interval, result }: Extract<CutEvent, { kind: "outcome" }>): void {
+    for (const one of this.#switchesOf(point)) {
+      const known = this.#states.get(one);
+      const isTelling = result === "complied" || result === "exceeded";
+      if (isTelling && known !== undefined && (known.offSince ?? interval) < interval)
+        this.#states.set(one, { ...known, hasDisobeyed: result === "exceeded" });
+    }
+  }
+
+  /** A payment counts from the moment it is signed. */
+  #dueIn(interval: number): readonly CutOrder[] {
+    const { ledger, clock, isBehind, transactionPool } = this.#modules;
+    const orders = (ledger.state.cuts?.orders ?? []).filter((order) => order.interval === interval);
+    if (orders.length === 0 || this.#isStopped || clock.trust() === "unsynchronised" || isBehind()) return [];
+    const waiting = transactionPool
+      .next(ledger.state)
+      .filter(({ transaction }) => transaction.signer === GRID_ADMIN);
+    const { context, state } = beginBlock(ledger.next, ledger.state);
+    const after = applyTransactions(
+      context,
+      { ...state, nextInterval: laterInterval(state.nextInterval, 1) },
+      waiting,
+    ).state;
+    return orders.filter((order) => isCutDue(context.genesis, after, order));
+  }
+
+  #switchesOf(point: MemberId): readonly PointSwitch[] {
+    const { ledger, self, switches } = this.#modules;
+    const member = ledger.next.roster.byId.get(point);
+    return member?.point?.gateway === self ? switches.filter((one) => one.point === member.name) : [];
+  }
+
+  #schedule(lookedIn: IntervalIndex): void {
+    const { clock, ledger } = this.#modules;
+    this.#cancel();
+    const isAtRest = this.states().every(({ offSince, failure }) => offSince === null && failure === null);
+    if (this.#isStopped || (isAtRest && (ledger.state.cuts?.orders.length ?? 0) === 0)) return;
+    const leftMs = Math.max(0, intervalEndMs(lookedIn, ledger.next.genesis.intervalMs) - clock.nowMs());
+    this.#cancel = clock.after(Math.min(LOOK_EVERY_MS, leftMs), () => this.#inTurn(() => this.#look()));
+  }
+
+  #present(): IntervalIndex {
+    return intervalAt(this.#modules.clock.nowMs(), this.#modules.ledger.next.genesis.intervalMs);
+  }
+
+  #inTurn(work: () => Promise<void>): void {
+    this.#waiting += 1;
+    const run = () => {
+      this.#waiting -= 1;
+      return work();
+    };
+    this.#turn = this.#turn
+      .then(run)
+      .catch((error: unknown) => this.#modules.logger.error("cuts.failed", error));
+  }
+}

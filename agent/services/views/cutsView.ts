@@ -1,0 +1,73 @@
+/** Who is low, warned, cut or protected, and what the manager has to see to. */
+
+import type { CutView } from "../../api/cuts.ts";
+import type { StatusView } from "../../api/status.ts";
+import type { Watch } from "../../core/ledger/accounts/cutRecord.ts";
+import { creditLeft, cutTermsAt, isNeverCut, warningEndsAt } from "../../core/ledger/settlement/cutDue.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { cutHourOf } from "../../core/membership/cutTerms.ts";
+import type { GenesisBody } from "../../core/membership/genesis.ts";
+import { pointsOf, type RosterMember } from "../../core/membership/roster.ts";
+import type { CutService } from "../curtailment/cuts.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+
+export type CutFacts = {
+  readonly ledger: Pick<LedgerService, "state" | "next">;
+  readonly enrolled: Pick<RosterMember, "id">;
+  /** Absent without switches. */
+  readonly cuts?: Pick<CutService, "states"> | undefined;
+};
+
+/** Holidays and a weekend may lie between the end of a warning and the cut; beyond so many intervals "not before" will do. */
+const LOOK_AHEAD = 1_344;
+
+/** @returns that part of the status; nothing where the ledger knows of no cuts */
+export function cutsView({ ledger: { state, next }, cuts }: CutFacts): Pick<StatusView, "cuts"> {
+  if (state.cuts === undefined) return {};
+  const { watched, orders } = state.cuts;
+  const switched = cuts?.states() ?? [];
+  const isByRule = cutTermsAt(state, state.nextInterval)?.by === "rule";
+  const views = pointsOf(next.roster).flatMap(({ id, name }): CutView[] => {
+    const watch = watched.find(({ point }) => point === id);
+    const stage = orders.some(({ point }) => point === id) ? "cut" : (watch?.stage ?? "sound");
+    const view = {
+      point: name,
+      account: watch?.account ?? null,
+      isProtected: isNeverCut(state, id),
+      creditMicroCoins: watch === undefined ? null : String(creditLeft(next.genesis, state, watch)),
+      earliest: watch !== undefined && stage === "warned" ? earliestOf(next.genesis, state, watch) : null,
+      awaitsManager: stage === "warned" && !isByRule && watch?.isSigned === false,
+      isOff: switched.some(({ point, offSince }) => point === name && offSince !== null),
+    };
+    return stage === "sound" && !view.isProtected ? [] : [{ ...view, stage }];
+  });
+  return { cuts: views.sort((one, other) => (one.point < other.point ? -1 : 1)) };
+}
+
+/** @returns of each fault of switches its code, and the points that have it */
+export function switchFaults({ ledger: { state, next }, enrolled, cuts }: CutFacts) {
+  const switched = cuts?.states() ?? [];
+  const own = pointsOf(next.roster, enrolled.id);
+  const ordered = own.filter(({ id }) => state.cuts?.orders.some(({ point }) => point === id));
+  const faults = [
+    [
+      "SWITCH_FAILED",
+      switched.flatMap(({ point, failure }) => (failure === null ? [] : `${point} (${failure})`)),
+    ],
+    ["SWITCH_DISOBEYS", switched.flatMap(({ point, hasDisobeyed }) => (hasDisobeyed ? point : []))],
+    [
+      "SWITCH_MISSING",
+      ordered.flatMap(({ name }) => (switched.some(({ point }) => point === name) ? [] : name)),
+    ],
+  ] as const;
+  return faults.filter(([, points]) => points.length > 0);
+}
+
+function earliestOf(genesis: GenesisBody, state: LedgerState, watch: Watch): string | null {
+  const terms = cutTermsAt(state, state.nextInterval);
+  if (terms === undefined) return null;
+  const first = state.nextInterval + 1 + Math.max(1, warningEndsAt(genesis, terms, watch) - state.height);
+  let at = first;
+  while (at < first + LOOK_AHEAD && cutHourOf(terms, at, genesis.intervalMs) !== "begin") at += 1;
+  return new Date(at * genesis.intervalMs).toISOString();
+}

@@ -1,0 +1,39 @@
+/** The switch of a point over Modbus TCP: a device that limits keeps the floor, and "on" needs no memory. */
+
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { unixMs } from "../../../agent/core/units.ts";
+import type { HoldKeeper } from "../../../agent/ports/actuator.ts";
+import { pointSwitch } from "../../../drivers/actuator/pointSwitch.ts";
+import { openLine } from "../../../drivers/line.ts";
+import { actuatorDefinition } from "../../../drivers/registry.ts";
+import { inverterSpace } from "../../support/inverterSpace.ts";
+import { startModbusTcpDevice } from "./modbusTcpDevice.ts";
+
+const test = suite("pointSwitch");
+
+for (const [id, cutPermille] of [
+  ["relay-coil", 0],
+  ["sunspec-model-123", 46],
+] as const)
+  test(`${id} cuts 11 kW to ${cutPermille} ‰, and a switch that knows nothing of it ends that`, async () => {
+    const nowMs = () => unixMs(0);
+    const device = await startModbusTcpDevice(inverterSpace(), nowMs);
+    const settings = { baudRate: 9600, parity: "none", dataBits: 8, stopBits: 1 } as const;
+    const line = await openLine({ ...settings, path: device.path, nowMs, onEvent: () => {} });
+    const definition = actuatorDefinition(id);
+    const open = (holds: HoldKeeper) => line.actuator({ definition, unitId: 1, holds });
+    const fresh = () => pointSwitch({ point: "flat-1", ratedW: 11_000 }, definition, open);
+    const shown = async () => (await open({ held: () => null, keep: async () => {} }).read()).limitPermille;
+    try {
+      await fresh().cut(500, 1_800);
+      assert.is(await shown(), cutPermille);
+      await fresh().supply();
+      assert.is(await shown(), 1_000);
+    } finally {
+      await line.close();
+      await device.stop();
+    }
+  });
+
+test.run();
