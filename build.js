@@ -86,7 +86,10 @@ async function buildParts() {
     splitting: true,
     minifyWhitespace: true,
     legalComments: "none",
-    plugins: [{ name: "manifest", setup: manifestFromLauncher }],
+    plugins: [
+      { name: "manifest", setup: manifestFromLauncher },
+      { name: "wasm", setup: withoutNoiseWasm },
+    ],
   });
   const parts = await Promise.all(outputFiles.map(asScript));
   writeWhole(resolve(root, `${outfile}.parts`), indexed(parts));
@@ -102,6 +105,15 @@ function manifestFromLauncher(build) {
       ? { path: "edso:manifest", external: true }
       : null,
   );
+}
+
+/** Noise instantiates two modules of WebAssembly as it loads, which adapters/transport/encryption.ts never calls. */
+function withoutNoiseWasm(build) {
+  const contents = "export const newInstance = () => null, digest = null; export class ChaCha20Poly1305 {}";
+  build.onResolve({ filter: /^@chainsafe\/as-(sha256|chacha20poly1305)$/ }, ({ path, importer }) =>
+    importer.includes("/@libp2p/noise/") ? { path, namespace: "unused" } : null,
+  );
+  build.onLoad({ filter: /./, namespace: "unused" }, () => ({ contents }));
 }
 
 /** Node 20 gives bytecode of scripts, not of modules. Names are kept: stack traces and errors' own names are made of them. */
@@ -150,8 +162,12 @@ async function pageFiles() {
     write: false,
   };
   // These are copied elsewhere, so each is whole.
-  const entryPoints = ["verify.ts", "verifier.ts", "verifier.css"].map((name) => join(folder, "verifier", name));
-  const builds = await Promise.all([options, { ...options, entryPoints, splitting: false }].map(esbuild.build));
+  const entryPoints = ["verify.ts", "verifier.ts", "verifier.css"].map((name) =>
+    join(folder, "verifier", name),
+  );
+  const builds = await Promise.all(
+    [options, { ...options, entryPoints, splitting: false }].map(esbuild.build),
+  );
   const built = builds.flatMap(({ outputFiles }) => outputFiles.map(({ path, text }) => [path, text]));
   return JSON.stringify({
     "/": readFileSync(join(folder, "index.html"), "utf8"),

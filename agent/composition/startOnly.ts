@@ -7,11 +7,19 @@ import { type StartDependencies, startCommand } from "../cli/gateway/start.ts";
 import { processTerminal } from "../cli/terminal/terminal.ts";
 import { ownDefinition } from "./lines.ts";
 
+/** No machine code for what runs once an interval, and a heap that is collected before it grows. */
+const SMALL_HEAP = "--no-sparkplug --optimize-for-size";
+
 export const startDependencies: StartDependencies = {
   version: manifest.version,
   env: process.env,
   terminal: processTerminal(process.env),
-  startAgent: async (config) => (await import("./runGateway.ts")).superviseAgent(config),
+  startAgent: async (config) => {
+    const agent = await (await import("./runGateway.ts")).superviseAgent(config);
+    // Only now: with other flags V8 refuses all bytecode, that of Node's own modules too.
+    (await import("node:v8")).setFlagsFromString(SMALL_HEAP);
+    return agent;
+  },
   offerPage: async (offer) => (await import("./offerPage.ts")).offerPage(offer),
   meterDefinitions: () => METER_KINDS.map(kindInfo),
   readDefinition: (path, use) => definitionSummary(ownDefinition(path, use)),

@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { z } from "zod";
+import * as z from "zod";
 import { readBounded } from "./boundedFile.ts";
 import type { Environment } from "./environment.ts";
 import { lookalike } from "./inputFile.ts";

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { z } from "zod";
+import * as z from "zod";
 import { isTenant, type SiteAccount } from "../core/market/siteAccount.ts";
 import {
   CLAIM_CODE_BYTES,

@@ -82,10 +82,13 @@ function writeObject(pen: Pen, value: null | Uint8Array | readonly unknown[]): v
 }
 
 function writeText(pen: Pen, text: string): void {
-  const start = pen.at + headBytes(utf8Bytes(text));
-  const { written } = UTF8.encodeInto(text, pen.into.subarray(start));
-  writeHead(pen, MAJOR.text, written);
-  pen.at = start + written;
+  const length = utf8Bytes(text);
+  writeHead(pen, MAJOR.text, length);
+  // Most texts are one short word of ASCII, for which a view of the bytes costs more than the copy.
+  if (length === text.length)
+    for (let at = 0; at < length; at += 1) pen.into[pen.at + at] = text.charCodeAt(at);
+  else UTF8.encodeInto(text, pen.into.subarray(pen.at));
+  pen.at += length;
 }
 
 function writeBig(pen: Pen, value: bigint): void {

@@ -52,9 +52,8 @@ export class CodecError extends AgentError<CodecErrorCode> {}
 
 /** @param value arrays of integers, bytes, text, booleans and null @returns its one encoding */
 export function encode(value: Cbor): Uint8Array {
-  const encoded = encodeCbor(value) ?? dagCbor.encode(value);
   // Some lengths come as a Node Buffer, whose `slice` shares memory where a byte array's copies.
-  return new Uint8Array(encoded.buffer, encoded.byteOffset, encoded.length);
+  return encodeCbor(value) ?? new Uint8Array(dagCbor.encode(value));
 }
 
 /**
@@ -236,8 +235,7 @@ function nestsTooDeep(encoded: Uint8Array): boolean {
     const short = head & 31;
     if (short > 27) return false;
     const argumentBytes = short < 24 ? 0 : 2 ** (short - 24);
-    const argument =
-      argumentBytes === 0 ? short : bigEndian(encoded.subarray(at + 1, at + 1 + argumentBytes));
+    const argument = argumentBytes === 0 ? short : bigEndian(encoded, at + 1, at + 1 + argumentBytes);
     at += 1 + argumentBytes + (major === 2 || major === 3 ? argument : 0);
     const items = major === 4 ? argument : major === 5 ? 2 * argument : major === 6 ? 1 : 0;
     if (items > 0 && open.push(items) > MAX_DEPTH) return true;
@@ -256,6 +254,8 @@ function closeFinished(open: number[]): void {
   }
 }
 
-function bigEndian(digits: Uint8Array): number {
-  return digits.reduce((value, digit) => value * 256 + digit, 0);
+function bigEndian(digits: Uint8Array, from: number, to: number): number {
+  let value = 0;
+  for (let at = from; at < Math.min(to, digits.length); at += 1) value = value * 256 + (digits[at] ?? 0);
+  return value;
 }

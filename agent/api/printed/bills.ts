@@ -1,5 +1,5 @@
 /** What `edso bill` and the commands of a site's accounts print. Cents are a currency's smallest unit; what is owed is above 0. */
-import { z } from "zod";
+import * as z from "zod";
 
 const span = { fromMs: z.int(), toMs: z.int() };
 

@@ -16,11 +16,13 @@ const STORED = join(import.meta.dirname, "stored.json");
 const PAGE = resolve(import.meta.dirname, "../../../BENCHMARKS.md");
 const MARKS = { begin: "<!-- npm run bench writes from here -->", end: "<!-- up to here -->" };
 const IDS = Array.from({ length: 14 }, (_, at) => `P${at + 1}`);
+/** These are bundled by themselves. */
+const COMPUTED = ["P1", "P2", "P3", "P4", "P8"];
 
 type Measure = readonly [ids: readonly string[], measure: (run: Run) => Promise<readonly Figure[]>];
 
 const MEASURES: readonly Measure[] = [
-  ...["P1", "P2", "P3", "P4", "P8"].map((id): Measure => [[id], (run) => measureComputed(id, run)]),
+  ...COMPUTED.map((id): Measure => [[id], (run) => measureComputed(id, run)]),
   [["P7"], measureCard],
   [["P9"], measureStart],
   [["P12"], measureBus],
@@ -54,7 +56,7 @@ function read(args: readonly string[]) {
 }
 
 async function run({ quick, store, program, only }: ReturnType<typeof read>): Promise<number> {
-  if (program === undefined) await buildProgram();
+  if (program === undefined && only.some((id) => !COMPUTED.includes(id))) await buildProgram();
   const given = { isQuick: quick, program: resolve(program ?? PROGRAM), tell: console.error };
   const [figures, broken]: [Figure[], string[]] = [[], []];
   for (const [ids, measure] of MEASURES.filter(([some]) => some.some((id) => only.includes(id)))) {

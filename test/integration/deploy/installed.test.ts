@@ -51,6 +51,8 @@ async function installUpgradePurge(architecture: Architecture): Promise<void> {
   const root = new DebianRoot(await mkdtemp(join(work, "root-")));
   await root.dpkg("--install", path);
   judgeFiles(root, architecture);
+  await root.node(architecture, ["edso.js", "--compile"]);
+  assert.ok(existsSync(join(root.path, "usr/lib/edso/edso.js.bytecode")));
   const version = await root.node(architecture, ["--input-type=module", "--eval", LOAD_ALL]);
   assert.is(version, `${manifest.version}\n`);
 

@@ -16,6 +16,7 @@ const SERVICES = [
   "edso-update",
   "edso-host-keys",
   "edso-grow-data",
+  "edso-compile",
 ];
 const FOLDERS = [
   "systemd",

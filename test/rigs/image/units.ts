@@ -14,6 +14,7 @@ const SERVICES = [
   "edso-update",
   "edso-host-keys",
   "edso-grow-data",
+  "edso-compile",
 ];
 
 /** @param home that has started @param notes take tests and figures */

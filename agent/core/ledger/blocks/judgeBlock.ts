@@ -233,8 +233,9 @@ function judgeReadings(
   for (const { interval, readings } of block.body.intervals) {
     const judged = judgeInterval(context, before, interval, readings);
     if (judged.kind !== "accept") return judged;
-    before = settleInterval(context, before, readings, begun.money).state;
     signatures += readings.length;
+    if (interval === block.body.intervals.at(-1)?.interval) break;
+    before = settleInterval(context, before, readings, begun.money).state;
   }
   return accept(signatures);
 }

@@ -56,7 +56,7 @@ function balancing(): Figures {
 /** Readings and COMMITs are verified with their block; as many signatures again stand for the PREPAREs. */
 async function wholeRound(): Promise<Figures> {
   const members = 100;
-  const chain = signedChain(members, isQuick ? 12 : 30);
+  const chain = signedChain(members, isQuick ? 12 : 80);
   const context = asGateway(chain.context);
   const times: number[] = [];
   await withTemporaryDirectory(async (directory) => {
@@ -71,7 +71,10 @@ async function wholeRound(): Promise<Figures> {
     }
     await store.close();
   });
-  const [ourMs, compared] = [median(times), isQuick ? [3, 7] : [3, 4, 5, 7, 12, 30, 200, 500]];
+  const [ourMs, compared] = [
+    median(times.slice(times.length >> 1)),
+    isQuick ? [3, 7] : [3, 4, 5, 7, 12, 30, 200, 500],
+  ];
   const { javascript, revm } = solidityRoundMs(members, compared);
   const against = (evm: string, evmMs: number, atLeast: number) => ({
     what: `a round of 100 against Solidity on ${evm}`,
