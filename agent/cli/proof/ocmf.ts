@@ -5,6 +5,7 @@ import { Command } from "commander";
 import { equalBytes, toHex } from "../../core/bytes.ts";
 import { periodOfReading, readingsIn } from "../../core/ledger/proofs/shownFacts.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
+import { signingKeysOf } from "../../core/ledger/reports/streetBook.ts";
 import type { SwapStatement } from "../../core/ledger/state/transaction.ts";
 import { type MemberId, memberIdOf } from "../../core/membership/address.ts";
 import { inWords } from "../../core/membership/aliases.ts";
@@ -49,7 +50,7 @@ async function print(ledger: OpenLedger, flags: Flags, dependencies: CliDependen
   const { keys, book, period } = await householdLedger(ledger, name, wanted);
   const identity = await dependencies.loadIdentity(join(config.dataDirectory, KEYS_DIRECTORY));
   const own = [...book.households].find(
-    ([id, body]) => keys.has(id) && equalBytes(body.publicKey, identity.publicKey),
+    ([id]) => keys.has(id) && signingKeysOf(book, id).some((key) => equalBytes(key, identity.publicKey)),
   );
   if (own === undefined) throw new CliError("OCMF_NOT_OWN", { member: name });
   const [member, enrolled] = own;

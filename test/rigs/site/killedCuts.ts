@@ -32,15 +32,18 @@ const INTERVAL_MS = 2_000;
 const TIME_LAPSE = 3_600;
 const PATIENCE_MS = 120_000;
 
-/** @returns of each kill that left the flat without power, the ms from the next start until it had it */
-export function killDuringCuts(kills: number): Promise<readonly number[]> {
+/**
+ * @param moments as `kill` takes them; one that finds the flat with power is tried again
+ * @returns of each the ms from the next start until the flat had power
+ */
+export function killDuringCuts(moments: readonly (number | null)[]): Promise<readonly number[]> {
   return withTemporaryDirectory(async (root) => {
     const house = new KilledHouse(root);
     try {
       await house.found();
       const waitsMs: number[] = [];
-      while (waitsMs.length < kills)
-        waitsMs.push(...(await house.kill(waitsMs.length % 10 === 0 ? null : waitsMs.length / kills)));
+      while (waitsMs.length < moments.length)
+        waitsMs.push(...(await house.kill(moments[waitsMs.length] ?? null)));
       await house.startWithoutKeys();
       await house.protect();
       return waitsMs;
@@ -206,7 +209,8 @@ cutOff: { noticeHours: 2, days: [mon, tue, wed, thu, fri, sat, sun] }
 /** No command makes a site in time-lapse. */
 async function hurry(data: string): Promise<void> {
   const path = join(data, "genesis.cbor");
-  const body = { ...(await readGenesisLayers(path, verify)).genesis.body, timeLapse: TIME_LAPSE };
+  const { genesis } = await readGenesisLayers(path, verify);
+  const body = { ...genesis.body, timeLapse: TIME_LAPSE };
   const { sign } = openSigner((await loadKeys(join(data, "grid-admin"))).ledger);
-  await writeFile(path, encodeGenesis({ body, signature: await sign(genesisSignBytes(body)) }));
+  await writeFile(path, encodeGenesis({ ...genesis, body, signature: await sign(genesisSignBytes(body)) }));
 }

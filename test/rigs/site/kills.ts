@@ -5,10 +5,16 @@ import { buildProgram } from "../../support/demoProcess.ts";
 import { killDuringCuts } from "./killedCuts.ts";
 
 const LIMIT_MS = 60_000;
+/** Side by side: each mostly waits for its next cut. */
+const HOUSES = 3;
 
 const { values } = parseArgs({ options: { kills: { type: "string", default: "100" } } });
 await buildProgram();
-const waitsMs = (await killDuringCuts(Number(values.kills)))
+const kills = Number(values.kills);
+const moments = Array.from({ length: kills }, (_, at) => (at % 10 === 0 ? null : at / kills));
+const houses = Array.from({ length: HOUSES }, (_, house) => moments.filter((_, at) => at % HOUSES === house));
+const waitsMs = (await Promise.all(houses.map(killDuringCuts)))
+  .flat()
   .map(Math.round)
   .sort((one, other) => one - other);
 const late = waitsMs.filter((waitMs) => waitMs > LIMIT_MS).length;
