@@ -271,7 +271,7 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
       ["modbus"],
       ["actuator", "telegram"],
       ["line"],
-      ["configuredActuators", "commissioning", "simulator"],
+      ["configuredActuators", "configuredDispatchables", "commissioning", "simulator"],
     ],
   },
   {
@@ -330,7 +330,7 @@ export const ROOMS: readonly RegExp[] = [
   /^firmware-config\/(boards|main)\.ts$/,
   /^firmware-config\/(boot|lint|system)\//,
   /^systemd\/(edso(-[a-z]+)?\.(service|path|socket|timer)|(sysusers|tmpfiles)\.d\/edso\.conf)$/,
-  /^drivers\/(line|registry|driverError|configuredActuators)\.ts$/,
+  /^drivers\/(line|registry|driverError|configuredActuators|configuredDispatchables)\.ts$/,
   /^drivers\/(definition|definitions|reading|actuator|commissioning|modbus|telegram|simulator)\//,
   /^deploy\/(deployError|runTool)\.ts$/,
   /^deploy\/(deb|launch|monitoring|release|sbom|takeOver|image|firstBoot|update)\//,
