@@ -67,6 +67,7 @@ export const accessView = z.object({
   address: z.string().describe("Under which readers ask for this household's records."),
   terms,
   records: z.int(),
+  stores: z.array(z.string()).describe("The own ones, which get encrypted copies."),
   grants: z.array(
     z.object({
       reader,

@@ -55,7 +55,7 @@ export function recordsTold(
 
 export function accessTold(
   modules: RecordsModules,
-  { letterbox, audit, holdings }: RecordsParts,
+  { letterbox, audit, holdings, copies }: RecordsParts,
 ): AccessView {
   const { regulatorKey, nowSeconds: now } = accessFacts(modules);
   const who = (key: string) => ({
@@ -76,6 +76,7 @@ export function accessTold(
     address: modules.enrolled.address,
     terms: termsTold(modules),
     records: holdings.shelf.all(modules.self).length,
+    stores: copies.map(({ store }) => store.url),
     grants: comingPage(modules).grants.map((given) => ({
       ...given.grant,
       reader: who(given.grant.reader.key),

@@ -36,19 +36,18 @@ export function recordSections({ nowMs }: Heard): Child {
         quiet(words.compare(GRANT_DAYS)),
         rows(waiting, ({ reason, reader }) => [
           quiet(says(reason)),
-          order("confirm", reader),
-          " ",
-          order("refuse", reader),
+          h("p", {}, order("confirm", reader), " ", order("refuse", reader)),
         ]),
       ),
     section(
       words.title,
       quiet(words.kept(records, terms.copies)),
+      access.stores.map((url) => quiet(words.store(url))),
       terms.inquiryDays > 0 &&
         quiet(words.inquiry(terms.inquiryDays, terms.inquiryFrom ? date(terms.inquiryFrom * 1_000) : "")),
       rows(standing, (grant) => [
         quiet(words.until(date(grant.untilSeconds * 1_000))),
-        order("revoke", grant.reader),
+        h("p", {}, order("revoke", grant.reader)),
       ]),
       quiet(grants.length > 0 ? words.staysRead : words.nobody),
     ),

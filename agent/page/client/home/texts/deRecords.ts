@@ -5,6 +5,7 @@ export const deRecords: typeof enRecords = {
   title: "Wer Ihre feine Aufzeichnung lesen darf",
   kept: (records, copies) =>
     `Aufzeichnungen: ${records}. Bis zu ${copies} Nachbarn bewahren je eine verschlüsselte Kopie auf, die sie nicht lesen können.`,
+  store: (url) => `Eine verschlüsselte Kopie geht an ${url}.`,
   inquiry: (days, from) =>
     `Die Aufsicht darf die letzten ${days} Tage lesen${from && `, aber keinen vor dem ${from}`}. Sie erfahren es jedes Mal.`,
   nobody: "Sie haben es niemandem erlaubt.",

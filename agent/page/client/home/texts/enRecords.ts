@@ -4,6 +4,7 @@ export const enRecords = {
   title: "Who may read your detailed record",
   kept: (records: number, copies: number) =>
     `Records: ${records}. Up to ${copies} neighbours keep a locked copy of each, which they cannot read.`,
+  store: (url: string) => `A locked copy goes to ${url}.`,
   inquiry: (days: number, from: string) =>
     `The Regulator may read the last ${days} days${from && `, but none before ${from}`}. You are told each time.`,
   nobody: "You have allowed nobody.",
