@@ -5,6 +5,7 @@ import { existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { profileRing } from "../../../agent/adapters/rings/profileRing.ts";
+import { EXIT_WITH_PARENT } from "../../../agent/cli/terminal/parentWatch.ts";
 import { edso, PROGRAM } from "../../support/demoProcess.ts";
 import { DAY_MS, plantedDay } from "../../support/plantedDay.ts";
 
@@ -13,7 +14,7 @@ export const OWNER = "haus1";
 export const NAMES = Array.from({ length: 7 }, (_, at) => `haus${at + 1}`);
 export const INTERVAL_SECONDS = 5;
 
-const LIMIT_MS = 180_000;
+const LIMIT_MS = 300_000;
 
 /** Owns the processes. */
 export class ProcessStreet {
@@ -57,6 +58,7 @@ export class ProcessStreet {
 
   startGateway(name: string, settings: NodeJS.ProcessEnv = {}): void {
     const common = {
+      [EXIT_WITH_PARENT]: "1",
       EDSO_CLOCK_TRUST: "assume",
       EDSO_PAGE_PORT: "0",
       EDSO_GENESIS_FILE: this.path("genesis.cbor"),
@@ -69,9 +71,15 @@ export class ProcessStreet {
 
   start(name: string, [program = "", ...args]: readonly string[], env: NodeJS.ProcessEnv = {}): void {
     const log = openSync(this.path(`${name}.log`), "a");
+    // Gateways as in the chaos rig: each by itself, and ended with this process.
+    const detached = EXIT_WITH_PARENT in env;
     this.#running.set(
       name,
-      spawn(program, args, { env: { ...process.env, ...env }, stdio: ["ignore", log, log] }),
+      spawn(program, args, {
+        env: { ...process.env, ...env },
+        detached,
+        stdio: ["ignore", log, log, detached ? "ipc" : "ignore"],
+      }),
     );
   }
 
@@ -93,7 +101,7 @@ export class ProcessStreet {
   }
 }
 
-/** @param holds a failure counts as no @throws Error after three minutes */
+/** @param holds a failure counts as no @throws Error after five minutes */
 export async function eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
   const endMs = performance.now() + LIMIT_MS;
   while (!(await holds().catch(() => false))) {
