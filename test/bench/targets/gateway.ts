@@ -1,5 +1,5 @@
 /** P7 and P9: what one gateway of a street of seven writes to its card, and how long it takes to start. */
-import { execFileSync, spawn } from "node:child_process";
+import { execFile, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -107,10 +107,15 @@ function writtenIn(street: MeasuredStreet, wanted: number): Promise<Written> {
     await untilQuiet(street);
     return blocksOf(gateway).length;
   };
-  return onCard(gateway, async (count) => {
+  return onCard(gateway, async (count, data) => {
     await afterBlocks(4);
     const [before, from] = [count("synced"), blocksOf(gateway).length];
-    const blocks = (await afterBlocks(wanted)) - from;
+    // What the kernel does by itself within half a minute, and so in every real interval.
+    const writeBack = setInterval(
+      () => execFile("sync", ["--data", join(data, "frames/frames.log")]),
+      street.intervalMs,
+    );
+    const blocks = (await afterBlocks(wanted).finally(() => clearInterval(writeBack))) - from;
     const after = count();
     return {
       blocks,
@@ -123,7 +128,7 @@ function writtenIn(street: MeasuredStreet, wanted: number): Promise<Written> {
 /** Moves a gateway's data to a loop device. @source Linux, Documentation/block/stat.rst */
 function onCard<Result>(
   gateway: GatewayProcess,
-  use: (count: (first?: "synced") => Omit<Written, "blocks">) => Promise<Result>,
+  use: (count: (first?: "synced") => Omit<Written, "blocks">, data: string) => Promise<Result>,
 ): Promise<Result> {
   const run = (program: string, ...args: readonly string[]) =>
     execFileSync(program, args, { encoding: "utf8" }).trim();
@@ -152,7 +157,7 @@ function onCard<Result>(
         if (first === "synced") run("sync", "--file-system", data);
         const fields = readFileSync(`/sys/block/${device}/stat`, "latin1").trim().split(/ +/).map(Number);
         return { bytes: fields[6]! * 512, flushes: fields[15]! };
-      });
+      }, data);
     } finally {
       await gateway.kill();
       run("umount", "--lazy", data);
