@@ -6,7 +6,7 @@ import { Program } from "./program.ts";
 const EXIT_CANNOT_CREATE = 73;
 
 const program = new Program(import.meta.filename, { version: manifest.version });
-if (process.argv[2] !== "--compile") program.run();
+if (process.argv[2] !== "--compile") await program.run();
 else {
   try {
     program.compile();

@@ -30,9 +30,10 @@ export class Program {
     this.#modules = new Map([["edso:manifest", { exports: manifest }]]);
   }
 
-  run(): void {
+  /** @returns once the command has ended */
+  async run(): Promise<void> {
     this.#bytecode = readBytecode(`${this.#path}.bytecode`, this.#compiled);
-    this.#load(MAIN);
+    await (this.#load(MAIN) as { readonly ended?: Promise<void> }).ended;
   }
 
   /** Runs every part first: V8 compiles a function when it is called, and keeps only what it has compiled. */

@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import type { Metafile } from "esbuild";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import manifest from "../../package.json" with { type: "json" };
@@ -55,9 +56,12 @@ test("says what the demo lacks", () =>
   }));
 
 test("is asked for it by the bundle only then", async () => {
-  const program = await readFile(PROGRAM, "utf8");
-  assert.match(program, /import\("@lydell\/node-pty"\)/);
-  assert.not.match(program, /from "@lydell\/node-pty"/);
+  const { outputs }: Metafile = JSON.parse(await readFile(join(PROGRAM, "../metafile.json"), "utf8"));
+  const imports = Object.values(outputs).flatMap((output) => output.imports);
+  assert.equal(
+    imports.filter(({ path }) => path === "@lydell/node-pty").map(({ kind }) => kind),
+    ["dynamic-import"],
+  );
 });
 
 test.run();

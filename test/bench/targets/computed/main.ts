@@ -31,7 +31,7 @@ function balancing(): Figures {
     const subjects = balanceSubjects(members).filter(({ name }) => name === SORT || name === BALANCE);
     return {
       members,
-      samples: timed(subjects, { rounds: isQuick ? 3 : 7, leastMs: 20, warmUpMs: 500, nowMs: cpuMs }),
+      samples: timed(subjects, { rounds: isQuick ? 1 : 7, leastMs: 20, warmUpMs: 500, nowMs: cpuMs }),
     };
   });
   const msOf = (name: string) => median(street!.samples.get(name)!);
