@@ -3,7 +3,8 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { agentClient } from "../../agent/adapters/http/client.ts";
 import { ApiServer } from "../../agent/adapters/http/server.ts";
-import { READER_TOOLS } from "../../agent/composition/records.ts";
+import { readCar, writeCar } from "../../agent/adapters/records/carFile.ts";
+import { PACKING } from "../../agent/adapters/records/packing.ts";
 import { encodeGenesis } from "../../agent/core/membership/genesis.ts";
 import type { DeskLine } from "../../agent/ports/records.ts";
 import { type CliRun, edso, writeConfig } from "./cliWorld.ts";
@@ -37,7 +38,9 @@ export function withCommands(
         createKeys: async () => {},
         loadIdentity: async (keys) => identityNamed(nameOf(keys)),
         readerTools: async () => ({
-          ...READER_TOOLS,
+          packing: PACKING,
+          readCar,
+          writeCar,
           recordsSecret: async (keys) => recordsSecretOf(nameOf(keys)),
           call: async (_, ways) => lineAlong(records, ways),
         }),

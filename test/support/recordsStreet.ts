@@ -2,7 +2,6 @@
 import * as assert from "uvu/assert";
 import { PACKING } from "../../agent/adapters/records/packing.ts";
 import type { RecordsApi, RecordsOrder } from "../../agent/api/records.ts";
-import { identityOf } from "../../agent/composition/identity.ts";
 import { decode } from "../../agent/core/codec.ts";
 import { graceMs } from "../../agent/core/consensus/timing.ts";
 import { gridAdminIdOf, memberIdOf } from "../../agent/core/membership/address.ts";
@@ -17,7 +16,7 @@ import {
   type RecordsQuestion,
   readRecordsAnswer,
 } from "../../agent/core/records/message.ts";
-import { formatReader, readerOf } from "../../agent/core/records/reader.ts";
+import { formatReader, type Reader, readerOf } from "../../agent/core/records/reader.ts";
 import {
   type AccessRequest,
   requestSignBytes,
@@ -25,11 +24,13 @@ import {
 } from "../../agent/core/records/request.ts";
 import { contentKeyOf, SLIPS, type Slip, sealedAs } from "../../agent/core/records/slip.ts";
 import { DAY_SECONDS, type Span } from "../../agent/core/records/span.ts";
+import { wrappingKeyOf } from "../../agent/core/sealing.ts";
 import { signMessage } from "../../agent/core/signature.ts";
 import type { RecordsWorld } from "../../agent/ports/records.ts";
 import type { Identity } from "../../agent/ports/signer.ts";
 import type { RequestHandler } from "../../agent/ports/transport.ts";
 import { type MemoryProfile, memoryProfile } from "../unit/agent/services/metering/memoryProfile.ts";
+import { identityOf } from "./cliWorld.ts";
 import {
   enrolmentOf,
   INTERVAL_MS,
@@ -55,14 +56,15 @@ export const recordsSecretOf = (name: string) => secretKeyOf(`records of ${name}
 export const idNamed = (name: string) => memberIdOf(signerOf(name).publicKey);
 
 export function identityNamed(name: string): Identity {
-  return identityOf({
-    ledger: secretKeyOf(name),
-    transport: secretKeyOf(name),
-    records: recordsSecretOf(name),
-  });
+  return { ...identityOf(name), ...signerOf(name), recordsKey: wrappingKeyOf(recordsSecretOf(name)) };
 }
 
-export const readerNamed = (name: string) => readerOf(identityNamed(name));
+const readers: Record<string, Reader> = {};
+
+export function readerNamed(name: string): Reader {
+  readers[name] ??= readerOf(identityNamed(name));
+  return readers[name];
+}
 
 /** Gives the test a street in which dep1's days are with their holders, and finds no failure in any log afterwards. */
 export async function withRecords(
