@@ -14,7 +14,16 @@ const JOURNAL_SYNCS: readonly Replacement[] = [
   ["await file.datasync();", ""],
   ["await file.sync();", ""],
 ];
-const STORE_SYNC: readonly Replacement[] = [["{ sync: true }", "{ sync: false }"]];
+const STORE_SYNC: readonly Replacement[] = [
+  ["{ sync: true }", "{ sync: false }"],
+  ["await this.#mayUseTail()", "false"],
+];
+
+/** Journals that are full after a few blocks, so that cuts meet them while they are written anew. */
+export const SMALL_JOURNALS: readonly Replacement[] = [
+  [/\b(USUAL_BYTES\d*) = \d+/g, "$1 = 4096"],
+  [/\b(CAPACITY_BYTES\d*) = 262144/g, "$1 = 16384"],
+];
 
 /** Promises that can be broken; the product has no switch for any of them. */
 export const PLANTS: Readonly<Record<string, readonly Replacement[]>> = {
