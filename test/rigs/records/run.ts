@@ -110,14 +110,18 @@ async function lose(street: ProcessStreet, cid: string, count: number): Promise<
   const desk = street.others.find((name) => !street.holders(cid).includes(name));
   const startMs = performance.now();
   await street.kill(gone);
-  const read = await fetched(street, "adviser", desk);
-  check(`${count} of 3 holders killed, read after ${secondsSince(startMs)}`, read, PLANTED.length);
-  await eventually("three hold it again", async () => street.holders(cid).length >= 3);
-  check(
-    `holders after ${secondsSince(startMs)}, at intervals of ${INTERVAL_SECONDS} s`,
-    street.holders(cid).length,
-    3,
-  );
+  await Promise.all([
+    fetched(street, "adviser", desk).then((read) =>
+      check(`${count} of 3 holders killed, read after ${secondsSince(startMs)}`, read, PLANTED.length),
+    ),
+    eventually("three hold it again", async () => street.holders(cid).length >= 3).then(() =>
+      check(
+        `holders after ${secondsSince(startMs)}, at intervals of ${INTERVAL_SECONDS} s`,
+        street.holders(cid).length,
+        3,
+      ),
+    ),
+  ]);
   for (const name of gone) {
     if (count === 1) rmSync(street.path(name, "records"), { recursive: true });
     street.startGateway(name);
