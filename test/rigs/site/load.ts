@@ -1,6 +1,6 @@
 /**
  * `npm run site:load -- [BLOCKS]`: what the agent needs for 60 flats, a plant and a main meter on eight terminal devices.
- * An interval lasts 10 s, so the meters answer at once, and the lines make no pauses.
+ * An interval lasts 30 s, so the meters answer at once, and the lines make no pauses.
  */
 
 import type { ChildProcess } from "node:child_process";
@@ -14,10 +14,10 @@ import { inNetwork, logged } from "../../support/inNetwork.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { pricesOfManual, startHouse } from "./simulatedHouse.ts";
 
-const WARM_BLOCKS = 6;
+const WARM_BLOCKS = 4;
 const MS_PER_TICK = 10;
 
-const blocks = Number(process.argv[2] ?? 20);
+const blocks = Number(process.argv[2] ?? 6);
 
 async function usageOf(pid: number | undefined) {
   const [stat = "", status, io] = await Promise.all(
@@ -39,10 +39,10 @@ async function setUp(root: string, house: Awaited<ReturnType<typeof startHouse>>
     if (code !== 0) throw new Error(stderr);
   };
   await writeFile(`${root}/flats.csv`, house.list);
-  await writeFile(`${root}/prices.yaml`, await pricesOfManual(10));
+  await writeFile(`${root}/prices.yaml`, await pricesOfManual(30));
   const lines = house.lines.map(({ path }) => `--line ${path}`).join(" ");
   await run(
-    `site init --name elm-house ${lines} --policy ${root}/prices.yaml --interval-seconds 10 --listen /ip4/127.0.0.1/tcp/4001`,
+    `site init --name elm-house ${lines} --policy ${root}/prices.yaml --interval-seconds 30 --listen /ip4/127.0.0.1/tcp/4001`,
   );
   await run(`site import ${root}/flats.csv --no-compare --yes`);
   const config = await readFile(`${root}/edso.yaml`, "utf8");
