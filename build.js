@@ -165,12 +165,17 @@ async function pageFiles() {
   const entryPoints = ["verify.ts", "verifier.ts", "verifier.css"].map((name) =>
     join(folder, "verifier", name),
   );
+  const site = {
+    entryPoints: ["site.ts", "site.css"].map((name) => join(folder, "site", name)),
+    outdir: "/site",
+  };
   const builds = await Promise.all(
-    [options, { ...options, entryPoints, splitting: false }].map(esbuild.build),
+    [options, { ...options, entryPoints, splitting: false }, { ...options, ...site }].map(esbuild.build),
   );
   const built = builds.flatMap(({ outputFiles }) => outputFiles.map(({ path, text }) => [path, text]));
   return JSON.stringify({
     "/": readFileSync(join(folder, "index.html"), "utf8"),
+    "/site": readFileSync(join(folder, "site/index.html"), "utf8"),
     ...Object.fromEntries(built),
   });
 }

@@ -3,6 +3,7 @@
 // biome-ignore format: a row a code
 export const ACCOUNTS = {
   ACCOUNTS_FULL: { what: "the site would have more than 4,096 accounts with a balance, or 1,024 open tenancies", next: "clear former tenants' accounts with `edso site book`; tell moves when they are near" },
+  ACCOUNT_NOT_YOURS: { what: "this is no part of the account that is signed in", next: "sign in with that account's code, or as the manager" },
   ACCOUNT_UNKNOWN: { exit: 66, what: "the site has no such account", next: "`edso site accounts` lists them; `edso site move` opens one" },
   BILL_FILE_LOST: { exit: 66, what: "the file of an issued bill is missing or was changed", next: "copy the .json that was written with the bill to that path in the data directory, or replace the bill with `edso bill --correct`" },
   BILL_NOT_SETTLED: { exit: 65, what: "the ledger does not have the end of this period", next: "name another --to, or wait until it is settled" },

@@ -8,11 +8,14 @@ import { agentClient } from "../adapters/http/client.ts";
 import { networkApi } from "../adapters/http/networkApi.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import { readDirectory, readOwnStreet } from "../config/directoryFiles.ts";
+import { readInputFile } from "../config/inputFile.ts";
 import { OwnerFiles } from "../config/ownerFiles.ts";
 import { loadPlaces } from "../config/places.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
+import { MAX_GENESIS_FILE_BYTES } from "../core/membership/genesisFile.ts";
 import { genesisPath } from "../founding/ownGateway.ts";
 import { type HouseholdGround, type HouseholdModules, householdModules } from "../page/householdModules.ts";
+import type { SiteModules } from "../page/site/siteBooks.ts";
 import { configIn } from "./founding.ts";
 
 /** @param configFile null for the one that names the data directory, which may come later */
@@ -42,6 +45,21 @@ export function openHousehold(dataDirectory: string, configFile: string | null):
     },
     serve: (household) => networkApi({ version, household, socketPath }),
   });
+}
+
+/** As {@link openHousehold}, for the page of a site. */
+export function openSite(dataDirectory: string, configFile: string | null): SiteModules {
+  const places = placesOf(dataDirectory, configFile);
+  const client = () => agentClient(places().api.socket);
+  return {
+    ledger: {
+      head: async () => (await client().status()).ledger,
+      block: (at) => client().block(at),
+      history: { stateAfter: (at) => client().stateAfter(at), changeAbove: (at) => client().changeAbove(at) },
+    },
+    street: () => readOwnStreet({ ...places(), dataDirectory }, nodeVerifier().verify),
+    genesisFile: () => readInputFile(places().genesisFile, MAX_GENESIS_FILE_BYTES),
+  };
 }
 
 /** Read once there is a configuration that can be. */

@@ -17,7 +17,7 @@ import type { AgentState } from "../page/pageState.ts";
 import { serialPorts } from "../page/serialPorts.ts";
 import type { MeterReadOut } from "../ports/meter.ts";
 import { socketOf, startFounding } from "./founding.ts";
-import { openHousehold } from "./household.ts";
+import { openHousehold, openSite } from "./household.ts";
 import { memberNames, pageInvitations } from "./invitations.ts";
 import { announce } from "./offerPage.ts";
 
@@ -39,6 +39,7 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
   const modules = {
     dataDirectory,
     household: openHousehold(dataDirectory, run.configFile),
+    site: openSite(dataDirectory, run.configFile),
     hostname: hostname(),
     bench: benchTools(() => socketOf(dataDirectory), lines, dependencies),
     gateway: dependencies,

@@ -9,9 +9,11 @@ import type { Logger } from "../ports/logger.ts";
 import type { HouseholdModules } from "./householdModules.ts";
 import type { BenchTools } from "./meterBench.ts";
 import type { AgentState } from "./pageState.ts";
+import type { SiteModules } from "./site/siteBooks.ts";
 
 export type PageModules = {
   readonly household: HouseholdModules;
+  readonly site: SiteModules;
   readonly dataDirectory: string;
   readonly hostname: string;
   readonly bench: BenchTools;

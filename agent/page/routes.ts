@@ -53,6 +53,7 @@ export function pageRoutes(parts: PageParts): Hono {
   );
   app.use(`${API}/*`, ownPageOnly(), boundedBody());
   app.route(`${API}/owner`, ownerRoutes(parts));
+  serveSite(app, parts);
   app.post(`${API}/session`, sessionRoute(parts));
   // Whoever has not signed in yet has done nothing wrong: an answer like any other, which no browser logs as an error.
   app.get(`${API}/state`, async (context) =>
@@ -71,6 +72,15 @@ export function pageRoutes(parts: PageParts): Hono {
     return refuse(context, 500, codeOf(error));
   });
   return app;
+}
+
+/** Most gateways are no site, and never load it. */
+function serveSite(app: Hono, parts: PageParts): void {
+  let routes: Promise<Hono> | undefined;
+  app.all(`${API}/site/*`, async (context) => {
+    routes ??= import("./site/siteRoutes.ts").then(({ siteRoutes }) => siteRoutes(parts, `${API}/site`));
+    return (await routes).fetch(context.req.raw, context.env);
+  });
 }
 
 function serveActions(app: Hono, installer: Installer): void {

@@ -4,7 +4,7 @@ import type { Bill } from "../../api/printed/bills.ts";
 import { HOUSE } from "../../core/market/siteAccount.ts";
 import { type Child, type Drawn, h } from "../../markup.ts";
 import { billHash } from "./billFiles.ts";
-import { costTable, dueTable, meterTable, paymentList, sourceChart } from "./billParts.ts";
+import { costTable, dueTable, meterTable, paymentList, sourceChart, titled } from "./billParts.ts";
 import { BILL_STYLE } from "./billStyle.ts";
 import { type BillWords, billWords } from "./billWords.ts";
 
@@ -30,8 +30,6 @@ function articleOf(bill: Bill): Drawn {
   const { figures, letter, account } = bill;
   const w = billWords(bill.style);
   const stays = figures.stays.map((stay) => `${stay.point}, ${w.span(stay)}`);
-  const section = (title: string, ...content: readonly Child[]) =>
-    h("section", {}, h("h2", {}, title), content);
   const advice = figures.dueCents > 0 ? w.payWith(account) : figures.dueCents < 0 && w.creditStays;
   return h(
     "article",
@@ -45,13 +43,13 @@ function articleOf(bill: Bill): Drawn {
       dueTable(figures, w),
       account !== HOUSE && [h("p", {}, advice), h("p", { class: "lines" }, letter.notes)],
     ),
-    figures.meters.length > 0 && section(w.used, meterTable(figures, w)),
-    section(w.costs, costTable(figures, w)),
+    figures.meters.length > 0 && titled(w.used, meterTable(figures, w)),
+    titled(w.costs, costTable(figures, w)),
     paymentList(figures, w),
     figures.months.length > 1 &&
       figures.lines[0]?.kind !== "energy" &&
-      section(w.months, sourceChart(figures.months, w)),
-    section(w.check, h("p", {}, w.checkHow, " ", w.keep), marks(bill, w)),
+      titled(w.months, sourceChart(figures.months, w)),
+    titled(w.check, h("p", {}, w.checkHow, " ", w.keep), marks(bill, w)),
   );
 }
 

@@ -28,6 +28,10 @@ export function tableOf(kind: string, headings: readonly string[], ...rows: read
   );
 }
 
+export function titled(title: string, ...content: readonly Child[]): Drawn {
+  return h("section", {}, h("h2", {}, title), content);
+}
+
 export function noted(text: Child, note: Child | undefined): Child {
   return [text, note ? h("small", {}, note) : null];
 }

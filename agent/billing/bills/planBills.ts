@@ -85,13 +85,13 @@ export async function planBills(keeper: Bookkeeper, read: Books, order: BillOrde
 }
 
 /** @returns a bill without a number */
-export function draftOf(
+function draftOf(
   usage: PeriodUsage,
   account: SiteAccount,
   { settings, tenants, nowMs }: Pick<BillOrder, "settings" | "tenants" | "nowMs">,
 ): Bill {
   const { genesis, state } = usage.books;
-  const { issuer, notes, language, currency, digits, timeZone } = settings;
+  const { issuer, notes } = settings;
   const { name = "", address = "" } = tenants[account] ?? {};
   return {
     schema: "edso.bill/1",
@@ -101,11 +101,15 @@ export function draftOf(
     site: genesis.microgridId,
     account,
     letter: { issuer, name, address, notes },
-    style: { language, currency, digits, timeZone },
+    style: styleOf(settings),
     figures: figuresOf(usage, account, settings),
     ledger: { chainId: chainIdOf(genesis), height: state.height, blockHash: state.head },
     salt: randomBytes(SALT_BYTES).toString("hex"),
   };
+}
+
+export function styleOf({ language, currency, digits, timeZone }: BillSettings): Bill["style"] {
+  return { language, currency, digits, timeZone };
 }
 
 /** @returns an account's bills that none has replaced, in order of time */

@@ -13,6 +13,7 @@ export type Answer<Value> =
 
 const API = "/page/v1";
 export const HOUSEHOLD_API = "/api/v1/household";
+export const SITE_API = `${API}/site`;
 export const SEALED_KEY_URL = `${API}/street/key`;
 const SILENCE_MS = 10_000;
 /** Sealing a key takes a gateway a second or two, and neighbours have to answer. */
@@ -30,6 +31,11 @@ export function askOwnerState(): Promise<Answer<OwnerState>> {
 /** @param call of the household's, with its query; or the whole path of one of the agent's */
 export function askHousehold<Value>(call: string): Promise<Answer<Value>> {
   return ask(call.startsWith("/") ? call : `${HOUSEHOLD_API}/${call}`, {}, ACTION_MS);
+}
+
+/** @param call of the site's page, with its query */
+export function askSite<Value>(call: string): Promise<Answer<Value>> {
+  return ask(`${SITE_API}/${call}`, {}, ACTION_MS);
 }
 
 /** @param action as the gateway calls it @param asked its facts @returns what the page is to show then */

@@ -1,0 +1,101 @@
+/** Checks a row in the browser, from the genesis on. Loaded when somebody asks for it. */
+import { fromHex, toHex } from "../../../core/bytes.ts";
+import { decode } from "../../../core/codec.ts";
+import { lateSpanOf } from "../../../core/ledger/accounts/tenancy.ts";
+import type { Block, BlockHeader } from "../../../core/ledger/blocks/block.ts";
+import { checkProof } from "../../../core/ledger/proofs/checkProof.ts";
+import { readProof } from "../../../core/ledger/proofs/proofFile.ts";
+import type { ProvenReading } from "../../../core/ledger/proofs/provenFacts.ts";
+import { readingsIn } from "../../../core/ledger/proofs/shownFacts.ts";
+import { statementLines } from "../../../core/ledger/reports/statementLine.ts";
+import { isShareOf } from "../../../core/ledger/settlement/mainGap.ts";
+import type { SettledInterval } from "../../../core/ledger/settlement/settledInterval.ts";
+import { streetLeaf, streetTotalsDecoder } from "../../../core/ledger/settlement/streetTotals.ts";
+import { rootAlong } from "../../../core/ledger/state/merkle.ts";
+import { costOf, worthOf } from "../../../core/market/settle.ts";
+import { encodeReading } from "../../../core/metering/reading.ts";
+import { wh } from "../../../core/units.ts";
+import { lateQuarterOf, type Quarter, type QuarterProof, quarterOf } from "../../site/siteViews.ts";
+
+/** A check that does not apply is left out. */
+export type CheckedQuarter = {
+  readonly checks: Partial<Record<"signed" | "row" | "price" | "gap" | "solar", boolean>>;
+  readonly chainId: string;
+  readonly meters: ProvenReading["meters"];
+};
+
+const REFUSED: CheckedQuarter = { checks: { signed: false }, chainId: "", meters: [] };
+
+/** @param isTampered with a register that is 1 Wh off, to show that the check can fail */
+export function checkQuarter(shown: Quarter, given: QuarterProof, isTampered: boolean): CheckedQuarter {
+  const read = readProof(fromHex(given.proof));
+  const block = read.kind === "accept" ? read.value.excerpts[0]?.block : undefined;
+  if (block === undefined) return REFUSED;
+  const checked = checkProof(
+    fromHex(isTampered ? tampered(given.proof, block) : given.proof),
+    fromHex(given.genesis),
+  );
+  if (!checked.isProven) return REFUSED;
+  const {
+    header,
+    body: {
+      late: [late],
+      intervals: [settled],
+    },
+  } = block;
+  const proven = late
+    ? lateQuarterOf(lateSpanOf(late.signed.reading, late.correction), header.height, late.correction.member)
+    : settled && quarterOf(settled, header.height, shown.point);
+  const lines = statementLines(block, new Set([shown.point]));
+  return {
+    checks: {
+      signed: true,
+      row:
+        !!proven && Object.entries(proven).every(([name, value]) => shown[name as keyof Quarter] === value),
+      price: lines.every(
+        ({ price, amount, given, received }) =>
+          price === null || amount === worthOf(given, price) - costOf(received, price),
+      ),
+      ...(settled?.main &&
+        shown.gapWh !== 0 && { gap: isShareOf(settled.main, consumedIn(settled), BigInt(shown.gapWh)) }),
+      ...solarCheck(shown, given, header),
+    },
+    chainId: checked.steps.find((step) => step.kind === "genesis")?.chainId ?? "",
+    meters: checked.readings[0]?.meters ?? [],
+  };
+}
+
+function consumedIn({ readings: [signed] }: SettledInterval): bigint {
+  return signed?.reading.content.kind === "measured" ? signed.reading.content.consumed : 0n;
+}
+
+function solarCheck(
+  { from, meteredWh, gapWh, localWh }: Quarter,
+  { totals }: QuarterProof,
+  { bodyRoot }: BlockHeader,
+) {
+  if (totals === null || meteredWh + gapWh <= 0) return {};
+  const read = decode(fromHex(totals.encoded), streetTotalsDecoder, totals.encoded.length);
+  const path = totals.path.map(([isLeft, hash]) => ({ isLeft, hash: fromHex(hash) }));
+  if (read.kind !== "accept" || rootAlong(streetLeaf(from, read.value), path) !== bodyRoot)
+    return { signed: false };
+  const { traded, baseLoad, uncovered } = read.value;
+  const demand = traded + baseLoad + uncovered;
+  const off = BigInt(localWh) * demand - traded * BigInt(meteredWh + gapWh);
+  return traded === 0n ? {} : { solar: -demand < off && off < demand };
+}
+
+/** The lowest bit, so that the file keeps its length and form. */
+function tampered(proof: string, { body }: Block): string {
+  const [signed] = readingsIn(body);
+  const content = signed?.reading.content;
+  if (signed === undefined || content === undefined || content.kind === "missing") return "";
+  const meters = content.meters.map((meter, at) => ({
+    ...meter,
+    end: meter.end.map((value, place) => (at + place === 0 ? wh(value ^ 1n) : value)),
+  }));
+  return proof.replace(
+    toHex(encodeReading(signed)),
+    toHex(encodeReading({ ...signed, reading: { ...signed.reading, content: { ...content, meters } } })),
+  );
+}

@@ -1,0 +1,66 @@
+/** The site's page. Behind the # stand an account or `all`, and a year, a month or a day. */
+import type { DayView, SiteVisitor, StillReading } from "../../site/siteViews.ts";
+import { type Child, draw, h } from "../dom.ts";
+import { act, askOwnerState, askSite } from "../gateway.ts";
+import { language } from "../locale.ts";
+import { dayScreen } from "./dayScreen.ts";
+import { accountScreen, houseScreen } from "./periodScreens.ts";
+import { siteDoor } from "./siteDoor.ts";
+import { says, troubleText } from "./siteWords.ts";
+
+const main = document.querySelector("main") as HTMLElement;
+/** Counts the screens that were asked for: a slow answer does not replace a later one. */
+let asked = 0;
+
+document.documentElement.lang = language;
+addEventListener("hashchange", () => void enter());
+void enter();
+
+async function enter(): Promise<void> {
+  const turn = ++asked;
+  const put = (...screen: readonly Child[]) => {
+    if (turn !== asked) return;
+    draw(main, screen);
+    main.setAttribute("aria-busy", "false");
+  };
+  main.setAttribute("aria-busy", "true");
+  const [visitor, owner] = await Promise.all([askSite<SiteVisitor | null>("visitor"), askOwnerState()]);
+  if (visitor.kind !== "done") return put(h("h1", {}, troubleText(visitor)));
+  if (visitor.value === null)
+    return put(
+      siteDoor({ hasPassword: owner.kind !== "done" || owner.value.hasPassword, redraw: put, enter }),
+    );
+  const { account: own } = visitor.value;
+  const top = h(
+    "div",
+    { class: "top" },
+    h("a", { href: "#/" }, own === null ? says.all : says.tenantDoor),
+    h("button", { onclick: leave }, says.signOut),
+  );
+  const redraw = (screen: Child) => put(top, screen);
+  const [, named = "all", date = ""] = /^#\/(\w+)\/?([\d-]*)$/.exec(location.hash) ?? [];
+  redraw(await screenOf(own ?? named, date, redraw));
+}
+
+function screenOf(account: string, date: string, redraw: (screen: Child) => void): Promise<Child> {
+  const load = async <View extends object>(call: string, screen: (view: View) => Child): Promise<Child> => {
+    for (;;) {
+      const answer = await askSite<View | StillReading>(call);
+      if (answer.kind !== "done") return h("p", { class: "notice", role: "alert" }, troubleText(answer));
+      if (!("readPercent" in answer.value)) return screen(answer.value);
+      redraw(h("p", { role: "status" }, says.reading(answer.value.readPercent)));
+    }
+  };
+  const query = date === "" ? "" : `?period=${date}`;
+  if (account === "all") return load(`accounts${query}`, houseScreen);
+  if (date.length <= "2027-01".length) return load(`accounts/${account}${query}`, accountScreen);
+  scrollTo(0, 0);
+  return load(`accounts/${account}/day?date=${date}`, (view: DayView) =>
+    dayScreen(view, { account, date }, redraw),
+  );
+}
+
+async function leave(): Promise<void> {
+  await Promise.all([act("site/sign-out"), act("owner/sign-out")]);
+  await enter();
+}

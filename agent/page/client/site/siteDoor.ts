@@ -1,0 +1,47 @@
+/** Signing in: a tenant with number and code, the manager with the owner's password. */
+
+import { type Child, h } from "../dom.ts";
+import { type Answer, act, askOwnerState, sealed } from "../gateway.ts";
+import { says, troubleText } from "./siteWords.ts";
+
+/** How the door goes on. */
+export type DoorWays = { readonly hasPassword: boolean; redraw(screen: Child): void; enter(): void };
+
+export function siteDoor(ways: DoorWays, isManager = false, trouble = ""): Child {
+  const { hasPassword, redraw, enter } = ways;
+  const field = (label: string, name: string, autocomplete: string, type = "text") =>
+    h("label", {}, label, h("input", { name, type, autocomplete, required: true, spellcheck: "false" }));
+  const submit = async (event: Event) => {
+    event.preventDefault();
+    const answer = await signIn(new FormData(event.target as HTMLFormElement));
+    if (answer.kind === "done") enter();
+    else redraw(siteDoor(ways, isManager, troubleText(answer)));
+  };
+  const ofManager = hasPassword
+    ? field(says.password, "password", "current-password", "password")
+    : [field(says.ownerCode, "code", "off"), field(says.newPassword, "password", "new-password", "password")];
+  return h(
+    "form",
+    { key: String(isManager), onsubmit: submit },
+    h("h1", {}, isManager ? says.managerDoor : says.tenantDoor),
+    isManager ? ofManager : [field(says.account, "account", "username"), field(says.code, "password", "off")],
+    h("button", { type: "submit" }, says.signIn),
+    h(
+      "button",
+      { type: "button", class: "plain", onclick: () => redraw(siteDoor(ways, !isManager)) },
+      isManager ? says.asTenant : says.asManager,
+    ),
+    trouble !== "" && h("p", { class: "notice", role: "alert" }, trouble),
+  );
+}
+
+/** The key to seal to is asked for now: the page's process may have ended since the door was drawn. */
+async function signIn(form: FormData): Promise<Answer<unknown>> {
+  const state = await askOwnerState();
+  if (state.kind !== "done") return state;
+  const password = await sealed(String(form.get("password")), state.value.wordKey);
+  if (form.has("account")) return act("site/sign-in", { account: form.get("account"), password });
+  return form.has("code")
+    ? act("owner/claim", { code: form.get("code"), password, isOpen: false })
+    : act("owner/sign-in", { password });
+}

@@ -1,0 +1,111 @@
+/** The quarter-hours of an account, and the proof of one: nothing of a neighbour, or of who lived there before or after. */
+import { holdersAt, type LateShare, lateShares } from "../../billing/books/balances.ts";
+import type { Bookkeeper, SiteLedger } from "../../billing/books/bookkeeper.ts";
+import { type Books, EVER, pointName } from "../../billing/books/books.ts";
+import { isIn } from "../../billing/books/sheet.ts";
+import { toHex } from "../../core/bytes.ts";
+import { encode } from "../../core/codec.ts";
+import { bodyPaths } from "../../core/ledger/blocks/bodyTree.ts";
+import { makeProof } from "../../core/ledger/proofs/proofFile.ts";
+import { type Subject, withPathsOf } from "../../core/ledger/proofs/shownFacts.ts";
+import { type ProvenExcerpt, provenExcerptOf } from "../../core/ledger/reports/provenExcerpt.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import { cborStreetTotals, streetLeaf } from "../../core/ledger/settlement/streetTotals.ts";
+import type { SiteAccount } from "../../core/market/siteAccount.ts";
+import { MAIN_POINT } from "../../core/membership/points.ts";
+import { laterInterval } from "../../core/metering/interval.ts";
+import { height } from "../../core/units.ts";
+import { type DayView, lateQuarterOf, type Quarter, type QuarterProof, quarterOf } from "./siteViews.ts";
+
+/** @param day at whose ends the books are cut */
+export async function quartersIn(
+  keeper: Bookkeeper,
+  books: Books,
+  account: SiteAccount,
+  day: Period,
+): Promise<DayView["quarters"]> {
+  const quarters = lateShares(books, day)
+    .filter((share) => share.account === account)
+    .map((share) => ({
+      ...lateQuarterOf(share, share.event.height, share.event.point),
+      isProvable: isWhole(share),
+    }));
+  for (const sheet of books.sheets.filter(({ from }) => isIn(day, from))) {
+    const points = [...holdersAt(books, sheet.from)].flatMap(([point, holder]) =>
+      holder === account && point !== MAIN_POINT ? [point] : [],
+    );
+    for (let at = sheet.first; points.length > 0 && at <= sheet.last; at++) {
+      const intervals = (await keeper.block(at)).block.body.intervals.filter(({ interval }) =>
+        isIn(sheet, interval),
+      );
+      const read = intervals.flatMap((settled) =>
+        points.flatMap((point) => quarterOf(settled, at, point) ?? []),
+      );
+      quarters.push(...read.map((quarter) => ({ ...quarter, isProvable: true })));
+    }
+  }
+  return quarters
+    .sort((one, other) => one.from - other.from)
+    .map((quarter) => ({ ...quarter, name: pointName(books, quarter.point) }));
+}
+
+/** @returns null when it is not this account's */
+export async function proofOfQuarter(
+  keeper: Bookkeeper,
+  books: Books,
+  account: SiteAccount,
+  { point, height: at, from }: Pick<Quarter, "point" | "height" | "from">,
+): Promise<Omit<QuarterProof, "genesis"> | null> {
+  const { block, stored } = await keeper.block(at);
+  const settled = block.body.intervals.find(({ interval }) => interval === from);
+  const isOwn = settled
+    ? holdersAt(books, from).get(point) === account
+    : lateShares(books, EVER).some(
+        (one) => one.account === account && one.event.point === point && one.from === from && isWhole(one),
+      );
+  if (!isOwn) return null;
+  const keys = new Set([point]);
+  const whole = provenExcerptOf(block, keys);
+  const subject: Subject = settled
+    ? { kind: "statement", period: { from, to: laterInterval(from, 1) } }
+    : { kind: "reading", interval: from };
+  const kept = {
+    keys,
+    excerpts: [settled ? energyAlone(whole) : whole],
+    certificate: stored.certificate,
+    trail: await wholeTrail(keeper.ledger),
+  };
+  const totals = settled?.totals && {
+    encoded: toHex(encode(cborStreetTotals(settled.totals))),
+    path: bodyPaths(block.body)(streetLeaf(from, settled.totals)).map(
+      ({ isLeft, hash }) => [isLeft, toHex(hash)] as const,
+    ),
+  };
+  return { proof: toHex(makeProof(keeper.place.context, subject, kept)), totals: totals ?? null };
+}
+
+/** The reading of a span that was divided would show the other's part too. */
+function isWhole({ from, to, event }: LateShare): boolean {
+  return from === event.from && to === event.to;
+}
+
+/** Late energy and charges in the same block may be a former tenant's. */
+function energyAlone(whole: ProvenExcerpt): ProvenExcerpt {
+  const { header, body } = whole.block;
+  const intervals = body.intervals.map(({ charges: _, ...settled }) => settled);
+  return withPathsOf(
+    { ...whole, block: { header, body: { ...body, late: [], transactions: [], intervals } } },
+    whole,
+  );
+}
+
+async function wholeTrail({ history }: SiteLedger): Promise<readonly Uint8Array[]> {
+  const trail: Uint8Array[] = [];
+  for (
+    let change = await history.changeAbove(height(0));
+    change !== null;
+    change = await history.changeAbove(change.height)
+  )
+    trail.push(change.entry);
+  return trail;
+}

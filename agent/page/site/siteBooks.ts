@@ -1,0 +1,179 @@
+/** The books as the site's page reads them: for one visitor at a time, and for none too long. */
+
+import { figuresOf, partsBy } from "../../billing/bills/figures.ts";
+import { crossCheck } from "../../billing/bills/invoice.ts";
+import { overviewOf } from "../../billing/bills/overview.ts";
+import { standingBills, styleOf } from "../../billing/bills/planBills.ts";
+import { Bookkeeper, type SiteLedger } from "../../billing/books/bookkeeper.ts";
+import { accountsOf, type Books, EVER, eventsOf, settledPart, staysIn } from "../../billing/books/books.ts";
+import { usageOf } from "../../billing/books/usage.ts";
+import { type BillSettings, readBillSettings } from "../../config/billSettings.ts";
+import { dateAt, firstOfDate, laterDate, periodsBy } from "../../config/calendar.ts";
+import { readDirectory } from "../../config/directoryFiles.ts";
+import { LocalTime } from "../../config/localTime.ts";
+import { readTenants, type Tenants } from "../../config/tenantsFile.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { SiteAccount } from "../../core/market/siteAccount.ts";
+import { intervalIndex } from "../../core/units.ts";
+import { Turns } from "../../turns.ts";
+import { quartersIn } from "./quarters.ts";
+import type { AccountPageView, DayView, HousePageView, PeriodFrame, StillReading } from "./siteViews.ts";
+
+/** What the site's page rests on. */
+export type SiteModules = {
+  readonly ledger: SiteLedger;
+  street(): Promise<LedgerContext>;
+  genesisFile(): Promise<Uint8Array>;
+};
+
+/** The books up to the head, and what is said with them. */
+export type OpenBooks = {
+  readonly keeper: Bookkeeper;
+  readonly books: Books;
+  readonly settings: BillSettings;
+  readonly tenants: Tenants;
+};
+
+/** Then a visitor is told how far the reading has come, and asks again. */
+const PATIENCE_MS = 2_000;
+const [YEAR_LENGTH, MONTHS] = ["2027".length, 12];
+
+/** Owns the bookkeeper. */
+export class SiteBooks {
+  readonly #modules: SiteModules;
+  readonly #dataDirectory: string;
+  readonly #turns = new Turns();
+  #keeper: Bookkeeper | null = null;
+
+  constructor(modules: SiteModules, dataDirectory: string) {
+    this.#modules = modules;
+    this.#dataDirectory = dataDirectory;
+  }
+
+  with<View>(look: (open: OpenBooks) => Promise<View>): Promise<View | StillReading> {
+    const dataDirectory = this.#dataDirectory;
+    return this.#turns.take(async () => {
+      const { ledger, street } = this.#modules;
+      const [settings, context] = [readBillSettings(dataDirectory, process.env), await street()];
+      const place = this.#keeper?.place;
+      const isSame =
+        place?.time.zone === settings.timeZone && place.context.epochs.length === context.epochs.length;
+      const keeper =
+        (isSame && this.#keeper) ||
+        new Bookkeeper(ledger, { context, dataDirectory, time: new LocalTime(settings.timeZone) });
+      this.#keeper = keeper;
+      await readDirectory(dataDirectory, keeper.place.context.genesis);
+      const books = await readForAWhile(keeper);
+      return "readPercent" in books
+        ? books
+        : look({ keeper, books, settings, tenants: await readTenants(dataDirectory) });
+    });
+  }
+}
+
+/** @param period a year or a month; the newest year without it @returns null for an account that never was */
+export async function accountPageView(
+  open: OpenBooks,
+  account: SiteAccount,
+  period?: string,
+): Promise<AccountPageView | null> {
+  const { books, settings, tenants } = open;
+  const own = overviewOf(books, tenants, settings).accounts.find((one) => one.account === account);
+  if (own === undefined) return null;
+  const stays = staysIn(books, EVER).filter((stay) => stay.account === account);
+  const from = intervalIndex(stays.length === 0 ? 0 : Math.min(...stays.map((stay) => stay.from)));
+  const { usage, frame } = await framed(open, { ...EVER, from }, [account], period);
+  const [standing, { intervalMs }] = [standingBills(books, account), books.genesis];
+  const bills = eventsOf(books, "bill")
+    .filter((bill) => bill.account === account)
+    .map((bill) => ({
+      number: bill.number,
+      fromMs: bill.from * intervalMs,
+      toMs: bill.to * intervalMs,
+      isReplaced: !standing.includes(bill),
+    }));
+  return {
+    ...frame,
+    own,
+    figures: figuresOf(usage, account, { ...settings, basis: "intervals" }),
+    bills: bills.reverse(),
+  };
+}
+
+export async function housePageView(open: OpenBooks, period?: string): Promise<HousePageView> {
+  const { books, settings, tenants } = open;
+  const [all, { members, nextInterval }] = [accountsOf(books), books.state];
+  const { usage, frame } = await framed(open, EVER, all, period);
+  const { accounts, vacant } = overviewOf(books, tenants, settings);
+  const figures = all.map((account) => figuresOf(usage, account, { ...settings, basis: "intervals" }));
+  const silent = [...books.points].filter(
+    ([point]) => members.get(point)?.coverage.gaps.at(-1)?.to === nextInterval - 1,
+  );
+  return {
+    ...frame,
+    accounts: accounts.map((own, index) => {
+      const { meteredWh = 0, gapWh = 0, totalCents = 0 } = figures[index] ?? {};
+      return { ...own, wh: meteredWh + gapWh, totalCents };
+    }),
+    vacant,
+    silent: silent.map(([, { name }]) => name),
+    gapWh: figures.reduce((sum, { gapWh }) => sum + gapWh, 0),
+    check: crossCheck(usage, figures, settings),
+  };
+}
+
+export async function dayView(open: OpenBooks, account: SiteAccount, date: string): Promise<DayView> {
+  const { books, period } = await cutTo(open, date, laterDate(date, 1));
+  return {
+    style: styleOf(open.settings),
+    intervalMs: books.genesis.intervalMs,
+    quarters: await quartersIn(open.keeper, books, account, period),
+  };
+}
+
+async function framed(
+  open: OpenBooks,
+  known: Period,
+  accounts: readonly SiteAccount[],
+  wanted: string | undefined,
+) {
+  const { time, genesis, state } = open.books;
+  const settledMs = state.nextInterval * genesis.intervalMs;
+  const named = wanted ?? dateAt(time, settledMs - 1).slice(0, YEAR_LENGTH);
+  const isYear = named.length === YEAR_LENGTH;
+  const first = isYear ? `${named}-01` : named;
+  const { books, period } = await cutTo(open, first, laterDate(first, isYear ? MONTHS : 1));
+  const usage = usageOf(books, period);
+  const frame: PeriodFrame = {
+    site: genesis.microgridId,
+    style: styleOf(open.settings),
+    period: named,
+    months: periodsBy("month", time, settledPart(books, known), genesis.intervalMs).map(({ date }) => date),
+    parts: partsBy(
+      isYear ? "month" : "day",
+      books,
+      accounts.flatMap((account) => usage.of(account).items),
+    ),
+    settledMs,
+  };
+  return { usage, frame };
+}
+
+async function cutTo({ keeper, books }: OpenBooks, first: string, next: string) {
+  const edge = (date: string) =>
+    intervalIndex(Math.max(books.since, firstOfDate(books.time, date, books.genesis.intervalMs)));
+  const period = { from: edge(first), to: edge(next) };
+  return { period, books: await keeper.cutAt(books, [period.from, period.to]) };
+}
+
+function readForAWhile(keeper: Bookkeeper): Promise<Books | StillReading> {
+  const patience = AbortSignal.timeout(PATIENCE_MS);
+  let readPercent = 0;
+  return keeper
+    .read((at, head) => {
+      readPercent = Math.floor((100 * at) / head);
+      patience.throwIfAborted();
+    })
+    .catch((error) => (error === patience.reason ? { readPercent } : Promise.reject(error)));
+}

@@ -1,0 +1,145 @@
+/** The site's page: a tenant's code opens one account, the owner's password all of them. It changes nothing. */
+
+import { type Context, Hono } from "hono";
+import { deleteCookie, getCookie, setCookie } from "hono/cookie";
+import { z } from "zod";
+import { billLost, keptBill } from "../../billing/bills/billFiles.ts";
+import { billHtml } from "../../billing/bills/billHtml.ts";
+import { BILL_STYLE } from "../../billing/bills/billStyle.ts";
+import { eventsOf } from "../../billing/books/books.ts";
+import { readTenants } from "../../config/tenantsFile.ts";
+import { toHex } from "../../core/bytes.ts";
+import { isAgentError } from "../../core/errors.ts";
+import { HOUSE, readSiteAccount, type SiteAccount } from "../../core/market/siteAccount.ts";
+import { isMemberId, type MemberId } from "../../core/membership/address.ts";
+import { intervalIndex } from "../../core/units.ts";
+import { signInAsked } from "../asked.ts";
+import { Door } from "../door.ts";
+import { refuse, turnAway, withAsked } from "../guards.ts";
+import { OWNER_SESSION_SECONDS } from "../owner/owner.ts";
+import { ownerSession } from "../owner/ownerRoutes.ts";
+import type { PageParts } from "../pageParts.ts";
+import { COOKIE_OPTIONS, isSession, newSession } from "../session.ts";
+import { proofOfQuarter } from "./quarters.ts";
+import { accountPageView, dayView, housePageView, type OpenBooks, SiteBooks } from "./siteBooks.ts";
+import type { SiteVisitor } from "./siteViews.ts";
+
+const STYLE_PATH = "/page/v1/site/bill.css";
+
+const tenantAsked = signInAsked.extend({ account: z.string().max(16) });
+const periodAsked = z.object({
+  period: z
+    .string()
+    .regex(/^2\d{3}(-(0[1-9]|1[0-2]))?$/)
+    .optional(),
+});
+const dayAsked = z.object({ date: z.iso.date().startsWith("2") });
+const whole = z.coerce.number().int().min(0);
+const quarterAsked = z.object({
+  point: z.custom<MemberId>((text) => isMemberId(String(text))),
+  height: whole,
+  from: whole.transform(intervalIndex),
+});
+
+export function siteRoutes(parts: PageParts, base: string): Hono {
+  const { dataDirectory, site } = parts.modules;
+  const books = new SiteBooks(site, dataDirectory);
+  const app = new Hono().basePath(base);
+  const serve = <Asked>(
+    path: string,
+    schema: z.ZodType<Asked>,
+    look: (open: OpenBooks, account: SiteAccount, asked: Asked) => Promise<object | string | null>,
+  ) =>
+    app.get(path, async (context) => {
+      const [visitor, asked] = [await visitorOf(context, parts), schema.safeParse(context.req.query())];
+      const account = readSiteAccount(context.req.param("account") ?? HOUSE);
+      if (visitor === null) return refuse(context, 401, "PAGE_NOT_SIGNED_IN");
+      if (account === null || !asked.success) return refuse(context, 400, "PAGE_BAD_REQUEST");
+      const view =
+        (visitor.account ?? account) === account
+          ? await books.with((open) => look(open, account, asked.data))
+          : null;
+      if (view === null) return refuse(context, 403, "ACCOUNT_NOT_YOURS");
+      return typeof view === "string" ? context.html(view) : context.json(view);
+    });
+  serveDoor(app, parts);
+  app.get("/bill.css", (context) => context.body(BILL_STYLE, 200, { "content-type": "text/css" }));
+  serve("/accounts", periodAsked, (open, _, { period }) => housePageView(open, period));
+  serve("/accounts/:account", periodAsked, (open, account, { period }) =>
+    accountPageView(open, account, period),
+  );
+  serve("/accounts/:account/day", dayAsked, (open, account, { date }) => dayView(open, account, date));
+  serve("/accounts/:account/bill", z.object({ number: whole }), issuedPage);
+  serve("/accounts/:account/proof", quarterAsked, async (open, account, asked) => {
+    const proven = await proofOfQuarter(open.keeper, open.books, account, asked);
+    return proven && { ...proven, genesis: toHex(await site.genesisFile()) };
+  });
+  app.notFound((context) => refuse(context, 404, "PAGE_NO_SUCH_ROUTE"));
+  // Paths and other accounts' sums in a failure's detail are not for tenants.
+  return app.onError((error, context) =>
+    isAgentError(error) ? refuse(context, 409, error.code) : Promise.reject(error),
+  );
+}
+
+/** Each account has a door of its own: one tenant's wrong codes lock no other out. */
+function serveDoor(app: Hono, parts: PageParts): void {
+  const { modules, installer } = parts;
+  const doors = new Map<SiteAccount | undefined, Door>();
+  app.get("/visitor", async (context) => context.json(await visitorOf(context, parts)));
+  app.post(
+    "/sign-in",
+    withAsked(tenantAsked, async (context, asked) => {
+      const tenant = await tenantOf(parts, asked.account.trim());
+      const door = doors.get(tenant?.account) ?? new Door(() => performance.now());
+      doors.set(tenant?.account, door);
+      const verdict = tenant
+        ? door.knock(installer.wordIn(Buffer.from(asked.password, "base64")), tenant.code)
+        : (door.closed() ?? door.count(false));
+      if (verdict.kind !== "open") return turnAway(context, verdict, "PAGE_CODE_WRONG", modules.logger);
+      if (tenant)
+        setCookie(context, cookieOf(context), `${tenant.account}~${newSession(tenant.key, Date.now())}`, {
+          ...COOKIE_OPTIONS,
+          maxAge: OWNER_SESSION_SECONDS,
+        });
+      return context.json(null);
+    }),
+  );
+  app.post("/sign-out", (context) => {
+    deleteCookie(context, cookieOf(context), COOKIE_OPTIONS);
+    return context.json(null);
+  });
+}
+
+async function issuedPage(
+  { books, keeper }: OpenBooks,
+  account: SiteAccount,
+  { number }: { readonly number: number },
+) {
+  const entry = eventsOf(books, "bill").find((one) => one.number === number && one.account === account);
+  if (entry === undefined) return null;
+  const bill = await keptBill(keeper.place.dataDirectory, entry);
+  if (bill === null) throw billLost(entry);
+  return billHtml([bill], STYLE_PATH);
+}
+
+async function visitorOf(context: Context, parts: PageParts): Promise<SiteVisitor | null> {
+  if ((await parts.owner.visitor(ownerSession(context), undefined))?.as === "owner") return { account: null };
+  const [number = "", session = ""] = (getCookie(context, cookieOf(context)) ?? "").split("~");
+  const tenant = await tenantOf(parts, number);
+  return tenant && isSession(session, tenant.key, Date.now(), OWNER_SESSION_SECONDS)
+    ? { account: tenant.account }
+    : null;
+}
+
+/** Sessions are signed with the code too, so a new code ends them. */
+async function tenantOf({ modules, memory }: PageParts, number: string) {
+  const account = readSiteAccount(number);
+  const code = account && (await readTenants(modules.dataDirectory))[account]?.code;
+  return account && code
+    ? { account, code, key: Buffer.concat([memory.sessionKey, Buffer.from(`tenant ${account} ${code}`)]) }
+    : null;
+}
+
+function cookieOf(context: Context): string {
+  return `edso_tenant${new URL(context.req.url).port}`;
+}
