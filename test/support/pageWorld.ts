@@ -102,6 +102,7 @@ function madeUp(directory: string, founding: FakeFounding): PageModules {
   return {
     dataDirectory: directory,
     household: householdIn(directory),
+    site: {} as PageModules["site"],
     hostname: "edso",
     bench: fakeBench(),
     gateway: { ...REAL_DISK, verify: verifySignature },

@@ -1,11 +1,14 @@
 /** What a backup holds: the files that make a gateway this one, and nothing that it has said or heard since. */
+
 import { readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { BILL_FILE_NAME } from "../../config/billSettings.ts";
 import { MAX_CONFIG_BYTES } from "../../config/configError.ts";
 import { DEFINITIONS_DIRECTORY, GENESIS_FILE_NAME, gatherConfig } from "../../config/gatheredConfig.ts";
 import { readInputFile } from "../../config/inputFile.ts";
 import { ENROLMENT_FILE_NAME } from "../../config/ownEnrolment.ts";
 import type { Config } from "../../config/schema.ts";
+import { MAX_TENANTS_BYTES, TENANTS_FILE } from "../../config/tenantsFile.ts";
 import { bytes, decode, encode, list, text, tuple } from "../../core/codec.ts";
 import { MAX_ENROLMENT_BYTES } from "../../core/membership/enrolment.ts";
 import { MAX_GENESIS_FILE_BYTES } from "../../core/membership/genesisFile.ts";
@@ -14,6 +17,8 @@ import { damaged, MAX_SEALED_BYTES } from "./sealedFile.ts";
 
 /** Directory of the keys in a data directory. */
 export const KEYS_DIRECTORY = "keys";
+/** What no ledger can tell a new card. */
+const OF_A_SITE = [BILL_FILE_NAME, TENANTS_FILE];
 const KEY_FILE = /^[a-z]+\.key$/;
 /** A secret as 64 digits and a newline. */
 const MAX_KEY_BYTES = 65;
@@ -23,7 +28,7 @@ const MAX_PATH_CHARACTERS = 300;
 const MAX_NAME_CHARACTERS = 64;
 /** Where a backup may write, and nowhere else. */
 const PATH = new RegExp(
-  `^(edso\\.yaml|genesis\\.cbor|enrolment\\.cbor|${KEYS_DIRECTORY}/[a-z]+\\.key|${DEFINITIONS_DIRECTORY}/[^/\\0]+\\.[yY][aA]?[mM][lL])$`,
+  `^((edso|bill)\\.yaml|accounts/tenants\\.json|genesis\\.cbor|enrolment\\.cbor|${KEYS_DIRECTORY}/[a-z]+\\.key|${DEFINITIONS_DIRECTORY}/[^/\\0]+\\.[yY][aA]?[mM][lL])$`,
 );
 
 /** One file, by its path in the data directory. */
@@ -59,6 +64,7 @@ export async function gatherFiles(configFile: string, config: Config): Promise<r
     ...keyNames.map((name) => [`${KEYS_DIRECTORY}/${name}`, join(keys, name), MAX_KEY_BYTES] as const),
     [GENESIS_FILE_NAME, genesisFile, MAX_GENESIS_FILE_BYTES] as const,
     [ENROLMENT_FILE_NAME, join(dataDirectory, ENROLMENT_FILE_NAME), MAX_ENROLMENT_BYTES] as const,
+    ...OF_A_SITE.map((name) => [name, join(dataDirectory, name), MAX_TENANTS_BYTES] as const),
     ...[...definitions].map(([name, file]) => [name, file, MAX_CONFIG_BYTES] as const),
   ];
   const files: StoredFile[] = [[CONFIG_FILE_NAME, new TextEncoder().encode(yaml)]];
@@ -93,7 +99,7 @@ export function readContents(encoded: Uint8Array, path: string): BackupContents 
 
 /** Before the GridAdmin has signed, there is no genesis; a gateway of the genesis needs no enrolment. */
 function absent(error: unknown, name: string): null {
-  const mayBe = name === GENESIS_FILE_NAME || name === ENROLMENT_FILE_NAME;
+  const mayBe = name === GENESIS_FILE_NAME || name === ENROLMENT_FILE_NAME || OF_A_SITE.includes(name);
   if (mayBe && error instanceof Error && "code" in error && error.code === "CLI_FILE_MISSING") return null;
   throw error;
 }

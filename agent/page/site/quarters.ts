@@ -77,7 +77,7 @@ export async function proofOfQuarter(
   };
   const totals = settled?.totals && {
     encoded: toHex(encode(cborStreetTotals(settled.totals))),
-    path: bodyPaths(block.body)(streetLeaf(from, settled.totals)).map(
+    path: bodyPaths(block)(streetLeaf(from, settled.totals)).map(
       ({ isLeft, hash }) => [isLeft, toHex(hash)] as const,
     ),
   };

@@ -2,7 +2,7 @@
 
 import { type Context, Hono } from "hono";
 import { deleteCookie, getCookie, setCookie } from "hono/cookie";
-import { z } from "zod";
+import * as z from "zod";
 import { billLost, keptBill } from "../../billing/bills/billFiles.ts";
 import { billHtml } from "../../billing/bills/billHtml.ts";
 import { BILL_STYLE } from "../../billing/bills/billStyle.ts";

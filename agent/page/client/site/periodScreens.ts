@@ -74,17 +74,6 @@ export function houseScreen(view: HousePageView): Child {
         0,
       ),
     );
-  const rows = accounts
-    .filter((one) => one.dueCents !== 0 || one.totalCents !== 0 || one.stays.some(({ to }) => to === null))
-    .map((one) =>
-      tableRow([
-        noted(h("a", { href: `#/${one.account}/${period}` }, titleOf(one, w)), staysText(one, w)),
-        w.kwh(one.wh, 0),
-        w.money(one.totalCents),
-        one.dueCents < 0 ? noted(w.money(one.dueCents), says.credit) : h("b", {}, w.money(one.dueCents)),
-        one.billedTo === null ? "–" : dayText(one.billedTo, w, true),
-      ]),
-    );
   return [
     h("h1", {}, view.site),
     h(
@@ -110,9 +99,23 @@ export function houseScreen(view: HousePageView): Child {
     titled(
       says.all,
       h("p", {}, check.unbilledWh === 0 ? says.equal : says.unequal(w.kwh(Math.abs(check.unbilledWh), 3))),
-      tableOf("accounts", says.columns, rows),
+      tableOf("accounts", says.columns, accountRows(view, w)),
     ),
   ];
+}
+
+function accountRows({ accounts, period }: HousePageView, w: BillWords): Child {
+  return accounts
+    .filter((one) => one.dueCents !== 0 || one.totalCents !== 0 || one.stays.some(({ to }) => to === null))
+    .map((one) =>
+      tableRow([
+        noted(h("a", { href: `#/${one.account}/${period}` }, titleOf(one, w)), staysText(one, w)),
+        w.kwh(one.wh, 0),
+        w.money(one.totalCents),
+        one.dueCents < 0 ? noted(w.money(one.dueCents), says.credit) : h("b", {}, w.money(one.dueCents)),
+        one.billedTo === null ? "–" : dayText(one.billedTo, w, true),
+      ]),
+    );
 }
 
 function periodLinks({ period, months }: PeriodFrame, whose: string, w: BillWords): Child {

@@ -1,0 +1,179 @@
+/** Bills against the meters' displays, the statements and the ledger; and their numbers. */
+
+import { readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import type { BillsView } from "../../../agent/api/printed/bills.ts";
+import { billHash, billJson } from "../../../agent/billing/bills/billFiles.ts";
+import { Bookkeeper, type SiteLedger } from "../../../agent/billing/books/bookkeeper.ts";
+import { keepSheet, keptSheets } from "../../../agent/billing/books/sheetFiles.ts";
+import type { PastMeter } from "../../../agent/composition/siteDemo/pastMeter.ts";
+import { meterOf } from "../../../agent/composition/siteDemo/story.ts";
+import { encodeState } from "../../../agent/core/ledger/state/state.ts";
+import { type BilledHouse, HOUSE_TIME, houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
+import { failsWith } from "../../support/failure.ts";
+
+const test = suite("bills");
+const DAY = "--from 2025-03-29 --to 2025-03-30";
+const MORNING = "--from 2025-03-29 --to 2025-03-29T10:00";
+
+async function billsOf({ ok, directory }: BilledHouse, words: string): Promise<BillsView> {
+  return JSON.parse(await ok(`bill ${words} --yes --json --out ${join(directory, "out")}`));
+}
+
+test("with outages, a swap and a move, bills have the displays' registers and come to main meter and invoice", () =>
+  withBilledHouse(async (house) => {
+    const { ok, code, until, past, balance } = house;
+    const [first, second, main] = [
+      meterOf(house, "flat-1"),
+      meterOf(house, "flat-2"),
+      meterOf(house, "main"),
+    ];
+    const shown = (meter: PastMeter, local: string) => Number(meter.shownAt(houseInterval(local)).importWh);
+    const old = [shown(second, "2025-03-29"), shown(second, "2025-03-29 08:00")];
+    await until("2025-03-29 08:00");
+    await past.submit({ kind: "meter-swap", ...second.replace(past.state.nextInterval) }, second.id);
+    first.silentUntil = houseInterval("2025-03-29 16:00");
+    main.silentUntil = houseInterval("2025-03-29 12:00");
+    await until("2025-03-30 06:00");
+    const [move, byEye] = [
+      "site move flat-1 --to 3 --on 2025-03-29T13:00 --register",
+      shown(first, "2025-03-29 13:00"),
+    ];
+    assert.is(await code(`${move} 12`), "MOVE_REGISTER");
+    await ok(`${move} ${(byEye / 1_000).toFixed(4)}`);
+    await ok(`site invoice 12,34 ${DAY}`);
+    assert.match(await ok(`site invoice 12.34 ${DAY}`), "nothing new");
+    const { bills, check } = await billsOf(house, `--all ${DAY}`);
+    const figures = bills.map(({ bill }) => bill.figures);
+    assert.equal(
+      figures.slice(0, 3).map(({ meters }) => meters.map(({ startWh, endWh }) => [startWh, endWh])),
+      [
+        [[shown(first, "2025-03-29"), byEye]],
+        [old, [400, shown(second, "2025-03-30")]],
+        [[byEye, shown(first, "2025-03-30")]],
+      ],
+    );
+    const { importedWh, unbilledWh, supplierCents, elsewhereCents } = check!;
+    assert.equal(
+      [importedWh, unbilledWh, supplierCents, elsewhereCents],
+      [shown(main, "2025-03-30") - shown(main, "2025-03-29"), 0, 1_234, 0],
+    );
+    await ok(`${move} ${(byEye / 1_000).toFixed(4)}`);
+    await past.settle(1);
+    assert.is(figures[0]?.dueMicroCoins, `${-balance(1)}`);
+
+    const statement = JSON.parse(
+      await ok(`statement --member flat-2 ${DAY} --time-zone Europe/Berlin --json`),
+    );
+    const lines = new Map(figures[1]?.lines.map((line) => [line.kind, line]));
+    const { fromNeighbours, fromSupplier, lateConsumed } = statement.energyWh;
+    assert.equal(
+      [
+        lines.get("local")?.wh,
+        lines.get("supplier")?.wh,
+        lines.get("late")?.wh,
+        lines.get("standing")?.cents,
+      ],
+      [fromNeighbours, fromSupplier, lateConsumed, 20],
+    );
+    const ofAccount = JSON.parse(await ok("statement --member 0002 --json"));
+    assert.is(ofAccount.closingMicroCoins, `${balance(2)}`);
+    assert.match(
+      await ok(`explain ${ofAccount.lines[0].reference}`),
+      /0002: passed-on, flat-2.*reading of flat-2/s,
+    );
+    assert.match(await ok("ledger verify"), "ledger is sound");
+  }));
+
+test("numbers have no gap, an issued bill never changes, and a correction names it", () =>
+  withBilledHouse(async (house) => {
+    const { ok, code, until, directory } = house;
+    const told = async (words: string) =>
+      (await billsOf(house, words)).bills.map(
+        ({ standing, bill }) => `${bill.account} ${bill.number} ${standing} ${bill.corrects}`,
+      );
+    const written = (name: string) => readFile(join(directory, "out", name), "utf8");
+    await until("2025-03-29 12:00");
+    assert.is(await code(`bill 1 --draft ${DAY}`), "BILL_NOT_SETTLED");
+    assert.equal(await told(`1 --draft ${MORNING}`), ["0001 null new null"]);
+    assert.equal(await told(`1 2 ${MORNING}`), ["0001 1 new null", "0002 2 new null"]);
+    const page = await written("0001-bill-1.html");
+    assert.match(page, "Jörg &#60;b&#62;");
+    assert.match(await written("all.csv"), ",'=Two,");
+    assert.is(await code("bill 1 --draft --from 2025-03-29T09:00 --to 2025-03-29T11:00"), "BILL_OVERLAPS");
+    await ok("site move flat-1 --to vacant --on 2025-03-29T06:00");
+    assert.equal(await told(`1 2 ${MORNING}`), ["0001 1 outdated null", "0002 2 issued null"]);
+    assert.is(await written("0001-bill-1.html"), page);
+    assert.equal(await told(`1 2 ${MORNING} --correct`), ["0001 3 new 1", "0002 2 issued null"]);
+    const [before, next] = (await billsOf(house, "2 --from 2025-03-29 --to 2025-03-29T12:00")).bills.map(
+      ({ bill }) => bill,
+    );
+    assert.equal(
+      [next?.number, next?.figures.fromMs, next?.figures.openingCents],
+      [4, before?.figures.toMs, before?.figures.dueCents],
+    );
+    await writeFile(
+      join(directory, "accounts/bills", `${billHash(before!)}.json`),
+      billJson({ ...before!, site: "other" }),
+    );
+    assert.is(await code(`bill 2 --draft ${MORNING}`), "BILL_FILE_LOST");
+  }));
+
+test("by registers a bill has one price, which the ledger follows; tax is by kind of line", () =>
+  withBilledHouse(async (house) => {
+    const settings = (yaml: string) =>
+      writeFile(join(house.directory, "bill.yaml"), `timeZone: Europe/Berlin\n${yaml}`);
+    await house.ok("site move flat-1 --to vacant --on 2025-03-29T06:00");
+    await house.until("2025-03-29 10:00");
+    for (const yaml of ["basis: registers", "currency: €", "taxPercent: { usual: 7,7 }"]) {
+      await settings(yaml);
+      assert.is(await house.code(`bill 1 --draft ${MORNING}`), "CONFIG_INVALID", yaml);
+    }
+    // 1.19 for each Wh, so a net of 1.
+    await settings("basis: registers\nprice: 1190\ntaxPercent: { usual: 19, standing: 25 }");
+    const { meteredWh, taxes, dueCents } = (await billsOf(house, `1 ${MORNING}`)).bills[0]!.bill.figures;
+    assert.equal(taxes, [
+      { percent: 19, netCents: 100 * meteredWh, taxCents: 19 * meteredWh },
+      { percent: 25, netCents: 4, taxCents: 1 },
+    ]);
+    assert.equal([dueCents, house.balance(1)], [119 * meteredWh + 5, -10_000n * BigInt(dueCents)]);
+  }));
+
+test("sheets are made anew when damaged, refused when false, and outlive their blocks", () =>
+  withBilledHouse(async (house) => {
+    const { until, code, past, directory } = house;
+    const { store, context } = past.modules;
+    const drafted = async (period = DAY) =>
+      (await billsOf(house, `--all --draft ${period}`)).bills.map(({ bill }) => bill.figures);
+    await until("2025-03-30 01:00");
+    const base = past.state;
+    await until("2025-03-31 02:00");
+    const [figures, night] = [await drafted(), "--from 2025-03-31 --to 2025-03-31T02:00"];
+    const [ofNight, [, sheet]] = [await drafted(night), await keptSheets(directory)];
+    await keepSheet(directory, { ...sheet!, posted: {} });
+    assert.is(await code("site accounts"), "BOOKS_DIFFER");
+    await writeFile(join(directory, `accounts/sheets/${sheet?.from}.1.gz`), "torn");
+    assert.equal(await drafted(), figures);
+    await house.ok("site move flat-3 --to vacant --on 2025-03-29");
+    await past.settle(1);
+    await store.dropBelow(base.height, encodeState(base));
+    assert.equal(await drafted(), figures);
+    assert.is(await code(`bill 1 --draft ${MORNING}`), "BOOKS_GONE");
+    await rm(join(directory, "accounts/sheets"), { recursive: true });
+    assert.is(await code("bill 1 --draft --from 2025-03-29 --to 2025-03-31"), "BOOKS_GONE");
+    assert.equal(
+      (await drafted(night)).map(({ meters, lines }) => [meters, lines]),
+      ofNight.map(({ meters, lines }) => [meters, lines]),
+    );
+    const read = (broken: Partial<SiteLedger>) =>
+      new Bookkeeper(
+        { ...past.ledger, ...broken },
+        { context, dataDirectory: directory, time: HOUSE_TIME },
+      ).read();
+    await failsWith(() => read({ block: async () => null }), "BOOKS_UNREADABLE");
+    await failsWith(() => read({ head: async () => null }), "BOOKS_NO_SITE");
+  }));
+
+test.run();

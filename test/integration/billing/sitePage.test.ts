@@ -1,0 +1,129 @@
+/** The site's page over HTTP and in a real browser: who sees what, and a row that is proven or refused. */
+
+import { randomBytes } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { meterOf } from "../../../agent/composition/siteDemo/story.ts";
+import { OwnerFiles } from "../../../agent/config/ownerFiles.ts";
+import { readTenants } from "../../../agent/config/tenantsFile.ts";
+import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
+import { pointIdOf } from "../../../agent/core/membership/points.ts";
+import { withPage } from "../../../agent/core/records/register.ts";
+import { sealPassphrase } from "../../../agent/page/client/sealPassphrase.ts";
+import { checkQuarter } from "../../../agent/page/client/site/checkQuarter.ts";
+import { MAX_WRONG_CODES } from "../../../agent/page/door.ts";
+import type { DayView, Quarter } from "../../../agent/page/site/siteViews.ts";
+import { type BilledHouse, houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
+import { Chromium } from "../../support/chromium.ts";
+import { hasPrograms } from "../../support/hasPrograms.ts";
+import { PHONE, pageFlaws } from "../../support/pageFlaws.ts";
+import type { PageWorld } from "../../support/pageWorld.ts";
+
+const test = suite("the site's page");
+const API = "/page/v1/site";
+
+/** Account 3 follows account 1 at noon, after an outage whose span comes in the block of the move. */
+function withSitePage(
+  act: (page: PageWorld, house: BilledHouse, codeOf: (account: number) => string) => Promise<void>,
+) {
+  return withBilledHouse(async (house) => {
+    const { directory, past, ok, until } = house;
+    await ok("site move flat-1 --to 3 --on 2025-03-29T12:00");
+    await until("2025-03-29 10:00");
+    meterOf(house, "flat-1").silentUntil = houseInterval("2025-03-29 11:00");
+    await until("2025-03-29 14:00");
+    await ok(`bill 1 --from 2025-03-29 --to 2025-03-29T12:00 --out ${join(directory, "out")}`);
+    const tenants = await readTenants(directory);
+    const site = {
+      ledger: past.ledger,
+      cuts: async () => [],
+      street: async () => past.modules.context,
+      genesisFile: () => readFile(join(directory, "genesis.cbor")),
+    };
+    await withPage({ directory, site }, (page) =>
+      act(page, house, (account) => tenants[accountNumbered(account)]?.code ?? ""),
+    );
+  });
+}
+
+test("a code opens one account from its first interval to its last, and every row of it is proven", () =>
+  withSitePage(async ({ ask }, { ok, directory }, codeOf) => {
+    const { wordKey } = (await ask("/page/v1/owner")).body;
+    const signIn = async (account: number, code = codeOf(account)) =>
+      (await ask(`${API}/sign-in`, { account: `${account}`, password: sealPassphrase(code, wordKey) }))
+        .status;
+    const get = async (path: string) => (await ask(`${API}/accounts${path}`)).body;
+    const dayOf = async (account: number): Promise<DayView["quarters"]> =>
+      (await get(`/${account}/day?date=2025-03-29`)).quarters;
+    const proofPath = (account: number, { point, height, from }: Quarter) =>
+      `/${account}/proof?point=${point}&height=${height}&from=${from}`;
+    await new OwnerFiles(directory, randomBytes).choose({ isOpen: true });
+    assert.is((await get("/1")).code, "PAGE_NOT_SIGNED_IN");
+    assert.equal([await signIn(1, codeOf(2)), await signIn(9), await signIn(1)], [401, 401, 200]);
+    const former = await dayOf(1);
+    const late = former.find(({ isLate }) => isLate)!;
+    assert.equal(checkQuarter(late, await get(proofPath(1, late)), false).checks, {
+      signed: true,
+      row: true,
+      price: true,
+    });
+    assert.match(await get("/1/bill?number=1"), "Electricity bill");
+
+    await signIn(3);
+    const own = (await dayOf(3))[0]!;
+    assert.equal(
+      [former.at(-1)?.to, own.from, own.height],
+      [own.from, houseInterval("2025-03-29 12:00"), late.height],
+    );
+    for (const path of [
+      "",
+      "/1",
+      "/house",
+      "/3/bill?number=1",
+      proofPath(3, late),
+      proofPath(3, former[0]!),
+      proofPath(3, { ...own, point: pointIdOf("flat-2") }),
+    ])
+      assert.is((await get(path)).code, "ACCOUNT_NOT_YOURS", path);
+    const proof = await get(proofPath(3, own));
+    assert.equal(checkQuarter(own, proof, false).checks, {
+      signed: true,
+      row: true,
+      price: true,
+      gap: true,
+      solar: true,
+    });
+    assert.equal(checkQuarter(own, proof, true).checks, { signed: false });
+    assert.is(checkQuarter({ ...own, meteredWh: own.meteredWh + 1 }, proof, false).checks.row, false);
+    assert.is((await get("/3?period=2025-13")).code, "PAGE_BAD_REQUEST");
+    await ok("site tenant 3 --new-code");
+    assert.is((await get("/3")).code, "PAGE_NOT_SIGNED_IN");
+    for (let tries = 0; tries < MAX_WRONG_CODES - 1; tries++) await signIn(3);
+    assert.equal([await signIn(3), await signIn(2)], [429, 200]);
+  }));
+
+if (hasPrograms("the site's page in a browser", "chromium"))
+  test("a tenant's browser proves a line, and refuses it with one Wh changed", () =>
+    withSitePage(async ({ url }, _, codeOf) => {
+      const browser = await Chromium.start();
+      try {
+        const tab = await browser.open(`${url}/site`, PHONE);
+        await tab.fill("Account number", "1");
+        await tab.fill("Code", codeOf(1).toLowerCase());
+        await tab.press("Sign in");
+        await tab.sees("Jörg <b>");
+        assert.equal(await pageFlaws(tab), []);
+        await tab.go(`${url}/site#/0001/2025-03-29`);
+        await tab.press("Check");
+        await tab.sees("Proven in this browser");
+        await tab.press("1 Wh changed");
+        await tab.sees("Refused");
+        assert.equal(tab.faults, []);
+      } finally {
+        await browser.close();
+      }
+    }));
+
+test.run();

@@ -1,0 +1,154 @@
+/**
+ * `npm run site:year`: the demo's past, then its real gateway, then one `edso bill --all`. Each bill is held against the
+ * ledger's own balances, and all together against what the supplier read off the main meter and invoiced.
+ */
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync } from "node:fs";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { agentClient } from "../../../agent/adapters/http/client.ts";
+import type { LocalApi } from "../../../agent/api/calls.ts";
+import type { BillsView } from "../../../agent/api/printed/bills.ts";
+import { QUARTER_MS } from "../../../agent/composition/siteDemo/pastMeter.ts";
+import { addTo } from "../../../agent/core/integers.ts";
+import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
+import { intervalPostings } from "../../../agent/core/ledger/settlement/settledInterval.ts";
+import { height } from "../../../agent/core/units.ts";
+import { buildProgram, edso, PROGRAM } from "../../support/demoProcess.ts";
+import { shiftClocks } from "../homes/shiftedClock.ts";
+import { parseFlags, runRig } from "../rig.ts";
+import { type BillClaim, takePictures } from "./pictures.ts";
+
+/** For the gateway's start and the bills' sums; later ones wait a quarter of an hour for their block. */
+const NEXT_BLOCK_IN_MS = 90_000;
+
+const read = (args: readonly string[]) =>
+  parseFlags({
+    args: [...args],
+    options: {
+      points: { type: "string", default: "24" },
+      days: { type: "string", default: "365" },
+      data: { type: "string" },
+      pictures: { type: "string" },
+    },
+  }).values;
+
+process.exitCode = await runRig({
+  name: "site:year",
+  usage:
+    "npm run site:year -- [--points 24] [--days 365] [--data DIR] [--pictures DIR]\n  a --data that has its past already, told in demo.txt, is billed as it is",
+  read,
+  run,
+});
+
+async function run({ points, days, data: kept, pictures }: ReturnType<typeof read>) {
+  const data = kept ?? (await mkdtemp(join(tmpdir(), "edso-year-")));
+  const story = join(data, "demo.txt");
+  await buildProgram();
+  if (!existsSync(story))
+    await writeFile(
+      story,
+      await said("site", "demo", "--points", points, "--days", days, "--no-live", "--data", data),
+    );
+  const [, from = "", to = "", ...invoice] =
+    /\n(\S+) {2}\d+ tenants.*\n(\S+) {2}the supplier invoices (\S+) EUR for (\d+) Wh taken and (\d+)/s.exec(
+      await readFile(story, "utf8"),
+    ) ?? [];
+  shiftClocks(QUARTER_MS, NEXT_BLOCK_IN_MS);
+  const gateway = spawn(process.execPath, [PROGRAM, "start", "--data", data, "--no-page"], {
+    stdio: ["ignore", "ignore", "inherit"],
+  });
+  const [ended, agent] = [once(gateway, "exit"), agentClient(join(data, "agent.sock"))];
+  try {
+    while (gateway.exitCode === null && !(await agent.status().catch(() => null))) await sleep(500);
+    const view: BillsView = JSON.parse(
+      await said(
+        "bill",
+        "--all",
+        "--from",
+        from,
+        "--to",
+        to,
+        "--out",
+        join(data, "bills"),
+        "--yes",
+        "--json",
+        "--data",
+        data,
+      ),
+    );
+    const claims = [
+      ...(await againstLedger(view, agent)),
+      ...againstSupplier(view, invoice.map(Number)),
+      ...(pictures ? await takePictures(data, view, pictures) : []),
+    ];
+    const failed = claims.filter(([, holds]) => !holds);
+    for (const [claim] of failed) console.log(`FAILED: ${claim}`);
+    return { passed: claims.length - failed.length, failed: failed.length, what: "checks" };
+  } finally {
+    gateway.kill();
+    await ended;
+    if (kept === undefined) await rm(data, { recursive: true });
+  }
+}
+
+/** The balances of today, less what the intervals since the period did to them. */
+async function againstLedger({ bills }: BillsView, agent: LocalApi): Promise<readonly BillClaim[]> {
+  const end = (bills[0]?.bill.figures.toMs ?? 0) / QUARTER_MS;
+  const { accounts, height: head } = await agent.accounts();
+  const held = new Map(accounts.map(({ account, balance }) => [account, BigInt(balance)]));
+  for (let at = head; ; at--) {
+    const block = readBlock((await agent.block(height(at)))!.block);
+    const later =
+      block.kind === "accept" ? block.value.body.intervals.filter(({ interval }) => interval >= end) : [];
+    if (later.length === 0) break;
+    for (const { account, amount } of later.flatMap(intervalPostings)) addTo(held, account, -amount);
+  }
+  return bills.flatMap(({ bill: { account, number, figures } }, index): readonly BillClaim[] => {
+    const counted = figures.meters.reduce(
+      (sum, { isOut, startWh, endWh }) => sum + (isOut ? -1 : 1) * (endWh - startWh),
+      figures.gapWh,
+    );
+    return [
+      [`bill ${number} has the next number`, number === index + 1],
+      [`bill ${number} ends with the ledger's balance`, -BigInt(figures.dueMicroCoins) === held.get(account)],
+      [
+        `bill ${number} prices its registers and its share of the gap`,
+        counted === figures.lines.reduce((sum, { wh }) => sum + wh, 0),
+      ],
+    ];
+  });
+}
+
+function againstSupplier(
+  { bills, check }: BillsView,
+  [invoice = 0, takenWh = 0, fedWh = 0]: readonly number[],
+): readonly BillClaim[] {
+  const { tradeRoundingCents, billRoundingCents, carriedWh } = check!;
+  const cents = bills.reduce((sum, { bill }) => sum + bill.figures.totalCents, 0);
+  const billedWh = bills.flatMap(({ bill }) => bill.figures.lines).reduce((sum, { wh }) => sum + wh, 0);
+  console.log(
+    `${bills.length} bills: ${billedWh} Wh, ${cents} cents\nmain meter: ${takenWh} - ${fedWh} = ${takenWh - fedWh} Wh, ${carriedWh} carried`,
+  );
+  console.log(
+    `invoice: ${invoice}; rounding of trades ${tradeRoundingCents}, of bills ${billRoundingCents} cents`,
+  );
+  return [
+    ["all bills are the main meter's energy", billedWh + carriedWh === takenWh - fedWh],
+    [
+      "all bills are the invoice and the named rounding",
+      cents === Math.round(invoice * 100) + tradeRoundingCents + billRoundingCents,
+    ],
+    ["rounding is half a cent a bill at most", Math.abs(billRoundingCents) <= bills.length / 2],
+  ];
+}
+
+async function said(...words: readonly string[]): Promise<string> {
+  const { code, stdout, stderr } = await edso(...words);
+  if (code !== 0) throw new Error(stderr);
+  return stdout;
+}

@@ -1,0 +1,120 @@
+/** The demo's house of three flats on a real store, whose blocks a test settles itself; commands reach it as an agent. */
+
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { LocalApi } from "../../agent/api/calls.ts";
+import { settleUntil } from "../../agent/composition/siteDemo/demoSite.ts";
+import { foundHouse } from "../../agent/composition/siteDemo/foundHouse.ts";
+import type { PastGateway } from "../../agent/composition/siteDemo/pastGateway.ts";
+import { QUARTER_MS } from "../../agent/composition/siteDemo/pastMeter.ts";
+import { LocalTime } from "../../agent/config/localTime.ts";
+import { decode } from "../../agent/core/codec.ts";
+import { AgentError } from "../../agent/core/errors.ts";
+import {
+  GRID_ADMIN,
+  MAX_TRANSACTION_BYTES,
+  signedTransaction,
+} from "../../agent/core/ledger/state/transaction.ts";
+import { judgeTransaction, lastSequence } from "../../agent/core/ledger/transactions/judgeTransaction.ts";
+import { balanceOf } from "../../agent/core/market/accounts.ts";
+import { accountNumbered } from "../../agent/core/market/siteAccount.ts";
+import { type IntervalIndex, intervalIndex } from "../../agent/core/units.ts";
+import { ledgerHistory } from "../../agent/services/ledger/ledgerHistory.ts";
+import { transactionPool } from "../../agent/services/pools/transactionPool.ts";
+import { type CliOverrides, type CliRun, edso } from "./cliWorld.ts";
+import { REAL_DISK } from "./realDisk.ts";
+import { withTemporaryDirectory } from "./temporaryDirectory.ts";
+
+/** Clocks go forward in the second night. */
+export const HOUSE_TIME = new LocalTime("Europe/Berlin");
+const FIRST_DAY = "2025-03-29";
+
+export type BilledHouse = {
+  readonly directory: string;
+  readonly past: PastGateway;
+  /** Runs a command with `--data`, answering yes. */
+  run(words: string | readonly string[], overrides?: CliOverrides): Promise<CliRun>;
+  /** @returns what a command that must succeed prints */
+  ok(words: string | readonly string[]): Promise<string>;
+  /** @returns the code that a command fails with */
+  code(words: string | readonly string[]): Promise<string>;
+  until(local: string): Promise<void>;
+  /** @returns the path of a new file with that text */
+  file(content: string): Promise<string>;
+  balance(account: number): bigint;
+};
+
+/** @param local `2025-03-29` or `2025-03-29 06:00` */
+export function houseInterval(local: string): IntervalIndex {
+  return intervalIndex(HOUSE_TIME.instantOf(local) / QUARTER_MS);
+}
+
+/** Accounts 1 and 2 hold the first two flats from its first day on; the third is vacant. */
+export function withBilledHouse(act: (house: BilledHouse) => Promise<void>): Promise<void> {
+  return withTemporaryDirectory(async (directory) => {
+    const past = await foundHouse(
+      { dataDirectory: directory, flats: 3, timeZone: HOUSE_TIME.zone },
+      houseInterval(FIRST_DAY),
+    );
+    const house = houseOf(directory, past);
+    try {
+      await house.ok(
+        `site move --file ${await house.file("Wohnung;Konto;Einzug;Mieter\nFlat 1;1;29.03.2025;Jörg <b>\nflat-2;0002;29.03.2025;=Two\n")}`,
+      );
+      await act(house);
+    } finally {
+      await past.modules.store.close();
+    }
+  });
+}
+
+function houseOf(directory: string, past: PastGateway): BilledHouse {
+  const run: BilledHouse["run"] = (words, overrides) =>
+    edso([...(typeof words === "string" ? words.split(" ") : words), "--data", directory], {
+      ...REAL_DISK,
+      agentClient: () => agentOver(past),
+      answers: "y",
+      ...overrides,
+    });
+  let files = 0;
+  return {
+    directory,
+    past,
+    run,
+    ok: async (words) => {
+      const { exit, out, error } = await run(words);
+      if (exit !== 0) throw new Error(`${words}: ${error}`);
+      return out;
+    },
+    code: async (words) => /(?:why: +|code: )([A-Z_]{5,})/.exec((await run(words)).error)?.[1] ?? "none",
+    until: (local) => settleUntil(past, houseInterval(local)),
+    file: async (content) => {
+      const path = join(directory, `${++files}.csv`);
+      await writeFile(path, content);
+      return path;
+    },
+    balance: (account) => balanceOf(past.state.money, accountNumbered(account)),
+  };
+}
+
+/** Whoever waits for a block gets one. */
+function agentOver(past: PastGateway): LocalApi {
+  const { context, store } = past.modules;
+  const submit = async (encoded: Uint8Array) => {
+    const read = decode(encoded, signedTransaction, MAX_TRANSACTION_BYTES);
+    const judged = read.kind === "accept" ? judgeTransaction(context, past.state, read.value) : read;
+    const pool = transactionPool(context, () => 0);
+    for (const signed of past.waiting) pool.add(signed);
+    const taken = judged.kind === "accept" ? pool.add(judged.value) : judged;
+    if (taken.kind !== "accept") throw new AgentError("API_REFUSED", { apiCode: taken.code });
+    past.waiting.push(taken.value);
+  };
+  return {
+    ...ledgerHistory(store),
+    submit,
+    block: past.ledger.block,
+    frames: async () => null,
+    status: async () => ({ ledger: { ...past.state, base: store.base } }),
+    dso: () => past.settle(1).then(() => ({ nextAdminSequence: lastSequence(past.state, GRID_ADMIN) + 1 })),
+  } as unknown as LocalApi;
+}
