@@ -93,6 +93,7 @@ export type DemoSitePlan = {
   readonly dataDirectory: string;
   readonly flats: number;
   readonly days: number;
+  readonly intervalMs: number;
   readonly timeZone: string;
   readonly tell: (line: string) => void;
 };

@@ -47,7 +47,7 @@ const dependencies: CliDependencies = {
   borrowLine,
   definitionJsonSchema: () => DEFINITION_GRAMMAR.jsonSchema,
   outputJsonSchemas: async () => (await import("../api/printed/outputs.ts")).outputJsonSchemas(),
-  makeDemoSite: async (plan) => (await import("./siteDemo/demoSite.ts")).makeDemoSite(plan),
+  makeDemoSite: async (plan) => (await import("../siteDemo/demoSite.ts")).makeDemoSite(plan, dependencies),
   startSimulatedLine: async (plan) =>
     (await import("../../drivers/simulator/plannedLine.ts")).startPlannedLine(
       plan,

@@ -3,10 +3,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { LocalApi } from "../../agent/api/calls.ts";
-import { settleUntil } from "../../agent/composition/siteDemo/demoSite.ts";
-import { foundHouse } from "../../agent/composition/siteDemo/foundHouse.ts";
-import type { PastGateway } from "../../agent/composition/siteDemo/pastGateway.ts";
-import { QUARTER_MS } from "../../agent/composition/siteDemo/pastMeter.ts";
 import { LocalTime } from "../../agent/config/localTime.ts";
 import { decode } from "../../agent/core/codec.ts";
 import { AgentError } from "../../agent/core/errors.ts";
@@ -21,12 +17,16 @@ import { accountNumbered } from "../../agent/core/market/siteAccount.ts";
 import { type IntervalIndex, intervalIndex } from "../../agent/core/units.ts";
 import { ledgerHistory } from "../../agent/services/ledger/ledgerHistory.ts";
 import { transactionPool } from "../../agent/services/pools/transactionPool.ts";
+import { settleUntil } from "../../agent/siteDemo/demoSite.ts";
+import { foundHouse } from "../../agent/siteDemo/foundHouse.ts";
+import type { PastGateway } from "../../agent/siteDemo/pastGateway.ts";
 import { type CliOverrides, type CliRun, edso } from "./cliWorld.ts";
 import { REAL_DISK } from "./realDisk.ts";
 import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 
 /** Clocks go forward in the second night. */
 export const HOUSE_TIME = new LocalTime("Europe/Berlin");
+export const QUARTER_MS = 900_000;
 const FIRST_DAY = "2025-03-29";
 
 export type BilledHouse = {
@@ -53,8 +53,9 @@ export function houseInterval(local: string): IntervalIndex {
 export function withBilledHouse(act: (house: BilledHouse) => Promise<void>): Promise<void> {
   return withTemporaryDirectory(async (directory) => {
     const past = await foundHouse(
-      { dataDirectory: directory, flats: 3, timeZone: HOUSE_TIME.zone },
+      { dataDirectory: directory, flats: 3, intervalMs: QUARTER_MS, timeZone: HOUSE_TIME.zone },
       houseInterval(FIRST_DAY),
+      REAL_DISK,
     );
     const house = houseOf(directory, past);
     try {

@@ -20,11 +20,13 @@ type Flags = {
   readonly points: string;
   readonly days: string;
   readonly data?: string;
+  readonly hourly?: boolean;
   readonly live: boolean;
 };
 
 /** Main meter, plant and stairwell come on top. */
 const FLATS = { least: 2, most: 60 } as const;
+const HOUR_MS = 3_600_000;
 const DAYS = { least: 2, most: 366 } as const;
 
 export function siteDemoCommand(dependencies: CliDependencies): Command {
@@ -32,6 +34,7 @@ export function siteDemoCommand(dependencies: CliDependencies): Command {
     .description("settle the past of a made-up house, then run its gateway and page on simulated meters")
     .option("--points <number>", `flats, ${FLATS.least} to ${FLATS.most}`, "24")
     .option("--days <number>", "of its past; 365 for a year", "30")
+    .option("--hourly", "intervals of an hour, not of a quarter: a quarter of the work")
     .option("--data <dir>", "empty directory for it (default: a temporary one, kept)")
     .option("--no-live", "end when the past is settled")
     .action((flags: Flags) => demo(flags, dependencies));
@@ -49,6 +52,7 @@ async function demo(flags: Flags, dependencies: CliDependencies): Promise<void> 
     dataDirectory: data,
     flats,
     days,
+    intervalMs: flags.hourly ? HOUR_MS : HOUR_MS / 4,
     timeZone: machineTimeZone(env),
     tell: (line) => terminal.out(`${line}\n`),
   });
@@ -87,7 +91,7 @@ async function live(data: string, dependencies: CliDependencies): Promise<void> 
     terminal.out(
       `The page: ${page.url}/site\n  as a tenant     account ${tenant[0]}, code ${showClaimCode(tenant[1].code)}\n  as the manager  owner code ${code}, and a password of your choice\n`,
     );
-  terminal.out("The gateway now reads the meters every quarter of an hour. Ctrl-C ends it.\n");
+  terminal.out("The gateway now reads the meters at the end of each interval. Ctrl-C ends it.\n");
   const death = await ended.promise;
   await Promise.all([gateways.stop(), page.stop()]);
   unlisten();

@@ -1,5 +1,6 @@
 /** The books as the site's page reads them: for one visitor at a time, and for none too long. */
 
+import type { CutView } from "../../api/cuts.ts";
 import { figuresOf, partsBy } from "../../billing/bills/figures.ts";
 import { crossCheck } from "../../billing/bills/invoice.ts";
 import { overviewOf } from "../../billing/bills/overview.ts";
@@ -23,6 +24,7 @@ import type { AccountPageView, DayView, HousePageView, PeriodFrame, StillReading
 /** What the site's page rests on. */
 export type SiteModules = {
   readonly ledger: SiteLedger;
+  cuts(): Promise<readonly CutView[]>;
   street(): Promise<LedgerContext>;
   genesisFile(): Promise<Uint8Array>;
 };
@@ -32,6 +34,7 @@ export type OpenBooks = {
   readonly keeper: Bookkeeper;
   readonly books: Books;
   readonly settings: BillSettings;
+  readonly cuts: readonly CutView[];
   readonly tenants: Tenants;
 };
 
@@ -54,7 +57,7 @@ export class SiteBooks {
   with<View>(look: (open: OpenBooks) => Promise<View>): Promise<View | StillReading> {
     const dataDirectory = this.#dataDirectory;
     return this.#turns.take(async () => {
-      const { ledger, street } = this.#modules;
+      const { ledger, street, cuts } = this.#modules;
       const [settings, context] = [readBillSettings(dataDirectory, process.env), await street()];
       const place = this.#keeper?.place;
       const isSame =
@@ -67,7 +70,7 @@ export class SiteBooks {
       const books = await readForAWhile(keeper);
       return "readPercent" in books
         ? books
-        : look({ keeper, books, settings, tenants: await readTenants(dataDirectory) });
+        : look({ keeper, books, settings, cuts: await cuts(), tenants: await readTenants(dataDirectory) });
     });
   }
 }
@@ -156,6 +159,9 @@ async function framed(
       accounts.flatMap((account) => usage.of(account).items),
     ),
     settledMs,
+    cuts: open.cuts.filter(
+      ({ stage, account }) => stage !== "sound" && accounts.some((one) => one === account),
+    ),
   };
   return { usage, frame };
 }

@@ -1,5 +1,6 @@
 /** What the site's page is told; a browser computes a quarter-hour again with {@link quarterOf}. */
 
+import type { CutView } from "../../api/cuts.ts";
 import type { Bill, CrossCheck, Figures, SiteAccountsView } from "../../api/printed/bills.ts";
 import { addToTallies, sumOf, type Tallies, type TallyKind } from "../../billing/books/tally.ts";
 import type { LateSpan } from "../../core/ledger/accounts/tenancy.ts";
@@ -24,6 +25,8 @@ export type PeriodFrame = {
   /** The months of a year, the days of a month. */
   readonly parts: Figures["months"];
   readonly settledMs: number;
+  /** Points that are low on credit, warned or cut now. */
+  readonly cuts: readonly CutView[];
 };
 
 export type AccountPageView = PeriodFrame & {

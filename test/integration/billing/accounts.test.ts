@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { bookingOf } from "../../../agent/billing/books/balances.ts";
-import { QUARTER_MS } from "../../../agent/composition/siteDemo/pastMeter.ts";
 import { MAX_COINS } from "../../../agent/core/codec.ts";
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
 import { type AccountStep, CASH } from "../../../agent/core/ledger/accounts/accountSteps.ts";
@@ -20,7 +19,7 @@ import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { pointIdOf } from "../../../agent/core/membership/points.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
-import { houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
+import { houseInterval, QUARTER_MS, withBilledHouse } from "../../support/billedHouse.ts";
 
 const test = suite("a site's accounts");
 const at = houseInterval("2025-03-29");

@@ -8,9 +8,9 @@ import type { BillsView } from "../../../agent/api/printed/bills.ts";
 import { billHash, billJson } from "../../../agent/billing/bills/billFiles.ts";
 import { Bookkeeper, type SiteLedger } from "../../../agent/billing/books/bookkeeper.ts";
 import { keepSheet, keptSheets } from "../../../agent/billing/books/sheetFiles.ts";
-import type { PastMeter } from "../../../agent/composition/siteDemo/pastMeter.ts";
-import { meterOf } from "../../../agent/composition/siteDemo/story.ts";
 import { encodeState } from "../../../agent/core/ledger/state/state.ts";
+import type { PastMeter } from "../../../agent/siteDemo/pastMeter.ts";
+import { meterOf } from "../../../agent/siteDemo/story.ts";
 import { type BilledHouse, HOUSE_TIME, houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
 import { failsWith } from "../../support/failure.ts";
 

@@ -5,24 +5,33 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { meterOf } from "../../../agent/composition/siteDemo/story.ts";
 import { OwnerFiles } from "../../../agent/config/ownerFiles.ts";
 import { readTenants } from "../../../agent/config/tenantsFile.ts";
 import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
 import { pointIdOf } from "../../../agent/core/membership/points.ts";
-import { withPage } from "../../../agent/core/records/register.ts";
 import { sealPassphrase } from "../../../agent/page/client/sealPassphrase.ts";
 import { checkQuarter } from "../../../agent/page/client/site/checkQuarter.ts";
 import { MAX_WRONG_CODES } from "../../../agent/page/door.ts";
 import type { DayView, Quarter } from "../../../agent/page/site/siteViews.ts";
+import { meterOf } from "../../../agent/siteDemo/story.ts";
 import { type BilledHouse, houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
 import { Chromium } from "../../support/chromium.ts";
 import { hasPrograms } from "../../support/hasPrograms.ts";
 import { PHONE, pageFlaws } from "../../support/pageFlaws.ts";
-import type { PageWorld } from "../../support/pageWorld.ts";
+import { type PageWorld, withPage } from "../../support/pageWorld.ts";
 
 const test = suite("the site's page");
 const API = "/page/v1/site";
+const WARNED = {
+  point: "flat-1",
+  account: "0001",
+  stage: "warned",
+  earliest: "2025-04-01T07:00:00Z",
+  creditMicroCoins: "-1234000",
+  isProtected: false,
+  awaitsManager: false,
+  isOff: false,
+} as const;
 
 /** Account 3 follows account 1 at noon, after an outage whose span comes in the block of the move. */
 function withSitePage(
@@ -38,7 +47,7 @@ function withSitePage(
     const tenants = await readTenants(directory);
     const site = {
       ledger: past.ledger,
-      cuts: async () => [],
+      cuts: async () => [WARNED],
       street: async () => past.modules.context,
       genesisFile: () => readFile(join(directory, "genesis.cbor")),
     };
@@ -72,6 +81,7 @@ test("a code opens one account from its first interval to its last, and every ro
     assert.match(await get("/1/bill?number=1"), "Electricity bill");
 
     await signIn(3);
+    assert.equal((await get("/3")).cuts, []);
     const own = (await dayOf(3))[0]!;
     assert.equal(
       [former.at(-1)?.to, own.from, own.height],
@@ -114,6 +124,7 @@ if (hasPrograms("the site's page in a browser", "chromium"))
         await tab.fill("Code", codeOf(1).toLowerCase());
         await tab.press("Sign in");
         await tab.sees("Jörg <b>");
+        await tab.sees("cut off from 1 Apr 2025, 09:00 on. A payment of more than €1.24");
         assert.equal(await pageFlaws(tab), []);
         await tab.go(`${url}/site#/0001/2025-03-29`);
         await tab.press("Check");

@@ -13,7 +13,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { LocalApi } from "../../../agent/api/calls.ts";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
-import { QUARTER_MS } from "../../../agent/composition/siteDemo/pastMeter.ts";
 import { addTo } from "../../../agent/core/integers.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { intervalPostings } from "../../../agent/core/ledger/settlement/settledInterval.ts";
@@ -23,7 +22,7 @@ import { shiftClocks } from "../homes/shiftedClock.ts";
 import { parseFlags, runRig } from "../rig.ts";
 import { type BillClaim, takePictures } from "./pictures.ts";
 
-/** For the gateway's start and the bills' sums; later ones wait a quarter of an hour for their block. */
+/** For the gateway's start and the bills' sums; later ones wait an interval for their block. */
 const NEXT_BLOCK_IN_MS = 90_000;
 
 const read = (args: readonly string[]) =>
@@ -32,6 +31,7 @@ const read = (args: readonly string[]) =>
     options: {
       points: { type: "string", default: "24" },
       days: { type: "string", default: "365" },
+      hourly: { type: "boolean" },
       data: { type: "string" },
       pictures: { type: "string" },
     },
@@ -40,25 +40,36 @@ const read = (args: readonly string[]) =>
 process.exitCode = await runRig({
   name: "site:year",
   usage:
-    "npm run site:year -- [--points 24] [--days 365] [--data DIR] [--pictures DIR]\n  a --data that has its past already, told in demo.txt, is billed as it is",
+    "npm run site:year -- [--points 24] [--days 365] [--hourly] [--data DIR] [--pictures DIR]\n  a --data that has its past already, told in demo.txt, is billed as it is",
   read,
   run,
 });
 
-async function run({ points, days, data: kept, pictures }: ReturnType<typeof read>) {
+async function run({ points, days, hourly, data: kept, pictures }: ReturnType<typeof read>) {
   const data = kept ?? (await mkdtemp(join(tmpdir(), "edso-year-")));
   const story = join(data, "demo.txt");
   await buildProgram();
   if (!existsSync(story))
     await writeFile(
       story,
-      await said("site", "demo", "--points", points, "--days", days, "--no-live", "--data", data),
+      await said(
+        "site",
+        "demo",
+        "--points",
+        points,
+        "--days",
+        days,
+        "--no-live",
+        ...(hourly ? ["--hourly"] : []),
+        "--data",
+        data,
+      ),
     );
   const [, from = "", to = "", ...invoice] =
     /\n(\S+) {2}\d+ tenants.*\n(\S+) {2}the supplier invoices (\S+) EUR for (\d+) Wh taken and (\d+)/s.exec(
       await readFile(story, "utf8"),
     ) ?? [];
-  shiftClocks(QUARTER_MS, NEXT_BLOCK_IN_MS);
+  shiftClocks((hourly ? 60 : 15) * 60_000, NEXT_BLOCK_IN_MS);
   const gateway = spawn(process.execPath, [PROGRAM, "start", "--data", data, "--no-page"], {
     stdio: ["ignore", "ignore", "inherit"],
   });
@@ -98,7 +109,7 @@ async function run({ points, days, data: kept, pictures }: ReturnType<typeof rea
 
 /** The balances of today, less what the intervals since the period did to them. */
 async function againstLedger({ bills }: BillsView, agent: LocalApi): Promise<readonly BillClaim[]> {
-  const end = (bills[0]?.bill.figures.toMs ?? 0) / QUARTER_MS;
+  const end = (bills[0]?.bill.figures.toMs ?? 0) / (await agent.policies()).intervalMs;
   const { accounts, height: head } = await agent.accounts();
   const held = new Map(accounts.map(({ account, balance }) => [account, BigInt(balance)]));
   for (let at = head; ; at--) {

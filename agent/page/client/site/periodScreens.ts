@@ -39,6 +39,7 @@ export function accountScreen(view: AccountPageView): Child {
   return [
     h("h1", {}, titleOf(own, w)),
     h("p", {}, staysText(own, w)),
+    cutNotices(view, w),
     tiles([
       own.dueCents < 0 ? w.credit : says.owed,
       w.money(Math.abs(own.dueCents)),
@@ -83,6 +84,7 @@ export function houseScreen(view: HousePageView): Child {
       vacant.length > 0 && ` · ${says.vacant} ${vacant.join(", ")}`,
     ),
     silent.length > 0 && h("p", { class: "notice" }, `${says.silent} ${silent.join(", ")}`),
+    cutNotices(view, w),
     periodLinks(view, "all", w),
     tiles(
       [says.taken, w.kwh(check.importedWh, 0), w.money(check.supplierCents)],
@@ -116,6 +118,24 @@ function accountRows({ accounts, period }: HousePageView, w: BillWords): Child {
         one.billedTo === null ? "–" : dayText(one.billedTo, w, true),
       ]),
     );
+}
+
+function cutNotices({ cuts, style }: PeriodFrame, w: BillWords): Child {
+  return cuts.map(({ point, stage, earliest, creditMicroCoins }) => {
+    const lackingCents = Math.ceil((-Number(creditMicroCoins) * 10 ** style.digits) / 1e6);
+    const what =
+      stage === "cut"
+        ? says.cut
+        : earliest === null
+          ? says.low
+          : says.warned(w.instant(Date.parse(earliest)));
+    return h(
+      "p",
+      { class: "notice", role: "alert" },
+      h("b", {}, `${point}: ${what} `),
+      lackingCents > 0 && says.lacking(w.money(lackingCents)),
+    );
+  });
 }
 
 function periodLinks({ period, months }: PeriodFrame, whose: string, w: BillWords): Child {

@@ -6,9 +6,9 @@ import {
   MINUTES_PER_DAY,
   type PowerCurve,
   solarGeneration,
-} from "../../../drivers/simulator/curve.ts";
-import type { MeterRole } from "../../core/membership/meterRoles.ts";
-import { MAIN_NAME, type PointKind } from "../../core/membership/points.ts";
+} from "../../drivers/simulator/curve.ts";
+import type { MeterRole } from "../core/membership/meterRoles.ts";
+import { MAIN_NAME, type PointKind } from "../core/membership/points.ts";
 
 /** A point with one meter, and the power that passes it. */
 export type HousePoint = {

@@ -1,27 +1,26 @@
 /** Makes the demo's house, and settles its past up to now. */
 
-import { Bookkeeper } from "../../billing/books/bookkeeper.ts";
-import type { DemoSite, DemoSitePlan } from "../../cli/dependencies.ts";
-import { dateAt, firstOfDate, laterDate } from "../../config/calendar.ts";
-import { LocalTime } from "../../config/localTime.ts";
-import { intervalAt } from "../../core/metering/interval.ts";
-import { unixMs } from "../../core/units.ts";
-import { foundHouse, startHouseLines, writeHouseConfig } from "./foundHouse.ts";
+import { Bookkeeper } from "../billing/books/bookkeeper.ts";
+import type { DemoSite, DemoSitePlan } from "../cli/dependencies.ts";
+import { dateAt, firstOfDate, laterDate } from "../config/calendar.ts";
+import { LocalTime } from "../config/localTime.ts";
+import { intervalAt } from "../core/metering/interval.ts";
+import { unixMs } from "../core/units.ts";
+import { foundHouse, type KeyTools, startHouseLines, writeHouseConfig } from "./foundHouse.ts";
 import type { PastGateway } from "./pastGateway.ts";
-import { QUARTER_MS } from "./pastMeter.ts";
 import { storyOf } from "./story.ts";
 
-/** Two hours a block, as of a gateway that catches up: the state is hashed and stored an eighth as often. */
+/** As of a gateway that catches up: the state is hashed and stored an eighth as often. */
 const INTERVALS_PER_BLOCK = 8;
 
-export async function makeDemoSite(plan: DemoSitePlan): Promise<DemoSite> {
-  const { dataDirectory, days, tell } = plan;
+export async function makeDemoSite(plan: DemoSitePlan, tools: KeyTools): Promise<DemoSite> {
+  const { dataDirectory, days, intervalMs, tell } = plan;
   const time = new LocalTime(plan.timeZone);
   // The invoice needs a block after the last midnight.
-  const today = dateAt(time, Date.now() - QUARTER_MS);
+  const today = dateAt(time, Date.now() - intervalMs);
   const dateOf = (day: number) => laterDate(today, day - days);
-  const startOf = (day: number) => firstOfDate(time, dateOf(day), QUARTER_MS);
-  const past = await foundHouse(plan, startOf(0));
+  const startOf = (day: number) => firstOfDate(time, dateOf(day), intervalMs);
+  const past = await foundHouse(plan, startOf(0), tools);
   const { context, store, meters } = past.modules;
   try {
     const keeper = new Bookkeeper(past.ledger, { context, dataDirectory, time });
@@ -30,7 +29,7 @@ export async function makeDemoSite(plan: DemoSitePlan): Promise<DemoSite> {
       const told = await act();
       if (told !== null) tell(`${dateOf(day)}  ${told}`);
     }
-    await settleUntil(past, intervalAt(unixMs(Date.now()), QUARTER_MS));
+    await settleUntil(past, intervalAt(unixMs(Date.now()), intervalMs));
     await writeHouseConfig(dataDirectory, meters);
     await store.markSound();
   } finally {

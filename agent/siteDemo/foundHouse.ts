@@ -2,51 +2,48 @@
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { meterDefinition } from "../../../drivers/registry.ts";
-import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { createVoteJournal } from "../../adapters/journal/voteJournalAtStart.ts";
-import { hastySigner } from "../../adapters/signer/hastySigner.ts";
-import { createKeys } from "../../adapters/signer/keyFiles.ts";
-import { nodeVerifier } from "../../adapters/signer/nodeVerifier.ts";
-import { openStore } from "../../adapters/store/levelStore.ts";
-import { demoPolicy } from "../../cli/demo/policy.ts";
-import type { DemoSitePlan } from "../../cli/dependencies.ts";
-import { CONFIG_FILE_NAME } from "../../cli/options/gatewayOption.ts";
-import { BILL_FILE_NAME } from "../../config/billSettings.ts";
-import { GENESIS_FILE_NAME } from "../../config/gatheredConfig.ts";
-import { DEFAULT_AREA, DEFAULT_RATING_W } from "../../config/newGateway.ts";
-import type { ConfigInput } from "../../config/schema.ts";
-import { SITE_ADMIN_KEYS } from "../../config/siteFiles.ts";
-import { renderConfig } from "../../config/template.ts";
-import { encode } from "../../core/codec.ts";
-import { hashBytes, hashOf } from "../../core/hash.ts";
-import { ledgerContext } from "../../core/ledger/state/context.ts";
-import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
-import { memberIdOf } from "../../core/membership/address.ts";
-import { CONTRACTS } from "../../core/membership/contracts.ts";
-import { type EnrolmentBody, enrolmentSignBytes } from "../../core/membership/enrolment.ts";
+import { meterDefinition } from "../../drivers/registry.ts";
+import { startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
+import { hastySigner } from "../adapters/signer/hastySigner.ts";
+import { createKeys } from "../adapters/signer/keyFiles.ts";
+import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
+import { openStore } from "../adapters/store/levelStore.ts";
+import { demoPolicy } from "../cli/demo/policy.ts";
+import type { CliDependencies, DemoSitePlan } from "../cli/dependencies.ts";
+import { CONFIG_FILE_NAME } from "../cli/options/gatewayOption.ts";
+import { BILL_FILE_NAME } from "../config/billSettings.ts";
+import { GENESIS_FILE_NAME } from "../config/gatheredConfig.ts";
+import { DEFAULT_AREA, DEFAULT_RATING_W } from "../config/newGateway.ts";
+import type { ConfigInput } from "../config/schema.ts";
+import { SITE_ADMIN_KEYS } from "../config/siteFiles.ts";
+import { renderConfig } from "../config/template.ts";
+import { encode } from "../core/codec.ts";
+import { hashBytes, hashOf } from "../core/hash.ts";
+import { ledgerContext } from "../core/ledger/state/context.ts";
+import { ACTIVE_AFTER } from "../core/ledger/transactions/applyRosterChange.ts";
+import { memberIdOf } from "../core/membership/address.ts";
+import { CONTRACTS } from "../core/membership/contracts.ts";
+import { type EnrolmentBody, enrolmentSignBytes } from "../core/membership/enrolment.ts";
 import {
   encodeGenesis,
   type Genesis,
   type GenesisBody,
   genesisSignBytes,
-} from "../../core/membership/genesis.ts";
-import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
-import { intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
-import { type IntervalIndex, microCoins, pricePerKwh, unixMs } from "../../core/units.ts";
-import type { Identity } from "../../ports/signer.ts";
-import { ledgerDirectory, voteJournalIn } from "../disk.ts";
-import { identityOf } from "../identity.ts";
+} from "../core/membership/genesis.ts";
+import { type Policy, policySignBytes } from "../core/membership/policy.ts";
+import { intervalStartMs, laterInterval } from "../core/metering/interval.ts";
+import { type IntervalIndex, microCoins, pricePerKwh, unixMs } from "../core/units.ts";
+import type { Identity } from "../ports/signer.ts";
 import { madeUpHouse } from "./madeUpHouse.ts";
 import { PastGateway } from "./pastGateway.ts";
-import { PastMeter, QUARTER_MS } from "./pastMeter.ts";
+import { PastMeter } from "./pastMeter.ts";
 
 const SITE = "demo-house";
 const GATEWAY = "gateway";
 const DEFINITION = "sdm630";
 const METERS_PER_LINE = 24;
 const LINE = { baudRate: 9600, parity: "none", stopBits: 1 } as const;
-/** Two years: the past, and as long as anybody looks on. */
+/** Two years of quarter-hours: the past, and as long as anybody looks on. */
 const POLICY_INTERVALS = 2 * 366 * 96;
 /** What stands for a line while none is simulated. */
 const NO_PORT = "no-line";
@@ -67,22 +64,34 @@ taxPercent: { usual: 19 }
 notes: Sums due are payable within 14 days to IBAN XX00 0000 0000 0000 0000 00.
 `;
 
+export type KeyTools = Pick<CliDependencies, "loadIdentity" | "createVoteJournal">;
+
 /** @param begin the first interval that its points are read in @returns its gateway just before that; the store is to be closed */
 export async function foundHouse(
-  { dataDirectory, flats, timeZone }: Omit<DemoSitePlan, "days" | "tell">,
+  { dataDirectory, flats, timeZone, intervalMs }: Omit<DemoSitePlan, "days" | "tell">,
   begin: IntervalIndex,
+  tools: KeyTools,
 ): Promise<PastGateway> {
-  const beginMs = intervalStartMs(begin, QUARTER_MS);
-  const meters = madeUpHouse(flats, beginMs).map((point, place) => new PastMeter(point, place, beginMs));
+  const beginMs = intervalStartMs(begin, intervalMs);
+  const meters = madeUpHouse(flats, beginMs).map(
+    (point, place) => new PastMeter(point, place, beginMs, intervalMs),
+  );
   const keys = await createKeys(join(dataDirectory, "keys"));
-  const admin = identityOf(await createKeys(join(dataDirectory, SITE_ADMIN_KEYS)));
-  const genesis = await genesisOf(identityOf(keys), admin, laterInterval(begin, -ACTIVE_AFTER));
-  await createVoteJournal(voteJournalIn(dataDirectory));
+  await createKeys(join(dataDirectory, SITE_ADMIN_KEYS));
+  const identityIn = (name: string) => tools.loadIdentity(join(dataDirectory, name));
+  const admin = await identityIn(SITE_ADMIN_KEYS);
+  const genesis = await genesisOf(
+    await identityIn("keys"),
+    admin,
+    laterInterval(begin, -ACTIVE_AFTER),
+    intervalMs,
+  );
+  await tools.createVoteJournal(dataDirectory);
   await writeFile(join(dataDirectory, GENESIS_FILE_NAME), encodeGenesis(genesis));
   await writeFile(join(dataDirectory, BILL_FILE_NAME), `${BILL_YAML}timeZone: ${timeZone}\n`);
   await writeHouseConfig(dataDirectory, meters);
   const context = ledgerContext(genesis, nodeVerifier().verify);
-  const store = await openStore(ledgerDirectory(dataDirectory));
+  const store = await openStore(join(dataDirectory, "ledger"));
   const past = new PastGateway({ context, store, admin, meters, gateway: hastySigner(keys.ledger) });
   const gateway = memberIdOf(past.modules.gateway.publicKey);
   await past.submit({
@@ -99,8 +108,9 @@ export async function startHouseLines(
   { modules, state }: PastGateway,
   begin: IntervalIndex,
 ) {
-  const passedMinutes = ((state.nextInterval - begin) * QUARTER_MS) / 60_000;
-  const time = { startedAtMs: intervalStartMs(state.nextInterval, QUARTER_MS), startMinute: 0, timeLapse: 1 };
+  const { intervalMs } = modules.context.genesis;
+  const passedMinutes = ((state.nextInterval - begin) * intervalMs) / 60_000;
+  const time = { startedAtMs: intervalStartMs(state.nextInterval, intervalMs), startMinute: 0, timeLapse: 1 };
   const simulated = (meter: PastMeter, place: number) => ({
     definition: meterDefinition(DEFINITION),
     unitId: place + 1,
@@ -164,6 +174,7 @@ async function genesisOf(
   { sign, ...identity }: Identity,
   admin: Identity,
   from: IntervalIndex,
+  intervalMs: number,
 ): Promise<Genesis> {
   const enrolled: EnrolmentBody = {
     ...identity,
@@ -189,7 +200,7 @@ async function genesisOf(
     gridAdminKey: admin.publicKey,
     regulatorKey: admin.publicKey,
     seed: hashBytes(hashOf(encode(SITE))),
-    intervalMs: QUARTER_MS,
+    intervalMs,
     timeLapse: 1,
     firstInterval: from,
     mode: "grid-tied",

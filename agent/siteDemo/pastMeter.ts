@@ -5,21 +5,19 @@ import {
   createEnergyCounter,
   type InitialEnergies,
   initialEnergies,
-} from "../../../drivers/simulator/energyCounter.ts";
-import { ZERO_HASH } from "../../core/hash.ts";
-import type { SwapStatement } from "../../core/ledger/state/transaction.ts";
-import type { MemberId } from "../../core/membership/address.ts";
-import { type ListedPoint, pointIdOf } from "../../core/membership/points.ts";
-import { energyOf, type Registers } from "../../core/metering/energy.ts";
-import { laterInterval } from "../../core/metering/interval.ts";
-import type { Reading } from "../../core/metering/reading.ts";
-import { type IntervalIndex, type UnixMs, unixMs, wh } from "../../core/units.ts";
+} from "../../drivers/simulator/energyCounter.ts";
+import { ZERO_HASH } from "../core/hash.ts";
+import type { SwapStatement } from "../core/ledger/state/transaction.ts";
+import type { MemberId } from "../core/membership/address.ts";
+import { type ListedPoint, pointIdOf } from "../core/membership/points.ts";
+import { energyOf, type Registers } from "../core/metering/energy.ts";
+import { laterInterval } from "../core/metering/interval.ts";
+import type { Reading } from "../core/metering/reading.ts";
+import { type IntervalIndex, type UnixMs, unixMs, wh } from "../core/units.ts";
 import type { HousePoint } from "./madeUpHouse.ts";
 
 /** What a reading says, before it is numbered and signed. */
 export type Stated = Pick<Reading, "member" | "interval" | "content">;
-
-export const QUARTER_MS = 900_000;
 
 const FIRST_SERIAL = 21_480_100;
 /** What a replacement's serial number is higher by, and what it shows from its calibration. */
@@ -33,6 +31,7 @@ export class PastMeter {
   serial: number;
   /** It does not answer before that interval. */
   silentUntil = 0;
+  readonly #intervalMs: number;
   readonly #counter: (nowMs: UnixMs) => CounterState;
   #initial: InitialEnergies;
   #outage: {
@@ -42,7 +41,8 @@ export class PastMeter {
   } | null = null;
   #span: Stated | null = null;
 
-  constructor(point: HousePoint, place: number, beginMs: UnixMs) {
+  constructor(point: HousePoint, place: number, beginMs: UnixMs, intervalMs: number) {
+    this.#intervalMs = intervalMs;
     this.id = pointIdOf(point.name);
     this.point = point;
     this.serial = FIRST_SERIAL + place;
@@ -131,7 +131,7 @@ export class PastMeter {
 
   /** @returns its display when that interval begins */
   shownAt(interval: number, { importWh, exportWh } = this.#initial): InitialEnergies {
-    const { importMilliWh, exportMilliWh } = this.#counter(unixMs(interval * QUARTER_MS));
+    const { importMilliWh, exportMilliWh } = this.#counter(unixMs(interval * this.#intervalMs));
     return { importWh: importWh + importMilliWh / 1_000n, exportWh: exportWh + exportMilliWh / 1_000n };
   }
 

@@ -1,29 +1,29 @@
 /** What happens in the demo's house, however long its past is: its manager uses what the commands use. */
 
 import { randomBytes } from "node:crypto";
-import { centOf, centsOf } from "../../billing/bills/figures.ts";
-import { invoiceBookings } from "../../billing/bills/invoice.ts";
-import { moveBookings } from "../../billing/books/balances.ts";
-import type { Bookkeeper } from "../../billing/books/bookkeeper.ts";
-import { type Books, withSteps } from "../../billing/books/books.ts";
-import { usageOf } from "../../billing/books/usage.ts";
-import { planPayments } from "../../billing/payments/planPayments.ts";
-import { planMoves } from "../../billing/planMoves.ts";
-import { readBillSettings } from "../../config/billSettings.ts";
-import { changeTenants } from "../../config/tenantsFile.ts";
-import type { AccountStep } from "../../core/ledger/accounts/accountSteps.ts";
-import { holderAt, type Tenancy } from "../../core/ledger/accounts/tenancy.ts";
-import { shortCoins } from "../../core/market/coins.ts";
-import { costOf, worthOf } from "../../core/market/settle.ts";
+import { centOf, centsOf } from "../billing/bills/figures.ts";
+import { invoiceBookings } from "../billing/bills/invoice.ts";
+import { moveBookings } from "../billing/books/balances.ts";
+import type { Bookkeeper } from "../billing/books/bookkeeper.ts";
+import { type Books, withSteps } from "../billing/books/books.ts";
+import { usageOf } from "../billing/books/usage.ts";
+import { planPayments } from "../billing/payments/planPayments.ts";
+import { planMoves } from "../billing/planMoves.ts";
+import { readBillSettings } from "../config/billSettings.ts";
+import { changeTenants } from "../config/tenantsFile.ts";
+import type { AccountStep } from "../core/ledger/accounts/accountSteps.ts";
+import { holderAt, type Tenancy } from "../core/ledger/accounts/tenancy.ts";
+import { shortCoins } from "../core/market/coins.ts";
+import { costOf, worthOf } from "../core/market/settle.ts";
 import {
   accountNumber,
   accountNumbered,
   HOUSE,
   isTenant,
   type SiteAccount,
-} from "../../core/market/siteAccount.ts";
-import { MAIN_NAME, pointIdOf } from "../../core/membership/points.ts";
-import { type IntervalIndex, type Wh, wh } from "../../core/units.ts";
+} from "../core/market/siteAccount.ts";
+import { MAIN_NAME, pointIdOf } from "../core/membership/points.ts";
+import { type IntervalIndex, type Wh, wh } from "../core/units.ts";
 import { DEMO_PRICES } from "./foundHouse.ts";
 import { flatName } from "./madeUpHouse.ts";
 import type { PastGateway } from "./pastGateway.ts";

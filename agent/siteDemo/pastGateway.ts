@@ -1,22 +1,17 @@
 /** A lone gateway without clock, wire or network: it signs, settles and stores as fast as it computes, by the ledger's own rules. */
 
-import type { SiteLedger } from "../../billing/books/bookkeeper.ts";
-import { encodeCommitCertificate } from "../../core/consensus/certificateCodec.ts";
-import { NO_ITEMS } from "../../core/consensus/item.ts";
-import { mandateFor } from "../../core/consensus/mandate.ts";
-import { signBytesOf } from "../../core/consensus/message.ts";
-import { type AccountStep, MAX_STEPS } from "../../core/ledger/accounts/accountSteps.ts";
-import { type AssembledBlock, assembleBlock } from "../../core/ledger/blocks/assemble.ts";
-import { type Block, encodeBlock } from "../../core/ledger/blocks/block.ts";
-import { blockNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
-import { trailEntry } from "../../core/ledger/chain/trailEntry.ts";
-import {
-  contextOfNext,
-  genesisState,
-  type LedgerContext,
-  seatingOf,
-} from "../../core/ledger/state/context.ts";
-import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts";
+import type { SiteLedger } from "../billing/books/bookkeeper.ts";
+import { encodeCommitCertificate } from "../core/consensus/certificateCodec.ts";
+import { NO_ITEMS } from "../core/consensus/item.ts";
+import { mandateFor } from "../core/consensus/mandate.ts";
+import { signBytesOf } from "../core/consensus/message.ts";
+import { type AccountStep, MAX_STEPS } from "../core/ledger/accounts/accountSteps.ts";
+import { type AssembledBlock, assembleBlock } from "../core/ledger/blocks/assemble.ts";
+import { type Block, encodeBlock } from "../core/ledger/blocks/block.ts";
+import { blockNeeds } from "../core/ledger/blocks/blockNeeds.ts";
+import { trailEntry } from "../core/ledger/chain/trailEntry.ts";
+import { contextOfNext, genesisState, type LedgerContext, seatingOf } from "../core/ledger/state/context.ts";
+import { encodeState, type LedgerState } from "../core/ledger/state/state.ts";
 import {
   GRID_ADMIN,
   type SignedTransaction,
@@ -24,15 +19,15 @@ import {
   type TransactionSigner,
   transactionOrder,
   transactionSignBytes,
-} from "../../core/ledger/state/transaction.ts";
-import { lastSequence } from "../../core/ledger/transactions/judgeTransaction.ts";
-import { NEWEST_RULES } from "../../core/membership/contracts.ts";
-import { laterInterval } from "../../core/metering/interval.ts";
-import { type Reading, readingSignBytes, type SignedReading } from "../../core/metering/reading.ts";
-import { round } from "../../core/units.ts";
-import type { LedgerStore } from "../../ports/ledgerStore.ts";
-import type { Signer } from "../../ports/signer.ts";
-import { ledgerHistory } from "../../services/ledger/ledgerHistory.ts";
+} from "../core/ledger/state/transaction.ts";
+import { lastSequence } from "../core/ledger/transactions/judgeTransaction.ts";
+import { NEWEST_RULES } from "../core/membership/contracts.ts";
+import { laterInterval } from "../core/metering/interval.ts";
+import { type Reading, readingSignBytes, type SignedReading } from "../core/metering/reading.ts";
+import { round } from "../core/units.ts";
+import type { LedgerStore } from "../ports/ledgerStore.ts";
+import type { Signer } from "../ports/signer.ts";
+import { ledgerHistory } from "../services/ledger/ledgerHistory.ts";
 import type { PastMeter, Stated } from "./pastMeter.ts";
 
 export type PastModules = {
