@@ -74,6 +74,8 @@ function houseOf(directory: string, past: PastGateway): BilledHouse {
     edso([...(typeof words === "string" ? words.split(" ") : words), "--data", directory], {
       ...REAL_DISK,
       agentClient: () => agentOver(past),
+      openLedger: () => Promise.reject(new AgentError("STORE_LOCKED")),
+      verify: past.modules.context.voters.verify,
       answers: "y",
       ...overrides,
     });

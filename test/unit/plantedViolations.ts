@@ -30,6 +30,8 @@ const REFUSED: readonly (readonly [readonly Rule[], string, string])[] = [
   [["deploy-imports"], "deploy/deb/plantedService.ts", "../../agent/services/exchange/inbox.ts"],
   [["founding-imports"], "agent/founding/plantedService.ts", "../services/exchange/inbox.ts"],
   [["founding-imports"], "agent/founding/plantedAdapter.ts", "../adapters/store/ledgerStore.ts"],
+  [["billing-imports"], "agent/billing/plantedService.ts", "../services/exchange/inbox.ts"],
+  [["demo-imports"], "agent/siteDemo/plantedDeploy.ts", "../../deploy/runTool.ts"],
   [["page-imports"], "agent/page/plantedService.ts", "../services/exchange/inbox.ts"],
   [["page-imports"], "agent/page/plantedCommand.ts", "../cli/program.ts"],
   [["config-imports"], "agent/config/plantedService.ts", "../services/exchange/inbox.ts"],
