@@ -5,7 +5,7 @@ import type { MemberId } from "../../core/membership/address.ts";
 import { inWords } from "../../core/membership/aliases.ts";
 import { type ListedPoint, pointIdOf } from "../../core/membership/points.ts";
 import { registerCount } from "../../core/metering/energy.ts";
-import { type Books, eventsOf } from "../books/books.ts";
+import { type Books, eventsOf, pointName } from "../books/books.ts";
 import type { SiteEvent } from "../books/sheet.ts";
 import type { PointRun } from "../books/usage.ts";
 
@@ -34,7 +34,10 @@ export function meterRows(books: Books, runs: readonly PointRun[]): readonly Met
       else rows.push(row);
     }
   }
-  return rows.map((row) => ({ ...row, serial: inWords(books.genesis, row.serial) }));
+  const nameOf = ({ point }: MeterRow) => pointName(books, point);
+  return rows
+    .sort((one, other) => nameOf(one).localeCompare(nameOf(other), "en", { numeric: true }))
+    .map((row) => ({ ...row, serial: inWords(books.genesis, row.serial) }));
 }
 
 function rowsOf(events: readonly SiteEvent[], run: PointRun, name: string | undefined): readonly MeterRow[] {
