@@ -18,7 +18,7 @@ import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 
 /** Metered seconds of an interval. */
 const QUARTER_S = 900;
-const ASK_EVERY_MS = 200;
+const ASK_EVERY_MS = 500;
 
 /** Owns the processes and the lines. */
 export class CommandStreet {

@@ -9,7 +9,7 @@ import { buildProgram } from "../../support/demoProcess.ts";
 const FIVE = ["haus1", "haus2", "haus3", "haus4", "haus5"];
 
 await buildProgram();
-await withCommandStreet(5, async (street) => {
+await withCommandStreet(10, async (street) => {
   for (const name of [...FIVE, "haus6"])
     await street.enrol(name, name === "haus1" ? { kind: "steady", ratedW: 3_000 } : undefined);
   await street.found(FIVE, "--share 2/3");
@@ -24,10 +24,12 @@ await withCommandStreet(5, async (street) => {
     street.until(`haus${home}`, async (agent) =>
       (await agent.votes())[list].some((one) => one.number === number),
     );
-  const vote = (answer: string, number: number, ...homes: readonly number[]) =>
-    Promise.all(
-      homes.map((home) => seen(home, number, "open").then(() => at(home, `vote ${answer} ${number}`))),
-    );
+  const vote = async (answer: string, number: number, ...homes: readonly number[]) => {
+    for (const home of homes) {
+      await seen(home, number, "open");
+      await at(home, `vote ${answer} ${number}`);
+    }
+  };
   let read = 0;
   /** Shows the next block that is wanted. */
   const block = async (isWanted: (body: BlockBody) => unknown) => {
@@ -59,9 +61,9 @@ await withCommandStreet(5, async (street) => {
   assert.match(await at(1, "bid list"), "auction between");
 
   await at(2, "vote propose admit ~/haus6/enrolment.cbor");
-  await street.start("haus6");
   await vote("yes", 2, 1, 3, 5);
   await decided("proposal 2 carried: admit haus6");
+  await street.start("haus6");
   await block(({ intervals }) => intervals.some(({ outcome }) => outcome.positions.length === 6));
 
   await at(6, "vote propose critical haus3");
