@@ -57,7 +57,9 @@ export function checkQuarter(shown: Quarter, given: QuarterProof, isTampered: bo
           price === null || amount === worthOf(given, price) - costOf(received, price),
       ),
       ...(settled?.main &&
-        shown.gapWh !== 0 && { gap: isShareOf(settled.main, consumedIn(settled), BigInt(shown.gapWh)) }),
+        (shown.gapWh !== 0 || settled.main.rule === "consumption") && {
+          gap: isShareOf(settled.main, consumedIn(settled), BigInt(shown.gapWh)),
+        }),
       ...solarCheck(shown, given, header),
     },
     chainId: checked.steps.find((step) => step.kind === "genesis")?.chainId ?? "",
