@@ -8,7 +8,7 @@ export const PROOFS = {
   LIGHT_DAMAGED: { exit: 65, what: "a file of the light node is damaged, or of another genesis", next: "name the genesis that it followed; else follow the street anew, into an empty directory" },
   LIGHT_FORKED: { exit: 65, what: "voters have signed another block than the light node has seen", next: "keep the light node's directory and any proof: they show two histories; tell the GridAdmin and the Regulator" },
   LIGHT_NO_BLOCK: { exit: 69, what: "the light node has not seen a block of that height", next: "let `edso light` catch up; what was dropped before it began is checked without --light" },
-  LIGHT_REFUSED: { exit: 65, what: "the gateway gave what the street's voters have not signed", next: "check that it is of this street; else follow another gateway, into the same directory" },
+  LIGHT_REFUSED: { exit: 65, what: "the gateway gave what the street's voters have not signed, or left blocks out", next: "check that it is of this street, else follow another gateway; where all have dropped those blocks, begin in an empty directory" },
   LIGHT_UNANSWERED: { exit: 69, what: "the gateway gave no headers", next: "check the address, that its release has `edso light`, and the key that `edso owner key NAME --light` prints there" },
   OCMF_NOT_OWN: { exit: 65, what: "this gateway does not read that meter", next: "run it on the gateway that has the meter in its configuration and signed its readings" },
   PROOF_FACT: { exit: 65, what: "a fact in the proof is not as its block has it", next: BELIEVE_NOTHING },

@@ -5,7 +5,7 @@ import { readGenesisFile } from "../../config/genesisFile.ts";
 import { readInputFile } from "../../config/inputFile.ts";
 import { savedText } from "../../config/textEncoding.ts";
 import { isAgentError } from "../../core/errors.ts";
-import { MAX_RUN_BYTES, readHeaderRun } from "../../core/ledger/proofs/headerRun.ts";
+import { type CertifiedHeader, MAX_RUN_BYTES, readHeaderRun } from "../../core/ledger/proofs/headerRun.ts";
 import { type Refusal, reject } from "../../core/verdict.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
@@ -78,13 +78,13 @@ async function catchUp(node: LightNode, ask: Ask): Promise<void> {
     reached = node.height;
     const run = readHeaderRun((await ask(`headers/${reached}`, "cbor")) ?? new Uint8Array());
     if (run.kind !== "accept") throw refused(run);
-    const take = async (isMeant: (at: number) => boolean) => {
-      const refusal = await node.takeHeaders(run.value.filter(({ header }) => isMeant(header.height)));
+    const take = async (headers: readonly CertifiedHeader[]) => {
+      const refusal = await node.takeHeaders(headers);
       if (refusal !== null) throw refused(refusal);
     };
-    await take((at) => at <= reached);
+    if (reached > 0) await take(run.value.slice(0, 1));
     await followTrail(node, ask, run.value.at(-1)?.header.height ?? 0);
-    await take((at) => at > reached);
+    await take(run.value);
   }
 }
 

@@ -27,7 +27,7 @@ import {
   rosterAlong,
 } from "../../core/ledger/proofs/knownRosters.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
-import { accept, type Refusal, type Verdict } from "../../core/verdict.ts";
+import { accept, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import { CliError } from "../failures/cliError.ts";
 
 type Kind = "trail" | "headers";
@@ -88,7 +88,7 @@ export class LightNode {
   }
 
   /**
-   * @param run untrusted; it may begin above a gap, where the gateway has dropped blocks
+   * @param run untrusted; only the very first may begin anywhere, since a gap could hide another history
    * @returns why a header is refused, those before it being kept; null when none is
    * @throws CliError `LIGHT_FORKED`
    */
@@ -96,6 +96,11 @@ export class LightNode {
     const changed = new Map<number, readonly CertifiedHeader[]>();
     try {
       for (const { header, certificate } of run) {
+        if (this.height > 0 && header.height > this.height + 1)
+          return reject(
+            "BLOCK_WRONG_HEIGHT",
+            `it has nothing between blocks ${this.height} and ${header.height}`,
+          );
         const next = { header, certificate: certificateOf(this.#context, header.height, certificate) };
         const decided = judgeDecision(this.#context, this.#rosters, header, next.certificate);
         if (decided.kind !== "accept") return decided;

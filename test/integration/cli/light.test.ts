@@ -1,7 +1,7 @@
 /** A light node follows ledgers over HTTP: honest ones, one that holds a change back, and a second history. */
 
 import { once } from "node:events";
-import { readdir, writeFile } from "node:fs/promises";
+import { readdir, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
@@ -66,11 +66,15 @@ test("goes on where it stopped, and confirms a proof once it has seen its block"
     assert.is(await follow(desk, street.disk), "LIGHT_DAMAGED");
   }));
 
-test("believes no gateway that holds a change back, and goes on with one that has dropped blocks", () =>
+test("believes no gateway that holds a change or blocks back, and can begin with one that has dropped blocks", () =>
   atDeskOf(street, async (desk) => {
     assert.is(await follow(desk, null), "LIGHT_UNANSWERED");
     assert.is(await follow(desk, { ...street.disk, changes: [] }), "LIGHT_REFUSED");
-    assert.is(await follow(desk, { ...street.disk, base: height(11) }), 12);
+    assert.is(await follow(desk, upTo(street.disk, 9)), 9);
+    const pruned = { ...street.disk, base: height(11) };
+    assert.is(await follow(desk, pruned), "LIGHT_REFUSED");
+    await rm(lightOf(desk), { recursive: true });
+    assert.is(await follow(desk, pruned), 12);
   }));
 
 test("refuses a second history that the same voters have signed, which the genesis alone cannot", async () => {

@@ -146,7 +146,10 @@ test("proofs reach across a recovery; those from before it hold, and an old gene
     const desk = await provingDesk(join(directory, "late"), next, stopped(disk, null));
     assert.ok((await provesItsStatement(desk)).height > base);
     assert.is((await early.check(await desk.prove("statement"))).errorJson().code, "GENESIS_OUTDATED");
-    assert.is(factsOf(await desk.check(await early.prove("statement"))).height, base);
+    const { height, lines } = factsOf(await desk.check(await early.prove("statement")));
+    assert.is(height, base);
+    const upToBase = await provesItsStatement(desk, "--to", new Date(lines.at(-1)!.toMs).toISOString());
+    assert.equal(upToBase.steps[2], { kind: "recovery", height: base });
   }));
 
 test.run();

@@ -33,6 +33,9 @@ test("opens, verifies, and gives the statement that its whole chain gave", () =>
       stored,
       "later columns follow these",
     );
+    const [trade = ""] = /\d+-\d+-[tr]\d+/.exec(stored.join()) ?? [];
+    const proven = (await asked("proof", "trade", trade, "--out", join(data, "proof"), "--json")).json();
+    assert.equal([proven.isProven, proven.height], [true, 256]);
     const context = await readGenesisFile(join(data, "genesis.cbor"), verify);
     let reached = 0;
     for await (const { state } of exportedChain(context, join(data, "export.cbor"), "LEDGER_DAMAGED"))

@@ -65,7 +65,8 @@ export function ownFacts(excerpt: Excerpt, keys: Keys): Excerpt {
   });
   const { header, body } = own.block;
   return excerptWith(header, {
-    late: body.late,
+    // The house is a party to each flat's late energy, and the reading is the flat's.
+    late: body.late.filter(({ signed }) => keys.has(signed.reading.member)),
     parts: parts.filter(({ settled }) => intervalLeaves(settled).some(isShown)),
     transactions: body.transactions.filter(
       (settled) => !common.includes(settled) && !tellsOfOthers(settled, keys),
