@@ -83,6 +83,7 @@ class KilledHouse {
     const switches = "$1switches: [{ point: flat-1, unitId: 2 }]\n$&";
     await writeFile(config, (await readFile(config, "utf8")).replace(/^( +)meters:/m, switches));
     this.#start();
+    await this.#untilSaid("status", "flat-1");
     await this.#untilSaid("site accounts", "flat-1");
     await this.#edso(`site move flat-1 --to 1 --on ${new Date().toISOString().slice(0, 10)} --yes`);
     await this.#untilSaid("site cuts", "not signed");

@@ -13,7 +13,10 @@ await buildProgram();
 const kills = Number(values.kills);
 const moments = Array.from({ length: kills }, (_, at) => (at % 10 === 0 ? null : at / kills));
 const houses = Array.from({ length: HOUSES }, (_, house) => moments.filter((_, at) => at % HOUSES === house));
-const waitsMs = (await Promise.all(houses.map(killDuringCuts)))
+const runs = houses.map(killDuringCuts);
+// Each ends its agent before a failure ends this process.
+await Promise.allSettled(runs);
+const waitsMs = (await Promise.all(runs))
   .flat()
   .map(Math.round)
   .sort((one, other) => one - other);
