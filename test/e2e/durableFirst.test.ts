@@ -24,11 +24,11 @@ const BLOCKS = 4;
 /** Encrypting and decrypting of Noise, which keep the room of their tag. */
 const NO_CIPHER: readonly Replacement[] = [
   [
-    /(chaCha20Poly1305Encrypt\((plaintext\w*), \w+, \w+, \w+\) \{\s+)(?=if \(\w+\.byteLength < 1200\))/g,
+    /(chaCha20Poly1305Encrypt\((plaintext\w*), \w+, \w+, \w+\) \{\s+)(?=const cipher)/g,
     "$1{ const open = new Uint8Array($2.byteLength + 16); open.set($2.subarray()); return open; }\n",
   ],
   [
-    /(chaCha20Poly1305Decrypt\((ciphertext\w*), \w+, \w+, \w+, \w+\) \{\s+)(?=if \(\w+\.byteLength < 1200\))/g,
+    /(chaCha20Poly1305Decrypt\((ciphertext\w*), \w+, \w+, \w+, \w+\) \{\s+)(?=const authTag)/g,
     "$1return $2.subarray().slice(0, -16);\n",
   ],
 ];
