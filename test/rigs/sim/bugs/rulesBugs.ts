@@ -39,7 +39,7 @@ const TABLE = [
     16,
   ],
   ["successors in edition 1", "agent/core/membership/contracts.ts", "successors: 2", "successors: 1", 5],
-  ["records in edition 2", "agent/core/membership/contracts.ts", "records: 4", "records: 2", 1],
+  ["records in edition 1", "agent/core/membership/contracts.ts", "records: 4", "records: 1", 1],
   ["keepDays in edition 1", "agent/core/membership/contracts.ts", "keepDays: 2", "keepDays: 1", 10],
   [
     "energy is counted in edition 2",
