@@ -60,15 +60,17 @@ async function measure(root: string, { pid }: ChildProcess): Promise<void> {
   const before = await usageOf(pid);
   await blockAt(WARM_BLOCKS + blocks);
   const after = await usageOf(pid);
-  let [bytes, missing] = [0, 0];
+  let bytes = 0;
+  const missing: string[] = [];
   for (let at = 1; at <= blocks; at += 1) {
     const block = await blockAt(WARM_BLOCKS + at);
     const read = readBlock(block);
     bytes += block.length;
-    missing += read.kind === "accept" ? (read.value.body.intervals[0]?.outcome.missing.length ?? 0) : 0;
+    for (const { outcome } of read.kind === "accept" ? read.value.body.intervals : [])
+      missing.push(...outcome.missing.map(({ reason }) => reason));
   }
   const each = (all: number) => Math.round(all / blocks);
-  console.log(`${blocks} blocks of 62 points, ${missing} readings not in time`);
+  console.log(`${blocks} blocks of 62 points, ${missing.length} readings not in time`, ...new Set(missing));
   console.log(
     `memory   ${Math.round(after.rssKib / 1_024)} MiB resident, ${Math.round(after.peakKib / 1_024)} at most`,
   );
