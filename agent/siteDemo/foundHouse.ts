@@ -40,7 +40,7 @@ import { PastMeter } from "./pastMeter.ts";
 
 const SITE = "demo-house";
 const GATEWAY = "gateway";
-const DEFINITION = "sdm630";
+const DEFINITION = "eastron-sdm630";
 const METERS_PER_LINE = 24;
 const LINE = { baudRate: 9600, parity: "none", stopBits: 1 } as const;
 /** Two years of quarter-hours: the past, and as long as anybody looks on. */

@@ -1,0 +1,30 @@
+/** `edso site demo` as a process: its past, then a real gateway on that ledger and on simulated meters. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { agentClient } from "../../agent/adapters/http/client.ts";
+import { buildProgram, edso, PROGRAM } from "../support/demoProcess.ts";
+import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+
+const test = suite("edso site demo");
+
+test("its gateway opens the past, takes a payment from the command line, and ends with Ctrl-C", () =>
+  withTemporaryDirectory(async (data) => {
+    await buildProgram();
+    const words = ["site", "demo", "--points", "2", "--days", "2", "--hourly", "--data", data];
+    const demo = spawn(process.execPath, [PROGRAM, ...words], { stdio: ["ignore", "ignore", "inherit"] });
+    const [ended, agent] = [once(demo, "exit"), agentClient(join(data, "agent.sock"))];
+    try {
+      while (demo.exitCode === null && !(await agent.status().catch(() => null))) await sleep(250);
+      const pay = () => edso("site", "book", "5", "--from", "cash", "--to", "1", "--yes", "--data", data);
+      for (const { code, stderr } of [await pay(), await pay()]) assert.equal([code, stderr], [0, ""]);
+    } finally {
+      demo.kill("SIGINT");
+    }
+    assert.equal(await ended, [0, null]);
+  }));
+
+test.run();
