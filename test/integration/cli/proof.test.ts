@@ -1,4 +1,5 @@
 /** Proofs are written from a ledger, and checked with nothing but the genesis. */
+// time limit: 600 s
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
