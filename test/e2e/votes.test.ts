@@ -16,7 +16,7 @@ const PASSWORD = "kettle orbit velvet sandal";
 test.before(buildProgram);
 
 test("the GridAdmin only proposes, a stop is undone by phone, and a price from the page is the street's", () =>
-  withCommandStreet(2, async (street) => {
+  withCommandStreet(5, async (street) => {
     for (const name of HOMES) await street.enrol(name);
     await street.found(HOMES);
     const [port] = await freePorts(1);
