@@ -3,7 +3,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { meterDefinition } from "../../drivers/registry.ts";
+import type { InitialEnergies } from "../../drivers/simulator/energyCounter.ts";
 import { startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
+import { openOutbox } from "../adapters/journal/fileOutbox.ts";
+import { voteJournalAtStart } from "../adapters/journal/voteJournalAtStart.ts";
 import { hastySigner } from "../adapters/signer/hastySigner.ts";
 import { createKeys } from "../adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
@@ -41,6 +44,8 @@ import { PastMeter } from "./pastMeter.ts";
 const SITE = "demo-house";
 const GATEWAY = "gateway";
 const DEFINITION = "eastron-sdm630";
+/** Of the 32-bit floats in its registers. */
+const FLOAT_STEPS = 2n ** 23n;
 const METERS_PER_LINE = 24;
 const LINE = { baudRate: 9600, parity: "none", stopBits: 1 } as const;
 /** Two years of quarter-hours: the past, and as long as anybody looks on. */
@@ -87,6 +92,9 @@ export async function foundHouse(
     intervalMs,
   );
   await tools.createVoteJournal(dataDirectory);
+  // The past counts as a run of this gateway: beside journals that know of none, a ledger means amnesia.
+  await (await voteJournalAtStart(join(dataDirectory, "votes.journal"))).close();
+  await (await openOutbox(join(dataDirectory, "outbox.journal"))).close();
   await writeFile(join(dataDirectory, GENESIS_FILE_NAME), encodeGenesis(genesis));
   await writeFile(join(dataDirectory, BILL_FILE_NAME), `${BILL_YAML}timeZone: ${timeZone}\n`);
   await writeHouseConfig(dataDirectory, meters);
@@ -115,7 +123,7 @@ export async function startHouseLines(
     definition: meterDefinition(DEFINITION),
     unitId: place + 1,
     serial: meter.serial,
-    initial: meter.shownAt(state.nextInterval),
+    initial: aboveRounding(meter.shownAt(state.nextInterval)),
     curve: { wattsInMinute: (minute: number) => meter.point.curve.wattsInMinute(passedMinutes + minute) },
   });
   const lines = await Promise.all(
@@ -163,6 +171,12 @@ export function writeHouseConfig(
     lines,
   };
   return writeFile(join(dataDirectory, CONFIG_FILE_NAME), renderConfig(config));
+}
+
+/** A register that stands still must not seem to have fallen once it comes as a float. */
+function aboveRounding({ importWh, exportWh }: InitialEnergies): InitialEnergies {
+  const lifted = (shown: bigint) => shown + shown / FLOAT_STEPS + 1n;
+  return { importWh: lifted(importWh), exportWh: lifted(exportWh) };
 }
 
 function byLine(meters: readonly PastMeter[]): readonly (readonly PastMeter[])[] {

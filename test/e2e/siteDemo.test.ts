@@ -19,6 +19,7 @@ test("its gateway opens the past, takes a payment from the command line, and end
     const [ended, agent] = [once(demo, "exit"), agentClient(join(data, "agent.sock"))];
     try {
       while (demo.exitCode === null && !(await agent.status().catch(() => null))) await sleep(250);
+      assert.not.match(JSON.stringify(await agent.status()), "AMNESIA");
       const pay = () => edso("site", "book", "5", "--from", "cash", "--to", "1", "--yes", "--data", data);
       for (const { code, stderr } of [await pay(), await pay()]) assert.equal([code, stderr], [0, ""]);
     } finally {
