@@ -16,10 +16,11 @@ export type PowercutOptions = {
   /** A machine that cannot run it is told and not counted, instead of a failure. */
   readonly isCi: boolean;
   readonly isQuiet: boolean;
+  readonly hasSmallJournals: boolean;
 };
 
 /** How it is called. */
-export const USAGE = `npm run powercut -- --cuts N --seed S [--file .powercut/cuts.jsonl] [--quiet]
+export const USAGE = `npm run powercut -- --cuts N --seed S [--file .powercut/cuts.jsonl] [--quiet] [--small-journals]
 npm run powercut -- --plant ${Object.keys(PLANTS).join("|")} [--cuts N]
 npm run powercut -- --report [--file …]`;
 
@@ -37,6 +38,7 @@ export function readPowercutOptions(argv: readonly string[]): PowercutOptions {
     report,
     ci: isCi,
     quiet,
+    "small-journals": hasSmallJournals,
   } = parseFlags({
     args: [...argv],
     options: {
@@ -46,6 +48,7 @@ export function readPowercutOptions(argv: readonly string[]): PowercutOptions {
       file: { type: "string" },
       report: { type: "boolean", default: false },
       ci: { type: "boolean", default: false },
+      "small-journals": { type: "boolean", default: false },
       quiet: { type: "boolean", default: false },
     },
   }).values;
@@ -58,5 +61,6 @@ export function readPowercutOptions(argv: readonly string[]): PowercutOptions {
     isReport: report,
     isCi,
     isQuiet: quiet || isCi,
+    hasSmallJournals,
   };
 }

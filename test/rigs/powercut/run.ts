@@ -48,7 +48,7 @@ async function runCuts(options: PowercutOptions): Promise<Totals | number> {
       : readResults<CutLine>(options.file).filter((line) => isOf(line, options, sources));
   const doneCuts = done.reduce((total, line) => total + line.cuts, 0);
   const lines: CutLine[] = [];
-  const program = await buildProgram(options.plant, SMALL_JOURNALS);
+  const program = await buildProgram(options.plant, options.hasSmallJournals ? SMALL_JOURNALS : []);
   const checkers = new Checkers();
   const signal = endOfRun();
   try {
