@@ -1,4 +1,5 @@
 /** Erased records, also where the blocks that entered them are long gone. */
+// time limit: 600 s
 import { createPublicKey, verify } from "node:crypto";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
