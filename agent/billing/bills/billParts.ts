@@ -57,8 +57,8 @@ export function meterTable({ meters, gapWh, lines }: Figures, w: BillWords): Dra
     );
     return tableRow([
       noted(serial, [point, isOut && `, ${w.fedIn}`, isNew && `, ${w.swapped}`]),
-      noted(w.figure(row.startWh / 1_000, 2), w.instant(row.fromMs)),
-      noted(w.figure(row.endWh / 1_000, 2), w.instant(row.toMs, true)),
+      noted(w.figure(row.startWh / 1_000, 3), w.instant(row.fromMs)),
+      noted(w.figure(row.endWh / 1_000, 3), w.instant(row.toMs, true)),
       w.kwh(counted[index] ?? 0),
     ]);
   });

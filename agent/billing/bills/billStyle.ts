@@ -27,7 +27,7 @@ tbody .sum { border-top: 2px solid var(--ink); font-weight: 700; }
 .due .sum { font-size: 1.5em; }
 .payments { columns: 22em; column-gap: 2.5em; padding: 0; }
 .payments li { display: grid; grid-template-columns: 7.5em 1fr auto; gap: 0.5em; padding: 0.25em 0; border-top: 1px solid var(--line); break-inside: avoid; }
-.chart { display: grid; grid-template-columns: repeat(auto-fit, minmax(28px, 1fr)); gap: 1em 0; margin: 1em 0 0.6em; text-align: center; font-size: 0.86em; }
+.chart { display: grid; grid-template-columns: repeat(auto-fit, minmax(28px, 1fr)); gap: 1em 0; margin: 1em 0 0.6em; text-align: center; white-space: nowrap; font-size: 0.86em; }
 .chart svg { display: block; width: 72%; max-width: 5em; height: 9em; margin: 0 auto 0.3em; }
 .local { --source: #f3b41b; }
 .supplier { --source: #6068b4; }
@@ -37,7 +37,7 @@ rect { fill: var(--source); }
 .legend span::before { content: ""; display: inline-block; width: 0.8em; height: 0.8em; margin-right: 0.4em; background: var(--source); }
 .marks { margin-top: 0.5em; font-size: 0.8em; }
 .marks dd { font-family: ui-monospace, monospace; overflow-wrap: anywhere; }
-@media screen and (max-width: 36em) { table { font-size: 0.9em; } td { white-space: normal; padding-left: 0.5em; } .costs tr > :nth-child(3) { display: none; } }
+@media screen and (max-width: 36em) { table { font-size: 0.82em; } .chart { font-size: 0.68em; } td { white-space: normal; padding-left: 0.5em; } .costs tr > :nth-child(3) { display: none; } }
 @page { margin: 16mm 18mm; }
 @media print { body { font-size: 9.5pt; } article { max-width: none; padding: 0; } }
 `;

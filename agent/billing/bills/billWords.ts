@@ -166,6 +166,6 @@ export function billWords({ language, currency, digits, timeZone }: Bill["style"
       new Date(date).toLocaleDateString(words.locale, { timeZone: "UTC", ...parts }),
     money: (cents: number) => sum(cents / 10 ** digits, digits),
     fine: (microCoins: number) => sum(microCoins / 1e6, digits + 2),
-    kwh: (wh: number, places = 2) => `${figure(wh / 1_000, places)}\u00a0kWh`,
+    kwh: (wh: number, places = 3) => `${figure(wh / 1_000, places)}\u00a0kWh`,
   };
 }

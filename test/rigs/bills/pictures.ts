@@ -62,7 +62,7 @@ export async function takePictures(
     await tab.fill("Account number", "0001");
     await tab.fill("Code", (await readTenants(data))[accountNumbered(1)]?.code ?? "");
     await tab.press("Sign in");
-    await take("site-tenant", "Your bills");
+    await take("site-tenant", "Your bills", false);
     const { fromMs, toMs } = bills[0]!.bill.figures;
     await tab.go(`${url}#/0001/${new Date(fromMs + 0.4 * (toMs - fromMs)).toISOString().slice(0, 10)}`);
     await tab.press("Check");

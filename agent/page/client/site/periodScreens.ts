@@ -83,11 +83,17 @@ export function houseScreen(view: HousePageView): Child {
       says.asOf(w.instant(view.settledMs, true)),
       vacant.length > 0 && ` · ${says.vacant} ${vacant.join(", ")}`,
     ),
-    silent.length > 0 && h("p", { class: "notice" }, `${says.silent} ${silent.join(", ")}`),
+    silent.length > 0 &&
+      h(
+        "details",
+        { class: "notice" },
+        h("summary", {}, `${says.silent} ${silent.length}`),
+        silent.join(", "),
+      ),
     cutNotices(view, w),
     periodLinks(view, "all", w),
     tiles(
-      [says.taken, w.kwh(check.importedWh, 0), w.money(check.supplierCents)],
+      [says.taken, w.kwh(check.importedWh, 0)],
       [says.solar, solarShare(view, w)],
       [w.kinds["fed-in"], w.kwh(check.exportedWh, 0)],
       [says.gap, w.kwh(view.gapWh, 0)],

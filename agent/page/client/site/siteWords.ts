@@ -43,7 +43,7 @@ const EN = {
   cut: "The power is cut off or limited.",
   lacking: (sum: string) => `A payment of more than ${sum} ends this.`,
   vacant: "Vacant:",
-  silent: "These meters were not read in the last interval:",
+  silent: "Meters not read in the last interval:",
   equal: "All accounts together equal the main meter.",
   unequal: (energy: string) =>
     `The main meter and the accounts differ by ${energy} in this period, as they do while it is not read.`,
@@ -112,7 +112,7 @@ const DE: typeof EN = {
   cut: "Der Strom ist abgeschaltet oder begrenzt.",
   lacking: (sum) => `Eine Zahlung von mehr als ${sum} beendet das.`,
   vacant: "Leer:",
-  silent: "Diese Zähler wurden im letzten Intervall nicht gelesen:",
+  silent: "Im letzten Intervall nicht gelesene Zähler:",
   equal: "Alle Konten zusammen ergeben den Hauptzähler.",
   unequal: (energy) =>
     `Hauptzähler und Konten weichen in diesem Zeitraum um ${energy} ab, wie immer, solange er nicht gelesen wird.`,
