@@ -191,9 +191,10 @@ function updateLines({ update }: StatusView, hasColour: boolean): readonly strin
   ];
 }
 
-export function meterLines({ meters: own, points = [] }: StatusView): readonly string[] {
+export function meterLines({ meters: own, points = [], notices }: StatusView): readonly string[] {
   const meters = [...own, ...points.map((meter) => ({ ...meter, role: meter.point }))];
-  if (meters.length === 0) return ["meters       none"];
+  const areComing = notices?.some(({ code }) => code === "POINTS_WAITING");
+  if (meters.length === 0) return [`meters       ${areComing ? "read once the ledger has them" : "none"}`];
   const rows = meters.map((meter) => [
     meter.role,
     meter.definition,
