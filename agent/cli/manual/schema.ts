@@ -10,7 +10,7 @@ export function schemaCommand({ terminal, outputJsonSchemas }: CliDependencies):
     .argument("[name]", "such as edso.status/1, or status; default: list the names")
     .action(async (given: string | undefined) => {
       const schemas = await outputJsonSchemas();
-      const names = [...schemas.keys()];
+      const names = [...schemas.keys()].sort();
       const text =
         given === undefined ? names.join("\n") : JSON.stringify(schemas.get(meant(given, names)), null, 2);
       terminal.out(`${text}\n`);

@@ -7,7 +7,7 @@ import { edso } from "../../../support/cliWorld.ts";
 import { heldToSchemas } from "../../../support/heldToSchemas.ts";
 import { readRepository } from "../../../support/readRepository.ts";
 
-const PRINTING = /^(agent\/(cli|services\/views)|deploy|firmware-config)\/.*\.ts$/;
+const PRINTING = /^(agent\/(billing|cli|services\/(records|views))|deploy|firmware-config)\/.*\.ts$/;
 /** Also one that is put together, which then is in no table. */
 const NAME = /(?<=["`])edso\.[^\s"`/]+\/\d+/g;
 

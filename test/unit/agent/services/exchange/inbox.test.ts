@@ -184,7 +184,9 @@ older(
   "does not pass on a proposal with totals to those who cannot read them, whatever its header says",
   () => {
     const { chainId, epoch, voters } = FIRST.voters;
-    const { header: made, body } = new ChainBuilder(testContext(4)).assemble([{}]).block;
+    const { header: made, body } = new ChainBuilder(testContext(4, { contracts: contractsOf(2) })).assemble([
+      {},
+    ]).block;
     for (const rules of [1, 2]) {
       const header = { ...made, rules };
       const unsigned = {
