@@ -98,6 +98,14 @@ async function buildParts() {
   return metafile;
 }
 
+/** The core is pure, and so is its CBOR: a file that nothing is used of can be left out. */
+function onlyWhatIsUsed(build) {
+  build.onResolve({ filter: /^\./ }, ({ path, resolveDir }) => {
+    const file = resolve(resolveDir, path);
+    return /\/(agent\/core|node_modules\/cborg)\//.test(file) ? { path: file, sideEffects: false } : null;
+  });
+}
+
 /** The version stands in one place, where a package can be given another. */
 function manifestFromLauncher(build) {
   build.onResolve({ filter: /\/package\.json$/ }, ({ path, resolveDir }) =>
@@ -155,6 +163,8 @@ async function pageFiles() {
     bundle: true,
     splitting: true,
     minify: true,
+    alias: { "@ipld/dag-cbor": join(folder, "messageCbor.ts") },
+    plugins: [{ name: "core", setup: onlyWhatIsUsed }],
     charset: "utf8",
     format: "esm",
     target: ["es2022", "safari15.4", "chrome100", "firefox100"],

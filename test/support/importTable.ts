@@ -173,6 +173,7 @@ export const ROWS: readonly Row[] = [
 /** One library, one home. A package that is missing here has no home and may not be imported. */
 export const HOMES: readonly Home[] = [
   { library: /^@noble\/(ciphers|curves|hashes)\//, home: /^agent\/core\// },
+  { library: /^cborg$/, home: /^agent\/page\/client\/messageCbor\.ts$/ },
   { library: /^@ipld\/dag-cbor$/, home: /^agent\/(core\/|adapters\/records\/carFile\.ts$)/ },
   { library: /^(@ipld\/car\/|aws4fetch$)/, home: /^agent\/adapters\/records\// },
   { library: /^multiformats(\/|$)/, home: /^agent\/core\// },
