@@ -12,7 +12,8 @@ const EVERYTHING_BYTES = 80_000;
 const LOADED_BYTES = `performance.getEntries().filter(({ name, encodedBodySize }) => encodedBodySize > 0 && !name.includes("/v1/"))
   .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)`;
 /** What a young street has not got, or what would change it. Their refusals are held against the document all the same. */
-const NOT_IN_A_DEMO = /\/(states|trail|volumes)\/|\/(profile|bid|swap|votes?|proposal)$|\/transactions/;
+const NOT_IN_A_DEMO =
+  /\/(states|trail|volumes)\/|\/(profile|bid|offer|condition|swap|votes?|proposal|access)$|\/(transactions|records)/;
 
 const test = suite("the household's page");
 test.before(buildProgram);

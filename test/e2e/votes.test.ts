@@ -46,7 +46,7 @@ test("the GridAdmin only proposes, a stop is undone by phone, and a price from t
       await tab.press("Votes");
       await tab.sees("Stop a stolen key: haus2");
       assert.equal(await pageFlaws(tab), []);
-      await tab.press("No");
+      await tab.press("No", "button");
       await tab.sees("Rejected.");
       await tab.choose("About", "Price in coins a kWh");
       for (const [typed, told] of [

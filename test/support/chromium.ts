@@ -180,8 +180,8 @@ export class Tab {
   }
 
   /** Presses what has this text, where it is seen. */
-  async press(text: string): Promise<void> {
-    const found = `[...document.querySelectorAll("button, a, summary, label")].find((each) => each.innerText.includes(${JSON.stringify(text)}) && each.offsetParent !== null && each.getAttribute("aria-disabled") !== "true")`;
+  async press(text: string, among = "button, a, summary, label"): Promise<void> {
+    const found = `[...document.querySelectorAll("${among}")].find((each) => each.innerText.includes(${JSON.stringify(text)}) && each.offsetParent !== null && each.getAttribute("aria-disabled") !== "true")`;
     await this.#until(`${found} !== undefined`, `nothing to press says "${text}"`);
     const at = await this.evaluate(`(() => {
       const element = ${found};
