@@ -1,6 +1,7 @@
 /** `npm run soak`: what grows in seven gateways that settle every five seconds. An hour has the blocks of a week. */
 import { spawnSync } from "node:child_process";
-import { loadavg } from "node:os";
+import { cpSync, mkdtempSync } from "node:fs";
+import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
@@ -60,7 +61,15 @@ async function soak({ gateways }: MeasuredStreet, minutes: number): Promise<Tota
     `disk of the first, whole run: ${shown(slopeOf(disk))}; load ${meanOf(loads).value.toFixed(0)}`,
   );
   const passed = gateways.filter((one) => (blocksOf(one).at(-1)?.atMs ?? 0) > Date.now() - MINUTE_MS).length;
+  if (passed < gateways.length) console.log(`logs are kept in ${keepLogs(gateways)}`);
   return { passed, failed: gateways.length - passed, what: "gateways" };
+}
+
+function keepLogs(gateways: readonly GatewayProcess[]): string {
+  const kept = mkdtempSync(join(tmpdir(), "edso-soak-"));
+  for (const { name, place } of gateways)
+    cpSync(join(place.directory, LOG_FILE), join(kept, `${name}.jsonl`));
+  return kept;
 }
 
 function rowOf(gateway: GatewayProcess) {
