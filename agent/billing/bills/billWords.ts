@@ -50,7 +50,7 @@ const EN = {
     energy: "Electricity",
     local: "From the house's own plant",
     supplier: "From the grid",
-    late: "Read late",
+    late: "Used during a reading outage",
     sold: "Sold within the house",
     "fed-in": "Sold to the grid",
     tariff: "Adjustment to the fixed price",
@@ -63,7 +63,8 @@ const EN = {
     transfer: "Transfer",
   },
   why: {
-    late: "Counted by the meter while it could not be read remotely; not estimated.",
+    local: "Made on site, such as solar power from the roof.",
+    late: "Remote reading was interrupted, and the meter counted on. No estimate, no penalty.",
     difference: "What the grid supplier billed the house beyond, or below, the prices above.",
   } as Partial<Record<string, string>>,
 };
@@ -117,7 +118,7 @@ const DE: typeof EN = {
     energy: "Strom",
     local: "Aus der Anlage des Hauses",
     supplier: "Aus dem Netz",
-    late: "Später abgelesen",
+    late: "Verbrauch bei gestörter Ablesung",
     sold: "Im Haus verkauft",
     "fed-in": "Ins Netz verkauft",
     tariff: "Ausgleich zum Festpreis",
@@ -130,7 +131,8 @@ const DE: typeof EN = {
     transfer: "Umbuchung",
   },
   why: {
-    late: "Vom Zähler gezählt, während er nicht fernablesbar war; nicht geschätzt.",
+    local: "Vor Ort erzeugt, etwa Solarstrom vom Dach.",
+    late: "Die Fernablesung war unterbrochen, der Zähler zählte weiter. Keine Schätzung, kein Aufschlag.",
     difference: "Was der Versorger dem Haus mehr oder weniger berechnet hat als zu obigen Preisen.",
   },
 };

@@ -83,13 +83,7 @@ export function houseScreen(view: HousePageView): Child {
       says.asOf(w.instant(view.settledMs, true)),
       vacant.length > 0 && ` · ${says.vacant} ${vacant.join(", ")}`,
     ),
-    silent.length > 0 &&
-      h(
-        "details",
-        { class: "notice" },
-        h("summary", {}, `${says.silent} ${silent.length}`),
-        silent.join(", "),
-      ),
+    silentNotice(silent),
     cutNotices(view, w),
     periodLinks(view, "all", w),
     tiles(
@@ -124,6 +118,13 @@ function accountRows({ accounts, period }: HousePageView, w: BillWords): Child {
         one.billedTo === null ? "–" : dayText(one.billedTo, w, true),
       ]),
     );
+}
+
+function silentNotice(silent: readonly string[]): Child {
+  return (
+    silent.length > 0 &&
+    h("details", { class: "notice" }, h("summary", {}, `${says.silent} ${silent.length}`), silent.join(", "))
+  );
 }
 
 function cutNotices({ cuts, style }: PeriodFrame, w: BillWords): Child {
