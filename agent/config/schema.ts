@@ -108,7 +108,7 @@ const lineSchema = z
       .regex(MEMBER_NAME)
       .optional()
       .meta({ description: "What a site's list calls this line.", form: NAME_FORM, examples: ["a"] }),
-    meters: z.array(meterSchema).max(MAX_POINTS).meta({ description: "Meters on this line." }),
+    meters: z.array(meterSchema).min(0).max(MAX_POINTS).meta({ description: "Meters on this line." }),
     actuators: z.array(actuatorSchema).max(4).default([]).meta({
       description: "Relays and inverters on this line that obey curtailment orders.",
     }),
@@ -193,7 +193,7 @@ export const configSchema = z.strictObject({
   records: recordsSchema,
   objectStore: objectStoreSchema,
   ipfs: ipfsSchema,
-  lines: z.array(lineSchema).max(8).meta({ description: "RS-485 lines and the meters on them." }),
+  lines: z.array(lineSchema).min(0).max(8).meta({ description: "RS-485 lines and the meters on them." }),
 });
 
 const ROOT = configJsonSchema();

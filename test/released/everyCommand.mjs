@@ -29,7 +29,7 @@ process.on("message", async (/** @type {{ args: string[], until: string | null }
   process.argv = [process.execPath, program, ...args];
   process.exitCode = 0;
   runs += 1;
-  const failure = await import(`${address}?${runs}`).then(() => "", String);
+  const failure = await import(`${address}?${runs}`).then(({ ended }) => ended).then(() => "", String);
   const exit = process.exitCode;
   process.exitCode = 0;
   for (const name of /** @type {const} */ (["stdout", "stderr"])) process[name].write = write[name];

@@ -18,7 +18,7 @@ export function data(told: Heard | null): Child {
   return [
     head("data"),
     lead(t.data.lead),
-    view.fault !== null && faultText(view.fault),
+    h("div", {}, view.fault !== null && faultText(view.fault)),
     columns(
       [
         section(t.data.yours, h("ul", { class: "rows" }, toggle("isOpen"), toggle("keepsProfile")), door),

@@ -39,7 +39,8 @@ function votes(live: Live): Child {
   return [
     title(t.votes.title),
     lead(words.lead(needed, households.length)),
-    view.fault !== null && faultText(view.fault),
+    // Keeps its place, or the field below would lose the focus when the fault goes.
+    h("div", {}, view.fault !== null && faultText(view.fault)),
     columns(
       [
         listed(words.open, [
