@@ -91,7 +91,7 @@ const TABLE = [
   [
     "a member books payments",
     "agent/core/ledger/transactions/judgeTransaction.ts",
-    ' || content.kind === "payment"',
+    'content.kind === "payment" ||',
     "",
     0,
   ],

@@ -4,6 +4,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { SINCE } from "../../../../agent/core/membership/contracts.ts";
 import { catchBug } from "../../../rigs/sim/bugRunner.ts";
+import { GRID_BUGS } from "../../../rigs/sim/bugs/gridBugs.ts";
 import { RULES_BUGS } from "../../../rigs/sim/bugs/rulesBugs.ts";
 import { SITE_BUGS } from "../../../rigs/site/siteBugs.ts";
 
@@ -13,7 +14,9 @@ const caught = suite("simulated changes of rules");
 const SEEDS = 100;
 
 caught("have a planted bug for each rule of a later edition", () => {
-  const broken = [...RULES_BUGS.flatMap(({ patches }) => patches), ...SITE_BUGS].map(({ from }) => from);
+  const broken = [...[...RULES_BUGS, ...GRID_BUGS].flatMap(({ patches }) => patches), ...SITE_BUGS].map(
+    ({ from }) => from,
+  );
   assert.equal(
     Object.entries(SINCE).filter(([rule, edition]) => !broken.includes(`${rule}: ${edition}`)),
     [],
