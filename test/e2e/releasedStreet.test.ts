@@ -1,4 +1,4 @@
-// time limit: 900 s
+// time limit: 600 s
 /**
  * A street that an earlier release left on disk opens whole, answers as it did then, and goes on agreeing. Its
  * gateways run on a clock that goes on soon after the newest stored block, however long ago that was.
