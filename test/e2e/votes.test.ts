@@ -58,9 +58,8 @@ test("the GridAdmin only proposes, a stop is undone by phone, and a price from t
         await tab.type("Enter");
         await tab.sees(told);
       }
-      await street.until("haus2", async (agent) =>
-        (await agent.status()).notices?.some((one) => one.code === "VOTE_DUE"),
-      );
+      await street.until("haus2", async (agent) => (await agent.votes()).open.length > 0);
+      assert.match(await second("status --json"), "VOTE_DUE");
       await second("vote yes 2");
       await tab.sees("Carried. 2 yes, 0 no, 2 needed.");
       const price =
