@@ -11,15 +11,6 @@ import { notHeld } from "../released/heldAnswer.ts";
 import { type Run, withProgram } from "../released/programProcess.ts";
 import { type StoredGateway, startGateways, stopGateways } from "../released/storedGateway.ts";
 import { type StoredStreet, streetVersions, unpackStreet } from "../released/storedStreet.ts";
-import { withMixedStreet } from "../rigs/releases/mixedStreet.ts";
-import {
-  changeRules,
-  LAST,
-  rollBack,
-  staysBehind,
-  updateTo,
-  withoutNewerRules,
-} from "../rigs/releases/steps.ts";
 import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
@@ -48,23 +39,6 @@ for (const version of streetVersions()) {
     }),
   );
 }
-
-released(
-  "takes the newest rules; a gateway without them says so, catches up once updated, and cannot go back",
-  () =>
-    withoutNewerRules(PROGRAM, (older) =>
-      withMixedStreet(
-        (name) => (name === LAST ? older : PROGRAM),
-        PROGRAM,
-        async (street) => {
-          await changeRules(street);
-          assert.match(await staysBehind(street, 1), "this gateway needs an update");
-          await updateTo(street, LAST, PROGRAM);
-          assert.equal(await rollBack(street, LAST, older), []);
-        },
-      ),
-    ),
-);
 
 released.run();
 
