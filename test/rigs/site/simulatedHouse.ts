@@ -1,6 +1,7 @@
 /** The meters of a house on terminal devices: flats, a solar roof, and a main meter that counts them all and 40 W more. */
 
 import { readFile } from "node:fs/promises";
+import { parse, stringify } from "yaml";
 import { eastronSdm120 } from "../../../drivers/definitions/eastronSdm120.ts";
 import { householdLoad, solarGeneration } from "../../../drivers/simulator/curve.ts";
 import { initialEnergies } from "../../../drivers/simulator/energyCounter.ts";
@@ -62,8 +63,6 @@ export async function startHouse({ flats, lines: count, timeLapse = 1, isInstant
 /** @returns the policy file of docs/site.md for shorter intervals; one day of it, which runs on */
 export async function pricesOfManual(intervalSeconds: number): Promise<string> {
   const manual = await readFile(new URL("../../../docs/site.md", import.meta.url), "utf8");
-  return `${/```yaml\n(.*?)```/s.exec(manual)?.[1]}intervalSeconds: ${intervalSeconds}\n`.replace(
-    "2027-01-01",
-    "2026-01-02",
-  );
+  const prices = parse(/```yaml\n(.*?)```/s.exec(manual)?.[1] ?? "");
+  return stringify({ ...prices, from: "2026-01-01", to: "2026-01-02", intervalSeconds });
 }
