@@ -13,6 +13,7 @@ import { gapsToSpan } from "../../core/metering/gapsToSpan.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
+import type { Outbox } from "../../ports/outbox.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { forgetEarly } from "../pools/forgetEarly.ts";
 import { awaited, poolPending } from "../pools/pendingReadings.ts";
@@ -25,6 +26,7 @@ export type LateReadingsModules = {
   readonly context: LedgerContext;
   readonly self: MemberId;
   readonly ledger: LedgerService;
+  readonly outbox: Pick<Outbox, "lastRelease">;
   readonly readingPool: ReadingPool;
   readonly readingsOf: (member: MemberId) => OwnReadings;
   readonly clock: Clock;
@@ -58,7 +60,7 @@ export class LateReadings {
   }
 
   #afterCommit(): void {
-    const { context, ledger, readingPool, onFault, self } = this.#modules;
+    const { context, ledger, outbox, readingPool, onFault, self } = this.#modules;
     const members = [self, ...pointsOf(ledger.next.roster, self).map(({ id }) => id)];
     poolPending(
       context,
@@ -67,7 +69,8 @@ export class LateReadings {
       members.flatMap((id) => this.#offered(id)),
     );
     forgetEarly(this.#modules);
-    if (this.#isSpanning) return;
+    // A ledger that is fetched again shows gaps that blocks further up have closed.
+    if (this.#isSpanning || ledger.state.height < (outbox.lastRelease()?.height ?? 0)) return;
     this.#isSpanning = true;
     this.#spanGapsOf(members)
       .catch((error: unknown) => {

@@ -36,8 +36,7 @@ const START = 500n;
 const at = (steps: number) => intervalIndex(FIRST_INTERVAL + steps);
 
 /** dep1 as it runs, and a chain of which it commits one block after another. */
-async function world(wrapOutbox: (outbox: Outbox) => Outbox = (outbox) => outbox) {
-  const disk = emptyOutboxDisk();
+async function world(wrapOutbox: (outbox: Outbox) => Outbox = (outbox) => outbox, disk = emptyOutboxDisk()) {
   const log = eventLog();
   const clock = new FakeClock();
   const outbox = wrapOutbox(memoryOutbox(disk));
@@ -69,6 +68,7 @@ async function world(wrapOutbox: (outbox: Outbox) => Outbox = (outbox) => outbox
     context,
     self: self.id,
     ledger,
+    outbox,
     readingPool: pool,
     readingsOf: () => readings,
     clock,
@@ -113,6 +113,25 @@ test("spans an outage once it is over, and once only", async () => {
   assert.equal([...disk.pending.keys()], [], "settled, so it leaves the outbox");
   assert.equal(chain.state.members.get(self.id)?.totals.corrected, { generated: 49n, consumed: 49n });
   assert.equal(pool.late(), []);
+});
+
+test("spans no settled outage again while it fetches a lost ledger, and the next one as ever", async () => {
+  const outage = [[[stated(0, 0)]], [[], [], []], [[stated(4, 50)]]];
+  const before = await world();
+  before.service.start();
+  for (const intervals of outage) await before.commit(intervals);
+  await before.commit([[]], before.told);
+
+  const { commit, service, told } = await world(undefined, before.disk);
+  service.start();
+  for (const intervals of outage) await commit(intervals);
+  await commit([[]], before.told);
+  assert.equal(told, []);
+  await commit([[stated(6, 60)]]);
+  assert.equal(
+    told.map(({ reading }) => [reading.content.kind, reading.interval]),
+    [["spanning", at(5)]],
+  );
 });
 
 test("offers a reading that missed its block, and spans around it what is left", async () => {
