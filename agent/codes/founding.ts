@@ -15,7 +15,7 @@ export const FOUNDING = {
   DOOR_CLOSED: { what: "a founder called after too many wrong codes", next: "wait a minute" },
   FOUNDING_ALONE: { exit: 65, what: "no neighbour is confirmed", next: "`edso street find` shows who is there; confirm each with its code first, or begin with --alone and invite them" },
   FOUNDING_AMBIGUOUS: { exit: 65, what: "two neighbours have that name", next: "give one of them another" },
-  FOUNDING_CLOCK: { exit: 75, what: "the clock is not set", next: "connect it to the internet for a minute, or set it and run `edso clock vouch`; then try again" },
+  FOUNDING_CLOCK: { exit: 75, what: "the clock is not set", next: "connect it to the internet for a minute, or set it and run `edso clock vouch --time TIME`; then try again" },
   FOUNDING_CODE_MALFORMED: { exit: 64, what: "the code is mistyped", next: "a code has eight letters and digits, such as K7QM-2X9F; a U is never in it" },
   FOUNDING_CODE_WRONG: { exit: 77, what: "the code is wrong", next: "read it again" },
   FOUNDING_DOOR_CLOSED: { exit: 75, what: "the neighbour takes no code now", next: "wait a minute" },

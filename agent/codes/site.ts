@@ -14,7 +14,7 @@ export const SITE = {
   },
   POINTS_WAITING: {
     what: "Points wait for the ledger:",
-    next: "wait for two blocks; if it stays, stop the agent and run `edso site import` again",
+    next: "wait for three intervals, usually 45 minutes; if it stays, stop the agent and run `edso site import` again",
   },
   RECOVERY_SUCCESSOR: {
     what: "no gateway can take over the vote and the points of the lost",

@@ -44,7 +44,7 @@ const EN = {
   check: "Check it yourself",
   checkHow:
     "Your meter bears the number above, and shows at least the last reading. With a code from the sender, the house's web page shows you every quarter-hour.",
-  keep: "Keep this bill: these marks show if the house's records are ever changed.",
+  keep: "Keep this bill: the check codes below would show any later change to the house's records.",
   marks: { chain: "Records", block: "Entry", bill: "This bill" },
   kinds: {
     energy: "Electricity",

@@ -39,6 +39,6 @@ async function vouchFor(flags: VouchFlags, dependencies: CliDependencies): Promi
   await dependencies.rememberClockSet(dataDirectory).catch((cause: NodeJS.ErrnoException) => {
     throw new CliError("CLI_FILE_UNWRITABLE", { path: dataDirectory, why: cause.message }, cause);
   });
-  const text = `the clock shows ${now} and counts as set until the next boot\nnext: do the same on each gateway of the street; none needs a restart\n`;
+  const text = `the clock shows ${now} and counts as set until the next boot\nnext: do the same on any other gateway of the street; none needs a restart\n`;
   print(flags, dependencies, { schema: "edso.clock-vouch/1", now, aheadMs }, () => text);
 }

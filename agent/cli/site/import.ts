@@ -36,6 +36,9 @@ import { type PointsPlan, planPoints, type SiteLedger } from "./pointsChange.ts"
 import { type Called, callRoll, refuseFaulty, rollText, roundsText } from "./rollCall.ts";
 import { ADMIN_KEYS_OPTION, adminKeysOf, withHeadState } from "./stoppedGateway.ts";
 
+/** The rest of the running one, a block that takes the list, one until it holds, and the first boundary after that. */
+const INTERVALS_UNTIL_COUNTED = 4;
+
 type Flags = GatewayFlags & {
   readonly adminKeys?: string;
   readonly retire?: readonly string[];
@@ -124,7 +127,7 @@ async function enrol(asked: Import, dependencies: CliDependencies): Promise<void
   const done =
     plan.transaction === null
       ? "the ledger has these points already"
-      : "signed; the points count from the third block on";
+      : `signed; the points count within ${Math.ceil((INTERVALS_UNTIL_COUNTED * context.genesis.intervalMs) / 60_000)} min of the start`;
   terminal.out(
     `${done}\nnext: edso start ${flags.data === undefined ? `--config ${path}` : `--data ${flags.data}`}\n`,
   );
