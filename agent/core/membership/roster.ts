@@ -48,13 +48,15 @@ export function rosterOf(
     const address = formatAddress({ member: id, microgridId, gridAdminId });
     return { ...body, meters: metersOf(delta, id, body), id, address, isVoter };
   };
+  const hasAliases = genesis.members.some(isAliased);
+  const named = (member: RosterMember) => (hasAliases ? withWords(genesis, member) : member);
   const members = enrolledBy(genesis, delta)
     .flatMap(({ id, body, isVoter }): RosterMember[] => [
-      named(genesis, memberOf(id, body, isVoter)),
+      named(memberOf(id, body, isVoter)),
       ...(delta.points ?? [])
         .filter(({ gateway }) => gateway === id)
         .map((point) =>
-          named(genesis, {
+          named({
             ...memberOf(pointIdOf(point.name), pointBody(point, body), false),
             point: { kind: point.kind, gateway: id },
           }),
@@ -100,8 +102,7 @@ export function signerFor({ byId }: Pick<Roster, "byId">, member: MemberId): Mem
 }
 
 /** A roster is kept, and a word may come later. */
-function named(genesis: GenesisBody, member: RosterMember): RosterMember {
-  if (!genesis.members.some(isAliased)) return member;
+function withWords(genesis: GenesisBody, member: RosterMember): RosterMember {
   return {
     ...member,
     alias: member.name,

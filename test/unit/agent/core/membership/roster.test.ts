@@ -23,6 +23,21 @@ rosters("stands in the order of member ids", () => {
   assert.is(new Set(ids).size, names.length);
 });
 
+rosters("looks at an enrolment no more often in a street of six than in one of two", () => {
+  const looksAmong = (count: number) => {
+    let looks = 0;
+    const counted = new Proxy(members[0]!, {
+      get(enrolment, key) {
+        looks += 1;
+        return Reflect.get(enrolment, key);
+      },
+    });
+    rosterOf({ ...genesis.body, members: [counted, ...members.slice(1, count)] });
+    return looks;
+  };
+  assert.is(looksAmong(6), looksAmong(2));
+});
+
 rosters("has the same members in the same order from a genesis that lists them backwards", () => {
   const backwards = rosterOf(testGenesis([...members].reverse()).body);
   assert.equal(backwards.members, roster.members);
