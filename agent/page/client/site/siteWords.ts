@@ -59,7 +59,7 @@ const EN = {
     solar: "Your share of the plant's energy is in proportion to what you used",
   },
   registers: "Meter reading",
-  compare: "Your bills have the same mark under “Records”:",
+  compare: "Your bills have the same check code under “Records”:",
   tamper: "Try it with 1 Wh changed",
   lost: "The gateway does not answer. Try again in a minute.",
   other: (code: string) => `That did not work. Tell your manager: ${code}`,
