@@ -36,7 +36,7 @@ import { type PointsPlan, planPoints, type SiteLedger } from "./pointsChange.ts"
 import { type Called, callRoll, refuseFaulty, rollText, roundsText } from "./rollCall.ts";
 import { ADMIN_KEYS_OPTION, adminKeysOf, withHeadState } from "./stoppedGateway.ts";
 
-/** The rest of the running one, a block that takes the list, one until it holds, and the first boundary after that. */
+/** Three until the ledger has the points, and one until their first boundary. @source docs/site.md, "Set it up" */
 const INTERVALS_UNTIL_COUNTED = 4;
 
 type Flags = GatewayFlags & {

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The Debian package as a file: the same for whoever builds it, sound for lintian, with a sound list of parts. */
 // time limit: 600 s
 import { execFile } from "node:child_process";

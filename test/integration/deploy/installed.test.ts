@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The Debian package as an installer meets it: in a system of its own, from the first install to the purge. */
 // time limit: 600 s
 import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
