@@ -3,17 +3,17 @@
  * older, which is forgotten. Nothing is held open and nothing synced: a power cut may take the newest frames, a torn
  * end costs the record it is in, and a disk that is back is written to again.
  */
-import { appendFile, mkdir, open, rename, stat } from "node:fs/promises";
+import { mkdir, open, rename } from "node:fs/promises";
 import { join } from "node:path";
 import type { Hash } from "../../core/hash.ts";
 import type { FrameSet, FrameStore } from "../../ports/frameStore.ts";
 import { encodeFrameRecord, findFrameRecord } from "./frameRecord.ts";
 import { FrameStoreError } from "./frameStoreError.ts";
+import { appendLines } from "./paddedFile.ts";
 
 /** About 1 KiB a reading of two meters, 96 a day: one file alone holds over a month, what an outbox waits at most. */
 const FILE_BYTES = 4_194_304;
 const DIRECTORY_MODE = 0o700;
-const FILE_MODE = 0o600;
 
 /** Settings of {@link frameRing}. */
 export type FrameRingOptions = {
@@ -33,9 +33,9 @@ export function frameRing(directory: string, options: FrameRingOptions = {}): Fr
 
   const append = async (record: Uint8Array): Promise<void> => {
     await mkdir(directory, { mode: DIRECTORY_MODE }).catch(unless("EEXIST"));
-    const size = (await stat(newer).catch(unless("ENOENT")))?.size ?? 0;
-    if (size > 0 && size + record.length > fileBytes) await rename(newer, older);
-    await appendFile(newer, record, { mode: FILE_MODE });
+    if (await appendLines(newer, record, fileBytes)) return;
+    await rename(newer, older);
+    await appendLines(newer, record, fileBytes);
   };
 
   let last: Promise<void> = Promise.resolve();

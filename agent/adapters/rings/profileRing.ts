@@ -3,10 +3,11 @@
  * fields with spaces between, `-` for unknown. Nothing is held open and nothing synced: a power cut may take the newest
  * lines, and a torn one costs itself.
  */
-import { appendFile, mkdir, readdir, readFile, stat, unlink } from "node:fs/promises";
+import { mkdir, readdir, readFile, stat, unlink } from "node:fs/promises";
 import { join } from "node:path";
 import { unixMs } from "../../core/units.ts";
 import type { ProfilePoint, ProfileQuery, ProfileStore } from "../../ports/profileStore.ts";
+import { appendLines } from "./paddedFile.ts";
 import { ProfileStoreError } from "./profileStoreError.ts";
 
 /** Bounds of {@link profileRing}. */
@@ -19,7 +20,6 @@ export type ProfileRingOptions = {
 
 const BYTES_PER_MIB = 1_048_576;
 const DIRECTORY_MODE = 0o700;
-const FILE_MODE = 0o600;
 const DAY_FILE = /^\d{4,6}-\d{2}-\d{2}\.log$/;
 const LINE = /^(\d{1,15}) (\d) (-?\d{1,10}|-) (\d{1,16}|-) (\d{1,16}|-)$/;
 
@@ -32,10 +32,9 @@ export function profileRing(directory: string, options: ProfileRingOptions): Pro
   const append = async (points: readonly ProfilePoint[]): Promise<void> => {
     await mkdir(directory, { mode: DIRECTORY_MODE }).catch(unless("EEXIST"));
     for (const [name, lines] of byDay(points)) {
-      const size = (await stat(join(directory, name)).catch(unless("ENOENT")))?.size ?? 0;
-      if (size + lines.length > options.maxMebibytes * BYTES_PER_MIB)
-        throw new ProfileStoreError("PROFILE_TOO_LARGE", { directory, maxMebibytes: options.maxMebibytes });
-      await appendFile(join(directory, name), lines, { mode: FILE_MODE });
+      const { maxMebibytes } = options;
+      if (!(await appendLines(join(directory, name), Buffer.from(lines), maxMebibytes * BYTES_PER_MIB)))
+        throw new ProfileStoreError("PROFILE_TOO_LARGE", { directory, maxMebibytes });
     }
     await forgetOldest(directory, options);
   };

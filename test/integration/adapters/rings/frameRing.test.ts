@@ -55,9 +55,9 @@ ring(
   "loses only the torn record, wherever it is torn, and goes on behind it",
   withRing(async (directory) => {
     await open(directory).keep(setOf(1));
-    const { size: whole } = await stat(join(directory, "frames.log"));
+    const { length: whole } = await records(directory);
     await open(directory).keep(setOf(2));
-    const file = await readFile(join(directory, "frames.log"));
+    const file = await records(directory);
     // The newline at the end belongs to nobody: without it the record is whole.
     for (let length = whole; length < file.length - 1; length += 1) {
       await writeFile(join(directory, "frames.log"), file.subarray(0, length));
@@ -95,7 +95,7 @@ ring(
   withRing(async (directory) => {
     await open(directory).keep(setOf(1));
     await open(directory).keep(setOf(1));
-    await truncate(join(directory, "frames.log"), (await stat(join(directory, "frames.log"))).size - 9);
+    await truncate(join(directory, "frames.log"), (await records(directory)).length - 9);
     assert.is(await found(directory, 1), 1);
   }),
 );
@@ -139,7 +139,11 @@ ring(
 async function recordBytes(directory: string): Promise<number> {
   const other = join(directory, "..", "one");
   await open(other).keep(setOf(299));
-  return (await stat(join(other, "frames.log"))).size;
+  return (await records(other)).length;
+}
+
+async function records(directory: string): Promise<Buffer> {
+  return Buffer.from((await readFile(join(directory, "frames.log"), "latin1")).replace(/ +\n$/, ""));
 }
 
 ring.run();

@@ -1,0 +1,50 @@
+/**
+ * A file of lines that ends in a long blank one, which later lines overwrite. Each time a file grows, ext4 commits its
+ * journal twice: four flushes and some 40 kB on the card, however short the line.
+ *
+ * @source docs/footprint.md, "The card"
+ */
+import { constants } from "node:fs";
+import { type FileHandle, open } from "node:fs/promises";
+import { writeAt } from "../journal/fileBytes.ts";
+
+const FILE_MODE = 0o600;
+const [BLANK, NEWLINE] = [0x20, 0x0a];
+const MOST_PADDING_BYTES = 65_536;
+/** Of what the file may have. */
+const MOST_PADDING_SHARE = 1 / 64;
+
+/**
+ * Not synced.
+ *
+ * @param path of the file; made when absent
+ * @param lines whole, none with a blank at its end
+ * @param maxBytes that the file may have
+ * @returns false when they do not fit; nothing is written then
+ */
+export async function appendLines(path: string, lines: Uint8Array, maxBytes: number): Promise<boolean> {
+  const file = await open(path, constants.O_RDWR | constants.O_CREAT, FILE_MODE);
+  try {
+    const { size } = await file.stat();
+    const from = size - (await paddingBytes(file, size));
+    const to = from + lines.length;
+    if (to > maxBytes) return false;
+    const room = Math.min(MOST_PADDING_BYTES, maxBytes * MOST_PADDING_SHARE, maxBytes - to);
+    await writeAt(file, Buffer.concat([lines, blankLine(to > size ? Math.floor(room) : 0)]), from);
+    return true;
+  } finally {
+    await file.close();
+  }
+}
+
+function blankLine(bytes: number): Buffer {
+  return Buffer.alloc(bytes, BLANK).fill(NEWLINE, Math.max(0, bytes - 1));
+}
+
+async function paddingBytes(file: FileHandle, size: number): Promise<number> {
+  const length = Math.min(size, MOST_PADDING_BYTES);
+  const { buffer: end } = await file.read(Buffer.alloc(length), 0, length, size - length);
+  if (end.at(-1) !== NEWLINE || end.at(-2) !== BLANK) return 0;
+  // Behind the last whole line; or where a power cut has left half of one, behind that.
+  return length - end.toString("latin1", 0, length - 1).replace(/(?<! ) +$/, "").length;
+}
