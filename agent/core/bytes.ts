@@ -10,7 +10,11 @@ export function equalBytes(left: Uint8Array, right: Uint8Array): boolean {
 
 /** @param parts byte arrays, in order @returns one array with all of them */
 export function joinBytes(...parts: readonly Uint8Array[]): Uint8Array {
-  const joined = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
+  return joinInto(new Uint8Array(parts.reduce((length, part) => length + part.length, 0)), parts);
+}
+
+/** @param joined as long as all parts together @param parts byte arrays, in order @returns `joined`, filled with them */
+export function joinInto(joined: Uint8Array, parts: readonly Uint8Array[]): Uint8Array {
   let at = 0;
   for (const part of parts) {
     joined.set(part, at);

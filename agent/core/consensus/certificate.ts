@@ -157,13 +157,11 @@ export function verifyPreparedCertificate(
   context: VerifyContext,
 ): Verdict<PreparedCertificate, CertificateRefusal> {
   const { height, round, blockHash } = certificate;
-  return verifySigners(certificate, context, ({ voter }) => ({
-    kind: "prepare",
-    height,
-    round,
-    blockHash,
-    voter,
-  }));
+  let message: Uint8Array | undefined;
+  return verifySigners(certificate, context, ({ voter }) => {
+    message ??= signedIn(context, { kind: "prepare", height, round, blockHash, voter });
+    return message;
+  });
 }
 
 /** @param certificate untrusted @param context voters, chain and verifier @returns the certificate, or why it proves nothing */
@@ -172,14 +170,14 @@ export function verifyCommitCertificate(
   context: VerifyContext,
 ): Verdict<CommitCertificate, CertificateRefusal> {
   const { height, round, blockHash } = certificate;
-  return verifySigners(certificate, context, ({ voter, held }) => ({
-    kind: "commit",
-    height,
-    round,
-    blockHash,
-    held,
-    voter,
-  }));
+  // Whoever holds nothing back signs the same bytes, and mostly that is all of them.
+  let usual: Uint8Array | undefined;
+  return verifySigners(certificate, context, ({ voter, held }) => {
+    const vote = { kind: "commit", height, round, blockHash, held, voter } as const;
+    if (held.length > 0) return signedIn(context, vote);
+    usual ??= signedIn(context, vote);
+    return usual;
+  });
 }
 
 /** @param certificate untrusted @param context voters, chain and verifier @returns the certificate, or why it proves nothing */
@@ -191,13 +189,9 @@ export function verifyRoundChangeCertificate(
   if (round === 0) return reject("ROUND_ZERO");
   if (!certificate.signers.every((signer) => isPreparedClaim(signer, round)))
     return reject("BAD_PREPARED_CLAIM");
-  return verifySigners(certificate, context, ({ signature: _signature, ...claim }) => ({
-    kind: "round-change",
-    height,
-    round,
-    candidate,
-    ...claim,
-  }));
+  return verifySigners(certificate, context, ({ signature: _signature, ...claim }) =>
+    signedIn(context, { kind: "round-change", height, round, candidate, ...claim }),
+  );
 }
 
 /** @param claim of a ROUND_CHANGE @param round it enters @returns true when it names a block of an earlier round, or none */
@@ -228,18 +222,21 @@ function verifySigners<
 >(
   certificate: Certificate & { readonly signers: readonly Signer[] },
   context: VerifyContext,
-  voteOf: (signer: Signer) => Unsigned<Vote>,
+  messageOf: (signer: Signer) => Uint8Array,
 ): Verdict<Certificate, CertificateRefusal> {
   const keys = new Map(context.voters.map((voter) => [voter.id, voter.publicKey]));
   const standing = judgeSigners(certificate.signers, [...keys.keys()]);
   if (standing.kind !== "accept") return standing;
   for (const signer of certificate.signers) {
     const key = keys.get(signer.voter);
-    const message = signBytesOf(voteOf(signer), context.chainId, context.epoch);
-    if (key === undefined || !context.verify(key, message, signer.signature))
+    if (key === undefined || !context.verify(key, messageOf(signer), signer.signature))
       return reject("BAD_SIGNATURE", signer.voter);
   }
   return accept(certificate);
+}
+
+function signedIn({ chainId, epoch }: VerifyContext, vote: Unsigned<Vote>): Uint8Array {
+  return signBytesOf(vote, chainId, epoch);
 }
 
 function windowOf(commits: readonly Commit[], voters: readonly VoterId[], lacked: readonly Item[]) {

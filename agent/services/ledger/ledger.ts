@@ -4,7 +4,6 @@ import { decode } from "../../core/codec.ts";
 import { encodeCommitCertificate } from "../../core/consensus/certificateCodec.ts";
 import type { CommitCertificate } from "../../core/consensus/message.ts";
 import type { Hash } from "../../core/hash.ts";
-import { encodeBlock } from "../../core/ledger/blocks/block.ts";
 import { blockNeeds, snapshotNeeds } from "../../core/ledger/blocks/blockNeeds.ts";
 import type { JudgedBlock } from "../../core/ledger/blocks/judgeBlock.ts";
 import { trailEntry } from "../../core/ledger/chain/trailEntry.ts";
@@ -127,7 +126,7 @@ export class LedgerService {
     const { voters } = this.contextAt(header.height).voters;
     const encodedCertificate = encodeCommitCertificate(certificate, voters);
     this.#checkRelease(header.height, judged.blockHash);
-    const block = encodeBlock(judged.block);
+    const block = judged.encoded;
     await store.requireRules(blockNeeds(judged.block));
     await store.commit(
       { height: header.height, blockHash: judged.blockHash, block, certificate: encodedCertificate },

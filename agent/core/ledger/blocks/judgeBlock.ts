@@ -63,6 +63,8 @@ export type BlockRefusal =
 /** A block that was recomputed byte for byte. */
 export type JudgedBlock = AssembledBlock & {
   readonly blockHash: Hash;
+  /** The one encoding of `block`. */
+  readonly encoded: Uint8Array;
   /** Signatures that were verified in it: readings, transactions, parent certificate, mandate. */
   readonly signatures: number;
 };
@@ -107,12 +109,14 @@ export function judgeBlock(
     intervals: block.body.intervals.map((interval) => interval.readings),
     transactions,
   });
-  if (!equalBytes(encodeBlock(assembled.block), encoded)) {
+  const recomputed = encodeBlock(assembled.block);
+  if (!equalBytes(recomputed, encoded)) {
     return reject("RECOMPUTED_OTHERWISE", firstDifference(block, assembled.block));
   }
   const certified = (parent.value?.signers.length ?? 0) + (recall?.signers.length ?? 0);
   return accept({
     ...assembled,
+    encoded: recomputed,
     blockHash: blockHash(assembled.block.header),
     signatures: certified + readings.value + transactions.length,
   });

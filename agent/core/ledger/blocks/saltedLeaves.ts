@@ -6,8 +6,8 @@
  * @source docs/proofs.md, "What a proof shows"
  */
 import { sha256 } from "@noble/hashes/sha2.js";
-import { joinBytes } from "../../bytes.ts";
-import { type MerkleNode, merkleTree, nodeOver, treeOver } from "../state/merkle.ts";
+import { sha256Of } from "../../hash.ts";
+import { leafNode, type MerkleNode, nodeOver, treeOver } from "../state/merkle.ts";
 
 /** Neither the prefix of a leaf nor that of a node: no path leads through a salt. */
 const SALT = Uint8Array.of(2);
@@ -22,13 +22,13 @@ const LENGTH_BITS = 31;
 
 /** @param leaves facts of households, in order; their signatures are what nobody guesses @returns the tree over each with its salt */
 export function saltedTree(leaves: readonly Uint8Array[]): MerkleNode {
-  const nodes = leaves.map((leaf) => merkleTree([leaf]));
+  const nodes = leaves.map(leafNode);
   const secret = nodes.reduce((digest, { hash }) => digest.update(hash), sha256.create()).digest();
   const givers = saltGivers(leaves);
   return treeOver(
     nodes.map((node, place) => {
       const giver = nodes[givers[place] ?? place] ?? node;
-      return nodeOver(node, { hash: sha256(joinBytes(SALT, secret, giver.hash)), halves: null });
+      return nodeOver(node, { hash: sha256Of(SALT, secret, giver.hash), halves: null });
     }),
   );
 }
@@ -45,5 +45,8 @@ export function saltGivers(leaves: readonly Uint8Array[]): readonly number[] {
 
 /** @param leaf an encoded fact @returns the word that it begins with */
 export function leafKind(leaf: Uint8Array): string {
-  return String.fromCharCode(...leaf.subarray(2, 2 + ((leaf[1] ?? 0) & LENGTH_BITS)));
+  const end = Math.min(leaf.length, 2 + ((leaf[1] ?? 0) & LENGTH_BITS));
+  let kind = "";
+  for (let at = 2; at < end; at += 1) kind += String.fromCharCode(leaf[at] ?? 0);
+  return kind;
 }

@@ -3,9 +3,8 @@
  *
  * @source RFC 6962 §2.1: leaves and nodes are hashed under different prefixes
  */
-import { sha256 } from "@noble/hashes/sha2.js";
-import { equalBytes, joinBytes } from "../../bytes.ts";
-import { type Hash, hashFromBytes } from "../../hash.ts";
+import { equalBytes } from "../../bytes.ts";
+import { type Hash, hashFromBytes, sha256Of } from "../../hash.ts";
 
 const LEAF = Uint8Array.of(0);
 const NODE = Uint8Array.of(1);
@@ -40,13 +39,18 @@ export function merklePath(leaves: readonly Uint8Array[], place: number): readon
 
 /** @param leaves encoded facts, in order @returns the tree over them */
 export function merkleTree(leaves: readonly Uint8Array[]): MerkleNode {
-  return treeOver(leaves.map((leaf) => ({ hash: leafHash(leaf), halves: null })));
+  return treeOver(leaves.map(leafNode));
+}
+
+/** @param leaf an encoded fact @returns the tree that has nothing else */
+export function leafNode(leaf: Uint8Array): MerkleNode {
+  return { hash: leafHash(leaf), halves: null };
 }
 
 /** @param nodes trees, in order @returns the tree that has them in the place of leaves */
 export function treeOver(nodes: readonly MerkleNode[]): MerkleNode {
   const [only] = nodes;
-  if (only === undefined) return { hash: sha256(new Uint8Array()), halves: null };
+  if (only === undefined) return { hash: sha256Of(), halves: null };
   if (nodes.length === 1) return only;
   const middle = largestPowerOfTwoBelow(nodes.length);
   return nodeOver(treeOver(nodes.slice(0, middle)), treeOver(nodes.slice(middle)));
@@ -70,11 +74,11 @@ export function rootAlong(leaf: Uint8Array, path: readonly PathStep[]): Hash {
 }
 
 function leafHash(leaf: Uint8Array): Uint8Array {
-  return sha256(joinBytes(LEAF, leaf));
+  return sha256Of(LEAF, leaf);
 }
 
 function nodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {
-  return sha256(joinBytes(NODE, left, right));
+  return sha256Of(NODE, left, right);
 }
 
 function pathTo({ hash, halves }: MerkleNode, wanted: Uint8Array): readonly PathStep[] | null {
