@@ -19,16 +19,17 @@ export type IntervalCosts = Costs &
     readonly smooth: number;
   };
 
-/** @param intervals how many pass first, for the compiler, and how many are measured */
-export async function intervalCosts(
-  street: MeasuredStreet,
-  intervals: { readonly warming: number; readonly measured: number },
-): Promise<IntervalCosts> {
+/** @param intervals how many pass, for the compiler, once the start has left no trace */
+export async function warmUp(street: MeasuredStreet, intervals: number): Promise<void> {
   await untilSteady(street);
-  for (let passed = 0; passed <= intervals.warming; passed += 1) await untilQuiet(street);
+  for (let passed = 0; passed <= intervals; passed += 1) await untilQuiet(street);
+}
+
+/** @param street as {@link warmUp} leaves it @param intervals how many are measured */
+export async function intervalCosts(street: MeasuredStreet, intervals: number): Promise<IntervalCosts> {
   const fromMs = Date.now();
   const all: Costs[] = [];
-  while (all.length < intervals.measured) all.push(await costsDuring(street, untilQuiet(street)));
+  while (all.length < intervals) all.push(await costsDuring(street, untilQuiet(street)));
   const memory = pidsOf(street).map(memoryOf);
   const blocks = blocksOf(street.gateways[0]!).filter(({ atMs }) => atMs > fromMs);
   return {

@@ -32,6 +32,8 @@ const LOOK_MS = 1_000;
 export type StreetPlan = Pick<StreetOptions, "gateways" | "intervalSeconds" | "addressesOf"> & {
   /** For Node, by the gateway's place. */
   readonly nodeFlags?: (index: number) => readonly string[];
+  /** How many times slower all clocks of this process and its children go; by default 1. */
+  readonly slowed?: number;
 };
 
 /** A street whose gateways are all linked with each other. */
@@ -71,7 +73,7 @@ export async function withStreet<Result>(
   };
   try {
     await startLines(laidOut, plan, lines);
-    await startInWaves({ gateways, until });
+    await startInWaves({ gateways, until }, WAVE * (plan.slowed ?? 1));
     return await use({ ...laidOut, gateways, intervalMs: plan.intervalSeconds * 1000, until });
   } finally {
     await Promise.all(gateways.map((gateway) => gateway.kill()));
@@ -110,7 +112,11 @@ async function layOut(program: string, plan: StreetPlan): Promise<Street> {
     plan: USUAL_STREET,
     dataDir: null,
   } as const;
-  return layOutStreet(street, DEPENDENCIES, Math.round(startMs / availableParallelism()));
+  return layOutStreet(
+    street,
+    DEPENDENCIES,
+    Math.round(startMs / availableParallelism() / (plan.slowed ?? 1)),
+  );
 }
 
 async function startLines(street: Street, plan: StreetPlan, started: SimulatedLine[]): Promise<void> {
@@ -134,8 +140,11 @@ async function startLines(street: Street, plan: StreetPlan, started: SimulatedLi
   }
 }
 
-async function startInWaves({ gateways, until }: Pick<MeasuredStreet, "gateways" | "until">): Promise<void> {
-  for (let count = WAVE; count < gateways.length + WAVE; count += WAVE) {
+async function startInWaves(
+  { gateways, until }: Pick<MeasuredStreet, "gateways" | "until">,
+  wave: number,
+): Promise<void> {
+  for (let count = wave; count < gateways.length + wave; count += wave) {
     const started = gateways.slice(0, count);
     for (const gateway of started) gateway.start();
     await until(`${started.length} are linked`, () =>

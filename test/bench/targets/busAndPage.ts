@@ -1,6 +1,8 @@
 /** P12 and P14, by the rigs of the checkout that the program was built in. */
 import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import type { Figure, Run } from "./figure.ts";
 
 export async function measureBus(run: Run): Promise<readonly Figure[]> {
@@ -30,7 +32,12 @@ export async function measureBus(run: Run): Promise<readonly Figure[]> {
 }
 
 export async function measurePage(run: Run): Promise<readonly Figure[]> {
-  const printed = printedBy(run, "test/rigs/page/household.ts", "--sizes");
+  const rig = "test/rigs/page/household.ts";
+  // An earlier release's tells the sizes only while it takes its pictures.
+  const hasFlag = readFileSync(resolve(run.program, "../..", rig), "utf8").includes('"--sizes"');
+  const printed = await withTemporaryDirectory(async (pictures) =>
+    printedBy(run, rig, hasFlag ? "--sizes" : pictures),
+  );
   const kilobytes = (what: string) => found(printed, new RegExp(`^${what}.*: (\\S+) kB`, "m"))[0]!;
   const common = {
     id: "P14",

@@ -18,9 +18,13 @@ const STOP_MS = 30_000;
 const INTERVALS_A_DAY = 96;
 /** @source deploy/image/initrd/init; the journal's commits come five times as often, so that each interval has its own */
 const MOUNT_OPTIONS = "noatime,lazytime,commit=1";
+/** With these `dd` has the kernel write what is dirty of a file, and forget the rest. */
+const OUT_OF_CACHE = ["iflag=nocache", "count=0", "status=none"];
 
 /** What a device was given for each block. */
-type Written = { readonly bytes: number; readonly flushes: number; readonly blocks: number };
+type Written = { readonly bytes: number; readonly flushes: number };
+/** A round that fails costs more writes: `smooth` blocks had none. */
+type Day = Written & { readonly blocks: number; readonly smooth: number };
 
 export async function measureCard(run: Run): Promise<readonly Figure[]> {
   // A whole day has a new tail and most of a new vote journal.
@@ -29,7 +33,9 @@ export async function measureCard(run: Run): Promise<readonly Figure[]> {
     lack === null
       ? await withStreet(run, { gateways: 7, intervalSeconds: 3 }, (street) => writtenIn(street, blocks))
       : null;
-  const baseline = lack ?? `${written?.blocks} blocks on an ext4 of its own, without profile and log`;
+  const baseline =
+    lack ??
+    `${written?.blocks} blocks, ${written?.smooth} in round 0, on an ext4 of its own, without profile and log`;
   return [
     {
       id: "P7",
@@ -99,7 +105,7 @@ async function msUntil(word: string, ...args: readonly string[]): Promise<number
   throw new Error(`node ${args.join(" ")} has ended`);
 }
 
-function writtenIn(street: MeasuredStreet, wanted: number): Promise<Written> {
+function writtenIn(street: MeasuredStreet, wanted: number): Promise<Day> {
   const gateway = street.gateways[0]!;
   const afterBlocks = async (more: number) => {
     const goal = blocksOf(gateway).length + more;
@@ -110,15 +116,18 @@ function writtenIn(street: MeasuredStreet, wanted: number): Promise<Written> {
   return onCard(gateway, async (count, data) => {
     await afterBlocks(4);
     const [before, from] = [count("synced"), blocksOf(gateway).length];
-    // What the kernel does by itself within half a minute, and so in every real interval.
+    // What the kernel does by itself within half a minute, and so in every real interval: it writes, and flushes nothing.
     const writeBack = setInterval(
-      () => execFile("sync", ["--data", join(data, "frames/frames.log")]),
+      () => execFile("dd", [`if=${join(data, "frames/frames.log")}`, ...OUT_OF_CACHE]),
       street.intervalMs,
     );
     const blocks = (await afterBlocks(wanted).finally(() => clearInterval(writeBack))) - from;
     const after = count();
     return {
       blocks,
+      smooth: blocksOf(gateway)
+        .slice(from, from + blocks)
+        .filter(({ round }) => round === 0).length,
       bytes: (after.bytes - before.bytes) / blocks,
       flushes: (after.flushes - before.flushes) / blocks,
     };
@@ -128,7 +137,7 @@ function writtenIn(street: MeasuredStreet, wanted: number): Promise<Written> {
 /** Moves a gateway's data to a loop device. @source Linux, Documentation/block/stat.rst */
 function onCard<Result>(
   gateway: GatewayProcess,
-  use: (count: (first?: "synced") => Omit<Written, "blocks">, data: string) => Promise<Result>,
+  use: (count: (first?: "synced") => Written, data: string) => Promise<Result>,
 ): Promise<Result> {
   const run = (program: string, ...args: readonly string[]) =>
     execFileSync(program, args, { encoding: "utf8" }).trim();
@@ -147,7 +156,7 @@ function onCard<Result>(
       cpSync(gateway.place.directory, data, { recursive: true });
       // As after a boot, nothing of it is in the page cache.
       run("sync", "--file-system", data);
-      run("find", data, "-type", "f", "-exec", "dd", "if={}", "iflag=nocache", "count=0", "status=none", ";");
+      run("find", data, "-type", "f", "-exec", "dd", "if={}", ...OUT_OF_CACHE, ";");
       writeFileSync(
         config,
         readFileSync(config, "utf8").replace(/^dataDirectory: .*/m, `dataDirectory: ${data}`),

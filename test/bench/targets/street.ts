@@ -1,7 +1,7 @@
 /** P5, P6, P10, P11 and P13: what only a running street shows. A quick run has small streets, and says so in each row. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { commitFigures } from "../street/commitTimes.ts";
-import { type IntervalCosts, idleCosts, intervalCosts } from "../street/costs.ts";
+import { type IntervalCosts, idleCosts, intervalCosts, warmUp } from "../street/costs.ts";
 import { peersOf } from "../street/gatewayLog.ts";
 import { untilSteady, withStreet } from "../street/measuredStreet.ts";
 import type { Figure, Run } from "./figure.ts";
@@ -21,7 +21,11 @@ export function measureCommits(run: Run): Promise<readonly Figure[]> {
 /** P6 and P10 */
 export async function measureIntervals(run: Run): Promise<readonly Figure[]> {
   const size = sizeOf(run);
-  return intervalFigures(size, await withStreet(run, size, (street) => intervalCosts(street, size)));
+  const costs = await withStreet(run, size, async (street) => {
+    await warmUp(street, size.warming);
+    return intervalCosts(street, size.measured);
+  });
+  return intervalFigures(size, costs);
 }
 
 /** P11 */
