@@ -5,6 +5,7 @@ import { mandateFor } from "../../agent/core/consensus/mandate.ts";
 import { quorum } from "../../agent/core/consensus/quorum.ts";
 import { hashOf } from "../../agent/core/hash.ts";
 import { assembleBlock } from "../../agent/core/ledger/blocks/assemble.ts";
+import { encodeBlock } from "../../agent/core/ledger/blocks/block.ts";
 import type { LedgerContext } from "../../agent/core/ledger/state/context.ts";
 import { beginBlock, seatingOf } from "../../agent/core/ledger/state/context.ts";
 import type {
@@ -132,7 +133,7 @@ export async function commitPaper(
     .filter((id) => !away.includes(id))
     .filter((_, place, there) => (place + at) % there.length < quorum(voters.length));
   await ledger.commit(
-    { ...assembled, blockHash: head, signatures: 0 },
+    { ...assembled, blockHash: head, encoded: encodeBlock(assembled.block), signatures: 0 },
     commitCertificate(next, at, head, { signers }),
   );
 }
