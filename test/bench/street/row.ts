@@ -10,7 +10,9 @@ import { PROFILE_FLAGS, profileOf } from "./profile.ts";
 /** So few that the median gateway is none of them. */
 export const PROFILED = 3;
 /** A street's work grows with the square of its size; one core does that of so many pairs within the grace and a round. */
-const PAIRS_A_CORE = 250;
+const PAIRS_A_CORE = 500;
+/** Of a slowed street: those that are measured. */
+const ALONE = 5;
 
 export type Job = {
   readonly program: string;
@@ -50,7 +52,8 @@ export async function rowOf(job: Job): Promise<Row> {
 function rowHere(job: Job): Promise<Row> {
   const { program, gateways, intervalSeconds, isProfiled } = job;
   const nodeFlags = (index: number) => (isProfiled && index < PROFILED ? PROFILE_FLAGS : []);
-  const plan = { gateways, intervalSeconds, nodeFlags, slowed: slowedOf(gateways) };
+  const slowed = slowedOf(gateways);
+  const plan = { gateways, intervalSeconds, nodeFlags, ...(slowed > 1 && { slowed, alone: ALONE }) };
   return withStreet({ program, tell: console.error }, plan, (street) => measure(street, job));
 }
 
