@@ -80,8 +80,8 @@ export const SETTLEMENT_BUGS: readonly PlantedBug[] = [
     patches: [
       {
         file: "agent/core/ledger/blocks/judgeBlock.ts",
-        from: "if (!equalBytes(encodeBlock(assembled.block), encoded))",
-        to: "if (equalBytes(encodeBlock(assembled.block), new Uint8Array()))",
+        from: "if (!equalBytes(recomputed, encoded))",
+        to: "if (equalBytes(recomputed, new Uint8Array()))",
       },
     ],
     hunts: LIAR,
