@@ -28,8 +28,8 @@ export const PROOF_BUGS: readonly PlantedBug[] = [
     patches: [
       {
         file: `${CORE}/consensus/certificate.ts`,
-        from: "if (key === undefined || !context.verify(key, message, signer.signature))",
-        to: "if (key === undefined || message.length === 0)",
+        from: "if (key === undefined || !context.verify(key, messageOf(signer), signer.signature))",
+        to: "if (key === undefined || messageOf(signer).length === 0)",
       },
     ],
     hunts: SAFETY,
