@@ -61,7 +61,7 @@ export const PROOF_BUGS: readonly PlantedBug[] = [
     patches: [
       {
         file: `${CORE}/ledger/blocks/judgeBlock.ts`,
-        from: "if (!equalBytes(encodeBlock(assembled.block), encoded)) {",
+        from: "if (!equalBytes(recomputed, encoded)) {",
         to: "const { header } = assembled.block; if (!equalBytes(encodeBlock({ ...assembled.block, header: { ...header, stateRoot: block.header.stateRoot } }), encoded)) {",
       },
     ],
