@@ -6,7 +6,6 @@
  */
 import { constants } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
-import { writeAt } from "../journal/fileBytes.ts";
 
 const FILE_MODE = 0o600;
 const [BLANK, NEWLINE] = [0x20, 0x0a];
@@ -30,7 +29,9 @@ export async function appendLines(path: string, lines: Uint8Array, maxBytes: num
     const to = from + lines.length;
     if (to > maxBytes) return false;
     const room = Math.min(MOST_PADDING_BYTES, maxBytes * MOST_PADDING_SHARE, maxBytes - to);
-    await writeAt(file, Buffer.concat([lines, blankLine(to > size ? Math.floor(room) : 0)]), from);
+    const bytes = Buffer.concat([lines, blankLine(to > size ? Math.floor(room) : 0)]);
+    for (let done = 0; done < bytes.length; )
+      done += (await file.write(bytes, done, bytes.length - done, from + done)).bytesWritten;
     return true;
   } finally {
     await file.close();
