@@ -72,8 +72,8 @@ async function costsDuring(street: MeasuredStreet, time: Promise<void>): Promise
   const after = loopbackOf(pids[0]!);
   return {
     cpuMs: median(pidsOf(street).map((pid, index) => cpuMsOf(pid) - cpu[index]!)),
-    bytes: (after.bytes - before.bytes) / street.size,
-    packets: (after.packets - before.packets) / street.size,
+    bytes: (after.bytes - before.bytes) / pids.length,
+    packets: (after.packets - before.packets) / pids.length,
   };
 }
 

@@ -4,7 +4,6 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
-  type GatewayPlace,
   gatewayConfig,
   layOutStreet,
   type Street,
@@ -20,11 +19,10 @@ import { editionOfProgram } from "../../rigs/releases/steps.ts";
 import { OwnNetwork } from "../../support/ownNetwork.ts";
 import type { Run } from "../targets/figure.ts";
 import { onSmallMachine, SMALL_MACHINE_ENV } from "../targets/smallMachine.ts";
-import { crowdsOf, removeCrowds } from "./crowd.ts";
 import { blocksOf, peersOf } from "./gatewayLog.ts";
 
 /** CPU of a start, roughly: the first interval is to begin when all are linked. */
-const START_MS = { gateway: 1_000, link: 80, linkInCrowd: 40 } as const;
+const START_MS = { gateway: 1_000, link: 80 } as const;
 /** Gateways that start at once. With too many for the cores, handshakes time out and are made again and again. */
 const WAVE = 5 * availableParallelism();
 const PATIENCE_MS = 900_000;
@@ -36,23 +34,16 @@ export type StreetPlan = Pick<StreetOptions, "gateways" | "intervalSeconds" | "a
   readonly nodeFlags?: (index: number) => readonly string[];
   /** How many times slower all clocks of this process and its children go; by default 1. */
   readonly slowed?: number;
-  /** So many have a process of their own, and the others are a crowd; by default all. */
-  readonly alone?: number;
 };
 
 /** A street whose gateways are all linked with each other. */
 export type MeasuredStreet = {
-  /** Those with a process of their own. */
   readonly gateways: readonly GatewayProcess[];
-  readonly size: number;
   readonly intervalMs: number;
   readonly firstIntervalAtMs: number;
   /** @throws Error when a gateway has ended unasked, or after a quarter of an hour */
   readonly until: (what: string, holds: () => boolean) => Promise<void>;
 };
-
-/** A process, and how many gateways it runs. */
-type Counted = readonly [GatewayProcess, number];
 
 /** @param use the street, which is stopped and gone afterwards */
 export async function withStreet<Result>(
@@ -64,19 +55,14 @@ export async function withStreet<Result>(
   const network = plan.addressesOf === undefined ? await OwnNetwork.open() : null;
   const lines: SimulatedLine[] = [];
   const ends: string[] = [];
-  const processOf = (place: GatewayPlace, command: readonly [string, ...string[]]) =>
-    new GatewayProcess(
+  const gateways = laidOut.places.map((place, index) => {
+    const command = commandOf([...(plan.nodeFlags?.(index) ?? []), run.program]);
+    return new GatewayProcess(
       place,
       (end) => ends.push(`${end.name} has ended`, ...end.tail),
       network?.inside(command) ?? command,
     );
-  const gateways = laidOut.places
-    .slice(0, plan.alone)
-    .map((place, index) => processOf(place, commandOf([...(plan.nodeFlags?.(index) ?? []), run.program])));
-  const crowds = (await crowdsOf(laidOut.places.slice(gateways.length))).map(
-    ({ place, command, gateways: count }) => [processOf(place, command), count] as const,
-  );
-  const all: readonly Counted[] = [...gateways.map((gateway) => [gateway, 1] as const), ...crowds];
+  });
   const until = async (what: string, holds: () => boolean) => {
     const fromMs = Date.now();
     for (; !holds(); await sleep(LOOK_MS)) {
@@ -87,21 +73,14 @@ export async function withStreet<Result>(
   };
   try {
     await startLines(laidOut, plan, lines);
-    await startInWaves(all, until);
-    return await use({
-      ...laidOut,
-      gateways,
-      size: plan.gateways,
-      intervalMs: plan.intervalSeconds * 1000,
-      until,
-    });
+    await startInWaves({ gateways, until }, WAVE * (plan.slowed ?? 1));
+    return await use({ ...laidOut, gateways, intervalMs: plan.intervalSeconds * 1000, until });
   } finally {
-    await Promise.all(all.map(([one]) => one.kill()));
+    await Promise.all(gateways.map((gateway) => gateway.kill()));
     await Promise.allSettled([
       ...lines.map((line) => line.stop()),
       network?.close(),
       laidOut.removeSockets(),
-      removeCrowds(),
     ]);
     await rm(laidOut.dataDir, { recursive: true, force: true });
   }
@@ -124,8 +103,7 @@ export function untilQuiet({ intervalMs }: MeasuredStreet): Promise<void> {
 
 async function layOut(program: string, plan: StreetPlan): Promise<Street> {
   const edition = Math.max(1, await editionOfProgram(program));
-  const linkMs = plan.alone === undefined ? START_MS.link : START_MS.linkInCrowd;
-  const startMs = plan.gateways * (START_MS.gateway + plan.gateways * linkMs);
+  const startMs = plan.gateways * (START_MS.gateway + plan.gateways * START_MS.link);
   const street = {
     ...plan,
     edition,
@@ -162,13 +140,15 @@ async function startLines(street: Street, plan: StreetPlan, started: SimulatedLi
   }
 }
 
-async function startInWaves(all: readonly Counted[], until: MeasuredStreet["until"]): Promise<void> {
-  for (let count = WAVE; count < all.length + WAVE; count += WAVE) {
-    const started = all.slice(0, count);
-    const running = started.reduce((sum, [, gateways]) => sum + gateways, 0);
-    for (const [one] of started) one.start();
-    await until(`${running} are linked`, () =>
-      started.every(([one, gateways]) => peersOf(one) === gateways * (running - 1)),
+async function startInWaves(
+  { gateways, until }: Pick<MeasuredStreet, "gateways" | "until">,
+  wave: number,
+): Promise<void> {
+  for (let count = wave; count < gateways.length + wave; count += wave) {
+    const started = gateways.slice(0, count);
+    for (const gateway of started) gateway.start();
+    await until(`${started.length} are linked`, () =>
+      started.every((one) => peersOf(one) === started.length - 1),
     );
   }
 }

@@ -10,9 +10,7 @@ import { PROFILE_FLAGS, profileOf } from "./profile.ts";
 /** So few that the median gateway is none of them. */
 export const PROFILED = 3;
 /** A street's work grows with the square of its size; one core does that of so many pairs within the grace and a round. */
-const PAIRS_A_CORE = 500;
-/** Of a slowed street: those that are measured. */
-const ALONE = 5;
+const PAIRS_A_CORE = 250;
 
 export type Job = {
   readonly program: string;
@@ -52,8 +50,7 @@ export async function rowOf(job: Job): Promise<Row> {
 function rowHere(job: Job): Promise<Row> {
   const { program, gateways, intervalSeconds, isProfiled } = job;
   const nodeFlags = (index: number) => (isProfiled && index < PROFILED ? PROFILE_FLAGS : []);
-  const slowed = slowedOf(gateways);
-  const plan = { gateways, intervalSeconds, nodeFlags, ...(slowed > 1 && { slowed, alone: ALONE }) };
+  const plan = { gateways, intervalSeconds, nodeFlags, slowed: slowedOf(gateways) };
   return withStreet({ program, tell: console.error }, plan, (street) => measure(street, job));
 }
 
