@@ -159,7 +159,7 @@ export function verifyPreparedCertificate(
   const { height, round, blockHash } = certificate;
   let message: Uint8Array | undefined;
   return verifySigners(certificate, context, ({ voter }) => {
-    message ??= signedIn(context, { kind: "prepare", height, round, blockHash, voter });
+    message ??= bytesToSign(context, { kind: "prepare", height, round, blockHash, voter });
     return message;
   });
 }
@@ -174,8 +174,8 @@ export function verifyCommitCertificate(
   let usual: Uint8Array | undefined;
   return verifySigners(certificate, context, ({ voter, held }) => {
     const vote = { kind: "commit", height, round, blockHash, held, voter } as const;
-    if (held.length > 0) return signedIn(context, vote);
-    usual ??= signedIn(context, vote);
+    if (held.length > 0) return bytesToSign(context, vote);
+    usual ??= bytesToSign(context, vote);
     return usual;
   });
 }
@@ -190,7 +190,7 @@ export function verifyRoundChangeCertificate(
   if (!certificate.signers.every((signer) => isPreparedClaim(signer, round)))
     return reject("BAD_PREPARED_CLAIM");
   return verifySigners(certificate, context, ({ signature: _signature, ...claim }) =>
-    signedIn(context, { kind: "round-change", height, round, candidate, ...claim }),
+    bytesToSign(context, { kind: "round-change", height, round, candidate, ...claim }),
   );
 }
 
@@ -235,7 +235,7 @@ function verifySigners<
   return accept(certificate);
 }
 
-function signedIn({ chainId, epoch }: VerifyContext, vote: Unsigned<Vote>): Uint8Array {
+function bytesToSign({ chainId, epoch }: VerifyContext, vote: Unsigned<Vote>): Uint8Array {
   return signBytesOf(vote, chainId, epoch);
 }
 

@@ -56,7 +56,6 @@ export function energySum(one: EnergyPair, other: EnergyPair): EnergyPair {
  * @returns it with totals that can be encoded
  */
 export function withEncodableTotals<State extends Members>(state: State): State {
-  if ([...state.members.values()].every(isEncodable)) return state;
   const pair = ({ generated, consumed }: EnergyPair) => ({
     generated: saturated(generated),
     consumed: saturated(consumed),
@@ -74,16 +73,6 @@ export function withEncodableTotals<State extends Members>(state: State): State 
     members.set(id, { ...member, totals });
   }
   return { ...state, members };
-}
-
-function isEncodable({ totals }: MemberState): boolean {
-  const pairs = [totals, totals.corrected, totals.quarantined];
-  const fits = (amount: Wh) => saturated(amount) === amount;
-  return (
-    fits(totals.sold) &&
-    fits(totals.bought) &&
-    pairs.every((pair) => fits(pair.generated) && fits(pair.consumed))
-  );
 }
 
 /** @param state any @returns the place of each member in it, in order of ids */
