@@ -15,6 +15,7 @@ import type { ActuatorDefinition } from "../definition/actuatorDefinition.ts";
 import { DriverError } from "../driverError.ts";
 import type { RegisterAccess } from "../reading/registerAccess.ts";
 import { type Control, UNLIMITED_PERMILLE } from "./control.ts";
+import { HeldLimit } from "./heldLimit.ts";
 import { relayControl } from "./relay.ts";
 import { sunspecControl } from "./sunspecLimit.ts";
 
@@ -37,42 +38,38 @@ export type ActuatorOptions = {
 export function createActuator({ definition, access, nowMs, holds }: ActuatorOptions): Actuator {
   const control =
     definition.kind === "relay-coil" ? relayControl(definition, access) : sunspecControl(definition, access);
-  let hold = holds.held();
-  const keep = async (next: ActuatorHold | null): Promise<void> => {
-    hold = next;
-    await holds.keep(next);
-  };
+  const held = new HeldLimit(holds);
   const oneAtATime = queue();
-  const read = async (): Promise<ActuatorState> => {
-    const { limitPermille } = await control.read();
-    return { limitPermille, liftAtMs: hold === null || hold.liftsItself ? null : hold.endsAtMs };
-  };
+  const stateOf = (limitPermille: number): ActuatorState => ({
+    limitPermille,
+    liftAtMs: held.hold === null || held.hold.liftsItself ? null : held.hold.endsAtMs,
+  });
+  const read = async (): Promise<ActuatorState> => stateOf((await control.read()).limitPermille);
   const restore = async (): Promise<ActuatorState> => {
-    if (hold !== null) await control.restore(hold.before);
-    await keep(null);
+    if (held.hold !== null) await control.restore(held.hold.before);
+    await held.release();
     return read();
+  };
+  const limit = async (command: LimitCommand): Promise<ActuatorState> => {
+    checkCommand(command);
+    const before = held.hold?.before ?? (await control.read()).raw;
+    const endsAtMs = unixMs(nowMs() + command.holdS * 1000);
+    const { shownPermille } = await held.during({ ...command, before, endsAtMs }, async () => {
+      const { liftsItself } = await control.limit(command, before);
+      return { liftsItself, shownPermille: (await control.read()).limitPermille };
+    });
+    return stateOf(shownPermille);
   };
   return {
     stepPermille: control.stepPermille,
-    hold: () => hold,
+    hold: () => held.hold,
     read: () => oneAtATime(read),
-    limit: (command) =>
-      oneAtATime(async () => {
-        checkCommand(command);
-        const before = hold?.before ?? (await control.read()).raw;
-        // Held before it is written: a limit that was half taken must be put back, too, also after a power cut.
-        const endsAtMs = unixMs(nowMs() + command.holdS * 1000);
-        await keep({ before, endsAtMs, liftsItself: false });
-        const { liftsItself } = await control.limit(command, before);
-        const shown = await read();
-        if (liftsItself) await keep({ before, endsAtMs, liftsItself, shownPermille: shown.limitPermille });
-        return liftsItself ? { ...shown, liftAtMs: null } : shown;
-      }),
+    limit: (command) => oneAtATime(() => limit(command)),
     restore: () => oneAtATime(restore),
     liftWhenDue: (timeMs) =>
       oneAtATime(async () => {
-        if (hold === null || timeMs < hold.endsAtMs) return;
-        await ((await isOver(control, hold)) ? keep(null) : restore());
+        if (held.hold === null || timeMs < held.hold.endsAtMs) return;
+        await ((await isOver(control, held.hold)) ? held.release() : restore());
       }),
   };
 }

@@ -1,12 +1,13 @@
 /**
  * What actuators hold, in one small file: a gateway that was cut off in the middle of a limit puts back what was there.
- * The file is replaced as a whole, durably, before a limit is written.
+ * A hold is durable before its limit is written. The file is JSON, with blanks that give each hold a sector of its own.
  */
-import { open, readFile, stat } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { unixMs } from "../../core/units.ts";
 import type { ActuatorHold, HoldKeeper } from "../../ports/actuator.ts";
-import { renameDurably } from "./durableName.ts";
 import { JournalError } from "./journalError.ts";
+import { SECTOR_BYTES } from "./journalFormat.ts";
+import { sectorFile } from "./sectorFile.ts";
 
 /** The holds of one gateway. */
 export type ActuatorHolds = {
@@ -28,11 +29,12 @@ export async function openActuatorHolds(path: string): Promise<ActuatorHolds> {
   const text = await readText(path);
   const read = text === null ? new Map<string, ActuatorHold>() : readHolds(text);
   const holds = read ?? new Map<string, ActuatorHold>();
+  const become = sectorFile(path);
   let writing: Promise<unknown> = Promise.resolve();
   const keep = (name: string, hold: ActuatorHold | null): Promise<void> => {
     if (hold === null) holds.delete(name);
     else holds.set(name, hold);
-    const write = () => replace(path, JSON.stringify([...holds]));
+    const write = () => become(bytesOf(holds));
     const written = writing.then(write, write);
     writing = written.catch(() => {});
     return written;
@@ -59,17 +61,19 @@ async function readText(path: string): Promise<string | null> {
   }
 }
 
-async function replace(path: string, text: string): Promise<void> {
-  try {
-    const file = await open(`${path}.new`, "w", 0o600);
-    await file
-      .writeFile(text)
-      .then(() => file.sync())
-      .finally(() => file.close());
-    await renameDurably(`${path}.new`, path);
-  } catch (cause) {
-    throw new JournalError("JOURNAL_WRITE", { path }, cause);
-  }
+function bytesOf(holds: ReadonlyMap<string, ActuatorHold>): Buffer {
+  const entries = holds.size === 0 ? [""] : [...holds].map((entry) => JSON.stringify(entry));
+  const lines = entries.map(
+    (entry, at) => `${at === 0 ? "[" : ","}${entry}${at + 1 < entries.length ? "" : "]"}`,
+  );
+  return Buffer.concat(lines.map(inWholeSectors));
+}
+
+function inWholeSectors(line: string): Buffer {
+  const bytes = Buffer.alloc(Math.ceil((Buffer.byteLength(line) + 1) / SECTOR_BYTES) * SECTOR_BYTES, " ");
+  bytes.write(line);
+  bytes.write("\n", bytes.length - 1);
+  return bytes;
 }
 
 /** Null when the text holds no holds. */

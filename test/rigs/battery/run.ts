@@ -50,5 +50,5 @@ await withCommandStreet(10, async (street) => {
   await show();
   console.log(await street.run("trades --last 100 --data ~/haus1"));
   await street.end("haus1");
-  assert.is(await readFile(street.path("haus1", "actuators.json"), "utf8"), "[]");
+  assert.equal(JSON.parse(await readFile(street.path("haus1", "actuators.json"), "utf8")), []);
 });

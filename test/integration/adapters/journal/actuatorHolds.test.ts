@@ -1,5 +1,5 @@
 /** What actuators hold, on a real disk: kept for the next life, and damage seen. */
-import { readFile, truncate, writeFile } from "node:fs/promises";
+import { readFile, rm, stat, truncate, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -30,6 +30,44 @@ test("come back in the next life as they were kept last, each under its name", (
       ["one", "two", "three"].map((name) => next.of(name).held()),
       [HOLD, { ...HOLD, liftsItself: true }, null],
     );
+  }));
+
+test("change in place, each in its own sector, and are not written when they stay as they are", () =>
+  withTemporaryDirectory(async (directory) => {
+    const path = join(directory, "actuators.json");
+    const holds = await openActuatorHolds(path);
+    const names = ["/dev/ttyUSB0 1", "/dev/Zähler 2", "/dev/ttyUSB0 3"];
+    for (const name of names) await holds.of(name).keep(HOLD);
+    const [{ ino }, before] = [await stat(path), await readFile(path)];
+    const limited = { ...HOLD, liftsItself: true, shownPermille: 405 };
+    await holds.of(names[1]!).keep(limited);
+    const after = await readFile(path);
+    const isSame = (at: number) => before.subarray(at, at + 512).equals(after.subarray(at, at + 512));
+    assert.equal(
+      [(await stat(path)).ino, after.length, [0, 512, 1024].map(isSame)],
+      [ino, 1536, [true, false, true]],
+    );
+    assert.equal(JSON.parse(`${after}`)[1], [names[1], limited]);
+    await utimes(path, 0, 0);
+    await holds.of(names[1]!).keep({ ...limited });
+    assert.is((await stat(path)).mtimeMs, 0);
+  }));
+
+test("are written whole where more than a sector changes, or the file is gone or cut", () =>
+  withTemporaryDirectory(async (directory) => {
+    const path = join(directory, "actuators.json");
+    const holds = await openActuatorHolds(path);
+    const long = "x".repeat(470);
+    for (const name of [long, "two"]) await holds.of(name).keep(HOLD);
+    const { ino } = await stat(path);
+    await holds.of(long).keep({ ...HOLD, before: [] });
+    assert.is.not((await stat(path)).ino, ino);
+    for (const [endsAtMs, harm] of [rm, truncate].entries()) {
+      await harm(path);
+      await holds.of("two").keep({ ...HOLD, endsAtMs: unixMs(endsAtMs) });
+      const next = await openActuatorHolds(path);
+      assert.equal([next.of(long).held()?.before, next.of("two").held()?.endsAtMs], [[], endsAtMs]);
+    }
   }));
 
 test("that cannot be understood are none, and that is said", () =>

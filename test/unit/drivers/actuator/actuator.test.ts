@@ -89,6 +89,32 @@ test("what is held is kept before anything is written, and forgotten when it was
   assert.equal(holds.kept, [{ before: [0], endsAtMs: 60_000, liftsItself: false }, null]);
 });
 
+test("a limit that is told again until the same end leaves its hold as it is", async () => {
+  for (const { actuator, holds, clock } of [inverter(), relay(false)]) {
+    await actuator.limit({ limitPermille: 405, holdS: 900 });
+    const [hold, from] = [actuator.hold(), holds.kept.length];
+    for (clock.nowMs = 30_400; clock.nowMs < 900_000; clock.nowMs += 30_000)
+      await actuator.limit({ limitPermille: 405, holdS: Math.ceil((900_000 - clock.nowMs) / 1000) });
+    assert.equal(
+      new Set(holds.kept.slice(from).map((one) => JSON.stringify(one))),
+      new Set([JSON.stringify(hold)]),
+    );
+    await actuator.limit({ limitPermille: 405, holdS: 1 });
+    assert.equal(holds.kept.at(-1), { ...hold, endsAtMs: clock.nowMs + 1000 });
+  }
+});
+
+test("another limit is unsure until the device shows it, and so is one that was told again in vain", async () => {
+  const { device, actuator, holds } = inverter();
+  const shown = () => holds.kept.splice(0).map((hold) => hold?.liftsItself && hold.shownPermille);
+  await actuator.limit({ limitPermille: 405, holdS: 60 });
+  await actuator.limit({ limitPermille: 300, holdS: 60 });
+  assert.equal(shown(), [false, 405, false, 300]);
+  device.deaf = true;
+  await failsWith(() => actuator.limit({ limitPermille: 300, holdS: 30 }), "DRIVER_NOT_TAKEN");
+  assert.equal(shown(), [300, false]);
+});
+
 test("a limit whose hold cannot be kept is not written", async () => {
   const { device, actuator, holds } = inverter();
   holds.keep = () => Promise.reject(new JournalError("JOURNAL_WRITE", {}));
