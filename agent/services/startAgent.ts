@@ -21,7 +21,6 @@ import { startAgreement } from "./startAgreement.ts";
 import { startMetering } from "./startMetering.ts";
 import { agentView } from "./views/agentView.ts";
 import { logNotices } from "./views/notices.ts";
-import { VoteRepublisher } from "./voting/voteRepublisher.ts";
 import { VotingRight } from "./voting/votingRight.ts";
 
 /** An agent that runs. */
@@ -66,9 +65,6 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   );
   const agreement = await startAgreement({ ...ground, votingRight, duties, readingPool: pool }, closers);
   const metered = startMetering({ ...ground, readingPool: pool }, closers);
-  const republisher = new VoteRepublisher({ ...ground, republish: agreement.republishVotes });
-  closers.push(async () => republisher.stop());
-  republisher.start();
   closers.push(async () => duties.stop());
   await duties.start();
   const lastSamples = () => metered.metering.lastSamples();

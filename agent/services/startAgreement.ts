@@ -19,6 +19,7 @@ import { poolHeld } from "./pools/pendingReadings.ts";
 import type { ReadingPool } from "./pools/readingPool.ts";
 import type { DoorState } from "./views/reachView.ts";
 import { type OwnVotes, ownVotes } from "./voting/ownVotes.ts";
+import { VoteRepublisher } from "./voting/voteRepublisher.ts";
 import type { VotingRight } from "./voting/votingRight.ts";
 
 /** What the agreement of a gateway is made of. */
@@ -36,14 +37,13 @@ export type Agreement = {
   readonly votesCast: () => number;
   /** @returns what is known of the own door */
   readonly door: () => DoorState;
-  /** Publishes the own votes of the height in progress again. */
-  readonly republishVotes: () => void;
 };
 
 type VotingModules = AgreementModules & {
   readonly ownVotes: OwnVotes;
   readonly roundTrips: RoundTrips;
   readonly onMissing: () => void;
+  readonly onVoted: () => void;
 };
 
 /**
@@ -55,12 +55,19 @@ type VotingModules = AgreementModules & {
  * @throws TransportError
  */
 export async function startAgreement(modules: AgreementModules, closers: Closers): Promise<Agreement> {
-  const { ledger, enrolled, voteJournal, votingRight, heard, transport, publisher } = modules;
+  const { ledger, enrolled, voteJournal, votingRight, heard, transport } = modules;
   // The sync makes up for what the agreement misses, and is built on it.
   const missing = signal<void>();
+  const voted = signal<void>();
   const votes = votesOf(modules);
   const trips = roundTrips(() => ledger.next.roster.members, enrolled.peerId);
-  const voting = { ...modules, ownVotes: votes, roundTrips: trips, onMissing: missing.send };
+  const voting = {
+    ...modules,
+    ownVotes: votes,
+    roundTrips: trips,
+    onMissing: missing.send,
+    onVoted: voted.send,
+  };
   const consensus = consensusOf(voting);
   votingRight.onChange((isVoter) => consensus.setVoting(isVoter));
   const judge = judgeOf(voting, consensus);
@@ -76,13 +83,14 @@ export async function startAgreement(modules: AgreementModules, closers: Closers
   consensus.start();
   closers.push(async () => sync.stop());
   sync.start();
+  const republisher = new VoteRepublisher({ ...modules, open: () => votes.at(consensus.progress().height) });
+  closers.push(async () => republisher.stop());
+  voted.listen(() => republisher.watch());
+  republisher.watch();
   return {
     progress: () => consensus.progress(),
     door: startDoor(modules, closers),
     votesCast: votes.cast,
-    republishVotes: () => {
-      for (const { message } of votes.at(consensus.progress().height)) publisher.vote(message);
-    },
   };
 }
 
@@ -122,7 +130,10 @@ function consensusOf(modules: VotingModules): ConsensusService {
     {
       ...modules,
       clock: steadyClock(clock, context.genesis.intervalMs, () => ledger.state.nextInterval),
-      publish: publisher.vote,
+      publish: (message) => {
+        publisher.vote(message);
+        modules.onVoted();
+      },
       onEquivocation: (first, second) => duties.report(evidenceOfVotes(first, second)),
     },
   );

@@ -6,6 +6,7 @@
  *     founding/invitations/PEERID.admitted  what the two halves signed
  *     founding/inviter.cbor                 who invited this gateway, and where it answered
  */
+import { existsSync } from "node:fs";
 import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { removeDurably, replaceDurably, syncDirectory } from "../../config/durableFile.ts";
@@ -50,8 +51,10 @@ export function combined(whole: Uint8Array, half: Uint8Array): Uint8Array {
 }
 
 /** @returns names of the files: while they are the same, so is what they say */
-export function invitationFileNames(dataDirectory: string): Promise<readonly string[]> {
-  return readdir(foundingPath(dataDirectory, DIRECTORY)).catch(() => []);
+export async function invitationFileNames(dataDirectory: string): Promise<readonly string[]> {
+  const directory = foundingPath(dataDirectory, DIRECTORY);
+  // Asked every second, and most gateways never invite: that is to wake no thread and make no error.
+  return existsSync(directory) ? readdir(directory).catch(() => []) : [];
 }
 
 /** @returns what this gateway has made; a damaged one is left out */

@@ -60,6 +60,7 @@ export class GatewayReception implements Reception {
     this.#expected = new Set(
       passes.flatMap(({ peerId, untilSeconds }) => (untilSeconds === null ? [] : peerId)),
     );
+    if (this.#relays.size === 0) return;
     for (const connection of this.#node?.getConnections() ?? [])
       if (this.#relays.has(connection.remotePeer.toString())) void this.#show(connection, passes);
   }
