@@ -54,7 +54,7 @@ export function createActuator({ definition, access, nowMs, holds }: ActuatorOpt
     checkCommand(command);
     const before = held.hold?.before ?? (await control.read()).raw;
     const endsAtMs = unixMs(nowMs() + command.holdS * 1000);
-    const { shownPermille } = await held.during({ ...command, before, endsAtMs }, async () => {
+    const { shownPermille } = await held.holdAndWrite({ ...command, before, endsAtMs }, async () => {
       const { liftsItself } = await control.limit(command, before);
       return { liftsItself, shownPermille: (await control.read()).limitPermille };
     });

@@ -33,7 +33,7 @@ export class HeldLimit {
    *
    * @param wanted the limit @param write tells it to the device @returns what the device has made of it
    */
-  async during(wanted: WantedLimit, write: () => Promise<TakenLimit>): Promise<TakenLimit> {
+  async holdAndWrite(wanted: WantedLimit, write: () => Promise<TakenLimit>): Promise<TakenLimit> {
     const endsAtMs = this.#endOf(wanted.endsAtMs);
     const unsure = { before: wanted.before, endsAtMs, liftsItself: false };
     const isRepeated = this.#takenPermille === wanted.limitPermille;

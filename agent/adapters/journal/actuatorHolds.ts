@@ -5,6 +5,7 @@
 import { readFile, stat } from "node:fs/promises";
 import { unixMs } from "../../core/units.ts";
 import type { ActuatorHold, HoldKeeper } from "../../ports/actuator.ts";
+import { Turns } from "../../turns.ts";
 import { JournalError } from "./journalError.ts";
 import { SECTOR_BYTES } from "./journalFormat.ts";
 import { sectorFile } from "./sectorFile.ts";
@@ -29,15 +30,12 @@ export async function openActuatorHolds(path: string): Promise<ActuatorHolds> {
   const text = await readText(path);
   const read = text === null ? new Map<string, ActuatorHold>() : readHolds(text);
   const holds = read ?? new Map<string, ActuatorHold>();
-  const become = sectorFile(path);
-  let writing: Promise<unknown> = Promise.resolve();
+  const writeDurably = sectorFile(path);
+  const turns = new Turns();
   const keep = (name: string, hold: ActuatorHold | null): Promise<void> => {
     if (hold === null) holds.delete(name);
     else holds.set(name, hold);
-    const write = () => become(bytesOf(holds));
-    const written = writing.then(write, write);
-    writing = written.catch(() => {});
-    return written;
+    return turns.take(() => writeDurably(bytesOf(holds)));
   };
   const unclaimed = new Set(holds.keys());
   return {
