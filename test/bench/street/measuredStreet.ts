@@ -21,8 +21,8 @@ import type { Run } from "../targets/figure.ts";
 import { onSmallMachine, SMALL_MACHINE_ENV } from "../targets/smallMachine.ts";
 import { blocksOf, peersOf } from "./gatewayLog.ts";
 
-/** CPU of a start, roughly: the first interval is to begin when all are linked. */
-const START_MS = { gateway: 1_000, link: 80 } as const;
+/** CPU of a start, generously: intervals that end before all are linked leave a backlog of many minutes. */
+const START_MS = { gateway: 5_000, link: 80 } as const;
 /** Gateways that start at once. With too many for the cores, handshakes time out and are made again and again. */
 const WAVE = 5 * availableParallelism();
 const PATIENCE_MS = 900_000;
