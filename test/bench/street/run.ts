@@ -7,7 +7,8 @@ import { oneOf, parseFlags, runRig, whole } from "../../rigs/rig.ts";
 import { hasPrograms } from "../../support/hasPrograms.ts";
 import { tableOf } from "../report.ts";
 import { growthExponent } from "../timing.ts";
-import { PROFILED, type Row, rowOf, slowedOf } from "./row.ts";
+import { PROFILED, type Row, rowOf } from "./row.ts";
+import { slowedOf } from "./slowed.ts";
 
 const USAGE =
   "npm run bench:street -- [--gateways 4,7,15,30] [--interval-seconds 30] [--warming 4] [--intervals 4] [--profile] [--program PATH]";

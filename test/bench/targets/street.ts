@@ -2,8 +2,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { commitFigures } from "../street/commitTimes.ts";
 import { type IntervalCosts, idleCosts, intervalCosts, warmUp } from "../street/costs.ts";
-import { peersOf } from "../street/gatewayLog.ts";
-import { untilSteady, withStreet } from "../street/measuredStreet.ts";
+import { linkedWithAll } from "../street/crowd.ts";
+import { withStreet } from "../street/measuredStreet.ts";
+import { slowedOf } from "../street/slowed.ts";
 import type { Figure, Run } from "./figure.ts";
 
 /** The grace, a tenth of an interval, must be long enough for two cores to do the work of all gateways. */
@@ -43,16 +44,9 @@ export async function measureIdle(run: Run): Promise<readonly Figure[]> {
 /** P13 */
 export async function measureCrowd(run: Run): Promise<readonly Figure[]> {
   const { crowd, intervalSeconds } = sizeOf(run);
-  const value = await withStreet(
-    run,
-    { gateways: crowd, intervalSeconds: 2 * intervalSeconds },
-    async (street) => {
-      await untilSteady(street);
-      return street.gateways.filter((gateway) => peersOf(gateway) === crowd - 1).length;
-    },
-  );
+  const value = await linkedWithAll({ program: run.program, gateways: crowd, intervalSeconds });
   const what = `of ${crowd} gateways at one address, linked with all`;
-  const baseline = "each has a block with every reading";
+  const baseline = `each has a block with every reading; slowed ${slowedOf(crowd)} ×`;
   return [{ id: "P13", what, unit: "", value, target: { atLeast: crowd }, baseline }];
 }
 
