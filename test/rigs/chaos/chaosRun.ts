@@ -10,7 +10,7 @@ import { type Evidence, readEvidence } from "./evidence.ts";
 import type { GatewayProcess, UnaskedEnd } from "./gatewayProcess.ts";
 import { chainFaults, longestChain, readingFaults, takenBack, unsettledReadings } from "./judgeEvidence.ts";
 import { IN_TIME_INTERVALS, type IntervalFigures, intervalFigures } from "./judgeIntervals.ts";
-import { complaints } from "./logSummary.ts";
+import { complaints, damagedLedgers } from "./logSummary.ts";
 import type { ChaosOptions } from "./options.ts";
 import { type ProcessFigures, processFigures } from "./processFigures.ts";
 import { edso } from "./program.ts";
@@ -130,12 +130,14 @@ export class ChaosRun {
       gateways.map(({ name, place }) => readEvidence(name, place.directory)),
     );
     const intervals = this.#intervals(evidence, untilMs);
+    const places = gateways.map(({ name, place }) => ({ name, directory: place.directory }));
     const checks = [
       ...(scenario === "kills" ? [inTimeCheck(intervals)] : []),
       ...more,
       ...live,
       ...(await this.#evidenceChecks(evidence)),
       this.#survivalCheck(),
+      faultCheck("no kill damages a ledger", damagedLedgers(places), "none was set aside for its bytes"),
       growthCheck(processes),
       stopped,
       ...(await this.#verifyChecks()),
@@ -159,7 +161,7 @@ export class ChaosRun {
       unsettled: unsettledReadings(evidence),
       timesMs: times,
       processes,
-      complaints: complaints(gateways.map(({ name, place }) => ({ name, directory: place.directory }))),
+      complaints: complaints(places),
       checks,
       passed,
       failed: checks.length - passed,

@@ -5,6 +5,10 @@ import { LOG_FILE } from "./gatewayProcess.ts";
 
 /** Most kinds of complaint that are told. */
 const MAX_KINDS = 40;
+/** A ledger is set aside on suspicion, too, when three processes in a row are killed before they add a block. */
+const SUSPICION = /processes ended while they had it open/;
+
+type Place = { readonly name: string; readonly directory: string };
 
 /** One kind of complaint. */
 export type Complaint = {
@@ -19,9 +23,7 @@ export type Complaint = {
  * @param places name and directory of each gateway
  * @returns warnings and errors of all lives, most frequent first; what is no event is one too
  */
-export function complaints(
-  places: readonly { readonly name: string; readonly directory: string }[],
-): readonly Complaint[] {
+export function complaints(places: readonly Place[]): readonly Complaint[] {
   const found = new Map<string, { count: number; readonly gateways: Set<string> }>();
   for (const { name, directory } of places) {
     for (const line of linesOf(join(directory, LOG_FILE))) {
@@ -37,6 +39,15 @@ export function complaints(
     .map(([what, { count, gateways }]) => ({ what, count, gateways: [...gateways] }))
     .sort((left, right) => right.count - left.count)
     .slice(0, MAX_KINDS);
+}
+
+/** @returns the line of each ledger that was set aside for its bytes: neighbours heal that, so no other check sees it */
+export function damagedLedgers(places: readonly Place[]): readonly string[] {
+  return places.flatMap(({ name, directory }) =>
+    linesOf(join(directory, LOG_FILE))
+      .filter((line) => line.includes('"event":"ledger.set-aside"') && !SUSPICION.test(line))
+      .map((line) => `${name}: ${line}`),
+  );
 }
 
 function linesOf(path: string): readonly string[] {
