@@ -6,9 +6,9 @@ import { LOG_FILE } from "./gatewayProcess.ts";
 /** Most kinds of complaint that are told. */
 const MAX_KINDS = 40;
 /** A ledger is set aside on suspicion, too, when three processes in a row are killed before they add a block. */
-const SUSPICION = /processes ended while they had it open/;
+const KILLED_AT_OPENING = /processes ended while they had it open/;
 
-type Place = { readonly name: string; readonly directory: string };
+type LoggingGateway = { readonly name: string; readonly directory: string };
 
 /** One kind of complaint. */
 export type Complaint = {
@@ -23,7 +23,7 @@ export type Complaint = {
  * @param places name and directory of each gateway
  * @returns warnings and errors of all lives, most frequent first; what is no event is one too
  */
-export function complaints(places: readonly Place[]): readonly Complaint[] {
+export function complaints(places: readonly LoggingGateway[]): readonly Complaint[] {
   const found = new Map<string, { count: number; readonly gateways: Set<string> }>();
   for (const { name, directory } of places) {
     for (const line of linesOf(join(directory, LOG_FILE))) {
@@ -42,10 +42,10 @@ export function complaints(places: readonly Place[]): readonly Complaint[] {
 }
 
 /** @returns the line of each ledger that was set aside for its bytes: neighbours heal that, so no other check sees it */
-export function damagedLedgers(places: readonly Place[]): readonly string[] {
+export function damagedLedgers(places: readonly LoggingGateway[]): readonly string[] {
   return places.flatMap(({ name, directory }) =>
     linesOf(join(directory, LOG_FILE))
-      .filter((line) => line.includes('"event":"ledger.set-aside"') && !SUSPICION.test(line))
+      .filter((line) => line.includes('"event":"ledger.set-aside"') && !KILLED_AT_OPENING.test(line))
       .map((line) => `${name}: ${line}`),
   );
 }
