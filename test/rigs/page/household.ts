@@ -1,7 +1,7 @@
 /**
- * The household's page against the demo, on a phone and a desk, light and dark: `npm run rig -- page [DIRECTORY]`. With a
- * directory it takes every picture there; without one, those of docs/guides/household/dashboard.md anew. With `--sizes` it takes none,
- * and tells what the browser has loaded.
+ * Tours the dashboard against the demo, at phone and desktop sizes and in both colour schemes: `npm run rig -- page
+ * [DIRECTORY]`. With a directory, the rig saves every screenshot there. Without one, it retakes those of
+ * docs/guides/household/dashboard.md. With `--sizes` it takes none, and reports what the browser has loaded.
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -36,7 +36,7 @@ const { directory, isSizesOnly, isFirstOnly } = optionsOrExit({
 });
 const into = directory ?? "docs/pictures";
 const INTERVAL_SECONDS = isSizesOnly ? 2 : 5;
-/** For a screen's questions to be answered. */
+/** The time allowed for a screen's API requests to be answered. */
 const SETTLE_MS = 400;
 /** Thrown from a screen to end the tour early. */
 const TOUR_ENDED = new Error("the tour was ended early");
@@ -57,7 +57,7 @@ console.log([...flaws, `${looks} looks, ${flaws.length} flaws`].join("\n"));
 process.exitCode = flaws.length === 0 ? 0 : 1;
 
 async function at(screen: string, tab: Tab, { demo }: DemoWithPage): Promise<void> {
-  // A server's own font is unlike any phone's; Debian has this one as fonts-inter.
+  // A server's default font is unlike any phone's. Debian packages this font as fonts-inter.
   await tab.evaluate("document.documentElement.style.setProperty('--font', 'Inter, system-ui')");
   await tab.evaluate("performance.setResourceTimingBufferSize(1e5)");
   if (screen === "now" && !isSizesOnly) await measureDelay(tab, demo);

@@ -1,6 +1,7 @@
 /**
- * The demo alone, then with 100 phones and one that reads nothing, then with a flood on top: how late the gateway commits,
- * and the memory of agent and page. `npm run rig -- page-load [INTERVALS of each part]`
+ * Measures the gateway's commit delay and the memory of the agent and the web UI under load. The rig runs the demo
+ * alone, then with 100 phones and one client that reads nothing, and then with a flood of requests as well: `npm run
+ * rig -- page-load [INTERVALS of each part]`.
  */
 import { readFileSync } from "node:fs";
 import { Agent, get, type IncomingMessage } from "node:http";
@@ -38,7 +39,7 @@ const { intervals, intervalMs, phones, flooders, isTimed } = optionsOrExit({
     };
   },
 });
-/** systemd/edso-page.service allows 384. */
+/** The memory budget of the web UI. systemd/edso-page.service allows 384 MiB. */
 const MAX_PAGE_MIB = 256;
 const connections = new Agent({ keepAlive: true });
 let counts: Record<string, number> = {};
@@ -80,7 +81,7 @@ async function measure(part: string, data: string, pids: { agent: number; page: 
   if ((isTimed && late.at(-1)! > intervalMs) || most.page > MAX_PAGE_MIB) process.exitCode = 1;
 }
 
-/** Follows the events, and asks after each block what Now and Money do. */
+/** Simulates a phone. It follows the events, and after each block sends the requests of the Now and Money screens. */
 async function phone(url: string, device: number): Promise<void> {
   let seen = 0;
   for await (const { data } of eventsOf(await open(url, "events", device))) {
@@ -100,7 +101,7 @@ async function phone(url: string, device: number): Promise<void> {
   }
 }
 
-/** Questions that nobody has asked before. */
+/** Keeps sending requests that differ from all earlier ones. */
 async function flood(url: string): Promise<void> {
   while (!isOver) {
     count(`flood ${await ask(url, `sums?edges=${Math.floor(Math.random() * 1e8)},999999999999`, 201)}`);

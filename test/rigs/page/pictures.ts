@@ -1,4 +1,7 @@
-/** Takes the pictures of docs/reference/web-ui.md anew: `npm run rig -- page-pictures [DIRECTORY] [LANGUAGE] [dark] [WIDTH]`. */
+/**
+ * Retakes the screenshots of docs/reference/web-ui.md: `npm run rig -- page-pictures [DIRECTORY] [LANGUAGE] [dark]
+ * [WIDTH]`.
+ */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { de } from "../../../agent/page/client/texts/de.ts";
@@ -92,7 +95,7 @@ async function joinAndBegin(tab: Tab, { founding }: PageWorld): Promise<void> {
   await take(tab, "settled");
 }
 
-/** Without a caret that blinks, so that the same page makes the same picture. */
+/** Takes a screenshot without the blinking caret, so that the same screen always gives the same picture. */
 async function take(tab: Tab, name: string): Promise<void> {
   await tab.evaluate("document.activeElement?.blur(), scrollTo(0, 0)");
   const picture = await tab.picture();
