@@ -1,4 +1,4 @@
-/** Random values and random bytes: what was encoded comes back, and nothing throws. */
+/** Property tests with random values and random bytes: encoded values round-trip, and decoding never throws. */
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -37,7 +37,7 @@ const DECODERS: Readonly<Record<string, Decoder<unknown>>> = {
 
 const random = suite("codec, random bytes");
 
-/** Values as messages are made of. */
+/** Generates the kinds of value that messages consist of. */
 const { value: anyCbor } = fc.letrec<{ value: Cbor }>((tie) => ({
   value: fc.oneof(
     { maxDepth: 5 },
@@ -57,7 +57,7 @@ random("what was encoded decodes to itself", () => {
   fc.assert(fc.property(anyCbor, holds), { seed, numRuns: 2_000 });
 });
 
-random("any bytes are judged without a throw, and what is accepted is its own encoding", () => {
+random("decoding arbitrary bytes never throws, and accepted bytes are the canonical encoding", () => {
   const holds = (received: Uint8Array) => {
     for (const decoder of Object.values(DECODERS)) decode(received, decoder, 64);
     const verdict = decode(received, anything, 64);
@@ -66,7 +66,7 @@ random("any bytes are judged without a throw, and what is accepted is its own en
   fc.assert(fc.property(fc.uint8Array({ maxLength: 70 }), holds), { seed, numRuns: 4_000 });
 });
 
-random("bytes made of CBOR heads are judged without a throw, too", () => {
+random("decoding a sequence of CBOR heads never throws", () => {
   const head = fc.constantFrom(
     0x00,
     0x18,

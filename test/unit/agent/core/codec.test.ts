@@ -1,6 +1,6 @@
 /**
- * Untrusted bytes: one encoding per value, bounds of every decoder, refusal by value whatever comes.
- * Encodings are written by hand; RFC 8949 Appendix A is their source where it is named.
+ * Decoding of untrusted bytes: each value has one encoding, every decoder has bounds, and a refusal is returned, not
+ * thrown. The expected encodings are literals, taken from RFC 8949 Appendix A where it is cited.
  */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -120,13 +120,13 @@ const OTHER_ENCODINGS: readonly (readonly [name: string, encoded: string])[] = [
 ];
 
 for (const [name, encoded] of OTHER_ENCODINGS) {
-  canonical(`${name} is rejected by value`, () => {
+  canonical(`${name} is rejected without an exception`, () => {
     const code = codeOf(encoded);
     assert.ok(["reject NOT_CBOR", "reject NOT_CANONICAL"].includes(code), code);
   });
 }
 
-canonical("a double that is no integer and a sorted map are canonical, but no decoder takes them", () => {
+canonical("a fractional double and a sorted map are canonical, but no decoder accepts them", () => {
   for (const encoded of ["fb3ff199999999999a", "a2616101616202", "a0"]) {
     for (const [name, decoder] of Object.entries(DECODERS))
       assert.is(codeOf(encoded, decoder), "reject BAD_SHAPE", name);
@@ -158,7 +158,7 @@ canonical("deep nesting times many items costs no more than reading the bytes on
   assert.is(codeOf(message), "reject BAD_SHAPE");
 });
 
-canonical("a message one byte too long is not looked at", () => {
+canonical("a message that is one byte too long is refused without being parsed", () => {
   assert.equal(decode(fromHex("8100"), anything, 2).kind, "accept");
   assert.equal(decode(fromHex("8100"), anything, 1), {
     kind: "reject",
@@ -167,7 +167,7 @@ canonical("a message one byte too long is not looked at", () => {
   });
 });
 
-canonical("a fault in a decoder is no refusal", () => {
+canonical("a bug in a decoder is not reported as a refusal", () => {
   const broken: Decoder<never> = () => {
     throw new TypeError("a bug of ours");
   };
@@ -248,7 +248,7 @@ for (const [name, { decoder, takes, refuses }] of Object.entries(ROWS)) {
   });
 }
 
-decoders("integer: numbers and bigints alike, as bigint, within its bounds", () => {
+decoders("integer decodes numbers and bigints to a bigint within its bounds", () => {
   const decoder = integer(-(2n ** 62n), 2n ** 62n);
   for (const value of [0n, -1n, 2n ** 53n, -(2n ** 53n), 2n ** 62n, -(2n ** 62n)])
     assert.equal(decode(encode(value), decoder, 99), { kind: "accept", value });
@@ -256,7 +256,7 @@ decoders("integer: numbers and bigints alike, as bigint, within its bounds", () 
     assert.is(codeOf(encode(value), decoder), "reject BAD_SHAPE");
 });
 
-decoders("a refusal says what was expected and what stood there", () => {
+decoders("a refusal says what was expected and what was found", () => {
   const verdict = decode(encode([[1], null]), tuple(tuple(count(0)), count()), 99);
   assert.equal(verdict, {
     kind: "reject",

@@ -10,7 +10,7 @@ import * as portable from "../../../../agent/core/portableSha256.ts";
 
 const digests = suite("sha256Of");
 
-digests("is OpenSSL's for every length around the joined ones, whole and in parts", () => {
+digests("matches OpenSSL for lengths around the concatenation limit, whole and in parts", () => {
   for (let length = 0; length <= 600; length += 1) {
     const bytes = randomBytes(length);
     const wanted = createHash("sha256").update(bytes).digest("hex");
@@ -24,7 +24,7 @@ digests("is OpenSSL's for every length around the joined ones, whole and in part
   assert.is(toHex(sha256Of()), createHash("sha256").digest("hex"));
 });
 
-digests("gives bytes that the next digest leaves alone", () => {
+digests("returns bytes that the next digest does not overwrite", () => {
   const first = sha256Of(Uint8Array.of(1), Uint8Array.of(2));
   const seen = toHex(first);
   sha256Of(first, first);

@@ -1,4 +1,4 @@
-/** Checks vectors.json itself with cborg and node:crypto, so that it does not rest on the product's word alone. */
+/** Checks vectors.json with cborg and node:crypto, independently of the product's code. */
 
 import { createHash } from "node:crypto";
 import { decode, encode } from "cborg";

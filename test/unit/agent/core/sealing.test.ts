@@ -18,7 +18,7 @@ test("wraps and unwraps as RFC 9180 does", () => {
   assert.equal(unwrap(fromHex(ENC + CT), SECRET, BINDING), CONTENT);
 });
 
-test("what is wrapped opens with no other key, purpose or binding, and not when it is cut", () => {
+test("a wrapped key does not open with another key, purpose or binding, or when truncated", () => {
   const wrapped = fromHex(ENC + CT);
   assert.is(unwrap(wrapped, DRAWN, BINDING), null);
   assert.is(unwrap(wrapped, SECRET, { ...BINDING, purpose: "other" }), null);
@@ -30,7 +30,7 @@ test("nothing is wrapped to a key of low order", () => {
   assert.is(wrap(CONTENT, new Uint8Array(32), BINDING, DRAWN), null);
 });
 
-test("what is sealed opens unchanged only, with its key and its binding", () => {
+test("sealed data opens only when it is unchanged, with its key and its binding", () => {
   const { boundTo } = BINDING;
   const sealed = seal(CONTENT, SECRET, boundTo, DRAWN);
   assert.is(sealed.length, CONTENT.length + SEAL_BYTES);

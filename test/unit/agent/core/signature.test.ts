@@ -1,4 +1,4 @@
-/** What is signed, what is acceptable, and that no signature holds anywhere but in its own place. */
+/** The signed bytes, the acceptance rule, and that a signature is valid only in its own domain. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { nodeVerifier } from "../../../../agent/adapters/signer/nodeVerifier.ts";
@@ -122,7 +122,7 @@ rule("takes keys of 33 bytes beginning with 2 or 3, signatures of 64 bytes", () 
   for (const length of [0, 63, 65, 72]) assert.not(isAcceptable(RFC_PUBLIC, new Uint8Array(length).fill(1)));
 });
 
-rule("is false, never a throw, for a key that is no point of the curve", () => {
+rule("returns false without throwing for a key that is not on the curve", () => {
   const message = new TextEncoder().encode("test");
   const signature = signMessage(RFC_KEY, message);
   for (const x of ["00".repeat(32), "ff".repeat(32), `${"00".repeat(31)}01`])
@@ -153,7 +153,7 @@ const CELLS: readonly SignDomain[] = TYPES.flatMap((type) =>
   ),
 );
 
-replay("a signature holds in its own cell and in none of the other 127", () => {
+replay("a signature is valid in its own cell and in none of the other 127", () => {
   const { verify } = nodeVerifier();
   const messages = CELLS.map((cell) => signBytes(cell, DIGEST));
   for (const [own, message] of messages.entries()) {

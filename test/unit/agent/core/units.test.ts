@@ -1,4 +1,4 @@
-/** Units refuse what they cannot hold. */
+/** Units refuse values outside their range. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { height, intervalIndex, round, term, unixMs, watts, wh } from "../../../../agent/core/units.ts";

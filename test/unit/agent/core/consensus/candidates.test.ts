@@ -33,7 +33,7 @@ const inOffice = (dso: string, blocksInTerm = 1, terms = 1): Office => ({
   blocksInTerm,
 });
 
-/** The order by hash, computed apart: SHA-256 over the seed and the CBOR of [term, voter]. */
+/** Computes the hash order independently: SHA-256 over the seed and the CBOR of [term, voter]. */
 function byHash(voters: readonly string[], terms: number): string[] {
   const draw = (voter: string): string => {
     const cbor = Buffer.from([0x82, terms, 0x60 + voter.length, ...Buffer.from(voter)]);
@@ -46,7 +46,7 @@ order("at height 1 follows the hash of seed, term 1 and voter", () => {
   assert.equal(candidates(seating()), byHash(VOTERS, 1));
 });
 
-order("draws anew with each term", () => {
+order("are reordered for each term", () => {
   const orders = [1, 2, 3, 4, 5].map((terms) => byHash(VOTERS.slice(1), terms).join(""));
   assert.ok(new Set(orders).size > 1);
   for (const terms of [1, 2, 3, 4, 5])
@@ -65,7 +65,7 @@ order("keeps the incumbent first, whatever ballots say", () => {
   assert.equal([first, second, third], ["c", "d", "b"]);
 });
 
-order("orders the others by ballots and equals by hash", () => {
+order("orders the others by ballots, and breaks ties by hash", () => {
   const ballots = new Map([["b", 2]]);
   assert.equal(candidates(seating({ office: inOffice("a"), ballots })), ["a", "b", ...byHash(["c", "d"], 1)]);
 });
@@ -77,19 +77,19 @@ order("puts the incumbent last when its term has reached its length", () => {
   assert.equal(after, [...byHash(["b", "c", "d"], 1), "a"]);
 });
 
-order("puts whoever evidence names last, incumbent or not", () => {
+order("puts a voter with evidence against it last, even the incumbent", () => {
   assert.is(candidates(seating({ office: inOffice("a"), demoted: new Set(["a"]) })).at(-1), "a");
   const other = candidates(seating({ office: inOffice("a"), demoted: new Set(["c"]) }));
   assert.is(other[0], "a");
   assert.is(other.at(-1), "c");
 });
 
-order("prefers an honest incumbent whose term is over to one that evidence names", () => {
+order("prefers an honest incumbent whose term is over to a voter with evidence against it", () => {
   const both = seating({ voters: ["a", "b"], office: inOffice("a", 10), demoted: new Set(["b"]) });
   assert.equal(candidates(both), ["a", "b"]);
 });
 
-order("drops an incumbent that is no voter any more", () => {
+order("drops an incumbent that is no longer a voter", () => {
   assert.equal(candidates(seating({ office: inOffice("gone") })), byHash(VOTERS, 1));
 });
 
@@ -121,7 +121,7 @@ order("is the same for every order of the voters", () => {
   );
 });
 
-order("seats the candidates in turn, round after round", () => {
+order("passes to the next candidate in each round", () => {
   const list = ["x", "y", "z"];
   assert.equal(
     [0, 1, 2, 3, 4].map((at) => dsoOf(list, round(at))),
@@ -144,18 +144,21 @@ office("counts the blocks of a term and starts again with the next", () => {
   assert.equal(third, inOffice("b", 1, 2));
 });
 
-office("begins a new term for the same DSO put into office again", () => {
+office("begins a new term when the same DSO is elected again", () => {
   assert.equal(officeAfter(inOffice("a", 10, 3), { dso: "a", term: term(4) }), inOffice("a", 1, 4));
 });
 
-office("is over when served, when evidence names its holder, or when that left", () => {
-  assert.is(isTermOver(seating()), false);
-  assert.is(isTermOver(seating({ office: inOffice("a", 9) })), false);
-  assert.is(isTermOver(seating({ office: inOffice("a", 10) })), true);
-  assert.is(isTermOver(seating({ office: inOffice("a"), demoted: new Set(["a"]) })), true);
-  assert.is(isTermOver(seating({ office: inOffice("a"), demoted: new Set(["b"]) })), false);
-  assert.is(isTermOver(seating({ office: inOffice("gone") })), true);
-});
+office(
+  "ends when the term is served, when there is evidence against its holder, or when the holder has left",
+  () => {
+    assert.is(isTermOver(seating()), false);
+    assert.is(isTermOver(seating({ office: inOffice("a", 9) })), false);
+    assert.is(isTermOver(seating({ office: inOffice("a", 10) })), true);
+    assert.is(isTermOver(seating({ office: inOffice("a"), demoted: new Set(["a"]) })), true);
+    assert.is(isTermOver(seating({ office: inOffice("a"), demoted: new Set(["b"]) })), false);
+    assert.is(isTermOver(seating({ office: inOffice("gone") })), true);
+  },
+);
 
 order.run();
 office.run();

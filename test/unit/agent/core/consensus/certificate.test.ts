@@ -60,7 +60,10 @@ certificates("keeps what each signer says it holds", () => {
   assert.is(codeOf(verifyCommitCertificate({ ...certificate, signers: altered }, CONTEXT)), "BAD_SIGNATURE");
 });
 
-/** COMMITs at hand as voter and round, what is lacking, and who is chosen in which round; the height is 1. */
+/**
+ * Each row has a title, the available COMMITs (voter and round), whether an item is missing, and the expected signers
+ * and round. The height is 1.
+ */
 const CHOICES: readonly (readonly [string, readonly string[], boolean, string])[] = [
   [
     "the window that begins behind the first voter at height 1",
@@ -83,7 +86,7 @@ const CHOICES: readonly (readonly [string, readonly string[], boolean, string])[
   ],
   ["the lowest round among equals", ["v1/2", "v2/2", "v3/2", "v1/0", "v2/0", "v3/0"], false, "v1 v2 v3 in 0"],
   ["voters that hold what is lacking last", ["v1/0", "v2/0", "v3/0!", "v4/0"], true, "v1 v2 v4 in 0"],
-  ["them all the same where no quorum is without", ["v1/0", "v2/0", "v3/0!"], true, "v1 v2 v3 in 0"],
+  ["them anyway when no quorum exists without them", ["v1/0", "v2/0", "v3/0!"], true, "v1 v2 v3 in 0"],
   ["another round before them", ["v1/0", "v2/0", "v3/0!", "v1/1", "v2/1", "v4/1"], true, "v1 v2 v4 in 1"],
 ];
 for (const [what, at, isLacking, chosen] of CHOICES)
@@ -98,7 +101,7 @@ for (const [what, at, isLacking, chosen] of CHOICES)
     if (certificate !== null) assert.is(codeOf(verifyCommitCertificate(certificate, CONTEXT)), "accept");
   });
 
-certificates("that blocks embed have every voter that is there within n heights", () => {
+certificates("embedded certificates include every online voter within n heights", () => {
   for (const count of [1, 2, 3, 4, 5, 6, 7, 10]) {
     const voters = voterIds(count);
     const seen = new Set<string>();
@@ -110,7 +113,7 @@ certificates("that blocks embed have every voter that is there within n heights"
   }
 });
 
-certificates("of ROUND_CHANGEs takes those last that name what is lacking", () => {
+certificates("prefers ROUND_CHANGEs that do not name a missing item", () => {
   const naming = { ...roundChangeBy("v1", 1, "v2"), named: HELD };
   const others = ["v2", "v3", "v4"].map((voter) => roundChangeBy(voter, 1, "v2"));
   const votersOf = (lacked: readonly Item[]) =>
@@ -135,12 +138,12 @@ certificates("cannot be made of fewer than a quorum; duplicates and strangers do
     await failsWith(() => buildPreparedCertificate(votes, VOTERS), "CONSENSUS_TOO_FEW_VOTES");
 });
 
-certificates("proves nothing with votes of another round than it says", () => {
+certificates("is invalid when its votes belong to a different round than it states", () => {
   const { signers } = prepared(1);
   assert.is(codeOf(verifyPreparedCertificate({ ...prepared(0), signers }, CONTEXT)), "BAD_SIGNATURE");
 });
 
-certificates("proves nothing when one of its COMMITs is of another round", () => {
+certificates("is invalid when one of its COMMITs belongs to another round", () => {
   const plain = buildCommitCertificate(
     THREE.map((voter) => commitBy(voter, 0, A)),
     VOTERS,
@@ -150,7 +153,7 @@ certificates("proves nothing when one of its COMMITs is of another round", () =>
   assert.is(codeOf(verifyCommitCertificate(mixed, CONTEXT)), "BAD_SIGNATURE");
 });
 
-certificates("proves nothing for another block, height, epoch or chain", () => {
+certificates("is invalid for another block, height, epoch or chain", () => {
   const certificate = prepared();
   assert.is(codeOf(verifyPreparedCertificate({ ...certificate, blockHash: B }, CONTEXT)), "BAD_SIGNATURE");
   assert.is(
@@ -167,7 +170,7 @@ certificates("does not count a voter twice", () => {
   assert.is(codeOf(verifyPreparedCertificate({ ...certificate, signers }, CONTEXT)), "TOO_FEW_VOTERS");
 });
 
-certificates("is refused with a stranger among its signers, even beside a quorum", () => {
+certificates("is refused when a signer is not a voter, even if the others form a quorum", () => {
   const certificate = prepared();
   const { voter, signature } = prepareBy("stranger", 0, A);
   const signers = [...certificate.signers, { voter, signature }];
@@ -180,26 +183,29 @@ certificates("is refused with one bad signature", () => {
   assert.is(codeOf(verifyPreparedCertificate({ ...certificate, signers }, CONTEXT)), "BAD_SIGNATURE");
 });
 
-certificates("of ROUND_CHANGEs includes the highest prepared one, wherever it stands", () => {
-  const votes = [
-    roundChangeBy("v1", 3, "v4"),
-    roundChangeBy("v2", 3, "v4", prepared(1)),
-    roundChangeBy("v3", 3, "v4"),
-    roundChangeBy("v4", 3, "v4", prepared(2, B)),
-  ];
-  const certificate = buildRoundChangeCertificate(votes, VOTERS);
-  assert.equal(
-    certificate.signers.map((signer) => [signer.voter, signer.preparedRound]),
-    [
-      ["v1", null],
-      ["v2", 1],
-      ["v4", 2],
-    ],
-  );
-  assert.is(codeOf(verifyRoundChangeCertificate(certificate, CONTEXT)), "accept");
-});
+certificates(
+  "a round-change certificate includes the vote with the highest prepared round, at any position",
+  () => {
+    const votes = [
+      roundChangeBy("v1", 3, "v4"),
+      roundChangeBy("v2", 3, "v4", prepared(1)),
+      roundChangeBy("v3", 3, "v4"),
+      roundChangeBy("v4", 3, "v4", prepared(2, B)),
+    ];
+    const certificate = buildRoundChangeCertificate(votes, VOTERS);
+    assert.equal(
+      certificate.signers.map((signer) => [signer.voter, signer.preparedRound]),
+      [
+        ["v1", null],
+        ["v2", 1],
+        ["v4", 2],
+      ],
+    );
+    assert.is(codeOf(verifyRoundChangeCertificate(certificate, CONTEXT)), "accept");
+  },
+);
 
-certificates("of ROUND_CHANGEs is for one candidate and a round above 0", async () => {
+certificates("a round-change certificate is for one candidate and a round above 0", async () => {
   const votes = THREE.map((voter) => roundChangeBy(voter, 1, "v2"));
   await failsWith(
     () => buildRoundChangeCertificate([...votes.slice(0, 2), roundChangeBy("v3", 1, "v4")], VOTERS),
@@ -213,7 +219,7 @@ certificates("of ROUND_CHANGEs is for one candidate and a round above 0", async 
   assert.is(codeOf(verifyRoundChangeCertificate({ ...certificate, round: round(0) }, CONTEXT)), "ROUND_ZERO");
 });
 
-certificates("of ROUND_CHANGEs is refused with a claim that cannot be", () => {
+certificates("a round-change certificate with an impossible claim is refused", () => {
   const certificate = buildRoundChangeCertificate(
     THREE.map((voter) => roundChangeBy(voter, 1, "v2")),
     VOTERS,

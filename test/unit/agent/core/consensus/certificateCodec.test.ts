@@ -41,7 +41,7 @@ const codec = suite("certificateCodec");
 
 const A = block("a").blockHash;
 const HELD = itemListOf([{ kind: "reading", position: 1, signer: 2 }]);
-/** As long as a list gets, and no other's. */
+/** Returns an item list of maximum length that differs for each argument. */
 const listOf = (odd: number): ItemList =>
   itemListOf(
     Array.from({ length: MAX_ITEMS }, (_, index) => ({
@@ -86,7 +86,7 @@ codec("writes held lists of those signers that hold something", () => {
   assert.equal(decodeCommitCertificate(encoded, HEIGHT_1, FOUR), { kind: "accept", value: certificate });
 });
 
-codec("writes signers in roster order, however they stand", () => {
+codec("writes signers in roster order, whatever their order in the input", () => {
   const certificate = commits(4);
   const shuffled = { ...certificate, signers: certificate.signers.toReversed() };
   assert.equal(encodeCommitCertificate(shuffled, FOUR), encodeCommitCertificate(certificate, FOUR));
@@ -156,7 +156,7 @@ codec("writes what 134 of 200 voters name and have prepared within 27 kB, and at
   assert.ok(worst <= 64_000, `${worst} bytes`);
 });
 
-codec("cannot write a signer that is no voter of the height", async () => {
+codec("cannot write a signer that is not a voter at that height", async () => {
   await failsWith(() => encodeCommitCertificate(commits(7), FOUR), "CONSENSUS_UNKNOWN_VOTER");
 });
 
@@ -165,10 +165,10 @@ const signers = (bitmap: number, count: number): Uint8Array =>
   Uint8Array.from([bitmap, ...Array.from({ length: count }, () => SIGNATURE).flat()]);
 const hashA = hashBytes(A);
 const bits = (...bitmap: number[]): Uint8Array => Uint8Array.from(bitmap);
-/** A list with the item of one position. */
+/** Returns a list with one item at the given position. */
 const list = (position: number): Cbor[] => [[0, position, bits(1)]];
 
-/** What is wrong, and the CBOR of a commit certificate of four voters that has it. */
+/** Each row has a defect and the CBOR of a four-voter commit certificate with that defect. */
 const BAD_COMMITS: readonly (readonly [string, Cbor])[] = [
   ["no array", 7],
   ["nothing in it", []],
@@ -234,7 +234,7 @@ for (const [what, cbor] of BAD_COMMITS) {
   });
 }
 
-/** What is wrong, and the CBOR of a round-change certificate of four voters that has it. */
+/** Each row has a defect and the CBOR of a four-voter round-change certificate with that defect. */
 const BAD_MANDATES: readonly (readonly [string, Cbor])[] = [
   ["a candidate that is no voter", [1, 4, signers(7, 3), [], []]],
   ["no claims", [1, 1, signers(7, 3)]],

@@ -22,7 +22,7 @@ function keepAll(...messages: readonly Message[]): EarlyMessages {
   );
 }
 
-early("gives votes and then proposals with their bodies to the instance to come", () => {
+early("passes votes, and then proposals with their bodies, to the next instance", () => {
   const proposal = proposalBy("v1", 0, A);
   const vote = prepareBy("v2", 0, A.blockHash);
   assert.equal(earlyMessages(keepAll(proposal, vote)), [vote, proposal]);
@@ -33,13 +33,13 @@ early("keeps one proposal of each proposer, the one of the highest round", () =>
   assert.equal(earlyMessages(keepAll(proposalBy("v1", 0, A), last, proposalBy("v1", 2, A))), [last]);
 });
 
-early("keeps 8 proposals at most, the first that came", () => {
+early("keeps only the first 8 proposals", () => {
   const kept = earlyMessages(keepAll(...VOTERS.map((voter) => proposalBy(voter, 0, A))));
   assert.is(kept.length, EARLY_PROPOSALS_KEPT);
   assert.is(kept[0]?.kind === "proposal" && kept[0].proposer, "v1");
 });
 
-early("tells of two different proposals of one round and keeps the first", () => {
+early("reports two different proposals for one round and keeps the first", () => {
   const kept = keepAll(proposalBy("v1", 0, A));
   const { early: after, outcome } = keepEarly(kept, proposalBy("v1", 0, block("b")));
   assert.is(outcome.kind, "equivocation");

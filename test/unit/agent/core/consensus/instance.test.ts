@@ -30,7 +30,7 @@ const A = block("a");
 const B = block("b");
 
 transitionSuite("a replica in round 0", {
-  "prepares, commits and decides a block that is right": {
+  "prepares, commits and decides a valid block": {
     rows: [
       [begin, ["set-timer 0"]],
       [message(proposal(0)), ["judge 0 fresh"]],
@@ -71,7 +71,7 @@ transitionSuite("a replica in round 0", {
       [judged(0, "valid"), ["send prepare 0"]],
     ],
   },
-  "recalls the DSO at once over a block that is wrong": {
+  "recalls the DSO at once for an invalid block": {
     rows: [
       [begin, ["set-timer 0"]],
       [message(proposal(0)), ["judge 0 fresh"]],
@@ -87,8 +87,8 @@ transitionSuite("a replica in round 0", {
       [timeout(1), []],
     ],
   },
-  "does not heed a timer that was not set": { rows: [[timeout(0), []]] },
-  "passes over answers to other questions": {
+  "ignores a timer that was not set": { rows: [[timeout(0), []]] },
+  "ignores answers to other requests": {
     rows: [
       [message(proposal(0)), ["judge 0 fresh"]],
       [judged(0, "valid", B), []],
@@ -99,7 +99,7 @@ transitionSuite("a replica in round 0", {
       [judged(0, "invalid"), []],
     ],
   },
-  "decides a block it found wrong itself when a quorum committed it": {
+  "decides a block that it found invalid when a quorum committed it": {
     rows: [
       [message(proposal(0)), ["judge 0 fresh"]],
       [judged(0, "invalid"), ["recall 0>1 invalid-proposal v2", "send round-change 1"]],
@@ -138,7 +138,7 @@ transitionSuite("a gateway that lacks a body", {
       [message(proposal(0)), ["decide"]],
     ],
   },
-  "asks for that of a block proposed again without it, then judges": {
+  "requests the body of a block that is proposed again without it, and then validates it": {
     rows: [
       [
         message(again(2, { ...A, body: null })),
@@ -148,7 +148,7 @@ transitionSuite("a gateway that lacks a body", {
       [judged(2, "valid"), ["send prepare 2"]],
     ],
   },
-  "judges it as well when a proposal of a round that was left brings it": {
+  "also validates the body when a proposal of an earlier round brings it": {
     rows: [
       [
         message(again(2, { ...A, body: null })),
@@ -167,7 +167,7 @@ transitionSuite("a gateway that lacks a body", {
       [message(proposal(0)), ["send proposal 1", "judge 1 again"]],
     ],
   },
-  "asks for that of the block it must propose again, then proposes": {
+  "requests the body of the block that it must propose again, and then proposes": {
     rows: [
       [message(roundChangeBy("v1", 1, "v2", PREPARED)), []],
       [
@@ -181,7 +181,7 @@ transitionSuite("a gateway that lacks a body", {
 }).run();
 
 transitionSuite("the DSO of round 0", {
-  "builds when its round begins, proposes, and does not judge its own block": {
+  "builds when its round begins, proposes, and does not validate its own block": {
     self: "v1",
     rows: [
       [begin, ["set-timer 0", "build 0"]],
@@ -208,7 +208,7 @@ transitionSuite("the DSO of round 0", {
 }).run();
 
 transitionSuite("an observer", {
-  "sends, builds, judges and times nothing, but follows and decides": {
+  "sends, builds, validates and times nothing, but follows and decides": {
     self: "v1",
     isVoter: false,
     rows: [

@@ -1,4 +1,4 @@
-/** Lists of items: one form, a hard bound, and who may be counted on to hold what is owed. */
+/** Item lists: their canonical form, their size bound, and the thresholds that make an item mandatory. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { type Cbor, encode } from "../../../../../agent/core/codec.ts";
@@ -29,7 +29,7 @@ const all = Array.from({ length: 201 }, (_, signer) => [
   ...[1, 2, 3, 4].map((position) => transaction(signer, position)),
 ]).flat();
 
-items("are one list, however they are named", () => {
+items("form the same list in any input order", () => {
   const list = itemListOf([transaction(9), reading(0), reading(3), reading(0)]);
   assert.equal(itemsOf(list), [reading(0), reading(3), transaction(9)]);
   assert.equal(itemListOf([reading(3), transaction(9), reading(0)]), list);
@@ -44,7 +44,7 @@ items("of all that 200 members and the GridAdmin may have waiting fit a list wit
   assert.equal(decodeItemList(encoded), { kind: "accept", value: list });
 });
 
-items("beyond what has a place are left out", () => {
+items("are left out when their position is out of range", () => {
   const far = [transaction(0, 0), transaction(0, MAX_ITEM_POSITION + 1), reading(208)];
   assert.equal(itemListOf(far), NO_ITEMS);
   const many = Array.from({ length: 2 }, (_, kind) =>
@@ -86,7 +86,7 @@ for (const [what, cbor] of BAD)
     assert.is(verdict.kind === "reject" && verdict.code, "BAD_SHAPE");
   });
 
-items("have a digest that tells them apart", () => {
+items("have different digests for different lists", () => {
   const digests = [
     NO_ITEMS,
     itemListOf([reading(1)]),
@@ -112,14 +112,15 @@ items("are found in a list by signer, kind and position", () => {
   assert.not.ok(namesAny(list, []));
 });
 
-items("are owed only when an honest voter that is there holds them, for 1 to 200 voters", () => {
+items("are mandatory only when an online honest voter holds them, for 1 to 200 voters", () => {
   for (let voters = 1; voters <= 200; voters += 1) {
     const [f, q] = [maxFaulty(voters), quorum(voters)];
     assert.ok(namedThreshold(voters) > f, `${voters}: one that names is honest`);
-    // Whoever is left when a quorum of honest voters is there are too few to make anything owed that none of it holds.
+    // The voters outside an online honest quorum are too few to make an item mandatory that no voter in the quorum
+    // holds.
     assert.ok(heldThreshold(voters) > voters - q, `${voters}: one that holds is in every quorum`);
     if (voters > 1) assert.ok(heldThreshold(voters) >= 2, `${voters}: never one alone`);
-    // What every honest voter holds and names is owed, whatever the liars among the q say.
+    // An item that every honest voter holds and names is mandatory, whatever the Byzantine voters among the q say.
     assert.ok(namedThreshold(voters) <= q - f, `${voters}: what all honest name is owed`);
     if (voters > 3)
       assert.ok(heldThreshold(voters) <= q - f || f === 0, `${voters}: what all honest hold is owed`);

@@ -56,7 +56,7 @@ justification("carries the one certificate that its headers prove highest", () =
   assert.is(verifyJustification(FRESH, CONTEXT).kind, "accept");
 });
 
-justification("is not needed in round 0, and not wanted", () => {
+justification("is neither needed nor allowed in round 0", () => {
   assert.is(isFreshOf(proposalBy("v1", 0, A)), true);
   assert.is(isFreshOf(proposalBy("v4", 0, A, FRESH)), "JUSTIFICATION_NOT_WANTED");
 });
@@ -70,7 +70,7 @@ justification(
   },
 );
 
-/** What is done to a justified proposal again of round 3 by v4, and how it is refused. */
+/** Each row has a change to a justified re-proposal by v4 in round 3, and the expected refusal. */
 const ALTERED: readonly (readonly [string, string, (good: Justification) => Partial<Proposal>])[] = [
   ["no justification", "JUSTIFICATION_MISSING", () => ({ justification: null })],
   ["one of another round", "JUSTIFICATION_ELSEWHERE", () => ({ round: round(7) })],
@@ -116,7 +116,7 @@ for (const [name, code, alter] of ALTERED) {
   });
 }
 
-justification("is refused when a signature in it does not hold, in a header or in the proof", () => {
+justification("is refused when a signature in a header or in the proof is invalid", () => {
   const forged = new Uint8Array(64);
   const signers = AGAIN.roundChanges.signers.map((signer) => ({ ...signer, signature: forged }));
   const headers = { ...AGAIN, roundChanges: { ...AGAIN.roundChanges, signers } };

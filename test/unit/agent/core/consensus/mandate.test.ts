@@ -50,7 +50,10 @@ const certificate = (at: number, candidate: string): RoundChangeCertificate => (
 
 const nth = (facts: CandidateFacts, place: number): string => candidates(facts)[place] ?? "";
 
-/** Office before, round, expected kind, expected term, expected place of the DSO in the candidates. */
+/**
+ * Each row has the previous office, the round, and the expected kind, term and position of the DSO among the
+ * candidates.
+ */
 const TABLE = [
   ["first block in round 0", seating(null), 0, "genesis", 1, 0],
   ["first block after a recall", seating(null), 2, "recall", 1, 2],

@@ -27,17 +27,17 @@ const B = block("b");
 /** One item: the reading of the third signer. */
 const HELD = itemListOf([{ kind: "reading", position: 1, signer: 2 }]);
 
-message("calls the SHA-256 of an empty CBOR list the digest of holding and naming nothing", () => {
+message("an empty item list has the SHA-256 of an empty CBOR list as its digest", () => {
   // printf '\x80' | sha256sum
   assert.is(itemListHash(NO_ITEMS), "76be8b528d0075f7aae98d6fa57a6d3c83ae480a8469e668d7b0af968995ac71");
 });
 
-message("of a proposal or PREPARE covers the block hash itself", () => {
+message("the digest of a proposal or PREPARE is the block hash", () => {
   assert.is(digestOf(proposalBy("v1", 0, A)), A.blockHash);
   assert.is(digestOf(prepareBy("v1", 0, A.blockHash)), A.blockHash);
 });
 
-message("of a COMMIT covers block hash and held list together", () => {
+message("the digest of a COMMIT covers the block hash and the held items", () => {
   const expected = createHash("sha256")
     .update(hashBytes(A.blockHash))
     .update(
@@ -51,7 +51,7 @@ message("of a COMMIT covers block hash and held list together", () => {
 });
 
 message(
-  "of a ROUND_CHANGE covers candidate, prepared round, prepared hash and named items, not the certificate",
+  "the digest of a ROUND_CHANGE covers candidate, prepared round, prepared hash and named items, not the certificate",
   () => {
     const plain = roundChangeBy("v1", 2, "v3");
     const prepared = { preparedRound: round(1), preparedHash: A.blockHash };
@@ -70,7 +70,7 @@ message(
   },
 );
 
-message("of a ROUND_CHANGE has the digest of its canonical encoding", () => {
+message("the digest of a ROUND_CHANGE is that of its canonical encoding", () => {
   const cbor = Buffer.concat([
     Buffer.from([0x84, 0x62, 0x76, 0x33, 0xf6, 0xf6, 0x58, 0x20]),
     hashBytes(itemListHash(NO_ITEMS)),

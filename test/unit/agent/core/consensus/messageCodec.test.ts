@@ -100,7 +100,7 @@ codec("blames nobody for a height whose voters are not known", () => {
   assert.equal(decodeMessage(encoded, at1), { kind: "ignore", code: "UNKNOWN_HEIGHT" });
 });
 
-codec("cannot write strangers, nor a ROUND_CHANGE that contradicts its proof", async () => {
+codec("cannot write a non-voter, or a ROUND_CHANGE that contradicts its proof", async () => {
   await failsWith(() => encodeMessage(prepareBy("x", 0, A.blockHash), ELECTORS), "CONSENSUS_UNKNOWN_VOTER");
   const contradiction = { ...roundChangeBy("v1", 2, "v3", PREPARED), preparedRound: round(0) };
   await failsWith(() => encodeMessage(contradiction, ELECTORS), "CONSENSUS_MIXED_VOTES");
@@ -109,7 +109,7 @@ codec("cannot write strangers, nor a ROUND_CHANGE that contradicts its proof", a
 const SIGNATURE = new Uint8Array(64);
 const HASH = hashBytes(A.blockHash);
 
-/** What is wrong, and CBOR that has it. */
+/** Each row has a defect and CBOR with that defect. */
 const BAD: readonly (readonly [string, Cbor])[] = [
   ["no array", "text"],
   ["too few fields", [1, 1, 0, 0]],

@@ -33,7 +33,7 @@ function wordsOfHeld(held: readonly VotesHeld[]): readonly string[] {
   );
 }
 
-test("tells whose votes of which kind and round are held", () => {
+test("reports the held votes by voter, kind and round", () => {
   const node = observer();
   node.receive(
     prepareBy("v2", 0, A.blockHash),
@@ -49,7 +49,7 @@ test("tells whose votes of which kind and round are held", () => {
   ]);
 });
 
-test("gives what the other lacks, by round, and within a round the proposal before the votes on it", () => {
+test("returns what the peer lacks, ordered by round, with each proposal before its votes", () => {
   const node = observer();
   const change = roundChangeBy("v2", 1, "v2");
   const commit = commitBy("v3", 0, A.blockHash);
@@ -59,13 +59,13 @@ test("gives what the other lacks, by round, and within a round the proposal befo
   assert.equal(missingVotes(node.state, [], NOTHING), [proposal, prepare, commit, change]);
 });
 
-test("gives nothing to whoever holds the same", () => {
+test("returns nothing to a peer that holds the same votes", () => {
   const node = observer();
   node.receive(proposalBy("v1", 0, A), prepareBy("v2", 0, A.blockHash), roundChangeBy("v3", 1, "v2"));
   assert.equal(missingVotes(node.state, votesHeld(node.state), NOTHING), []);
 });
 
-test("what it gives makes the other hold the same, and act on it", () => {
+test("a peer that receives the missing votes holds the same votes and acts on them", () => {
   const [ahead, behind] = [observer(), observer()];
   ahead.receive(proposalBy("v1", 0, A), prepareBy("v2", 0, A.blockHash), prepareBy("v3", 0, A.blockHash));
   behind.receive(prepareBy("v3", 0, A.blockHash));
@@ -75,14 +75,14 @@ test("what it gives makes the other hold the same, and act on it", () => {
   assert.equal(behind.state.bodies.get(A.blockHash), A.body);
 });
 
-test("leaves out the body of a proposal that the other holds", () => {
+test("leaves out the body of a proposal that the peer holds", () => {
   const node = observer();
   node.receive(proposalBy("v1", 0, A));
   const [given] = missingVotes(node.state, [], new Set([A.blockHash]));
   assert.equal(given, proposalBy("v1", 0, { ...A, body: null }));
 });
 
-test("does not give the proposal of a round that was left: its justification is not kept", () => {
+test("does not return the proposal of an earlier round, because its justification is not kept", () => {
   const node = observer();
   node.receive(proposalBy("v1", 0, A), roundChangeBy("v2", 1, "v2"), roundChangeBy("v3", 1, "v2"));
   assert.is(node.state.round, 1);
@@ -92,7 +92,7 @@ test("does not give the proposal of a round that was left: its justification is 
   );
 });
 
-test("tells of the highest rounds when there are too many", () => {
+test("reports only the highest rounds when there are too many", () => {
   const voters = voterIds(9);
   const node = observer(voters);
   voters.slice(0, 8).forEach((voter, index) => {

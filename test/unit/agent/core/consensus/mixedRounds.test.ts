@@ -5,7 +5,7 @@ import { type MixedRounds, playMixedRounds } from "./mixedRounds.ts";
 
 const mixed = suite("COMMITs of mixed rounds");
 
-mixed("are sent for two blocks by a quorum each, every voter being honest", () => {
+mixed("reach a quorum for each of two blocks, although every voter is honest", () => {
   const { commits, hashes } = playMixedRounds();
   const [a, b] = hashes;
   assert.equal(commits, [

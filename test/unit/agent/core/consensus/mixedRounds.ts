@@ -1,14 +1,17 @@
 /**
- * A schedule by hand, of honest voters and a network that delivers late: block A is committed in rounds 0, 2 and 4,
- * block B in rounds 1, 3 and 5, in each round by one voter. Whoever added COMMITs up over rounds would see a quorum
- * for both. Random schedules show that no rule was kept, but do not lead to the second block.
+ * A fixed schedule with honest voters and delayed delivery. Block A is committed in rounds 0, 2 and 4, and block B in
+ * rounds 1, 3 and 5, each time by one voter. An implementation that counted COMMITs across rounds would see a quorum
+ * for both. Random schedules detect the broken rule, but do not reach the second block.
  */
 import type { VoterId } from "../../../../../agent/core/consensus/candidates.ts";
 import { type Hash, hashOf } from "../../../../../agent/core/hash.ts";
 import { round } from "../../../../../agent/core/units.ts";
 import { block, TestNode, voterIds } from "../../../../support/consensusNodes.ts";
 
-/** Who hears whose ROUND_CHANGEs in a round, who is DSO, and who alone hears the PREPAREs and so commits. */
+/**
+ * Describes one round: the voters that exchange ROUND_CHANGEs, the DSO, and the only voter that receives the PREPAREs
+ * and commits.
+ */
 type RoundPlan = { readonly quorum: readonly VoterId[]; readonly dso: VoterId; readonly committer: VoterId };
 
 const VOTERS = voterIds(4);
@@ -23,16 +26,19 @@ const PLAN: readonly RoundPlan[] = [
 ];
 const BLOCKS = [block("a"), block("b")] as const;
 
-/** What the schedule led to. */
+/** The result of the schedule. */
 export type MixedRounds = {
   /** Round, committer and block of every COMMIT that was sent, in order. */
   readonly commits: readonly (readonly [number, VoterId, Hash])[];
-  /** What an observer decided that heard the COMMITs for A, and then one that heard those for B; null for nothing. */
+  /**
+   * The decisions of an observer that received the COMMITs for A, and of one that received those for B. Null means no
+   * decision.
+   */
   readonly decided: readonly (Hash | null)[];
   readonly hashes: readonly [Hash, Hash];
 };
 
-/** Plays the schedule on the agreement core. @returns what was committed and what onlookers decided */
+/** Runs the schedule on the consensus core, and returns the COMMITs and the observers' decisions. */
 export function playMixedRounds(): MixedRounds {
   const nodes = new Map(
     VOTERS.map((self) => [self, new TestNode({ self, voters: VOTERS, candidates: CANDIDATES })]),
@@ -75,7 +81,7 @@ function playRound(at: number, plan: RoundPlan, of: (voter: VoterId) => TestNode
     of(voter).give({ kind: "judged", round: round(at), blockHash: fresh.blockHash, verdict: "valid" });
   }
   of(committer).receive(...quorum.flatMap((voter) => of(voter).sentOf("prepare", at)));
-  // The rest arrives when nothing can come of it but the next timer.
+  // The remaining messages arrive when they can only start the next timer.
   const rest = [...proposals, ...VOTERS.flatMap((peer) => of(peer).sentOf("round-change", at))];
   for (const voter of VOTERS) of(voter).receive(...rest);
 }

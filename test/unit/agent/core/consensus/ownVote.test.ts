@@ -1,4 +1,4 @@
-/** What the kept own votes allow to be signed: S1, S2 and the durable half of S4. */
+/** What a gateway's stored votes allow it to sign: S1, S2 and the durable part of S4. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { buildPreparedCertificate } from "../../../../../agent/core/consensus/certificate.ts";
@@ -56,11 +56,11 @@ const atHeight = (message: Message, at: number): Message => signed({ ...message,
 
 const test = suite("own votes");
 
-test("allow the first vote of all", () => {
+test("the first vote is allowed", () => {
   assert.is(answerTo([], prepareBy("v1", 0, A.blockHash)), "new");
 });
 
-test("S1: the same vote again is answered with what was signed, not with a new signature", () => {
+test("S1: repeating a vote returns the stored signature", () => {
   const vote = prepareBy("v1", 0, A.blockHash);
   const answer = checkOwnVote(keep(plain(vote)), { ...vote, signature: new Uint8Array(64) } as Message, null);
   assert.is(answer.kind, "stored");
@@ -79,13 +79,13 @@ const contradictions: readonly (readonly [string, Message, Message])[] = [
   ["ROUND_CHANGE", roundChangeBy("v1", 1, "v2"), roundChangeBy("v1", 1, "v2", certificate(0))],
 ];
 for (const [name, first, second] of contradictions) {
-  test(`S1: another ${name} for the same place is refused`, () => {
+  test(`S1: a different ${name} for the same height and round is refused`, () => {
     const basis = second.kind === "commit" ? basisOf(0, B) : null;
     assert.is(answerTo(keep(plain(first)), second, basis), "VOTE_CONTRADICTS");
   });
 }
 
-test("S2: nothing is signed in a round that was left", () => {
+test("S2: nothing is signed in an earlier round", () => {
   const kept = keep(plain(roundChangeBy("v1", 2, "v3")));
   assert.is(answerTo(kept, proposalBy("v1", 0, A)), "VOTE_ROUND_LEFT");
   assert.is(answerTo(kept, prepareBy("v1", 1, A.blockHash)), "VOTE_ROUND_LEFT");
@@ -94,7 +94,7 @@ test("S2: nothing is signed in a round that was left", () => {
   assert.is(answerTo(kept, prepareBy("v1", 2, A.blockHash)), "new");
 });
 
-test("S5: nothing is signed at a height below one that was voted at", () => {
+test("S5: nothing is signed below the highest height with a vote", () => {
   const kept = keep(plain(atHeight(prepareBy("v1", 0, A.blockHash), 3)));
   assert.is(answerTo(kept, atHeight(prepareBy("v1", 5, A.blockHash), 2)), "VOTE_HEIGHT_LEFT");
   assert.is(answerTo(kept, atHeight(prepareBy("v1", 0, B.blockHash), 4)), "new");
@@ -109,12 +109,12 @@ test("S4: a COMMIT is refused without the PREPAREs of its own block and round, a
   assert.is(answerTo([], commit, basisOf(1)), "new");
 });
 
-test("of lower heights go once a higher one is voted at", () => {
+test("votes of lower heights are dropped after a vote at a higher one", () => {
   const next = plain(atHeight(prepareBy("v1", 0, B.blockHash), 2));
   assert.equal(keep(plain(prepareBy("v1", 0, A.blockHash)), next), [next]);
 });
 
-test("leave the items that a COMMIT says are held for one height more", () => {
+test("the held items of a COMMIT are kept for one more height", () => {
   const items = [A.body];
   const commit = { message: commitBy("v1", 1, A.blockHash, HELD), basis: { ...basisOf(1), items } };
   const at = (heightOf: number): OwnVote => plain(atHeight(prepareBy("v1", 0, B.blockHash), heightOf));
@@ -126,7 +126,7 @@ test("leave the items that a COMMIT says are held for one height more", () => {
   assert.is(keepHeld(null, commitOf(0)), null);
 });
 
-test("of one height stay bounded over many rounds, with the last prepared block and its proof", () => {
+test("the votes of one height stay bounded over many rounds, and keep the last prepared block and its proof", () => {
   const rounds = Array.from({ length: 40 }, (_, at) =>
     plain(roundChangeBy("v1", at + 1, "v2", certificate(0))),
   );
@@ -159,7 +159,7 @@ test("keep the body of the round's own proposal and of the last prepared block o
   ]);
 });
 
-test("tell a vote that this gateway did not sign from its own", () => {
+test("a vote that this gateway did not sign is distinguished from its own", () => {
   const own = prepareBy("v1", 3, A.blockHash);
   const kept = keep(plain(roundChangeBy("v1", 3, "v4")), plain(own));
   assert.is(isForeignVote(kept, own), false);

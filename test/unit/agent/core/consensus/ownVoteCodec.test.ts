@@ -1,4 +1,4 @@
-/** Own votes as bytes: what is read is what was written, and nothing else is. */
+/** The encoding of a gateway's own votes: they round-trip, and other bytes are refused. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encode } from "../../../../../agent/core/codec.ts";
@@ -41,7 +41,7 @@ const votes: readonly (readonly [string, OwnVote])[] = [
   ["a proposal with body and justification", { message: proposalBy("v3", 2, A, justification), basis: null }],
   ["a proposal of a left round", { message: proposalBy("v1", 0, { ...A, body: null }), basis: null }],
   ["a PREPARE", { message: prepareBy("v1", 0, A.blockHash), basis: null }],
-  ["a COMMIT with what it rests on", { message: commitBy("v1", 1, A.blockHash), basis }],
+  ["a COMMIT with its proof", { message: commitBy("v1", 1, A.blockHash), basis }],
   [
     "a COMMIT with a held list",
     { message: commitBy("v1", 1, A.blockHash, HELD), basis: { ...basis, items: [ITEM] } },
@@ -88,7 +88,7 @@ test("a height whose voters are not known is refused without blame", () => {
   assert.equal(verdict, { kind: "ignore", code: "UNKNOWN_HEIGHT" });
 });
 
-test("anything cut, altered or too long is refused", () => {
+test("truncated, altered and oversized input is refused", () => {
   const bytes = encodeOwnVote({ message: commitBy("v1", 1, A.blockHash), basis }, ELECTORS);
   for (let length = 0; length < bytes.length; length += 1)
     assert.type(read(bytes.subarray(0, length)), "string", `cut to ${length}`);

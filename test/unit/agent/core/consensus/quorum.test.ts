@@ -5,7 +5,7 @@ import { failsWith } from "../../../../support/failure.ts";
 
 const quorums = suite("quorum");
 
-/** Written out by hand: voters, f, q. */
+/** Each row has the number of voters, f and q, worked out from the specification. */
 const TABLE = [
   [1, 0, 1],
   [2, 0, 2],
@@ -22,14 +22,14 @@ const TABLE = [
   [200, 66, 134],
 ] as const;
 
-/** The greatest number of liars that n voters bear, by search. */
+/** Searches for the greatest number of Byzantine voters that n voters tolerate. */
 function liarsBorne(voterCount: number): number {
   let liars = 0;
   while (voterCount >= 3 * (liars + 1) + 1) liars += 1;
   return liars;
 }
 
-/** The smallest set of which any two share more than f voters, by search over the smallest overlap. */
+/** Searches for the smallest size at which any two sets share more than f voters. */
 function smallestSafeQuorum(voterCount: number, liars: number): number {
   for (let size = 1; size <= voterCount; size++) {
     const overlap = Math.max(0, 2 * size - voterCount);
@@ -38,7 +38,7 @@ function smallestSafeQuorum(voterCount: number, liars: number): number {
   return Number.NaN;
 }
 
-quorums("has the values of the table", () => {
+quorums("matches the table", () => {
   for (const [voters, faulty, needed] of TABLE) {
     assert.is(maxFaulty(voters), faulty, `f of ${voters}`);
     assert.is(quorum(voters), needed, `q of ${voters}`);
@@ -52,12 +52,12 @@ quorums("is for 1 to 200 voters the smallest set of which any two share an hones
   }
 });
 
-quorums("remains when f voters are silent, for 1 to 200 voters", () => {
+quorums("is reachable when f voters are silent, for 1 to 200 voters", () => {
   for (let voters = 1; voters <= MAX_VOTERS; voters++)
     assert.ok(quorum(voters) <= voters - maxFaulty(voters), `${voters} voters`);
 });
 
-quorums("overlaps in an honest voter in every pair of sets, counted one by one up to 7 voters", () => {
+quorums("any two quorums share an honest voter, checked exhaustively for up to 7 voters", () => {
   for (let voters = 1; voters <= 7; voters++) {
     const sets = Array.from({ length: 2 ** voters }, (_, set) => set).filter(
       (set) => ones(set) === quorum(voters),

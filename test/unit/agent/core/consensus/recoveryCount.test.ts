@@ -1,4 +1,4 @@
-/** How many sound reports a recovery needs, by hand for small streets and against what it must guarantee for all. */
+/** How many reliable reports a recovery needs: a table for small streets, and the safety guarantee for all sizes. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { maxFaulty, quorum } from "../../../../../agent/core/consensus/quorum.ts";
@@ -10,7 +10,7 @@ import {
 
 const test = suite("recovery count");
 
-/** Voters, then the reports needed with none, one, two … of them declared lost; written by hand. */
+/** Each row has the number of voters, then the reports needed when 0, 1, 2 … of them are declared lost. */
 const TABLE: readonly (readonly [voters: number, ...needed: readonly number[]])[] = [
   [1, 1],
   [2, 1],
@@ -31,20 +31,20 @@ for (const [voters, ...needed] of TABLE) {
       assert.is(isProvenBy(short), false);
       assert.is(short.missing, 1);
     });
-  test(`${voters} voters: more declared lost than may lie are merely silent`, () => {
+  test(`${voters} voters: lost voters beyond the Byzantine limit count only as silent`, () => {
     assert.is(reportsNeeded(voters, needed.length), needed[0]);
   });
 }
 
-test("two of five are dead: the three others prove it, and are a quorum of three", () => {
+test("when two of five voters are lost, the other three prove the recovery and form a quorum", () => {
   assert.is(isProvenBy(countReports(5, 2, 3)), true);
   assert.is(isProvenBy(countReports(5, 2, 2)), false);
 });
 
-test("in the worst case a quorum that decided and the reporters share one honest voter, and with one fewer none", () => {
+test("in the worst case a deciding quorum and the reporters share one honest voter, and none with one report fewer", () => {
   for (let voters = 1; voters <= 200; voters += 1) {
     for (let lost = 0; lost <= maxFaulty(voters); lost += 1) {
-      // All lost voters decided, and every liar that is left reports: so few honest ones are among both.
+      // The overlap is smallest when all lost voters decided and every remaining Byzantine voter reports.
       const honestInBoth = (reports: number) =>
         quorum(voters) - lost + reports - (voters - lost) - (maxFaulty(voters) - lost);
       assert.is(honestInBoth(reportsNeeded(voters, lost)), 1, `${voters}, ${lost}`);

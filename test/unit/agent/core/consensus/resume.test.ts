@@ -1,4 +1,4 @@
-/** A gateway that restarts in the middle of a height goes on where it was: S1, S2, S4 by name. */
+/** A gateway that restarts in the middle of a height continues where it stopped, and keeps rules S1, S2 and S4. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { apply, startInstance } from "../../../../../agent/core/consensus/instance.ts";
@@ -40,7 +40,7 @@ const mandate = (at: number, candidate: string): Justification =>
 const others = (atRound: number, of = A) =>
   ["v1", "v3"].map((voter) => prepareBy(voter, atRound, of.blockHash));
 
-/** A replica that prepared and committed A in round 0. */
+/** Returns a replica that prepared and committed A in round 0. */
 function committed(): TestNode {
   const node = replica();
   node.give({ kind: "begin" });
@@ -53,17 +53,17 @@ function committed(): TestNode {
 
 const resume = suite("a resumed gateway");
 
-resume("without votes is a started one", () => {
+resume("behaves like a newly started one when it has no votes", () => {
   assert.equal(resumeInstance(configOf("v2"), []), startInstance(configOf("v2")));
 });
 
-resume("passes over votes of another height and of another voter", () => {
+resume("ignores votes of another height and of another voter", () => {
   const other = { ...configOf("v3"), height: HEIGHT_1 };
   const votes = committed().journal;
   assert.equal(resumeInstance(other, votes), startInstance(other));
 });
 
-resume("S1: that prepared a block prepares no other in that round, and not the same again", () => {
+resume("S1: does not send a second PREPARE in a round, for the same block or another", () => {
   const node = replica();
   node.give({ kind: "begin" });
   node.receive(proposalBy("v1", 0, A));
@@ -80,7 +80,7 @@ resume("S1: that prepared a block prepares no other in that round, and not the s
   );
 });
 
-resume("S1: that committed in a round commits no more in it", () => {
+resume("S1: does not send a second COMMIT in a round", () => {
   const node = committed();
   node.restart();
   node.give({ kind: "begin" });
@@ -90,7 +90,7 @@ resume("S1: that committed in a round commits no more in it", () => {
   assert.is(node.sentOf("prepare").length, 1);
 });
 
-resume("S1: that proposed in round 0 builds no other block, and prepares its own", () => {
+resume("S1: after proposing in round 0, builds no other block and prepares its own", () => {
   const node = replica("v1");
   const proposing = apply(apply(node.state, { kind: "begin" }).state, {
     kind: "built",
@@ -107,7 +107,7 @@ resume("S1: that proposed in round 0 builds no other block, and prepares its own
   assert.is(node.sentOf("proposal").length, 0);
 });
 
-resume("S1: that proposed in a later round proposes no other in it", () => {
+resume("S1: after proposing in a later round, proposes no other block in it", () => {
   const node = replica("v2");
   node.receive(...["v1", "v3", "v4"].map((voter) => roundChangeBy(voter, 1, "v2")));
   node.give({ kind: "built", round: round(1), ...A });
@@ -120,7 +120,7 @@ resume("S1: that proposed in a later round proposes no other in it", () => {
   );
 });
 
-resume("S2: that left a round votes in it no more", () => {
+resume("S2: does not vote in a round that it has left", () => {
   const node = replica();
   node.give({ kind: "begin" });
   node.receive(proposalBy("v1", 0, A));
@@ -136,7 +136,7 @@ resume("S2: that left a round votes in it no more", () => {
   );
 });
 
-resume("S2: is in the highest round it voted in, and leaves it only forward", () => {
+resume("S2: resumes in the highest round that it voted in, and only moves forward", () => {
   const node = replica();
   node.receive(proposalBy("v4", 3, A, mandate(3, "v4")));
   node.give(valid(3));
@@ -149,7 +149,7 @@ resume("S2: is in the highest round it voted in, and leaves it only forward", ()
   assert.is(node.state.round, 5);
 });
 
-resume("S4: that prepared and holds the block commits once the PREPAREs are there again", () => {
+resume("S4: commits a prepared block that it holds once the PREPAREs arrive again", () => {
   const node = replica();
   node.give({ kind: "begin" });
   node.receive(proposalBy("v1", 0, A));
@@ -179,7 +179,7 @@ resume("S4: claims what it prepared, with its proof, in every later ROUND_CHANGE
   assert.is(node.sentOf("round-change", 6)[0]?.prepared?.signers.length, 3);
 });
 
-resume("S4: in office proposes again what it prepared, from the body it kept", () => {
+resume("S4: as DSO, proposes its prepared block again from the stored body", () => {
   const node = committed();
   node.timeout(0);
   node.restart();
@@ -196,7 +196,7 @@ resume("decides on the COMMITs of others and its own, from the body it kept", ()
   assert.ok(wordsOf(outputs).includes("decide"));
 });
 
-resume("counts its stored ROUND_CHANGE: the timer of its round starts with the quorum's", () => {
+resume("counts its stored ROUND_CHANGE towards the quorum that starts the round's timer", () => {
   const node = replica();
   node.give({ kind: "begin" });
   node.timeout(0);

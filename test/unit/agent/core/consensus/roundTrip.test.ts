@@ -1,4 +1,4 @@
-/** For how long an item must be held: what a slow voter, a liar and a clock do to it. */
+/** How long an item must be held, and how a slow voter, a Byzantine voter and clock skew affect that. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -10,11 +10,11 @@ import {
 
 const roundTrip = suite("round trip");
 
-/** Longest round trips to the others, voters, and the estimate. */
+/** Each row has a title, the longest round trips to the peers, the number of voters, and the estimate. */
 const ESTIMATES: readonly (readonly [string, readonly (number | null)[], number, number])[] = [
   ["nobody else", [], 1, 0],
   ["the only other", [40], 2, 40],
-  ["the longest where nobody may lie", [10, 30], 3, 30],
+  ["the longest when no fault is tolerated", [10, 30], 3, 30],
   ["the longest but one of four", [10, 900, 30], 4, 30],
   ["the longest but two of seven", [1, 2, 3, 4, 800, 900], 7, 4],
   ["one never measured, as the longest", [10, null, 30], 4, 30],
@@ -27,7 +27,7 @@ for (const [what, longest, voters, estimate] of ESTIMATES)
     assert.is(roundTripMs(longest, voters), estimate);
   });
 
-/** Grace, round trip, and for how long an item must be held. */
+/** Each row has the grace period, the round trip, and how long an item must be held. */
 const AGES: readonly (readonly [number, number, number])[] = [
   [30_000, 0, 15_000],
   [30_000, 14_000, 15_000],
@@ -40,11 +40,14 @@ const AGES: readonly (readonly [number, number, number])[] = [
   [1_500, 760, 760],
 ];
 for (const [graceMs, tripMs, ageMs] of AGES)
-  roundTrip(`asks of an item ${ageMs} ms with a grace of ${graceMs} ms and ${tripMs} ms`, () => {
-    assert.is(holdingAgeMs(graceMs, tripMs), ageMs);
-  });
+  roundTrip(
+    `requires an item age of ${ageMs} ms for a grace period of ${graceMs} ms and a round trip of ${tripMs} ms`,
+    () => {
+      assert.is(holdingAgeMs(graceMs, tripMs), ageMs);
+    },
+  );
 
-roundTrip("leaves a DSO whose clock is a quarter of the grace ahead the time to hear of an item", () => {
+roundTrip("gives a DSO whose clock is ahead by a quarter of the grace period time to receive an item", () => {
   for (const graceMs of [500, 1_000, 30_000])
     for (const tripMs of [0, 50, 200, 1_000]) {
       const skewMs = Math.min(500, graceMs / 4);
@@ -52,7 +55,7 @@ roundTrip("leaves a DSO whose clock is a quarter of the grace ahead the time to 
     }
 });
 
-roundTrip("is too long for the rule when nothing published at once can be held for long enough", () => {
+roundTrip("is too long when even an item that is published at once cannot reach the required age", () => {
   assert.ok(isCompletenessEnforceable(30_000, 500));
   assert.ok(isCompletenessEnforceable(500, 250));
   assert.not.ok(isCompletenessEnforceable(500, 400));

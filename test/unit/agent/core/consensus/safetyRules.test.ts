@@ -1,4 +1,4 @@
-/** Rules S1 to S4 of an honest voter, each by name. S5 is kept by whoever starts instances. */
+/** Rules S1 to S4 of an honest voter. The code that starts consensus instances enforces S5. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -175,7 +175,7 @@ rules("S4: no COMMIT on PREPAREs of mixed rounds or blocks, nor on a quorum less
   assert.is(node.sentOf("commit").length, 1);
 });
 
-rules("S4: no COMMIT for a block that this gateway did not find right itself", () => {
+rules("S4: no COMMIT for a block that this gateway did not validate", () => {
   const node = replica();
   node.receive(
     proposalBy("v1", 0, A),
@@ -186,13 +186,13 @@ rules("S4: no COMMIT for a block that this gateway did not find right itself", (
   assert.is(node.sentOf("commit").length, 1);
 });
 
-rules("S4: the DSO judges a block in its name that it did not build", () => {
+rules("S4: the DSO validates a block in its name that it did not build", () => {
   const node = replica("v1");
   assert.equal(wordsOf(node.give({ kind: "begin" })), ["set-timer 0", "build 0"]);
   assert.equal(wordsOf(node.receive(proposalBy("v1", 0, B))), ["judge 0 fresh"]);
 });
 
-rules("S4: the COMMIT goes into one write with its body and the proof it rests on", () => {
+rules("S4: the COMMIT is stored in one write with its body and its proof", () => {
   const node = replica();
   node.receive(proposalBy("v1", 0, A));
   node.give(valid(0));
@@ -224,7 +224,7 @@ rules("S4: what was prepared stays claimed, with its proof, in every later ROUND
   assert.is(node.sentOf("round-change", 6)[0]?.prepared?.signers.length, 3);
 });
 
-rules("leave a state as it was when an input is applied to it", () => {
+rules("applying an input does not modify the previous state", () => {
   const node = replica();
   node.receive(proposalBy("v1", 0, A));
   const before = node.state;

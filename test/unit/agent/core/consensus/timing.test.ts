@@ -15,7 +15,7 @@ const timing = suite("timing");
 const lasts = (intervalMs: number, atRound: number, recentProposalDelaysMs: readonly number[] = []): number =>
   roundTimeoutMs({ intervalMs, round: round(atRound), recentProposalDelaysMs });
 
-/** A round in a street where every member votes and the last block is long ago. */
+/** Returns the duration of a round when every member votes and the last block is old. */
 function lastsWith(
   members: number,
   work: Partial<RoundWork> = {},
@@ -27,20 +27,20 @@ function lastsWith(
   return roundTimeoutMs({ ...timing, work: { ...usual, proposedBytes: null, ...work } });
 }
 
-timing("grants a tenth of the interval as grace, within half a second and half a minute", () => {
+timing("the grace period is a tenth of the interval, between half a second and half a minute", () => {
   assert.is(graceMs(1_000), 500);
   assert.is(graceMs(5_000), 500);
   assert.is(graceMs(60_000), 6_000);
   assert.is(graceMs(900_000), 30_000);
 });
 
-timing("starts with a fifth of the interval, within one and three seconds", () => {
+timing("the first round lasts a fifth of the interval, between one and three seconds", () => {
   assert.is(lasts(4_000, 0), 1_000);
   assert.is(lasts(10_000, 0), 2_000);
   assert.is(lasts(900_000, 0), 3_000);
 });
 
-timing("lasts half as long again with each round", () => {
+timing("each round lasts 50 % longer than the previous one", () => {
   assert.equal(
     [0, 1, 2, 3, 4].map((atRound) => lasts(900_000, atRound)),
     [3_000, 4_500, 6_750, 10_125, 15_188],
@@ -59,7 +59,7 @@ timing("waits four times the slow end of recent proposals when that is longer", 
   assert.is(lasts(900_000, 0, [2_000, 100]), 8_000);
 });
 
-timing("passes over the slowest of a hundred proposals, not over the second", () => {
+timing("ignores the slowest of a hundred proposals, but not the second slowest", () => {
   const quick = Array.from({ length: 99 }, () => 10);
   assert.is(lasts(900_000, 0, [...quick, 9_000]), 3_000);
   assert.is(lasts(900_000, 0, [...quick.slice(1), 9_000, 9_000]), 36_000);
@@ -119,7 +119,7 @@ timing("waits ten seconds for an answer, and longer in streets of more than 66",
   assert.equal([4, 66, 100, 200].map(answerTimeoutMs), [10_000, 10_000, 15_000, 30_000]);
 });
 
-timing("refuses what is no duration", async () => {
+timing("refuses an invalid duration", async () => {
   for (const wrong of [0, -1, Number.NaN, Number.POSITIVE_INFINITY]) {
     await failsWith(() => graceMs(wrong), "CONSENSUS_OUT_OF_RANGE");
     await failsWith(() => lasts(wrong, 0), "CONSENSUS_OUT_OF_RANGE");

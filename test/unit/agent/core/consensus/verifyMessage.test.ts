@@ -43,7 +43,7 @@ const codeOf = (message: Message): string => {
 for (const [index, message] of GOOD.entries()) {
   const name = `${message.kind} of round ${message.round}, case ${index + 1}`;
 
-  door(`lets a ${name} in`, () => {
+  door(`accepts a ${name}`, () => {
     assert.is(codeOf(message), "accept");
   });
 
@@ -52,7 +52,7 @@ for (const [index, message] of GOOD.entries()) {
     assert.match(codeOf({ ...message, height: height(9) }), "reject BAD_SIGNATURE");
   });
 
-  door(`refuses a ${name} in another voter's name or from a stranger`, () => {
+  door(`refuses a ${name} in another voter's name or from a non-voter`, () => {
     const other = message.kind === "proposal" ? { ...message, proposer: "v2" } : { ...message, voter: "v4" };
     const stranger = message.kind === "proposal" ? { ...message, proposer: "x" } : { ...message, voter: "x" };
     assert.is(codeOf(other), "reject BAD_SIGNATURE");
@@ -87,7 +87,7 @@ door("refuses a ROUND_CHANGE for round 0 and a claim of a round not yet left", (
   assert.is(codeOf(signed({ ...honest, preparedRound: round(3) })), "reject BAD_PREPARED_CLAIM");
 });
 
-door("refuses a proposal with a justification that does not hold", () => {
+door("refuses a proposal with an invalid justification", () => {
   const forged = { ...JUSTIFICATION, prepared: null };
   assert.is(codeOf(proposalBy("v4", 3, A, forged)), "reject PREPARED_MISSING");
 });

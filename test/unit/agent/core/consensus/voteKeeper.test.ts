@@ -28,7 +28,7 @@ const A = block("a").blockHash;
 const B = block("b").blockHash;
 const HELD = itemListOf([{ kind: "reading", position: 1, signer: 2 }]);
 
-/** Keeps votes in order. @returns the keeper and a word for each */
+/** Adds the votes in order, and returns the keeper and the outcome for each vote. */
 function keepAll(...votes: readonly KeptVote[]): { kept: VoteKeeper; words: string[] } {
   let kept = emptyKeeper(HEIGHT_1, VOTERS);
   const words: string[] = [];
@@ -59,7 +59,7 @@ keeper("counts each voter once, for one hash of one round", () => {
   );
 });
 
-keeper("keeps the first of two different votes and tells of the second once", () => {
+keeper("keeps the first of two different votes and reports the second once", () => {
   const first = prepareBy("v1", 0, A);
   const second = prepareBy("v1", 0, B);
   const { kept, words } = keepAll(first, second, second, prepareBy("v1", 0, block("c").blockHash));
@@ -70,11 +70,11 @@ keeper("keeps the first of two different votes and tells of the second once", ()
   assert.equal(outcome, { kind: "equivocation", first, second });
 });
 
-keeper("takes a COMMIT that says it holds something else for a second vote", () => {
+keeper("treats a COMMIT with different held items as a second vote", () => {
   assert.equal(keepAll(commitBy("v1", 0, A), commitBy("v1", 0, A, HELD)).words, ["kept", "equivocation"]);
 });
 
-keeper("tells of equivocation in each round and kind by itself", () => {
+keeper("reports equivocation separately for each round and kind", () => {
   const { words } = keepAll(
     prepareBy("v1", 0, A),
     commitBy("v1", 0, B),
@@ -116,12 +116,12 @@ keeper("finds a second, different ROUND_CHANGE also where only the highest was k
   assert.is(words.at(-1), "equivocation");
 });
 
-keeper("refuses strangers and other heights", () => {
+keeper("refuses non-voters and other heights", () => {
   const { words } = keepAll(prepareBy("x", 0, A), { ...prepareBy("v1", 0, A), height: height(2) });
   assert.equal(words, ["UNKNOWN_VOTER", "WRONG_HEIGHT"]);
 });
 
-keeper("leaves the keeper it was given as it was", () => {
+keeper("does not modify the keeper that it is given", () => {
   const { kept } = keepAll(prepareBy("v1", 0, A));
   keepVote(kept, prepareBy("v2", 0, A));
   assert.is(preparesFor(kept, round(0), A).length, 1);

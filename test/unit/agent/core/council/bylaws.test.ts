@@ -81,7 +81,7 @@ test("a span of intervals is divided wherever the bylaws change", () => {
   assert.equal(spans(25, 30), [{ from: 25, to: 30, bylaws: AUCTION.bylaws }]);
 });
 
-test("the encoding tells a bylaw that is not named from one that is given back to the policy", () => {
+test("the encoding distinguishes an omitted bylaw from one that is reset to the policy", () => {
   const written = [null, ["equal"], [null], null, [9n]];
   const changes = { split: "equal", price: null, credit: microCoins(9n) } as const;
   assert.equal(cborBylaws(changes), written);

@@ -89,7 +89,7 @@ test("under unanimity a household cannot veto its own stop, removal or new key, 
   assert.equal([about("critical", 2), rosterMotion("reinstate", 2), feeOf(1)].map(needed), [3, 3, 3]);
 });
 
-test("ending a key needs no more than the usual share", () => {
+test("ending a key needs only the usual majority", () => {
   assert.is(neededVotes(streetOf(5).roster, councilWith(), proposal(1, about("stop", 2), { yes: [1] })), 3);
 });
 

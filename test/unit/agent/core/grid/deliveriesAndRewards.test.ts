@@ -1,4 +1,4 @@
-/** How dispatches are judged by the meters, and what a call pays. */
+/** How dispatches are checked against the meters, and what a feed-in request pays. */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -14,7 +14,7 @@ const test = suite("deliveries and rewards");
 const at = intervalIndex;
 const TIED = { mode: "grid-tied", physicalFlows: true } as const;
 const misses = (member: MemberId, count: number, last: number) => ({ member, count, last: at(last) });
-/** The supplier gives 0.080 and neighbours pay 0.200. */
+/** The supplier pays 0.080 and neighbours pay 0.200. */
 const rewards = (
   nets: readonly number[],
   deliveries: readonly Delivery[],
@@ -32,7 +32,7 @@ const rewards = (
 const called = (amount: number, ofCall: number, given = amount) =>
   delivered(dispatchOf(A, "discharge", amount, ofCall), given);
 
-test("a dispatch is kept when at most a tenth and the meters' resolution are lacking", () => {
+test("a dispatch is fulfilled when it is short by at most a tenth plus the meters' resolution", () => {
   const judged = (made: number, resolutionMilliWh = 0) => {
     const metered = {
       ...balanceInput([made]).positions[0]!,
@@ -52,7 +52,7 @@ test("a dispatch is kept when at most a tenth and the meters' resolution are lac
   );
 });
 
-test("a charge is never kept, and from version 5 on it is short when the home consumed too little", () => {
+test("a charge never counts as fulfilled, and from version 5 on it is short when the home consumed too little", () => {
   const result = (consumed: number, physicalFlows?: boolean) =>
     deliveryOf(
       dispatchOf(A, "charge", 100),
@@ -62,7 +62,7 @@ test("a charge is never kept, and from version 5 on it is short when the home co
   assert.equal([result(90, true), result(89, true), result(89)], ["unknown", "short", "unknown"]);
 });
 
-test("misses count up, end with a kept dispatch, and are forgotten after 96 intervals", () => {
+test("misses accumulate, are reset by a fulfilled dispatch, and expire after 96 intervals", () => {
   const judged = (member: MemberId, result: Delivery["result"]) =>
     delivered(dispatchOf(member, "run", 9), 0, result);
   const before = [misses(B, 2, 50), misses(C, 1, 50), misses(D, 1, 5)];
@@ -76,7 +76,7 @@ test("misses count up, end with a kept dispatch, and are forgotten after 96 inte
   assert.equal([isBarred(before, B), isBarred(after, B), isBarred(after, A)], [false, true, false]);
 });
 
-test("the street gives what it feeds in beyond what it draws, from 0 up to the call", () => {
+test("the street delivers its net feed-in, from 0 up to the requested energy", () => {
   assert.equal(
     [
       [60, -20],
@@ -87,8 +87,8 @@ test("the street gives what it feeds in beyond what it draws, from 0 up to the c
   );
 });
 
-test("called devices are rewarded first, and other feed-in shares the rest of the call", () => {
-  // A fell 5 Wh short, which comes off the called part: 35 Wh. It feeds in 25 Wh beside them.
+test("dispatched devices are rewarded first, and other feed-in shares the rest of the request", () => {
+  // A is 5 Wh short, which reduces its requested part to 35 Wh. It feeds in another 25 Wh.
   assert.equal(rewards([60, 50], [called(50, 40, 45)], callOf(50, 300_000)), [
     [A, 35 + 5, 220_000],
     [B, 10, 220_000],
@@ -100,7 +100,7 @@ test("called devices are rewarded first, and other feed-in shares the rest of th
   assert.equal(rewards([60, 50], [called(50, 40)], callOf(30, 300_000)), [[A, 40, 220_000]]);
 });
 
-test("called energy that neighbours bought earns only the rest up to the call's price", () => {
+test("requested energy that neighbours bought earns only the difference to the request's price", () => {
   assert.equal(rewards([60, -40], [called(50, 50)]), [
     [A, 20, 220_000],
     [A, 30, 100_000],
@@ -112,7 +112,7 @@ test("called energy that neighbours bought earns only the rest up to the call's 
   );
 });
 
-test("a reward is limited to the home's excess, and to a called part that was delivered", () => {
+test("a reward is limited to the home's excess, and to the requested energy that was delivered", () => {
   assert.equal(rewards([10], [called(50, 50)]), [[A, 10, 220_000]]);
   assert.equal([rewards([-5], [called(50, 50)]), rewards([5, -9], [called(50, 10, 5)])], [[], []]);
 });
@@ -125,7 +125,7 @@ test("the supplier pays the rewards", () => {
   ]);
 });
 
-test("what a member bought from the supplier takes no share of a call, and a single watt-hour is rewarded", () => {
+test("energy bought from the supplier takes no share of a request, and a single watt-hour is rewarded", () => {
   const outcome = balance(balanceInput([60, -40], TIED), undefined, {
     sold: new Map(),
     bought: new Map(),

@@ -1,4 +1,4 @@
-/** A call pays its price for a Wh, the market's part included. */
+/** The price of a feed-in request includes what the market already paid for the energy. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openStreetHistory } from "../../../../../agent/core/ledger/reports/streetHistory.ts";
@@ -13,7 +13,9 @@ import { GridStreet } from "../../../../support/gridStreet.ts";
 const test = suite("rewards");
 const EVENING = { home: [0, 2_400] } as const;
 
-/** The battery is asked for all 2,500 Wh of a call at 0.35. Neighbours pay 0.20, and the supplier buys at 0.08. */
+/**
+ * The battery is dispatched for all 2,500 Wh of a request at 0.35. Neighbours pay 0.20, and the supplier buys at 0.08.
+ */
 function answered(version: number, did: Readonly<Record<string, Did>>, policy: Partial<Policy> = {}) {
   const street = new GridStreet({ store: "battery", home: "solar" }, policy, {
     contracts: contractsOf(version),
@@ -30,7 +32,7 @@ function answered(version: number, did: Readonly<Record<string, Did>>, policy: P
   };
 }
 
-test("called energy that neighbours bought earns the call's price; under version 4 it earns more", () => {
+test("requested energy that neighbours bought earns the request's price; under version 4 it earns more", () => {
   const [old, now] = [4, 5].map((version) => answered(version, { ...EVENING, store: [2_500, 0] }));
   assert.equal([old?.rewards, old?.earned], [["2500 at 270000"], 1_163_000n]);
   assert.equal([now?.rewards, now?.earned], [["100 at 270000", "2400 at 150000"], 875_000n]);
@@ -44,7 +46,7 @@ test("the auction's price counts as what the market paid", () => {
 });
 
 for (const version of [4, 5])
-  test(`under version ${version} called energy that the home used itself is not rewarded`, () => {
+  test(`under version ${version} requested energy that the home used itself is not rewarded`, () => {
     assert.equal(answered(version, { store: [2_500, 1_500] }).rewards, ["1000 at 270000"]);
     assert.equal(answered(version, { store: [2_500, 3_000] }).rewards, []);
   });

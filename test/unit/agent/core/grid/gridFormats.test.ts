@@ -1,4 +1,6 @@
-/** Spans of time, the order of devices, and what blocks and states hold of calls, offers and conditions. */
+/**
+ * Time spans, the order of devices, and how blocks and states store feed-in requests, offers and source restrictions.
+ */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -107,14 +109,14 @@ test("devices are listed by member, then fuel, then action, and differ in any of
   );
 });
 
-test("an offer with a least amount needs protocol version 5", () => {
+test("an offer with a minimum amount needs protocol version 5", () => {
   assert.equal(
     [offerOf(A, "run", 9, 1), offerOf(A, "run", 9, 1, { least: inWh(1) })].map(offerProtocolVersion),
     [4, 5],
   );
 });
 
-test("a condition names nothing only without a fuel and without an area", () => {
+test("a source restriction is empty only when it has neither a fuel nor an area", () => {
   const conditions: Restriction[] = [
     { fuels: [], area: null },
     { fuels: ["wind"], area: null },
@@ -123,7 +125,7 @@ test("a condition names nothing only without a fuel and without an area", () => 
   assert.equal(conditions.map(namesNothing), [true, false, false]);
 });
 
-test("a record is left out only when it says nothing, and a block may not hold such a record", () => {
+test("a record is omitted only when it is empty, and a block may not contain an empty record", () => {
   const saying = [
     { tariff: TARIFF },
     { answer: ANSWER },
@@ -145,7 +147,7 @@ test("a household's part of a record has the tariff and its own entries", () => 
   );
 });
 
-test("a record has a leaf only for what it says", () => {
+test("a record has leaves only for the parts that it uses", () => {
   const counts = (changes: Partial<GridRecord>) =>
     [gridLeaves, feedInLeaves].map((leaves) => leaves(intervalIndex(1), { ...EMPTY, ...changes }).length);
   assert.equal(
@@ -172,7 +174,7 @@ test("a member's dispatches are those of the plan for that interval", () => {
   );
 });
 
-test("a new key takes over its household's condition and misses", () => {
+test("a new key takes over its household's source restriction and misses", () => {
   const gridOf = (...members: MemberId[]): GridState => ({
     ...NO_GRID,
     conditions: members.map((member) => ({ member, fuels: ["wind"], area: null })),
@@ -181,7 +183,7 @@ test("a new key takes over its household's condition and misses", () => {
   assert.equal([gridRekeyed(gridOf(A, B), A, C), gridRekeyed(null, A, C)], [gridOf(B, C), null]);
 });
 
-test("a state holds at most 672 calls, 1,000 misses and two plans, and begins before each party's first word", () => {
+test("a state holds at most 672 requests, 1,000 misses and two plans, and begins before each party's first instruction", () => {
   const stateWith = (place: number, entry: Cbor) => (size: number) =>
     (cborGridState(NO_GRID) as readonly Cbor[]).with(place, Array(size).fill(entry));
   assert.equal(atAndAbove(672, gridStateDecoder, stateWith(3, [1, 2, 3, 4])), [true, false]);
@@ -190,7 +192,7 @@ test("a state holds at most 672 calls, 1,000 misses and two plans, and begins be
   assert.equal(NO_GRID.words, { regulator: 0, supplier: 0 });
 });
 
-test("a word has at most 168 spans of at most 2^40 Wh, an area 32 characters, and a reward a rate above 0", () => {
+test("an instruction has at most 168 spans of at most 2^40 Wh, an area 32 characters, and a reward a rate above 0", () => {
   assert.equal(
     atAndAbove(168, signedInstructionDecoder, (size) => [
       ["call", 1, Array(size).fill([1, 2, 0, 4])],
@@ -211,7 +213,7 @@ test("a word has at most 168 spans of at most 2^40 Wh, an area 32 characters, an
   assert.equal([0n, 1n, 2n * MAX_PRICE, 2n * MAX_PRICE + 1n].map(isRead), [false, true, true, false]);
 });
 
-test("the supplier signs its supply, and the Regulator every other word", () => {
+test("the supplier signs supply instructions, and the Regulator signs all others", () => {
   assert.equal(
     [partyOf({ kind: "supply", spans: [] }), partyOf({ kind: "call", spans: [] })],
     ["supplier", "regulator"],

@@ -18,10 +18,10 @@ import { keyOf } from "../../../../support/governedChain.ts";
 import { GridStreet } from "../../../../support/gridStreet.ts";
 import { energyWh, testStep } from "../../../../support/testPolicy.ts";
 
-const test = suite("calls and dispatch");
+const test = suite("feed-in requests and dispatch");
 const HOMES = { sun: "solar", store: "battery", engine: "diesel" } as const;
 
-/** 1,000 Wh are called for in the third interval from now. */
+/** Returns a street with a feed-in request for 1,000 Wh in the third interval from now. */
 function called(policy = {}): GridStreet {
   const street = new GridStreet(HOMES, policy);
   street
@@ -31,7 +31,7 @@ function called(policy = {}): GridStreet {
   return street;
 }
 
-test("a call is met from excess, then by the cheapest offer; block, statement and excerpt prove it", () => {
+test("a request is met from excess, then by the cheapest offer, as block, statement and inclusion proof show", () => {
   const street = called();
   assert.is(street.pass({ sun: [400, 0] }).grid?.promised, 1_000n);
   street.pass();
@@ -56,7 +56,7 @@ test("a call is met from excess, then by the cheapest offer; block, statement an
   }
 });
 
-test("what the street lacks itself does not raise the cost of a call", () => {
+test("the street's own deficit does not raise the cost of a request", () => {
   const planned = (lackingWh: number) => {
     const { promised, dispatches } = called().pass({ sun: [0, lackingWh] }).grid!;
     return [promised, dispatches.reduce((sum, dispatch) => sum + dispatch.called, 0n)];
@@ -81,7 +81,7 @@ test("what a battery gives its own home is neither replaced by a generator nor p
   ]);
 });
 
-test("generation that is set apart is not delivered", () => {
+test("excluded generation does not count as delivered", () => {
   const street = called({
     from: intervalIndex(1_003),
     prices: [testStep(1_003)],
@@ -92,7 +92,7 @@ test("generation that is set apart is not delivered", () => {
   assert.is(deliveries.find(({ fuel }) => fuel === "battery")?.delivered, 100n);
 });
 
-test("a call lifts the feed-in limit for its interval", () => {
+test("a request raises the feed-in limit for its interval", () => {
   const street = called({ feedInLimit: energyWh(100) });
   const ordered = () => street.pass({ sun: [1_000, 0] }).outcome.orders.length;
   assert.equal([ordered(), ordered()], [0, 1]);
@@ -124,7 +124,7 @@ test("an island starts a generator in place of curtailing, and keeps it running"
   }
 });
 
-test("under a mix the fuel that is behind runs, not the cheapest", () => {
+test("under a fuel mix the fuel that is below its target runs, not the cheapest", () => {
   const runs = (policy: object) => {
     const street = new GridStreet({ ...HOMES, farm: "biogas" }, { mixTarget: [["biogas", 500]], ...policy });
     street.offer("engine", "run", { wh: 900, price: 1 }).offer("farm", "run", { wh: 900, price: 2 });
@@ -134,7 +134,7 @@ test("under a mix the fuel that is behind runs, not the cheapest", () => {
   assert.equal([runs({}), runs({ reachMix: true })], [["diesel"], ["biogas"]]);
 });
 
-test("who falls short three times in a row rests for 96 intervals, and the next offer is asked", () => {
+test("a member that falls short three times in a row is barred for 96 intervals, and the next offer is used", () => {
   const street = called();
   street.call(3, 200, 500).pass();
   const results = [0, 0, 450, 0, 0, 0].flatMap((givenWh) =>

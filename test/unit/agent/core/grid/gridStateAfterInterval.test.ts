@@ -1,4 +1,6 @@
-/** What one interval records of calls and conditions, and what it leaves of offers, plans and misses. */
+/**
+ * What an interval records about feed-in requests and source restrictions, and how it updates offers, plans and misses.
+ */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -99,7 +101,7 @@ test("the supplier's own prices hold only where they are better for households",
   assert.equal([tariff(supply(350_000, null)), tariff()], [null, null]);
 });
 
-test("an interval judges the members' dispatches that an earlier block planned for it", () => {
+test("an interval checks the dispatches that an earlier block planned for it", () => {
   const dispatch = dispatchOf(A, "discharge", 9);
   const judged = (...plans: StandingPlan[]) => market([8], { plans }).record.deliveries;
   assert.equal(
@@ -138,7 +140,7 @@ test("an interval counts totals down, and drops what has ended or belongs to nob
   });
 });
 
-test("a plan stands for the interval after the next, and asks only measured members under a policy", () => {
+test("a plan is for the interval after the next, and dispatches only measured members under a policy", () => {
   const offers = [offerOf(A, "run", 50, 0), offerOf(B, "run", 50, 0)];
   const silent = { tieOrder: [A, B], missing: [{ member: B, reason: "silent" }] };
   assert.equal(market([-80], { offers }, {}, silent).grid.plans, [standing(14, 5, dispatchOf(A, "run", 50))]);
@@ -158,7 +160,7 @@ test("the going price is the schedule's, or the auction's, or else the middle be
     assert.equal([isAsked(going, nets, policy), isAsked(going + 1, nets, policy)], [true, false]);
 });
 
-test("the answer to a call states what was asked, promised, given and paid", () => {
+test("the response to a feed-in request states what was requested, promised, delivered and paid", () => {
   const grid = {
     calls: [callOf(100, 300_000)],
     supply: [supply(null, 100_000)],
@@ -175,7 +177,7 @@ test("the answer to a call states what was asked, promised, given and paid", () 
   assert.is(market([60, -40], {}).record.answer, null);
 });
 
-test("a block states for each buyer's condition how much of its deficit met it", () => {
+test("a block states for each source restriction how much of the buyer's deficit met it", () => {
   const conditions = [A, B, C, D].map((member) => ({
     member,
     fuels: [member === C ? "wind" : "battery"] as const,
@@ -193,7 +195,7 @@ test("a block states for each buyer's condition how much of its deficit met it",
   ]);
 });
 
-test("on an island before version 5, a critical buyer's condition and bid do not count", () => {
+test("on an island before version 5, a critical buyer's source restriction and bid do not count", () => {
   const sharing = { split: null, critical: new Set([A, B]) };
   const windOnly = { conditions: [{ member: B, fuels: ["wind"] as const, area: null }] };
   const oldIsland = { mode: "islanded", physicalFlows: false } as const;
@@ -217,7 +219,7 @@ test("on an island a buyer beyond its credit limit is served last", () => {
   assert.equal(trades, [{ from: A, to: C, wh: 10n }]);
 });
 
-test("on an island before version 5 the condition of a buyer that is not critical counts", () => {
+test("on an island before version 5 the source restriction of a buyer that is not critical counts", () => {
   const conditions = [{ member: B, fuels: ["wind"] as const, area: null }];
   assert.equal(
     market([9, -9], { conditions }, {}, { mode: "islanded", physicalFlows: false }).outcome.trades,

@@ -19,7 +19,7 @@ function limited(version: number, limitWh: number, policy: Partial<Policy> = {})
   );
 }
 
-/** Returns what a home that obeys its order in the next interval makes of the Wh that it wants. */
+/** Returns how much of the wanted energy remains when a home obeys its order in the next interval. */
 function obeying(street: GridStreet, name: string, wantedWh: number): number {
   const { orders, nextInterval } = street.chain.state;
   const order = orders.find(
@@ -52,7 +52,7 @@ for (const [what, policy, prepare] of [
     assert.equal(limits, [[100n], [1_100n]]);
   });
 
-test("an offer to charge that is never kept lifts the feed-in limit under version 4 only, and bars its member", () => {
+test("a charge offer that is never fulfilled lifts the feed-in limit under version 4 only, and bars its member", () => {
   const [old, now] = [limited(4, 1_000), limited(5, 1_000)];
   assert.equal(
     sunnyDay(old, () => 0),
@@ -72,7 +72,7 @@ test("ordinary consumption that looks like a charge lifts the limit by no more t
   );
 });
 
-test("a charge that is kept releases the roof once the meters show it", () => {
+test("a fulfilled charge releases the roof once the meters show it", () => {
   const street = limited(5, 1_000);
   assert.equal(
     sunnyDay(street, () => street.dispatched("store", "charge")),
@@ -102,7 +102,7 @@ test("a charge is short when the whole consumption is more than a tenth below it
   assert.equal(results, ["unknown", "short"]);
 });
 
-test("a dispatch to give makes room in its member's order for that dispatch alone", () => {
+test("a dispatch to deliver raises its member's order by that dispatch only", () => {
   const limits = [4, 5].map((version) => {
     const street = limited(version, 0);
     street.pass({ store: [9_000, 0], home: [0, 1_000] });
@@ -123,7 +123,7 @@ test("an order never forbids what a dispatch asks for", () => {
   ]);
 });
 
-test("roofs are not curtailed for called energy that ends with the call", () => {
+test("roofs are not curtailed for requested energy that ends with the request", () => {
   const street = limited(5, 500).offer("store", "discharge", { wh: 2_000, price: 250_000 });
   street.call(3, 4, 2_500).pass();
   street.pass({ roof: [500, 0] });

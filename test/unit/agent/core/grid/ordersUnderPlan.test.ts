@@ -1,4 +1,4 @@
-/** The orders of a street with critical members, a mix, or devices that the plan asks. */
+/** The curtailment orders of a street with critical members, a fuel mix, or dispatched devices. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Dispatch } from "../../../../../agent/core/grid/deviceOffer.ts";
@@ -91,14 +91,14 @@ test("before version 5 a home without credit gets no order", () => {
   assert.is(onIsland({}, { ...VERSION_4, ineligible: new Set([B]) }), "C 60/80");
 });
 
-test("sellers share the feed-in limit, which a larger call raises", () => {
+test("sellers share the feed-in limit, which a larger feed-in request raises", () => {
   assert.is(onGrid({}), "A 30/60, B 20/40");
   assert.is(onGrid({ call: callOf(55, 1) }), "A 45/60, B 30/40");
   assert.is(onGrid({ call: callOf(5, 1) }, { feedInLimit: null }), "");
   assert.is(onGrid({}, { feedInLimit: inWh(0) }), "A 12/60, B 8/40");
 });
 
-test("a discharge that ends makes room, and a planned charge does so only before version 5", () => {
+test("a discharge that ends frees capacity, and a planned charge does so only before version 5", () => {
   const charge = planning(dispatchOf(C, "charge", 25));
   assert.equal([onGrid(gave(25)), onGrid(gave(25), VERSION_4)], ["A 45/60, B 30/40", "A 45/60, B 30/40"]);
   assert.equal(
@@ -120,7 +120,7 @@ test("from version 5 on, unsold energy that a neighbour drew does not count as f
   assert.is(onGrid({}, { nets: [10, -15], standingOrders: [feeding(A, 10, 100)] }), "A 45/100");
 });
 
-test("an order leaves room for what its member is asked to give in addition; before version 5 it is dropped", () => {
+test("an order allows for its member's additional dispatch; before version 5 it is dropped", () => {
   const held = { standingOrders: [feeding(A, 30, 100)] };
   assert.equal(
     [1, 39, 40].map((amount) => onGrid(gives(amount), held)),

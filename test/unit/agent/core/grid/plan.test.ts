@@ -1,4 +1,4 @@
-/** Which devices a plan asks, and for how much. */
+/** Which devices a plan dispatches, and for how much energy. */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -39,7 +39,7 @@ const atLeast = (member: MemberId, least: number, most: number, price = 100) =>
   offerOf(member, "run", most, price, { least: inWh(least) });
 const found = (offers: readonly StandingOffer[]) => offers.map(({ member, wh }) => [member, Number(wh)]);
 
-test("a lack is covered by the cheapest offers up to the going price, one after the other", () => {
+test("a deficit is covered by the cheapest offers in turn, up to the going price", () => {
   const offers = [
     offerOf(A, "run", 70, 200),
     offerOf(B, "discharge", 60, 150),
@@ -86,7 +86,7 @@ test("a surplus charges the batteries that pay most, down to the going price", (
   );
 });
 
-test("a call asks the offers up to its price for what the street's own surplus leaves", () => {
+test("a feed-in request uses the offers up to its price for what the street's surplus does not cover", () => {
   const call = { call: callOf(100, 300) };
   const offers = [
     offerOf(A, "discharge", 50, 300),
@@ -98,18 +98,18 @@ test("a call asks the offers up to its price for what the street's own surplus l
   assert.equal(plan(130, offers, call), { promised: 100n, dispatches: [dispatchOf(C, "charge", 30)] });
 });
 
-test("a device serves the street's own lack first and the call with the rest of its offer", () => {
+test("a device serves the street's deficit first, and the feed-in request with the rest of its offer", () => {
   const after = (most: number) => plan(-20, [offerOf(A, "discharge", most, 150)], { call: callOf(100, 300) });
   assert.equal(after(200), { promised: 100n, dispatches: [dispatchOf(A, "discharge", 120, 100)] });
   assert.equal(after(50), { promised: 30n, dispatches: [dispatchOf(A, "discharge", 50, 30)] });
 });
 
-test("a call asks nobody when nothing would leave the street", () => {
+test("a feed-in request dispatches no device when nothing would leave the street", () => {
   const after = (net: number) => plan(net, [offerOf(A, "discharge", 50, 300)], { call: callOf(100, 300) });
   assert.equal([after(-50), after(-49).promised], [{ promised: 0n, dispatches: [] }, 1n]);
 });
 
-test("under a mix a generator runs only for a fuel that is behind, unless there is a call or no grid", () => {
+test("under a fuel mix a generator runs only for a fuel below its target, unless there is a request or no grid", () => {
   const offers = [offerOf(A, "run", 10, 100), offerOf(B, "discharge", 10, 200)];
   const [ahead, both] = [
     { mix: mixWanting("battery") },
@@ -138,7 +138,7 @@ test("what devices just gave or took on dispatch is asked again", () => {
   }
 });
 
-test("what a battery gives its own home unasked counts towards its most and its least, and is no gain for the street", () => {
+test("what a battery supplies to its own home counts towards its maximum and minimum, but not for the street", () => {
   const planned = (net: number) =>
     planInput(
       balanceInput([net], TIED),
@@ -176,7 +176,7 @@ test("a plan counts on the energy that orders held back", () => {
   assert.is(expected(-20, drawing(memberNumbered(9), 20, 50)), -20);
 });
 
-test("an island starts a whole least run when the part that it lacks pays for it", () => {
+test("an island starts a whole minimum run when the part that it needs pays for it", () => {
   const offers = [atLeast(A, 100, 150)];
   assert.equal(
     [asked(-50, offers, {}, ISLAND), asked(-49, offers, {}, ISLAND), asked(-50, offers)],
@@ -191,7 +191,7 @@ test("an island starts a whole least run when the part that it lacks pays for it
   );
 });
 
-test("earlier offers make room for a later one's least run only when more is found that way", () => {
+test("earlier offers are reduced for a later one's minimum run only when that yields more energy", () => {
   const first = offerOf(A, "run", 30, 1);
   assert.equal(found(selectOffers([first, atLeast(B, 40, 40)], 50n)), [
     [B, 40],
@@ -214,7 +214,7 @@ test("earlier offers make room for a later one's least run only when more is fou
   ]);
 });
 
-test("a charge takes nothing from the promise, and nothing is called beside it", () => {
+test("a charge does not reduce the promise, and no energy is requested beside it", () => {
   const { promised, dispatches } = plan(101, [offerOf(A, "charge", 9, 200), offerOf(B, "run", 9, 0)], {
     call: callOf(100, 300),
   });

@@ -1,4 +1,4 @@
-/** No device is asked for less than its least Wh. */
+/** No device is dispatched for less than its minimum energy. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { pricePerKwh } from "../../../../../agent/core/units.ts";
@@ -6,7 +6,7 @@ import { type Ability, dueOffer } from "../../../../../agent/services/grid/dueOf
 import { FIRST_INTERVAL } from "../../../../support/chainBuilder.ts";
 import { GridStreet } from "../../../../support/gridStreet.ts";
 
-const test = suite("least dispatch");
+const test = suite("minimum dispatch");
 const ENGINE = { wh: 1_500, least: 500, price: 150_000 };
 
 /** Neighbours pay 0.20 for a kWh. */
@@ -27,18 +27,18 @@ function asked(street: GridStreet, lackWh: number, runningWh = 0): string {
     .join(", ");
 }
 
-test("a grid-tied street leaves a lack below the least run to the supplier", () => {
+test("a grid-tied street buys a deficit below the minimum run from the supplier", () => {
   assert.equal(
     [5, 499, 500, 1_600].map((lackWh) => asked(withEngine(), lackWh)),
     ["", "", "diesel 500", "diesel 1500"],
   );
 });
 
-test("a dearer battery covers a lack that is too small for the generator", () => {
+test("a more expensive battery covers a deficit that is too small for the generator", () => {
   assert.is(asked(withEngine().offer("store", "discharge", { wh: 300, price: 190_000 }), 100), "battery 100");
 });
 
-test("a cheaper battery gives less, so that the generator reaches its least run", () => {
+test("a cheaper battery delivers less, so that the generator reaches its minimum run", () => {
   const both = (lackWh: number) =>
     asked(withEngine().offer("store", "discharge", { wh: 300, price: 0 }), lackWh);
   assert.equal([499, 500, 600, 900].map(both), [
@@ -49,29 +49,29 @@ test("a cheaper battery gives less, so that the generator reaches its least run"
   ]);
 });
 
-test("what a generator makes for its own home counts towards its least run", () => {
+test("what a generator makes for its own home counts towards its minimum run", () => {
   assert.equal([asked(withEngine(), 100, 400), asked(withEngine(), 99, 400)], ["diesel 500", ""]);
 });
 
-test("an island starts a least run for a smaller lack only if that lack pays the owner's price for all of it", () => {
+test("an island starts a minimum run for a smaller deficit only if that deficit pays the owner's price for all of it", () => {
   assert.equal(
     [374, 375].map((lackWh) => asked(withEngine("islanded"), lackWh)),
     ["", "diesel 500"],
   );
 });
 
-test("an offer whose total is below its least run is not asked", () => {
+test("an offer whose total is below its minimum run is not dispatched", () => {
   const street = withEngine("islanded");
   street.pass();
   assert.is(asked(street.offer("engine", "run", { ...ENGINE, total: 499 }), 450), "");
 });
 
-test("a call does not start a generator for less than its least run", () => {
+test("a feed-in request does not start a generator for less than its minimum run", () => {
   const calling = (calledWh: number) => asked(withEngine().call(3, 4, calledWh), 0);
   assert.equal([499, 500].map(calling), ["", "diesel 500"]);
 });
 
-test("an offer whose least is above its most is refused", () => {
+test("an offer whose minimum is above its maximum is refused", () => {
   const street = withEngine()
     .offer("engine", "run", { ...ENGINE, least: 1_501 })
     .offer("engine", "run", { ...ENGINE, least: 1_500 });
@@ -79,7 +79,7 @@ test("an offer whose least is above its most is refused", () => {
   assert.equal(street.refusals, [null, "OFFER_LEAST", null]);
 });
 
-test("a generator's own offer names its least run once the street's version allows it", () => {
+test("a generator's own offer states its minimum run once the protocol version allows it", () => {
   const able: Ability = {
     action: "run",
     fuel: "diesel",

@@ -24,7 +24,7 @@ test("an equal split fills small amounts first, and gives the odd Wh to the firs
 });
 
 for (const pricing of PRICINGS)
-  test(`only solar brings no diesel by ${pricing}, and the block names the rest`, () => {
+  test(`a solar-only buyer gets no diesel under ${pricing} pricing, and the block states the rest`, () => {
     const street = new GridStreet(HOMES, { pricing });
     street.condition("anna", ["solar"]).pass();
     const settled = street.pass({ sun: [60, 0], engine: [60, 0], anna: [0, 100], ben: [0, 90] });
@@ -32,7 +32,7 @@ for (const pricing of PRICINGS)
     assert.equal(settled.grid?.conditions, [{ member: street.idOf("anna"), met: 48n, rest: 52n }]);
   });
 
-test("the narrower condition chooses first, wherever the tie order begins", () => {
+test("the narrower source restriction chooses first, wherever the tie order begins", () => {
   const street = new GridStreet(HOMES);
   street.condition("anna", ["solar", "diesel"]).condition("ben", ["solar"], "sun").pass();
   for (const _ of Object.keys(HOMES)) {
@@ -41,7 +41,7 @@ test("the narrower condition chooses first, wherever the tie order begins", () =
   }
 });
 
-test("under a mix diesel is sold last, goes to who draws most, and is limited first", () => {
+test("under a fuel mix diesel is sold last, goes to the largest consumer, and is limited first", () => {
   const street = new GridStreet(HOMES, { reachMix: true, feedInLimit: energyWh(100) });
   const evening = street.pass({ sun: [300, 0], engine: [300, 0], anna: [0, 100], ben: [0, 300] });
   assert.equal(tradesOf(street, evening), ["engine ben 100", "sun anna 100", "sun ben 200"]);
@@ -67,7 +67,7 @@ test("a clinic is served first, curtailed last, and released first", () => {
   assert.equal(rows[13]?.curtailed, [0, 0, 0]);
 });
 
-test("neither debt nor its own condition keeps energy from an island's critical home", () => {
+test("neither debt nor its own source restriction keeps energy from an island's critical home", () => {
   const street = new GridStreet(HOMES, { creditLimit: microCoins(0n) }, ISLAND);
   street.condition("anna", ["solar"]).makeCritical("anna");
   const settled = street.pass({ engine: [100, 0], anna: [0, 100], ben: [0, 100] });

@@ -27,7 +27,10 @@ const ISLAND = { mode: "islanded", physicalFlows: true } as const;
 type Home = number | Partial<Record<Provenance, number>>;
 type Terms = Partial<Pick<TradeInput, "policy" | "bids">> & { readonly street?: Partial<BalanceInput> };
 
-/** A home is its deficit below 0, or its excess by fuel. A is in the north, and the others are in the south. */
+/**
+ * Trades one interval. Each home is given as a negative deficit or as its excess by fuel. A is in the north, and the
+ * others are in the south.
+ */
 function trade(homes: readonly Home[], rules: Partial<LotRules> = {}, { street, ...terms }: Terms = {}) {
   const nets = homes.map((home) =>
     typeof home === "number" ? home : Object.values(home).reduce((sum, amount) => sum + amount),
@@ -103,7 +106,7 @@ test("sellers share the demand as sellers, whatever their number of fuels, and a
   assert.is(trade(homes, { mix: mixWanting("wind") }), "AC 18 solar+wind, BC 2 solar");
 });
 
-test("a buyer with a condition gets a share only of the energy that meets it", () => {
+test("a buyer with a source restriction gets a share only of the energy that meets it", () => {
   // C counts with the 10 Wh of wind, so the 40 Wh are split 10 to 60.
   assert.is(
     trade([{ solar: 30 }, { wind: 10 }, -20, -60], conditions(only(["wind"]))),
@@ -115,14 +118,14 @@ test("a buyer with a condition gets a share only of the energy that meets it", (
   );
 });
 
-test("on an island a buyer with a condition chooses first, and buys the rest of its share from the others", () => {
+test("on an island a buyer with a source restriction chooses first, and buys the rest of its share from the others", () => {
   assert.is(
     trade([{ solar: 36 }, { wind: 4 }, -20, -60], conditions(only(["wind"])), { street: ISLAND }),
     "BC 4 wind, AC 6 solar, AD 30 solar",
   );
 });
 
-test("the narrower condition chooses first, but a critical buyer before it", () => {
+test("the narrower source restriction chooses first, but after a critical buyer", () => {
   const homes = [{ wind: 10 }, { solar: 10 }, -10, -10];
   const [wide, narrow] = [only(["solar", "wind"]), only(["wind"])];
   assert.is(trade(homes, conditions(wide, narrow)), "AD 10 wind, BC 10 solar");
@@ -165,14 +168,14 @@ test("a seller above the cap and a buyer below the floor take no part, and other
   assert.is(trade(EVEN, {}, limits()), "AC 10 solar, BD 10 wind, at 225000");
 });
 
-test("an auction in which conditions leave no trade has no price", () => {
+test("an auction in which source restrictions leave no trade has no price", () => {
   assert.is(
     trade([{ solar: 10 }, { wind: 10 }, -10], conditions(only(["wind"])), limits(100, 300, 200)),
     "at null",
   );
 });
 
-test("a wish chooses first in an auction and under a mix, but not otherwise", () => {
+test("a buyer with a preference chooses first in an auction and under a fuel mix, but not otherwise", () => {
   const wishing = (fuel: Fuel | null, area: string | null) => ({
     bids: [{ member: D, bid: bidOf("buy", { wish: { fuel, area } }) }],
   });

@@ -1,4 +1,6 @@
-/** Whatever members sign and the rules accept, in every edition: the block is read by all, and its state read back. */
+/**
+ * In every protocol version, any signed input that the rules accept leads to a block and a state that can be decoded.
+ */
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -46,7 +48,10 @@ const SIGNATURE = new Uint8Array(64);
 const EDITIONS = Array.from({ length: NEWEST_PROTOCOL_VERSION }, (_, index) => index + 1);
 type Shown = readonly bigint[];
 
-/** Two households with a grid and a generation meter. Signatures are believed: the liar has its key. */
+/**
+ * Returns a street of two households with a grid and a generation meter. Signatures are not checked, because a
+ * malicious member has a valid key.
+ */
 function streetOf(
   edition: number,
   changes: Partial<GenesisBody> = {},
@@ -83,7 +88,7 @@ function between(member: RosterMember, start: Shown, end: Shown, carry = 0n): Me
   });
 }
 
-/** Settles what the wire and the rules let through, as an honest DSO does. @returns the verdict on each */
+/** Settles what the codec and the rules accept, as an honest DSO does, and returns the verdict on each input. */
 function offer(
   chain: ChainBuilder,
   said: readonly Pick<Reading, "member" | "interval" | "content">[],
@@ -125,7 +130,7 @@ function swapOf(
   };
 }
 
-/** One liar, who says one thing a block. */
+/** Returns a malicious member that submits one input in each block. */
 function liarIn(edition: number) {
   const chain = streetOf(edition);
   const liar = memberNamed(chain.context, "dep1");
@@ -138,7 +143,7 @@ for (const edition of EDITIONS) {
   const bounded = edition === 1 ? "accept" : "ignore READING_RANGE";
   const second = intervalIndex(FIRST_INTERVAL + 1);
 
-  test(`edition ${edition}: a carry below all that a reading can state, and one just below the rating`, () => {
+  test(`version ${edition}: a carry below the range of a reading, and one just below the rating`, () => {
     const outcomes = [BIG, 2_750n, 2_749n].map((exported) => {
       const { liar, says } = liarIn(edition);
       return says(between(liar, ZEROS, [0n, exported, 0n], -1n));
@@ -146,7 +151,7 @@ for (const edition of EDITIONS) {
     assert.equal(outcomes, [bounded, bounded, "accept"]);
   });
 
-  test(`edition ${edition}: the highest register, and one more`, () => {
+  test(`version ${edition}: the highest register value, and one more`, () => {
     const outcomes = [2n ** 40n, 2n ** 40n + 1n].map((imported) => {
       const { liar, says } = liarIn(edition);
       return says(between(liar, ZEROS, [imported, 0n, 0n]));
@@ -154,7 +159,7 @@ for (const edition of EDITIONS) {
     assert.equal(outcomes, ["accept", bounded]);
   });
 
-  test(`edition ${edition}: a span whose correction no block can hold`, () => {
+  test(`version ${edition}: a catch-up reading whose correction no block can hold`, () => {
     const { chain, liar, says } = liarIn(edition);
     says(between(liar, ZEROS, ZEROS));
     offer(chain, []);
@@ -164,7 +169,7 @@ for (const edition of EDITIONS) {
     );
   });
 
-  test(`edition ${edition}: totals beyond 64 bits`, () => {
+  test(`version ${edition}: totals beyond 64 bits`, () => {
     const { chain, liar, says } = liarIn(edition);
     for (let turn = 0; turn < 5; turn += 1) {
       assert.is(says(between(liar, ZEROS, [BIG, 0n, 0n])), bounded);
@@ -176,7 +181,7 @@ for (const edition of EDITIONS) {
     );
   });
 
-  test(`edition ${edition}: a swap after which the new meter would show less than nothing`, () => {
+  test(`version ${edition}: a swap after which the new meter would be negative`, () => {
     const { chain, liar, says } = liarIn(edition);
     says(between(liar, ZEROS, ZEROS));
     assert.equal(offer(chain, [], [swapOf(chain, liar, second, 1_000n, 0n)]), [null]);
@@ -186,7 +191,7 @@ for (const edition of EDITIONS) {
     ]);
   });
 
-  test(`edition ${edition}: as many departures as there may be`, () => {
+  test(`version ${edition}: the maximum number of departures`, () => {
     const chain = streetOf(edition);
     const left = Array.from({ length: MAX_KEYS - 2 }, (_, index) =>
       memberIdOf(Uint8Array.of(2, ...hashBytes(hashOf(encode(index))))),
@@ -227,7 +232,7 @@ const move = fc.record({
 });
 type Move = typeof move extends fc.Arbitrary<infer Drawn> ? Drawn : never;
 
-/** Joins what is settled, so that the rules have no other reason to refuse it. */
+/** Builds an input that continues from the settled registers, so that the rules have no other reason to refuse it. */
 function saidBy(
   { state }: ChainBuilder,
   member: RosterMember,
@@ -258,7 +263,7 @@ const DEAREST = {
   carbon: { grams: [["grid-mix", 100_000]], rate: dearest },
 } as const;
 
-test("so it is after any series of extreme readings, spans and swaps, in any street", () => {
+test("after any series of extreme readings, catch-up readings and swaps, in any street", () => {
   const street = fc.record({
     edition: fc.constantFrom(...EDITIONS),
     mode: fc.constantFrom(...GRID_MODES),

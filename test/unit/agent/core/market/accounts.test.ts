@@ -1,4 +1,7 @@
-/** Accounts: coins move and are issued, and never come from nowhere. @source docs/reference/protocol/settlement.md, "Money" */
+/**
+ * Accounts: money is transferred or issued, and never appears otherwise.
+ * @source docs/reference/protocol/settlement.md, "Money"
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MAX_COINS } from "../../../../../agent/core/codec.ts";
@@ -29,12 +32,12 @@ accounts("hold what was posted to them, and nothing where nothing was", () => {
   assert.is(balanceOf(money, "carbon"), 0n);
 });
 
-accounts("forget one that holds nothing again", () => {
+accounts("drop an account whose balance returns to zero", () => {
   const money = applyPostings(NO_MONEY, [post(A, -5n), post(B, 5n)])!;
   assert.equal(applyPostings(money, [post(A, 5n), post(B, -5n)]), NO_MONEY);
 });
 
-accounts("are never posted to by a list that makes or loses a coin", () => {
+accounts("refuse postings that create or lose money", () => {
   assert.throws(() => applyPostings(NO_MONEY, [post(A, 5n), post(B, -4n)]), /but sum to 1 micro-units/);
 });
 

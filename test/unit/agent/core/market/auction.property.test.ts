@@ -1,4 +1,7 @@
-/** 20 000 random auctions against every property of the auction, and each property shown to fail on a planted fault. */
+/**
+ * Checks every property of the auction on 20 000 random auctions, and shows that each property fails on a planted
+ * fault.
+ */
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -152,7 +155,7 @@ for (const fault of FAULTS) {
   });
 }
 
-/** D wishes for what B has. A sells 4, B 5; C buys 7, D 2. */
+/** D prefers B's energy. A sells 4, B 5; C buys 7, D 2. */
 const CLEARED = clear(INPUT);
 const WISHES: MatchingPreferences = {
   wishes: new Map([[D, { area: "south", fuel: null }]]),
@@ -183,7 +186,7 @@ const PAIR_FAULTS: readonly {
     plant: ([first, ...rest]) => [{ ...first!, wh: wh(1n) }, { ...first!, wh: wh(first!.wh - 1n) }, ...rest],
   },
   {
-    name: "a wish is passed over",
+    name: "a preference is ignored",
     breaks: "wish-passed-over",
     plant: () => pair(CLEARED.sold, new Map([...CLEARED.bought].reverse())),
   },

@@ -17,7 +17,7 @@ const [A, B, C, D, E, F] = [0, 1, 2, 3, 4, 5].map(testMember) as [
 const ORDER = [A, B, C, D, E, F];
 const BOUNDS = { floor: pricePerKwh(10n), cap: pricePerKwh(100n) };
 
-const auction = suite("auction, worked by hand");
+const auction = suite("auction, worked examples");
 
 type Example = {
   readonly name: string;
@@ -175,7 +175,7 @@ for (const { name, sells, buys, bounds = BOUNDS, price, sold, bought } of EXAMPL
   });
 }
 
-auction("gives the odd Wh to whoever comes first in another tie order", () => {
+auction("gives the odd Wh to the first member of a different tie order", () => {
   const sells = [offer(A, 3n, 30n), offer(B, 5n, 12n), offer(C, 3n, 30n)];
   const { sold } = clear({ bounds: BOUNDS, sells, buys: [offer(D, 8n, 40n)], order: [C, D, A, B] });
   assert.equal(

@@ -1,6 +1,5 @@
 /**
- * 10⁵ random intervals against every property of the market, and each property shown to fail on a
- * planted fault.
+ * Checks every property of the market on 10⁵ random intervals, and shows that each property fails on a planted fault.
  */
 import fc from "fast-check";
 import { suite } from "uvu";

@@ -52,7 +52,7 @@ golden("buys the 40 from the base-load supplier when the street is tied to the g
 
 golden.run();
 
-const worked = suite("balance, worked by hand");
+const worked = suite("balance, worked examples");
 
 /** A and D have 6 + 4, B and C lack 5 + 3: 8 is traded. A sells 4.8 → 5, D 3.2 → 3; B and C get all. */
 const PLENTY: BalanceInput = {
@@ -88,7 +88,7 @@ worked("walks from the member whose turn it is", () => {
   ]);
 });
 
-/** A has 10, B lacks 7, C lacks 13: quotas 3.5 and 6.5, so the odd Wh is the tie order's to give. */
+/** A has 10, B lacks 7 and C lacks 13. The quotas are 3.5 and 6.5, so the tie order decides the odd Wh. */
 const SHORT: BalanceInput = {
   interval: intervalIndex(4),
   mode: "islanded",

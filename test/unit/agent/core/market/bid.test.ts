@@ -33,18 +33,22 @@ const BUY: Bid = {
 const SELL: Bid = { ...BUY, side: "sell", to: null, wish: NO_PREFERENCE };
 const WITHDRAWN: Bid = { ...SELL, cap: wh(0n) };
 
-const judged = suite("judging a bid");
+const judged = suite("bid validation");
 
 const JUDGED: readonly { name: string; bid: Bid; code: BidRefusal | null }[] = [
-  { name: "takes a bid to buy with a wish", bid: BUY, code: null },
+  { name: "accepts a bid to buy with a preference", bid: BUY, code: null },
   { name: "takes a bid to sell until it is withdrawn", bid: SELL, code: null },
   { name: "takes a bid that begins later", bid: { ...SELL, from: intervalIndex(1_000) }, code: null },
   { name: "takes a bid for one interval", bid: { ...BUY, from: NEXT, to: intervalIndex(101) }, code: null },
-  { name: "takes back a bid that stands", bid: { ...WITHDRAWN, side: "buy" }, code: null },
-  { name: "takes back none that does not", bid: WITHDRAWN, code: "BID_NOT_STANDING" },
-  { name: "knows no wish of a seller's area", bid: { ...BUY, side: "sell" }, code: "BID_PREFERENCE" },
+  { name: "withdraws a standing bid", bid: { ...WITHDRAWN, side: "buy" }, code: null },
+  { name: "cannot withdraw a bid that does not exist", bid: WITHDRAWN, code: "BID_NOT_STANDING" },
   {
-    name: "knows no wish of a seller's fuel",
+    name: "refuses a seller's preference for an area",
+    bid: { ...BUY, side: "sell" },
+    code: "BID_PREFERENCE",
+  },
+  {
+    name: "refuses a seller's preference for a fuel",
     bid: { ...SELL, wish: { area: null, fuel: "wind" } },
     code: "BID_PREFERENCE",
   },
@@ -67,7 +71,7 @@ judged.run();
 
 const standing = suite("standing bids");
 
-standing("are one a member and side: a new one takes the place of the old", () => {
+standing("are limited to one per member and side, and a new one replaces the old", () => {
   const higher = { ...BUY, limit: pricePerKwh(160_000n) };
   const bids = [SELL, BUY, higher].reduce<ReturnType<typeof withBid>>(
     (before, bid) => withBid(before, A, bid),
@@ -80,7 +84,7 @@ standing("are one a member and side: a new one takes the place of the old", () =
   ]);
 });
 
-standing("go with a bid for nothing", () => {
+standing("are withdrawn by an empty bid", () => {
   const bids = withBid(withBid(withBid([], A, SELL), A, BUY), B, SELL);
   assert.equal(withBid(bids, A, WITHDRAWN), [
     { member: A, bid: BUY },

@@ -11,7 +11,10 @@ const HEIGHT = height(8);
 
 const compliance = suite("compliance");
 
-/** [max, sum of the meters' steps in thousandths of a Wh, most that may be measured], each by hand. */
+/**
+ * Each row has the limit, the sum of the meters' steps in mWh, and the most that may be measured, worked out from the
+ * specification.
+ */
 const TOLERANCES: readonly (readonly [bigint, number, bigint])[] = [
   [0n, 0, 0n],
   [0n, 1, 1n],
@@ -67,7 +70,7 @@ compliance("with an order of the same block is unknown, whatever was measured", 
   }
 });
 
-compliance("stands by member, once an order", () => {
+compliance("is listed by member, once for each order", () => {
   const [first, second] = [A, B].sort() as [typeof A, typeof B];
   const orders = [second, first].map((member) => ({
     ...consumptionOrder(member, 3, 1n, 9n),

@@ -1,4 +1,6 @@
-/** Whether a street that obeys its orders comes to rest: shortage, recovery, clouds, silence, random starts. */
+/**
+ * A street that obeys its orders reaches a steady state after shortage, recovery, clouds, silence and random starts.
+ */
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -14,7 +16,7 @@ const DESIRED = [40n, 30n, 20n, 10n];
 
 const street = suite("an obedient street");
 
-street("comes to rest under a steady shortage after the first orders bind", () => {
+street("becomes steady under a constant shortage after the first orders bind", () => {
   const run = runStreet({ intervals: 30, supply: () => 50n, desired: () => DESIRED });
   assert.equal(unmetOf(run).slice(0, 3), [50n, 50n, 0n]);
   for (const { outcome } of run.slice(2)) {
@@ -73,7 +75,7 @@ street("keeps the order of a member whose meter was silent", () => {
   assert.equal(new Set(unmetOf(run.slice(2))), new Set([0n]));
 });
 
-street("asks again for what was wanted more while an order hid it", () => {
+street("curtails again when demand rose while an order hid it", () => {
   const run = runStreet({
     intervals: 40,
     supply: (k) => (k < 10 ? 50n : 100n),
@@ -104,31 +106,39 @@ street.run();
 
 const random = suite("an obedient street, random");
 const MOST_WH = 20n;
-/** A shared Wh an interval is the slowest release: five members, 41 Wh to release each, in two alternating runs. */
+/** The slowest release is one shared Wh per interval: five members with 41 Wh each, in two alternating runs. */
 const LONG_ENOUGH = 2 * 5 * 41 + 40;
 
-random("comes to rest from any orders, with no unmet deficit and no order held against unsold excess", () => {
-  const amount = fc.bigInt({ min: 0n, max: MOST_WH });
-  const arbitrary = fc.record({
-    desired: fc.array(amount, { minLength: 1, maxLength: 5 }),
-    supply: fc.bigInt({ min: 0n, max: 3n * MOST_WH }),
-    limits: fc.array(fc.tuple(amount, amount, fc.nat(1)), { maxLength: 5 }),
-  });
-  fc.assert(
-    fc.property(arbitrary, ({ desired, supply, limits }) => {
-      const orders = limits
-        .slice(0, desired.length)
-        .map(([maxDeficit, more, bound], index) => startingOrder(index, maxDeficit, more, bound));
-      const run = runStreet({ intervals: LONG_ENOUGH, supply: () => supply, desired: () => desired, orders });
-      const broken = run.flatMap(({ input, outcome }) => outcomeViolations(input, outcome));
-      assert.equal(broken, []);
-      assert.ok(isSettled(run, desired, supply), "settled");
-      const hits = unmetOf(run.filter((_, k) => k % 2 === 0)).filter((unmet) => unmet > 0n).length;
-      assert.ok(hits <= desired.length + 1, `${hits} intervals of one run with unmet deficit`);
-    }),
-    { seed, numRuns: 150 },
-  );
-});
+random(
+  "becomes steady from any orders, with no unmet deficit and no order held against unsold excess",
+  () => {
+    const amount = fc.bigInt({ min: 0n, max: MOST_WH });
+    const arbitrary = fc.record({
+      desired: fc.array(amount, { minLength: 1, maxLength: 5 }),
+      supply: fc.bigInt({ min: 0n, max: 3n * MOST_WH }),
+      limits: fc.array(fc.tuple(amount, amount, fc.nat(1)), { maxLength: 5 }),
+    });
+    fc.assert(
+      fc.property(arbitrary, ({ desired, supply, limits }) => {
+        const orders = limits
+          .slice(0, desired.length)
+          .map(([maxDeficit, more, bound], index) => startingOrder(index, maxDeficit, more, bound));
+        const run = runStreet({
+          intervals: LONG_ENOUGH,
+          supply: () => supply,
+          desired: () => desired,
+          orders,
+        });
+        const broken = run.flatMap(({ input, outcome }) => outcomeViolations(input, outcome));
+        assert.equal(broken, []);
+        assert.ok(isSettled(run, desired, supply), "settled");
+        const hits = unmetOf(run.filter((_, k) => k % 2 === 0)).filter((unmet) => unmet > 0n).length;
+        assert.ok(hits <= desired.length + 1, `${hits} intervals of one run with unmet deficit`);
+      }),
+      { seed, numRuns: 150 },
+    );
+  },
+);
 
 random("follows supply up and down without unmet deficit beyond two intervals of each fall", () => {
   const amount = fc.bigInt({ min: 0n, max: MOST_WH });
@@ -159,7 +169,7 @@ function unmetOf(run: readonly StreetInterval[]): readonly bigint[] {
   return run.map(({ outcome }) => outcome.signal.unmet);
 }
 
-/** At rest in the last four intervals, and serving as much as supply and desire allow. */
+/** Tells whether the last four intervals are steady and serve as much as supply and demand allow. */
 function isSettled(run: readonly StreetInterval[], desired: readonly bigint[], supply: bigint): boolean {
   const wanted = desired.reduce((sum, one) => sum + one, 0n);
   const last = run.slice(-4);

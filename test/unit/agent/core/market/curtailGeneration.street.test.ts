@@ -1,6 +1,6 @@
 /**
- * Whether a grid-tied street whose generators obey comes to rest: the mirror of `curtail.street.test.ts`. What a street
- * takes is the demand of its consumer and what it may feed in.
+ * A grid-tied street whose generators obey reaches a steady state. This mirrors `curtail.street.test.ts`. The street
+ * absorbs its consumer's demand plus what it may feed in.
  */
 import fc from "fast-check";
 import { suite } from "uvu";
@@ -11,12 +11,12 @@ import { isAtRest, limitsOf, runStreet, type StreetInterval } from "../../../../
 import { propertySeed } from "../../../../support/propertySeed.ts";
 
 const seed = propertySeed("curtailGeneration.street");
-/** 100 Wh to be had; of 30 Wh demand and 20 Wh fed in the shares are 20, 15, 10, 5. */
+/** 100 Wh are available. With 30 Wh of demand and 20 Wh fed in, the shares are 20, 15, 10 and 5. */
 const DESIRED = [40n, 30n, 20n, 10n];
 
 const street = suite("a street of obedient generators");
 
-street("comes to rest under steady sunshine after the first orders bind", () => {
+street("becomes steady under constant sunshine after the first orders bind", () => {
   const run = runStreet({ intervals: 30, demand: () => 30n, feedInLimit: () => 20n, desired: () => DESIRED });
   assert.equal(fedInOf(run).slice(0, 3), [70n, 70n, 20n]);
   for (const { outcome } of run.slice(2)) {
@@ -94,45 +94,42 @@ street.run();
 
 const random = suite("a street of obedient generators, random");
 const MOST_WH = 20n;
-/** Room of one Wh an interval is the slowest release: five members, 41 Wh each, in two alternating runs. */
+/** The slowest release is one Wh per interval: five members with 41 Wh each, in two alternating runs. */
 const LONG_ENOUGH = 2 * 5 * 41 + 40;
 
-random(
-  "comes to rest from any orders, feeding in no more than it may and holding nothing back that it could",
-  () => {
-    const amount = fc.bigInt({ min: 0n, max: MOST_WH });
-    const arbitrary = fc.record({
-      desired: fc.array(amount, { minLength: 1, maxLength: 5 }),
-      demand: fc.bigInt({ min: 0n, max: 2n * MOST_WH }),
-      feedInLimit: amount,
-      limits: fc.array(fc.tuple(amount, amount, fc.nat(1)), { maxLength: 5 }),
-    });
-    fc.assert(
-      fc.property(arbitrary, ({ desired, demand, feedInLimit, limits }) => {
-        const orders = limits
-          .slice(0, desired.length)
-          .map(([max, more, bound], index) =>
-            generationOrder(testMember(index + 1), bound, max, max + more + 1n),
-          );
-        const run = runStreet({
-          intervals: LONG_ENOUGH,
-          demand: () => demand,
-          feedInLimit: () => feedInLimit,
-          desired: () => desired,
-          orders,
-        });
-        assert.equal(
-          run.flatMap(({ input, outcome }) => outcomeViolations(input, outcome)),
-          [],
+random("becomes steady from any orders, within the feed-in limit and without needless curtailment", () => {
+  const amount = fc.bigInt({ min: 0n, max: MOST_WH });
+  const arbitrary = fc.record({
+    desired: fc.array(amount, { minLength: 1, maxLength: 5 }),
+    demand: fc.bigInt({ min: 0n, max: 2n * MOST_WH }),
+    feedInLimit: amount,
+    limits: fc.array(fc.tuple(amount, amount, fc.nat(1)), { maxLength: 5 }),
+  });
+  fc.assert(
+    fc.property(arbitrary, ({ desired, demand, feedInLimit, limits }) => {
+      const orders = limits
+        .slice(0, desired.length)
+        .map(([max, more, bound], index) =>
+          generationOrder(testMember(index + 1), bound, max, max + more + 1n),
         );
-        assert.ok(isSettled(run, desired, demand + feedInLimit), "settled");
-        const hits = fedInOf(run.filter((_, k) => k % 2 === 0)).filter((fedIn) => fedIn > feedInLimit).length;
-        assert.ok(hits <= desired.length + 1, `${hits} intervals of one run above the limit`);
-      }),
-      { seed, numRuns: 150 },
-    );
-  },
-);
+      const run = runStreet({
+        intervals: LONG_ENOUGH,
+        demand: () => demand,
+        feedInLimit: () => feedInLimit,
+        desired: () => desired,
+        orders,
+      });
+      assert.equal(
+        run.flatMap(({ input, outcome }) => outcomeViolations(input, outcome)),
+        [],
+      );
+      assert.ok(isSettled(run, desired, demand + feedInLimit), "settled");
+      const hits = fedInOf(run.filter((_, k) => k % 2 === 0)).filter((fedIn) => fedIn > feedInLimit).length;
+      assert.ok(hits <= desired.length + 1, `${hits} intervals of one run above the limit`);
+    }),
+    { seed, numRuns: 150 },
+  );
+});
 
 random.run();
 
@@ -140,7 +137,7 @@ function fedInOf(run: readonly StreetInterval[]): readonly bigint[] {
   return run.map(({ outcome }) => outcome.signal.unsold);
 }
 
-/** At rest in the last four intervals, and generating as much as the street takes. */
+/** Tells whether the last four intervals are steady and generate as much as the street absorbs. */
 function isSettled(run: readonly StreetInterval[], desired: readonly bigint[], takes: bigint): boolean {
   const wanted = desired.reduce((sum, one) => sum + one, 0n);
   const last = run.slice(-4);

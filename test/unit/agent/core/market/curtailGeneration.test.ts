@@ -69,21 +69,21 @@ const TRANSITIONS: readonly {
     next: [[A, 15n, 60n]],
   },
   {
-    name: "stand while obeying leaves no room",
+    name: "remain while obeying leaves no headroom",
     excesses: [[A, 30n, 20n]],
     limit: 10n,
     standing: [[A, 30n, 50n]],
     next: [[A, 30n, 50n]],
   },
   {
-    name: "grow by the room that the limit leaves",
+    name: "grow by the headroom under the limit",
     excesses: [[A, 30n, 27n]],
     limit: 10n,
     standing: [[A, 30n, 50n]],
     next: [[A, 37n, 50n]],
   },
   {
-    name: "grow by the room and by what is unmet",
+    name: "grow by the headroom and by what is unmet",
     excesses: [[A, 30n, 30n]],
     limit: 10n,
     unmet: 4n,
@@ -91,7 +91,7 @@ const TRANSITIONS: readonly {
     next: [[A, 44n, 50n]],
   },
   {
-    name: "are released when room and unmet deficit cover all that they take away",
+    name: "are released when headroom and unmet deficit cover all that they take away",
     excesses: [[A, 30n, 30n]],
     limit: 10n,
     unmet: 10n,
@@ -109,7 +109,7 @@ const TRANSITIONS: readonly {
     next: [],
   },
   {
-    name: "are carried unchanged for a missing member, which has no share in the room",
+    name: "are carried unchanged for a missing member, which has no share in the headroom",
     excesses: [[A, 30n, 25n]],
     limit: 10n,
     standing: [

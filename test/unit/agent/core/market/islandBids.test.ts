@@ -34,13 +34,13 @@ function outcomeOf(street: GridStreet, did: Readonly<Record<string, Did>>) {
   };
 }
 
-test("a condition that nobody meets makes energy free under version 4, and changes nothing under version 5", () => {
+test("a source restriction that nobody meets makes energy free under version 4, and changes nothing under version 5", () => {
   const [old, now] = [4, 5].map((version) => outcomeOf(island(version).condition("picky", ["wind"]), ENOUGH));
   assert.equal(old, { gains: [200, 0, -203, 0], orders: ["picky 0"] });
   assert.equal(now, { gains: [400, 0, -203, -203], orders: [] });
 });
 
-test("a condition chooses first, and its buyer pays the other sellers for the rest", () => {
+test("a buyer with a source restriction chooses first, and pays the other sellers for the rest", () => {
   const street = island(5).condition("picky", ["wind"]);
   street.pass();
   const { outcome, grid } = street.pass({ ...ENOUGH, mill: [300, 0] });
@@ -51,7 +51,7 @@ test("a condition chooses first, and its buyer pays the other sellers for the re
   assert.equal(grid?.conditions, [{ member: street.idOf("picky"), met: 300n, rest: 700n }]);
 });
 
-test("in a shortage a buyer with a condition pays and is curtailed like its neighbour", () => {
+test("in a shortage a buyer with a source restriction pays and is curtailed like its neighbour", () => {
   const street = island(5).condition("picky", ["wind"]);
   assert.equal(outcomeOf(street, SHORTAGE), {
     gains: [200, 0, -203, -203],

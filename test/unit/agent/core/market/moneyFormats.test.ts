@@ -142,7 +142,7 @@ test("no account leaves 64 bits, in either direction", () => {
   assert.is(issueMoney(full, B, inMicroCoins(1))?.issued, 1n);
 });
 
-test("a payment is described by its direction, or by the payment that it books back", () => {
+test("a payment is described by its direction, or by the payment that it reverses", () => {
   const january = { reason: "January", booksBack: null };
   assert.equal(
     [

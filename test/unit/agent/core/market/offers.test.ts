@@ -29,7 +29,7 @@ const STREET: BalanceInput = {
 
 const street = suite("auction of an interval");
 
-street("takes who has no bid at any price, for all it has", () => {
+street("lets a member without a bid trade its whole position at any price", () => {
   const held = hold([]);
   assert.is(held.price, 55n);
   assert.equal(held.trades, [
@@ -83,7 +83,7 @@ street("has no price when nobody trades, and buys and feeds in everything", () =
   assert.is(outcome.stop, "limits");
 });
 
-street("moves neither price nor amounts by a wish", () => {
+street("a preference changes neither price nor amounts", () => {
   const wish = { area: null, fuel: "wind" as const };
   const held = hold([bid(C, { side: "buy", limit: 100n, cap: 99n, wish })]);
   const plain = hold([]);

@@ -27,14 +27,14 @@ const ORIGINS = new Map([
 
 const pairing = suite("pairing");
 
-pairing("walks along both sides when nobody has a wish", () => {
+pairing("walks along both sides when nobody has a preference", () => {
   assert.equal(pair(SOLD, BOUGHT), [trade(A, C, 5n), trade(B, C, 1n), trade(B, D, 4n)]);
 });
 
 const WISHES: readonly { name: string; wishes: readonly (readonly [MemberId, Preference])[]; is: unknown }[] =
   [
     {
-      name: "gives a buyer the fuel it wishes first, as far as it goes",
+      name: "gives a buyer its preferred fuel first, as far as it lasts",
       wishes: [[C, { area: null, fuel: "solar" }]],
       is: [trade(B, C, 5n), trade(A, C, 1n), trade(A, D, 4n)],
     },
@@ -44,7 +44,7 @@ const WISHES: readonly { name: string; wishes: readonly (readonly [MemberId, Pre
       is: [trade(A, D, 4n), trade(A, C, 1n), trade(B, C, 5n)],
     },
     {
-      name: "lets whoever comes first in the tie order have what two wish for",
+      name: "uses the tie order when two buyers prefer the same energy",
       wishes: [
         [D, { area: "south", fuel: null }],
         [C, { area: "south", fuel: null }],
@@ -52,12 +52,12 @@ const WISHES: readonly { name: string; wishes: readonly (readonly [MemberId, Pre
       is: [trade(B, C, 5n), trade(A, C, 1n), trade(A, D, 4n)],
     },
     {
-      name: "asks for area and fuel together where both are wished",
+      name: "requires both area and fuel when both are preferred",
       wishes: [[C, { area: "north", fuel: "solar" }]],
       is: [trade(A, C, 5n), trade(B, C, 1n), trade(B, D, 4n)],
     },
     {
-      name: "does nothing for a wish that nobody meets, and for none",
+      name: "ignores an empty preference and one that no seller meets",
       wishes: [
         [C, { area: "west", fuel: null }],
         [D, { area: null, fuel: null }],
@@ -72,12 +72,12 @@ for (const { name, wishes, is } of WISHES) {
   });
 }
 
-pairing("takes no wish as met by a seller of unknown origin", () => {
+pairing("a seller of unknown origin meets no preference", () => {
   const wishes = new Map([[D, { area: "north", fuel: null }]]);
   assert.equal(pair(SOLD, BOUGHT, { wishes, origins: new Map() }), pair(SOLD, BOUGHT));
 });
 
-pairing("leaves out who sells or buys nothing", () => {
+pairing("leaves out members that sell or buy nothing", () => {
   const sold = amounts([
     [A, 0n],
     [B, 2n],

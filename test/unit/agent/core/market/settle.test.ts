@@ -1,4 +1,7 @@
-/** The settlement of one interval, worked by hand. @source docs/reference/protocol/settlement.md, "Amounts" */
+/**
+ * The settlement of one interval, worked out from the specification.
+ * @source docs/reference/protocol/settlement.md, "Amounts"
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MAX_COINS } from "../../../../../agent/core/codec.ts";
@@ -37,7 +40,7 @@ const sums = (of: IntervalOutcome, by: Policy) => {
   return totals;
 };
 
-const settling = suite("settlement, worked by hand");
+const settling = suite("settlement, worked examples");
 
 settling("rounds up what is paid and down what is received, and keeps both as entries", () => {
   assert.equal(

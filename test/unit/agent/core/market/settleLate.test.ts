@@ -1,4 +1,7 @@
-/** The money of late energy: at the worse for its member. @source docs/reference/protocol/late-energy.md */
+/**
+ * Late energy is settled at the price that is worse for its member.
+ * @source docs/reference/protocol/late-energy.md
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -11,7 +14,10 @@ import { intervalIndex, pricePerKwh } from "../../../../../agent/core/units.ts";
 import { signPolicy, testPolicy, testStep } from "../../../../support/testPolicy.ts";
 
 const at = intervalIndex;
-/** From 10 on dear to buy from members, from 20 on dear to buy from the supplier, from 30 on nearly worthless to sell. */
+/**
+ * Buying from members is expensive from interval 10, and from the supplier from 20. From 30, selling earns almost
+ * nothing.
+ */
 const policy = testPolicy(0, {
   to: at(40),
   prices: [
@@ -26,7 +32,7 @@ const late = (from: number, to: number, generated: bigint, consumed: bigint, by:
 
 const settling = suite("late energy, settled");
 
-settling("costs what the supplier asks with its carbon, where that is the more", () => {
+settling("costs the supplier's price with its carbon premium, where that is higher", () => {
   // 300,000 and 400 g at 50 µ each
   assert.equal(late(5, 5, 0n, 10n), {
     policyVersion: 1,
@@ -35,16 +41,16 @@ settling("costs what the supplier asks with its carbon, where that is the more",
   });
 });
 
-settling("costs the trade price with fee and dearest carbon, where that is the more", () => {
+settling("costs the trade price with the fee and the highest carbon premium, where that is higher", () => {
   assert.equal(late(10, 10, 0n, 10n).prices.consumed, 400_000n + 3_000n + 20_000n);
 });
 
-settling("earns the lesser of what the supplier gives and the trade price", () => {
+settling("earns the lower of the supplier's price and the trade price", () => {
   assert.is(late(5, 5, 10n, 0n).amount, 800n);
   assert.equal(late(30, 30, 10n, 0n).prices.generated, 60_000n);
 });
 
-settling("meets itself within one interval, and never across several", () => {
+settling("is netted within one interval, but never across several", () => {
   assert.is(late(5, 5, 10n, 10n).amount, 0n);
   assert.is(late(5, 5, 13n, 10n).amount, 240n);
   assert.is(late(5, 6, 10n, 10n).amount, 800n - 3_200n);

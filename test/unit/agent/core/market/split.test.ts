@@ -12,7 +12,7 @@ const D = testMember(3);
 
 const shares = suite("split");
 
-/** By hand: quotas are total · amount / Σ amounts. */
+/** Worked out from the specification: quotas are total · amount / Σ amounts. */
 const EXAMPLES = [
   {
     name: "gives the largest remainder the Wh left over",
@@ -73,7 +73,7 @@ for (const { name, total, amounts, is } of EXAMPLES) {
   });
 }
 
-shares("gives the odd Wh to whoever comes first in another order", () => {
+shares("gives the odd Wh to the first member of a different tie order", () => {
   const amounts = [A, B, C].map((member) => ({ member, wh: wh(5n) }));
   assert.equal(
     [...split(wh(10n), amounts, [C, A, B])],

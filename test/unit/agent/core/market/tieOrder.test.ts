@@ -58,7 +58,7 @@ for (const { interval, is } of [
   });
 }
 
-turning("of nobody is nobody", () => {
+turning("of an empty roster is empty", () => {
   assert.equal(rotated([], intervalIndex(5)), []);
 });
 

@@ -1,4 +1,4 @@
-/** Addresses against the reference of BIP-350, and everything that is no address. */
+/** Checks addresses against the BIP-350 reference, and that invalid addresses are refused. */
 import { createHash } from "node:crypto";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

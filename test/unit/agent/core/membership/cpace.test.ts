@@ -28,7 +28,7 @@ const KEY =
   "b69effbf61b51d56401c0f65601abe428de8206feaaf0e32198896dcae7b35cd" +
   "2b38950a39dfd5d4a79164614c2984f7daa460b588c1e80c3fa2068af7900447";
 
-test("each side says the draft's point", () => {
+test("each side sends the draft's point", () => {
   assert.is(toHex(shareOf(INPUTS, FOUNDER.scalar)), toHex(FOUNDER.share));
   assert.is(toHex(shareOf(INPUTS, NEIGHBOUR.scalar)), toHex(NEIGHBOUR.share));
 });
@@ -50,7 +50,7 @@ for (const [what, point] of [
   });
 }
 
-test("no random bytes make a scalar of zero", () => {
+test("random bytes never give a zero scalar", () => {
   assert.is(scalarOf(new Uint8Array(64)), 1n);
   assert.throws(() => scalarOf(new Uint8Array(32)), RangeError);
 });

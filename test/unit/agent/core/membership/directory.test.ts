@@ -40,7 +40,7 @@ test("is read by members and the GridAdmin, by a newcomer from its own copy, and
   assert.throws(() => onLedger(readBy(file, "dep3").genesis, "word"), /DIRECTORY_CLOSED/);
 });
 
-test("has words in an edition without aliases", async () => {
+test("has plaintext names in a protocol version without aliases", async () => {
   assert.equal(namesIn(readBy(await aliasedGenesis(3), "regulator")), ["dep1", "dep2"]);
 });
 
@@ -50,7 +50,7 @@ test("is refused with a changed byte in its enclosure", async () => {
     assert.is(readGenesis(file.with(at, file[at]! ^ 1), verify).kind, "reject", `byte ${at}`);
 });
 
-test("comes to the same block with and without the words", async () => {
+test("leads to the same block with and without the plaintext names", async () => {
   const file = await aliasedGenesis();
   const [inside, outside] = [readBy(file, "dep1"), readBy(file, "regulator")];
   const transactions = [
@@ -72,7 +72,7 @@ test("comes to the same block with and without the words", async () => {
   );
 });
 
-test("an enrolment without its signature passes nowhere else", () => {
+test("an enrolment without its signature is accepted nowhere else", () => {
   const enrolled = aliased(DIRECTORY_KEY, testEnrolment("dep3"));
   assert.is(outcomeOf(validateEnrolment(enrolled, verify)), "reject ENROLMENT_FORM");
   const [plain, older] = [testContext(2), testContext(2, { contracts: contractsOf(3) })];
@@ -85,7 +85,7 @@ test("an enrolment without its signature passes nowhere else", () => {
   );
 });
 
-test("takes no other street's key, and keeps the words in use when it is full", async () => {
+test("accepts no other street's key, and keeps the names in use when it is full", async () => {
   const file = await aliasedGenesis();
   const closed = readBy(file, "dep3").genesis;
   learnSealed(

@@ -32,7 +32,7 @@ const decodedCode = (enrolled: Enrolment) => {
   return decoded.kind === "accept" ? "accept" : decoded.code;
 };
 
-const judging = suite("enrolment, judged");
+const judging = suite("enrolment, validated");
 
 judging("is accepted with every set of roles that determines E_G and E_C", () => {
   const sets: readonly (readonly MeterRole[])[] = [
@@ -47,7 +47,7 @@ judging("is accepted with every set of roles that determines E_G and E_C", () =>
   for (const roles of sets) assert.is(codeOf(testEnrolment("dep1", roles)), "accept", roles.join("+"));
 });
 
-judging("may have no meter from edition 4 on", () => {
+judging("may have no meter from protocol version 4 on", () => {
   const kinds = [3, 4].map((edition) => validateEnrolment(testEnrolment("dep1", []), verify, edition).kind);
   assert.equal(kinds, ["reject", "accept"]);
 });
@@ -85,7 +85,7 @@ judging("names a fuel on generation meters and nowhere else", () => {
   });
 });
 
-judging("is refused in a microgrid whose name is none", () => {
+judging("is refused when the microgrid's name is invalid", () => {
   assert.is(codeOf(changed({ microgridId: "My street" })), "reject ENROLMENT_MICROGRID");
 });
 
@@ -121,7 +121,7 @@ judging.run();
 
 const decoding = suite("enrolment, decoded");
 
-decoding("comes back from its bytes as it was", () => {
+decoding("round-trips through its encoding", () => {
   const decoded = decode(encode(cborEnrolment(good)), enrolment, MAX_ENROLMENT_BYTES);
   assert.equal(decoded, { kind: "accept", value: good });
 });

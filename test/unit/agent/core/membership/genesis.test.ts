@@ -1,4 +1,4 @@
-/** The genesis as a file from anywhere: read only when every part of it holds. */
+/** A genesis from an untrusted file is accepted only when every part of it is valid. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { decode, encode } from "../../../../../agent/core/codec.ts";
@@ -36,7 +36,7 @@ const codeWithSecond = (name: string, changes: Partial<EnrolmentBody>) =>
 
 const genesis = suite("genesis");
 
-genesis("comes back from its bytes as it was", () => {
+genesis("round-trips through its encoding", () => {
   assert.equal(readGenesis(encoded, verify), { kind: "accept", value: good });
 });
 
@@ -104,7 +104,7 @@ const BOUNDS: readonly (readonly [Partial<GenesisBody>, string])[] = [
 
 for (const [changes, code] of BOUNDS) {
   const [[field, value] = ["", ""]] = Object.entries(changes);
-  genesis(`with ${field} ${String(value).slice(0, 12)} is judged ${code}`, () =>
+  genesis(`with ${field} ${String(value).slice(0, 12)} gets the verdict ${code}`, () =>
     assert.is(codeWith(changes), code),
   );
 }
@@ -143,7 +143,7 @@ genesis("is refused when one gateway names a meter twice", () => {
   );
 });
 
-genesis("names the member whose enrolment does not hold", () => {
+genesis("names the member whose enrolment is invalid", () => {
   const [first, second] = members;
   assert.ok(first !== undefined && second !== undefined);
   const forged = { ...second, signature: first.signature };
@@ -166,7 +166,7 @@ genesis("is refused when a member signed it in place of the GridAdmin", () => {
   });
 });
 
-genesis("is refused when it is longer than a megabyte, and when it is none at all", () => {
+genesis("is refused when it is longer than a megabyte, or is not a genesis", () => {
   assert.is(codeOf(new Uint8Array(MAX_GENESIS_BYTES + 1)), "MESSAGE_TOO_LONG");
   assert.is(codeOf(new Uint8Array()), "NOT_CBOR");
   assert.is(codeOf(encode([])), "BAD_SHAPE");
@@ -191,7 +191,7 @@ genesis("is refused with any single bit of it flipped", () => {
   }
 });
 
-genesis("is refused when it is cut off anywhere, or has a byte too many", () => {
+genesis("is refused when it is truncated anywhere, or has an extra byte", () => {
   for (let length = 0; length < encoded.length; length += 1)
     assert.is.not(codeOf(encoded.subarray(0, length)), "accept", `${length} bytes`);
   assert.is.not(codeOf(Uint8Array.of(...encoded, 0)), "accept");

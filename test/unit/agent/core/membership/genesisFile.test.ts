@@ -1,4 +1,4 @@
-/** The genesis file of any epoch, from anywhere: read only when each epoch follows from the one before. */
+/** An untrusted genesis file of any epoch is accepted only when each epoch follows from the previous one. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { ZERO_HASH } from "../../../../../agent/core/hash.ts";
@@ -61,7 +61,7 @@ test("of a street that was never recovered is the genesis itself", () => {
   assert.equal(encodeGenesisFile(fileWith()), bytes);
 });
 
-test("comes back from its bytes as it was, with the block that it adopts", () => {
+test("round-trips through its encoding, with the block that it adopts", () => {
   const prepared = { round: round(3), hash };
   const file = { ...fileWith(recoveryOf({ prepared })), adopted };
   assert.equal(openGenesisFile(encodeGenesisFile(file), verify), { kind: "accept", value: file });
@@ -145,7 +145,7 @@ test("refuses a recovery with any part changed after it was signed", () => {
   }
 });
 
-test("refuses more epochs than there may be, without reading on", () => {
+test("refuses too many epochs without reading further", () => {
   let bytes = encodeGenesis(genesis);
   const recoveries = [];
   let before = first;
@@ -161,14 +161,14 @@ test("refuses more epochs than there may be, without reading on", () => {
   assert.is(read.kind === "reject" && read.code, "RECOVERY_EPOCH");
 });
 
-test("the epoch of a height is the last one that goes on from below it", () => {
+test("the epoch of a height is the last one that starts from a lower height", () => {
   const epochs = epochsOf(fileWith(recoveryOf({ prepared: { round: round(0), hash } })));
   const numbers = [0, 1, 7, 8, 9, 100].map((at) => epochAt(epochs, height(at)).number);
   assert.equal(numbers, [0, 0, 0, 0, 1, 1]);
   assert.equal(baseOf(recoveryOf()), { height: 7, hash });
 });
 
-test("who is declared lost is no member of the new epoch, and its signatures are bound to it", () => {
+test("a member that is declared lost is not in the new epoch, and signatures are bound to that epoch", () => {
   const recovery = recoveryOf();
   const roster = rosterOf(genesis.body, recovery.roster, epochOf(recovery));
   assert.is(roster.members.length, 2);

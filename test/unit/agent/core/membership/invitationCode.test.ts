@@ -33,7 +33,7 @@ test("carries names and IPv6", () => {
   assert.equal(readInvitation(showInvitation(said)), accept(said));
 });
 
-test("a wrong character, or an end that is missing, is noticed at every place", () => {
+test("a wrong character or a missing end is detected at every position", () => {
   for (const [at, character] of [...CODE].entries()) {
     assert.equal(readInvitation(CODE.slice(0, at)), MISTYPED);
     assert.equal(
@@ -43,12 +43,12 @@ test("a wrong character, or an end that is missing, is noticed at every place", 
   }
 });
 
-test("no way, too many, or one that is none are refused although the check holds", () => {
+test("no address, too many addresses or an invalid one are refused despite a valid checksum", () => {
   for (const ways of [[], [WAY, WAY, WAY, WAY], ["/dns4/a b/tcp/1"], ["/unix/a/tcp/1"], ["/ip4/1.2.3/tcp/1"]])
     assert.equal(readInvitation(showInvitation({ ...SAID, routes: ways })), MISTYPED);
 });
 
-test("whatever is altered gives other keys", () => {
+test("any change gives different keys", () => {
   const changes = [
     {},
     { untilSeconds: 1 },
@@ -60,7 +60,7 @@ test("whatever is altered gives other keys", () => {
   assert.is(new Set(keys.map(String)).size, 2 * changes.length);
 });
 
-test("one of a later version is not taken for mistyped", () => {
+test("a code of a later version is not reported as mistyped", () => {
   // The byte 02, and the first three of its SHA-256: db c1 b4.
   assert.equal(readInvitation("0BDW3D0"), { kind: "reject", code: "INVITATION_NEWER" });
 });

@@ -1,4 +1,4 @@
-/** What founder and neighbour prove to each other, and what a stranger cannot. */
+/** What the founder and a neighbour prove to each other, and what a third party cannot prove. */
 import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -36,7 +36,7 @@ const NEIGHBOUR = { name: "haus2", publicKey: publicKeyOf(new Uint8Array(32).fil
 const bytesOf = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
 const code = bytesOf(5).map(shortCodeOf);
 
-/** Both sides as they are in the product; each has drawn its own bytes. */
+/** Runs both sides as the product does, each with its own random bytes. */
 function run(
   typed: ShortCode,
   shown: ShortCode,
@@ -56,7 +56,7 @@ function run(
 
 const drawn = fc.tuple(bytesOf(16), bytesOf(64), bytesOf(64));
 
-test("who knows the code has the neighbour's keys, and nobody else has", () => {
+test("only a peer that knows the code derives the neighbour's keys", () => {
   const isProven = fc.property(code, code, drawn, (shown, typed, random) => {
     const { founders, neighbours } = run(typed, shown, random);
     if (founders === null || neighbours === null) return assert.unreachable();
@@ -68,7 +68,7 @@ test("who knows the code has the neighbour's keys, and nobody else has", () => {
   fc.assert(isProven, { seed, numRuns: 10 });
 });
 
-test("whoever changes on the way who asks, or for which street, is found out", () => {
+test("a change in transit to the requester or the street is detected", () => {
   const shown = shortCodeOf(new Uint8Array(5));
   const { said, founders, answers } = run(shown, shown, [
     new Uint8Array(16),
@@ -80,7 +80,7 @@ test("whoever changes on the way who asks, or for which street, is found out", (
   assert.not.equal(misled, founders);
 });
 
-test("a note is taken with its key, kind, id and content, and with nothing else", () => {
+test("a note is accepted only with its own key, kind, id and content", () => {
   const isBound = fc.property(bytesOf(NOTE_KEY_BYTES), bytesOf(16), fc.uint8Array(), (key, id, content) => {
     const read = readNote(writeNote("genesis", key, id, content), 1_000);
     if (read.kind !== "accept") return assert.unreachable();
@@ -98,7 +98,7 @@ test("a note is taken with its key, kind, id and content, and with nothing else"
   fc.assert(isBound, { seed });
 });
 
-test("no bytes from a stranger are more than refused", () => {
+test("arbitrary bytes from an unknown peer are refused without an exception", () => {
   const isRefused = fc.property(fc.uint8Array({ maxLength: 600 }), (sent) => {
     for (const read of [readHello, readAnswer, readFounder, readParty]) assert.is(read(sent).kind, "reject");
     assert.is(readNote(sent, 100).kind, "reject");
@@ -115,7 +115,7 @@ test("a first message is read as it was written, and bounded", () => {
   assert.is(readParty(partyData({ ...NEIGHBOUR, name: "a\nb" })).kind, "reject");
 });
 
-test("the fifth wrong code closes the door for a minute, and five more are counted anew", () => {
+test("the fifth wrong code locks pairing for a minute, and then the count starts again", () => {
   let door = NO_LOCKOUT;
   for (let guess = 1; guess < 5; guess += 1) {
     door = afterWrongCode(door, 1_000);

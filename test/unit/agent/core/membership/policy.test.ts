@@ -1,4 +1,7 @@
-/** Policies by themselves: one encoding, two signatures, and what each must hold. @source docs/reference/protocol/settlement.md, "Policy" */
+/**
+ * Policies outside a ledger: their encoding, their two signatures, and their validity rules.
+ * @source docs/reference/protocol/settlement.md, "Policy"
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { nodeVerifier } from "../../../../../agent/adapters/signer/nodeVerifier.ts";
@@ -43,7 +46,7 @@ const codeOf = (changes: Partial<Policy>, key = "regulator") => {
 
 const policies = suite("policy");
 
-policies("comes back from its bytes as it was", () => {
+policies("round-trips through its encoding", () => {
   const signed = signPolicy(full);
   const read = decode(encode(cborSignedPolicy(signed)), signedPolicy, 100_000);
   assert.equal(read, { kind: "accept", value: signed });
@@ -76,7 +79,7 @@ policies("has another hash with another value of any field", () => {
   assert.is(new Set([...hashes, policyHash(full)]).size, changes.length + 1);
 });
 
-policies("is refused with the code of what it lacks", () => {
+policies("is refused with the code of the rule that it breaks", () => {
   const rows: readonly (readonly [Partial<Policy>, string])[] = [
     [{}, "accept"],
     [full, "accept"],

@@ -1,12 +1,12 @@
-/** Where a member says that it can be called. */
+/** The record in which a member announces its public address. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { validatePublicPeerRecord } from "../../../../../agent/core/membership/publicPeerRecord.ts";
 import { memberNamed, testContext, verify } from "../../../../support/chainBuilder.ts";
 
-const test = suite("door record");
+const test = suite("public peer record");
 
-test("one of somebody who is no member here blames nobody", () => {
+test("from a non-member is refused without blame", () => {
   const record = { member: memberNamed(testContext(2), "dep2").id, counter: 1, addresses: [] };
   const verdict = validatePublicPeerRecord(
     { record, signature: new Uint8Array(64) },

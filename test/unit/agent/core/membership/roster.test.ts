@@ -17,7 +17,7 @@ const roster = rosterOf(genesis.body);
 
 const rosters = suite("roster");
 
-rosters("stands in the order of member ids", () => {
+rosters("is ordered by member id", () => {
   const ids = roster.members.map((member) => member.id);
   assert.equal(ids, [...ids].sort());
   assert.is(new Set(ids).size, names.length);
@@ -59,7 +59,7 @@ rosters("is bound to the genesis, in epoch 0", () => {
   assert.is(roster.epoch, 0);
 });
 
-rosters("of a height has who was admitted, lacks who left, and knows who has no vote", () => {
+rosters("of a height includes admitted members, omits departed ones, and marks those without a vote", () => {
   const [first, second, third] = roster.members.map(({ id }) => id) as [MemberId, MemberId, MemberId];
   const newcomer = testEnrolment("newcomer");
   const added = enrolledMember(newcomer.body);

@@ -1,4 +1,4 @@
-/** A passphrase that passes where others listen. */
+/** Encryption of a passphrase for transfer over an untrusted network. */
 import { createHmac, createPrivateKey, createPublicKey, diffieHellman, hkdfSync } from "node:crypto";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -13,16 +13,16 @@ const RECEIVER = new Uint8Array(32).fill(5);
 const DRAWN = new Uint8Array(32).fill(9);
 const WORD = "Teekanne Geige Hafen Moos ß";
 
-const test = suite("sealed words");
+const test = suite("a sealed passphrase");
 
-test("its receiver reads it, and nobody else", () => {
+test("can be read only by its recipient", () => {
   const sealed = encryptPassphrase(WORD, passphraseKeyOf(RECEIVER), DRAWN);
   assert.is(decryptPassphrase(sealed, RECEIVER), WORD);
   assert.is(decryptPassphrase(sealed, DRAWN), null);
   assert.is(decryptPassphrase(encryptPassphrase("", passphraseKeyOf(RECEIVER), DRAWN), RECEIVER), "");
 });
 
-test("its length tells nothing, and any change is noticed", () => {
+test("does not reveal its length, and any change is detected", () => {
   const sealed = encryptPassphrase(WORD, passphraseKeyOf(RECEIVER), DRAWN);
   assert.is(sealed.length, encryptPassphrase("x", passphraseKeyOf(RECEIVER), DRAWN).length);
   for (const at of [0, 40, 1_055, sealed.length - 1])
@@ -36,7 +36,7 @@ test("a sender's key that leads to the same secret with everybody is refused", (
 });
 
 /** @source RFC 8410, section 10.3: DER of X25519 keys */
-test("OpenSSL makes the same of it", () => {
+test("matches OpenSSL", () => {
   const der = (prefix: string, key: Uint8Array) => Buffer.concat([fromHex(prefix), key]);
   const secret = der("302e020100300506032b656e04220420", RECEIVER);
   const privateKey = createPrivateKey({ key: secret, format: "der", type: "pkcs8" });

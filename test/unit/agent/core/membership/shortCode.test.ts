@@ -1,4 +1,4 @@
-/** Short codes: what five bytes become, and what people make of that when they type it. */
+/** Short codes: how five bytes are shown, and how typed variants are read. */
 import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -11,11 +11,11 @@ import {
 } from "../../../../../agent/core/membership/shortCode.ts";
 import { propertySeed } from "../../../../support/propertySeed.ts";
 
-const test = suite("claim codes");
+const test = suite("short codes");
 const seed = propertySeed("claimCode");
 const anyCode = fc.uint8Array({ minLength: SHORT_CODE_BYTES, maxLength: SHORT_CODE_BYTES }).map(shortCodeOf);
 
-/** Five bits a character, from the left, worked out by hand. */
+/** Each character has five bits, from the left. The codes are worked out from the specification. */
 const CODES: readonly (readonly [hex: string, shown: string])[] = [
   ["0000000000", "0000-0000"],
   ["ffffffffff", "ZZZZ-ZZZZ"],
@@ -42,7 +42,7 @@ test("O is read as 0, I and L as 1, in either case", () => {
 });
 
 for (const typed of ["", "K7QM-2X9", "K7QM-2X9FF", "K7QM-2X9U", "K7QM-2X9ß", "K7QM.2X9F", "К7QM-2X9F"]) {
-  test(`${JSON.stringify(typed)} is no code`, () => {
+  test(`${JSON.stringify(typed)} is not a code`, () => {
     assert.is(readShortCode(typed), null);
   });
 }

@@ -6,7 +6,7 @@ import { MAX_REMOVED, NO_DELTA, withChange } from "../../../../../agent/core/mem
 import { validateRosterChange } from "../../../../../agent/core/membership/validateRosterChange.ts";
 import { memberNamed, testContext, verify } from "../../../../support/chainBuilder.ts";
 
-const test = suite("judge roster change");
+const test = suite("validateRosterChange");
 
 const context = testContext(5);
 const { id: member } = memberNamed(context, "dep1");

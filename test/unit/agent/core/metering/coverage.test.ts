@@ -1,7 +1,7 @@
 /**
- * Coverage: what is settled of a member's closed intervals. The property plays random lines of a meter, random silence
- * and every kind of late reading against a book that knows each interval's energy, and looks for a watt-hour too many
- * or too few.
+ * Coverage records which of a member's closed intervals are settled. The property test applies random meter values,
+ * random silence and every kind of late reading, and compares the result with a model that knows each interval's energy
+ * to the watt-hour.
  */
 import fc from "fast-check";
 import { suite } from "uvu";
@@ -39,7 +39,7 @@ const reset = (interval: number): Piece => ({ from: at(interval), to: at(interva
 const close = (coverage: Coverage, interval: number, covered: Piece | null = null, oldest = 0) =>
   closeInterval(coverage, at(interval), covered, at(oldest));
 
-/** @returns the coverage after closing these from interval 0 on; null is silence */
+/** Returns the coverage after closing these intervals, starting at 0. Null stands for silence. */
 const closed = (...pieces: readonly (Piece | null)[]): Coverage =>
   pieces.reduce<Coverage>(
     (coverage, covered, interval) => close(coverage, interval, covered),
@@ -48,7 +48,7 @@ const closed = (...pieces: readonly (Piece | null)[]): Coverage =>
 
 const table = suite("coverage");
 
-table("of intervals that join is one edge and no gap", () => {
+table("of consecutive intervals has one boundary and no gap", () => {
   assert.equal(closed(piece(0, 0, 10, 12), piece(1, 1, 12, 15)), { edge: edge(15), gaps: [], swaps: [] });
 });
 
@@ -83,7 +83,7 @@ table("of a reset joins nothing, before or after", () => {
   assert.equal(close(covered, 3).gaps.at(-1), { from: 3, to: 3, before: null, after: null, swaps: [] });
 });
 
-table("lets the next interval follow only from the edge", () => {
+table("lets the next interval follow only from the boundary registers", () => {
   const covered = closed(piece(0, 0, 10, 12));
   assert.ok(follows(covered, at(1), piece(1, 1, 12, 13)));
   assert.not(follows(covered, at(1), piece(1, 1, 13, 13)));
@@ -127,7 +127,7 @@ table("joins only where it touches", () => {
   assert.not(joins(gap, piece(4, 5, 0, 29)));
 });
 
-table("has a span to state only where both ends are known and nothing fell", () => {
+table("offers a catch-up reading only where both ends are known and no register fell", () => {
   const gap = { from: at(1), to: at(5), before: edge(12), after: edge(30), swaps: [] };
   assert.ok(canCatchUp(gap));
   assert.ok(canCatchUp({ ...gap, after: edge(12) }));
@@ -137,7 +137,7 @@ table("has a span to state only where both ends are known and nothing fell", () 
   assert.not(canCatchUp({ ...gap, after: { registers: [], carry: wh(0n) } }));
 });
 
-table("gives a gap up 35 days after its end, however long it is", () => {
+table("drops a gap 35 days after its end, however long it is", () => {
   assert.is(oldestOpen(at(10_000), 900_000), 10_000 - 3_360);
   assert.is(oldestOpen(at(5), 900_000), 0);
   const gapped = closed(null, null, piece(2, 2, 5, 6));
@@ -158,7 +158,7 @@ table("keeps the newest gaps when there are too many", () => {
   assert.is(split.gaps.length, 5);
 });
 
-/** What is tried to be settled of a meter that reads `registers[k]` at the beginning of interval k. */
+/** An attempt to settle energy of a meter that reads `registers[k]` at the start of interval k. */
 type Try = {
   readonly kind: "time" | "late";
   readonly from: number;

@@ -15,7 +15,7 @@ import { propertySeed } from "../../../../support/propertySeed.ts";
 
 const seed = propertySeed("energy");
 
-/** A meter whose registers grow by these, from a start that must not matter. */
+/** Returns a meter whose registers grow by these amounts from an arbitrary start. */
 function span(role: MeterRole, ...deltas: readonly number[]): MeterPeriod {
   const start = deltas.map((_, index) => wh(1_000_000n + BigInt(index)));
   return { role, start, end: start.map((value, index) => wh(value + BigInt(deltas[index] ?? 0))) };

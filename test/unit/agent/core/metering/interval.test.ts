@@ -33,7 +33,7 @@ intervals("begin at whole quarters of an hour of UTC", () => {
 
 intervals("of the epoch's first instant is 0", () => assert.is(intervalAt(unixMs(0), 1_000), 0));
 
-intervals("beyond what an instant can say are refused, not rounded", async () => {
+intervals("beyond the range of an instant are refused, not rounded", async () => {
   await failsWith(() => intervalEndMs(intervalIndex(2 ** 53 - 1), QUARTER_MS), "UNIT_OUT_OF_RANGE");
   await failsWith(() => laterInterval(intervalIndex(2 ** 53 - 1), 1), "UNIT_OUT_OF_RANGE");
 });

@@ -136,7 +136,7 @@ missing("when a register is beyond all that a meter can have counted, at either 
   assert.is(reasonOf([sampled(START_MS, beyond)], [sampled(END_MS)]), "meter-error");
 });
 
-missing("when two meters disagree by more than the connection can carry, and the carry begins anew", () => {
+missing("when two meters disagree by more than the connection can carry, which resets the carry", () => {
   const both = (atMs: number, exported: bigint, generated: bigint) => [
     sampled(atMs, { role: "grid", registers: [wh(0n), wh(exported)] }),
     sampled(atMs, { role: "generation", registers: [wh(generated)] }),
@@ -183,7 +183,7 @@ const STUCK: readonly (readonly [
   ["while power flows at one end only", { activePowerW: 0 }, { activePowerW: 900 }, false],
   ["while power flows the other way", { activePowerW: -500 }, { activePowerW: -500 }, false],
   ["while power turns round", { activePowerW: 500 }, { activePowerW: -500 }, false],
-  ["of a meter that tells no power", {}, { activePowerW: 900 }, false],
+  ["of a meter that reports no power", {}, { activePowerW: 900 }, false],
   [
     "for less than ten of its steps",
     { activePowerW: 300 },
@@ -222,7 +222,7 @@ for (const [name, start, end, isStuck] of STUCK) {
   });
 }
 
-stuck("is judged by metered time where the meters run faster", () => {
+stuck("is checked by metered time where the meters run faster", () => {
   const fast = { ...LIMITS, timeLapse: 180 };
   const power = { activePowerW: 1 };
   const { content } = intervalContent(

@@ -1,4 +1,4 @@
-/** The time of a quorum: what liars and stragglers cannot move. */
+/** The time of a quorum, which Byzantine and slow voters cannot shift. */
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -9,7 +9,7 @@ import { propertySeed } from "../../../../support/propertySeed.ts";
 const seed = propertySeed("peer time");
 const test = suite("core/metering/peerTime");
 
-test("is the median of as many as are needed", () => {
+test("is the median of the required number of voters", () => {
   assert.is(agreedOffset([], 1), null);
   assert.is(agreedOffset([5], 1), 5);
   assert.is(agreedOffset([5], 2), null);
@@ -17,14 +17,14 @@ test("is the median of as many as are needed", () => {
   assert.is(agreedOffset([40, 10, 20, 30], 3), 20);
 });
 
-test("is nobody's where too many are apart", () => {
+test("is unknown when too many voters disagree", () => {
   assert.is(agreedOffset([0, MAX_CLOCK_DIFFERENCE_MS, 500], 3), 500);
   assert.is(agreedOffset([0, 2 * MAX_CLOCK_DIFFERENCE_MS + 1, MAX_CLOCK_DIFFERENCE_MS], 3), null);
   assert.is(agreedOffset([0, 0, 3_600_000], 3), null, "two of three are no quorum");
   assert.is(agreedOffset([0, 0, 0, 3_600_000], 3), 0);
 });
 
-test("lies among the honest, however f of n voters lie", () => {
+test("lies within the honest voters' range, whatever f of n voters report", () => {
   const street = fc.integer({ min: 3, max: 40 }).chain((n) => {
     const faulty = Math.floor((n - 1) / 3);
     const others = n - 1;

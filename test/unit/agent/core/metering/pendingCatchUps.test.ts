@@ -1,4 +1,4 @@
-/** Which gaps a gateway spans: those that nothing of its own will fill, and of which both ends are known. */
+/** A gateway sends catch-up readings for gaps whose ends are both known and that its own readings will not fill. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BoundaryRegisters } from "../../../../../agent/core/metering/boundaryRegisters.ts";
@@ -16,7 +16,7 @@ import {
   verify,
 } from "../../../../support/chainBuilder.ts";
 
-const test = suite("gaps to span");
+const test = suite("gaps that need a catch-up reading");
 
 const context = testContext(1);
 const member = memberNamed(context, "dep1");
@@ -34,7 +34,7 @@ const spansOf = (gaps: readonly Gap[], pending: readonly Reading[] = []) =>
     interval,
   ]);
 
-test("are spanned from the registers before to those after, as a reading that is accepted", () => {
+test("are covered from the registers before to those after, by a reading that is accepted", () => {
   const [span] = pendingCatchUps(member, { edge: edge(20), gaps: [GAP], swaps: [] }, []);
   assert.equal(span, {
     interval: at(4),
@@ -48,7 +48,7 @@ test("are spanned from the registers before to those after, as a reading that is
   assert.is(validateReading(signed, context.roster, context.genesis, verify).kind, "accept");
 });
 
-test("wait for their other end, and are left where a register fell", () => {
+test("wait until their end is known, and are skipped where a register fell", () => {
   for (const gap of [
     { ...GAP, after: null },
     { ...GAP, before: null },
@@ -57,7 +57,7 @@ test("wait for their other end, and are left where a register fell", () => {
     assert.equal(spansOf([gap]), []);
 });
 
-test("wait for own readings inside them, whatever states energy or a reset there, and for nothing else", () => {
+test("wait only for the gateway's own readings inside them that state energy or a reset", () => {
   const span = { kind: "spanning", from: at(1), meters: [] } as const;
   for (const waiting of [
     own(2, measured([1, 1])),
@@ -75,7 +75,7 @@ test("wait for own readings inside them, whatever states energy or a reset there
   assert.equal(spansOf([GAP], elsewhere), [[at(2), at(4)]]);
 });
 
-test("are spanned one by one, oldest first", () => {
+test("are covered one by one, oldest first", () => {
   const later = { ...GAP, from: at(7), to: at(7) };
   assert.equal(spansOf([GAP, later]), [
     [at(2), at(4)],

@@ -29,7 +29,7 @@ const read = (encoded: Uint8Array) => decode(encoded, signedReading, MAX_READING
 const energy = fc.bigInt({ min: 0n, max: 2n ** 62n }).map(wh);
 const signedEnergy = fc.bigInt({ min: -(2n ** 62n), max: 2n ** 62n }).map(wh);
 const offset = fc.integer({ min: -86_400_000, max: 86_400_000 });
-/** As many registers at the end as at the start, which is all that the flat list can say. */
+/** Generates a meter with equally many registers at the start and the end, as the flat list requires. */
 const meter = fc
   .tuple(fc.nat(3), fc.nat(0xffff_ffff), fc.array(fc.tuple(energy, energy), { maxLength: 2 }))
   .map(([place, resolutionMilliWh, registers]) => ({
@@ -71,7 +71,7 @@ const plain = (signed: SignedReading): SignedReading => structuredClone(signed);
 
 const readings = suite("reading");
 
-readings("comes back from its bytes as it was, whatever it states", () => {
+readings("round-trips through its encoding, whatever it states", () => {
   const holds = (signed: SignedReading) => {
     const encoded = encodeReading(signed);
     assert.ok(encoded.length <= MAX_READING_BYTES, `${encoded.length} bytes`);
@@ -80,7 +80,7 @@ readings("comes back from its bytes as it was, whatever it states", () => {
   fc.assert(fc.property(anyReading, holds), { seed, numRuns: 2_000 });
 });
 
-readings("is refused or differs with any single bit flipped, and no cut of it is read", () => {
+readings("is refused or differs with any single bit flipped, and is refused when truncated", () => {
   const encoded = encodeReading(good);
   for (let bit = 0; bit < encoded.length * 8; bit += 1) {
     const altered = Uint8Array.from(encoded);

@@ -1,4 +1,4 @@
-/** Which way a meter counts: every finding, and that a turn of the flow is no fault. */
+/** The check of a meter's direction: every finding, and that a reversal of the flow is not a fault. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { MeterRole } from "../../../../../agent/core/membership/enrolment.ts";
@@ -26,8 +26,13 @@ const CASES: readonly Case[] = [
   ["a generator's meter exports", EXPORTS, "generation", { kind: "agrees", direction: "export" }],
   ["a load's meter that exports is turned round", EXPORTS, "consumption", reversed("export")],
   ["a generator's meter that imports is turned round", IMPORTS, "generation", reversed("import")],
-  ["at the grid somebody must say", IMPORTS, "grid", { kind: "ask", direction: "import" }],
-  ["without a role somebody must say", EXPORTS, null, { kind: "ask", direction: "export" }],
+  ["a grid meter needs the installer's answer", IMPORTS, "grid", { kind: "ask", direction: "import" }],
+  [
+    "a meter without a role needs the installer's answer",
+    EXPORTS,
+    null,
+    { kind: "ask", direction: "export" },
+  ],
   [
     "negative power with an import counter that advances is no matter of mounting",
     [
@@ -72,7 +77,7 @@ const CASES: readonly Case[] = [
   ],
   ["nothing was seen", [], "grid", { kind: "no-current" }],
   [
-    "a counter without a register for power speaks alone",
+    "a counter decides alone when there is no power register",
     [
       [null, 100, null],
       [null, 101, null],
@@ -81,7 +86,7 @@ const CASES: readonly Case[] = [
     { kind: "agrees", direction: "import" },
   ],
   [
-    "what was counted before the flow turned says nothing, also when it is told a moment late",
+    "energy from before the flow reversed is ignored, even when the meter reports it a moment late",
     [
       [-800, 100, 5],
       [-800, 100, 6],
@@ -112,7 +117,7 @@ for (const [name, rows, role, finding] of CASES)
     assert.equal(checkSign(rows.map(sampleOf), role), finding);
   });
 
-test("looking longer is of use only while nothing was told", () => {
+test("further sampling helps only while there is no finding", () => {
   assert.equal(
     CASES.map(([, rows, role]) => checkSign(rows.map(sampleOf), role)).filter(
       (found) => !isSignSettled(found),

@@ -1,4 +1,4 @@
-/** Swapped meters: the span over a swap, what cannot be one, and that every base adds up. */
+/** Meter swaps: catch-up readings across a swap, invalid swaps, and that the totals add up. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { decode, encode } from "../../../../../agent/core/codec.ts";
@@ -81,7 +81,7 @@ const OVER_ONE = ((): Coverage => {
 
 const test = suite("meter swap");
 
-test("a span goes on counting from the old meter's end, and its edge is what the new meter shows", () => {
+test("a catch-up reading continues from the old meter's end, and its boundary is the new meter's value", () => {
   const [span, ...others] = pendingCatchUps(dep1, OVER_ONE, []);
   assert.equal(others, []);
   assert.equal(span?.content, {
@@ -104,7 +104,7 @@ test("a span goes on counting from the old meter's end, and its edge is what the
   assert.equal(coverLate(OVER_ONE, covered!, at(3)).gaps, []);
 });
 
-test("a span that does not count on from the old meter's end does not join", () => {
+test("a catch-up reading that does not continue from the old meter's end does not join", () => {
   const [span] = pendingCatchUps(dep1, OVER_ONE, []);
   const [generation, consumption] = span!.content.meters;
   for (const end of [25n, 1_149n, 1_151n]) {
@@ -130,7 +130,7 @@ test("no reading of the swap's interval alone is settled, in time or late", () =
   }
 });
 
-test("what the old meter measured late joins the old edge, what the new one measured the new edge", () => {
+test("late readings of the old meter join the old boundary, and those of the new meter the new boundary", () => {
   let coverage = close(NOTHING_CLOSED, 0, piece(0, 0, edge(10, 1_000), edge(10, 1_100)));
   for (const steps of [1, 2, 3]) coverage = close(coverage, steps, null);
   coverage = swapped(coverage, swapOf(2, 1_160, 5), 4);
@@ -154,7 +154,7 @@ test("what the old meter measured late joins the old edge, what the new one meas
   assert.equal(pendingCatchUps(dep1, coverage, [])[0]?.content.meters[1]?.end, [1_170n]);
 });
 
-test("a counter that fell on either meter is not spanned", () => {
+test("a counter that fell on either meter gets no catch-up reading", () => {
   const gap: Gap = {
     from: at(1),
     to: at(1),
@@ -170,7 +170,7 @@ test("a counter that fell on either meter is not spanned", () => {
   assert.not(canCatchUp({ ...gap, swaps: [swapOf(1, 1_130, 5), swapOf(1, 4, 20)] }));
 });
 
-test("one is refused where nothing is open, below what the old meter showed, and when too many wait", () => {
+test("is refused without an open gap, below the old meter's last value, and when too many are pending", () => {
   const settled = close(NOTHING_CLOSED, 0, piece(0, 0, edge(10, 1_000), edge(10, 1_100)));
   assert.is(refusalOf(settled, swapOf(0, 1_130, 5), 1), "SWAP_SETTLED");
   assert.is(refusalOf(settled, swapOf(1, 1_099, 5), 1), "SWAP_BELOW_LAST");
@@ -193,7 +193,7 @@ test("both meters in one interval, and one twice, add up", () => {
   assert.ok(hasOnlyRisen([[wh(490n)], [wh(1_100n)]], swaps, shown));
 });
 
-test("comes back from its bytes", () => {
+test("round-trips through its encoding", () => {
   const swap = swapOf(7, 1_130, 5);
   assert.equal(decode(encode(cborSwap(swap)), swapDecoder, 100), { kind: "accept", value: swap });
 });

@@ -1,4 +1,4 @@
-/** Every rule a reading must satisfy, each shown refusing what breaks it and nothing less. */
+/** Every rule for a reading, with inputs on both sides of its limit. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { ledgerContext } from "../../../../../agent/core/ledger/state/context.ts";
@@ -41,7 +41,7 @@ function codeOf(content: Reading["content"], changes: Partial<Reading> = {}, nam
   return judged.kind === "accept" ? "accept" : `${judged.kind} ${judged.code}`;
 }
 
-const alone = suite("reading, judged alone");
+const alone = suite("reading, validated alone");
 
 alone("of an enrolled gateway is accepted, measured or missing", () => {
   assert.is(codeOf(measured([500, 300])), "accept");
@@ -92,17 +92,14 @@ alone("of an interval before the first is rejected", () => {
   assert.is(codeOf(MISSING, { interval: intervalIndex(FIRST_INTERVAL - 1) }), "reject READING_BEFORE_FIRST");
 });
 
-alone(
-  "is settled under the time of NTP or of the other gateways, not under one that nobody has placed",
-  () => {
-    for (const [time, code] of [
-      ["synchronised", "accept"],
-      ["peers", "accept"],
-      ["relative", "ignore READING_UNPLACED"],
-    ] as const)
-      assert.is(codeOf(measured([500, 300]), { time }), code);
-  },
-);
+alone("is settled with time from NTP or the other gateways, but not with an unverified clock", () => {
+  for (const [time, code] of [
+    ["synchronised", "accept"],
+    ["peers", "accept"],
+    ["relative", "ignore READING_UNPLACED"],
+  ] as const)
+    assert.is(codeOf(measured([500, 300]), { time }), code);
+});
 
 const meters = measured([500, 300]).meters as [MeterRegisters, MeterRegisters];
 const [first, second] = meters;
@@ -168,7 +165,7 @@ for (const [name, changes] of Object.entries(INCONSISTENT)) {
   });
 }
 
-alone("with more than the connection's rating is accepted: the settlement sets it apart", () => {
+alone("with more than the connection's rating is accepted, because the settlement excludes it", () => {
   assert.is(codeOf(measured([1_000_000, 300])), "accept");
 });
 
@@ -264,7 +261,7 @@ after("of a later interval is accepted as it is: what lies before it is not sett
   assert.is(successionOf(shiftedReading, 6, SETTLED), "accept");
 });
 
-after("is no span: a gap is spanned when it is closed", () => {
+after("cannot be a catch-up reading, which needs a closed gap", () => {
   assert.is(successionOf(spanned(5), 5, SETTLED), "ignore READING_OPEN_INTERVAL");
   assert.is(successionOf(spanned(4), 7, SETTLED), "ignore READING_OPEN_INTERVAL");
 });
@@ -348,7 +345,7 @@ late("is settled once: neither it nor anything over it is taken again", () => {
 
 const contradiction = suite("contradiction");
 
-contradiction("is two statements of one member on one interval", () => {
+contradiction("is two different statements by one member for one interval", () => {
   const one = testReading(context, "dep1", measured([500, 300]));
   const other = testReading(context, "dep1", MISSING);
   assert.ok(contradicts(one, other));
@@ -362,7 +359,7 @@ contradiction("is two statements of one member on one interval", () => {
 });
 
 contradiction(
-  "is nothing that spans: neither beside a reading of its last interval, nor beside another span",
+  "does not arise between a catch-up reading and a reading of its last interval, or another catch-up reading",
   () => {
     const one = testReading(context, "dep1", MISSING);
     const span = testReading(context, "dep1", spanned(0));

@@ -1,4 +1,6 @@
-/** Who pays for late energy, and the standing charge of an interval; figures worked out by hand. */
+/**
+ * Who pays for late energy, and the standing charge of an interval. The figures are worked out from the specification.
+ */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -37,7 +39,7 @@ type Moves = readonly (readonly [account: number, from: number, register?: bigin
 const CASES: readonly (readonly [string, Moves, string])[] = [
   ["of a vacant flat is the house's", [], "house 300 -100"],
   [
-    "is of who held the flat then, not of who does now",
+    "is charged to the tenant of that time, not the current one",
     [
       [1, 0],
       [2, 20],
@@ -45,7 +47,7 @@ const CASES: readonly (readonly [string, Moves, string])[] = [
     "0001 300 -100",
   ],
   [
-    "is of who moved in as it began",
+    "is charged to the tenant who moved in when it began",
     [
       [1, 0],
       [2, 10],
@@ -61,7 +63,7 @@ const CASES: readonly (readonly [string, Moves, string])[] = [
     "house 300 -100",
   ],
   [
-    "is divided at a register read by eye",
+    "is divided at a manually read register",
     [
       [1, 0],
       [2, 15, 1_100n],
@@ -124,7 +126,7 @@ test("any 96 quarter-hours come to the daily standing charge", () => {
   );
 });
 
-test("as many of the longest step as are allowed fit a transaction, and are read back", () => {
+test("the maximum number of the longest step fits a transaction, and round-trips", () => {
   const most = intervalIndex(Number.MAX_SAFE_INTEGER);
   const step: AccountStep = {
     kind: "bill",

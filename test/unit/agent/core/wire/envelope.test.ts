@@ -1,4 +1,4 @@
-/** The envelope of gossip: version, microgrid, message; well-formed and bounded, or refused. */
+/** The gossip envelope holds a version, a microgrid and a message. A malformed or oversized envelope is refused. */
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -41,7 +41,7 @@ const codeOf = (channel: WireChannel, bytes: Uint8Array) => {
 
 const wire = suite("wire");
 
-wire("brings a reading and a vote as they were sent", () => {
+wire("round-trips a reading and a vote", () => {
   assert.equal(
     readWire("readings", readingBytes, chainId, () => electors),
     {
@@ -100,7 +100,7 @@ wire("refuses a nesting bomb inside the message", () => {
   assert.is(codeOf("votes", encode([1, mark, new Uint8Array(500_000).fill(0x81)])), "reject BAD_SHAPE");
 });
 
-wire("judges any bytes without a throw, on their own and inside an envelope", () => {
+wire("never throws on arbitrary bytes, alone or inside an envelope", () => {
   const holds = (bytes: Uint8Array) => {
     for (const channel of ["readings", "transactions", "votes"] as const) {
       assert.ok(codeOf(channel, bytes).startsWith("reject "));
@@ -110,7 +110,7 @@ wire("judges any bytes without a throw, on their own and inside an envelope", ()
   fc.assert(fc.property(fc.uint8Array({ maxLength: 300 }), holds), { seed, numRuns: 2_000 });
 });
 
-wire("gives nothing else for a message with one byte changed than a refusal or another message", () => {
+wire("a message with one byte changed is refused or decodes to a different message", () => {
   for (const [channel, bytes, value] of [
     ["readings", readingBytes, { kind: "reading", signed }],
     ["votes", voteBytes, { kind: "vote", message: vote }],

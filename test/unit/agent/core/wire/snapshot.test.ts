@@ -38,7 +38,7 @@ const requested = (fields: Cbor) => {
   return read.kind === "accept" ? read.value : `${read.kind} ${read.code}`;
 };
 
-request("reads what was written: the newest, or a piece of one", () => {
+request("round-trips a request for the newest snapshot or for one piece", () => {
   for (const wanted of [
     { kind: "piece", height: null, offset: 0 },
     { kind: "piece", height: height(Number.MAX_SAFE_INTEGER), offset: MAX_STATE_BYTES },
@@ -91,7 +91,7 @@ piece("reads what was written, with and without its proof", () => {
     assert.equal(told(encodeSnapshotPiece(one, roster.chainId)), one);
 });
 
-piece("costs no more beside its bytes than is reckoned with", () => {
+piece("stays within the assumed overhead", () => {
   const bytes = new Uint8Array(200_000);
   const at = height(Number.MAX_SAFE_INTEGER);
   const one = { height: at, totalBytes: MAX_STATE_BYTES, offset: MAX_STATE_BYTES, bytes, proof: null };
@@ -117,7 +117,7 @@ piece("refuses another microgrid and what is out of bounds", () => {
   assert.is(told(new Uint8Array(MAX_BYTES + 1)), "reject MESSAGE_TOO_LONG");
 });
 
-piece("no bytes make it throw", () => {
+piece("never throws on arbitrary bytes", () => {
   const right = encodeSnapshotPiece(PIECE, roster.chainId);
   const flipped = fc
     .tuple(fc.nat(right.length - 1), fc.integer({ min: 1, max: 255 }))

@@ -90,7 +90,7 @@ test("refuses what is out of bounds", () => {
   assert.is(refusal(new Uint8Array(MAX_BYTES + 1)), "reject MESSAGE_TOO_LONG");
 });
 
-test("costs no more beside its entries than is reckoned with", () => {
+test("stays within the assumed overhead", () => {
   const votes = Array.from({ length: MAX_ANSWERED.votes }, () => new Uint8Array(30));
   const blocks = Array.from({ length: MAX_ANSWERED.blocks }, () => ({
     block: new Uint8Array(300),
@@ -113,7 +113,7 @@ test("costs no more beside its entries than is reckoned with", () => {
   assert.ok(full.length - own <= reckoned);
 });
 
-test("no bytes make it throw", () => {
+test("never throws on arbitrary bytes", () => {
   const right = encodeSyncAnswer(ANSWER, CHAIN_ID);
   const anyBytes = fc.uint8Array({ maxLength: 200 });
   const flipped = fc

@@ -68,7 +68,7 @@ function refusal(received: Uint8Array): string {
   return read.kind === "accept" ? "accept" : `${read.kind} ${read.code}`;
 }
 
-/** The fields of a right request with some replaced. */
+/** Encodes a valid request with some fields replaced. */
 function fieldsWith(changes: Readonly<Record<number, Cbor>>): Uint8Array {
   const mark = new Uint8Array(Buffer.from(roster.chainId, "hex")).subarray(0, 8);
   const fields: Cbor[] = [1, mark, 0, 41, 2, 1_041, [], [], [], [], [], []];
@@ -90,7 +90,7 @@ test("is the version, the mark of the chain, the epoch, and then what is held", 
   assert.equal(votes, fieldsWith({ 6: [[0, ...bitmaps]] }));
 });
 
-test("of one with another head says where it stands, and nothing of what it holds", () => {
+test("to a peer with another head states only the sender's position, not what it holds", () => {
   const read = readSyncRequest(encodeSyncRequest(SUMMARY, roster), roster, height(40));
   const { head, round: atRound, nextInterval } = SUMMARY;
   const nothing = { votes: [], bodies: [], wanted: [], readings: [], transactions: new Map(), late: [] };
@@ -143,7 +143,7 @@ test("refuses what is out of bounds", () => {
   assert.is(refusal(new Uint8Array()), "reject NOT_CBOR");
 });
 
-/** As many late readings as are held at most, of intervals of a second up to 35 days ago. */
+/** The maximum number of late readings per member, for one-second intervals up to 35 days ago. */
 const LATE_EACH = Math.floor(MAX_LATE_REPORTED / 200);
 const lateBy = (place: number, age: number) => intervalIndex(2 ** 40 - 3_024_000 + place * 8 + age);
 
@@ -184,7 +184,7 @@ test("is cut to its newest entries, and fits the limit for 200 members with ever
   assert.equal(read.value.late, full.late);
 });
 
-test("no bytes make it throw", () => {
+test("never throws on arbitrary bytes", () => {
   const right = encodeSyncRequest(SUMMARY, roster);
   const anyBytes = fc.uint8Array({ maxLength: 200 });
   const flipped = fc

@@ -1,4 +1,4 @@
-/** Blocks as bytes, and the root that commits to every fact of their body. */
+/** The encoding of blocks, and the root that commits to every fact in their body. */
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -44,7 +44,7 @@ function chainOf(context = islanded): ChainBuilder {
 
 const blocks = suite("block");
 
-blocks("comes back from its bytes as it was, islanded and grid-tied", () => {
+blocks("round-trips through its encoding, islanded and grid-tied", () => {
   for (const context of [islanded, tied]) {
     for (const { block } of chainOf(context).blocks)
       assert.equal(readBlock(encodeBlock(block)), { kind: "accept", value: block });
@@ -57,7 +57,7 @@ const did: fc.Arbitrary<Did> = fc.oneof(
 );
 const street = fc.record({ dep1: did, dep2: did, dep3: did, dep4: did });
 
-blocks("of random intervals come back as they were, within the bound a DSO counts with", () => {
+blocks("round-trips with random intervals, within the size bound that a DSO assumes", () => {
   const holds = (intervals: readonly Record<string, Did>[], isTied: boolean) => {
     const chain = new ChainBuilder(isTied ? tied : islanded);
     const { block } = chain.assemble(intervals);
@@ -156,8 +156,8 @@ const OTHER_BODIES: Readonly<Record<string, Partial<BlockBody>>> = {
   "another order": withFirst({
     orders: order === undefined ? [consumptionOrder(trade!.to, 9, 0n, 1n)] : [],
   }),
-  "a word on an order": { intervals: [{ ...first, compliance: [compliance] }, second] },
-  "a word on an order of generation": {
+  "a compliance result for an order": { intervals: [{ ...first, compliance: [compliance] }, second] },
+  "a compliance result for an order of generation": {
     intervals: [{ ...first, compliance: [{ ...compliance, kind: "generation" }] }, second],
   },
   "another limit of an order": {
@@ -197,7 +197,7 @@ const withIntervals = (intervals: readonly SettledInterval[]): Block => ({
   body: { ...body, intervals },
 });
 
-reading("is refused by value when it is none", () => {
+reading("refuses bytes that are not a block, without throwing", () => {
   assert.is(codeOf(new Uint8Array()), "NOT_CBOR");
   assert.is(codeOf(new Uint8Array(MAX_BODY_BYTES + 1)), "MESSAGE_TOO_LONG");
   assert.is(codeOf(encode([])), "BAD_SHAPE");
@@ -226,7 +226,7 @@ const OUT_OF_BOUNDS: Readonly<Record<string, Block>> = {
     header,
     body: { ...body, ...withFirst({ residuals: [{ ...residual, kind: "lost" as "bought" }] }) },
   },
-  "an unknown word on an order": {
+  "an unknown compliance result": {
     header,
     body: {
       ...body,
@@ -241,7 +241,7 @@ for (const [name, block] of Object.entries(OUT_OF_BOUNDS)) {
   reading(`refuses ${name}`, () => assert.is(codeOf(encodeBlock(block)), "BAD_SHAPE"));
 }
 
-reading("judges any bytes without a throw", () => {
+reading("never throws on arbitrary bytes", () => {
   const encoded = encodeBlock({ header, body });
   const holds = (at: number, byte: number, cut: number) => {
     codeOf(encoded.with(at % encoded.length, byte));

@@ -1,4 +1,4 @@
-/** What a block of round 0 must have, and what no honest DSO is recalled for. */
+/** What a round 0 block must contain, and which omissions never get an honest DSO recalled. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { itemsOf } from "../../../../../../agent/core/consensus/item.ts";
@@ -29,7 +29,10 @@ const GRACE_MS = 500;
 /** The interval ends at 0. */
 const TIMES: ProposalTimes = { middleOfGraceMs: 250, cutOffMs: 500, arrivedMs: 520, holdingAgeMs: 250 };
 
-/** Since when, when the proposal came, for how long it must be held, and whether it counts. */
+/**
+ * Each row has a title, when the item arrived, when the proposal arrived, the required holding time, and whether the
+ * item counts.
+ */
 const TABLE: readonly (readonly [string, number, number, number, boolean])[] = [
   ["long held", -1_000, 520, 250, true],
   ["held at the middle of the grace", 250, 520, 250, true],
@@ -45,9 +48,8 @@ for (const [what, sinceMs, arrivedMs, ageMs, counts] of TABLE)
   });
 
 /**
- * A member sends to one voter so late that the DSO, one way further, has the item only after its cut-off.
- *
- * @returns true when that voter recalls the DSO
+ * Tells whether a voter recalls the DSO when a member sends it an item so late that the DSO, one hop further, receives
+ * it after the cut-off.
  */
 function isDeposed(oneWayMs: number, ageMs: number): boolean {
   const cutOffMs = GRACE_MS;
@@ -59,13 +61,16 @@ function isDeposed(oneWayMs: number, ageMs: number): boolean {
   });
 }
 
-completeness("lets nobody depose an honest DSO by sending at the last moment; half the time would", () => {
-  for (const oneWayMs of [10, 100, 240, 260, 400, 800]) {
-    const ageMs = holdingAgeMs(GRACE_MS, 2 * oneWayMs);
-    assert.not.ok(isDeposed(oneWayMs, ageMs), `${oneWayMs} ms`);
-    if (oneWayMs > GRACE_MS / 2) assert.ok(isDeposed(oneWayMs, ageMs / 2), `${oneWayMs} ms, half`);
-  }
-});
+completeness(
+  "a last-moment item cannot get an honest DSO recalled, although it could with half the holding time",
+  () => {
+    for (const oneWayMs of [10, 100, 240, 260, 400, 800]) {
+      const ageMs = holdingAgeMs(GRACE_MS, 2 * oneWayMs);
+      assert.not.ok(isDeposed(oneWayMs, ageMs), `${oneWayMs} ms`);
+      if (oneWayMs > GRACE_MS / 2) assert.ok(isDeposed(oneWayMs, ageMs / 2), `${oneWayMs} ms, half`);
+    }
+  },
+);
 
 const context = testContext(4);
 const id = (name: string) => memberNamed(context, name).id;
@@ -123,7 +128,7 @@ completeness("does not ask for a reading that the block could not settle", () =>
   assert.is(omitted(blockOf(["dep3"]), { readings: () => [{ signed: stray, sinceMs: 0 }] }), null);
 });
 
-completeness("takes another item in its place for the item", () => {
+completeness("accepts a different item at the same position", () => {
   const { chain, blockOf, omitted, ballot } = world();
   const other = { kind: "ballot", candidate: id("dep2") } as const;
   const signed = signTransaction(context, { signer: id("dep3"), sequence: 1, content: other });
@@ -154,19 +159,22 @@ completeness("asks in a later interval of the block for what follows those befor
   assert.is(omitted(block, { readings }), `reading of dep4 for interval ${later}`);
 });
 
-completeness("names in a ROUND_CHANGE what was held in the middle of the grace, one's own too", () => {
-  const { chain, readings, ballot } = world();
-  const held = {
-    readings: readings.map((signed, index) => ({ signed, sinceMs: index === 2 ? 251 : 250 })),
-    transactions: [ballot("dep2", 1), ballot("dep2", 2)].map((signed, index) => ({
-      signed,
-      sinceMs: index * 300,
-    })),
-  };
-  const named = itemsOf(namedAtCutOff(context, chain.state, held, 250));
-  const kinds = named.map(({ kind, position }) => `${kind} ${position}`);
-  assert.equal(kinds, ["reading 1", "reading 1", "reading 1", "transaction 1"]);
-});
+completeness(
+  "a ROUND_CHANGE names what was held in the middle of the grace period, including the gateway's own items",
+  () => {
+    const { chain, readings, ballot } = world();
+    const held = {
+      readings: readings.map((signed, index) => ({ signed, sinceMs: index === 2 ? 251 : 250 })),
+      transactions: [ballot("dep2", 1), ballot("dep2", 2)].map((signed, index) => ({
+        signed,
+        sinceMs: index * 300,
+      })),
+    };
+    const named = itemsOf(namedAtCutOff(context, chain.state, held, 250));
+    const kinds = named.map(({ kind, position }) => `${kind} ${position}`);
+    assert.equal(kinds, ["reading 1", "reading 1", "reading 1", "transaction 1"]);
+  },
+);
 
 completeness("keeps what a COMMIT says is held, to be served after a restart", () => {
   const { chain, readings, ballot } = world();

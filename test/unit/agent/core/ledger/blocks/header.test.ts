@@ -22,13 +22,13 @@ test("is the same as the whole block's, with the same hash", () => {
   }
 });
 
-test("is read without what stands behind it", () => {
+test("is decoded without the body that follows it", () => {
   const encoded = encodeBlock(good);
   const altered = encoded.with(encoded.length - 1, 255);
   assert.is(codeOf(altered), "accept");
 });
 
-test("what is no header is refused", () => {
+test("bytes that are not a header are refused", () => {
   for (const bytes of [
     new Uint8Array(),
     Uint8Array.of(0x82),
@@ -41,7 +41,7 @@ test("what is no header is refused", () => {
   assert.is(codeOf(encode([[1, 2, 3], []])), "BAD_SHAPE");
 });
 
-test("no bytes make it throw", () => {
+test("never throws on arbitrary bytes", () => {
   const right = encodeBlock(good);
   const flipped = fc
     .tuple(fc.nat(300), fc.integer({ min: 1, max: 255 }))

@@ -1,4 +1,4 @@
-/** What a block owes by its certificates: no honest item left out, none that nobody can have. */
+/** The items that a block's certificates make mandatory: every honest item, and none that is unavailable. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeCommitCertificate } from "../../../../../../agent/core/consensus/certificateCodec.ts";
@@ -23,7 +23,7 @@ const owed = suite("owed items");
 
 const DID = { dep1: [500, 100], dep2: [0, 300], dep3: [0, 50], dep4: [0, 0] } as const;
 
-/** A street of n, one block on its chain, and its members by place. */
+/** Returns a street with one block on its chain, and its members by position. */
 function world(members = 4) {
   const context = testContext(members);
   const chain = new ChainBuilder(context);
@@ -46,7 +46,10 @@ function world(members = 4) {
 }
 type World = ReturnType<typeof world>;
 
-/** Judges the second block: what the votes below it hold and those of its mandate name, what it has. */
+/**
+ * Validates the second block, given the items that its parent's votes hold, that its mandate names, and that it
+ * contains.
+ */
 function verdictOf(
   { context, chain, readings }: World,
   votes: { readonly held?: readonly ItemList[]; readonly named?: readonly ItemList[] },
@@ -77,7 +80,7 @@ function verdictOf(
 
 const listed = (...items: readonly Item[]) => itemListOf(items);
 
-owed("are in the block, or nobody takes it: a reading that two of four hold", () => {
+owed("a block is refused without a reading that two of four voters hold", () => {
   const w = world();
   const held = [listed(w.reading("dep3")), listed(w.reading("dep3"))];
   assert.is(verdictOf(w, { held }, {}), "accept");
@@ -87,13 +90,13 @@ owed("are in the block, or nobody takes it: a reading that two of four hold", ()
   );
 });
 
-owed("are not those that one voter says to hold: it may lie", () => {
+owed("an item that only one voter claims to hold is not required, because that voter may be faulty", () => {
   const w = world();
   assert.is(verdictOf(w, { held: [listed(w.reading("dep3"))] }, { silent: ["dep3"] }), "accept");
   assert.is(verdictOf(w, { named: [listed(w.reading("dep3"))] }, { silent: ["dep3"] }), "accept");
 });
 
-owed("are of six voters those that three hold: two of them may be gone", () => {
+owed("with six voters an item is required when three hold it, because two of them may be offline", () => {
   const w = world(6);
   const one = listed(w.transaction("dep5"));
   assert.is(verdictOf(w, { held: [one, one] }, {}), "accept");
@@ -101,7 +104,7 @@ owed("are of six voters those that three hold: two of them may be gone", () => {
   assert.is(verdictOf(w, { held: [one, one, one] }, { transactions: [w.ballot("dep5", 1)] }), "accept");
 });
 
-owed("are in a recalling DSO's block when f + 1 ROUND_CHANGEs name them", () => {
+owed("a block after a recall must contain the items that f + 1 ROUND_CHANGEs name", () => {
   const w = world();
   const named = [listed(w.reading("dep4"), w.transaction("dep1")), listed(w.reading("dep4"))];
   assert.is(verdictOf(w, { named }, {}), "accept");
@@ -111,15 +114,22 @@ owed("are in a recalling DSO's block when f + 1 ROUND_CHANGEs name them", () => 
   );
 });
 
-owed("are met by one in conflict: two transactions of one liar make no block impossible", () => {
-  const w = world();
-  const held = [listed(w.transaction("dep2")), listed(w.transaction("dep2")), listed(w.transaction("dep2"))];
-  for (const candidate of [null, "dep1", "dep3"])
-    assert.is(verdictOf(w, { held }, { transactions: [w.ballot("dep2", 1, candidate)] }), "accept");
-  assert.is(verdictOf(w, { held }, {}), "BLOCK_OMITS_HELD transaction 1 of dep2");
-});
+owed(
+  "a conflicting item meets the requirement, so two transactions of a Byzantine signer cannot prevent a block",
+  () => {
+    const w = world();
+    const held = [
+      listed(w.transaction("dep2")),
+      listed(w.transaction("dep2")),
+      listed(w.transaction("dep2")),
+    ];
+    for (const candidate of [null, "dep1", "dep3"])
+      assert.is(verdictOf(w, { held }, { transactions: [w.ballot("dep2", 1, candidate)] }), "accept");
+    assert.is(verdictOf(w, { held }, {}), "BLOCK_OMITS_HELD transaction 1 of dep2");
+  },
+);
 
-owed("are a signer's transactions from the next one on", () => {
+owed("a signer's transactions are required from its next sequence number on", () => {
   const w = world();
   const held = [1, 2].map(() => listed(w.transaction("dep2"), w.transaction("dep2", 2)));
   assert.is(
@@ -129,7 +139,7 @@ owed("are a signer's transactions from the next one on", () => {
   assert.is(verdictOf(w, { held }, { transactions: [w.ballot("dep2", 1), w.ballot("dep2", 2)] }), "accept");
 });
 
-owed("are none that no block can have: nobody's, or at no position", () => {
+owed("an item with an unknown signer or an invalid position is never required", () => {
   const w = world();
   const strange: readonly Item[] = [
     { kind: "reading", position: 1, signer: 4 },

@@ -1,4 +1,4 @@
-/** Every refusal of a block that can be reached, each by a block that is right in all else. */
+/** Reaches every refusal of a block, each with a block that is otherwise valid. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeCommitCertificate } from "../../../../../../agent/core/consensus/certificateCodec.ts";
@@ -37,7 +37,7 @@ import {
 } from "../../../../../support/nextBlock.ts";
 import { commitCertificate, recallOf } from "../../../../../support/testCertificates.ts";
 
-const right = suite("block, right");
+const right = suite("block, valid");
 
 right("is accepted, with the state that its header names and the signatures counted", () => {
   const judged = validateBlock(context, state, encodeBlock(good), null);
@@ -53,7 +53,7 @@ right("is accepted in round 0 as fresh, and in no other round", () => {
   assert.is(codeOf(good, round(1)), "MANDATE_WRONG_ROUND");
 });
 
-right("of a recall is accepted in its round, later, and never fresh in another", () => {
+right("after a recall is accepted in its round and later, but as fresh only in its own round", () => {
   assert.is(codeOf(goodRecall, round(1)), "accept");
   assert.is(codeOf(goodRecall), "accept");
   assert.is(codeOf(goodRecall, round(0)), "MANDATE_WRONG_ROUND");
@@ -62,7 +62,7 @@ right("of a recall is accepted in its round, later, and never fresh in another",
   assert.ok(judged.kind === "accept" && judged.value.signatures === 3 + 4 + 3);
 });
 
-right("leaves an office of the recalled term, with who signed the mandate", () => {
+right("records the new term after a recall, and the signers of the mandate", () => {
   const judged = validateBlock(context, state, encodeBlock(goodRecall), null);
   assert.ok(judged.kind === "accept");
   assert.equal(judged.value.state.office, {
@@ -266,7 +266,7 @@ const ROWS: readonly Refused[] = [
       }),
   ],
   [
-    "a word on an order that nobody was under",
+    "a compliance result for an order that nobody was under",
     "RECOMPUTED_OTHERWISE",
     () =>
       withBody({

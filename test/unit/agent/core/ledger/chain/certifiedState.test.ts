@@ -60,7 +60,7 @@ proof("is what its block's header and a quorum say", () => {
   }
 });
 
-proof("is refused when it is of another block, altered, cut short or nothing", () => {
+proof("is refused when it belongs to another block, or is altered, truncated or empty", () => {
   const state = chain.state;
   const [id, member] = [...state.members][0]!;
   const richer = { ...member, totals: { ...member.totals, sold: wh(member.totals.sold + 1n) } };
@@ -76,7 +76,7 @@ proof("is refused when it is of another block, altered, cut short or nothing", (
   assert.is(codeOf(third, states[2]!), "accept");
 });
 
-proof("is refused under a certificate of another block, of too few, or altered", () => {
+proof("is refused when its certificate is for another block, has too few signers, or is altered", () => {
   const { voters } = context.voters;
   const certified = (certificate: Parameters<typeof encodeCommitCertificate>[0]) => ({
     ...third,

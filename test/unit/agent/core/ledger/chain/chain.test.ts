@@ -1,5 +1,7 @@
 // time limit: 300 s
-/** Stored chains: what was built verifies, and no altered byte of block or certificate does. */
+/**
+ * Stored chains: a chain that was built verifies, and fails to verify when any byte of a block or certificate changes.
+ */
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -19,7 +21,10 @@ const codeOf = (context: LedgerContext, state: LedgerState, entry: ChainEntry): 
   return verified.kind === "accept" ? "accept" : verified.code;
 };
 
-/** Walks a chain from the genesis. @returns states before and after each entry, and the signatures verified */
+/**
+ * Verifies a chain from the genesis. Returns the states before and after each entry, and the signatures that were
+ * verified.
+ */
 function walk(chain: ChainBuilder): {
   readonly states: readonly LedgerState[];
   readonly signatures: readonly number[];
@@ -36,7 +41,10 @@ function walk(chain: ChainBuilder): {
   return { states, signatures };
 }
 
-/** Four heights: plain, with a missing member, two intervals under a recall, and continued by who came in. */
+/**
+ * Builds four blocks: a plain one, one with a missing member, one with two intervals after a recall, and one by the new
+ * DSO.
+ */
 function street(count: number): ChainBuilder {
   const chain = new ChainBuilder(testContext(count));
   chain.settle([{ dep1: [500, 100], dep2: [0, 300], dep3: [0, 400], dep4: [0, 0] }]);
@@ -164,7 +172,7 @@ altered("is refused with any byte of a stored block or certificate changed, at e
   }
 });
 
-altered("is refused when a block or certificate is cut off or has a byte too many", () => {
+altered("is refused when a block or certificate is truncated or has an extra byte", () => {
   const chain = street(1);
   const { states } = walk(chain);
   const [entry] = chain.entries as [ChainEntry];
@@ -179,7 +187,7 @@ altered("is refused when a block or certificate is cut off or has a byte too man
   }
 });
 
-altered("is refused with a block stored under another height or hash, out of its turn or twice", () => {
+altered("is refused when a block is stored under another height or hash, out of order, or twice", () => {
   const { context, entries } = street(4);
   const [first, second, third] = entries as [ChainEntry, ChainEntry, ChainEntry];
   const { states } = walk(street(4));

@@ -1,5 +1,5 @@
 // time limit: 300 s
-/** From the voters that are known to those of any height, by the blocks that changed them; and what leads nowhere. */
+/** Deriving the voters of any height from known voters and the membership history, and refusing invalid histories. */
 import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -101,9 +101,9 @@ const endOf = (known: KnownVoters, state: LedgerState) => {
 };
 const upTo = (at: number) => changes.filter((change) => change.height <= at).map(({ entry }) => entry);
 
-const test = suite("voters along a trail");
+const test = suite("voters from the membership history");
 
-test("are those of the chain at every height: on the block of a change, and one and two above it", () => {
+test("match the chain at every height: at the block of a change, and one and two above it", () => {
   assert.equal(
     changes.map((change) => change.height),
     [2, 5, 8, 10, 12, suspension, suspension + 3],
@@ -138,7 +138,7 @@ test("a block that holds no change has no entry, nor has one whose change had no
   }
 });
 
-test("a trail that leaves out a change leads nowhere, whichever it is", () => {
+test("a history that omits any change is refused", () => {
   for (const [left, change] of changes.entries()) {
     const trail = entries.toSpliced(left, 1);
     if (left < changes.length - 1) assert.is(along(trail), "TRAIL_GAP", `without height ${change.height}`);
@@ -147,14 +147,14 @@ test("a trail that leaves out a change leads nowhere, whichever it is", () => {
   assert.is(endOf(reached(entries), stateAt(suspension)), "TRAIL_INCOMPLETE", "one too many");
 });
 
-test("entries that are repeated or out of order lead nowhere", () => {
+test("repeated or reordered entries are refused", () => {
   const [first, second] = entries as [Uint8Array, Uint8Array];
   assert.is(along([first, first]), "TRAIL_ORDER");
   assert.is(along([second, first]), "TRAIL_GAP");
   assert.is(along([first, second, first]), "TRAIL_ORDER");
 });
 
-/** Fields of an entry as they stand in it: header, certificate, number, change, path. */
+/** The fields of an encoded entry, in order. */
 type Fields = [header: Uint8Array, certificate: Uint8Array, number: number, change: Cbor, path: Cbor[]];
 function fieldsOf(entry: Uint8Array): Fields {
   const raw = decode(entry, (value) => value as Fields, MAX_ROSTER_HISTORY_ENTRY_BYTES);
@@ -165,7 +165,7 @@ const altered = (entry: Uint8Array, change: (fields: Fields) => void) => {
   change(fields);
   return encode(fields as Cbor);
 };
-/** The header with another value in one of its places. */
+/** Returns the header with one field replaced. */
 const withField = (header: Uint8Array, place: number, value: Cbor): Uint8Array => {
   const raw = decode(header, (fields) => fields as Cbor[], 512);
   return raw.kind === "accept" ? encode(raw.value.with(place, value)) : wrong(raw.code);
@@ -180,7 +180,7 @@ const certifiedBy = (at: number, judging: LedgerContext, signers = quorumOf(judg
   const certificate = commitCertificate(judging, height(at), hash, { signers });
   return encodeCommitCertificate(certificate, judging.voters.voters);
 };
-/** A quorum that this one is part of. */
+/** Returns a quorum that includes the named voter. */
 const quorumWith = (judging: LedgerContext, name: string) => {
   const { id: one } = memberNamed(judging, name);
   return [one, ...quorumOf(judging).filter((other) => other !== one)].slice(0, quorumOf(judging).length);
@@ -285,7 +285,7 @@ const REFUSED: readonly (readonly [what: string, code: string, from: KnownVoters
     }),
   ],
   [
-    "a quorum with one that votes no more",
+    "a quorum that includes a former voter",
     "BAD_SIGNATURE",
     reached(entries.slice(0, 3)),
     altered(entries[3]!, (fields) => {
@@ -304,7 +304,7 @@ test("an entry of another microgrid is refused", () => {
   assert.is(along([first], start, other), "BLOCK_WRONG_CHAIN");
 });
 
-/** A block on that state with a change that the rules would not make, certified all the same. */
+/** Builds a certified block on that state with a change that the rules would not make. */
 function forged(judging: LedgerContext, on: ChainBuilder, change: RosterChange): Uint8Array {
   const assembled = on.assemble([{}]);
   const at = assembled.state.height;
@@ -317,14 +317,14 @@ function forged(judging: LedgerContext, on: ChainBuilder, change: RosterChange):
   return rosterHistoryEntry(encodeBlock(block), encoded, state) ?? wrong("no entry");
 }
 
-test("a change that leaves no voter is refused, whoever certified it", () => {
+test("a change that leaves no voter is refused, even when it is certified", () => {
   const alone = testContext(1);
   const revoke = { kind: "revoke", member: memberNamed(alone, "dep1").id } as const;
   const entry = forged(alone, new ChainBuilder(alone), revoke);
   assert.is(along([entry], knownVoters(alone, genesisState(alone)), alone), "TRAIL_NO_VOTERS");
 });
 
-test("what a quorum of the voters before it certified is believed; nothing of the true chain follows then", () => {
+test("a change that a quorum of the previous voters certified is accepted, and the true chain no longer follows from it", () => {
   const lie = forged(context, new ChainBuilder(context), { kind: "revoke", member: id("dep5") });
   const known = reached([lie]);
   assert.is(contextAt(context, known, height(9)).voters.voters.length, 4);
@@ -333,7 +333,7 @@ test("what a quorum of the voters before it certified is believed; nothing of th
   assert.is(endOf(known, stateAt(3)), "TRAIL_OTHER");
 });
 
-test("the end must hold the same change on its way, and the same that were made", () => {
+test("the final state must have the same pending change and the same completed changes", () => {
   const known = reached(entries);
   const { roster } = chain.state;
   assert.is(endOf(known, { ...chain.state, roster: { ...roster, guests: [away] } }), "TRAIL_OTHER");
@@ -348,7 +348,7 @@ test("the end must hold the same change on its way, and the same that were made"
   assert.is(endOf(onItsWay, { ...stateAt(3), pendingChange: null }), "TRAIL_OTHER");
 });
 
-test("across the border of an epoch the trail begins anew, with the roster of the recovery", () => {
+test("the history starts again at an epoch boundary, with the roster of the recovery", () => {
   const before = new ChainBuilder(context);
   settleWith(before, 8, PLANS);
   const { height: base, head } = before.state;
@@ -382,7 +382,7 @@ test("across the border of an epoch the trail begins anew, with the roster of th
   assert.is(along(trail.slice(0, 1)), "BLOCK_WRONG_CHAIN", "nor is an entry of the new epoch one of the old");
 });
 
-test("no bytes make it throw", () => {
+test("never throws on arbitrary bytes", () => {
   const flipped = fc
     .tuple(fc.nat(first.length - 1), fc.integer({ min: 1, max: 255 }))
     .map(([at, mask]) => first.map((byte, index) => (index === at ? byte ^ mask : byte)));
@@ -394,7 +394,7 @@ test("no bytes make it throw", () => {
   );
 });
 
-test("no byte of an entry can be another one", () => {
+test("an entry with any byte changed is refused", () => {
   for (let at = 0; at < first.length; at += 1)
     assert.type(along([first.with(at, (first[at] ?? 0) ^ 1)]), "string", `byte ${at}`);
 });

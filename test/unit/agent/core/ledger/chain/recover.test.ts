@@ -1,4 +1,7 @@
-/** From reports to the next epoch: which reports count, what is adopted, and that a chain verifies across the border. */
+/**
+ * Recovery into a new epoch: which reports count, which block is adopted, and that a chain verifies across the
+ * boundary.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { NO_ITEMS } from "../../../../../../agent/core/consensus/item.ts";
@@ -85,7 +88,7 @@ function fileOf({ recovery, adopted }: RecoveryPlan): GenesisFile {
 
 const report = suite("recovery report");
 
-report("comes back from its bytes as it was", () => {
+report("round-trips through its encoding", () => {
   const signed = reportBy(chain, "dep1", { prepared: preparedOf(context, third) });
   assert.equal(readReport(encodeReport(signed)), { kind: "accept", value: signed });
 });
@@ -163,7 +166,7 @@ for (const [what, code, signed] of refusals)
     assert.is(codeOf(signed()), code);
   });
 
-report("names a block that the chain has by now without harm", () => {
+report("may name a block that the chain now contains", () => {
   const behind = { height: height(1), hash: chain.entries[0]!.blockHash };
   const old = { ...preparedOf(context, chain.blocks[1]!), certificate: Uint8Array.of(0) };
   assert.is(judged(reportBy(chain, "dep1", { head: behind, prepared: old })).prepared, null);
@@ -190,7 +193,7 @@ plan("three of four sound reports prove it; with one declared lost two others do
   assert.is(short.count.missing, 1);
 });
 
-plan("a gateway that may have forgotten votes is no report, though what it proves is taken over", () => {
+plan("a gateway that may have forgotten votes does not count, but its proofs are used", () => {
   const prepared = preparedOf(context, third);
   const amnesiac = reportBy(chain, "dep3", { isSound: false, prepared });
   const { recovery, count, adopted } = planned([reportBy(chain, "dep1"), reportBy(chain, "dep2"), amnesiac]);
@@ -201,7 +204,7 @@ plan("a gateway that may have forgotten votes is no report, though what it prove
   assert.equal(adopted?.block, prepared.block);
 });
 
-plan("of two prepared blocks the one of the higher round is adopted, whoever names it first", () => {
+plan("adopts the prepared block of the higher round, in any order of the reports", () => {
   const low = reportBy(chain, "dep1", { prepared: preparedOf(context, third, 0) });
   const high = reportBy(chain, "dep2", { prepared: preparedOf(context, otherThird, 2) });
   for (const reports of [
@@ -212,7 +215,7 @@ plan("of two prepared blocks the one of the higher round is adopted, whoever nam
   }
 });
 
-plan("names head, state and who is left", () => {
+plan("names the head, the state and the remaining members", () => {
   const { recovery } = planned([reportBy(chain, "dep1"), reportBy(chain, "dep2")], ["dep4"]);
   assert.is(recovery.head.hash, chain.state.head);
   assert.is(recovery.head.stateRoot, chain.blocks[1]!.block.header.stateRoot);
@@ -242,7 +245,7 @@ for (const [what, code, reports, lost] of refusedPlans)
     assert.is(refusalOf(reports, lost), code);
   });
 
-plan("more declared lost than may lie are no liars but silent, and too few are left to prove it", () => {
+plan("lost voters beyond the Byzantine limit count as silent, which leaves too few reports", () => {
   const { recovery, count } = planned([reportBy(chain, "dep1"), reportBy(chain, "dep2")], ["dep3", "dep4"]);
   assert.is(count.missing, 1);
   assert.is(recovery.isProven, false);
@@ -250,7 +253,7 @@ plan("more declared lost than may lie are no liars but silent, and too few are l
 
 plan.run();
 
-/** The chain of two, and what follows in the next epoch. */
+/** Returns the two-block chain, continued in the next epoch. */
 function goneOn(recovered: RecoveryPlan, blocks = 2): { context: LedgerContext; chain: ChainBuilder } {
   const next = chainContext(fileOf(recovered), verify);
   const after = new ChainBuilder(next);
@@ -360,7 +363,7 @@ border("refuses blocks of the old epoch above where it ended, and of the new one
   assert.is(codesAlong(context, after.entries)[2], "BLOCK_WRONG_CHAIN");
 });
 
-border("a vote of one epoch is none in the other, nor under another recovery of the same number", () => {
+border("a vote is invalid in another epoch, and under another recovery with the same number", () => {
   const proven = goneOn(planned(reports, ["dep4"]));
   const forced = goneOn(planned(reports.slice(1), ["dep4"]));
   const at = height(3);
@@ -392,14 +395,14 @@ border("a vote of one epoch is none in the other, nor under another recovery of 
   ]);
 });
 
-border("nor is a reading", () => {
+border("a reading is invalid in another epoch", () => {
   const { context: next } = goneOn(planned(reports, ["dep4"]));
   const old = testReading(context, "dep1", measured([1, 1]));
   const verdict = validateReading(old, contextOfNext(next, chain.state).roster, next.genesis, verify);
   assert.is(verdict.kind === "reject" && verdict.code, "BAD_SIGNATURE");
 });
 
-border("a change of the roster that is on its way is made where the new epoch begins", () => {
+border("a pending roster change takes effect at the start of the new epoch", () => {
   const pending = chainOfTwo();
   const revoke = { kind: "roster", change: { kind: "revoke", member: idOf("dep3") } } as const;
   const transaction = signTransaction(context, { signer: GRID_ADMIN, sequence: 1, content: revoke });

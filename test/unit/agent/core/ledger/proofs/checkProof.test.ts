@@ -1,4 +1,4 @@
-/** Proofs put together from true parts, and what the hashes of an honest one give away. */
+/** Proofs that are forged from genuine parts, and what the hashes of an honest proof reveal. */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -29,7 +29,10 @@ import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
 const test = suite("checkProof");
 const PERIOD = { from: FIRST_INTERVAL, to: laterInterval(FIRST_INTERVAL, 1) };
 
-/** One block in which each of four buys from the supplier, and the proof of dep1 after `edit` of its excerpt. */
+/**
+ * Returns a block in which four members buy from the supplier, and the proof of dep1 after `edit` has changed its
+ * inclusion proof.
+ */
 function blockOf(rules: number, spoil = (signed: SignedReading) => signed) {
   const policies = [signPolicy(testPolicy(FIRST_INTERVAL))];
   const context = testContext(4, { contracts: contractsOf(rules), mode: "grid-tied", policies });
@@ -74,7 +77,7 @@ for (const rules of [3, 4]) {
     places,
   });
 
-  test(`by rules ${rules} the own energy with a neighbour's money is refused`, () => {
+  test(`under version ${rules} a household's energy with a neighbour's money is refused`, () => {
     assert.is(outcomeOf({ settled, places }), 0);
     const other = partOf("dep2");
     assert.is(
@@ -83,7 +86,7 @@ for (const rules of [3, 4]) {
     );
   });
 
-  test(`by rules ${rules} a line shown twice is refused, and one left out shows`, () => {
+  test(`under version ${rules} a duplicated line is refused, and an omitted line is detected`, () => {
     assert.is(
       outcomeOf(withResiduals([...settled.outcome.residuals, ...settled.outcome.residuals])),
       "PROOF_FACT",
@@ -100,7 +103,7 @@ test("a reading that its gateway did not sign is refused, though the voters deci
   assert.is(outcomeOf(partOf("dep1")), "PROOF_SIGNATURE");
 });
 
-test("a right guess of a neighbour's purchase finds its hash in a proof by rules 3, and not by rules 4", () => {
+test("a correct guess of a neighbour's purchase matches a hash in a version 3 proof, but not in version 4", () => {
   const names = ["dep1", "dep2", "dep3", "dep4"];
   const isGuessed = (rules: number) => {
     const { partOf, proofOf } = blockOf(rules);

@@ -4,11 +4,11 @@ import { csvText } from "../../../../../../agent/core/ledger/reports/csv.ts";
 
 const test = suite("CSV");
 
-test("begins no formula with a text, and leaves a figure its minus", () => {
+test("never lets a text start a formula, and keeps the minus sign of a number", () => {
   assert.is(csvText([["=1+1", " -2", "a;@b", -3n, { coins: -5n }]]), `'=1+1,' -2,"a;@b",-3,-0.000005\r\n`);
 });
 
-test("quotes what holds the separator, and gives the decimal comma to figures only", () => {
+test("quotes fields that contain the separator, and uses the decimal comma only in numbers", () => {
   assert.is(
     csvText([["a;b", 'c"d', "1.5", 1.5, { coins: "1300000" }]], ";"),
     '"a;b";"c""d";1.5;1,5;1,300000\r\n',

@@ -5,7 +5,7 @@ import { height, intervalIndex } from "../../../../../../agent/core/units.ts";
 
 const test = suite("reference of a line");
 
-test("is one text for one fact, both ways", () => {
+test("maps one to one between facts and texts", () => {
   const ref = { height: height(12), section: "t", interval: intervalIndex(359_083_579), place: 0 } as const;
   assert.is(formatLineRef(ref), "12-359083579-t0");
   assert.equal(parseLineRef("12-359083579-t0"), ref);

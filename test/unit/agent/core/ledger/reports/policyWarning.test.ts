@@ -6,7 +6,7 @@ import { testPolicy } from "../../../../../support/testPolicy.ts";
 
 const test = suite("the warning of a policy's end");
 const DAY = 96;
-/** Days 0 to 20 and 20 to 30, a hole, and 40 to 100. */
+/** Policies for days 0 to 20, 20 to 30 and 40 to 100. */
 const deployed = [
   [0, 20],
   [20, 30],

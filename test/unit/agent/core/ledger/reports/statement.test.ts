@@ -56,7 +56,7 @@ function statement(chain: ChainBuilder, name: string, period: Period = all): Sta
   });
 }
 
-test("of one interval worked by hand: 200 Wh bought at 0.2 a kWh with its fee, the seller's fuel beside it", () => {
+test("of a worked example shows 200 Wh bought at 0.2 a kWh, with the fee and the seller's fuel", () => {
   const chain = streetOf("islanded");
   chain.settle([{ dep1: [500, 200], dep2: [0, 200], dep3: [0, 0], dep4: [0, 0] }]);
   const bought = statement(chain, "dep2");
@@ -79,7 +79,7 @@ test("of one interval worked by hand: 200 Wh bought at 0.2 a kWh with its fee, t
 for (const mode of ["islanded", "grid-tied"] as const)
   test(`of every member over 50 intervals add up to the accounts, ${mode}`, () => {
     const draw = drawFor(seed, mode);
-    // A limit that some run into, so that there are residuals of members that may not buy.
+    // Some members reach this limit, so that there are residuals of members that may not buy.
     const chain = streetOf(mode, 100_000n);
     const energy = () => draw.integer(0, 900);
     for (let block = 0; block < 25; block += 1) {
@@ -124,7 +124,7 @@ for (const mode of ["islanded", "grid-tied"] as const)
     }
   });
 
-test("of a household that changed its key goes on under both, and names it by either", () => {
+test("of a household that changed its key covers both keys, and can be requested by either", () => {
   const chain = streetOf("islanded");
   chain.settle([{ dep1: [0, 300], dep2: [300, 0] }]);
   const before = memberNamed(chain.context, "dep1").id;

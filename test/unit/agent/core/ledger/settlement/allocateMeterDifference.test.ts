@@ -1,4 +1,4 @@
-/** Points and the gap to their main meter, by figures worked out by hand from docs/reference/protocol/sites.md. */
+/** Metering points and the metering difference, with figures worked out from docs/reference/protocol/sites.md. */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -70,7 +70,7 @@ const listing = (listed: readonly ListedMeteringPoint[], retired: readonly strin
   retired: retired.map(meteringPointIdOf),
 });
 
-/** Signatures are not looked at; every block is judged, and read back with its state. */
+/** Returns a site that skips signature checks. Every block is validated, and decoded again with its state. */
 function site(gap?: MeterDifferenceRule, ratingW = 20_000) {
   const policies = [signPolicy(testPolicy(FIRST_INTERVAL, gap && { gap }))];
   const chain = new ChainBuilder(
@@ -93,7 +93,7 @@ function site(gap?: MeterDifferenceRule, ratingW = 20_000) {
     } as const;
   };
   const held: SignedReading[] = [];
-  /** @param drawn Wh by name @param withheld those whose readings come with the next block */
+  /** Settles one interval. `drawn` is in Wh by name, and the readings of `withheld` arrive with the next block. */
   const settle = (drawn: Readonly<Record<string, number>>, withheld: readonly string[] = []) => {
     const late = held.splice(0);
     const timely: SignedReading[] = [];
@@ -143,7 +143,7 @@ for (const [rule, main, shares, carry] of [
     );
   });
 
-test("take the carry off the next gap, and give a plant's energy its fuel and no share", () => {
+test("deduct the carry from the next difference, and give a plant's energy its fuel and no share", () => {
   const { settle } = site();
   settle({ main: 330, a: 300, b: 100 });
   assert.equal(settle({ main: 990, a: 300, b: 100, plant: 500 }).shares, [15, 5, 0]);
@@ -158,14 +158,14 @@ test("let the house bear a silent flat, and sell to it later at the price that i
   assert.equal([amountOf("a"), amountOf("main")], [-96_000n, 96_000n]);
 });
 
-test("give the house only the gap of a main meter that is read late", () => {
+test("give the house only the metering difference of a main meter that is read late", () => {
   const { settle, chain } = site();
   assert.is(settle({ main: 420, a: 300, b: 100 }, ["main"]).main, undefined);
   assert.is(settle({}).block.body.late[0]?.correction.consumed, 20n);
   assert.equal(chain.state.main?.advances, []);
 });
 
-test("prove a share without a neighbour's", () => {
+test("prove a share without revealing a neighbour's", () => {
   const excerpt = inclusionProofOf(
     site().settle({ main: 420, a: 300, b: 100 }).block,
     new Set([meteringPointIdOf("a")]),
@@ -174,7 +174,7 @@ test("prove a share without a neighbour's", () => {
   assert.ok(isInclusionProofValid(excerpt));
 });
 
-test("write what can be read back of any registers and ratings", () => {
+test("write blocks that can be decoded, for any registers and ratings", () => {
   const draw = drawFor(1, "extremes");
   const any = () => draw.one([0, 1, 5_000, 2 ** 29, 2 ** 35]);
   const either = () => any() * draw.one([1, -1]);
@@ -188,7 +188,7 @@ test("write what can be read back of any registers and ratings", () => {
   }
 });
 
-test("refuse a list that cannot be, and what only a gateway can undergo", () => {
+test("refuse an invalid list of points, and changes that apply only to a gateway", () => {
   const { change } = site();
   for (const [asked, code] of [
     [listing([point("c", { meters: [] })]), "POINT_METERS"],
@@ -205,7 +205,7 @@ test("refuse a list that cannot be, and what only a gateway can undergo", () => 
     assert.is(change(asked), code);
 });
 
-test("let a point end, come back, begin anew with another meter, and follow a rekey", () => {
+test("let a point end, return, start again with another meter, and follow a rekey", () => {
   const { change, roster, settle, chain } = site();
   settle({});
   change(listing([point("other", { name: "b" })], ["a", "main"]));
@@ -234,7 +234,7 @@ test("recover a gateway with points only with a successor that could be a member
   assert.equal(outcomes, [...Array(3).fill("reject RECOVERY_SUCCESSOR"), "accept"]);
 });
 
-test("are told of where ledger and configuration have other points", () => {
+test("report when the ledger and the configuration list different points", () => {
   const { chain, roster } = site();
   const ledger = { state: chain.state, next: contextOfNext(chain.context, chain.state) };
   const pointMeters = [{ point: "c", role: "consumption" } as MeteringPointMeter];

@@ -1,4 +1,7 @@
-/** Edition 3, by hand: 11 kW carry 2,750 Wh a quarter; the supplier takes 320 µcoin a Wh with carbon, and gives 80. */
+/**
+ * Protocol version 3, worked out from the specification. 11 kW carry 2,750 Wh in a quarter of an hour. The supplier
+ * charges 320 µcoin a Wh with carbon, and pays 80.
+ */
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -50,7 +53,7 @@ const idIn = (chain: ChainBuilder, name = "dep1") => memberNamed(chain.context, 
 const coinsIn = (chain: ChainBuilder, name = "dep1") =>
   Number(balanceOf(chain.state.money, idIn(chain, name)));
 
-/** @returns what the home holds after these intervals, with its gateway off in all but the first and the last */
+/** Returns the home's balance after these intervals, when its gateway is off in all but the first and the last. */
 async function afterOutage(
   roles: readonly MeterRole[],
   flows: readonly Flows[],
@@ -89,7 +92,7 @@ for (const [did, coins, seen] of [
     assert.equal(Object.values(energySum(totals, totals.quarantined)), did.map(BigInt));
   });
 
-test("an adjustment is a line of the statement that a kept excerpt proves, and no older release is sent it", () => {
+test("an adjustment is a statement line that a stored inclusion proof proves, and is not sent to older releases", () => {
   const chain = chainOf();
   const { block } = chain.assemble([{ dep1: [0, 3_000], dep2: [0, 3_000] }]);
   const keys = new Set([chain.context.roster.members[1]!.id]);
@@ -102,7 +105,7 @@ test("an adjustment is a line of the statement that a kept excerpt proves, and n
   assert.is(encodedBlockProtocolVersion(encodeBlock({ ...block, header: { ...block.header, rules: 2 } })), 3);
 });
 
-test("a block that adjusts more than its reading states is refused, not thrown at", () => {
+test("a block that adjusts more than its reading states is refused without an exception", () => {
   const { block } = chainOf().assemble([{ dep1: [0, 3_000] }]);
   const intervals = block.body.intervals.map((one) => ({
     ...one,
@@ -125,14 +128,14 @@ for (const [what, roles, flows] of [
     assert.is(before, 14 * 400 * 80 - 1_200 * 240);
   });
 
-test("the grid is no free battery: neither from noon to dusk, nor from one day to the next", async () => {
+test("the grid cannot be used as a free battery, within a day or across days", async () => {
   const toDusk = [...times(6, [1_000, 100]), ...times(6, [0, 900])];
   const overNight = [...times(3, [1_000, 100]), ...times(21, [0, 100]), ...times(3, [1_000, 100])];
   for (const flows of [toDusk, overNight])
     assert.ok((await afterOutage(SOLAR, flows)) < (await afterOutage(SOLAR, flows, {}, false)));
 });
 
-test("what cannot be told apart gains no more than the own use at the ends, and nothing with nettingHours 0", async () => {
+test("netting gains at most the own use at the ends of a gap, and nothing with nettingHours 0", async () => {
   const inTurns = [
     [100, 100],
     [1_000, 0],
@@ -206,7 +209,7 @@ for (const [afterEnd, coins] of [
     assert.is(coinsIn(chain), coins);
   });
 
-test("a policy runs on with its last week for months, and is kept for that while the next one waits", () => {
+test("an ended policy repeats its last week for months, and is kept until the next one begins", () => {
   const prices = Array.from({ length: 10 }, (_, day) =>
     testStep(at(96 * day), { supplierBuys: BigInt(day) }),
   );

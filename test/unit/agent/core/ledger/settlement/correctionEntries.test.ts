@@ -74,7 +74,7 @@ const shown = ({ correction }: { readonly correction: Correction }) => [
 ];
 
 test("a late reading is netted, and the rest is set against the supplier or an island's imbalance", () => {
-  // The supplier asks 0.300 and 0.020 for carbon, and gives 0.080.
+  // The supplier charges 0.300 plus 0.020 for carbon, and pays 0.080.
   for (const rules of [underVersion(2), underVersion(4)]) {
     assert.equal(shown(late(A, measured([400, 1_400]), rules)), ["supplier", 400, 1_400, -320_000]);
     assert.equal(shown(late(A, measured([1_400, 400]), rules)), ["supplier", 1_400, 400, 80_000]);
@@ -116,7 +116,7 @@ test("a late main meter is settled for what the sub-meters have not settled, and
   assert.equal(shown(late(MAIN_METERING_POINT, measured([0, 1_000]))), ["supplier", 0, 1_000, -320_000]);
 });
 
-test("a timely reading gets an entry only for arrears, energy set apart, or energy above the rating", () => {
+test("a timely reading gets an entry only for arrears, excluded energy, or energy above the rating", () => {
   const piece = { from: NOW, to: NOW, start: null, end: null };
   const adjusted = (changes: Partial<CountedEnergy>) =>
     adjustmentOf(STREET.genesis, stateWith(STREET), household(A), {
@@ -133,7 +133,7 @@ test("a timely reading gets an entry only for arrears, energy set apart, or ener
     assert.equal(adjusted(changes)?.basis, { ...basisWith(0, 0), ...changes });
 });
 
-test("what is traded is the stated energy less arrears and what was set apart", () => {
+test("the traded energy is the stated energy less arrears and excluded energy", () => {
   assert.equal(
     tradedEnergy(pair(100, 50), correctionWith({ generated: inWh(30), basis: basisWith(5, 7) })),
     pair(65, 43),

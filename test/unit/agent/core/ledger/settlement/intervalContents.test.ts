@@ -265,7 +265,7 @@ test("an order binds only its own interval, and stands until that interval is se
   ]);
 });
 
-test("a member with an unread generator cannot be judged under an order of generation, but can under one of consumption", () => {
+test("with an unread generator, compliance is unknown for a generation order but known for a consumption order", () => {
   const given = { interval: NOW, wanted: inWh(50), acknowledged: true, givenAt: height(1) };
   const { outcome } = intervalWith({}, { positions: [did(A, 0, 9), did(B, 9, 0)] });
   const results = (...orders: StandingOrder[]) =>

@@ -126,7 +126,7 @@ test("a low bid keeps a buyer out of an auction, except on an island from versio
   );
 });
 
-test("a call is answered in the block and its rewards are paid", () => {
+test("the block records the response to a feed-in request, and pays its rewards", () => {
   const grid = { ...NO_GRID, calls: [{ ...callOf(1_000, 300_000), from: NOW, to: at(971) }] };
   const { settled: interval, state } = settled(netReadings(1_000), { grid });
   assert.equal([interval.grid?.answer?.paid, balanceOf(state.money, A)], [220_000n, 300_000n]);
@@ -253,7 +253,7 @@ test("a member's excess is unknown when its generator was not read and it has no
   );
 });
 
-test("a late span is netted only up to the policy's netting hours", () => {
+test("a catch-up reading is netted only up to the policy's netting hours", () => {
   const met = (hours: number, policy: Partial<Policy> = {}) => {
     const [from, edge] = [at(961 - hours), { registers: [], carry: inWh(0), met: inWh(10) }];
     const gap = { from, to: at(960), before: edge, after: edge, swaps: [] };
@@ -276,7 +276,7 @@ test("a late span is netted only up to the policy's netting hours", () => {
   assert.equal([met(6), met(7), met(7, { nettingHours: 7 })], [60n, 0n, 70n]);
 });
 
-test("an interval has no adjustments, gap or totals unless there are any", () => {
+test("an interval omits adjustments, metering difference and totals when it has none", () => {
   const parts = ["compliance", "interval", "outcome", "readings", "settlement"];
   assert.equal(Object.keys(settled(netReadings(5, -5), underVersion(1)).settled).sort(), parts);
 });

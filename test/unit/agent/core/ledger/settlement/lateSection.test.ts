@@ -1,4 +1,4 @@
-/** Late readings of a block: what they become, in what order they may stand, and that each settles once. */
+/** The late readings of a block: their effect, their required order, and that each is settled once. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeBlock, readBlock } from "../../../../../../agent/core/ledger/blocks/block.ts";
@@ -32,7 +32,7 @@ import {
   verify,
 } from "../../../../../support/chainBuilder.ts";
 
-/** What edition 3 does otherwise is in `correct.test.ts`. */
+/** `correct.test.ts` covers what protocol version 3 does differently. */
 const contracts = contractsOf(2);
 const context = testContext(3, { contracts });
 const idOf = (name: string) => memberNamed(context, name).id;
@@ -74,33 +74,36 @@ for (const [mode, against] of [
   ["islanded", "imbalance"],
   ["grid-tied", "supplier"],
 ] as const) {
-  settling(`stand against the ${against} in a street that is ${mode}, and no closed interval changes`, () => {
-    const { chain, street } = gapped(mode);
-    const totals = memberState(chain).totals;
-    const entry = chain.append(chain.assembleOf([[]], 0, [], [late(3, span(1, 0n, 60n), street)]));
-    const [correction] = chain.blocks.at(-1)!.block.body.late;
-    assert.equal(correction?.correction, {
-      member: idOf("dep1"),
-      against,
-      generated: wh(60n),
-      consumed: wh(60n),
-      ...NO_LATE_MONEY,
-    });
-    assert.equal(memberState(chain).totals, {
-      ...totals,
-      corrected: { generated: wh(60n), consumed: wh(60n) },
-    });
-    assert.equal(
-      memberState(chain).coverage.gaps.map(({ from }) => from),
-      [at(5)],
-    );
-    const read = readBlock(entry.block);
-    assert.ok(read.kind === "accept");
-    assert.equal(encodeBlock(read.value), entry.block);
-  });
+  settling(
+    `are set against the ${against} in a street that is ${mode}, and no closed interval changes`,
+    () => {
+      const { chain, street } = gapped(mode);
+      const totals = memberState(chain).totals;
+      const entry = chain.append(chain.assembleOf([[]], 0, [], [late(3, span(1, 0n, 60n), street)]));
+      const [correction] = chain.blocks.at(-1)!.block.body.late;
+      assert.equal(correction?.correction, {
+        member: idOf("dep1"),
+        against,
+        generated: wh(60n),
+        consumed: wh(60n),
+        ...NO_LATE_MONEY,
+      });
+      assert.equal(memberState(chain).totals, {
+        ...totals,
+        corrected: { generated: wh(60n), consumed: wh(60n) },
+      });
+      assert.equal(
+        memberState(chain).coverage.gaps.map(({ from }) => from),
+        [at(5)],
+      );
+      const read = readBlock(entry.block);
+      assert.ok(read.kind === "accept");
+      assert.equal(encodeBlock(read.value), entry.block);
+    },
+  );
 }
 
-settling("make up for an outage reading by reading, a span for what is left", () => {
+settling("fill an outage reading by reading, with a catch-up reading for the rest", () => {
   const { chain } = gapped();
   const registers = (since: bigint) => [START + 10n + since, START + 20n + since] as const;
   const first = late(1, measuredFrom(registers(0n), [30, 30]));
@@ -113,25 +116,22 @@ settling("make up for an outage reading by reading, a span for what is left", ()
   assert.equal(corrected, { generated: wh(60n), consumed: wh(60n) });
 });
 
-settling(
-  "beyond what the connection carries in their intervals are quarantined, up to it set against",
-  () => {
-    for (const [advance, key] of [
-      [3n * 2_750n, "corrected"],
-      [3n * 2_750n + 1n, "quarantined"],
-    ] as const) {
-      const { chain } = gapped("islanded", advance);
-      chain.append(chain.assembleOf([[]], 0, [], [late(3, span(1, 0n, advance))]));
-      assert.is(memberState(chain).totals[key].generated, advance);
-      assert.is(
-        chain.blocks.at(-1)!.block.body.late[0]?.correction.against === "quarantined",
-        key === "quarantined",
-      );
-    }
-  },
-);
+settling("are quarantined above the connection's rating, and corrected up to it", () => {
+  for (const [advance, key] of [
+    [3n * 2_750n, "corrected"],
+    [3n * 2_750n + 1n, "quarantined"],
+  ] as const) {
+    const { chain } = gapped("islanded", advance);
+    chain.append(chain.assembleOf([[]], 0, [], [late(3, span(1, 0n, advance))]));
+    assert.is(memberState(chain).totals[key].generated, advance);
+    assert.is(
+      chain.blocks.at(-1)!.block.body.late[0]?.correction.against === "quarantined",
+      key === "quarantined",
+    );
+  }
+});
 
-settling("of a reset close their interval without energy, and nothing is spanned across it", () => {
+settling("of a reset close their interval without energy, and no catch-up reading crosses it", () => {
   const { chain } = gapped();
   chain.append(chain.assembleOf([[]], 0, [], [late(2, { kind: "missing", reason: "register-reset" })]));
   assert.equal(memberState(chain).totals.corrected, { generated: wh(0n), consumed: wh(0n) });
@@ -177,7 +177,7 @@ settling("take up the carry before a gap and leave the one after it", () => {
   assert.equal(corrected, { generated: wh(101n), consumed: wh(-1n) }, "1 Wh, 3 carried into it, 1 out of it");
 });
 
-const judging = suite("late readings, judged");
+const judging = suite("late readings, validated");
 
 judging("settle once in a block and once in the chain", () => {
   const { chain } = gapped();
@@ -197,7 +197,7 @@ judging("of one gateway must not overlap, whichever comes first", () => {
   assert.is(codeOf(chain, [inside]), "accept");
 });
 
-judging("stand by member and then by time", () => {
+judging("are ordered by member and then by time", () => {
   const { chain } = gapped();
   const meters = measuredFrom([START, START], [1, 1]);
   const others = ["dep2", "dep3"].map((name) => testReading(context, name, meters, { interval: at(2) }));
@@ -249,8 +249,8 @@ judging("are recomputed: another correction makes another block", () => {
   ]);
 });
 
-/** Σ settled + Σ set against + Σ quarantined = last register − first register, whatever came in time. */
-judging("leave nothing over: what all readings settle is what the registers say", () => {
+/** Σ settled + Σ corrected + Σ quarantined = last register − first register, whichever readings arrived in time. */
+judging("add up to the difference of the registers", () => {
   const patterns: readonly (readonly Did[])[] = [
     [[1, 2], "silent", [3_000, 4], "meter-timeout", "silent", [5, 6]],
     ["silent", [1, 2], "silent", [2_751, 0], [7, 0]],

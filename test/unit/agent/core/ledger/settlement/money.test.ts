@@ -1,4 +1,4 @@
-/** Money along a chain of blocks: who may buy, what a change of prices touches, and that no coin is made or lost. */
+/** Money along a chain of blocks: who may buy, what a price change affects, and that no money is created or lost. */
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -98,7 +98,7 @@ for (const [mode, account, kind] of [
   ["grid-tied", "supplier", "bought"],
   ["islanded", "imbalance", "imbalance"],
 ] as const) {
-  money(`leaves who is too far below zero out of buying when ${mode}, and not out of selling`, () => {
+  money(`bars a member beyond its credit limit from buying when ${mode}, but not from selling`, () => {
     // From version 5 on an island's sellers are paid for this energy; islandBids.test.ts covers that.
     const chain = chainWith(
       { creditLimit: microCoins(200_000n) },
@@ -106,7 +106,7 @@ for (const [mode, account, kind] of [
       3,
       mode === "islanded" ? 4 : NEWEST_PROTOCOL_VERSION,
     );
-    // dep2 buys for exactly its limit: from then on it may not
+    // dep2 buys exactly up to its limit, and may not buy afterwards.
     chain.settle([{ dep1: [1_000, 0], dep2: [0, 1_000], dep3: [0, 0] }]);
     assert.is(held(chain, "dep2"), -200_000n);
     chain.settle([{ dep1: [1_000, 0], dep2: [0, 1_000], dep3: [0, 400] }]);
@@ -139,7 +139,7 @@ money("lets each member buy as far as its own limit goes", () => {
   );
 });
 
-money("is looked at once a block: what a block's first interval costs bars nobody from its second", () => {
+money("credit is checked once per block, so a block's first interval bars nobody from its second", () => {
   const did = { dep1: [1_000, 0], dep2: [0, 1_000] } as const;
   const together = chainWith({ creditLimit: microCoins(100_000n) });
   together.settle([did, did]);
@@ -198,79 +198,82 @@ const WH = fc.integer({ min: 0, max: 2_700 });
 const anyDid: fc.Arbitrary<Did> = fc.oneof(fc.tuple(WH, WH), fc.constantFrom("silent", "meter-timeout"));
 const anyPrice = fc.bigInt({ min: 50_000n, max: 400_000n });
 
-money("is what was issued, in every state of random streets, and every block is computed again alike", () => {
-  const street = fc.record({
-    mode: fc.constantFrom("islanded", "grid-tied"),
-    limit: fc.constantFrom(0n, 100_000n, 400_000n, 10n ** 12n),
-    prices: fc.array(fc.tuple(anyPrice, anyPrice, anyPrice), { minLength: 1, maxLength: 4 }),
-    fee: fc.bigInt({ min: 0n, max: 9_999n }),
-    rate: fc.bigInt({ min: 0n, max: 99_999n }),
-    issues: fc.array(fc.bigInt({ min: 1n, max: 10n ** 7n }), { maxLength: 3 }),
-    blocks: fc.array(
-      fc.array(fc.array(anyDid, { minLength: 4, maxLength: 4 }), { minLength: 1, maxLength: 2 }),
-      {
-        minLength: 1,
-        maxLength: 4,
-      },
-    ),
-  });
-  let ineligible = 0;
-  const holds = ({
-    mode,
-    limit,
-    prices,
-    fee,
-    rate,
-    issues,
-    blocks,
-  }: typeof street extends fc.Arbitrary<infer T> ? T : never) => {
-    const chain = chainWith(
-      {
-        creditLimit: microCoins(limit),
-        fee: pricePerKwh(fee),
-        carbon: { grams: [["grid-mix", 399]], rate: pricePerKwh(rate) },
-        prices: prices.map(([trade, supplierSells, supplierBuys], index) =>
-          testStep(at(index), { trade, supplierSells, supplierBuys }),
-        ),
-      },
+money(
+  "equals what was issued in every state of random streets, and every block recomputes identically",
+  () => {
+    const street = fc.record({
+      mode: fc.constantFrom("islanded", "grid-tied"),
+      limit: fc.constantFrom(0n, 100_000n, 400_000n, 10n ** 12n),
+      prices: fc.array(fc.tuple(anyPrice, anyPrice, anyPrice), { minLength: 1, maxLength: 4 }),
+      fee: fc.bigInt({ min: 0n, max: 9_999n }),
+      rate: fc.bigInt({ min: 0n, max: 99_999n }),
+      issues: fc.array(fc.bigInt({ min: 1n, max: 10n ** 7n }), { maxLength: 3 }),
+      blocks: fc.array(
+        fc.array(fc.array(anyDid, { minLength: 4, maxLength: 4 }), { minLength: 1, maxLength: 2 }),
+        {
+          minLength: 1,
+          maxLength: 4,
+        },
+      ),
+    });
+    let ineligible = 0;
+    const holds = ({
       mode,
-      4,
-    );
-    for (const [index, block] of blocks.entries()) {
-      const intervals = block.map((did, place) =>
-        chain.readings(
-          intervalIndex(chain.state.nextInterval + place),
-          Object.fromEntries(did.map((what, member) => [`dep${member + 1}`, what])),
-        ),
+      limit,
+      prices,
+      fee,
+      rate,
+      issues,
+      blocks,
+    }: typeof street extends fc.Arbitrary<infer T> ? T : never) => {
+      const chain = chainWith(
+        {
+          creditLimit: microCoins(limit),
+          fee: pricePerKwh(fee),
+          carbon: { grams: [["grid-mix", 399]], rate: pricePerKwh(rate) },
+          prices: prices.map(([trade, supplierSells, supplierBuys], index) =>
+            testStep(at(index), { trade, supplierSells, supplierBuys }),
+          ),
+        },
+        mode,
+        4,
       );
-      const amount = issues[index];
-      const content = { kind: "issue", to: memberNamed(chain.context, "dep1").id } as const;
-      const issue = amount === undefined ? [] : [{ ...content, amount: microCoins(amount) }];
-      const signed = issue.map((one) =>
-        signTransaction(chain.context, { signer: GRID_ADMIN, sequence: index + 1, content: one }),
-      );
-      const parent = chain.state;
-      const entry = chain.append(chain.assembleOf(intervals, 0, signed));
-      const { accounts, issued } = chain.state.money;
-      assert.is(
-        [...accounts.values()].reduce<bigint>((sum, one) => sum + one, 0n),
-        issued,
-      );
-      assert.is(
-        issued,
-        issues.slice(0, index + 1).reduce((sum, one) => sum + one, 0n),
-      );
-      assert.equal(readState(encodeState(chain.state)), { kind: "accept", value: chain.state });
-      assert.is(validateBlock(chain.context, parent, entry.block, null).kind, "accept");
-      const read = readBlock(entry.block);
-      assert.ok(read.kind === "accept");
-      for (const { settlement } of read.value.body.intervals)
-        ineligible += settlement?.ineligible.length ?? 0;
-    }
-  };
-  fc.assert(fc.property(street, holds), { seed, numRuns: 60 });
-  assert.ok(ineligible > 0, "nobody was ever ineligible");
-});
+      for (const [index, block] of blocks.entries()) {
+        const intervals = block.map((did, place) =>
+          chain.readings(
+            intervalIndex(chain.state.nextInterval + place),
+            Object.fromEntries(did.map((what, member) => [`dep${member + 1}`, what])),
+          ),
+        );
+        const amount = issues[index];
+        const content = { kind: "issue", to: memberNamed(chain.context, "dep1").id } as const;
+        const issue = amount === undefined ? [] : [{ ...content, amount: microCoins(amount) }];
+        const signed = issue.map((one) =>
+          signTransaction(chain.context, { signer: GRID_ADMIN, sequence: index + 1, content: one }),
+        );
+        const parent = chain.state;
+        const entry = chain.append(chain.assembleOf(intervals, 0, signed));
+        const { accounts, issued } = chain.state.money;
+        assert.is(
+          [...accounts.values()].reduce<bigint>((sum, one) => sum + one, 0n),
+          issued,
+        );
+        assert.is(
+          issued,
+          issues.slice(0, index + 1).reduce((sum, one) => sum + one, 0n),
+        );
+        assert.equal(readState(encodeState(chain.state)), { kind: "accept", value: chain.state });
+        assert.is(validateBlock(chain.context, parent, entry.block, null).kind, "accept");
+        const read = readBlock(entry.block);
+        assert.ok(read.kind === "accept");
+        for (const { settlement } of read.value.body.intervals)
+          ineligible += settlement?.ineligible.length ?? 0;
+      }
+    };
+    fc.assert(fc.property(street, holds), { seed, numRuns: 60 });
+    assert.ok(ineligible > 0, "nobody was ever ineligible");
+  },
+);
 
 money("of late energy reads back at the highest prices that a policy may name", () => {
   const most = 10n ** 12n;

@@ -1,4 +1,4 @@
-/** One interval: who is missing and why, what is set apart, and what the state remembers of it. */
+/** One interval: which members are missing and why, what is excluded, and what the state keeps. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -26,7 +26,7 @@ import {
 import { consumptionOrder, generationOrder } from "../../../../../support/marketCases.ts";
 import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
 
-/** What edition 3 does otherwise is in `correct.test.ts`. */
+/** `correct.test.ts` covers what protocol version 3 does differently. */
 const contracts = contractsOf(2);
 const context = testContext(3, { contracts });
 const genesis = genesisState(context);
@@ -39,7 +39,7 @@ function settled(did: Parameters<ChainBuilder["readings"]>[1], state: LedgerStat
 
 const settling = suite("interval, settled");
 
-settling("trades what one has too much and another too little", () => {
+settling("trades one member's surplus against another's deficit", () => {
   const { settled: interval, state } = settled({ dep1: [500, 100], dep2: [0, 300], dep3: [0, 0] });
   assert.is(interval.interval, FIRST_INTERVAL);
   assert.equal(interval.outcome.trades, [{ from: idOf("dep1"), to: idOf("dep2"), wh: wh(300n) }]);
@@ -107,7 +107,7 @@ settling("settles without any reading at all", () => {
 });
 
 /** 11 kW for a quarter of an hour are 2 750 Wh. */
-settling("sets apart what exceeds the connection's rating, in either direction, and trades up to it", () => {
+settling("excludes energy above the connection's rating in either direction, and trades up to it", () => {
   const cases = [
     [[2_750, 0], false],
     [[2_751, 0], true],
@@ -164,7 +164,7 @@ settling("carries what a grid meter was read too late into the next reading", ()
   });
 });
 
-settling("sets apart a grid meter that jumped, though the energies made of it are small", () => {
+settling("excludes a grid meter that jumped, although the derived energies are small", () => {
   const street = ledgerContext(
     testGenesis([testEnrolment("dep1", ["grid", "generation"])], { contracts }),
     verify,
@@ -206,7 +206,7 @@ settling("keeps curtailment orders until their interval, and adds what this one 
 });
 
 settling(
-  "judges the orders of an interval by its readings: 20 Wh, and 1 Wh that meters of 63 mWh each may hide",
+  "checks the orders of an interval against its readings: 20 Wh, plus 1 Wh for meters with 63 mWh steps",
   () => {
     for (const [drawn, result] of [
       [21, "complied"],
@@ -225,7 +225,7 @@ settling(
   },
 );
 
-settling("does not blame for an order that its own block gives", () => {
+settling("does not blame a member for an order from the same block", () => {
   const chain = new ChainBuilder(context);
   const wants = { dep1: [0, 60], dep2: [20, 0] } as const;
   chain.settle([wants, wants, wants]);
@@ -236,7 +236,7 @@ settling("does not blame for an order that its own block gives", () => {
   );
 });
 
-settling("lets orders of whoever has left lapse", () => {
+settling("drops the orders of a member that has left", () => {
   const chain = new ChainBuilder(context);
   chain.settle([{ dep1: [0, 60], dep2: [20, 0] }]);
   const stranger = consumptionOrder(idOf("dep1").replace(/.$/, "x") as never, FIRST_INTERVAL + 1, 1n, 2n);
@@ -283,7 +283,7 @@ settling("orders less generation where the policy in force limits what the stree
   );
 });
 
-const judging = suite("interval, judged");
+const judging = suite("interval, validated");
 
 const readings = new ChainBuilder(context).readings(FIRST_INTERVAL, {
   dep1: [1, 0],

@@ -1,6 +1,6 @@
 /**
- * Late energy on a site, with figures worked out by hand from docs/reference/protocol/sites.md. In micro-coins per Wh, the supplier
- * sells at 320 with its carbon premium and buys at 80, and members trade at 200.
+ * Late energy on a site, with figures worked out from docs/reference/protocol/sites.md. In micro-coins per Wh, the
+ * supplier sells at 320 with its carbon premium and buys at 80, and members trade at 200.
  */
 
 import { suite } from "uvu";

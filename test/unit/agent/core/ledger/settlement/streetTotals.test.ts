@@ -52,7 +52,7 @@ test("are shown with the block", () => {
   assert.match(JSON.stringify(view), '"baseLoadWh":200');
 });
 
-test("are not in a block of edition 1", () => {
+test("are not in a block of protocol version 1", () => {
   assert.is(chainOf(1).assemble([DID]).block.body.intervals[0]?.totals, undefined);
 });
 
@@ -74,7 +74,7 @@ test("are proven by a path in which all facts of households are one hash", () =>
   );
 });
 
-test("that are wrong by one watt-hour, or left out, make the block wrong", () => {
+test("make the block invalid when they are omitted or wrong by one watt-hour", () => {
   const chain = chainOf(2);
   const { header, body } = chain.assemble([DID]).block;
   const { totals, ...without } = body.intervals[0]!;

@@ -89,7 +89,7 @@ function outcome(evidence: Evidence, state: LedgerState = later) {
 
 for (const evidence of ALL) {
   const of = evidence.kind === "votes" ? evidence.first.kind : "reading";
-  test(`of two contradicting ${of}s is the same whichever came first, reads as written, and counts`, () => {
+  test(`of two contradicting ${of}s is the same in either order, round-trips, and takes effect`, () => {
     const other =
       evidence.kind === "votes"
         ? evidenceOfVotes(evidence.second, evidence.first)
@@ -103,7 +103,7 @@ for (const evidence of ALL) {
   });
 }
 
-test("without effect: of a stranger, the same twice, of two places, forged, too old, or known already", () => {
+test("has no effect for a non-voter, identical votes, unrelated votes, or when forged, too old or already known", () => {
   const [first, second] = PAIRS[1] as readonly [Vote, Vote];
   const base = ALL[1] as Extract<Evidence, { kind: "votes" }>;
   const forged = { ...base, second: { ...base.second, signature: base.first.signature } };
@@ -133,7 +133,7 @@ test("without effect: of a stranger, the same twice, of two places, forged, too 
   assert.is(outcome(evidenceOfVotes(second, first), after).refusal, "EVIDENCE_KNOWN");
 });
 
-test("a DSO that it names goes last at the next height, and may be first again at the one after", () => {
+test("puts the offending DSO last at the next height, and lets it be first again at the one after", () => {
   const chain = new ChainBuilder(context);
   chain.settle([{}]);
   const incumbent = chain.state.office!.dso;

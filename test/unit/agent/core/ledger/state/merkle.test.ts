@@ -42,7 +42,7 @@ for (const [size, root] of ROOTS.entries()) {
   });
 }
 
-tree("hashes leaves behind 0x00 and nodes behind 0x01", () => {
+tree("prefixes leaves with 0x00 and nodes with 0x01", () => {
   const sha256 = (...parts: readonly Uint8Array[]) =>
     createHash("sha256").update(Buffer.concat(parts)).digest();
   const leaf = (text: string) => sha256(Uint8Array.of(0), new TextEncoder().encode(text));
@@ -76,7 +76,7 @@ tree("changes with any leaf, their order and their number", () => {
   assert.is(roots.size, 3 + 2 * leaves.length);
 });
 
-/** Leaf, size of the tree, hashes beside the way from that leaf up. */
+/** Each row has a leaf index, the size of the tree, and the sibling hashes from that leaf to the root. */
 const PATHS: readonly (readonly [place: number, size: number, hashes: readonly string[]])[] = [
   [0, 1, []],
   [

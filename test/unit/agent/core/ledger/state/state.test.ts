@@ -1,4 +1,4 @@
-/** The state: one encoding, one root, both moved by every field. */
+/** The ledger state has one encoding and one root, and every field changes both. */
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -166,7 +166,7 @@ const withOffice = (changes: Partial<OfficeRecord>) => ({ office: { ...office, .
 const withMandate = (changes: Partial<OfficeRecord["mandate"]>) =>
   withOffice({ mandate: { ...office.mandate, ...changes } });
 
-/** One other value for every field but the head. */
+/** A different value for every field except the head. */
 const OTHERS: Readonly<Record<string, Partial<LedgerState>>> = {
   height: { height: height(6) },
   "next interval": { nextInterval: intervalIndex(1_006) },
@@ -269,8 +269,8 @@ const OTHERS: Readonly<Record<string, Partial<LedgerState>>> = {
   "the bid's cap": withBid({ cap: wh(501n) }),
   "when the bid begins": withBid({ from: intervalIndex(1_006) }),
   "when the bid ends": withBid({ to: null }),
-  "the area that is wished": withBid({ wish: { area: null, fuel: "solar" } }),
-  "the fuel that is wished": withBid({ wish: { area: "north", fuel: "wind" } }),
+  "the preferred area": withBid({ wish: { area: null, fuel: "solar" } }),
+  "the preferred fuel": withBid({ wish: { area: "north", fuel: "wind" } }),
   "a policy more": { policies: [deployed, signPolicy(testPolicy(2_001, { version: 2 }))] },
 };
 
@@ -295,7 +295,7 @@ states("has the same root whatever the head, which names the root itself", () =>
   assert.not.equal(encodeState(other), encodeState(full));
 });
 
-states("has the same root and bytes whatever the sequence members came in", () => {
+states("has the same root and bytes for any insertion order of members", () => {
   const other = { ...full, members: new Map([...full.members].reverse()) };
   assert.is(stateRoot(other), stateRoot(full));
   assert.equal(encodeState(other), encodeState(full));
@@ -453,7 +453,7 @@ const anyState: fc.Arbitrary<LedgerState> = plainRecord({
   absences: fc.array(fc.tuple(member, fc.maxSafeNat()), { maxLength: 5 }).map(sortedMap),
 });
 
-states("comes back from its bytes as it was", () => {
+states("round-trips through its encoding", () => {
   const holds = (state: LedgerState) => {
     const read = readState(encodeState(state));
     assert.equal(read, { kind: "accept", value: state });
@@ -484,7 +484,7 @@ states("of 200 members with every gap open is less than half the limit", () => {
   assert.is(readState(encoded).kind, "accept");
 });
 
-states("is refused by value when it is none", () => {
+states("refuses bytes that are not a state, without throwing", () => {
   const codeOf = (bytes: Uint8Array) => {
     const read = readState(bytes);
     return read.kind === "accept" ? "accept" : read.code;

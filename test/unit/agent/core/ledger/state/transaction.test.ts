@@ -67,7 +67,7 @@ function codeOf(bytes: Uint8Array): string {
 
 for (const content of CONTENTS) {
   for (const signer of [first, GRID_ADMIN] as const) {
-    test(`reads what was written: a ${content.kind} of ${signer === first ? "a member" : signer}`, () => {
+    test(`round-trips a ${content.kind} of ${signer === first ? "a member" : signer}`, () => {
       const signed: SignedTransaction = { transaction: { signer, sequence: 3, content }, signature };
       assert.equal(decode(encodeTransaction(signed), signedTransaction, MAX_TRANSACTION_BYTES), {
         kind: "accept",
@@ -89,7 +89,7 @@ test("is version, signer, sequence, kind, content, and then the signature", () =
   ]);
 });
 
-test("is refused when it is none", () => {
+test("refuses bytes that are not a transaction", () => {
   const member = memberIdBytes(first);
   const bad: readonly Cbor[] = [
     [[2, member, 1, 0, null], signature],
@@ -139,7 +139,7 @@ test("names an order by interval, kind and limit, and is refused with any other"
     assert.is(codeOf(encode([[...body, bad], signature])), "reject BAD_SHAPE");
 });
 
-test("stands in a block by signer, the GridAdmin first, then by sequence", () => {
+test("is ordered in a block by signer, the GridAdmin first, and then by sequence number", () => {
   const of = (signer: Transaction["signer"], sequence: number) => ({
     transaction: { ...ballot, signer, sequence },
     signature,
@@ -149,7 +149,7 @@ test("stands in a block by signer, the GridAdmin first, then by sequence", () =>
   assert.equal([...ordered].reverse().sort(transactionOrder), ordered);
 });
 
-test("no bytes make the decoder throw", () => {
+test("never throws on arbitrary bytes", () => {
   const right = encodeTransaction({ transaction: ballot, signature });
   const flipped = fc
     .tuple(fc.nat(right.length - 1), fc.integer({ min: 1, max: 255 }))

@@ -1,4 +1,7 @@
-/** Acknowledgements on the ledger: whose, of which order, how often, until when, and what the block says of them. */
+/**
+ * Acknowledgements of curtailment orders: who may send one, for which order, how often, until when, and how a block
+ * records it.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -32,7 +35,7 @@ const RIGHT: Acknowledgement = {
   max: wh(20n),
 };
 
-test("of the own order is kept with it, and stands in the block that settles its interval", () => {
+test("of the member's own order is stored with it, and appears in the block that settles its interval", () => {
   const chain = acknowledged([[id("dep1"), RIGHT]]);
   assert.equal(refusalsOf(chain), [null]);
   assert.equal(

@@ -63,7 +63,7 @@ test("make a home pay that switched its gateway off before it left", () => {
   assert.equal([street.balanceOf(member), street.balanceOf("supplier")], [AMOUNT, -AMOUNT]);
 });
 
-test("appear in the statement, the dues and the excerpt of that household alone", () => {
+test("appear in the statement, the dues and the inclusion proof of that household only", () => {
   const block = silentHome().close();
   const excerpt = inclusionProofOf(block, new Set([member]));
   assert.ok(isInclusionProofValid(excerpt));
@@ -97,7 +97,7 @@ test("settle nothing twice, whether they are repeated or the gateway returns", (
   assert.is(street.balanceOf(member), AMOUNT - 50n * 320n);
 });
 
-test("settle a gap that the gateway ended but never spanned, from the ledger's own registers", () => {
+test("settle a gap that ended without a catch-up reading, from the ledger's own registers", () => {
   const { street, closing, close } = silentHome();
   street.pass();
   const tried = (changes: Partial<Closing>) =>

@@ -53,7 +53,7 @@ function after(steps: readonly Step[], state: LedgerState = genesisState(context
 
 const test = suite("meter swap on the ledger");
 
-test("gives the place another serial number; role and fuel stay, and every other member", () => {
+test("changes the serial number, and leaves role, fuel and all other members unchanged", () => {
   const { state, refusals, serials } = after([stated()]);
   assert.equal(refusals, [null]);
   assert.equal(serials, ["dep1: dep1-1 777", "dep2: dep2-1 dep2-2", "dep3: dep3-1 dep3-2"]);
@@ -63,7 +63,7 @@ test("gives the place another serial number; role and fuel stay, and every other
   assert.equal(readState(encodeState(state)), { kind: "accept", value: state });
 });
 
-test("has no effect where it cannot, and says why", () => {
+test("has no effect when it is invalid, and reports why", () => {
   const rows: readonly (readonly [readonly Step[], readonly (string | null)[]])[] = [
     [[[GRID_ADMIN, { kind: "meter-swap", ...SWAP }]], ["SWAP_NOT_METER"]],
     [[stated({ oldSerial: "dep1-1" })], ["SWAP_NOT_METER"]],
@@ -87,7 +87,7 @@ test("has no effect where it cannot, and says why", () => {
   for (const [steps, codes] of rows) assert.equal(after(steps).refusals, codes);
 });
 
-test("what was taken off is free again, and both meters of one member go in one block", () => {
+test("frees the removed serial number, and both meters of one member can be swapped in one block", () => {
   const other = { ...SWAP.swap, meter: 0 };
   const { refusals, serials } = after([
     stated(),
@@ -98,7 +98,7 @@ test("what was taken off is free again, and both meters of one member go in one 
   assert.is(serials[0], "dep1: 778 dep1-2");
 });
 
-test("a serial number on its way into the roster is taken; what is on its way comes in all the same", () => {
+test("treats the serial number of a pending member as taken, and still applies the pending change", () => {
   const enrolment = testEnrolment("dep4");
   const admit: Step = [GRID_ADMIN, { kind: "roster", change: { kind: "admit", enrolment, isVoter: true } }];
   const { refusals } = after([admit, stated({ newSerial: "dep4-1" })]);
@@ -115,7 +115,7 @@ test("a serial number on its way into the roster is taken; what is on its way co
   assert.is(later.roster.members.length, 4);
 });
 
-test("who leaves takes its swaps along; a new key comes with the meters it enrols", () => {
+test("is dropped when the member leaves, and a new key uses the meters that it enrols", () => {
   const { state } = after([stated()]);
   assert.equal(withChange(state.roster, { kind: "revoke", member: id("dep1") }).meters, []);
   const roles: readonly MeterRole[] = ["consumption"];

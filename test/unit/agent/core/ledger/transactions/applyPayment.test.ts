@@ -34,7 +34,7 @@ import {
 import { byAdmin, nextWith, outcomeOf } from "../../../../../support/governedChain.ts";
 import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
 
-const test = suite("transactions of edition 3");
+const test = suite("transactions of protocol version 3");
 const chainOf = (changes: Partial<GenesisBody> = {}) => new ChainBuilder(testContext(2, changes));
 const DEP1 = memberNamed(testContext(2), "dep1").id;
 const payment = (amount: bigint, booksBack: number | null = null, account: StreetAccount = DEP1) =>
@@ -43,7 +43,7 @@ const book = (chain: ChainBuilder, content: TransactionContent) =>
   nextWith(chain, [byAdmin(chain.context, lastSequence(chain.state, GRID_ADMIN) + 1, content)])[0];
 const TWO_INVERTERS = testEnrolment("renewed", ["generation", "consumption", "generation"]);
 
-test("a payment is booked back once, by its contrary", () => {
+test("a payment can be reversed once, by the opposite payment", () => {
   const chain = chainOf();
   const asked = [
     payment(5n),
@@ -60,7 +60,7 @@ test("a payment is booked back once, by its contrary", () => {
   assert.equal(chain.state.money, NO_MONEY);
 });
 
-test("more can be paid out than came in; nothing to a stranger, and nothing beyond 64 bits", () => {
+test("a payout may exceed what came in, but cannot go to a non-member or exceed 64 bits", () => {
   const chain = chainOf();
   const asked = [
     payment(-7n, null, "supplier"),
@@ -75,7 +75,7 @@ test("more can be paid out than came in; nothing to a stranger, and nothing beyo
   assert.is(chain.state.money.issued, -7n);
 });
 
-test("a payment can be booked back for a hundred days", () => {
+test("a payment can be reversed for a hundred days", () => {
   const chain = chainOf();
   book(chain, payment(5n));
   const after = (intervals: number) => ({
@@ -90,7 +90,7 @@ test("a payment can be booked back for a hundred days", () => {
   );
 });
 
-test("a home that enrols anew with a second inverter keeps its payments and its dues, and not its old registers", () => {
+test("a home that enrols again with a second inverter keeps its payments and its dues, but not its old registers", () => {
   const chain = chainOf();
   const renewed = enrolledMember(TWO_INVERTERS.body);
   chain.settle([{ dep1: [1, 1] }]);
@@ -112,7 +112,7 @@ test("a home that enrols anew with a second inverter keeps its payments and its 
   assert.equal([...duesByHousehold(dues, names)], [[renewed, { before: 5n, energy: 0n, booked: -5n }]]);
 });
 
-test("no member books a payment", () => {
+test("a member cannot record a payment", () => {
   const { context, state } = chainOf();
   const signed = signTransaction(context, { signer: DEP1, sequence: 1, content: payment(5n) });
   assert.is(outcomeOf(validateTransaction(context, state, signed)), "reject TRANSACTION_NOT_GRID_ADMIN");
@@ -128,7 +128,7 @@ test("a reason is one visible line", () => {
     assert.is(read(reason), "accept", reason);
 });
 
-test("a street of edition 2 takes none of it", () => {
+test("a street on protocol version 2 accepts none of these", () => {
   const chain = chainOf({ contracts: contractsOf(2) });
   const policies = [{ floor: pricePerKwh(-1n) }, { afterEnd: "free" }, { nettingHours: 0 }] as const;
   const asked = policies.map(

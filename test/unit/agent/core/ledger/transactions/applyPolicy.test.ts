@@ -51,13 +51,13 @@ const issue = (amount: bigint, to = dep1): TransactionContent => ({
 
 const policies = suite("policy, deployed");
 
-policies("joins those before it, and takes nothing from them", () => {
+policies("is added to the earlier policies and leaves them unchanged", () => {
   const { state, refusal } = after(deploy(next()));
   assert.is(refusal, null);
   assert.equal(state.policies, [deployed, next()]);
 });
 
-policies("has no effect with the code of what it lacks", () => {
+policies("has no effect when it is invalid, and reports the code", () => {
   const at = intervalIndex;
   const rows: readonly (readonly [SignedPolicy, string, TransactionSigner?])[] = [
     [next(), "POLICY_NOT_GRID_ADMIN", dep1],
@@ -83,7 +83,7 @@ policies("cannot begin before everybody can have seen it: two intervals after it
   assert.is(after(deploy(next()), GRID_ADMIN, later).refusal, "POLICY_PAST");
 });
 
-policies("has no room beside as many as a state holds", () => {
+policies("is refused when the state already holds the maximum number", () => {
   const many = (count: number) =>
     Array.from({ length: count }, (_, index) =>
       signPolicy(

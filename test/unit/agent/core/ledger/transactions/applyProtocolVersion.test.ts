@@ -1,4 +1,4 @@
-/** When a street takes newer rules, and what they change. */
+/** When a street adopts a newer protocol version, and what that changes. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { NO_HOLDING } from "../../../../../../agent/core/consensus/item.ts";
@@ -44,14 +44,14 @@ import {
 import { byAdmin, deedOf, nextWith, outcomeOf, rulesFrom } from "../../../../../support/governedChain.ts";
 import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
 
-const test = suite("a change of rules");
+const test = suite("a change of protocol version");
 const ALL = [2, 2, 2, 2];
 const chainOf = (edition = 1) => new ChainBuilder(testContext(4, { contracts: contractsOf(edition) }));
 const editions = ({ blocks }: ChainBuilder) => blocks.map(({ block }) => block.header.rules);
 const named = (chain: ChainBuilder, edition: number, from: number) =>
   byAdmin(chain.context, lastSequence(chain.state, GRID_ADMIN) + 1, rulesFrom(edition, from));
 
-test("edition 1 is what the first release names, and edition 2 has three newer rule sets", () => {
+test("version 1 is that of the first release, and version 2 has three newer rule sets", () => {
   const labels = (edition: number) => contractsOf(edition).map(contractLabel).join(" ");
   assert.is(labels(1), "auction/1 balancing/1 curtailment/1 membership/1 policy/1 provenance/1 settlement/1");
   assert.is(labels(2), "auction/1 balancing/1 curtailment/1 membership/2 policy/2 provenance/1 settlement/2");
@@ -59,7 +59,7 @@ test("edition 1 is what the first release names, and edition 2 has three newer r
   assert.is(outcomeOf(validateContracts(mixed)), "reject GENESIS_CONTRACT_UNKNOWN");
 });
 
-test("needs the GridAdmin's word, and holds from the height that it names", () => {
+test("needs the GridAdmin's transaction, and applies from the height that it names", () => {
   const chain = chainOf();
   for (let block = 1; block <= 6; block += 1) nextWith(chain, block === 3 ? [named(chain, 2, 5)] : [], ALL);
   assert.equal(editions(chain), [1, 1, 1, 1, 2, 2]);
@@ -74,7 +74,7 @@ test("needs the GridAdmin's word, and holds from the height that it names", () =
   assert.equal(chain.state.rules, { inForce: { edition: 2, from: 5 }, coming: null });
 });
 
-test("waits beyond it for a quorum that knows them; a guest is no part of one", () => {
+test("waits for a quorum that supports the version, in which guests do not count", () => {
   const chain = chainOf();
   const guest = { kind: "admit", enrolment: testEnrolment("dep5"), isVoter: false } as const;
   nextWith(chain, [named(chain, 2, 1), byAdmin(chain.context, 2, { kind: "roster", change: guest })]);
@@ -90,7 +90,7 @@ test("waits for a change of the voters, and counts those after it", () => {
   assert.equal(editions(chain), [1, 1, 1, 1, 2]);
 });
 
-test("can be taken back until it holds, and never after", () => {
+test("can be withdrawn until it applies, but not afterwards", () => {
   const chain = chainOf();
   const asked = [
     [1, 1],
@@ -105,7 +105,7 @@ test("can be taken back until it holds, and never after", () => {
   assert.equal(editions(chain), [1, 1, 1, 1, 2, 2]);
 });
 
-test("to an edition unknown here is followed up to its first block, which blames nobody and is owed nothing", () => {
+test("to an unknown version is followed up to its first block, which is refused without blame or required items", () => {
   const chain = chainOf(NEWEST_PROTOCOL_VERSION);
   const future = NEWEST_PROTOCOL_VERSION + 1;
   nextWith(chain, [named(chain, future, 2)], [future, future, future, NEWEST_PROTOCOL_VERSION]);
@@ -120,7 +120,7 @@ test("to an edition unknown here is followed up to its first block, which blames
   assert.equal(holdingAfter(context, state, { readings, transactions: [] }), NO_HOLDING);
 });
 
-test("is not made by a block that says so itself, nor by a member", () => {
+test("cannot be made by a block's own claim or by a member", () => {
   const chain = chainOf();
   const { context, state } = chain;
   const { block } = chain.assembleOf([[]]);
@@ -134,7 +134,7 @@ test("is not made by a block that says so itself, nor by a member", () => {
   assert.is(outcomeOf(validateTransactions(context, state, [own])), "reject TRANSACTION_NOT_GRID_ADMIN");
 });
 
-test("what edition 2 brings stands in no block and no genesis of edition 1", () => {
+test("the features of version 2 are refused in a block or genesis of version 1", () => {
   const signed = signPolicy({ ...testPolicy(intervalIndex(2_000)), keepDays: 90 });
   const outcomes = [1, 2].map((edition) => {
     const { context, state } = chainOf(edition);
@@ -158,7 +158,7 @@ test("what edition 2 brings stands in no block and no genesis of edition 1", () 
   ]);
 });
 
-test("blocks are kept as the policy says that began last, also when it has ended, and never for less than 60 days", () => {
+test("blocks are kept as long as the latest policy says, even after it has ended, and for at least 60 days", () => {
   const keeping = (from: number, keepDays: number) =>
     signPolicy({ ...testPolicy(intervalIndex(from)), to: intervalIndex(from + 5), keepDays });
   const policies = [keeping(20, 60), keeping(10, 3_650)];
@@ -170,7 +170,7 @@ test("blocks are kept as the policy says that began last, also when it has ended
   assert.equal(policyFault(keeping(10, 59).policy), reject("POLICY_RANGE", "keepDays"));
 });
 
-test("the first of a street is never owed, nor what the GridAdmin signs after it", () => {
+test("a street's first upgrade is never a required item, nor are the GridAdmin's later transactions", () => {
   const held = [1, 2].map((edition) => {
     const { context, state } = chainOf(edition);
     const contents = [{ kind: "present" }, rulesFrom(3, 9), { kind: "present" }] as const;
@@ -183,7 +183,7 @@ test("the first of a street is never owed, nor what the GridAdmin signs after it
   assert.equal(held, [1, 3]);
 });
 
-test("evidence from the future shields a liar under edition 1, and no longer once edition 2 holds", () => {
+test("evidence from the future shields a Byzantine voter under version 1, but not under version 2", () => {
   const chain = chainOf();
   const { context } = chain;
   const reporter = memberNamed(context, "dep2").id;

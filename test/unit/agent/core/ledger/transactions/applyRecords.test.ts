@@ -1,4 +1,4 @@
-/** Records on the ledger: every block here is judged from its bytes, and its state read back. */
+/** Records on the ledger. Every block is validated from its bytes, and its state is decoded again. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { ZERO_HASH } from "../../../../../../agent/core/hash.ts";
@@ -80,7 +80,7 @@ function settle(chain: ChainBuilder, signer: TransactionSigner, ...acts: Records
   return outcomes;
 }
 
-test("edition 3 takes no terms, neither in a genesis nor later", () => {
+test("protocol version 3 accepts no terms, in a genesis or later", () => {
   const chain = chainOf({ contracts: contractsOf(3) });
   assert.is(
     outcomeOf(
@@ -144,7 +144,7 @@ test("wider terms for the Regulator hold for days after a notice, narrower ones 
   assert.equal(begins, [0, days(31).from, days(31).from]);
 });
 
-test("grants and erased spans are bounded; an ended grant and a wider span make room", () => {
+test("grants and erased spans are bounded, and an ended grant or a wider span frees an entry", () => {
   const chain = chainOf();
   const revoke: RecordsAct = { kind: "revoke", reader: keyNumber(3) };
   const granted = settle(

@@ -1,4 +1,4 @@
-/** Keys of GridAdmin and Regulator that are followed by others. */
+/** Succession of the GridAdmin's and the Regulator's keys. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { validateEpochEnd } from "../../../../../../agent/core/ledger/chain/epochEnd.ts";
@@ -48,7 +48,7 @@ function after(...blocks: readonly SignedTransaction[]): ChainBuilder {
   return chain;
 }
 
-test("the named successor takes over without the lost key, which has no say from then on", () => {
+test("the named successor takes over without the lost key, which then has no authority", () => {
   const chain = after(NAMING, takeOver(2), byAdmin(context, 3, PRESENT, "heir"));
   assert.equal(holderOf(context.genesis, chain.state, "grid-admin"), keyOf("heir"));
   assert.is(judged(chain, byAdmin(context, 4, PRESENT)), "ignore TRANSACTION_OTHER_KEY");
@@ -105,12 +105,12 @@ const WITHOUT_EFFECT: readonly (readonly [string, string, TransactionContent])[]
     deedOf(context, 3, "regulator", "heir", "friend"),
   ],
   [
-    "a deed of another street",
+    "a succession statement of another street",
     "SUCCESSION_BAD_SIGNATURE",
     deedOf(testContext(3), 3, "regulator", "regulator", "next"),
   ],
   [
-    "a deed that is brought again",
+    "a succession statement that is submitted again",
     "SUCCESSION_OTHER_SEQUENCE",
     deedOf(context, 1, "regulator", "regulator", "next"),
   ],
@@ -136,7 +136,7 @@ for (const [what, code, content] of WITHOUT_EFFECT)
     assert.equal(nextWith(after(NAMING, takeOver(2)), [byAdmin(context, 3, content, "heir")]), [code]);
   });
 
-test("ends where its line could not be read back", () => {
+test("stops before the list of keys becomes too long to decode", () => {
   const { state } = after();
   const step = deedOf(context, 1, "grid-admin", "heir", "next");
   const outcomes = [MAX_SUCCESSORS - 1, MAX_SUCCESSORS].map((length) => {
@@ -147,7 +147,7 @@ test("ends where its line could not be read back", () => {
   assert.equal(outcomes, ["accept", "reject SUCCESSION_TOO_MANY"]);
 });
 
-test("a recovery holds when the holder or the named successor signed it, and no former key or stranger", () => {
+test("a recovery is valid when the holder or the named successor signed it, but not a former or unknown key", () => {
   const genesis = testGenesis(context.genesis.members);
   const recovered = ({ state }: ChainBuilder, key: string, line: readonly SuccessionStatement[]) => {
     const plan = planRecovery({ context, state, hashAt: () => state.head }, [], []);

@@ -1,4 +1,4 @@
-/** Bids and auctions on a chain: from the transaction to the money, and what every other gateway makes of it. */
+/** Bids and auctions on a chain, from the transaction to the money, and their validation by other gateways. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { verifyNext } from "../../../../../../agent/core/ledger/chain/chain.ts";
@@ -73,7 +73,11 @@ test("pays the auction's price and the carbon of what each buyer got", () => {
   assert.equal(entryOf("dep1", "dep3")?.fuels, [["solar", 1_000n]]);
   assert.is(entryOf("dep1", "dep3")?.carbon, 0n);
   assert.is(outcome.trades.length, 3);
-  assert.is(balanceOf(chain.state.money, "carbon"), 2n * 35_000n, "of both intervals, whoever bought");
+  assert.is(
+    balanceOf(chain.state.money, "carbon"),
+    2n * 35_000n,
+    "the premium of both intervals and all buyers",
+  );
 });
 
 test("feeds in and buys from the supplier what limits keep apart, without a price for trades", () => {
@@ -94,7 +98,7 @@ test("feeds in and buys from the supplier what limits keep apart, without a pric
   assert.is(total, 0n);
 });
 
-test("replaces a bid by the next of its side, and takes it back by one for nothing", () => {
+test("replaces a bid with the next on the same side, and withdraws it with an empty bid", () => {
   const chain = new ChainBuilder(context);
   place(chain, "dep3", { side: "buy", limit: pricePerKwh(101_000n) });
   place(chain, "dep3", { side: "buy", limit: pricePerKwh(103_000n) });
@@ -160,7 +164,7 @@ const REFUSED: readonly {
   { name: "of the GridAdmin", signer: GRID_ADMIN, bid: {}, code: "BID_NOT_MEMBER" },
   { name: "that takes back none", bid: { cap: wh(0n) }, code: "BID_NOT_STANDING" },
   {
-    name: "to sell with a wish",
+    name: "to sell with a preference",
     bid: { side: "sell", wish: { area: "north", fuel: null } },
     code: "BID_PREFERENCE",
   },

@@ -1,4 +1,4 @@
-/** Households decide, and the GridAdmin alone takes no vote. */
+/** Member voting: the households decide, and the GridAdmin cannot take away a vote alone. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { type Bylaws, NO_BYLAWS } from "../../../../../../agent/core/council/bylaws.ts";
@@ -54,13 +54,13 @@ const names = (street: VotingStreet) =>
     .sort()
     .join(" ");
 
-test("a share is rounded up, and is always more than half", () => {
+test("the required majority is rounded up, and is always more than half", () => {
   const needed = (share: Majority) => [1, 2, 3, 4, 5, 6, 200].map((homes) => votesNeeded(share, homes));
   assert.equal(needed([1, 2]), [1, 2, 2, 3, 3, 4, 101]);
   assert.equal(needed([2, 3]), [1, 2, 2, 3, 4, 4, 134]);
 });
 
-test("a genesis names a share only within its range and under rules that have it", () => {
+test("a genesis may set a majority only within its range, and under a version that supports it", () => {
   const judged = (share: Majority, period: number, edition = 4) =>
     outcomeOf(
       readGenesis(
@@ -132,7 +132,7 @@ test("bylaws price trades from the third interval after their block, and stateme
   );
 });
 
-test("a bylaw gives way to a later policy's bounds, and can be given back", () => {
+test("a bylaw is limited by a later policy's bounds, and can be reset", () => {
   const street = new VotingStreet(1);
   street.say(["dep1", proposing(bylaws({ price: pricePerKwh(400_000n), fee: pricePerKwh(400_000n) }))]);
   street.say([
@@ -145,7 +145,7 @@ test("a bylaw gives way to a later policy's bounds, and can be given back", () =
   assert.equal([later().prices[0]?.trade, later().fee], [200_000n, 250_000n]);
 });
 
-test("a vote twice, after the end, on nothing, or of no household has its own code", () => {
+test("a repeated or late vote, an unknown proposal and a voter that is not a household each have their own code", () => {
   const street = new VotingStreet();
   street.say(["dep1", proposing(revoke(5))]);
   assert.equal(street.vote(1, false, 1, GRID_ADMIN), ["VOTE_TWICE", "VOTE_NOT_HOUSEHOLD"]);
@@ -279,7 +279,7 @@ test("a confirmed stop lasts until the street ends it, and a thief cannot shorte
   assert.not.ok(isStopped(street.state, homeId("dep5")));
 });
 
-test("no key vetoes its own end, but one of two households needs the GridAdmin against the other", () => {
+test("no key can veto its own end, but one of two households needs the GridAdmin against the other", () => {
   const three = new VotingStreet(3, [1, 1]);
   three.say(["dep1", proposing(revoke(3))]);
   three.vote(1, true, 2);

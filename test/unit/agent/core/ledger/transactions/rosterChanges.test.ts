@@ -1,4 +1,4 @@
-/** Members that come, go, get another key or lose their vote, on a chain: from the transaction to the certificate. */
+/** Members that join, leave, get a new key or lose their vote, from the transaction to the certificate. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { verifyNext } from "../../../../../../agent/core/ledger/chain/chain.ts";
@@ -74,7 +74,7 @@ test("a newcomer takes part and votes from two heights after the block that admi
     const verified = verifyNext(context, state, entry);
     if (verified.kind !== "accept") return assert.unreachable(`${entry.height}: ${verified.code}`);
     state = verified.value.state;
-    // A restart reads the state from disk: who votes must not hang on what is in memory.
+    // A restart reads the state from disk, so the voters must not depend on what is in memory.
     const read = readState(encodeState(state));
     if (read.kind !== "accept") return assert.unreachable(read.code);
     state = read.value;
@@ -82,7 +82,7 @@ test("a newcomer takes part and votes from two heights after the block that admi
   assert.equal(encodeState(state), encodeState(chain.state));
 });
 
-test("who is revoked is settled up to the height before, and neither votes nor is listed from then on", () => {
+test("a revoked member is settled up to the previous height, and then neither votes nor is listed", () => {
   const gone = id("dep4");
   const chain = chainWith({ kind: "revoke", member: gone });
   chain.settle([{ dep4: [50, 0], dep1: [0, 50] }]);
@@ -116,7 +116,7 @@ test("a household with a new key keeps what was settled, and the old key never c
   assert.is(settled[0]?.refusal, "ROSTER_KEY_REUSED");
 });
 
-/** What an asked-for change is refused with on a street of five after some blocks. */
+/** Returns the code with which a change is refused on a street of five after some blocks. */
 function refusalOf(change: RosterChange, signer: TransactionSigner, absent = 0): string | null {
   const state = { ...genesisState(five), height: height(9), absences: new Map([[id("dep5"), absent]]) };
   const signed = signTransaction(five, { signer, sequence: 1, content: { kind: "roster", change } });
@@ -170,7 +170,7 @@ test("no suspension leaves fewer than four voters", () => {
   assert.is(applyTransactions(context, state, [signed]).settled[0]?.refusal, "ROSTER_TOO_FEW_VOTERS");
 });
 
-test("who was suspended comes back by itself; a guest needs the GridAdmin", () => {
+test("a suspended voter can reinstate itself, but a guest needs the GridAdmin", () => {
   const back: RosterChange = { kind: "reinstate", member: id("dep5") };
   const rows = [
     [{ suspended: [id("dep5")], guests: [] }, id("dep5"), null],
@@ -191,7 +191,7 @@ test("who was suspended comes back by itself; a guest needs the GridAdmin", () =
   }
 });
 
-test("whoever signs a transaction that a block takes is not absent, whatever certificates say", () => {
+test("the signer of a transaction in a block is not absent, whatever the certificates say", () => {
   const chain = new ChainBuilder(context);
   for (let blocks = 0; blocks < 3; blocks += 1) chain.settle([{}]);
   const [absent] = chain.state.absences.keys();
@@ -200,7 +200,7 @@ test("whoever signs a transaction that a block takes is not absent, whatever cer
   assert.equal(chain.state.absences, new Map());
 });
 
-test("one change at a time is on its way; of two in one block the second has no effect", () => {
+test("only one change can be pending, so the second of two in one block has no effect", () => {
   const signed = [1, 2].map((sequence) =>
     signTransaction(context, {
       signer: GRID_ADMIN,
@@ -232,7 +232,7 @@ test("a newcomer with a name, key, peer or meter that is taken, or of another mi
     assert.is(refusalOf({ kind: "admit", enrolment, isVoter: true }, GRID_ADMIN), code);
 });
 
-test("counts the certificates on end that a voter has no part in, as blocks embed them", () => {
+test("counts the consecutive embedded certificates that a voter did not sign", () => {
   const chain = new ChainBuilder(context);
   for (let blocks = 0; blocks < 4; blocks += 1) chain.settle([{}]);
   const voters = context.voters.voters.map((voter) => voter.id);

@@ -19,7 +19,7 @@ import {
   testEnrolment,
 } from "../../../../../support/chainBuilder.ts";
 
-const test = suite("judgeTransaction");
+const test = suite("validateTransaction");
 
 const context = testContext(3);
 const [first, second] = ["dep1", "dep2"].map((name) => memberNamed(context, name).id).sort() as [
@@ -38,7 +38,7 @@ const listed = (...list: readonly SignedTransaction[]) => {
   return judged.kind === "accept" ? "accept" : `${judged.kind} ${judged.code}`;
 };
 
-test("takes the next sequences of a signer, as many as may wait", () => {
+test("accepts a signer's next sequence numbers, up to the pending limit", () => {
   assert.equal(
     [5, 6, 9, 10].map((sequence) => alone(ballot(first, sequence))),
     ["ignore TRANSACTION_REPLAYED", "accept", "accept", "ignore TRANSACTION_AHEAD"],
@@ -46,13 +46,13 @@ test("takes the next sequences of a signer, as many as may wait", () => {
   assert.is(alone(ballot(second, 1)), "accept");
 });
 
-test("takes what the GridAdmin of the genesis signs, and nobody else's for it", () => {
+test("accepts a GridAdmin transaction only with the signature of the genesis GridAdmin", () => {
   assert.is(alone(ballot(GRID_ADMIN, 1)), "accept");
   const forged = { ...ballot(first, 6), transaction: { ...ballot(GRID_ADMIN, 1).transaction } };
   assert.is(alone(forged), "reject BAD_SIGNATURE");
 });
 
-test("refuses strangers and altered transactions", () => {
+test("refuses non-members and altered transactions", () => {
   const stranger = memberIdFromBytes(new Uint8Array(20));
   const good = ballot(first, 6);
   assert.is(
@@ -63,7 +63,7 @@ test("refuses strangers and altered transactions", () => {
   assert.is(alone({ ...good, signature: new Uint8Array(64) }), "reject BAD_SIGNATURE");
 });
 
-test("takes those of a block by signer and without a gap from each signer's next one on", () => {
+test("accepts a block's transactions when they are ordered by signer and have consecutive sequence numbers", () => {
   const right = [ballot(GRID_ADMIN, 1), ballot(first, 6), ballot(first, 7), ballot(second, 1)];
   assert.equal([...right].sort(transactionOrder), right);
   assert.is(listed(), "accept");

@@ -54,7 +54,7 @@ test("only the GridAdmin's change of the roster in a street with a council becom
   assert.is(instead(councilWith(), GRID_ADMIN, { kind: "council", act: propose(revoke) }), null);
 });
 
-test("the GridAdmin founds a council only with a share of at least a half", () => {
+test("the GridAdmin founds a council only with a required majority of at least a half", () => {
   const found = (share: Majority) =>
     applyCouncilAct(FIVE, { ...stateOf(FIVE), council: null }, GRID_ADMIN, {
       kind: "constitute",

@@ -148,11 +148,11 @@ test("the households suspend nobody, and reinstate no stopped key, but can remov
   );
 });
 
-test("a motion about a stranger is refused", () => {
+test("a motion about a non-member is refused", () => {
   assert.is(codeOf(enact(about("critical", 4))), "ROSTER_UNKNOWN_MEMBER");
 });
 
-test("a new share holds at once, unless it is below a half", () => {
+test("a new required majority applies at once, unless it is below a half", () => {
   const constitution = { share: [3, 4], period: 8 } as const;
   assert.equal(accepted(enact({ kind: "share", constitution })).council.constitution, constitution);
   assert.is(codeOf(enact({ kind: "share", constitution: { share: [1, 3], period: 8 } })), "SHARE_RANGE");

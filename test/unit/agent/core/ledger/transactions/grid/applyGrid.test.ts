@@ -14,7 +14,7 @@ import { testEnrolment } from "../../../../../../support/chainBuilder.ts";
 import { byAdmin, keyOf, outcomeOf } from "../../../../../../support/governedChain.ts";
 import { GridStreet } from "../../../../../../support/gridStreet.ts";
 
-const test = suite("words, offers and conditions");
+const test = suite("grid instructions, offers and source restrictions");
 /** Each connection carries 2,750 Wh. */
 const HOMES = { sun: "solar", store: "battery" } as const;
 const SUPPLIER = { kind: "supplier", key: keyOf("supplier") } as const;
@@ -32,7 +32,7 @@ const REFUSED: readonly (readonly [code: string, what: string, ask: (street: Gri
   ],
   [
     "GRID_NOT_ENTITLED",
-    "a word that a member brings",
+    "an instruction that a member submits",
     (street) => street.word(SUPPLIER, { broughtBy: "sun" }),
   ],
   ["GRID_NOT_ENTITLED", "the GridAdmin's condition", (street) => street.condition("grid-admin", ["solar"])],
@@ -73,7 +73,7 @@ for (const [code, what, ask] of REFUSED)
     assert.is(outcome(street.call(3, 4, 5_500)), null);
   });
 
-test("an island takes no word, and edition 3 nothing of this", () => {
+test("an island accepts no grid instruction, and protocol version 3 accepts none of these transactions", () => {
   assert.is(outcome(new GridStreet(HOMES, {}, { mode: "islanded" }).call(3, 4, 1)), "WORD_ISLAND");
   const { context, state } = new GridStreet(HOMES, {}, { contracts: contractsOf(3) }).chain;
   const request = { kind: "condition", condition: { fuels: [], area: null } } as const;
@@ -81,7 +81,7 @@ test("an island takes no word, and edition 3 nothing of this", () => {
   assert.is(outcomeOf(validateTransaction(context, state, signed)), "ignore TRANSACTION_NEEDS_RULES");
 });
 
-test("a household's condition holds under its new key, and its offers end", () => {
+test("a household's source restriction applies under its new key, and its offers end", () => {
   const street = new GridStreet(HOMES).condition("sun", ["wind"]).offer("sun", "run", OFFER);
   const change = { kind: "rekey", member: street.idOf("sun"), enrolment: testEnrolment("anew") } as const;
   street.ask("grid-admin", { kind: "roster", change });
@@ -90,7 +90,7 @@ test("a household's condition holds under its new key, and its offers end", () =
   assert.equal(street.grid.offers, []);
 });
 
-test("a named supplier is called for no more than it lacks in each interval", () => {
+test("a named supplier can request no more than it lacks in each interval", () => {
   const street = new GridStreet(HOMES);
   street.word(SUPPLIER).supply(10, 20, 500).pass();
   assert.is(outcome(street.call(10, 12, 501)), "CALL_NO_DEFICIT");
@@ -98,7 +98,7 @@ test("a named supplier is called for no more than it lacks in each interval", ()
   assert.is(outcome(street.call(7, 17, 500)), null);
 });
 
-test("a later call replaces an earlier one where they meet, and one of 0 Wh takes it back", () => {
+test("a later feed-in request replaces an earlier one where they overlap, and one of 0 Wh withdraws it", () => {
   const street = new GridStreet(HOMES);
   street.call(10, 20, 500).pass();
   street.call(11, 13, 0).pass();
@@ -109,7 +109,7 @@ test("a later call replaces an earlier one where they meet, and one of 0 Wh take
   );
 });
 
-test("the longest words fit a transaction, and no more of them stand than a state reads back", () => {
+test("the longest instructions fit a transaction, and the state never holds more than it can decode", () => {
   const street = new GridStreet(HOMES).word(SUPPLIER);
   const most = { deficit: wh(MAX_GRID_WH), sells: pricePerKwh(MAX_PRICE), buys: pricePerKwh(-MAX_PRICE) };
   const outcomes = [1, 2, 3, 4, 5].map((word) => {

@@ -1,4 +1,6 @@
-/** A tenant's credit from block to block, when a cut is due, and the orders and outcomes that a block records. */
+/**
+ * A tenant's credit from block to block, when a disconnection is due, and the orders and outcomes that a block records.
+ */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -38,10 +40,10 @@ import {
 } from "../../../../../support/paperSettlement.ts";
 import { A, B, C, D, inMicroCoins, inWh } from "../../../../../support/plainFigures.ts";
 
-const test = suite("credit and cuts");
+const test = suite("credit and disconnections");
 const SITE = contextWith([sitePoint(A), sitePoint(B), household(D)]);
 const [TENANT, OTHER] = [accountNumbered(1), accountNumbered(2)];
-/** Cuts begin from 06:00 to 14:00 and end at 18:00. */
+/** Disconnections begin between 06:00 and 14:00, and end at 18:00. */
 const TERMS: DisconnectionTerms = {
   by: "rule",
   lowDays: 3,
@@ -94,14 +96,14 @@ const given = (interval: number) => ({ kind: "order", point: A, interval, max: 1
 const isDue = (state: LedgerState, interval = 971, point = A) =>
   isDisconnectionDue(SITE.genesis, state, { point, interval: at(interval) });
 
-test("a cut is due once a warned tenant's credit is below 0 and the notice has run", () => {
+test("a disconnection is due once a warned tenant's credit is below 0 and the notice has expired", () => {
   assert.equal([isDue(site(-1)), isDue(site(0))], [true, false]);
   assert.not.ok(isDue(site(-1, { height: height(9) })));
   assert.not.ok(isDue(site(-1, watching({ stage: "low" }))));
   assert.ok(isDue(site(-1, cuts({ watched: [{ ...WARNED, point: B, stage: "sound" }, WARNED] }))));
 });
 
-test("no cut is due for the next tenant, a protected or critical point, outside the hours, or without terms", () => {
+test("no disconnection is due for the next tenant, a protected or critical point, outside the hours, or without terms", () => {
   assert.not.ok(isDue(site(-1, rented(OTHER))));
   assert.not.ok(isDue(site(-1, cuts({ protectedPoints: [A] }))));
   assert.not.ok(isDue(site(-1, { council: { ...newCouncil({ share: [1, 2], period: 4 }), critical: [A] } })));
@@ -114,7 +116,7 @@ test("no cut is due for the next tenant, a protected or critical point, outside 
   );
 });
 
-test("where the manager orders cuts, a cut needs the manager's signature", () => {
+test("where the manager orders disconnections, each one needs the manager's signature", () => {
   assert.equal(
     [true, false].map((isSigned) => isDue(site(-1, watching({ isSigned }), { by: "manager" }))),
     [true, false],
@@ -218,12 +220,12 @@ test("a warning and its signature stand until the tenant has paid all that the b
   assert.equal([after(-30)?.since, after(-30)?.isSigned], [10, false]);
 });
 
-test("a street without tenants gets no record of cuts", () => {
+test("a street without tenants gets no record of disconnections", () => {
   const [state, intervals] = [stateWith(SITE), [intervalWith()]];
   assert.equal(orderDisconnections(SITE, state, intervals), { state, intervals });
 });
 
-test("a block orders a due cut for the interval after the next, and says so in its last interval", () => {
+test("a block orders a due disconnection for the interval after the next, and records that in its last interval", () => {
   const { state, intervals } = orderDisconnections(SITE, site(-1, cuts({ orders: [order(970, true)] })), [
     intervalWith(),
     intervalWith(),
@@ -235,7 +237,7 @@ test("a block orders a due cut for the interval after the next, and says so in i
   );
 });
 
-test("a first cut needs no order before it", () => {
+test("a first disconnection needs no earlier order", () => {
   assert.equal(orderDisconnections(SITE, site(-1), []).state.cuts?.orders, [order(971)]);
 });
 
@@ -249,7 +251,7 @@ test("a block records a change of stage, and nothing when there is no event", ()
   ]);
 });
 
-test("after 14:00 a running cut goes on, but no new one begins", () => {
+test("after 14:00 a running disconnection continues, but no new one begins", () => {
   const orders = (...standing: ActiveDisconnection[]) =>
     orderDisconnections(SITE, site(-1, { nextInterval: at(974), ...cuts({ orders: standing }) }), []).state
       .cuts?.orders;
@@ -265,7 +267,7 @@ test("a standing order is lifted when the tenant pays or the terms end, and a re
   }
 });
 
-test("a cut is obeyed when the point's own reading stays within the floor, 2 % and the meters' resolution", () => {
+test("a disconnection is obeyed when the point's own reading stays within the floor, 2 % and the meters' resolution", () => {
   const result = (content: Reading["content"]) => {
     const intervals = [
       intervalWith({ interval: at(968), readings: [readingOf(A, measured([0, 999]))] }),

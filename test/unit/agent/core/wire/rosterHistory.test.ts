@@ -1,4 +1,4 @@
-/** Requests for a trail and pages of one, on the wire. */
+/** The encoding of membership history requests and pages. */
 import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -25,7 +25,7 @@ const { roster } = testContext(4);
 const MARK = new Uint8Array(Buffer.from(roster.chainId, "hex")).subarray(0, 8);
 const MAX_BYTES = 262_144;
 
-const request = suite("trail request");
+const request = suite("membership history request");
 const requested = (fields: Cbor) => {
   const read = readSnapshotRequest(encode(fields), roster);
   return read.kind === "accept" ? read.value : `${read.kind} ${read.code}`;
@@ -53,7 +53,7 @@ request("refuses another microgrid, another epoch and what is out of bounds", ()
   assert.is(requested([4, MARK, 0, 0, 1]), "reject BAD_SHAPE");
 });
 
-const page = suite("trail page");
+const page = suite("membership history page");
 const told = (bytes: Uint8Array) => {
   const read = readRosterHistoryPage(bytes, roster.chainId, MAX_BYTES);
   return read.kind === "accept" ? read.value : `${read.kind} ${read.code}`;
@@ -69,7 +69,7 @@ page("reads what was written, the last one and one before", () => {
     assert.equal(told(encodeRosterHistoryPage(one, roster.chainId)), one);
 });
 
-page("costs no more beside its entries than is reckoned with", () => {
+page("stays within the assumed overhead", () => {
   for (const count of [1, 100]) {
     const entries = Array.from({ length: count }, () => new Uint8Array(100_000));
     const ownBytes = count * (100_000 + ENTRY_HEAD_BYTES);
@@ -80,7 +80,7 @@ page("costs no more beside its entries than is reckoned with", () => {
   }
 });
 
-page("that says more is to come and brings next to nothing is refused", () => {
+page("is refused when it announces more but is almost empty", () => {
   assert.is(
     told(encodeRosterHistoryPage({ entries: [], hasMore: true }, roster.chainId)),
     "reject TRAIL_STALLED",
@@ -102,7 +102,7 @@ page("refuses another microgrid and what is out of bounds", () => {
   assert.is(told(new Uint8Array(MAX_BYTES + 1)), "reject MESSAGE_TOO_LONG");
 });
 
-page("no bytes make it throw", () => {
+page("never throws on arbitrary bytes", () => {
   const right = encodeRosterHistoryPage({ entries: [Uint8Array.of(1, 2)], hasMore: false }, roster.chainId);
   const flipped = fc
     .tuple(fc.nat(right.length - 1), fc.integer({ min: 1, max: 255 }))
@@ -112,7 +112,7 @@ page("no bytes make it throw", () => {
       assert.ok(told(bytes) !== undefined);
       assert.ok(readSnapshotRequest(bytes, roster).kind !== undefined);
     }),
-    { seed: propertySeed("trail.test.ts"), numRuns: 1_000 },
+    { seed: propertySeed("rosterHistory.test.ts"), numRuns: 1_000 },
   );
 });
 
