@@ -1,7 +1,7 @@
-/** A keeper of an actuator's hold in memory, and everything that it was given. */
+/** Stores an actuator's hold in memory, and records every value that it was given. */
 import type { ActuatorHold, HoldKeeper } from "../../agent/ports/actuator.ts";
 
-/** @param held before a restart @returns the keeper, with all it was told to keep, oldest first */
+/** Returns the store and the values that it was asked to keep, oldest first. `held` is the hold before a restart. */
 export function memoryHolds(held: ActuatorHold | null = null): {
   held: HoldKeeper["held"];
   keep: HoldKeeper["keep"];

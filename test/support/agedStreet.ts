@@ -18,19 +18,19 @@ import type { Wish } from "./paperLedger.ts";
 import { commitPaper, PaperHouseholds, paperLedger, paperReadings } from "./paperLedger.ts";
 import { signPolicy, testPolicy } from "./testPolicy.ts";
 
-/** Blocks of the chain; the last 15 settle 96 hours each. */
+/** The number of blocks in the chain. The last 15 settle 96 hours each. */
 export const AGED_BLOCKS = 527;
-/** Lets those 15 blocks count as 60 days. The product would want 720 blocks, which take too long to sign. */
+/** Lets those 15 blocks count as 60 days. The product would need 720 blocks, which take too long to sign. */
 export const FAST_AGEING = { agePerBlock: 96 } as const;
 const HOUR_MS = 3_600_000;
-/** Blocks in which the households speak; to sign for all of them would take long. */
+/** The ranges of blocks that contain readings. Signing readings for every block would take too long. */
 const LIVELY = [
   [1, 16],
   [250, 262],
   [510, 512],
 ] as const;
 
-/** @param options beside those of the chain @returns the street, none of whose gateways has started */
+/** Returns the street with the given further options. None of its gateways has started. */
 export function agedStreet(options: Partial<StreetOptions> = {}): MemoryStreet {
   const policiesFrom = (from: IntervalIndex) => [
     signPolicy(testPolicy(from, { to: laterInterval(from, 9_000), keepDays: 60 })),
@@ -46,7 +46,10 @@ export function agedStreet(options: Partial<StreetOptions> = {}): MemoryStreet {
   });
 }
 
-/** @returns its whole ledger: dep3 gets coins, is late once, and becomes dep5 across the first snapshot; "heir" may follow the GridAdmin */
+/**
+ * Returns the street's whole ledger. In it, dep3 is issued ledger units, reports late once, and becomes dep5 across the
+ * first snapshot. The key "heir" is named as the GridAdmin's successor.
+ */
 export async function agedLedger(): Promise<StoreDisk> {
   const { context } = agedStreet();
   const disk = emptyStoreDisk();
@@ -74,12 +77,12 @@ export async function agedLedger(): Promise<StoreDisk> {
   return disk;
 }
 
-/** @returns a disk of its own with the same ledger, and no statements yet */
+/** Returns a copy of the disk with the same ledger and an empty store for statement archives. */
 export function withShelf(disk: StoreDisk): StoreDisk & { readonly statements: ArchiveStore } {
   return { ...disk, blocks: disk.blocks.slice(), statements: memoryStatements() };
 }
 
-/** @returns the state after the head of that disk */
+/** Returns the state after the newest block on the disk. */
 export function headStateOf({ state }: StoreDisk): LedgerState {
   const read = readState(state);
   if (read.kind !== "accept") throw new Error(read.code);

@@ -12,7 +12,7 @@ import { secretKeyOf } from "./memoryStreet.ts";
 
 export const DIRECTORY_KEY = new Uint8Array(32).fill(7);
 
-/** @returns its file */
+/** Returns the street's genesis file. */
 export async function aliasedGenesis(edition = NEWEST_PROTOCOL_VERSION): Promise<Uint8Array> {
   const { body } = testGenesis([testEnrolment("dep1"), testEnrolment("dep2")], {
     contracts: contractsOf(edition),
@@ -21,7 +21,7 @@ export async function aliasedGenesis(edition = NEWEST_PROTOCOL_VERSION): Promise
   return encodeGenesis(await newGenesis(body, { sign }, DIRECTORY_KEY));
 }
 
-/** @returns the street as the test key of that name reads it */
+/** Returns the street's context as the holder of the named test key reads it. */
 export function readBy(file: Uint8Array, reader: string): LedgerContext {
   const read = readGenesis(file, verify);
   if (read.kind !== "accept") throw new Error(read.code);

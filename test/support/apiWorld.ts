@@ -1,4 +1,4 @@
-/** A local API over an agent that a test makes up, and bare HTTP on its socket. */
+/** Serves the local API over a fake agent, and sends plain HTTP requests to its socket. */
 import { renameSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { createServer } from "node:net";
@@ -21,7 +21,7 @@ export type World = {
 
 export type ServerSettings = { readonly heartbeatMs?: number; readonly maxFollowers?: number };
 
-/** An agent without lines. */
+/** Stands for an agent that has no buses. */
 const NO_LINES: LineLender = { lend: async () => null };
 
 export function makeServer(
@@ -85,7 +85,7 @@ export async function fetchBare(
   });
 }
 
-/** A process that is killed leaves its socket: here it is moved away before node removes it. */
+/** Leaves a socket behind as a killed process does, by moving the file away before Node removes it. */
 export async function leaveStaleSocket(socketPath: string): Promise<void> {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(`${socketPath}.tmp`, resolve));

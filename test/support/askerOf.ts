@@ -1,4 +1,4 @@
-/** Fetching from a gateway that is only a store: no transport, and no time passes. */
+/** Fetches from a gateway that consists only of a store. There is no transport, and no time passes. */
 import type { LedgerContext } from "../../agent/core/ledger/state/context.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../agent/core/membership/contracts.ts";
 import { height, round } from "../../agent/core/units.ts";
@@ -13,7 +13,7 @@ import { answerSnapshot } from "../../agent/services/exchange/snapshotAnswerer.t
 const MAX_ANSWER_BYTES = 262_144;
 const BLOCKS_AN_ANSWER = 10;
 
-/** @param context of the chain @param store that answers @returns what snapshots, trails and the past are fetched with */
+/** Returns the modules that fetch snapshots, the membership history and old blocks from `store`. */
 export function askerOf(context: LedgerContext, store: LedgerStore): BackfillModules {
   const sources = { context, store, maxAnswerBytes: MAX_ANSWER_BYTES };
   const after = (_delayMs: number, run: () => void) => {

@@ -1,4 +1,7 @@
-/** Random auctions: limits that agree often, seldom or never, inside the bounds and out, wishes, and every scale of energy. */
+/**
+ * Generates random auctions with preferences and every scale of energy. Their price limits coincide often, seldom or
+ * never, and lie inside or outside the bounds.
+ */
 import fc from "fast-check";
 import type { AuctionInput, Offer } from "../../agent/core/market/auction.ts";
 import type { MatchingPreferences, Origin, Preference } from "../../agent/core/market/pairing.ts";
@@ -7,14 +10,14 @@ import type { Fuel } from "../../agent/core/membership/enrolment.ts";
 import { pricePerKwh, wh } from "../../agent/core/units.ts";
 import { testMember } from "./marketCases.ts";
 
-/** One random auction, and the same in another sequence. */
+/** One random auction, and the same auction with its offers in another order. */
 export type AuctionCase = {
   readonly input: AuctionInput;
   readonly permuted: AuctionInput;
   readonly preferences: MatchingPreferences;
 };
 
-/** What one member is drawn from. */
+/** The random values from which one member is built. */
 type Draw = {
   readonly isSeller: boolean;
   readonly amount: bigint;
@@ -28,12 +31,12 @@ type Draw = {
 const MOST_MEMBERS = 10;
 const HUGE = 2n ** 70n;
 const ENERGIES = [1n, 3n, 20n, 5_000n, HUGE] as const;
-/** Highest limit: few prices with many ties up to prices that no two share. */
+/** The highest price limits. A low one gives many ties, and a high one gives none. */
 const PRICES = [0n, 2n, 9n, 50n, 1_000_000_000_000n] as const;
 const AREAS = ["north", "south", null] as const;
 const SOME_FUELS = ["solar", "wind", "diesel", null] as const;
 
-/** @returns arbitrary of one random auction */
+/** Returns a fast-check arbitrary for one random auction. */
 export function auctionCase(): fc.Arbitrary<AuctionCase> {
   const draw = fc.record({
     isSeller: fc.boolean(),

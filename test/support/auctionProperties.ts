@@ -1,7 +1,6 @@
 /**
- * What must hold of every auction, checked from the offers and the clearing alone, by trying every price
- * that could make a difference: nothing here calls the code under test.
- *
+ * Checks the properties of an auction from its offers and its clearing alone, by trying every price that could make a
+ * difference. Nothing here calls the code under test.
  * @source docs/reference/protocol/market.md, "Auction" and "Preferences"
  */
 import type { AuctionInput, Clearing, Offer } from "../../agent/core/market/auction.ts";
@@ -9,7 +8,7 @@ import type { MatchingPreferences, Preference, SideAmounts, Trade } from "../../
 import type { MemberId } from "../../agent/core/membership/address.ts";
 import { isLargestRemainder, sum } from "./largestRemainder.ts";
 
-/** Name of a property that does not hold. */
+/** The name of a property that does not hold. */
 export type AuctionViolation =
   | "auction-not-conserved"
   | "above-offer"
@@ -27,20 +26,17 @@ export type AuctionViolation =
   | "wish-passed-over"
   | "auction-permutation-matters";
 
-/** One side as the clearing leaves it; a limit of lower rank comes first, and limits beyond a bound are equals. */
+/**
+ * One side of the auction after the clearing. A limit of lower rank comes first, and limits beyond a bound rank
+ * equally.
+ */
 type Served = {
   readonly offers: readonly Offer[];
   readonly got: (member: MemberId) => bigint;
   readonly rank: (offer: Offer) => bigint;
 };
 
-/**
- * Checks one clearing.
- *
- * @param input offers, bounds and tie order
- * @param cleared what is claimed for it
- * @returns the properties that do not hold, none for a right clearing
- */
+/** Returns the properties that a clearing violates. The list is empty for a correct clearing. */
 export function clearingViolations(input: AuctionInput, cleared: Clearing): readonly AuctionViolation[] {
   const { price } = cleared;
   const { floor, cap } = input.bounds;
@@ -67,14 +63,7 @@ export function clearingViolations(input: AuctionInput, cleared: Clearing): read
   return Object.entries(holds).flatMap(([name, isHeld]) => (isHeld ? [] : [name as AuctionViolation]));
 }
 
-/**
- * Checks the pairs of a clearing.
- *
- * @param cleared amounts of both sides
- * @param preferences of the buyers
- * @param trades that are claimed for them
- * @returns the properties that do not hold
- */
+/** Returns the properties that the trades violate, given the cleared amounts and the buyers' preferences. */
 export function pairViolations(
   { sold, bought }: Pick<Clearing, "sold" | "bought">,
   preferences: MatchingPreferences,
@@ -101,7 +90,7 @@ export function pairViolations(
   ];
 }
 
-/** @param left of some offers @param right of the same in another sequence @returns the violation, if any */
+/** Compares the results of the same offers in two different orders, and returns a violation if they differ. */
 export function auctionPermutationViolations(
   left: readonly [Clearing, readonly Trade[]],
   right: readonly [Clearing, readonly Trade[]],
@@ -113,7 +102,7 @@ export function auctionPermutationViolations(
   return text(left) === text(right) ? [] : ["auction-permutation-matters"];
 }
 
-/** The rule itself, at every price where it could change its mind: all of them in small bounds. */
+/** Applies the rule at every price at which its result could change. Within narrow bounds it tries all prices. */
 function byTrying({ bounds: { floor, cap }, sells, buys }: AuctionInput): {
   readonly volume: bigint;
   readonly price: bigint | null;
@@ -154,7 +143,7 @@ function isOfOffers({ sells, buys }: AuctionInput, { sold, bought }: Clearing): 
   );
 }
 
-/** Nobody who would sell at some price is left beside somebody who would buy at it, within the bounds. */
+/** Returns true if a seller and a buyer are left who would trade at some price within the bounds. */
 function isPairLeft(sells: Served, buys: Served, { bounds: { floor, cap } }: AuctionInput): boolean {
   const open = ({ offers, got }: Served) => offers.filter((offer) => got(offer.member) < offer.wh);
   return open(sells).some((sell) =>
@@ -162,7 +151,7 @@ function isPairLeft(sells: Served, buys: Served, { bounds: { floor, cap } }: Auc
   );
 }
 
-/** Whoever has a better limit than somebody that trades is served in full. */
+/** Checks that a member is served in full if its limit is better than that of a member who trades. */
 function isBestFirst({ offers, got, rank }: Served): boolean {
   return offers.every((worse) => {
     if (got(worse.member) === 0n) return true;
@@ -182,7 +171,7 @@ function isMarginSplit({ offers, got, rank }: Served, { order }: AuctionInput): 
   });
 }
 
-/** A buyer takes from sellers it did not wish for only what those it did could not give to buyers with a wish. */
+/** Checks that a buyer uses other sellers only after its preferred sellers have served buyers who prefer them. */
 function areWishesMet({ wishes, origins }: MatchingPreferences, trades: readonly Trade[]): boolean {
   const meets = (seller: MemberId, wish: Preference | undefined): boolean => {
     const origin = origins.get(seller);

@@ -1,4 +1,4 @@
-/** A household whose battery and generator are simulated, in a street on paper; time is the test's. */
+/** A household with a simulated battery and generator. The test controls the clock and the ledger's state. */
 
 import { JournalError } from "../../agent/adapters/journal/journalError.ts";
 import type { LineConfig } from "../../agent/config/settings/schema.ts";
@@ -28,7 +28,7 @@ import { eventLog } from "./eventLog.ts";
 import { FakeClock } from "./fakeClock.ts";
 import { energyWh } from "./testPolicy.ts";
 
-/** 10 kWh, 5 kW, half full; the street may have 4 kW of it, down to 30 %. */
+/** A half-full battery of 10 kWh and 5 kW. The street may use 4 kW of it, down to a charge of 30 %. */
 export const BATTERY = {
   definition: "sunspec-model-124",
   unitId: 3,
@@ -51,7 +51,7 @@ const GENERATOR_PLACE = 1;
 
 type Settings = Pick<LineConfig, "batteries" | "generators">;
 
-/** The drivers and the service are the product's; only the wire is left out. */
+/** Runs the product's drivers and dispatch service. Only the bus is left out. */
 export class BatteryHome {
   readonly clock = new FakeClock(FIRST_INTERVAL * INTERVAL_MS);
   readonly logger = eventLog();
@@ -62,25 +62,25 @@ export class BatteryHome {
   });
   readonly battery: ReturnType<typeof simulatedBattery>;
   readonly holds = new Map<string, ActuatorHold | null>();
-  /** Words that the battery shows in place of its own, by offset in its model. */
+  /** Register values that the battery reports in place of its own, by offset in its model. */
   readonly shows = new Map<number, number>();
   readonly counter: ReturnType<typeof createEnergyCounter>;
   readonly ledger;
   roles: readonly MeterRole[] = ROLES;
   isSilent = false;
-  /** Of what the cells give, so much reaches the meter. */
+  /** The fraction of the cells' output that reaches the meter. */
   efficiency = 1;
-  /** What the generator gives while its relay is on. */
+  /** The generator's output while its relay is on. */
   generatorW: number = GENERATOR.ratedW;
-  /** The devices answer every write with exception 4. */
+  /** If true, the devices answer every write with exception 4. */
   refusesWrites = false;
-  /** So many of the next writes are carried out, but their answers are lost. */
+  /** The number of coming writes that are carried out, but whose answers are lost. */
   lostAnswers = 0;
-  /** No hold can be stored. */
+  /** If true, no hold can be stored. */
   isDiskFull = false;
   /** Every change of the generator's relay, on the monotonic clock. */
   readonly switched: { readonly atMs: number; readonly isOn: boolean }[] = [];
-  /** Names that have had a hold. If one is missing from `holds`, the record is lost. */
+  /** The names that have had a hold. If one is missing from `holds`, its stored hold is lost. */
   readonly #recorded = new Set<string>();
   readonly #ownCounter: ReturnType<typeof createEnergyCounter>;
   #life = 0;
@@ -119,7 +119,7 @@ export class BatteryHome {
     return Number(this.#sample(this.clock.nowMs()).activeEnergyExport);
   }
 
-  /** Minutes since the test began at which the generator was started, stopped, started and so on. */
+  /** The minutes since the test began at which the generator was alternately started and stopped. */
   get switchMinutes(): readonly number[] {
     return this.switched.map(({ atMs }) => atMs / 60_000);
   }
@@ -128,12 +128,12 @@ export class BatteryHome {
     return this.#words(this.board, { table: "coil", address: 0, count: 1 })?.[0] === 1;
   }
 
-  /** @returns the word at that offset of the battery's model */
+  /** Returns the register at that offset of the battery's model. */
   at(offset: number): number {
     return this.#words(this.battery.space, { table: "holding", address: MODEL + offset, count: 1 })![0]!;
   }
 
-  /** Begins a life of the gateway, and ends the one before without a word. */
+  /** Starts a run of the gateway. The previous run ends without a clean stop. */
   async start(settings: Settings): Promise<DispatchService> {
     this.crash();
     const life = this.#life;
@@ -173,7 +173,7 @@ export class BatteryHome {
     this.#life += 1;
   }
 
-  /** A block that asks so many Wh in the intervals from the running one on. */
+  /** Simulates a block that dispatches these amounts in Wh, one for each interval from the current one on. */
   async ask(action: DeviceAction, ...amounts: readonly number[]): Promise<void> {
     const { state } = this.ledger;
     const device = {
@@ -216,13 +216,13 @@ export class BatteryHome {
       this.switched.push({ atMs: this.clock.monotonicMs(), isOn });
   }
 
-  /** A test makes every meter fail by replacing `counter`. */
+  /** Samples a meter. A test can make every meter fail by replacing `counter`. */
   #sampleNow(place: number): MeterSample {
     const battery = this.#sample(this.clock.nowMs());
     return place === GENERATOR_PLACE ? this.#generatorSample(0) : battery;
   }
 
-  /** What the metering read when the running interval began. */
+  /** Returns the samples that the metering took when the current interval began. */
   #boundarySamples(): readonly LastSample[] {
     const agoMs = this.clock.nowMs() % INTERVAL_MS;
     const takenAtMs = unixMs(this.clock.nowMs() - agoMs);

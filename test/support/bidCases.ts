@@ -1,4 +1,4 @@
-/** Random streets whose members have bids, wishes and several fuels. */
+/** Generates random streets whose members have bids, preferences and several fuels. */
 import fc from "fast-check";
 import { type Bid, NO_PREFERENCE, type StandingBid } from "../../agent/core/market/bid.ts";
 import type { AuctionTerms } from "../../agent/core/market/offers.ts";
@@ -15,7 +15,7 @@ export type BidCase = MarketCase & {
   readonly generated: ReadonlyMap<MemberId, FuelAmounts>;
 };
 
-/** What one member's bids and fuels are drawn from. */
+/** The random values from which one member's bids and fuels are built. */
 type Draw = {
   readonly sell: bigint | null;
   readonly buy: bigint | null;
@@ -32,7 +32,7 @@ const FLOOR = pricePerKwh(20n);
 const CAP = pricePerKwh(60n);
 const HUGE = 2n ** 70n;
 
-/** @returns arbitrary of one random interval with bids */
+/** Returns a fast-check arbitrary for one random interval with bids. */
 export function bidCase(): fc.Arbitrary<BidCase> {
   const limit = fc.option(fc.bigInt({ min: 10n, max: 70n }), { freq: 2 });
   const draw = fc.record({
@@ -83,7 +83,7 @@ function standing(
   return { member, bid: { side, limit: pricePerKwh(limit), cap: wh(draw.cap), ...window, wish } };
 }
 
-/** By weights, the last one that is not 0 taking the rest. */
+/** Splits generation into fuels by weight. The last fuel whose weight is not 0 takes the remainder. */
 function cutUp(generated: bigint, weights: readonly number[]): FuelAmounts {
   const all = BigInt(weights.reduce((running, weight) => running + weight, 0));
   if (all === 0n) return generated === 0n ? [] : [["undeclared", wh(generated)]];

@@ -1,4 +1,4 @@
-/** The demo's house of three flats on a real store, whose blocks a test settles itself; commands reach it as an agent. */
+/** The demo's house of three flats on a real store. The test settles its blocks, and commands reach it as an agent. */
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -29,7 +29,7 @@ import { type CliOverrides, type CliRun, edso } from "./cliWorld.ts";
 import { REAL_DISK } from "./realDisk.ts";
 import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 
-/** Clocks go forward in the second night. */
+/** In this zone the clocks go forward in the house's second night. */
 export const HOUSE_TIME = new LocalTime("Europe/Berlin");
 export const QUARTER_MS = 900_000;
 const FIRST_DAY = "2025-03-29";
@@ -39,22 +39,24 @@ export type BilledHouse = {
   readonly past: HistoryGateway;
   /** Runs a command with `--data`, answering yes. */
   run(words: string | readonly string[], overrides?: CliOverrides): Promise<CliRun>;
-  /** @returns what a command that must succeed prints */
+  /** Runs a command that must succeed, and returns its output. */
   ok(words: string | readonly string[]): Promise<string>;
-  /** @returns the code that a command fails with */
+  /** Runs a command that must fail, and returns its error code. */
   code(words: string | readonly string[]): Promise<string>;
   until(local: string): Promise<void>;
-  /** @returns the path of a new file with that text */
+  /** Writes the text to a new file, and returns its path. */
   file(content: string): Promise<string>;
   balance(account: number): bigint;
 };
 
-/** @param local `2025-03-29` or `2025-03-29 06:00` */
+/** Returns the interval at a local time such as `2025-03-29` or `2025-03-29 06:00`. */
 export function houseInterval(local: string): IntervalIndex {
   return intervalIndex(HOUSE_TIME.instantOf(local) / QUARTER_MS);
 }
 
-/** Accounts 1 and 2 hold the first two flats from its first day on; the third is vacant. */
+/**
+ * Runs `act` with the house. Accounts 1 and 2 rent the first two flats from the first day on, and the third is vacant.
+ */
 export function withBilledHouse(act: (house: BilledHouse) => Promise<void>): Promise<void> {
   return withTemporaryDirectory(async (directory) => {
     const past = await createHouse(
@@ -105,7 +107,7 @@ function houseOf(directory: string, past: HistoryGateway): BilledHouse {
   };
 }
 
-/** Whoever waits for a block gets one. */
+/** Returns a fake agent that settles a block whenever a command waits for one. */
 function agentOver(past: HistoryGateway): LocalApi {
   const { context, store } = past.modules;
   const submit = async (encoded: Uint8Array) => {

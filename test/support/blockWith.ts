@@ -5,7 +5,7 @@ import { agentClient } from "../../agent/adapters/http/client.ts";
 import { type Block, readBlock } from "../../agent/core/ledger/blocks/block.ts";
 import { height } from "../../agent/core/units.ts";
 
-/** Returns the first block from that height on that is as wanted. */
+/** Returns the first block from that height on that meets the condition. */
 export async function blockWith(
   directory: string,
   from: number,

@@ -1,13 +1,13 @@
-/** Keeps the beginning and the end of a long output, so that a test that floods its output floods nothing else. */
+/** Keeps the beginning and the end of a long output, so that one test cannot flood the runner's output. */
 
 /** Collects text up to a bound. */
 export type BoundedText = {
   readonly append: (text: string) => void;
-  /** @returns what was kept, with a line that counts what was left out */
+  /** Returns the kept text, with a line that says how much was left out. */
   readonly read: () => string;
 };
 
-/** @param maxCharacters kept of the beginning, and as many of the end @returns an empty text */
+/** Returns an empty text that keeps `maxCharacters` of the beginning and as many of the end. */
 export function boundedText(maxCharacters: number): BoundedText {
   let head = "";
   let tail = "";

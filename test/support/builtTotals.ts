@@ -10,7 +10,7 @@ import { ledgerHistory } from "../../agent/services/ledger/ledgerHistory.ts";
 import { TotalsFiles } from "../../agent/totals/totalsFiles.ts";
 import { type UpdateReport, updateTotals } from "../../agent/totals/updateTotals.ts";
 
-/** @param dataDirectory with its `edso.yaml` */
+/** Builds the totals in a data directory, which must contain its `edso.yaml`. */
 export async function buildTotals(dataDirectory: string): Promise<UpdateReport> {
   const config = join(dataDirectory, "edso.yaml");
   const context = await readOwnStreet(

@@ -1,6 +1,7 @@
 /**
- * Bundles test files once for a whole run, so that their processes load JavaScript and compile nothing: a third of the
- * work of a process that compiles its imports itself. Packages stay outside and are those of the repository.
+ * Bundles the test files once for a whole run, so that their processes load JavaScript and compile nothing. This takes
+ * a third of the work of a process that compiles its own imports. Packages are not bundled, and come from the
+ * repository.
  */
 import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -12,11 +13,14 @@ import { build, type Plugin } from "esbuild";
 import { CODES_FILE, tellingCodes } from "./reachedCodes.ts";
 import { RAISING } from "./sourceCodes.ts";
 
-/** Test files ready to run. */
+/** Test files that are ready to run. */
 export type TestBundle = {
-  /** @param file test file @returns what Node runs: the entry of a test's process, and the file @throws BuildFailure of this file */
+  /**
+   * Returns the paths that Node runs for a test file: the entry point of its process, and the bundled file.
+   * @throws BuildFailure if this file could not be bundled
+   */
   readonly programOf: (file: string) => Promise<readonly [entry: string, program: string]>;
-  /** @param text with places in bundles @returns the same with places in sources */
+  /** Replaces positions in bundles by positions in the sources. */
   readonly withSources: (text: string) => string;
   /** Removes the bundles. */
   readonly remove: () => void;
@@ -30,7 +34,7 @@ const MEASURES_CODES = process.env[CODES_FILE] !== undefined;
 const BUNDLED_PACKAGES = /^(zod|cborg|multiformats|hono|@noble\/\w+|@scure\/base|@ipld\/dag-cbor)(\/|$)/;
 const PLACE = /(?:file:\/\/)?(\/[^\s():]+\.js):(\d+):(\d+)/g;
 
-/** @param files test files @returns their bundle; a fault of one file is told when its program is asked for */
+/** Bundles the test files. An error in one file is reported only when its program is requested. */
 export async function bundleTests(files: readonly string[]): Promise<TestBundle> {
   const root = realpathSync(mkdtempSync(join(tmpdir(), "edso-bundle-")));
   symlinkSync(join(REPO, "node_modules"), join(root, "node_modules"));
@@ -77,7 +81,7 @@ async function bundle(files: readonly string[], outdir: string): Promise<void> {
   });
 }
 
-/** Sources go on finding what lies beside them: `import.meta` names the source, not the bundle. */
+/** Makes `import.meta` name the source and not the bundle, so that a source still finds the files beside it. */
 const PLACES: Plugin = {
   name: "places",
   setup(bundler) {
@@ -92,7 +96,7 @@ const PLACES: Plugin = {
   },
 };
 
-/** Whoever imports "uvu" gets countedUvu.ts, except countedUvu.ts itself; likewise its assertions. */
+/** Resolves "uvu" to countedUvu.ts for every importer except that file. It replaces the assertions in the same way. */
 const UVU: Plugin = {
   name: "uvu",
   setup(bundler) {
@@ -105,7 +109,7 @@ const UVU: Plugin = {
   },
 };
 
-/** Packages stay outside, except these: most tests load them, and Node takes long to load their many small files. */
+/** Bundles only these packages, because most tests load them and Node is slow to load their many small files. */
 const PACKAGES: Plugin = {
   name: "packages",
   setup(bundler) {

@@ -1,6 +1,6 @@
 /**
- * A microgrid on paper: genesis, readings, certificates and blocks with real signatures, each part replaceable by
- * what a test wants to see refused.
+ * Builds a street's genesis, readings, certificates and blocks with real signatures, without running an agent. A test
+ * can replace each part by a value that it expects to be refused.
  */
 import { nodeVerifier } from "../../agent/adapters/signer/nodeVerifier.ts";
 import { encodeCommitCertificate } from "../../agent/core/consensus/certificateCodec.ts";
@@ -53,14 +53,14 @@ import { commitCertificate, recallOf } from "./testCertificates.ts";
 
 /** Verifies as the product does. */
 export const { verify } = nodeVerifier();
-/** First interval of the test microgrids. */
+/** The first interval of the test streets. */
 export const FIRST_INTERVAL = intervalIndex(1_000);
-/** What a member did in an interval: E_G and E_C in Wh, why it is missing, or no word at all. */
+/** A member's interval: its generation and consumption in Wh, the reason why it is missing, or no reading at all. */
 export type Did = readonly [generatedWh: number, consumedWh: number] | MissingReason | "silent";
-/** Registers start here on every meter. */
+/** The registers of every meter start at this value. */
 const FIRST_REGISTER = 123_456n;
 
-/** @param changes to the body @param name of the gateway @param roles of its meters @returns a signed enrolment */
+/** Returns a signed enrolment of the named gateway, with meters of the given roles. */
 export function testEnrolment(
   name: string,
   roles: readonly MeterRole[] = ["generation", "consumption"],
@@ -88,7 +88,7 @@ export function testEnrolment(
   return { body, signature: signMessage(secretKeyOf(name), enrolmentSignBytes(body)) };
 }
 
-/** @param changes to the usual body @param members in any order @returns a genesis signed by its GridAdmin */
+/** Returns a genesis that its GridAdmin has signed. The members may be in any order. */
 export function testGenesis(members: readonly Enrolment[], changes: Partial<GenesisBody> = {}): Genesis {
   const adminKey = secretKeyOf("grid-admin");
   const body: GenesisBody = {
@@ -109,27 +109,27 @@ export function testGenesis(members: readonly Enrolment[], changes: Partial<Gene
   return { body, signature: signMessage(adminKey, genesisSignBytes(body)) };
 }
 
-/** @param count of gateways `dep1` … with generation and consumption @param changes to the genesis @returns their context */
+/** Returns the context of `count` gateways, named from `dep1` on, with generation and consumption meters. */
 export function testContext(count: number, changes: Partial<GenesisBody> = {}): LedgerContext {
   const members = Array.from({ length: count }, (_, index) => testEnrolment(`dep${index + 1}`));
   return ledgerContext(testGenesis(members, changes), verify);
 }
 
-/** @param context of a microgrid @param name of a gateway @returns its place in the roster */
+/** Returns the roster entry of the named gateway. */
 export function memberNamed(context: LedgerContext, name: string): RosterMember {
   const found = context.roster.members.find((member) => member.name === name);
   if (found === undefined) throw new Error(`no gateway ${name}`);
   return found;
 }
 
-/** @param context of a microgrid @param reading any @returns it with its member's signature */
+/** Signs a reading with its member's key. */
 export function signReading(context: LedgerContext, reading: Reading): SignedReading {
   const name = context.roster.byId.get(reading.member)?.name ?? "stranger";
   const { chainId, epoch } = context.roster;
   return { reading, signature: signMessage(secretKeyOf(name), readingSignBytes(reading, chainId, epoch)) };
 }
 
-/** @param context of a microgrid @param transaction any @returns it with its signer's signature */
+/** Signs a transaction with its signer's key. */
 export function signTransaction(context: LedgerContext, transaction: Transaction): SignedTransaction {
   const { signer } = transaction;
   const name = signer === GRID_ADMIN ? signer : (context.roster.byId.get(signer)?.name ?? "stranger");
@@ -138,7 +138,7 @@ export function signTransaction(context: LedgerContext, transaction: Transaction
   return { transaction, signature: signMessage(secretKeyOf(name), message) };
 }
 
-/** @param context of a microgrid @param name of a gateway @param content it states @param changes to the rest @returns signed */
+/** Returns a signed reading of the named gateway with the given content. */
 export function testReading(
   context: LedgerContext,
   name: string,
@@ -157,9 +157,9 @@ export function testReading(
 }
 
 /**
- * @param registers of the generation and the consumption meter at the start
- * @param did what was generated and consumed since
- * @param changes to what is stated
+ * Returns the content of a measured interval.
+ * @param registers The generation and consumption registers at the start.
+ * @param did The energy generated and consumed since then.
  */
 export function measuredFrom(
   [generation, consumption]: readonly [bigint, bigint],
@@ -188,21 +188,21 @@ export function measuredFrom(
   };
 }
 
-/** @param did what was generated and consumed @param changes to what is stated @returns a first measured interval */
+/** Returns the content of a first measured interval with the given generation and consumption. */
 export function measured(did: readonly [number, number], changes: Partial<Measured> = {}): Measured {
   return measuredFrom([FIRST_REGISTER, FIRST_REGISTER], did, changes);
 }
 
-/** Meters of one gateway as the builder keeps them between intervals. */
+/** The registers and sequence number of one gateway, which the builder keeps between intervals. */
 type GatewayBook = { registers: readonly [bigint, bigint]; sequence: number };
 
 /** Builds a chain interval by interval; every gateway has a generation and a consumption meter. */
 export class ChainBuilder {
   readonly context: LedgerContext;
   readonly entries: ChainEntry[] = [];
-  /** Blocks as assembled, at the same index. */
+  /** The assembled blocks, at the same indexes as their entries. */
   readonly blocks: AssembledBlock[] = [];
-  /** After the head. */
+  /** The state after the newest block. */
   state: LedgerState;
   headCertificate: Uint8Array | null = null;
   readonly #books = new Map<string, GatewayBook>();
@@ -212,7 +212,7 @@ export class ChainBuilder {
     this.state = genesisState(context);
   }
 
-  /** @returns the readings of one interval, in member order; whoever is not named is silent */
+  /** Returns the readings of one interval in member order. A member that is not named sends none. */
   readings(interval: IntervalIndex, did: Readonly<Record<string, Did>>): readonly SignedReading[] {
     return this.#next().roster.members.flatMap(({ name }) => {
       const what = did[name] ?? "silent";
@@ -220,7 +220,7 @@ export class ChainBuilder {
     });
   }
 
-  /** @returns the next block, not yet on the chain */
+  /** Assembles the next block without appending it. */
   assemble(intervals: readonly Readonly<Record<string, Did>>[], round = 0): AssembledBlock {
     const at = this.state.nextInterval;
     return this.assembleOf(
@@ -229,7 +229,7 @@ export class ChainBuilder {
     );
   }
 
-  /** @returns the next block of these readings, not yet on the chain */
+  /** Assembles the next block from these readings without appending it. */
   assembleOf(
     intervals: readonly (readonly SignedReading[])[],
     round = 0,
@@ -246,7 +246,7 @@ export class ChainBuilder {
     });
   }
 
-  /** Puts a block on the chain with a certificate of the quorum. @returns the entry as stored */
+  /** Appends a block with a quorum's certificate, and returns the stored entry. */
   append(assembled: AssembledBlock, round: Round | number = 0): ChainEntry {
     const { head: blockHash, height } = assembled.state;
     const context = this.#next();
@@ -260,12 +260,12 @@ export class ChainBuilder {
     return entry;
   }
 
-  /** Builds and appends a block. @returns the entry as stored */
+  /** Builds and appends a block, and returns the stored entry. */
   settle(intervals: readonly Readonly<Record<string, Did>>[], round = 0): ChainEntry {
     return this.append(this.assemble(intervals, round), round);
   }
 
-  /** The facts that the next block is computed with. */
+  /** Returns the context with which the next block is computed. */
   #next(): LedgerContext {
     return contextOfNext(this.context, this.state);
   }

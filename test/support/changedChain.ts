@@ -1,4 +1,4 @@
-/** Chains whose voters change, with the trail that a gateway would have kept of them. */
+/** Builds chains whose voters change, with the membership history that a gateway would have kept. */
 
 import { rosterHistoryEntry } from "../../agent/core/ledger/chain/rosterHistoryEntry.ts";
 import { isSnapshotHeight } from "../../agent/core/ledger/chain/snapshotPlan.ts";
@@ -9,7 +9,7 @@ import type { StoredChange, StoredSnapshot } from "../../agent/ports/ledgerStore
 import { type ChainBuilder, signTransaction } from "./chainBuilder.ts";
 import type { StoreDisk } from "./memoryStore.ts";
 
-/** A change that a block of that height holds; whoever asks for it is the GridAdmin unless named. */
+/** A roster change in the block of that height. The GridAdmin requests it unless another signer is named. */
 export type PlannedChange = {
   readonly at: number;
   readonly change: RosterChange;
@@ -24,11 +24,10 @@ export type Kept = {
 };
 
 /**
- * @param chain that goes on
- * @param to height that it goes on to, one interval a block, in which nobody says anything
- * @param plans of changes above its head
- * @param kept of the chain so far
- * @returns what is kept of it then
+ * Extends the chain to height `to` with one interval in each block and no readings.
+ * @param plans The changes above the chain's current head.
+ * @param kept What a gateway has kept beside the blocks so far.
+ * @returns What it keeps afterwards.
  */
 export function settleWith(
   chain: ChainBuilder,
@@ -48,7 +47,7 @@ export function settleWith(
   return { changes, snapshots };
 }
 
-/** @param chain from the genesis @param kept of it @returns the disk of a gateway that has all of it */
+/** Returns the disk of a gateway that has the whole chain from the genesis on. */
 export function diskOf(chain: ChainBuilder, { changes, snapshots }: Kept): StoreDisk {
   return { blocks: [...chain.entries], state: encodeState(chain.state), changes, snapshots };
 }

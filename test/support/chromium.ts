@@ -1,4 +1,4 @@
-/** Debian's Chromium without a window, driven over its DevTools protocol by a pipe: no port is opened. */
+/** Drives Debian's headless Chromium through its DevTools protocol. It uses a pipe, so no port is opened. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -8,23 +8,26 @@ import { FINISH_CLICK_CHECK, startClickCheck } from "./clickCheck.ts";
 import { type Answer, DevToolsPipe } from "./devToolsPipe.ts";
 
 const PROGRAM = "chromium";
-/** Far longer than a busy machine takes: who waits so long waits for nothing. */
+/** This is far longer than a busy machine needs, so a wait that reaches it has failed. */
 const WAIT_MS = 60_000;
 const LOOKS = 1_200;
 
-/** Without a window; nothing but the page under test is asked for anything. */
+/** These flags make the browser headless, and keep it from requesting anything but the page under test. */
 const FLAGS =
   "--headless=new --remote-debugging-pipe --no-sandbox --disable-gpu --disable-dev-shm-usage --no-first-run --disable-background-networking --disable-component-update --disable-sync".split(
     " ",
   );
 
-/** @source UI Events, "Legacy Key Attributes" */
+/**
+ * The keys that a test can press.
+ * @source UI Events, "Legacy Key Attributes"
+ */
 const KEYS: Readonly<Record<string, object>> = {
   Tab: { windowsVirtualKeyCode: 9 },
   Enter: { windowsVirtualKeyCode: 13, text: "\r" },
 };
 
-/** How a page is looked at. */
+/** The display settings with which a page is viewed. */
 export type Look = {
   readonly width: number;
   readonly height: number;
@@ -45,7 +48,9 @@ export class Chromium {
     this.#profile = profile;
   }
 
-  /** @param language of its owner @param hosts addresses by name; beside them it sees loopback alone */
+  /**
+   * Starts the browser in the given language. It can reach only loopback and the names that `hosts` maps to addresses.
+   */
   static async start(language = "en-GB", hosts: Readonly<Record<string, string>> = {}): Promise<Chromium> {
     const profile = await mkdtemp(join(tmpdir(), "edso-chromium-"));
     const names = Object.entries(hosts).map(([name, address]) => `MAP ${name} ${address}, `);
@@ -64,7 +69,7 @@ export class Chromium {
     return new Chromium(child, profile);
   }
 
-  /** A tab of its own, with cookies of its own: another phone. */
+  /** Opens a tab with its own cookies, like another phone. */
   async open(url: string, look: Look): Promise<Tab> {
     const { browserContextId } = await this.send("Target.createBrowserContext");
     const { targetId } = await this.send("Target.createTarget", { url: "about:blank", browserContextId });
@@ -89,12 +94,12 @@ export class Chromium {
   }
 }
 
-/** One page, used as people do: by what they read. */
+/** One page, which a test operates by its visible texts, as a person does. */
 export class Tab {
-  /** Errors that the browser told, and hosts that the page asked. */
+  /** The errors that the browser reported, and the hosts that the page requested. */
   readonly faults: string[] = [];
   readonly requested = new Set<string>();
-  /** How long somebody waits for what is to come. */
+  /** How long the tab waits for something to appear. */
   patienceMs = WAIT_MS;
   #downloads = 0;
   readonly #browser: Chromium;
@@ -143,7 +148,7 @@ export class Tab {
     await this.send("Emulation.setEmulatedMedia", { features });
   }
 
-  /** @param expression of JavaScript, or a promise of it @returns its value */
+  /** Evaluates a JavaScript expression and returns its value. It waits for a promise. */
   async evaluate(expression: string): Promise<Answer> {
     const { result, exceptionDetails } = await this.send("Runtime.evaluate", {
       expression,
@@ -154,7 +159,7 @@ export class Tab {
     return result.value;
   }
 
-  /** Waits until somebody could read it. */
+  /** Waits until the text is visible. */
   async sees(text: string): Promise<void> {
     await this.#until(
       `document.body?.innerText.includes(${JSON.stringify(text)})`,
@@ -182,7 +187,7 @@ export class Tab {
     return this.evaluate(FINISH_CLICK_CHECK);
   }
 
-  /** Types into the field with this label, in place of what was there. */
+  /** Replaces the content of the field with this label by typing. */
   async fill(label: string, text: string): Promise<void> {
     const field = `[...document.querySelectorAll("label")].find((each) => each.innerText.includes(${JSON.stringify(label)}))?.control`;
     await this.#until(`${field} != null`, `no field is called "${label}"`);
@@ -190,7 +195,7 @@ export class Tab {
     await this.send("Input.insertText", { text });
   }
 
-  /** Uses the keyboard, wherever the focus is. @param inputs text, or the name of a key: Tab, Enter */
+  /** Types wherever the focus is. Each input is text or the name of a key, such as Tab or Enter. */
   async type(...inputs: readonly string[]): Promise<void> {
     for (const input of inputs) {
       const key = KEYS[input];
@@ -201,7 +206,7 @@ export class Tab {
     }
   }
 
-  /** Chooses an option by its text in the list with this label. @param at which of several lists */
+  /** Chooses an option by its text in the list with this label. `at` selects one of several such lists. */
   async choose(label: string, option: string, at = 0): Promise<void> {
     await this.evaluate(`(() => {
       const labels = [...document.querySelectorAll("label")].filter((each) => each.innerText.includes(${JSON.stringify(label)}));
@@ -220,7 +225,7 @@ export class Tab {
     }
   }
 
-  /** @param isWhole also what has to be scrolled to @returns a PNG */
+  /** Returns a PNG screenshot. With `isWhole` it includes what is outside the viewport. */
   async picture(isWhole = false): Promise<Uint8Array> {
     const { data } = await this.send("Page.captureScreenshot", {
       format: "png",

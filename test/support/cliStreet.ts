@@ -1,4 +1,4 @@
-/** A data directory with the genesis and the ledger of a street that really agreed, for the commands that read it. */
+/** Provides a data directory with a genesis and a ledger that real agents agreed on, for the commands that read it. */
 
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -20,14 +20,14 @@ import { MemoryStreet } from "./memoryStreet.ts";
 import { signPolicy, testPolicy } from "./testPolicy.ts";
 import { wrappedStore } from "./wrappedStore.ts";
 
-/** The ledger of one gateway, and what its surroundings are like. */
+/** The ledger of one gateway, and the street that it belongs to. */
 export type CliStreet = {
   readonly street: MemoryStreet;
   readonly disk: StoreDisk;
   release: Release | null;
 };
 
-/** @returns two gateways after five intervals, in each of which dep1 sold 300 Wh to dep2 */
+/** Returns two gateways after five intervals, in each of which dep1 sold 300 Wh to dep2. */
 export async function agreedStreet(): Promise<CliStreet> {
   const street = new MemoryStreet({
     gateways: 2,
@@ -41,7 +41,7 @@ export async function agreedStreet(): Promise<CliStreet> {
   return { street, disk, release: outboxDisk.lastRelease };
 }
 
-/** @param agreed a street @param directory for the files @returns the data directory, with a started ledger in it */
+/** Writes the street's files into `directory`, and returns the data directory, which has a started ledger. */
 export async function writeStreet({ street }: CliStreet, directory: string): Promise<string> {
   await writeConfig(directory);
   await mkdir(join(directory, "ledger"));
@@ -49,7 +49,7 @@ export async function writeStreet({ street }: CliStreet, directory: string): Pro
   return directory;
 }
 
-/** @param agreed a street @returns a disk with the same bytes, to be spoilt */
+/** Returns a copy of the disk that a test may corrupt. */
 export function copyOf({ disk }: CliStreet): StoreDisk {
   return {
     blocks: disk.blocks.map((block) => ({
@@ -61,7 +61,9 @@ export function copyOf({ disk }: CliStreet): StoreDisk {
   };
 }
 
-/** @param disk of a stopped agent @param release of its outbox @param frames it kept @returns dependencies that read it, and how many are open */
+/**
+ * Returns the dependencies that read a stopped agent's disk, outbox release and frames. They count the open readers.
+ */
 export function stopped(
   disk: StoreDisk,
   release: Release | null,
@@ -89,7 +91,7 @@ export function stopped(
   };
 }
 
-/** @param agreed a street @param disk what its agent serves @returns dependencies by which the agent answers and holds the store */
+/** Returns the dependencies of a running agent that holds the store and serves `disk`. */
 export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOverrides {
   const { agent } = agreed.street.gateway("dep1");
   const never = () => Promise.reject(new AgentError("UNEXPECTED"));
@@ -132,7 +134,7 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
   };
 }
 
-/** @returns what commands read that store and its statements by, without frames or an outbox */
+/** Returns the reader by which commands read a store and its statement archives. It has no frames and no outbox. */
 export function readerOf(store: LedgerStore, statements: ArchiveStore): LedgerReader {
   const nothing = async () => null;
   return {

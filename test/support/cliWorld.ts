@@ -1,4 +1,4 @@
-/** The command line on made-up surroundings: what it prints, with which code it ends, and what it was given. */
+/** Runs the command line on fake dependencies, and records its output, its exit status and what it was given. */
 
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -20,7 +20,7 @@ import { defineMeter } from "../../drivers/definition/definition.ts";
 import { publicKeyOf, signMessage } from "./fixtureSignatures.ts";
 import { heldToSchemas } from "./heldToSchemas.ts";
 
-/** A configuration that is sound; the file's directory is the data directory. */
+/** A valid configuration. The file's directory is the data directory. */
 export const SOUND_CONFIG = `name: dep1
 dataDirectory: .
 lines:
@@ -30,7 +30,7 @@ lines:
       - { role: consumption, definition: sdm630, unitId: 2, serial: "dep1-2" }
 `;
 
-/** A computer with nothing to complain of, and an empty journal. */
+/** A healthy computer with an empty journal. */
 export const SOUND_MACHINE: CliDependencies["machine"] = {
   journal: async function* () {},
   followJournal: async function* () {},
@@ -51,21 +51,21 @@ export type CliRun = {
   readonly errorJson: () => Record<string, unknown>;
 };
 
-/** What a test may put in the place of a dependency. */
+/** The dependencies that a test may replace. */
 export type CliOverrides = Partial<MeterDependencies> & {
-  /** Handed the listener of each command that waits for signals. */
+  /** Receives the listener of each command that waits for signals. */
   readonly onListen?: (signal: (name: StopSignal) => void) => void;
   readonly exitNow?: (code: number) => void;
   readonly isTerminal?: boolean;
   readonly columns?: number;
   readonly statusLine?: CliDependencies["terminal"]["statusLine"];
-  /** What is answered, one question after another; typed, unless it is a single text. */
+  /** The answers to the questions, in order. They count as typed, unless they are a single string. */
   readonly answers?: string | readonly string[];
-  /** Told each question. */
+  /** Receives each question. */
   readonly onQuestion?: (question: string, echo: "shown" | "hidden") => void;
 };
 
-/** @param args of the command line @param overrides of this run @returns what it did */
+/** Runs `edso` with the arguments, and returns what it did. */
 export async function edso(args: readonly string[], overrides: CliOverrides = {}): Promise<CliRun> {
   let out = "";
   let error = "";
@@ -114,7 +114,7 @@ export async function edso(args: readonly string[], overrides: CliOverrides = {}
   return { exit, out, error, json, errorJson: () => JSON.parse(error) };
 }
 
-/** @param readOut of whatever meter is asked for @returns lines that read so */
+/** Returns fake buses on which every meter gives the read-out. */
 export function linesThatRead(
   readOut: (target: MeterTarget) => Promise<MeterReadOut>,
 ): CliDependencies["openLine"] {
@@ -122,7 +122,7 @@ export function linesThatRead(
   return async () => ({ readOut, counters: () => none, close: async () => {} });
 }
 
-/** @param directory of the keys @returns an identity that depends on the directory's name alone */
+/** Returns an identity that depends only on the name of the key directory. */
 export function identityOf(directory: string): Identity {
   const secret = hashBytes(hashOf(new TextEncoder().encode(directory)));
   return {
@@ -134,7 +134,7 @@ export function identityOf(directory: string): Identity {
   };
 }
 
-/** @param directory to make @param yaml of its configuration @returns the file's path */
+/** Creates the directory, writes the configuration into it, and returns the file's path. */
 export async function writeConfig(directory: string, yaml: string = SOUND_CONFIG): Promise<string> {
   await mkdir(directory, { recursive: true });
   const path = join(directory, "edso.yaml");
@@ -236,7 +236,7 @@ function fakeDependencies(): Omit<MeterDependencies, "terminal" | "loadVerify" |
   };
 }
 
-/** @returns two Modbus meters and the utility's */
+/** Returns the definitions of two Modbus meters and of a utility meter. */
 export function definitionsWithSml(): readonly MeterDefinitionInfo[] {
   return [
     definition("sdm120", "SDM120", 2400),

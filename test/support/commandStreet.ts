@@ -1,4 +1,4 @@
-/** A street of real gateways on loopback, each with simulated meters on a tty, founded and used by commands alone. */
+/** A street of real gateways on loopback, each with simulated meters on a tty. Only commands found and use it. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFile, writeFile } from "node:fs/promises";
@@ -16,13 +16,13 @@ import { freePorts } from "./freePorts.ts";
 import { logged } from "./inNetwork.ts";
 import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 
-/** Metered seconds of an interval. */
+/** The metered seconds of an interval. */
 const QUARTER_S = 900;
 const ASK_EVERY_MS = 500;
 
-/** Owns the processes and the lines. */
+/** Owns the processes and the buses. */
 export class CommandStreet {
-  /** Hears each command with what it printed. */
+  /** Receives each command with its output. */
   tell: (text: string) => void = () => {};
   readonly lines = new Map<string, SimulatedLine>();
   readonly #root: string;
@@ -38,7 +38,10 @@ export class CommandStreet {
     return join(this.#root, ...parts);
   }
 
-  /** @param line words without quotes; `~/` stands for the street's directory @returns what it printed, which must have had that exit code */
+  /**
+   * Runs a command that must end with the given exit status, and returns its output.
+   * @param line The arguments, without quotes. `~/` stands for the street's directory.
+   */
   async run(line: string, exit = 0): Promise<string> {
     const { code, stdout, stderr } = await edso(
       ...line.split(" ").map((word) => word.replace("~", this.#root)),
@@ -48,7 +51,7 @@ export class CommandStreet {
     return exit === 0 ? stdout : stderr;
   }
 
-  /** A home with a household's load, and with what it generates at unit 2. */
+  /** Enrols a home with a household's load. The meter of its generation has unit id 2. */
   async enrol(name: string, source?: PlannedMeter["curve"]): Promise<void> {
     const seed = this.lines.size + 1;
     const meter = (role: PlannedMeter["role"], unitId: number, curve: PlannedMeter["curve"]) => ({
@@ -87,7 +90,7 @@ export class CommandStreet {
     );
   }
 
-  /** Signs a policy by schedule and the genesis of these homes, with the keys in `~/admin`. */
+  /** Signs a tariff policy and the genesis of these homes, with the keys in `~/admin`. */
   async found(names: readonly string[], ...options: readonly string[]): Promise<void> {
     const day = (ahead: number) => new Date(Date.now() + ahead * 86_400_000).toISOString().slice(0, 10);
     const tariff = [{ from: "00:00", trade: 0.18, supplierSells: 0.3, supplierBuys: 0.08 }];
@@ -118,7 +121,7 @@ export class CommandStreet {
     );
   }
 
-  /** @param settings as variables; without one for it, there is no page */
+  /** Starts a gateway with `settings` as environment variables. The web UI runs only if a setting asks for it. */
   async start(name: string, settings: Readonly<Record<string, string>> = {}): Promise<void> {
     await copyFile(this.path("genesis.cbor"), this.path(name, "genesis.cbor"));
     const env = {
@@ -136,7 +139,7 @@ export class CommandStreet {
     await this.until(name, (agent) => agent.status().catch(() => null));
   }
 
-  /** @returns the first answer of that gateway that is something */
+  /** Asks a gateway repeatedly, and returns the first answer that has a result. */
   async until<Found>(
     name: string,
     ask: (agent: LocalApi) => Promise<Found | null | undefined | false>,
@@ -163,7 +166,7 @@ export class CommandStreet {
   }
 }
 
-/** @param intervalS divides 900 */
+/** Runs a test with a new street. `intervalS` must divide 900. */
 export function withCommandStreet(
   intervalS: number,
   use: (street: CommandStreet) => Promise<void>,

@@ -1,4 +1,4 @@
-/** Configurations as text, and the faults that are found in them. */
+/** Parses configurations from text, and returns the errors that are found in them. */
 import * as assert from "uvu/assert";
 import { parseConfig } from "../../agent/config/settings/load.ts";
 import type { Config } from "../../agent/config/settings/schema.ts";

@@ -1,4 +1,4 @@
-/** Voters for tests of the agreement: keyed-hash signatures, and ways to drive instances by hand. */
+/** Voters for consensus tests. They sign with a keyed hash, and the test feeds each instance its inputs. */
 import { toHex } from "../../agent/core/bytes.ts";
 import type { VoterId } from "../../agent/core/consensus/candidates.ts";
 import type { VerifyContext } from "../../agent/core/consensus/certificate.ts";
@@ -31,12 +31,12 @@ export const CHAIN_ID: Hash = hashOf(new TextEncoder().encode("test microgrid"))
 export const EPOCH = 0;
 export const HEIGHT_1: Height = height(1);
 
-/** @param count of voters @returns v1 … vN */
+/** Returns the ids v1 to vN. */
 export function voterIds(count: number): readonly VoterId[] {
   return Array.from({ length: count }, (_, index) => `v${index + 1}`);
 }
 
-/** A key is the voter's name; a signature is a hash of name and message, twice. */
+/** Returns the voter's name as its key. A fake signature is the hash of name and message, repeated twice. */
 export function fakePublicKey(voter: VoterId): Uint8Array {
   return new TextEncoder().encode(voter);
 }
@@ -55,24 +55,24 @@ export function verifyContext(voters: readonly VoterId[]): VerifyContext {
   };
 }
 
-/** Signs as whoever the vote names. */
+/** Signs a vote as the voter that it names. */
 export function signed<U extends Unsigned<Message> | Unsigned<Vote>>(vote: U): U & { signature: Uint8Array } {
   const sender = "proposer" in vote ? vote.proposer : vote.voter;
   return { ...vote, signature: fakeSignature(fakePublicKey(sender), signBytesOf(vote, CHAIN_ID, EPOCH)) };
 }
 
-/** Some body, and the hash it has. */
+/** Returns a block body and its hash. */
 export function block(name: string): { readonly blockHash: Hash; readonly body: Uint8Array } {
   const body = new TextEncoder().encode(name);
   return { blockHash: hashOf(body), body };
 }
 
-/** One gateway under the test's hand: feeds back what it signs, remembers what it put out. */
+/** One gateway that the test drives. It feeds the votes that it signs back to itself, and records its outputs. */
 export class TestNode {
   state: InstanceState;
   readonly sent: Message[] = [];
   readonly outputs: InstanceOutput[] = [];
-  /** Own votes as a journal keeps them. */
+  /** The gateway's own votes, as a journal keeps them. */
   journal: readonly OwnVote[] = [];
 
   constructor(config: Partial<InstanceConfig> & Pick<InstanceConfig, "self" | "voters">) {
@@ -84,7 +84,7 @@ export class TestNode {
     });
   }
 
-  /** Applies an input and everything it signs in answer. @returns the outputs, in order */
+  /** Applies an input and every vote that the node signs in response. Returns the outputs in order. */
   give(input: InstanceInput): readonly InstanceOutput[] {
     const next = apply(this.state, input);
     this.state = next.state;
@@ -101,7 +101,7 @@ export class TestNode {
     return all;
   }
 
-  /** Forgets all but the journal, and takes the height up again. @returns what its own stored votes led to */
+  /** Forgets everything but the journal and resumes the height. Returns the outputs that the stored votes cause. */
   restart(): readonly InstanceOutput[] {
     const stored = this.journal.map((vote) => vote.message);
     this.state = resumeInstance(this.state.config, this.journal);
@@ -124,7 +124,7 @@ export class TestNode {
   }
 }
 
-/** Short words for outputs, as transition tables write them. */
+/** Returns short texts for outputs, as the transition tables write them. */
 export function wordsOf(outputs: readonly InstanceOutput[]): readonly string[] {
   return outputs.map((output) => {
     switch (output.kind) {
@@ -150,12 +150,12 @@ export function wordsOf(outputs: readonly InstanceOutput[]): readonly string[] {
   });
 }
 
-/** @returns a signed PREPARE of height 1 */
+/** Returns a signed PREPARE of height 1. */
 export function prepareBy(voter: VoterId, atRound: number, blockHash: Hash): Prepare {
   return signed({ kind: "prepare", height: HEIGHT_1, round: round(atRound), blockHash, voter });
 }
 
-/** @returns a signed COMMIT of height 1 */
+/** Returns a signed COMMIT of height 1. */
 export function commitBy(
   voter: VoterId,
   atRound: number,
@@ -165,7 +165,7 @@ export function commitBy(
   return signed({ kind: "commit", height: HEIGHT_1, round: round(atRound), blockHash, held, voter });
 }
 
-/** @returns a signed ROUND_CHANGE of height 1 that rests on what it says was prepared */
+/** Returns a signed ROUND_CHANGE of height 1, with the proof of what it claims was prepared. */
 export function roundChangeBy(
   voter: VoterId,
   atRound: number,
@@ -185,7 +185,7 @@ export function roundChangeBy(
   });
 }
 
-/** @returns a signed PROPOSAL of height 1 */
+/** Returns a signed PROPOSAL of height 1. */
 export function proposalBy(
   proposer: VoterId,
   atRound: number,

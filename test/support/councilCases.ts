@@ -18,7 +18,7 @@ import { FIRST_INTERVAL, testContext } from "./chainBuilder.ts";
 import { signPolicy, testPolicy } from "./testPolicy.ts";
 import { homeId } from "./votingStreet.ts";
 
-/** More than half of the households carry a proposal, which is open for four intervals. */
+/** A proposal needs more than half of the households, and is open for four intervals. */
 export const MAJORITY = { share: [1, 2], period: 4 } as const;
 
 const contexts = new Map<number, LedgerContext>();
@@ -52,7 +52,10 @@ export function stateOf(
   return { ...genesisState(context), ...changes, council: councilWith(council) };
 }
 
-/** The first home that voted yes is the proposer; without one the GridAdmin is. It ends with interval 1,004. */
+/**
+ * Returns a proposal that ends with interval 1,004. Its proposer is the first home that voted yes, or else the
+ * GridAdmin.
+ */
 export function proposal(
   number: number,
   motion: Motion,
@@ -91,7 +94,7 @@ export function pending(change: RosterChange): Pick<LedgerState, "pendingChange"
   return { pendingChange: { change, activeAt: height(2) } };
 }
 
-/** @throws Error when the verdict is a refusal */
+/** Returns the value of a verdict, and throws if it is a refusal. */
 export function accepted<T>(verdict: Verdict<T>): T {
   if (verdict.kind !== "accept") throw new Error(`refused with ${verdict.code}`);
   return verdict.value;

@@ -7,14 +7,14 @@ import type { RecordEvent } from "./testEvents.ts";
 
 type MakeSuite = <T>(name?: string, context?: T) => Test<T>;
 
-/** uvu's two ways to a suite, observed. */
+/** The two ways to get a uvu suite, wrapped so that they are observed. */
 export type CountedSuites = {
   readonly suite: MakeSuite;
   /** Wraps a suite that uvu made itself (its `test` export); it counts from its first use. */
   readonly adopt: <T>(real: Test<T>, name: string) => Test<T>;
 };
 
-/** @param makeSuite uvu's `suite` @param record takes each event @returns the same, observed */
+/** Wraps uvu's `suite` function so that it passes each event to `record`. */
 export function countSuites(makeSuite: MakeSuite, record: RecordEvent): CountedSuites {
   let suites = 0;
   const announce = (name: string): number => {

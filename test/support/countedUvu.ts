@@ -1,4 +1,4 @@
-/** What a test file gets when it imports "uvu" under the runner: uvu itself, observed. */
+/** Under the runner, a test file that imports "uvu" gets this module, which wraps uvu to observe it. */
 import * as uvu from "uvu";
 import { countSuites } from "./countSuites.ts";
 import { recordTo } from "./testEvents.ts";

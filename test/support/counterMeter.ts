@@ -1,4 +1,4 @@
-/** A meter that counts what a test adds, on the clock of the test. */
+/** A meter that counts the energy that a test adds, on the test's clock. */
 import type { MeterRole } from "../../agent/core/membership/enrolment.ts";
 import { type UnixMs, unixMs, watts, wh } from "../../agent/core/units.ts";
 import type { Meter, MeterSample, RawFrame } from "../../agent/ports/meter.ts";
@@ -9,17 +9,17 @@ import type { FakeClock } from "./fakeClock.ts";
 export type CounterMeter = Meter & {
   add(energyWh: number): void;
   fail(code: "DRIVER_TIMEOUT" | "DRIVER_PORT_GONE" | null): void;
-  /** Sets the register, as a reset, a rollover or another meter does. */
+  /** Sets the register, as a reset, a rollover or a meter replacement does. */
   set(registerWh: bigint): void;
-  /** The power that it shows, + is import; null for none. */
+  /** Sets the power that the meter reports. Import is positive, and null means that it reports none. */
   show(activePowerW: number | null): void;
-  /** The serial number it says of itself; null, the default, for a meter without one to say. */
+  /** Sets the serial number that the meter reports. The default, null, is a meter that reports none. */
   name(meterSerial: string | null): void;
-  /** How old the answer is that it gives, as of a gateway between that hands out what it has cached. */
+  /** Sets the age of the meter's answers, as if a Modbus gateway in between returned cached values. */
   delayAnswers(ageMs: number): void;
 };
 
-/** @param clock of the test @param role of the meter @returns a meter whose register stands at 1 MWh */
+/** Returns a meter whose register starts at 1 MWh. */
 export function counterMeter(
   clock: FakeClock,
   role: Extract<MeterRole, "generation" | "consumption">,
@@ -67,7 +67,7 @@ export function counterMeter(
   };
 }
 
-/** As on the wire, but without the check: unit 1, function 4, eight bytes. */
+/** Returns a Modbus frame without its checksum: unit 1, function 4, eight bytes. */
 function frameOf(registerWh: bigint, receivedAtMs: UnixMs): RawFrame {
   const response = new Uint8Array(11);
   response.set([1, 4, 8]);

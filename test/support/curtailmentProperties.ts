@@ -1,10 +1,10 @@
-/** What must hold of the orders of one balanced interval, checked from the input and the outcome alone. */
+/** Checks the properties of the curtailment orders of one balanced interval from its input and outcome alone. */
 import type { BalanceInput, IntervalOutcome } from "../../agent/core/market/balance.ts";
 import type { CurtailmentOrder } from "../../agent/core/market/curtail.ts";
 import type { MemberId } from "../../agent/core/membership/address.ts";
 import { isLargestRemainder, ranks, sharesByHand, sum } from "./largestRemainder.ts";
 
-/** One measured member: what it had and what it got rid of, or lacked and got. */
+/** One measured member: its surplus and what it sold, or its deficit and what it bought. */
 export type MemberSide = {
   readonly member: MemberId;
   readonly excess: bigint;
@@ -13,7 +13,7 @@ export type MemberSide = {
   readonly bought: bigint;
 };
 
-/** One measured member: what it drew or gave, and how much of it the street could serve or take. */
+/** One measured member: what it drew or fed in, and how much of that the street could serve or take. */
 type Need = { readonly member: MemberId; readonly amount: bigint; readonly allowed: bigint };
 
 type Limit = { readonly max: bigint; readonly wanted: bigint };
@@ -23,18 +23,11 @@ type Limits = ReadonlyMap<MemberId, Limit>;
 type Rule = {
   readonly kind: CurtailmentOrder["kind"];
   readonly needs: readonly Need[];
-  /** What could have been served or taken on top. */
+  /** The energy that the street could have served or taken in addition. */
   readonly spare: bigint;
 };
 
-/**
- * Checks the orders of an outcome.
- *
- * @param input of the interval
- * @param outcome that is claimed for it
- * @param sides of every measured member
- * @returns the properties that do not hold
- */
+/** Returns the properties that the orders of an outcome violate. `sides` has every measured member. */
 export function orderViolations(
   input: BalanceInput,
   outcome: IntervalOutcome,
@@ -64,12 +57,12 @@ export function orderViolations(
   ];
 }
 
-/** @param order any @returns its limit in Wh */
+/** Returns the limit of an order in Wh. */
 export function limitOf(order: CurtailmentOrder): bigint {
   return order.kind === "consumption" ? order.maxDeficit : order.maxExcess;
 }
 
-/** Null where nothing is ever ordered: what is unsold may be fed in without a limit. */
+/** Returns the rule, or null if no order is ever given because unsold energy may be fed in without a limit. */
 function ruleOf(input: BalanceInput, outcome: IntervalOutcome, sides: readonly MemberSide[]): Rule | null {
   const { unsold, unmet } = outcome.signal;
   if (input.mode === "islanded") {
@@ -100,7 +93,7 @@ function limitsOf(orders: readonly CurtailmentOrder[]): Limits {
   return new Map(orders.map((order) => [order.member, { max: limitOf(order), wanted: order.wanted }]));
 }
 
-/** A member's order follows its own need; by how much it is raised is the street's matter. */
+/** Checks that a member's order follows its own need. The size of a raise is checked for the whole street. */
 function isRightFor(need: Need, standing: Limit | undefined, issued: Limit | undefined): boolean {
   if (need.allowed < need.amount) {
     const wanted = standing !== undefined && standing.wanted > need.amount ? standing.wanted : need.amount;
@@ -119,8 +112,8 @@ function areMissingCarried(input: BalanceInput, standing: Limits, issued: Limits
 }
 
 /**
- * What is to spare is shared out over what the standing orders of measured members take away. Without
- * any, an order of a member that lacks nothing stays what it is.
+ * Checks that spare energy is shared in proportion to what the standing orders of measured members withhold. Without
+ * spare energy, the order of a member that lacks nothing stays the same.
  */
 function areRaisesShared(input: BalanceInput, rule: Rule, standing: Limits, issued: Limits): boolean {
   const served = new Set(rule.needs.filter((need) => need.allowed >= need.amount).map((need) => need.member));
@@ -135,7 +128,7 @@ function areRaisesShared(input: BalanceInput, rule: Rule, standing: Limits, issu
   return isLargestRemainder(rule.spare, raised);
 }
 
-/** Orders of members that had none take away exactly what those members had too much. */
+/** Checks that the orders of members that had none remove exactly the amount that could not be served or taken. */
 function isSumOfUnmet(needs: readonly Need[], standing: Limits, issued: Limits): boolean {
   const fresh = needs.filter((need) => !standing.has(need.member));
   const orders = [...issued].filter(([member]) => !standing.has(member));

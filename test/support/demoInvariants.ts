@@ -1,4 +1,4 @@
-/** What must hold of every line that `edso demo --json` prints, written from the schema's text, not from the code. */
+/** Checks each line that `edso demo --json` prints. The checks follow the schema's text, not the code. */
 import type { DemoLine } from "./demoProcess.ts";
 
 const KEYS = [
@@ -28,7 +28,7 @@ const MEMBER_KEYS = [
 ];
 const SIGNAL_KEYS = ["excessWh", "deficitWh", "unmetWh", "unsoldWh"];
 
-/** @param line of the demo @returns what is wrong with it; empty when nothing is */
+/** Returns what is wrong with a line of the demo. The list is empty for a correct line. */
 export function demoLineFaults(line: DemoLine): readonly string[] {
   const faults: string[] = [];
   const expect = (holds: boolean, fault: string) => {

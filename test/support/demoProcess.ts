@@ -1,4 +1,4 @@
-/** The real program, bundled as it ships: `edso demo` as a process, and `edso` commands beside it. */
+/** Runs the bundled program as it ships: `edso demo` as a process, and other `edso` commands beside it. */
 
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -11,7 +11,7 @@ import type { IntervalView } from "../../agent/api/interval.ts";
 
 const run = promisify(execFile);
 const ROOT = resolve(import.meta.dirname, "../..");
-/** The bundle. */
+/** The path of the bundled program. */
 export const PROGRAM = resolve(ROOT, "dist/edso.js");
 
 /** One line of `edso demo --json`. */
@@ -20,14 +20,14 @@ export type DemoLine = IntervalView & { readonly heads: Readonly<Record<string, 
 /** How a command ended. */
 export type CommandResult = { readonly code: number; readonly stdout: string; readonly stderr: string };
 
-/** Bundles the program, as `npm start` does; once in a run of the tests. */
+/** Bundles the program as `npm start` does. This happens once in a test run. */
 export async function buildProgram(): Promise<void> {
   const built = statSync(`${ROOT}/dist/metafile.json`, { throwIfNoEntry: false });
   if (built !== undefined && built.mtimeMs > Number(process.env.TESTS_BEGAN_MS)) return;
   await run(process.execPath, ["build.js"], { cwd: ROOT });
 }
 
-/** @param args of `edso` @returns how it ended, whatever that was */
+/** Runs `edso` and returns its result, whatever its exit status. */
 export async function edso(...args: readonly string[]): Promise<CommandResult> {
   try {
     const { stdout, stderr } = await run(process.execPath, [PROGRAM, ...args]);
@@ -38,7 +38,7 @@ export async function edso(...args: readonly string[]): Promise<CommandResult> {
   }
 }
 
-/** A demo that runs. */
+/** A running demo. */
 export class DemoProcess {
   readonly lines: DemoLine[] = [];
   readonly #child: ChildProcess;
@@ -46,7 +46,7 @@ export class DemoProcess {
   readonly #ended: Promise<number | null>;
   #stderr = "";
 
-  /** @param dataDir a directory of its own @param args of `edso demo`, besides --json and --data */
+  /** Starts `edso demo --json` with its own data directory and the further arguments. */
   constructor(dataDir: string, ...args: readonly string[]) {
     this.#dataDir = dataDir;
     const program = [PROGRAM, "demo", "--json", "--data", dataDir, ...args];
@@ -63,17 +63,17 @@ export class DemoProcess {
     return this.#stderr;
   }
 
-  /** @param signal to the demo itself */
+  /** Sends a signal to the demo's own process. */
   kill(signal: NodeJS.Signals): void {
     this.#child.kill(signal);
   }
 
-  /** @returns the exit code, once every output was read */
+  /** Returns the exit status once all output has been read. */
   ended(): Promise<number | null> {
     return this.#ended;
   }
 
-  /** @returns process ids of the gateways, by name; found by their configuration in the process table */
+  /** Returns the gateways' process ids by name. It finds them in the process table by their configuration paths. */
   async gateways(command: "start" | "page" = "start"): Promise<ReadonlyMap<string, number>> {
     const found = new Map<string, number>();
     for (const entry of await readdir("/proc")) {

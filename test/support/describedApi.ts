@@ -1,4 +1,4 @@
-/** Asks a running gateway everything that its OpenAPI document lists, and holds each answer against that document. */
+/** Calls every route in a running gateway's OpenAPI document, and validates each response against that document. */
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import * as assert from "uvu/assert";
@@ -10,10 +10,10 @@ type Operation = {
   readonly responses: Readonly<Record<string, Described>>;
 };
 
-/** By name of parameter, and the bodies by path. */
+/** Example values by parameter name, and example bodies by path. */
 export type Examples = Readonly<Record<string, string>>;
 
-/** @param key that may change @returns the status that each path was answered with */
+/** Calls all routes with a key that may make changes, and returns the HTTP status of each path. */
 export async function askAllDescribed(
   url: string,
   key: string,
@@ -21,7 +21,7 @@ export async function askAllDescribed(
 ): Promise<Readonly<Record<string, number>>> {
   const text = await (await fetch(`${url}/api/v1/openapi.json`)).text();
   assert.equal(await new Validator().validate(JSON.parse(text)), { valid: true });
-  // Closed, so that a field that the document lacks is found, too.
+  // The schemas are closed, so that a field that the document lacks is found too.
   const { paths, components } = JSON.parse(text, (_, value) =>
     value?.properties ? { additionalProperties: false, ...value } : value,
   );

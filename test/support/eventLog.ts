@@ -1,4 +1,4 @@
-/** A logger that remembers, for tests that look at what was logged. */
+/** A logger that records its events, for tests that check what was logged. */
 import type { LogFields, Logger } from "../../agent/ports/logger.ts";
 
 /** One logged event. */
@@ -9,7 +9,7 @@ export type LoggedEvent = {
   readonly error?: unknown;
 };
 
-/** @returns a logger, and the list it appends to */
+/** Returns a logger with the list that it appends to. */
 export function eventLog(): Logger & { readonly events: readonly LoggedEvent[] } {
   const events: LoggedEvent[] = [];
   return {

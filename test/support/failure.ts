@@ -1,8 +1,8 @@
-/** Failures are compared by code. */
+/** Checks a failure by its error code. */
 import * as assert from "uvu/assert";
 import { type AgentError, isAgentError } from "../../agent/core/errors.ts";
 
-/** @param attempt what must fail @param code how @returns the failure, for its detail */
+/** Asserts that `attempt` fails with the code, and returns the error so that a test can check its details. */
 export async function failsWith(attempt: () => unknown, code: string): Promise<AgentError> {
   try {
     await attempt();

@@ -1,26 +1,26 @@
-/** An actuator in memory: what it was told, when, and a failure where a test wants one. */
+/** An actuator in memory. It records its commands with their times, and fails when a test asks it to. */
 
 import { unixMs } from "../../agent/core/units.ts";
 import type { Actuator, ActuatorHold } from "../../agent/ports/actuator.ts";
 import { DriverError, type DriverErrorCode } from "../../drivers/driverError.ts";
 import type { FakeClock } from "./fakeClock.ts";
 
-/** What it was told. */
+/** One command that the actuator received. */
 export type Told = { readonly atMs: number; readonly what: "limit" | "restore"; readonly permille?: number };
 
-/** An actuator that a test looks into. */
+/** An actuator that a test can inspect. */
 export type FakeActuator = Actuator & {
   readonly told: Told[];
-  /** Thousandths that are in force; 1000 is no limit. */
+  /** The limit in force, in thousandths. 1000 means no limit. */
   limitPermille: number;
-  /** Longest hold of any command, in s. */
+  /** The longest hold of any command. */
   longestHoldS: number;
   isSilent: boolean;
-  /** Code with which every limit fails; reads succeed. */
+  /** The code with which every limit command fails. Reads still succeed. */
   refusal: DriverErrorCode | null;
 };
 
-/** @param clock of the test @param held before a restart @returns the actuator */
+/** Returns the actuator. `held` is its hold before a restart. */
 export function fakeActuator(clock: FakeClock, held: ActuatorHold | null = null): FakeActuator {
   let hold = held;
   const answer = async () => {

@@ -1,4 +1,4 @@
-/** An agent that tells what a test puts into it. */
+/** A fake agent that reports the values that a test gives it. */
 
 import type { AgentView, BidApi, GovernanceApi, MoneyApi } from "../../agent/api/agentView.ts";
 import type { BidRequest, BidsView } from "../../agent/api/bids.ts";
@@ -18,12 +18,12 @@ import type { FrameSet } from "../../agent/ports/frameStore.ts";
 import type { StoredBlock } from "../../agent/ports/ledgerStore.ts";
 import type { ProfileQuery, ProfileSample } from "../../agent/ports/profileStore.ts";
 
-/** @param at a height @returns a digest that shows it */
+/** Returns a hash that shows the height. */
 export function hashAt(at: number): Hash {
   return String(at).padStart(64, "0") as Hash;
 }
 
-/** @param at height of the ledger @returns a status with every field */
+/** Returns a status with every field, for a ledger of that height. */
 export function statusAt(at: number): StatusView {
   return {
     schema: "edso.status/1",
@@ -80,7 +80,7 @@ export function statusAt(at: number): StatusView {
   };
 }
 
-/** @param at a height @returns the one interval of that block, with one trade */
+/** Returns the only interval of the block at that height. It has one trade. */
 export function intervalAtHeight(at: number): IntervalView {
   const energies = { generatedWh: 500, consumedWh: 200, positionWh: 300, curtailedWh: 0, missing: false };
   return {
@@ -97,7 +97,7 @@ export function intervalAtHeight(at: number): IntervalView {
   };
 }
 
-/** A street that is about to change its rules. */
+/** A street that is about to change its protocol version. */
 export const CHARTER: StreetInfoView = {
   schema: "edso.charter/1",
   chainId: ZERO_HASH,
@@ -116,7 +116,7 @@ export const CHARTER: StreetInfoView = {
   members: [],
 };
 
-/** An office in its second term, won by a recall. */
+/** A DSO in the second term, which began with a recall. */
 export const DSO: DsoView = {
   schema: "edso.dso/1",
   office: {
@@ -169,7 +169,7 @@ export const POLICIES: PoliciesView = {
     },
   ],
 };
-/** Two members and what they hold. */
+/** Two members and their balances. */
 export const ACCOUNTS: AccountsView = {
   schema: "edso.accounts/1",
   height: 7,
@@ -180,7 +180,7 @@ export const ACCOUNTS: AccountsView = {
     { account: "fees", name: "fees", balance: "1", mayBuy: null },
   ],
 };
-/** One contradiction of each kind. */
+/** One piece of evidence of each kind. */
 export const EVIDENCE: readonly EvidenceView[] = [
   {
     schema: "edso.evidence/1",
@@ -236,13 +236,13 @@ function transactionAt(sequence: number, signer: string, kind: string): Transact
   return { schema: "edso.transaction/1", id: hashAt(sequence), signer, sequence, kind };
 }
 
-/** An agent whose ledger a test lets grow. */
+/** An agent whose ledger a test extends. */
 export class FakeAgentView implements AgentView {
-  /** What every question is answered with, when set. */
+  /** If set, every query fails with this error. */
   failure: Error | null = null;
-  /** What every foreign transaction is answered with, when set. */
+  /** If set, every transaction of another signer gets this refusal. */
   refusal: Refusal | null = null;
-  /** Null where no profile is kept. */
+  /** Null if the gateway keeps no load profile. */
   points: readonly ProfileSample[] | null = null;
   readonly framesKept: FrameSet[] = [];
   readonly ballots: (string | null)[] = [];

@@ -1,4 +1,4 @@
-/** Meters that are found at once, and show whatever power a test gives them. */
+/** Fake meters that a scan finds at once, and that report the power that a test gives them. */
 
 import { unixMs } from "../../agent/core/units.ts";
 import type { ScannerTools } from "../../agent/page/meterScanner.ts";
@@ -9,7 +9,7 @@ import { KNOWN_METERS } from "../../drivers/registry.ts";
 
 const SETTINGS = { baudRate: 9600, parity: "none", stopBits: 1 } as const;
 
-/** A solar meter at unit 1 and a household's at unit 2, on one line. */
+/** A solar meter at unit 1 and a household meter at unit 2, on one bus. */
 export const TWO_METERS: readonly FoundDevice[] = [
   {
     settings: SETTINGS,
@@ -30,11 +30,11 @@ export const TWO_METERS: readonly FoundDevice[] = [
 ];
 
 export type FakeBench = ScannerTools & {
-  /** Power in W by unit; + is import. */
+  /** The power in W by unit id. Import is positive. */
   readonly powerW: Map<number, number>;
 };
 
-/** @param devices on the line @param port its name @returns tools that know them */
+/** Returns meter tools that find the devices on the named port. */
 export function fakeBench(devices: readonly FoundDevice[] = TWO_METERS, port = "/dev/ttyUSB0"): FakeBench {
   const powerW = new Map([
     [1, -1_300],
@@ -55,7 +55,7 @@ export function fakeBench(devices: readonly FoundDevice[] = TWO_METERS, port = "
   };
 }
 
-/** Counters say the same as the power: a meter that exports has exported. */
+/** Returns a read-out whose counters agree with the power, so that an exporting meter has exported energy. */
 function readOutOf(watts: number): MeterReadOut {
   const value = (quantity: string, of: number, unit: string) => ({ quantity, value: of, unit, obis: null });
   return {

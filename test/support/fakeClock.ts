@@ -2,17 +2,17 @@
 import { type UnixMs, unixMs } from "../../agent/core/units.ts";
 import type { Cancel, Clock, ClockTrust } from "../../agent/ports/clock.ts";
 
-/** 2026-01-01T00:00:00Z: a whole quarter of an hour, day and year. */
+/** 2026-01-01T00:00:00Z, which begins a quarter of an hour, a day and a year. */
 const START_MS = Date.UTC(2026, 0, 1);
 
 type Wake = { readonly dueMs: number; readonly callback: () => void };
 
-/** Time in a test: wall and monotonic move together unless the wall clock is stepped. */
+/** The wall clock and the monotonic clock move together, unless a test steps the wall clock. */
 export class FakeClock implements Clock {
   #wallMs: number;
   #monotonicMs = 0;
   #trust: ClockTrust = "synchronised";
-  /** The next one last; of those that are due together, the one asked for first. */
+  /** The timers, with the next one last. Of timers that are due together, the one that was set first runs first. */
   readonly #wakes: Wake[] = [];
   readonly #held = new Set<Promise<unknown>>();
 
@@ -43,11 +43,10 @@ export class FakeClock implements Clock {
   }
 
   /**
-   * Lets time pass: runs what falls due in order of due time, then of request, each at its own instant, and lets
-   * promises settle before, between and after. Work that callbacks schedule within the span runs too.
-   *
-   * @param durationMs ≥ 0
-   * @throws whatever a callback throws
+   * Lets time pass. Callbacks run at their own instants, in the order of due time and then of request. Promises settle
+   * before, between and after them. Work that a callback schedules within the duration runs too.
+   * @param durationMs Must not be negative.
+   * @throws Whatever a callback throws.
    */
   async advance(durationMs: number): Promise<void> {
     const endMs = this.#monotonicMs + durationMs;
@@ -61,12 +60,12 @@ export class FakeClock implements Clock {
     this.#moveTo(endMs);
   }
 
-  /** @returns how many callbacks are still to come: 0 after everything was cancelled */
+  /** Returns the number of pending callbacks, which is 0 after all were cancelled. */
   pendingCount(): number {
     return this.#wakes.length;
   }
 
-  /** @param offsetMs steps the wall clock, either way, as NTP may; the monotonic clock does not notice */
+  /** Steps the wall clock forwards or backwards, as NTP may. The monotonic clock does not change. */
   stepWall(offsetMs: number): void {
     this.#wallMs += offsetMs;
   }
@@ -75,12 +74,12 @@ export class FakeClock implements Clock {
     this.#trust = trust;
   }
 
-  /** @param instantMs to go to at once, unless it is past: what falls due by then runs late, at the next {@link advance} */
+  /** Jumps to an instant unless it is past. Callbacks that are due by then run late, at the next {@link advance}. */
   leapTo(instantMs: number): void {
     this.#moveTo(this.#monotonicMs + Math.max(0, instantMs - this.#wallMs));
   }
 
-  /** @param work of a real disk, during which no time passes @returns the same */
+  /** Keeps the clock from advancing until work on a real disk has finished, and returns that work. */
   hold<T>(work: Promise<T>): Promise<T> {
     const done = () => this.#held.delete(work);
     this.#held.add(work);
@@ -97,7 +96,7 @@ export class FakeClock implements Clock {
     return next !== undefined && next.dueMs <= endMs ? next : undefined;
   }
 
-  /** @returns the place behind all that are due later */
+  /** Returns the index after all timers that are due later. */
   #voterIndexOf(dueMs: number): number {
     let [low, high] = [0, this.#wakes.length];
     while (low < high) {
@@ -114,7 +113,7 @@ export class FakeClock implements Clock {
   }
 }
 
-/** One turn of the event loop: every promise that can settle without I/O has settled. */
+/** Waits for one turn of the event loop, after which every promise that needs no I/O has settled. */
 function settle(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

@@ -1,11 +1,11 @@
-/** A device of the meter's drivers on registers in memory. */
+/** A device for the meter drivers, backed by registers in memory. */
 import { unixMs } from "../../agent/core/units.ts";
 import { DriverError } from "../../drivers/driverError.ts";
 import type { Device } from "../../drivers/reading/deviceMeter.ts";
 import type { FramedRead } from "../../drivers/reading/sample.ts";
 import type { RegisterSpace } from "./registerSpace.ts";
 
-/** @param space its registers @param exceptionCode of every refusal @returns the device; each read arrives a second later */
+/** Returns a device that refuses with `exceptionCode`. Each read arrives one second after the previous one. */
 export function fakeDevice(space: RegisterSpace, exceptionCode = 2): Device {
   let nowMs = 0;
   return {

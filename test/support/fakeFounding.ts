@@ -1,4 +1,4 @@
-/** A founding in memory: neighbours with codes, and no network, files or keys. */
+/** Founds a street in memory. The neighbours have setup codes, and there are no network, files or keys. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readOwnEnrolment } from "../../agent/config/stored/ownEnrolment.ts";
@@ -8,11 +8,11 @@ import { readShortCode } from "../../agent/core/membership/shortCode.ts";
 import { FoundingError } from "../../agent/founding/foundingError.ts";
 import type { Founding, FoundingState, Neighbour } from "../../agent/ports/founding.ts";
 
-/** A neighbour and the code that its page shows. */
+/** A neighbour and the setup code that its web UI shows. */
 export type FakeHome = Neighbour & { readonly code: string };
 
 export class FakeFounding implements Founding {
-  /** As a test wants it; a new one waits as soon as its household is made. */
+  /** A test may set this state. A new gateway changes to waiting as soon as its household is set up. */
   place: FoundingState = { kind: "new" };
   homes: readonly FakeHome[] = [];
   readonly #dataDirectory: string;
@@ -81,7 +81,7 @@ export class FakeFounding implements Founding {
   }
 }
 
-/** @param name of a home @param code that it shows @returns it, found and not confirmed */
+/** Returns a neighbour with that setup code, which has been found but not yet confirmed. */
 export function fakeHome(name: string, code: string): FakeHome {
   return { name, member: `meter1${name}` as MemberId, isConfirmed: false, hasGenesis: null, code };
 }

@@ -1,6 +1,9 @@
-/** Finds circles in a directed graph. */
+/** Finds cycles in a directed graph. */
 
-/** @param edges from, to @returns one circle for each edge that closes one in a depth-first walk; the first node is repeated at its end */
+/**
+ * Returns one cycle for each edge that closes one in a depth-first search. A cycle ends with its first node again.
+ * @param edges Pairs of source and target.
+ */
 export function findCycles(edges: readonly (readonly [string, string])[]): readonly (readonly string[])[] {
   const next = new Map<string, string[]>();
   for (const [from, to] of edges) next.set(from, [...(next.get(from) ?? []), to]);

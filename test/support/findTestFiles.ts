@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 
-/** @param testDir path of test/ @returns its `*.test.ts` files, sorted; paths begin with `testDir` */
+/** Returns the sorted paths of the `*.test.ts` files below `testDir`. Each path begins with `testDir`. */
 export function findTestFiles(testDir: string): readonly string[] {
   return readdirSync(testDir, { recursive: true, encoding: "utf8" })
     .filter((path) => path.endsWith(".test.ts"))

@@ -1,4 +1,7 @@
-/** Gateways that wait for a street: a data directory each, real keys, real HTTP on loopback, and a board in place of mDNS. */
+/**
+ * Gateways that wait for a street. Each has a data directory, real keys and real HTTP on loopback. A fake replaces
+ * mDNS.
+ */
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdtemp } from "node:fs/promises";
@@ -29,7 +32,7 @@ const { verify } = nodeVerifier();
 const meterDefinitions = () => KNOWN_METERS.map(kindInfo);
 const clock = systemClock({ trust: "assume" });
 
-/** Keys that are really sealed, which takes a good part of a second. */
+/** Encrypts the GridAdmin's keys as the product does, which takes a large part of a second. */
 export const SEALED_KEYS: Pick<FoundingOptions, "drawAdmin" | "openAdmin"> = {
   drawAdmin: () => {
     const keys = generateKeys();
@@ -38,11 +41,11 @@ export const SEALED_KEYS: Pick<FoundingOptions, "drawAdmin" | "openAdmin"> = {
   openAdmin: async (sealed, passphrase) => identityOf(await openAdminKey(sealed, passphrase)),
 };
 
-/** A network on which everybody reads what everybody says. */
+/** Replaces mDNS with a network in memory on which every gateway sees every announcement. */
 export class Board {
   readonly #said = new Map<object, SeenGateway>();
 
-  /** @returns one gateway's part in it */
+  /** Returns one gateway's access to the network. */
   neighbourhood(): Neighbourhood {
     const key = {};
     return {
@@ -56,28 +59,30 @@ export class Board {
   }
 }
 
-/** One gateway whose page is up. */
+/** One gateway whose web UI is running. */
 export type WaitingGateway = {
   readonly name: string;
   readonly directory: string;
   readonly log: ReturnType<typeof EventLog>;
   readonly running: RunningFounding;
-  /** @returns the code on its screen */
+  /** Returns the setup code that the gateway shows. */
   code(): Promise<string>;
-  /** Takes its page away, as a power cut does; its files stay. */
+  /** Stops the web UI as a power cut does. The files stay. */
   stop(): Promise<void>;
 };
 
-/** What is different from a gateway with one meter on a line that is not there. */
+/** The differences from the default, which is a gateway with one meter on a bus that does not exist. */
 export type InitOptions = {
   readonly port?: number;
   readonly line?: string;
   readonly meters?: readonly string[];
-  /** Its agent will run, and needs its vote journal: eight megabytes that are synced. */
+  /**
+   * Set this if the agent will run. It then needs its vote journal, which means writing and syncing eight megabytes.
+   */
   readonly hasJournal?: boolean;
 };
 
-/** @param parent directory @param name of the gateway @param options of its household @returns its data directory, as `edso init` leaves it */
+/** Creates a gateway's data directory below `parent` as `edso init` does, and returns its path. */
 export async function initGateway(parent: string, name: string, options: InitOptions = {}): Promise<string> {
   const { port = 4001, line = "/dev/ttyUSB0", meters = [`grid:eastron-sdm120:1:${name}-1`] } = options;
   const directory = await mkdtemp(join(parent, `${name}-`));
@@ -94,10 +99,8 @@ export async function initGateway(parent: string, name: string, options: InitOpt
 }
 
 /**
- * @param board it is announced on
- * @param directory of its data
- * @param changed what is different from a gateway without an agent
- * @returns the gateway, seen by the others
+ * Starts the web UI of a data directory and announces it on `board`, so that the others see it.
+ * @param changed The differences from a gateway without an agent.
  */
 export async function startPage(
   board: Board,
@@ -136,7 +139,7 @@ export async function startPage(
   };
 }
 
-/** @param board the commands' network @returns the dependency by which `edso street` founds on it */
+/** Returns the dependency with which `edso street` founds a street on that network. */
 export function foundingOn(board: Board): CliDependencies["openFounding"] {
   return async (directory) => {
     const options = { ...optionsOf(directory, board), ...SEALED_KEYS };
@@ -144,7 +147,7 @@ export function foundingOn(board: Board): CliDependencies["openFounding"] {
   };
 }
 
-/** @returns what a gateway's founding rests on here */
+/** Returns the founding options of a gateway in these tests. */
 export function optionsOf(directory: string, board: Board): FoundingOptions {
   const config = join(directory, "edso.yaml");
   return {

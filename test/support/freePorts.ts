@@ -1,8 +1,8 @@
-/** TCP ports of 127.0.0.1 that nobody listens on. */
+/** Finds unused TCP ports on 127.0.0.1. */
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 
-/** @param count how many @returns as many different ports, free a moment ago */
+/** Returns `count` different ports that were free a moment ago. */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));
   await Promise.all(servers.map((server) => once(server, "listening")));

@@ -1,4 +1,4 @@
-/** Everything of a data directory, opened in the order of the composition root, which nobody may import. */
+/** Opens everything in a data directory in the same order as the composition root, which tests may not import. */
 import { join } from "node:path";
 import { openOutbox } from "../../agent/adapters/journal/fileOutbox.ts";
 import { openVoteJournal } from "../../agent/adapters/journal/fileVoteJournal.ts";
@@ -14,14 +14,12 @@ export type GatewayDisk = Pick<
   "store" | "voteJournal" | "outbox" | "transactionOutbox" | "ledgersMovedAside" | "disk" | "frames"
 >;
 
-/** As in the composition root. */
+/** The same limits as in the composition root. */
 const TRANSACTION_OUTBOX = { capacityBytes: 262_144, maxPending: 64 };
 
 /**
- * @param directory of the gateway
- * @param closers takes what must be closed, in the order opened, also when opening fails
- * @returns what was opened
- * @throws whatever the product throws
+ * Opens a gateway's files, and throws whatever the product throws.
+ * @param closers Receives what must be closed, in the order of opening, even if opening fails.
  */
 export async function openGatewayDisk(
   directory: string,

@@ -19,7 +19,7 @@ export async function writeLedger(disk: StoreDisk, directory: string): Promise<v
   await copyAll(memoryStore(disk), store).finally(() => store.close());
 }
 
-/** @returns the ledger of a data directory */
+/** Reads the ledger of a data directory. */
 export async function readLedger(directory: string): Promise<StoreDisk> {
   const [store, disk] = [await openStore(join(directory, "ledger")), emptyStoreDisk()];
   await copyAll(store, memoryStore(disk)).finally(() => store.close());

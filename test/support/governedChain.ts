@@ -1,4 +1,4 @@
-/** A chain on paper with a GridAdmin: its transactions, deeds, and blocks that everybody would accept and read back. */
+/** Builds a GridAdmin's transactions and key succession statements, and blocks that are validated and read back. */
 import * as assert from "uvu/assert";
 import type { AssembledBlock } from "../../agent/core/ledger/blocks/assemble.ts";
 import { encodeBlock } from "../../agent/core/ledger/blocks/block.ts";
@@ -20,10 +20,10 @@ import { type ChainBuilder, testReading } from "./chainBuilder.ts";
 import { publicKeyOf, signMessage } from "./fixtureSignatures.ts";
 import { secretKeyOf } from "./memoryStreet.ts";
 
-/** @param name of a test key @returns its public half */
+/** Returns the public key of the named test key. */
 export const keyOf = (name: string) => publicKeyOf(secretKeyOf(name));
 
-/** @returns the GridAdmin's transaction of that number, signed by the key of that name */
+/** Returns the GridAdmin's transaction with that sequence number, signed by the named key. */
 export function byAdmin(
   context: LedgerContext,
   sequence: number,
@@ -38,11 +38,11 @@ export function byAdmin(
   };
 }
 
-/** @returns a change of rules */
+/** Returns a change of the protocol version. */
 export const rulesFrom = (edition: number, from: number) =>
   ({ kind: "rules", edition, from: height(from) }) as const;
 
-/** @returns `by` names `successor`; or, where both are one, takes over */
+/** Returns a statement in which `by` names `successor`. If both are the same key, that key takes over. */
 export function deedOf(
   { genesis }: LedgerContext,
   sequence: number,
@@ -56,7 +56,9 @@ export function deedOf(
   return { kind: "succession", ...purpose, deed: { ...said, signature } } as const;
 }
 
-/** Appends a block after it was judged from its bytes, and its state read back. @returns what came of each transaction */
+/**
+ * Validates a block from its bytes, reads its state back and appends it. Returns each transaction's refusal or null.
+ */
 export function appendJudged(chain: ChainBuilder, assembled: AssembledBlock): readonly (string | null)[] {
   assert.is(
     outcomeOf(validateBlock(chain.context, chain.state, encodeBlock(assembled.block), null)),
@@ -68,7 +70,10 @@ export function appendJudged(chain: ChainBuilder, assembled: AssembledBlock): re
   return assembled.block.body.transactions.map(({ refusal }) => refusal);
 }
 
-/** @param knows of `dep1` …, by their readings; whoever is not in it is silent @returns what came of each transaction */
+/**
+ * Appends the next block, and returns each transaction's refusal or null.
+ * @param knows The protocol versions that the members from `dep1` on report in their readings. The others send none.
+ */
 export function nextWith(
   chain: ChainBuilder,
   transactions: readonly SignedTransaction[] = [],
@@ -89,7 +94,7 @@ export function nextWith(
   return appendJudged(chain, chain.assembleOf([readings.sort(byMemberAndTime)], 0, transactions));
 }
 
-/** @returns `accept`, or kind and code of the refusal */
+/** Returns `accept`, or the kind and code of the refusal. */
 export function outcomeOf(verdict: Verdict<unknown>): string {
   return verdict.kind === "accept" ? verdict.kind : `${verdict.kind} ${verdict.code}`;
 }

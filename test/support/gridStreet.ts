@@ -1,4 +1,4 @@
-/** A street on paper whose homes have fuels, with a Regulator and a supplier; every block is judged and read back. */
+/** A chain whose homes have fuels, with a Regulator and a supplier. Every block is validated and read back. */
 import { motionHash } from "../../agent/core/council/motion.ts";
 import type { DeviceAction } from "../../agent/core/grid/deviceOffer.ts";
 import { dispatchesFor, gridOf } from "../../agent/core/grid/gridState.ts";
@@ -33,7 +33,7 @@ import { appendJudged } from "./governedChain.ts";
 import { secretKeyOf } from "./memoryStreet.ts";
 import { energyWh, signPolicy, testPolicy } from "./testPolicy.ts";
 
-/** Wh, and µcoin per kWh. */
+/** Energy is in Wh, and prices are in µcoin per kWh. */
 type Offered = {
   readonly wh: number;
   readonly price: number;
@@ -42,15 +42,15 @@ type Offered = {
   readonly to?: number;
 };
 
-/** Grid-tied, at the prices of `testPolicy`, unless told otherwise. */
+/** By default the street is grid-tied and has the prices of `testPolicy`. */
 export class GridStreet {
   readonly chain: ChainBuilder;
-  /** What came of the transactions of the last block. */
+  /** The refusal of each transaction in the last block, or null. */
   refusals: readonly (string | null)[] = [];
   readonly #fuels: Readonly<Record<string, Fuel>>;
   readonly #waiting: SignedTransaction[] = [];
 
-  /** @param fuels of each home's generation meter; a home is its own area */
+  /** Takes the fuel of each home's generation meter. Each home is its own area. */
   constructor(
     fuels: Readonly<Record<string, Fuel>>,
     policy: Partial<Policy> = {},
@@ -84,7 +84,7 @@ export class GridStreet {
     return this.#context.roster.byId.get(id)?.name ?? id;
   }
 
-  /** @returns intervals, counted from the next to be settled */
+  /** Returns a range of intervals, counted from the next one to be settled. */
   span(from: number, to: number) {
     const next = this.chain.state.nextInterval;
     return { from: intervalIndex(next + from), to: intervalIndex(next + to) };
@@ -99,7 +99,7 @@ export class GridStreet {
     return this;
   }
 
-  /** By default with its party's key and next number, brought by the GridAdmin. */
+  /** Submits a grid instruction. By default it has its party's key and next number, and the GridAdmin submits it. */
   word(content: InstructionContent, other: { key?: string; number?: number; broughtBy?: string } = {}): this {
     const party = partyOf(content);
     const word = { ...content, number: other.number ?? this.grid.words[party] + 1 };
@@ -150,7 +150,7 @@ export class GridStreet {
     return this.ask(name, { kind: "grid", request: { kind: "offer", offer } });
   }
 
-  /** @param limit µcoin per kWh */
+  /** Places a bid. `limit` is in µcoin per kWh. */
   bid(name: string, side: BidSide, limit: number, capWh: number): this {
     const terms = { limit: pricePerKwh(BigInt(limit)), cap: energyWh(capWh), from: FIRST_INTERVAL, to: null };
     return this.ask(name, { kind: "bid", bid: { side, ...terms, wish: { area: null, fuel: null } } });
@@ -160,7 +160,7 @@ export class GridStreet {
     return this.ask(name, { kind: "grid", request: { kind: "condition", condition: { fuels, area } } });
   }
 
-  /** In two blocks, by the votes of all; the genesis needs a constitution. */
+  /** Makes a home critical by the votes of all, in two blocks. The genesis must enable member voting. */
   makeCritical(name: string): this {
     const motion = { kind: "critical", member: this.idOf(name) } as const;
     this.ask(name, { kind: "council", act: { kind: "propose", motion } }).pass();
@@ -176,7 +176,7 @@ export class GridStreet {
     return this;
   }
 
-  /** @returns the Wh that a home is asked for in the next interval */
+  /** Returns the Wh that a home is dispatched for in the next interval. */
   dispatched(name: string, action: DeviceAction): number {
     const { state } = this.chain;
     return Number(
@@ -185,7 +185,7 @@ export class GridStreet {
     );
   }
 
-  /** Appends a block. @param did of homes; the others rest @param intervals alike in it @returns the last, as settled */
+  /** Appends a block of identical intervals, and returns the last as settled. Homes that `did` omits are idle. */
   pass(did: Readonly<Record<string, Did>> = {}, intervals = 1): SettledInterval {
     const resting = Object.fromEntries(Object.keys(this.#fuels).map((name): [string, Did] => [name, [0, 0]]));
     const readings = Array.from({ length: intervals }, (_, later) =>

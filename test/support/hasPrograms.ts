@@ -1,8 +1,8 @@
-/** Programs of the system that a test needs. */
+/** Checks for the system programs that a test needs. */
 import { spawnSync } from "node:child_process";
 import { leaveOut } from "./leaveOut.ts";
 
-/** @param what which tests @param programs names or paths @returns false, and leaves the tests out, when one is missing */
+/** Returns false, and reports the tests `what` as left out, if one of the programs (names or paths) is missing. */
 export function hasPrograms(what: string, ...programs: readonly string[]): boolean {
   const missing = programs.filter((program) => spawnSync("which", [program]).status !== 0);
   if (missing.length > 0)

@@ -1,11 +1,11 @@
-/** Holds what a command has printed to the schemas that `edso schema` offers, and allows no further field. */
+/** Validates a command's output against the schemas that `edso schema` offers, and allows no further field. */
 import { deepStrictEqual, ok } from "node:assert";
 import { OUTPUTS } from "../../agent/api/printed/outputs.ts";
 
 /**
- * @param printed one JSON text, or lines of which some are
- * @returns the `schema` of each output in it, also of those in a list
- * @throws when one has no schema, breaks it, or has a field that it does not know
+ * Returns the `schema` of each output in the text, including the outputs in a list.
+ * @param printed One JSON text, or lines of which some are JSON.
+ * @throws If an output has no schema, violates it, or has an unknown field.
  */
 export function heldToSchemas(printed: string): readonly string[] {
   const whole = outputsIn(printed);

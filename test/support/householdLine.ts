@@ -1,4 +1,4 @@
-/** A household's line: a solar meter, and one of the home in which somebody may turn on a kettle. */
+/** A household's bus with a solar meter and a consumption meter, on which a test can turn on a kettle. */
 import type { ScannedMeter } from "../../agent/page/meterScanner.ts";
 import type { MeterDefinitionInfo } from "../../agent/ports/commissioning.ts";
 import type { MeterReadOut } from "../../agent/ports/meter.ts";
@@ -14,7 +14,7 @@ import { SETTINGS, systemNowMs } from "./simulatedLine.ts";
 const SOLAR_W = -1_300;
 const HOME_W = 430;
 const KETTLE_W = 2_000;
-/** A curve may change each virtual minute: here each second. */
+/** A curve may change every virtual minute, which is every second at this speed. */
 const TIME_LAPSE = 60;
 
 export type HouseholdLine = {
@@ -26,7 +26,7 @@ export type HouseholdLine = {
 
 let lastSerial = 20_239_780;
 
-/** @returns a line of its own, whose meters have serial numbers of their own */
+/** Starts a separate bus whose meters have their own serial numbers. */
 export async function startHouseholdLine(): Promise<HouseholdLine> {
   let kettleW = 0;
   const common = { startedAtMs: systemNowMs(), startMinute: 0, timeLapse: TIME_LAPSE };
@@ -63,7 +63,7 @@ export async function startHouseholdLine(): Promise<HouseholdLine> {
   };
 }
 
-/** @param meters of one line @returns what each shows */
+/** Reads each meter of one bus. */
 export async function readMeters(meters: readonly ScannedMeter[]): Promise<readonly MeterReadOut[]> {
   const line = await openLine({
     ...SETTINGS,

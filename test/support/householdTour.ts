@@ -1,4 +1,4 @@
-/** A household goes through the page of the running demo, from the first run to a gateway that is killed. */
+/** Goes through the running demo's web UI as a household does, from the first visit until a gateway is killed. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -19,7 +19,7 @@ export type DemoWithPage = {
   readonly data: string;
 };
 export type Tour = {
-  /** Settled before the history is looked at. */
+  /** The number of intervals that are settled before the tour opens the history. */
   readonly intervals: number;
   /** Called on each screen. */
   at(screen: string, tab: Tab, street: DemoWithPage): Promise<void>;
@@ -51,7 +51,7 @@ export function withDemoPage(
 
 export async function householdTour(street: DemoWithPage, { intervals, at }: Tour): Promise<void> {
   const { demo, url, code } = street;
-  // By a name, as on a card: browsers give loopback more than a gateway gets.
+  // Use a host name as on an SD card, because browsers trust loopback more than they trust a real gateway.
   const origin = url.replace("127.0.0.1", "edso.local");
   const browser = await Chromium.start("en-GB", { "edso.local": "127.0.0.1" });
   try {
@@ -100,7 +100,7 @@ export async function householdTour(street: DemoWithPage, { intervals, at }: Tou
     await shows("locked", "Try again in 15 min.");
     await tab.press("Forgot password?");
     await choosePassword(tab, (await edso("owner", "reset", "--data", street.data)).stdout);
-    // Chromium itself notes each refusal: of a password, and of a question that was under way when the agent died.
+    // Chromium logs each failed request: a wrong password, and a request that was in flight when the agent died.
     assert.equal(
       tab.faults.filter((fault) => !/status of (401|429|503)/.test(fault)),
       [],
@@ -114,7 +114,7 @@ export async function householdTour(street: DemoWithPage, { intervals, at }: Tou
   }
 }
 
-/** Waits until an element says something else. */
+/** Waits until the text of an element changes. */
 export async function changes(tab: Tab, selector: string): Promise<void> {
   const read = () => tab.evaluate(`document.querySelector(${JSON.stringify(selector)}).textContent`);
   for (const before = await read(); (await read()) === before; ) await sleep(50);

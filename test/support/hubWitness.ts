@@ -1,4 +1,4 @@
-/** A witness of everything the gateways of a street publish: notes votes that contradict each other, plays all again. */
+/** Records everything that a street's gateways publish. It detects contradicting votes, and can replay the messages. */
 import { decodeCommitCertificate } from "../../agent/core/consensus/certificateCodec.ts";
 import { digestOf, type Message, senderOf } from "../../agent/core/consensus/message.ts";
 import { height } from "../../agent/core/units.ts";
@@ -11,9 +11,9 @@ export class HubWitness {
   readonly #street: MemoryStreet;
   readonly #seen = new Map<string, Hop>();
   readonly #digests = new Map<string, string>();
-  /** Every vote once. */
+  /** Each distinct vote. */
   readonly votes: Message[] = [];
-  /** Places for which one gateway voted twice, differently. */
+  /** The heights, rounds and kinds for which one gateway cast two different votes. */
   readonly contradictions: string[] = [];
 
   constructor(street: MemoryStreet) {
@@ -24,7 +24,7 @@ export class HubWitness {
     });
   }
 
-  /** Sends a gateway all that was ever published, as the neighbours' sync stream would what it lacks. */
+  /** Sends a gateway everything that was ever published. This replaces the sync with its neighbours. */
   playTo(name: string): void {
     for (const hop of this.#seen.values()) {
       const neighbour = this.#street.gateways.find((gateway) => gateway.name !== name);
@@ -49,7 +49,7 @@ export class HubWitness {
   }
 }
 
-/** @returns the signers of the certificate that a gateway stored for a block */
+/** Returns the signers of the certificate that a gateway stored for a block. */
 export function signersOf(street: MemoryStreet, name: string, atHeight: number): readonly string[] {
   const stored = street.gateway(name).storeDisk.blocks[atHeight - 1];
   if (stored === undefined) throw new Error(`no block ${atHeight}`);

@@ -1,6 +1,7 @@
 /**
- * Finds what breaks the house rules of docs/contributing/architecture.md: imports against the table, core that is not pure,
- * ports that run, libraries away from home, cycles, files that are too long or in no room.
+ * Finds violations of the rules in docs/contributing/architecture.md: imports that the table forbids, impure core code,
+ * ports with runtime code, libraries imported in the wrong place, cycles, and files that are too long or belong to no
+ * layer.
  */
 import { posix } from "node:path";
 import { transformSync } from "esbuild";
@@ -22,9 +23,9 @@ import { type Token, tokens } from "./tokens.ts";
 /** One broken rule. */
 export type Violation = {
   readonly rule: Rule;
-  /** Path in the repository. */
+  /** The path in the repository. */
   readonly file: string;
-  /** Counted from 1; 0 when the whole file is meant. */
+  /** Counted from 1. The value 0 means the whole file. */
   readonly line: number;
   readonly message: string;
 };
@@ -40,14 +41,14 @@ type Edge = {
 const MAIN = "agent/main.ts";
 const COMPOSITION = "agent/composition/";
 const CORE = "agent/core/";
-/** Source that ships. */
+/** Matches the sources that are shipped. */
 const PRODUCT = /^(agent|drivers)\/.*\.ts$/;
 const SOURCE = /^(agent|drivers|deploy|firmware-config|test)\/.*\.ts$/;
 const MAX_LINES = 300;
 /** Comments do not count towards the length of a file, so that the limit never shortens an explanation. */
 const COMMENT_LINE = /^\s*(\/\/|\/?\*)/;
 
-/** @param files of the repository, path to text; the text of what is no TypeScript is not read @returns every broken rule */
+/** Returns every violation. `files` maps each path in the repository to its text, which is read only for TypeScript. */
 export function violations(files: ReadonlyMap<string, string>): readonly Violation[] {
   const paths = [...files.keys()];
   const sources = [...files].filter(([path]) => SOURCE.test(path));
@@ -60,7 +61,7 @@ export function violations(files: ReadonlyMap<string, string>): readonly Violati
   ];
 }
 
-/** @param violation broken rule @returns one line for people */
+/** Formats a violation as one readable line. */
 export function formatViolation({ rule, file, line, message }: Violation): string {
   return `${rule}: ${file}${line === 0 ? "" : `:${line}`} ${message}`;
 }
@@ -82,7 +83,7 @@ function edgeViolations(edge: Edge): readonly Violation[] {
     .filter((found) => found !== undefined);
 }
 
-/** The room's row of the table. */
+/** Checks an import against its layer's row of the table. */
 function tableBreach(edge: Edge): Violation | undefined {
   if (edge.file.startsWith("test/")) return undefined;
   const row = ROWS.find(({ from }) => from.test(edge.file));
@@ -93,7 +94,7 @@ function tableBreach(edge: Edge): Violation | undefined {
   return edge.isTypeOnly ? undefined : breach("types-only", edge, `needs \`import type\` for ${edge.target}`);
 }
 
-/** One library, one home; main.ts is no exception. */
+/** Checks that a library is imported only in its one permitted place. This also applies to main.ts. */
 function homeBreach(edge: Edge): Violation | undefined {
   if (!PRODUCT.test(edge.file) || !edge.target.startsWith("npm:")) return undefined;
   const name = edge.target.slice("npm:".length);
@@ -103,7 +104,7 @@ function homeBreach(edge: Edge): Violation | undefined {
   return breach("library-home", edge, `${name} is at home in ${homes.map(({ home }) => home.source).join()}`);
 }
 
-/** An adapter knows no other, but that the ledger's tail is a journal file. */
+/** Checks that no adapter imports another. The exception is the ledger's tail, which is a journal file. */
 function adapterBreach(edge: Edge): Violation | undefined {
   const own = adapterOf(edge.file);
   const other = adapterOf(edge.target);
@@ -112,7 +113,7 @@ function adapterBreach(edge: Edge): Violation | undefined {
   return breach("adapters-apart", edge, `adapter ${own} may not import adapter ${other}`);
 }
 
-/** Inside core, its ledger and the services each room stands on those below it; consensus has a narrower rule. */
+/** Checks that a layer of core, its ledger or the services imports only lower layers. Consensus has a stricter rule. */
 function orderBreach(edge: Edge): Violation | undefined {
   return ROOM_ORDERS.map((order) => breachOf(order, edge)).find((found) => found !== undefined);
 }
@@ -168,7 +169,7 @@ function isImpure(all: readonly Token[], place: number): boolean {
   return FORBIDDEN_IN_CORE.has(text) && !isMember(all, place) && !isKey(all, place);
 }
 
-/** True for the name of a property or parameter (`{ process: 1 }`), false for a branch (`a ? Date : b`). */
+/** Returns true for the name of a property or parameter (`{ process: 1 }`), and false for a branch (`a ? Date : b`). */
 function isKey(all: readonly Token[], place: number): boolean {
   const [before, next, afterNext] = [all[place - 1]?.text, all[place + 1]?.text, all[place + 2]?.text];
   const opens = before !== undefined && ["{", ",", ";", "(", "readonly"].includes(before);

@@ -1,4 +1,4 @@
-/** Who may import whom, as data: docs/contributing/architecture.md's table, one row each. */
+/** The import table of docs/contributing/architecture.md as data, with one row for each layer. */
 
 /** Every rule that can be broken. */
 export const RULES = [
@@ -42,20 +42,20 @@ export const RULES = [
   "unknown-room",
 ] as const;
 
-/** Name of a rule. */
+/** The name of a rule. */
 export type Rule = (typeof RULES)[number];
 
 /**
- * One room's permissions. What is imported is named by its path in the repository, by `node:name`, or
- * by `npm:package/subpath`; what no permission matches is refused.
+ * The permissions of one layer. An import is named by its path in the repository, by `node:name`, or by
+ * `npm:package/subpath`. An import that no permission matches is refused.
  */
 export type Row = {
-  /** Name of the rule a violation is reported under. */
+  /** The rule under which a violation is reported. */
   readonly rule: Rule;
-  /** Which files the row is about; the first row that matches a file is its row. */
+  /** The files that the row applies to. The first row that matches a file is its row. */
   readonly from: RegExp;
   readonly may: readonly RegExp[];
-  /** May be imported by `import type` only. */
+  /** These may be imported only with `import type`. */
   readonly mayTypes?: readonly RegExp[];
 };
 
@@ -70,10 +70,10 @@ const TOTALS = /^agent\/totals\//;
 const REPLAY = /^agent\/replay\.ts$/;
 const STORED_BLOCKS = /^agent\/storedBlocks\.ts$/;
 const NODE = /^node:/;
-/** Which packages are at home where is the matter of {@link HOMES}. */
+/** Matches any package. {@link HOMES} decides where each one may be imported. */
 const NPM = /^npm:/;
 
-/** Each room's row. A room without one may import nothing; tests may import everything but main.ts. */
+/** The row of each layer. A layer without a row may import nothing. Tests may import everything except main.ts. */
 export const ROWS: readonly Row[] = [
   {
     rule: "main-imports",
@@ -209,7 +209,7 @@ export const ROWS: readonly Row[] = [
   },
 ];
 
-/** One library, one home. A package that is missing here has no home and may not be imported. */
+/** The one place that may import each library. A package that is missing here may not be imported. */
 export const HOMES: readonly Home[] = [
   { library: /^@noble\/(ciphers|curves|hashes)\//, home: /^agent\/core\// },
   // Not a package: `imports` in package.json maps it to OpenSSL on Node and to noble in a browser.
@@ -239,14 +239,14 @@ export const HOMES: readonly Home[] = [
   },
 ];
 
-/** Rooms that stand on each other: a line may import itself and the lines above it. */
+/** Layers that build on each other. Each line of the list may import itself and the lines above it. */
 export type RoomOrder = {
   readonly rule: Rule;
   readonly below: string;
   readonly rooms: readonly (readonly string[])[];
 };
 
-/** Rooms and lone files of core, its ledger, the services, the drivers and the commands, each from the bottom up. */
+/** The layers and single files of core, its ledger, the services, the drivers and the commands, lowest first. */
 export const ROOM_ORDERS: readonly RoomOrder[] = [
   {
     rule: "core-order",
@@ -339,12 +339,12 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
   },
 ];
 
-/** What consensus may import of core: it orders opaque hashes and knows nothing of energy. */
+/** The parts of core that consensus may import. It orders opaque hashes and knows nothing about energy. */
 export const CONSENSUS_MAY: ReadonlySet<string> = new Set(
   "errors units bytes verdict codec hash signature consensus".split(" "),
 );
 
-/** Names that bring the world into core: clock, randomness, timers, process, output, asynchrony. */
+/** Names that would make core impure: clock, randomness, timers, process, output and asynchrony. */
 export const FORBIDDEN_IN_CORE: ReadonlySet<string> = new Set(
   [
     "Date performance Intl process console Buffer global globalThis require eval Function",
@@ -353,12 +353,12 @@ export const FORBIDDEN_IN_CORE: ReadonlySet<string> = new Set(
   ].flatMap((names) => names.split(" ")),
 );
 
-/** Members that draw random numbers, whatever they are members of. */
+/** Methods that draw random numbers, on any object. */
 export const RANDOM_MEMBERS: ReadonlySet<string> = new Set(
   "random randomBytes randomUUID randomSecretKey randomPrivateKey getRandomValues keygen".split(" "),
 );
 
-/** Every room: a file that matches none is in the wrong place. */
+/** Every layer. A file that matches none is in the wrong place. */
 export const ROOMS: readonly RegExp[] = [
   /^(README|CONTRIBUTING|SECURITY|BENCHMARKS|CHANGELOG)\.md$/,
   /^(LICENSE|package\.json|package-lock\.json|tsconfig\.json|biome\.json|build\.js|\.gitignore)$/,

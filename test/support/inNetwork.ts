@@ -1,10 +1,10 @@
-/** Processes of edso in a network of their own. */
+/** Runs edso processes in their own network namespace. */
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { OwnNetwork } from "./ownNetwork.ts";
 
-/** What runs in the network is gone before it is. */
+/** Runs `use` in a new network, and stops its processes before it closes the network. */
 export async function inNetwork(
   use: (network: OwnNetwork, running: ChildProcess[]) => Promise<void>,
 ): Promise<void> {
@@ -20,7 +20,7 @@ export async function inNetwork(
   }
 }
 
-/** @returns once the process has logged the event */
+/** Waits until the process has logged the event. */
 export async function logged(child: ChildProcess, event: string): Promise<void> {
   if (child.stdout === null) throw new Error("it has no stdout");
   for await (const line of createInterface({ input: child.stdout })) {

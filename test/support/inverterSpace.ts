@@ -1,17 +1,17 @@
-/** An inverter that can be limited, and a relay beside it: what a write test finds in them. */
+/** The registers of an inverter that can be limited and of a relay beside it, for tests of writes. */
 import { WritableSpace } from "../../drivers/simulator/writableSpace.ts";
 
-/** Model 123 behind model 1 of 66 registers; by hand from the models. */
+/** Model 123 follows model 1, which has 66 registers. The address is worked out from the specification. */
 const CONTROLS = 40_070;
 const END = CONTROLS + 26;
-/** Addresses of its points. */
+/** The addresses of the model's points. */
 export const INVERTER_REGISTERS = {
   LIMIT: CONTROLS + 5,
   REVERT: CONTROLS + 7,
   ENABLE: CONTROLS + 9,
 } as const;
 
-/** @returns both, unlimited; the limit lifts itself after its revert time */
+/** Returns the registers of both devices without a limit. A limit ends automatically after its revert time. */
 export function inverterSpace(): WritableSpace {
   const { REVERT, ENABLE } = INVERTER_REGISTERS;
   return new WritableSpace({
@@ -21,7 +21,7 @@ export function inverterSpace(): WritableSpace {
   });
 }
 
-/** 100.0 % with scale factor -1, no revert time set, disabled; what is left out is not implemented. */
+/** The limit is 100.0 % with scale factor -1, disabled and without a revert time. Other points are not implemented. */
 function inverterRegisters(): ReadonlyMap<number, number> {
   const registers = new Map<number, number>([
     [40_000, 0x5375],

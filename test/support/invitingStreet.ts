@@ -1,4 +1,7 @@
-/** A street of one home that invites: real files, keys and ledger rules; calls pass in memory, and blocks come when a test says. */
+/**
+ * A street of one home that invites others, with real files, keys and ledger rules. Connections are in memory, and the
+ * test decides when a block is committed.
+ */
 
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -33,7 +36,7 @@ export const RELAY =
 export const ADDRESSES = Uint8Array.of(0x80);
 export const ADMIN = { ...generateKeys(), ledger: secretKeyOf("grid-admin") };
 
-/** @param use with the street, whose desk is open @param changed makes its genesis file of the one that it began with */
+/** Runs `use` with a street that accepts invited gateways. `changed` may alter the original genesis file. */
 export function withInvitingStreet(
   use: (street: InvitingStreet) => Promise<void>,
   changed = (genesis: Uint8Array) => genesis,
@@ -81,7 +84,7 @@ export class InvitingStreet {
     return contextOfNext(this.#chain.context, this.state);
   }
 
-  /** What waited for a block is lost, as after a power cut. */
+  /** Restarts the gateway. Transactions that waited for a block are lost, as after a power cut. */
   async restart(): Promise<void> {
     await this.stop();
     this.#pool.clear();
@@ -104,13 +107,13 @@ export class InvitingStreet {
     await this.#desk?.stop();
   }
 
-  /** The next block, with what the desk has handed in, and with `others`. */
+  /** Commits the next block, with the transactions that the invitation service has submitted and with `others`. */
   commit(...others: readonly SignedTransaction[]): void {
     this.#chain.state = this.#chain.assembleOf([[]], 0, [...this.#pool.values(), ...others]).state;
     this.#pool.clear();
   }
 
-  /** @returns the code */
+  /** Creates an invitation and returns its code. */
   async invite(name: string, changed: Partial<InviteOptions> = {}): Promise<string> {
     const options: InviteOptions = {
       gateway: this.gateway,
@@ -128,7 +131,7 @@ export class InvitingStreet {
       .code;
   }
 
-  /** @returns a gateway that waits for a street */
+  /** Returns a gateway that waits for a street. */
   async home(name: string, household: InitOptions = {}): Promise<JoinOptions> {
     const directory = await initGateway(this.#parent, name, household);
     return {

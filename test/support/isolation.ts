@@ -1,4 +1,4 @@
-/** Gives a test file a network of its own, and the CPU before the files that only compute. */
+/** Gives a test file its own network namespace, and a higher CPU priority than the files that only compute. */
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { setPriority } from "node:os";

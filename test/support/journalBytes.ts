@@ -1,12 +1,10 @@
-/** Journal files made in memory, for what can happen to their bytes. */
+/** Builds journal files in memory, for tests that damage their bytes. */
 import { encodeHeader, encodeRecord } from "../../agent/adapters/journal/journalFormat.ts";
 
 /**
- * @param format name of the format
- * @param capacityBytes size of the file
- * @param payloads of its records
- * @param firstNumber of the first
- * @returns the file, and where each record starts; the last offset is where the next would
+ * Returns a journal file and the offset of each record. The last offset is where the next record would start.
+ * @param capacityBytes The size of the file.
+ * @param firstNumber The number of the first record.
  */
 export function journalBytes(
   format: string,

@@ -1,4 +1,4 @@
-/** Own votes that journals are tested with, and the voters they are read with. */
+/** A gateway's own votes for tests of the vote journal, and the voters with which they are read. */
 import { buildPreparedCertificate } from "../../agent/core/consensus/certificate.ts";
 import { NO_ITEMS } from "../../agent/core/consensus/item.ts";
 import type { Message } from "../../agent/core/consensus/message.ts";
@@ -8,26 +8,26 @@ import { block, prepareBy, proposalBy, roundChangeBy, signed, voterIds } from ".
 
 /** The voters of every height. */
 export const JOURNAL_VOTERS = voterIds(4);
-/** The same, as votes are encoded with. */
+/** The same voters, in the form that the encoding of votes takes. */
 export const ELECTORS = JOURNAL_VOTERS.map((id) => ({ id }));
 
-/** @returns a PREPARE of the gateway under test */
+/** Returns a PREPARE of the gateway under test. */
 export function ownPrepare(atHeight: number, atRound: number, name = "a"): OwnVote {
   const { blockHash } = block(name);
   return plain(atPlace(prepareBy("v1", atRound, blockHash), atHeight));
 }
 
-/** @returns a PROPOSAL of round 0 with its body */
+/** Returns a PROPOSAL of round 0 with its body. */
 export function ownProposal(atHeight: number, name = "a"): OwnVote {
   return plain(atPlace(proposalBy("v1", 0, block(name)), atHeight));
 }
 
-/** @returns a ROUND_CHANGE that has prepared nothing */
+/** Returns a ROUND_CHANGE without a prepared block. */
 export function ownRoundChange(atHeight: number, atRound: number): OwnVote {
   return plain(atPlace(roundChangeBy("v1", atRound, "v2"), atHeight));
 }
 
-/** @returns a COMMIT with what it rests on; the body is the block's name, or longer by zeros */
+/** Returns a COMMIT with its prepared certificate. The body is the block's name, padded with zeros to `bodyBytes`. */
 export function ownCommit(atHeight: number, atRound: number, name = "a", bodyBytes = 0): OwnVote {
   const { blockHash, body } = block(name);
   const place = { height: height(atHeight), round: round(atRound), blockHash };

@@ -5,28 +5,28 @@ import type { TestEvent } from "./testEvents.ts";
 export type ProcessEnd = {
   readonly exitCode: number | null;
   readonly signal: string | null;
-  /** Set when the runner killed it: its time limit in seconds. */
+  /** The file's time limit in seconds, set only if the runner killed the process. */
   readonly timeLimitSeconds: number | null;
-  /** Processes of its group that lived on. */
+  /** The processes of its group that were still running. */
   readonly leftRunning: readonly number[];
   /** True when a process outside its group still has its output open. */
   readonly isOutputHeld: boolean;
 };
 
-/** The judgement of one file: counted tests, and what is wrong with the file as a whole. */
+/** The verdict on one file: its test counts, and the problems of the file as a whole. */
 export type FileJudgement = {
   readonly passed: number;
   /** Failed tests, plus one when there are problems. */
   readonly failed: number;
   readonly failedTests: readonly string[];
   readonly problems: readonly string[];
-  /** What this machine cannot run, and why; counted nowhere. */
+  /** The tests that this machine cannot run, with the reasons. They are not counted. */
   readonly leftOut: readonly string[];
 };
 
 type EventOf<K extends TestEvent["kind"]> = Extract<TestEvent, { kind: K }>;
 
-/** @param events of the file's process @param end how that process ended @returns counts and problems */
+/** Returns the counts and problems of a file, from the events of its process and the way in which it ended. */
 export function judgeFile(events: readonly TestEvent[], end: ProcessEnd): FileJudgement {
   const failedTests = ofKind(events, "failed").map((event) => event.test);
   const found = [

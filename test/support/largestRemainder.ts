@@ -1,4 +1,4 @@
-/** The definition of the largest-remainder split, as a check on finished shares rather than a way to make them. */
+/** Checks finished shares against the definition of the largest-remainder split. */
 import type { BalanceInput } from "../../agent/core/market/balance.ts";
 import type { MemberId } from "../../agent/core/membership/address.ts";
 import { turned } from "./marketCases.ts";
@@ -6,22 +6,20 @@ import { turned } from "./marketCases.ts";
 /** One finished share; `rank` is the member's place in the order that breaks ties. */
 export type Part = { readonly amount: bigint; readonly share: bigint; readonly rank: number };
 
-/** @param input of an interval @returns each member's place in the tie order of that interval */
+/** Returns each member's place in the tie order of the interval. */
 export function ranks(input: BalanceInput): ReadonlyMap<MemberId, number> {
   return new Map(turned(input.tieOrder, input.interval).map((member, rank) => [member, rank]));
 }
 
-/** @param amounts any @returns their sum */
 export function sum(amounts: readonly bigint[]): bigint {
   return amounts.reduce((running, amount) => running + amount, 0n);
 }
 
 /**
- * Makes the split one Wh at a time: each goes to whoever is furthest below its quota. Slow, and not how the product does it.
- *
- * @param total to split, at most a few hundred Wh above the floors of the quotas
- * @param parts amounts and ranks
- * @returns shares in the sequence of `parts`
+ * Splits a total one Wh at a time, giving each to the part that is furthest below its quota. This is slow, and differs
+ * from the product's algorithm.
+ * @param total At most a few hundred Wh above the sum of the rounded-down quotas.
+ * @returns The shares in the order of `parts`.
  */
 export function sharesByHand(
   total: bigint,
@@ -42,12 +40,8 @@ export function sharesByHand(
 }
 
 /**
- * Tells whether shares are the split of a total by largest remainder.
- *
- * @param total that was split
- * @param parts amounts and the shares claimed for them
- * @returns true when Σ is right, every share is its quota rounded down or up, and no part that was
- *   rounded down comes before one that was rounded up
+ * Returns true if the shares are the largest-remainder split of the total. Their sum must be right, each share must be
+ * its quota rounded down or up, and no part that was rounded down may rank before one that was rounded up.
  */
 export function isLargestRemainder(total: bigint, parts: readonly Part[]): boolean {
   const all = sum(parts.map((part) => part.amount));

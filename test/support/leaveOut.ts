@@ -1,7 +1,11 @@
-/** Tests that this machine cannot run: told in the runner's output, never counted as passed, never allowed in CI. */
+/** Reports tests that this machine cannot run. They appear in the runner's output and never count as passed. */
 import { recordTo } from "./testEvents.ts";
 
-/** @param what which tests @param reason what this machine lacks, and how to get it @throws Error in CI, where nothing is left out */
+/**
+ * Reports the tests `what` as left out.
+ * @param reason What this machine lacks, and how to get it.
+ * @throws Error in CI, where no test may be left out.
+ */
 export function leaveOut(what: string, reason: string): void {
   if (process.env.CI === "true") throw new Error(`${what}: ${reason}`);
   const report = process.env.EDSO_TEST_REPORT;

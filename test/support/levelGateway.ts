@@ -1,4 +1,4 @@
-/** A gateway of a street in memory whose ledger is a real LevelDB, and whose runs follow each other as the product's do. */
+/** A gateway with a real LevelDB ledger in a street in memory. It is restarted as the product restarts it. */
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { openDamagedLedgers } from "../../agent/adapters/store/damagedLedgers.ts";
@@ -9,22 +9,22 @@ import { ledgerAtStart } from "../../agent/services/ledgerAtStart.ts";
 import { type RunStart, type SupervisedRuns, superviseRuns } from "../../agent/services/supervisor.ts";
 import { MemoryStreet, type StreetOptions } from "./memoryStreet.ts";
 
-/** Which gateway of the street it is. */
+/** The name of that gateway. */
 export const LEVEL_GATEWAY = "dep1";
-/** Fake time between two looks at the real disk. */
+/** The fake time between two waits for the real disk. */
 const STEP_MS = 25;
 
 /** A street of which one gateway has a real ledger. */
 export class LevelStreet {
   readonly street: MemoryStreet;
   readonly directory: string;
-  /** What stands between the agent and its store; set by a test. */
+  /** A test sets this to put a wrapper between the agent and its store. */
   wrap: (store: LedgerStore) => LedgerStore = (store) => store;
   #store: LedgerStore | null = null;
   #setAside = 0;
   #start: RunStart | null = null;
 
-  /** @param parent a directory of the test @param options of the street */
+  /** Creates the street, with the real ledger below the directory `parent`. */
   constructor(parent: string, options: StreetOptions) {
     this.directory = join(parent, "ledger");
     this.street = new MemoryStreet({
@@ -58,7 +58,7 @@ export class LevelStreet {
     }
   }
 
-  /** @returns names of the ledgers that were set aside */
+  /** Returns the names of the damaged ledgers that the gateway has moved aside. */
   aside(): Promise<readonly string[]> {
     return ledgersMovedAside(this.directory);
   }

@@ -1,6 +1,6 @@
 /**
- * An independent SDM630 on libmodbus, at the far end of a socat line, so that the drivers meter something that
- * shares no line of code with them. Its C source stands beside this file and is built into a temporary directory.
+ * Runs an independent SDM630 on libmodbus behind socat, so that the drivers read a device that shares no code with
+ * them. Its C source is beside this file, and is built in a temporary directory.
  */
 import { execFile, spawn } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -26,7 +26,7 @@ export type LibmodbusMeter = {
   stop(): Promise<void>;
 };
 
-/** @returns what this machine lacks for the independent meter, with the line that installs it; null when nothing */
+/** Returns what this machine lacks for the meter, with the command that installs it, or null if nothing is missing. */
 export async function lackingForLibmodbus(): Promise<string | null> {
   const missing: string[] = [];
   for (const tool of ["gcc", "socat", "mbpoll", "pkg-config"])
@@ -35,7 +35,7 @@ export async function lackingForLibmodbus(): Promise<string | null> {
   return missing.length === 0 ? null : `missing ${missing.join(", ")}; install with: ${APT_LINE}`;
 }
 
-/** Builds and starts the meter. @returns it, answering @throws Error when a tool is missing */
+/** Builds and starts the meter, and waits until it answers. Throws if a tool is missing. */
 export async function startLibmodbusMeter(): Promise<LibmodbusMeter> {
   const directory = await mkdtemp(join(tmpdir(), "edso-libmodbus-"));
   const program = join(directory, "meter");
@@ -54,11 +54,9 @@ export async function startLibmodbusMeter(): Promise<LibmodbusMeter> {
 }
 
 /**
- * Reads with mbpoll, an independent client.
- *
- * @param path of the line; a number is a TCP port of this machine
- * @param options what to read: input registers from `address`, `count` values of `format`
- * @returns the values as printed, by address
+ * Reads input registers with mbpoll, an independent client, and returns the printed values by address.
+ * @param path The serial device, or a number for a TCP port on this machine.
+ * @param options Selects `count` values of `format`, starting at `address`.
  */
 export async function mbpoll(
   path: string | number,

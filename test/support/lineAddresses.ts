@@ -1,7 +1,7 @@
-/** Places of lines as people write them; the configuration and the drivers must agree on which are sound. */
+/** Bus addresses as people write them. The configuration and the drivers must agree on which are valid. */
 import type { LineAddress } from "../../drivers/modbus/lineAddress.ts";
 
-/** Sound ones, and what they mean. */
+/** Valid addresses and their meanings. */
 export const LINE_ADDRESSES: readonly (readonly [string, LineAddress])[] = [
   ["/dev/ttyUSB0", { kind: "serial", path: "/dev/ttyUSB0" }],
   ["/dev/serial/by-id/usb-1:0", { kind: "serial", path: "/dev/serial/by-id/usb-1:0" }],
@@ -12,7 +12,7 @@ export const LINE_ADDRESSES: readonly (readonly [string, LineAddress])[] = [
   ["rtu+tcp://10.0.0.7:4196", { kind: "rtu-over-tcp", host: "10.0.0.7", port: 4196 }],
 ];
 
-/** Unsound ones. */
+/** Invalid addresses. */
 export const NO_LINE_ADDRESSES: readonly string[] = [
   "tcp://",
   "tcp://:502",

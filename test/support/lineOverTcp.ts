@@ -1,26 +1,26 @@
-/** A line behind a serial server: whatever comes over TCP goes to the device, and back. */
+/** A serial server that forwards bytes between TCP connections and a serial device. */
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import { SerialPort } from "serialport";
 
 /** A running serial server. */
 export interface LineOverTcp {
-  /** `rtu+tcp://…` */
+  /** The server's address, in the form `rtu+tcp://…`. */
   readonly path: string;
-  /** Connections since it was started. */
+  /** The number of connections since the server started. */
   readonly accepted: number;
-  /** Drops whoever is connected, as servers do with who was idle. */
+  /** Closes all connections, as servers do with idle clients. */
   drop(): Promise<void>;
-  /** Accepts nobody any more. */
+  /** Stops accepting connections. */
   refuse(): Promise<void>;
-  /** Accepts again, on the same port. */
+  /** Accepts connections again, on the same port. */
   accept(): Promise<void>;
-  /** From now on nothing of the device is passed on, though connections stay. */
+  /** Sets whether the server discards what the device sends. Connections stay open. */
   swallow(isSwallowing: boolean): void;
   stop(): Promise<void>;
 }
 
-/** @param device of the line @returns the server, listening */
+/** Starts a server for the serial device, and waits until it listens. */
 export async function startLineOverTcp(device: string): Promise<LineOverTcp> {
   const serial = new SerialPort({ path: device, baudRate: 9600 });
   await once(serial, "open");

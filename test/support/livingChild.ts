@@ -1,4 +1,4 @@
-/** A process that gives signs of life to systemd, without an agent. SIGTERM stops it; SIGUSR2 hangs its event loop. */
+/** A process without an agent that notifies systemd's watchdog. SIGTERM stops it, and SIGUSR2 blocks its event loop. */
 import { writeSync } from "node:fs";
 import { systemClock } from "../../agent/adapters/clock/systemClock.ts";
 import { systemd } from "../../agent/adapters/systemd/systemd.ts";

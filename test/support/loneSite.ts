@@ -43,7 +43,7 @@ export class LoneSite {
     await this.#closed;
   }
 
-  /** Waits until the running agent's status is as wanted. */
+  /** Waits until the running agent's status meets the condition. */
   async status(data: string, isWanted: (status: StatusView) => boolean): Promise<StatusView> {
     for (; ; await sleep(200)) {
       assert.is(this.#agent?.exitCode, null, "the agent has ended");

@@ -7,10 +7,8 @@ import type { StoreDisk } from "./memoryStore.ts";
 import { INTERVAL_MS, type MemoryStreet } from "./memoryStreet.ts";
 
 /**
- * @param street whose members sign
- * @param blocks how many, one interval each
- * @param did what each member did in each interval; nobody says anything when it is empty
- * @returns a disk with all of them and the snapshots that a store would have kept
+ * Returns a disk with a chain of one interval per block, and the snapshots that a store would have kept.
+ * @param did What each member did in every interval. If it is empty, the blocks have no readings.
  */
 export function longChain(
   street: MemoryStreet,
@@ -27,12 +25,12 @@ export function longChain(
   return { blocks: [...chain.entries], state: encodeState(chain.state), snapshots };
 }
 
-/** @param street nothing of which has started @param name of a gateway @param disk that its ledger is from now on */
+/** Makes the disk the ledger of the named gateway. No gateway of the street may have started. */
 export function giveLedger(street: MemoryStreet, name: string, disk: StoreDisk): void {
   Object.assign(street.gateway(name).storeDisk, { ...disk, blocks: [...disk.blocks], isSound: true });
 }
 
-/** Lets the time pass that a chain of so many blocks took, then starts every gateway on its disks. */
+/** Lets the time of that many blocks pass, and then starts every gateway on its disks. */
 export async function startAfter(street: MemoryStreet, blocks: number): Promise<void> {
   await street.clock.advance((blocks + 1) * INTERVAL_MS);
   for (const { name } of street.gateways) await street.restart(name);

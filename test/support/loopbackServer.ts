@@ -4,10 +4,10 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { withCrc } from "../../drivers/modbus/crc16.ts";
 import type { RegisterRead } from "../../drivers/reading/plan.ts";
 
-/** Words; null refuses the address; a number is another exception. */
+/** Register values, null to refuse the address, the number of another Modbus exception, or no answer. */
 export type Served = readonly number[] | null | number | "silence";
 
-/** @param serve each connection @param act with `127.0.0.1:port` */
+/** Serves each connection with `serve` while `act` runs. `act` receives `127.0.0.1:port`. */
 export async function withServer(
   serve: (socket: Socket) => void,
   act: (address: string) => Promise<void>,
@@ -20,7 +20,10 @@ export async function withServer(
   await act(`127.0.0.1:${(server.address() as AddressInfo).port}`).finally(() => server.close());
 }
 
-/** @param answer a read, told how many came before on its connection @param framing that alone is understood */
+/**
+ * Returns a Modbus server that understands only the given framing.
+ * @param answer Answers a read. It also receives the number of earlier reads on the connection.
+ */
 export function modbusServer(
   answer: (read: RegisterRead, unitId: number, before: number) => Served | Promise<Served>,
   framing: "tcp" | "rtu+tcp" = "tcp",
@@ -51,7 +54,7 @@ export function modbusServer(
   };
 }
 
-/** @param telegram that every connection gets ten times a second */
+/** Returns a server that sends the telegram to every connection ten times a second. */
 export function telegramServer(telegram: Uint8Array): (socket: Socket) => void {
   return (socket) => {
     const timer = setInterval(() => socket.write(telegram), 100);

@@ -1,17 +1,15 @@
-/** A gateway that answers requests for what others lack with something else, for the tests. */
+/** A malicious gateway that gives false answers to sync requests. */
 
 import type { LedgerContext } from "../../agent/core/ledger/state/context.ts";
 import { encodeSyncAnswer, readSyncAnswer, type SyncAnswer } from "../../agent/core/wire/syncAnswer.ts";
 import type { Transport } from "../../agent/ports/transport.ts";
 
-/** What becomes of an answer; null breaks it off. */
+/** Changes an answer, or returns null to abort it. */
 export type Lie = (answer: SyncAnswer) => SyncAnswer | Uint8Array | null;
 
 /**
- * @param transport the honest one
- * @param context of the street
- * @param lie asked for each answer; null for one that answers honestly
- * @returns a transport that is honest in everything else
+ * Wraps a transport so that `lie` changes each sync answer. Everything else is honest, and so are the answers if `lie`
+ * is null.
  */
 export function lyingPeer(transport: Transport, context: () => LedgerContext, lie: Lie | null): Transport {
   const { maxAnswerBytes } = transport;

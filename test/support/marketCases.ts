@@ -1,4 +1,4 @@
-/** Random streets for the market's properties: every scale from nothing to beyond 2^53 Wh. */
+/** Generates random streets for the market's property tests, at every scale from zero to beyond 2^53 Wh. */
 import fc from "fast-check";
 import type { BalanceInput } from "../../agent/core/market/balance.ts";
 import type { ConsumptionOrder, CurtailmentOrder, GenerationOrder } from "../../agent/core/market/curtail.ts";
@@ -6,22 +6,22 @@ import { type MemberPosition, positionOf } from "../../agent/core/market/positio
 import { type MemberId, memberIdFromBytes } from "../../agent/core/membership/address.ts";
 import { type IntervalIndex, intervalIndex, wh } from "../../agent/core/units.ts";
 
-/** One member's place in a street, and the parts it is cut into: positions of the same sign that add up to its own. */
+/** One member and the parts into which it is split. They are positions of the same sign that add up to its own. */
 export type Cut = { readonly member: MemberId; readonly parts: readonly MemberPosition[] };
 
-/** One random interval: as it is, in another sequence, and with one member cut into parts. */
+/** One random interval in three forms: as drawn, in another order, and with one member split into parts. */
 export type MarketCase = {
   readonly input: BalanceInput;
   readonly permuted: BalanceInput;
-  /** Null when nobody has a position to cut. */
+  /** Null if no member has a position to split. */
   readonly cut: Cut | null;
 };
 
-/** What one member is drawn from. */
+/** The random values from which one member is built. */
 type Draw = {
   readonly generated: bigint;
   readonly consumed: bigint;
-  /** 0–1 missing, 1–4 under a standing order, CLOSING the member that closes the street. */
+  /** The member is missing at 0–1, under a standing order at 1–4, and balances the street at CLOSING. */
   readonly state: number;
   readonly maxDeficit: bigint;
   readonly key: number;
@@ -31,23 +31,23 @@ const MOST_MEMBERS = 9;
 const MOST_PARTS = 4;
 const CLOSING = 11;
 const HUGE = 2n ** 70n;
-/** Upper bounds of one member's energy: nothing, single Wh with many ties, a household, a feeder, beyond 2^53. */
+/** The upper bounds of one member's energy: zero, single Wh with many ties, a household, a feeder, and beyond 2^53. */
 const SCALES = [0n, 1n, 4n, 20n, 5_000n, 1_000_000n, 2n ** 53n + 1n, HUGE] as const;
-/** The street may feed in from nothing to twice what one member has at most. */
+/** The street's feed-in limit ranges from zero to twice the upper bound of one member. */
 const FEED_IN_STEPS = 4n;
 const POOL = Array.from({ length: MOST_MEMBERS + MOST_PARTS }, (_, index) => testMember(index));
 
-/** @param index 0 … 255 @returns a member id of its own for each index */
+/** Returns a different member id for each index from 0 to 255. */
 export function testMember(index: number): MemberId {
   return memberIdFromBytes(new Uint8Array(20).fill(index + 1));
 }
 
-/** @param member whose @param generated Wh @param consumed Wh @returns its position */
+/** Returns a member's position from its generation and consumption in Wh. */
 export function measured(member: MemberId, generated: bigint, consumed: bigint): MemberPosition {
   return positionOf({ member, generated: wh(generated), consumed: wh(consumed) });
 }
 
-/** @param member whose @param interval it binds @param maxDeficit Wh @param wanted Wh @returns an order to draw less */
+/** Returns an order to draw less in the given interval. The amounts are in Wh. */
 export function consumptionOrder(
   member: MemberId,
   interval: number,
@@ -58,7 +58,7 @@ export function consumptionOrder(
   return { kind: "consumption", ...bound, maxDeficit: wh(maxDeficit) };
 }
 
-/** @param member whose @param interval it binds @param maxExcess Wh @param wanted Wh @returns an order to feed in less */
+/** Returns an order to feed in less in the given interval. The amounts are in Wh. */
 export function generationOrder(
   member: MemberId,
   interval: number,
@@ -69,7 +69,7 @@ export function generationOrder(
   return { kind: "generation", ...bound, maxExcess: wh(maxExcess) };
 }
 
-/** @returns arbitrary of one random interval */
+/** Returns a fast-check arbitrary for one random interval. */
 export function marketCase(): fc.Arbitrary<MarketCase> {
   const draw = fc.record({
     generated: fc.bigInt({ min: 0n, max: HUGE }),
@@ -96,12 +96,8 @@ export function marketCase(): fc.Arbitrary<MarketCase> {
 }
 
 /**
- * Puts a member's parts in its place. The others keep their sequence in the rotated tie order,
- * although rotation depends on how many members there are.
- *
- * @param input the street
- * @param cut of one of its members
- * @returns the street with the parts, without standing orders
+ * Replaces a member by its parts, and removes the standing orders. The other members keep their sequence in the rotated
+ * tie order, although the rotation depends on the number of members.
  */
 export function cutInput(input: BalanceInput, cut: Cut): BalanceInput {
   const { interval } = input;
@@ -116,14 +112,14 @@ export function cutInput(input: BalanceInput, cut: Cut): BalanceInput {
   };
 }
 
-/** @param list any @param places to turn it by, any sign @returns the list beginning at that place, cyclic */
+/** Rotates a list so that it begins at `places`, which may be negative. */
 export function turned<T>(list: readonly T[], places: number): readonly T[] {
   if (list.length === 0) return list;
   const first = ((places % list.length) + list.length) % list.length;
   return [...list.slice(first), ...list.slice(0, first)];
 }
 
-/** A last member that takes up exactly what the measured others leave, so that balanced streets come up too. */
+/** Makes the last member offset the other measured members exactly, so that balanced streets occur too. */
 function closed(draws: readonly Draw[], scale: bigint): readonly Draw[] {
   const open = draws
     .filter((draw) => draw.state > 1)

@@ -1,7 +1,6 @@
 /**
- * What must hold of every balanced interval, checked from the input and the outcome alone: nothing
- * here calls the code under test, so that a street simulator can hold any gateway to it.
- *
+ * Checks the properties of a balanced interval from its input and outcome alone. Nothing here calls the code under
+ * test, so the street simulator can check any gateway with it.
  * @source docs/reference/protocol/market.md
  */
 import type { BalanceInput, IntervalOutcome, StopReason } from "../../agent/core/market/balance.ts";
@@ -9,7 +8,7 @@ import type { MemberId } from "../../agent/core/membership/address.ts";
 import { orderViolations } from "./curtailmentProperties.ts";
 import { isLargestRemainder, type Part, ranks, sum } from "./largestRemainder.ts";
 
-/** Name of a property that does not hold. */
+/** The name of a property that does not hold. */
 export type MarketViolation =
   | "members-changed"
   | "not-conserved"
@@ -28,18 +27,20 @@ export type MarketViolation =
   | "permutation-matters"
   | "cut-moves-too-much";
 
-/** One member's side of the interval as the input gives it and the trades leave it. */
+/** One member's amounts in the input, and what the trades leave of them. */
 type Side = {
   readonly member: MemberId;
   readonly excess: bigint;
-  /** 0 of an ineligible member: its deficit is `unserved`. */
+  /** This is 0 for an ineligible member, whose deficit is in `unserved`. */
   readonly deficit: bigint;
   readonly unserved: bigint;
   readonly sold: bigint;
   readonly bought: bigint;
 };
 
-/** What an auction gives up: bids keep members apart, and wishes reorder the walk. */
+/**
+ * The properties that do not apply to an auction, in which bids prevent trades and preferences reorder the matching.
+ */
 const OF_THE_SPLIT: ReadonlySet<MarketViolation> = new Set([
   "not-pro-rata",
   "trades-out-of-walk",
@@ -51,14 +52,7 @@ export function chargesAll({ mode, physicalFlows }: BalanceInput): boolean {
   return mode === "islanded" && physicalFlows === true;
 }
 
-/**
- * Checks one outcome.
- *
- * @param input of the interval
- * @param outcome that is claimed for it
- * @param pricing by which it was traded
- * @returns the properties that do not hold, none for a right outcome
- */
+/** Returns the properties that an outcome violates. The list is empty for a correct outcome. */
 export function outcomeViolations(
   input: BalanceInput,
   outcome: IntervalOutcome,
@@ -68,13 +62,13 @@ export function outcomeViolations(
   const apart = sides
     .filter((side) => input.mode === "islanded" && side.unserved > 0n)
     .map(({ member }) => ({ member, reason: "ineligible" }));
-  // Orders know nothing of a deficit that took no part: its member is to them as if it were missing.
+  // Orders ignore a deficit that took no part in the market, and treat its member as missing.
   const asOrdered = { ...input, missing: [...input.missing, ...apart] };
   const needs = sides.filter(({ member }) => apart.every((other) => other.member !== member));
   return [...energyViolations(input, outcome, pricing), ...orderViolations(asOrdered, outcome, needs)];
 }
 
-/** As {@link outcomeViolations}, without the orders. */
+/** Like {@link outcomeViolations}, but does not check the orders. */
 export function energyViolations(
   input: BalanceInput,
   outcome: IntervalOutcome,
@@ -106,11 +100,7 @@ export function energyViolations(
 }
 
 /**
- * Checks that the sequence of the input's lists does not matter.
- *
- * @param outcome of the street
- * @param permuted outcome of the same street in another sequence
- * @returns the violation, if any
+ * Compares the outcomes of one street with its lists in two different orders, and returns a violation if they differ.
  */
 export function permutationViolations(
   outcome: IntervalOutcome,
@@ -120,14 +110,10 @@ export function permutationViolations(
 }
 
 /**
- * Checks what cutting one member into k parts does to everybody else: at most k Wh in total, and
- * nothing to the signal, the stop reason and the other side.
- *
- * @param whole outcome with the member
- * @param parted outcome with its parts in its place
- * @param member that was cut
- * @param partCount k
- * @returns the violation, if any
+ * Checks the effect of splitting one member into k parts. The other members' amounts change by at most k Wh in total.
+ * The signal, the stop reason and the other side do not change.
+ * @param whole The outcome with the member.
+ * @param parted The outcome with its parts in its place.
  */
 export function cutViolations(
   whole: IntervalOutcome,
@@ -158,7 +144,7 @@ function sidesOf(input: BalanceInput, outcome: IntervalOutcome): readonly Side[]
   }));
 }
 
-/** Every measured and missing member exactly as it came in, ascending by id; trades only among the measured. */
+/** Checks that the outcome has exactly the input's members, ascending by id, and that only measured members trade. */
 function hasItsMembers(input: BalanceInput, outcome: IntervalOutcome): boolean {
   const sorted = <T extends { readonly member: MemberId }>(list: readonly T[]) =>
     [...list].sort((left, right) => (left.member < right.member ? -1 : 1));
@@ -171,7 +157,7 @@ function hasItsMembers(input: BalanceInput, outcome: IntervalOutcome): boolean {
   );
 }
 
-/** What the other side has is the total that a side splits, as far as its own amounts go. */
+/** Checks that each side splits the other side's total pro rata, up to its own amounts. */
 function isProRata(input: BalanceInput, sides: readonly Side[]): boolean {
   const rank = ranks(input);
   const part = (member: MemberId, amount: bigint, share: bigint): Part => ({
@@ -191,7 +177,7 @@ function isProRata(input: BalanceInput, sides: readonly Side[]): boolean {
   );
 }
 
-/** Sellers and buyers both appear in rotated tie order and never again once they were left. */
+/** Checks that sellers and buyers both appear in rotated tie order, and that the matching never returns to one. */
 function isOneWalk(input: BalanceInput, outcome: IntervalOutcome): boolean {
   const rank = ranks(input);
   return outcome.trades.every((trade, index) => {
@@ -216,9 +202,9 @@ function stopFor(unmet: bigint, unsold: bigint): StopReason {
 }
 
 /**
- * Grid-tied, every position is used up by trades and residual together, and without bids all residuals but those of
- * ineligible members are of one kind. Islanded, it is what a member did not buy; before version 5 only
- * ineligible members have one.
+ * Checks the residuals. In a grid-tied street, trades and residual add up to each position, and without bids all
+ * residuals except those of ineligible members are of one kind. In an islanded street, the residual is what a member
+ * did not buy. Before version 5, only ineligible members have one there.
  */
 function areResidualsExact(
   input: BalanceInput,

@@ -1,7 +1,7 @@
 /** Clock notes in memory. The same object outlives the restarts of an agent. */
 import type { ClockNotes } from "../../agent/ports/clockNotes.ts";
 
-/** Returns the notes of a gateway for whose clock nobody has vouched. */
+/** Returns the notes of a gateway whose clock nobody has confirmed. */
 export function memoryClockNotes(): ClockNotes {
   let steppedToMs: number | null = null;
   return {

@@ -1,15 +1,15 @@
-/** Frames in memory, for agents whose frames nobody looks for, and for those a test does. */
+/** A frame store in memory. */
 import { FrameStoreError } from "../../agent/adapters/rings/frameStoreError.ts";
 import type { FrameSet, FrameStore } from "../../agent/ports/frameStore.ts";
 
-/** The fake: what it keeps and how it fails are a test's. */
+/** A frame store whose content and failures a test controls. */
 export type MemoryFrames = FrameStore & {
   /** Oldest first. */
   readonly sets: FrameSet[];
   isFailing: boolean;
 };
 
-/** @param maxSets most that are kept @returns an empty store */
+/** Returns an empty store that keeps at most `maxSets` sets. */
 export function memoryFrames(maxSets = 4_096): MemoryFrames {
   const sets: FrameSet[] = [];
   const store: MemoryFrames = {

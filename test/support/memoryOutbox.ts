@@ -1,4 +1,4 @@
-/** An outbox whose disk is an object: opened again on the same object it stands where it stood. */
+/** An outbox whose disk is an object. Opening it again on the same object restores its content. */
 import { JournalError } from "../../agent/adapters/journal/journalError.ts";
 import type { Outbox, OutboxEntry, Release } from "../../agent/ports/outbox.ts";
 
@@ -10,12 +10,12 @@ export type OutboxDisk = {
   readonly pending: Map<number, OutboxEntry>;
 };
 
-/** @returns a disk nothing was written to */
+/** Returns an empty disk. */
 export function emptyOutboxDisk(): OutboxDisk {
   return { boot: 0, nextSequence: 1, lastRelease: null, pending: new Map() };
 }
 
-/** @param disk where it is kept @param maxPending most readings kept @returns the outbox, one boot later */
+/** Opens the outbox on the disk, which counts as one more boot. It keeps at most `maxPending` readings. */
 export function memoryOutbox(disk: OutboxDisk = emptyOutboxDisk(), maxPending = 4_096): Outbox {
   disk.boot += 1;
   const boot = disk.boot;

@@ -1,7 +1,7 @@
-/** A shelf of statements in memory. */
+/** A store of statement archives in memory. */
 import type { ArchiveRange, ArchiveStore } from "../../agent/ports/archiveStore.ts";
 
-/** @returns an empty one */
+/** Returns an empty store. */
 export function memoryStatements(): ArchiveStore {
   const kept = new Map<string, { readonly span: ArchiveRange; readonly volume: Uint8Array }>();
   const sorted = () =>

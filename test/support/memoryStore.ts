@@ -1,4 +1,4 @@
-/** A ledger store whose disk is an array: opened again on the same disk it stands where it stood. */
+/** A ledger store whose disk is an array. Opening it again on the same disk restores its content. */
 import { StoreError } from "../../agent/adapters/store/storeError.ts";
 import { isSnapshotHeight } from "../../agent/core/ledger/chain/snapshotPlan.ts";
 import { type Height, height } from "../../agent/core/units.ts";
@@ -10,25 +10,25 @@ import type {
   StoredSnapshot,
 } from "../../agent/ports/ledgerStore.ts";
 
-/** What survives between two openings; block of height h is at index h − 1. */
+/** What survives between two openings. The block of height h is at index h − 1. */
 export type StoreDisk = {
   readonly blocks: StoredBlock[];
   state: Uint8Array;
   /** Newest first. */
   snapshots?: readonly StoredSnapshot[];
   base?: Height;
-  /** The trail, oldest first. */
+  /** The membership history, oldest first. */
   changes?: readonly StoredChange[];
-  /** True when the mark names the head; else `verified` is the mark. */
+  /** True if the ledger is marked as verified up to its head. Otherwise `verified` gives the marked height. */
   isSound?: boolean;
   verified?: Height;
   audited?: Height;
   rules?: number;
-  /** What lies beside the ledger; without it an agent drops nothing. */
+  /** The statement archives beside the ledger. Without them an agent prunes nothing. */
   statements?: ArchiveStore;
 };
 
-/** @returns a disk nothing was written to */
+/** Returns an empty disk. */
 export function emptyStoreDisk(): StoreDisk {
   return { blocks: [], state: new Uint8Array() };
 }
@@ -44,7 +44,7 @@ export async function blocksOneByOne(store: Pick<LedgerStore, "block">, first: H
   return blocks;
 }
 
-/** @param disk where it is kept @returns the store */
+/** Opens the store on the disk. */
 export function memoryStore(disk: StoreDisk = emptyStoreDisk()): LedgerStore {
   let isClosed = false;
   const check = () => {

@@ -1,6 +1,6 @@
 /**
- * A street of real agents in one process: real services and core, real signatures, on a clock that the test moves,
- * gossip in memory and disks in memory. The meters are counters that the test sets.
+ * A street of real agents in one process, with the real services, core and signatures. Gossip and disks are in memory.
+ * The test moves the clock and sets the meters' counters.
  */
 
 import { nodeVerifier } from "../../agent/adapters/signer/nodeVerifier.ts";
@@ -41,7 +41,7 @@ import { MemoryHub } from "./memoryTransport.ts";
 import { emptyVoteJournalDisk, memoryVoteJournal } from "./memoryVoteJournal.ts";
 import { type Power, powered } from "./poweredModules.ts";
 
-/** Length of an interval in the tests: 5 s, as in the demo. */
+/** The length of an interval in the tests. It is 5 s, as in the demo. */
 export const INTERVAL_MS = 5_000;
 
 const verifier = nodeVerifier();
@@ -52,9 +52,9 @@ export type StreetGateway = {
   readonly secretKey: Uint8Array;
   readonly generation: CounterMeter;
   readonly consumption: CounterMeter;
-  /** What the local API of the present run would serve; a new one after each start. */
+  /** What the local API of the current run would serve. Each start replaces it. */
   agent: AgentView;
-  /** Ends the present run; nothing where none is in progress. */
+  /** Ends the current run, and does nothing if there is none. */
   stop: StartedAgent["stop"];
   power: Power;
   readonly log: ReturnType<typeof eventLog>;
@@ -64,10 +64,10 @@ export type StreetGateway = {
   readonly frames: MemoryFrames;
   readonly voteDisk: ReturnType<typeof emptyVoteJournalDisk>;
   readonly space: { freeBytes: number; isWritable: boolean };
-  /** Runs that asked for a new one. */
+  /** The number of runs that asked to be restarted. */
   renewals: number;
   readonly faults: unknown[];
-  /** Starts so far; the next nonce is drawn by it. */
+  /** The number of starts so far, from which the next nonce is derived. */
   runs: number;
 };
 
@@ -75,43 +75,43 @@ export type StreetGateway = {
 type Lasting = Omit<StreetGateway, "agent" | "stop" | "power">;
 
 /**
- * Settings of a street; `wrapTransport` lets a test put a liar between an agent and the hub, `wrapJournal` something
- * that watches or fails between an agent and its vote journal. Both are asked again at every restart.
+ * The settings of a street. With `wrapTransport` a test puts a malicious transport between an agent and the hub. With
+ * `wrapJournal` it observes an agent's vote journal or makes it fail. Both are called again at every restart.
  */
 export type StreetOptions = {
   readonly gateways: number;
   readonly mode?: "islanded" | "grid-tied";
   readonly termMax?: number;
-  /** Edition of the genesis; the newest by default. */
+  /** The protocol version of the genesis. The default is the newest. */
   readonly rules?: number;
-  /** What a gateway's release differs in from today's; asked again at every restart. */
+  /** Returns how a gateway's release differs from the current one. It is called again at every restart. */
   readonly release?: (name: string) => Pick<AgentModules, "newestProtocolVersion" | "isUpdateProved">;
-  /** Policies of the genesis, from its first interval; none by default. */
+  /** Returns the policies of the genesis, given its first interval. By default there are none. */
   readonly policiesFrom?: (firstInterval: IntervalIndex) => readonly SignedPolicy[];
   readonly amendGenesis?: (body: GenesisBody) => Partial<GenesisBody>;
-  /** Asked again at every restart. */
+  /** This is called again at every restart. */
   readonly moreModules?: (
     name: string,
   ) => Pick<AgentModules, "profile" | "openRecords" | "agePerBlock" | "clockNotes">;
-  /** Gateways that the genesis does not know. */
+  /** Gateways that are not in the genesis. */
   readonly newcomers?: readonly string[];
-  /** Length of an interval; with it, meters at the pace of real ones. */
+  /** The length of an interval. If it is set, the meters run at the pace of real ones. */
   readonly intervalMs?: number;
   /** Gateways that were started on their data directory before. */
   readonly startedBefore?: readonly string[];
-  /** Gateways that no time server has told the time: they go by the others. */
+  /** Gateways without a time server, which take the time from the others. */
   readonly withoutNtp?: readonly string[];
-  /** Wall clocks that are off, in ms ahead of the street's; a test may change them as it goes. */
+  /** How far each wall clock is ahead of the street's. A test may change the values while it runs. */
   readonly clockAheadMs?: Readonly<Record<string, number>>;
   readonly wrapTransport?: (name: string, transport: Transport, street: MemoryStreet) => Transport;
   readonly wrapJournal?: (name: string, journal: VoteJournal, street: MemoryStreet) => VoteJournal;
-  /** Another store, or something between an agent and its own. */
+  /** Replaces or wraps an agent's store. */
   readonly wrapStore?: (name: string, store: LedgerStore, street: MemoryStreet) => LedgerStore;
   readonly ledgersSetAside?: (name: string) => number;
-  /** What a gateway can be curtailed with; none when absent. */
+  /** Returns the actuators that curtail a gateway. By default it has none. */
   readonly actuators?: (name: string, clock: FakeClock) => AgentModules["actuators"];
   readonly blocksBeforeSnapshot?: number;
-  /** Hears what ends an agent, beside the list of its gateway. */
+  /** Receives each error that ends an agent. The error is also added to its gateway's `faults`. */
   readonly onFault?: (name: string, error: unknown) => void;
 };
 
@@ -120,7 +120,7 @@ export class MemoryStreet {
   readonly clock = new FakeClock();
   readonly hub = new MemoryHub(this.clock);
   readonly genesis: Genesis;
-  /** Of the genesis file that gateways are started with; a test that recovers the street changes it. */
+  /** The context of the genesis with which gateways start. A test that recovers the street replaces it. */
   context: LedgerContext;
   readonly gateways: readonly StreetGateway[];
   readonly #options: StreetOptions;
@@ -156,12 +156,12 @@ export class MemoryStreet {
     for (const gateway of this.gateways) await gateway.stop();
   }
 
-  /** Cuts the power of a gateway: its disks stay, whatever it was doing does not go on. */
+  /** Cuts a gateway's power. Its disks stay, and its work in progress is abandoned. */
   cutPower(name: string): void {
     this.gateway(name).power.cut();
   }
 
-  /** Starts a gateway whose power was cut again, on its disks. */
+  /** Restarts a gateway on its disks after a power cut. */
   async restart(name: string): Promise<void> {
     const gateway = this.gateway(name);
     const names = this.gateways.map((one) => one.name);
@@ -199,7 +199,7 @@ export class MemoryStreet {
     return found;
   }
 
-  /** @returns how often a gateway refused something with that code */
+  /** Returns how often a gateway refused something with that code. */
   async refused(name: string, code: string): Promise<number> {
     const { refusals } = await this.gateway(name).agent.status();
     return refusals.find((refusal) => refusal.code === code)?.count ?? 0;
@@ -291,12 +291,12 @@ function notRunning(name: string): Pick<StreetGateway, "agent" | "stop"> {
   return { agent: new Proxy({} as AgentView, { get }), stop: async () => {} };
 }
 
-/** @param name of a gateway @returns its ledger key: not secret, and the same in every run */
+/** Returns a gateway's ledger key, which is not secret and is the same in every run. */
 export function secretKeyOf(name: string): Uint8Array {
   return hashBytes(hashOf(new TextEncoder().encode(`test key of ${name}`)));
 }
 
-/** @param name of a gateway @returns what signs with its key */
+/** Returns a signer with the gateway's key. */
 export function signerOf(name: string): Signer {
   const secretKey = secretKeyOf(name);
   return { publicKey: publicKeyOf(secretKey), sign: async (message) => signMessage(secretKey, message) };
@@ -335,7 +335,7 @@ function streetGenesis(
   return { body, signature: signMessage(adminKey, genesisSignBytes(body)) };
 }
 
-/** @param name of a gateway @returns what it enrolled with */
+/** Returns the gateway's enrolment. */
 export function enrolmentOf(name: string): Enrolment {
   const body: EnrolmentBody = {
     microgridId: "test-street",

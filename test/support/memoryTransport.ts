@@ -1,6 +1,6 @@
 /**
- * Gossip without a network: a hub in memory that keeps the transport's promises on a clock the test moves,
- * and breaks links, loses and delays messages when told to.
+ * Gossip without a network. This hub in memory fulfils the transport's contract on a clock that the test moves. A test
+ * can make it break links, and lose or delay messages.
  */
 import { limitsOf } from "../../agent/adapters/transport/limits.ts";
 import { type RequestGate, requestGate } from "../../agent/adapters/transport/requests/requestGate.ts";
@@ -20,7 +20,7 @@ import type {
   Transport,
 } from "../../agent/ports/transport.ts";
 
-/** How long a message stays known, as in gossipsub. */
+/** How long a message is remembered as seen, as in gossipsub. */
 const KNOWN_MS = 120_000;
 const DEFAULT_DELAY_MS = 1;
 
@@ -32,10 +32,10 @@ export type Hop = {
   readonly bytes: Uint8Array;
 };
 
-/** Who joins the hub. */
+/** Describes a gateway that joins the hub. */
 export type JoinOptions = {
   readonly peerId: string;
-  /** PeerIds of the other gateways. */
+  /** The PeerIds of the other gateways. */
   readonly roster: readonly string[];
   readonly onFault: (error: unknown) => void;
 };
@@ -52,25 +52,25 @@ export class MemoryHub {
     this.#clock = clock;
   }
 
-  /** @returns a transport that is not started; joining again with a PeerId takes the place of the old one */
+  /** Returns a transport that has not started. It replaces an earlier transport with the same PeerId. */
   join(options: JoinOptions): Transport {
     const transport = new MemoryTransport(this, this.#clock, options);
     this.#nodes.set(options.peerId, transport);
     return transport;
   }
 
-  /** Cuts the link of two gateways, both ways; what is under way is lost. */
+  /** Cuts the link between two gateways in both directions. Messages in flight are lost. */
   cut(left: string, right: string): void {
     this.cutOneWay(left, right);
     this.cutOneWay(right, left);
   }
 
-  /** Loses everything from one gateway to another, also what is under way. */
+  /** Drops every message from one gateway to another, including those in flight. */
   cutOneWay(from: string, to: string): void {
     this.#cuts.add(linkKey(from, to));
   }
 
-  /** Cuts every link between gateways of different groups, and of those in no group to everybody. */
+  /** Cuts every link between gateways of different groups, and every link of a gateway that is in no group. */
   partition(...groups: readonly (readonly string[])[]): void {
     const groupOf = (peerId: string) => groups.findIndex((group) => group.includes(peerId));
     for (const left of this.#nodes.keys()) {
@@ -81,22 +81,22 @@ export class MemoryHub {
     }
   }
 
-  /** Restores every link; what was lost stays lost. */
+  /** Restores every link. Lost messages are not delivered. */
   heal(): void {
     this.#cuts.clear();
   }
 
-  /** @param isLost asked once per message and link, when it is sent */
+  /** Drops the messages that `isLost` selects. It is called once for each message and link, at sending. */
   dropWhere(isLost: (hop: Hop) => boolean): void {
     this.#isLost = isLost;
   }
 
-  /** @param delayMs asked once per message and link; 1 ms unless told otherwise */
+  /** Sets the delay, which is 1 ms by default. `delayMs` is called once for each message and link. */
   delayWhere(delayMs: (hop: Hop) => number): void {
     this.#delayMs = delayMs;
   }
 
-  /** @returns true when what `from` sends now would reach `to` */
+  /** Returns true if a message that `from` sends now would reach `to`. */
   isOpen(from: string, to: string): boolean {
     const sender = this.#nodes.get(from);
     const receiver = this.#nodes.get(to);
@@ -104,7 +104,7 @@ export class MemoryHub {
     return isMutual && !this.#cuts.has(linkKey(from, to));
   }
 
-  /** Puts a request on a link, and its answer on the way back. @returns null when it is refused or lost on the way */
+  /** Sends a request over a link and returns its answer, or null if it is refused or lost. */
   async ask(from: string, to: string, bytes: Uint8Array): Promise<Uint8Array | null> {
     const receiver = this.#nodes.get(to);
     await this.#pass();
@@ -118,7 +118,7 @@ export class MemoryHub {
     return new Promise((resolve) => void this.#clock.after(DEFAULT_DELAY_MS, resolve));
   }
 
-  /** Puts a message on a link. @returns false when the link is not open; a message lost by `dropWhere` counts as sent */
+  /** Sends a message, and returns false if the link is not open. A message that `dropWhere` drops counts as sent. */
   send(hop: Hop): boolean {
     if (!this.isOpen(hop.from, hop.to)) return false;
     const receiver = this.#nodes.get(hop.to);
@@ -192,7 +192,7 @@ class MemoryTransport implements Transport {
     return answer;
   }
 
-  /** @returns the answer to a request that arrived; null refuses it */
+  /** Returns the answer to a received request, or null to refuse it. */
   async answer(peerId: string, bytes: Uint8Array): Promise<Uint8Array | null> {
     if (!this.#gate.admits(peerId)) {
       this.#refusals.TRANSPORT_REQUEST_FLOODED += 1;
@@ -231,12 +231,12 @@ class MemoryTransport implements Transport {
     return structuredClone(this.#counters);
   }
 
-  /** The hub delivers whole messages only: beside a flood of requests, nothing is refused before the judge. */
+  /** The hub delivers only whole messages, so nothing but a flood of requests is refused before validation. */
   refusals(): Readonly<Record<string, number>> {
     return { ...this.#refusals };
   }
 
-  /** @returns true while it runs and that gateway is in its roster */
+  /** Returns true while this transport runs and has that gateway in its roster. */
   knows(peerId: string): boolean {
     return this.#judge !== null && this.#roster.includes(peerId);
   }
@@ -258,7 +258,7 @@ class MemoryTransport implements Transport {
     return others.filter((to) => this.#hub.send({ from, to, channel, bytes })).length;
   }
 
-  /** @returns false when the message was known already */
+  /** Remembers a message, and returns false if it was already known. */
   #learn(channel: Channel, bytes: Uint8Array): boolean {
     const nowMs = this.#clock.monotonicMs();
     for (const [id, learntAtMs] of this.#known) {

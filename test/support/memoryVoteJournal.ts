@@ -1,4 +1,4 @@
-/** A vote journal whose disk is an object: opened again on the same object it stands where it stood. */
+/** A vote journal whose disk is an object. Opening it again on the same object restores its content. */
 import { JournalError } from "../../agent/adapters/journal/journalError.ts";
 import {
   checkOwnVote,
@@ -24,7 +24,7 @@ export type VoteJournalDisk = {
   readonly written: OwnVote[];
 };
 
-/** @returns a disk nothing was written to */
+/** Returns an empty disk. */
 export function emptyVoteJournalDisk(): VoteJournalDisk {
   return {
     starts: 0,
@@ -39,7 +39,7 @@ export function emptyVoteJournalDisk(): VoteJournalDisk {
   };
 }
 
-/** @param disk where it is kept @returns the journal, one start later unless it is damaged */
+/** Opens the journal on the disk, which counts as one more start unless the journal is damaged. */
 export function memoryVoteJournal(disk: VoteJournalDisk = emptyVoteJournalDisk()): VoteJournal {
   if (disk.damage === null) disk.starts += 1;
   const starts = disk.damage === null ? disk.starts : 0;

@@ -1,11 +1,11 @@
-/** A street of one with a simulated meter, set up and cleared away. */
+/** Sets up a street of one gateway with a simulated meter, and removes it afterwards. */
 import type { SimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import { householdMeter, startMeterOfOneSpeed } from "../rigs/image/meterLine.ts";
 import { buildProgram } from "./demoProcess.ts";
 import { SoloProcess, setUpSolo } from "./soloGateway.ts";
 import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 
-/** Its agent does not run before `start`. */
+/** The gateway. Its agent does not run until `start` is called. */
 export type MeteredSolo = {
   readonly directory: string;
   readonly data: string;

@@ -1,6 +1,6 @@
 /**
  * Homes with any meters, each with the product's metering, and one ledger that the product's rules compute. Nothing is
- * voted on and no signature is made, so a week takes seconds. Every block and state is read back from its bytes.
+ * voted on or signed, so a week takes seconds. Every block and state is read back from its bytes.
  */
 import * as assert from "uvu/assert";
 import { mandateFor } from "../../agent/core/consensus/mandate.ts";
@@ -52,12 +52,12 @@ import { signPolicy, testPolicy } from "./testPolicy.ts";
 const QUARTER_MS = 900_000;
 const NO_SIGNATURE = new Uint8Array(64);
 
-/** A meter under a test's hand. */
+/** A meter that the test controls. */
 export type HandMeter = {
   readonly role: MeterRole;
-  /** Import, export. */
+  /** The import and the export register. */
   registers: [number, number];
-  /** What it shows of a register. */
+  /** Returns the value that the meter reports for a register. */
   shows: (registerWh: number) => number;
   powerW: number | null;
   hasExport: boolean;
@@ -68,7 +68,7 @@ export type HandMeter = {
   delayMs: number;
 };
 
-/** Wh of one interval for each meter in turn; of a grid meter import and export. */
+/** The Wh of one interval for each meter in turn. A grid meter has import and export. */
 export type Flows = readonly (number | readonly [number, number])[];
 
 /** A meter's role, or the fuel of a generation meter that is not solar. */
@@ -80,11 +80,11 @@ type Home = {
   readonly disk: OutboxDisk;
   readonly log: ReturnType<typeof eventLog>;
   run: { readonly metering: MeteringService; readonly readings: OwnReadings } | null;
-  /** It meters on, and nobody hears of it. */
+  /** If true, the home keeps metering, but its readings reach nobody. */
   isCutOff: boolean;
 };
 
-/** Grid-tied, with the test policy, from `FIRST_INTERVAL` on, unless the genesis is changed. */
+/** By default the street is grid-tied, has the test policy, and begins at `FIRST_INTERVAL`. */
 export class MeteredStreet {
   readonly clock = new FakeClock();
   readonly context: LedgerContext;
@@ -132,7 +132,7 @@ export class MeteredStreet {
     return contextOfNext(this.context, this.state);
   }
 
-  /** Every gateway reads the first boundary; from then on the clock rests at the end of each grace. */
+  /** Lets every gateway read the first boundary. From then on the clock stops at the end of each grace period. */
   async start(): Promise<this> {
     for (const name of this.#homes.keys()) this.switchOn(name);
     await this.clock.advance(60_000);
@@ -183,7 +183,7 @@ export class MeteredStreet {
     home.run.metering.start();
   }
 
-  /** Tells of a new meter, as an installer does, and puts it in. */
+  /** Installs a new meter and reports the change, as an installer does. */
   async swap(name: string, place: number): Promise<void> {
     const hand = this.meter(name, place);
     const oldEnd = hand.registers;
@@ -191,7 +191,7 @@ export class MeteredStreet {
     assert.is(await this.tellSwap(name, place, oldEnd, hand.registers), "accept");
   }
 
-  /** Only tells of a new meter, with import and export of both. @returns `accept`, or the code of the refusal */
+  /** Only reports a meter change, with the import and export of both meters. Returns `accept` or the refusal's code. */
   async tellSwap(
     name: string,
     place: number,
@@ -226,7 +226,7 @@ export class MeteredStreet {
     return told.kind === "accept" ? told.kind : told.code;
   }
 
-  /** @returns the codes of what the status of a running home says about its meters */
+  /** Returns the codes of the meter notices in a running home's status. */
   notices(name: string): readonly string[] {
     const { member: enrolled, meters: hands, run } = this.home(name);
     const meters = hands.map((hand, unitId) => ({ ...hand, definition: "hand", unitId }));
@@ -249,7 +249,7 @@ export class MeteredStreet {
     }
   }
 
-  /** @returns a home's micro-coins, and the Wh that the ledger counts, in time or late */
+  /** Returns a home's balance in micro-coins, and the Wh that the ledger has counted on time or late. */
   standing(name: string) {
     const { id } = this.home(name).member;
     const { totals } = this.state.members.get(id)!;
@@ -260,7 +260,7 @@ export class MeteredStreet {
     };
   }
 
-  /** @returns of each interval `generated/consumed` as it was traded, or why the home was missing */
+  /** Returns for each interval `generated/consumed` as it was traded, or the reason why the home was missing. */
   traded(name: string): readonly string[] {
     const isOwn = ({ member }: { member: string }) => member === this.home(name).member.id;
     return this.blocks

@@ -1,4 +1,4 @@
-/** A metering service on a clock that a test moves, with meters whose registers, failures and slowness it sets. */
+/** A metering service for which a test controls the clock and the meters' registers, failures and delays. */
 import { decode } from "../../agent/core/codec.ts";
 import { genesisState, type LedgerContext } from "../../agent/core/ledger/state/context.ts";
 import { contractsOf, NEWEST_PROTOCOL_VERSION } from "../../agent/core/membership/contracts.ts";
@@ -27,25 +27,25 @@ import { emptyOutboxDisk, memoryOutbox, type OutboxDisk } from "./memoryOutbox.t
 import { secretKeyOf } from "./memoryStreet.ts";
 import { nothingHeard } from "./nothingHeard.ts";
 
-/** Length of an interval in these tests. */
+/** The length of an interval in these tests. */
 export const INTERVAL_MS = 5_000;
 
-/** A meter under a test's hand. */
+/** A meter that the test controls. */
 export type ScriptedMeter = Meter & {
   registerWh: bigint;
   /** The export register of a grid meter, whose import is `registerWh`. */
   exportWh: bigint;
-  /** What sampling throws; null when it works. */
+  /** The error that sampling throws, or null if sampling works. */
   failure: Error | null;
   /** How long sampling takes on the fake clock. */
   delayMs: number;
   /** False for a meter without the register of its role. */
   hasRegister: boolean;
-  /** What it says of itself: its serial number, nothing, or why it does not answer. */
+  /** The serial number that the meter reports, null for none, or the error of reading it. */
   serial: string | null | Error;
-  /** How often it was asked who it is. */
+  /** How often its serial number was read. */
   serialReads: number;
-  /** Requests that it did not answer, whoever asked. */
+  /** The number of requests from any caller that it did not answer. */
   timeouts: number;
   /** When each sampling began, on the wall clock. */
   readonly sampledAtMs: number[];
@@ -57,11 +57,11 @@ export type MeteringOverrides = {
   readonly sampleDurationMs?: number;
   /** What an earlier run left in the outbox. */
   readonly disk?: OutboxDisk;
-  /** A clock that an earlier run has run on. */
+  /** The clock of an earlier run. */
   readonly clock?: FakeClock;
-  /** Edition of its street. */
+  /** The protocol version of the street. */
   readonly rules?: number;
-  /** Role of the second meter. */
+  /** The role of the second meter. */
   readonly secondRole?: "consumption" | "grid";
 };
 
@@ -145,7 +145,7 @@ export class MeteringWorld {
     );
   }
 
-  /** Lets whole intervals pass; in each the meters count this much. */
+  /** Lets whole intervals pass, in each of which the meters count the given amounts. */
   async pass(intervals: number, generatedWh = 0, consumedWh = 0): Promise<void> {
     for (let count = 0; count < intervals; count += 1) {
       await this.clock.advance(INTERVAL_MS / 2);
@@ -155,7 +155,7 @@ export class MeteringWorld {
     }
   }
 
-  /** @returns what the outbox holds, decoded, oldest first */
+  /** Returns the decoded readings in the outbox, oldest first. */
   kept(): readonly SignedReading[] {
     return [...this.disk.pending.values()].map(({ bytes }) => {
       const decoded = decode(bytes, signedReading, MAX_READING_BYTES);
@@ -164,12 +164,12 @@ export class MeteringWorld {
     });
   }
 
-  /** @returns what was stated, as short words: `500/300` in Wh, or why it is missing */
+  /** Returns each reading as a short text: `500/300` in Wh, or the reason why it is missing. */
   stated(): readonly string[] {
     return this.kept().map(({ reading: { content } }) => wordOf(content));
   }
 
-  /** @returns intervals that were stated, counted from the one in which the world began */
+  /** Returns the intervals of the readings, counted from `firstIndex`. */
   intervals(): readonly number[] {
     return this.kept().map(({ reading }) => reading.interval - this.firstIndex);
   }
@@ -226,7 +226,7 @@ function scriptedMeter(clock: FakeClock, role: MeterRole, sampleDurationMs: numb
   return meter;
 }
 
-/** As on the wire, but without the check; the unit tells the meters apart. */
+/** Returns a Modbus frame without its checksum. The unit id distinguishes the meters. */
 function frameOf(role: MeterRole, registerWh: bigint, receivedAtMs: UnixMs): RawFrame {
   const unitId = role === "generation" ? 1 : 2;
   const response = new Uint8Array(11);

@@ -12,7 +12,10 @@ export const LOGIN = { user: "edso", password: "a pass word" };
 /** One message, as a subscriber got it. */
 export type Heard = { readonly topic: string; readonly payload: string; readonly retain: 0 | 1 };
 
-/** Owns the broker and its subscribers; it forgets all when it stops. Its certificate is `ca.pem` in its folder. */
+/**
+ * Owns the broker and its subscribers. The broker keeps nothing when it stops. Its certificate is `ca.pem` in its
+ * folder.
+ */
 export class Mosquitto {
   readonly #directory: string;
   readonly #client: readonly string[];
@@ -52,7 +55,7 @@ export class Mosquitto {
     return said(this.#spawn(MOSQUITTO, ["-c", "mosquitto.conf"]), "running");
   }
 
-  /** @returns what a new subscriber to everything gets; it grows */
+  /** Subscribes to every topic, and returns the list to which received messages are appended. */
   subscribe(): Heard[] {
     const heard: Heard[] = [];
     const { stdout } = this.#spawn("mosquitto_sub", [...this.#client, "-t", "#", "-F", "%j"]);

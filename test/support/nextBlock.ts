@@ -1,4 +1,4 @@
-/** The second block of a street of four, and what it becomes when one part of it is changed. */
+/** The second block of a street of four, and variants of it in which one part is changed. */
 import { encodeCommitCertificate } from "../../agent/core/consensus/certificateCodec.ts";
 import { mandateFor } from "../../agent/core/consensus/mandate.ts";
 import type { CommitCertificate, RoundChangeCertificate } from "../../agent/core/consensus/message.ts";
@@ -46,7 +46,7 @@ export const withHeader = (changes: Partial<BlockHeader>, block = good): Block =
   header: { ...block.header, ...changes },
 });
 
-/** The body root follows the body, so that nothing but the change itself is wrong. */
+/** Changes the body and recomputes the body root, so that only the change itself is wrong. */
 export function withBody(changes: Partial<BlockBody>, block = good): Block {
   const body = { ...block.body, ...changes };
   return { header: { ...block.header, bodyRoot: bodyRoot(body, block.header.rules) }, body };
@@ -60,7 +60,7 @@ export function withReadings(
   });
 }
 
-/** Changes what the first reading states, signed anew. */
+/** Changes the content of the first reading, and signs it again. */
 export const withStated = (change: (first: SignedReading) => Partial<SignedReading["reading"]>): Block =>
   withReadings(([first, ...rest]) => [
     signReading(context, { ...first!.reading, ...change(first!) }),

@@ -1,9 +1,9 @@
-/** What a gateway hears of itself that has forgotten nothing. */
+/** The state of lost readings in a gateway that has lost none. */
 import { intervalIndex } from "../../agent/core/units.ts";
 import { LostReadings } from "../../agent/services/metering/lostReadings.ts";
 import { eventLog } from "./eventLog.ts";
 
-/** @returns what one hears that has given a number before and is alone */
+/** Returns that state for a gateway that has no neighbours and has already used a sequence number. */
 export function nothingHeard(): LostReadings {
   return new LostReadings({
     outbox: { pending: () => [], nextSequence: () => 2 },

@@ -1,4 +1,6 @@
-/** What a test file gets for "uvu/assert" while codes are measured: the same, telling what came out. */
+/**
+ * Replaces "uvu/assert" while the reached error codes are measured. It also records the actual value of each assertion.
+ */
 import * as assert from "uvu/assert";
 
 export { Assertion, fixture, instance, not, ok, snapshot, throws, type, unreachable } from "uvu/assert";

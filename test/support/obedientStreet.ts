@@ -1,4 +1,4 @@
-/** A street whose members obey: what a day of orders does to it, interval by interval, of either kind. */
+/** Simulates, interval by interval, a street whose members obey curtailment orders of either kind. */
 import { type BalanceInput, balance, type IntervalOutcome } from "../../agent/core/market/balance.ts";
 import type { CurtailmentOrder } from "../../agent/core/market/curtail.ts";
 import { intervalIndex, wh } from "../../agent/core/units.ts";
@@ -8,23 +8,23 @@ import { measured, testMember } from "./marketCases.ts";
 /** What the obedient members would do without orders; obedient member i is member i + 1. */
 type Wishes = {
   readonly intervals: number;
-  /** Deficit, or excess, that obedient member i would like in interval k, Wh; null while its meter is silent. */
+  /** The deficit or surplus in Wh that each obedient member wants in interval k, or null while its meter is silent. */
   readonly desired: (k: number) => readonly (bigint | null)[];
-  /** Orders that bind intervals 0 and 1 already. */
+  /** Orders that already apply to intervals 0 and 1. */
   readonly orders?: readonly CurtailmentOrder[];
 };
 
 /** An islanded street: member 0 is the producer, the others consume. */
 export type Weather = Wishes & {
-  /** Excess of the producer in interval k, Wh. */
+  /** The producer's surplus in interval k, in Wh. */
   readonly supply: (k: number) => bigint;
 };
 
 /** A grid-tied street: member 0 is the consumer, the others generate. */
 export type Sunshine = Wishes & {
-  /** Deficit of the consumer in interval k, Wh. */
+  /** The consumer's deficit in interval k, in Wh. */
   readonly demand: (k: number) => bigint;
-  /** What the street may feed in in interval k, Wh; null for any amount. */
+  /** The street's feed-in limit for interval k in Wh, or null for no limit. */
   readonly feedInLimit: (k: number) => bigint | null;
 };
 
@@ -35,15 +35,12 @@ export type StreetInterval = {
   readonly given: readonly CurtailmentOrder[];
 };
 
-/** Replaces the orders of an outcome; the contract's own by default. */
+/** Returns the orders that follow an outcome. By default they are the outcome's own orders. */
 export type OrderRule = (outcome: IntervalOutcome) => readonly CurtailmentOrder[];
 
 /**
- * Runs the street: every measured consumer or producer does what it desires or what its order allows.
- *
- * @param street islanded or grid-tied
- * @param rule which orders follow an outcome
- * @returns every interval from 0
+ * Runs the street, and returns every interval from 0 on. Each measured consumer or producer does what it wants, as far
+ * as its order allows.
  */
 export function runStreet(
   street: Weather | Sunshine,
@@ -62,7 +59,7 @@ export function runStreet(
   return run;
 }
 
-/** @param orders any @returns what they say, without the interval they bind: equal texts are equal orders */
+/** Describes orders without their interval, so that equal orders have equal texts. */
 export function ordersText(orders: readonly CurtailmentOrder[]): string {
   return orders.map((order) => `${order.member} ${order.kind} ${limitOf(order)}/${order.wanted}`).join(", ");
 }
@@ -98,13 +95,13 @@ function inputOf(street: Weather | Sunshine, k: number, standing: readonly Curta
   };
 }
 
-/** @param orders of one interval @param obedient members of the street @returns each one's limit, −1 for none */
+/** Returns each obedient member's limit in the orders of one interval, or −1 if it has none. */
 export function limitsOf(orders: readonly CurtailmentOrder[], obedient: number): readonly bigint[] {
   const limits = new Map(orders.map((order) => [order.member, limitOf(order)]));
   return Array.from({ length: obedient }, (_, index) => limits.get(testMember(index + 1)) ?? -1n);
 }
 
-/** @param run of the street @returns true when every interval orders what the one two before it ordered */
+/** Returns true if every interval gives the same orders as the interval two before it. */
 export function isAtRest(run: readonly StreetInterval[]): boolean {
   return run.every(({ given }, index) => {
     const before = run[index - 2];

@@ -1,4 +1,4 @@
-/** The desk of a GridAdmin, beside a street of real agents. */
+/** Runs a GridAdmin's commands against a street of real agents. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
@@ -12,7 +12,7 @@ import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 
 export const keys = (name: string) => `test key of ${name}`;
 
-/** The socket is a real one, so refusals come as people get them. */
+/** Uses a real socket, so that refusals arrive as users get them. */
 async function officeIn(directory: string, street: MemoryStreet) {
   const file = (name: string) => join(directory, name);
   await writeFile(file("genesis.cbor"), encodeGenesis(street.genesis));
@@ -21,7 +21,7 @@ async function officeIn(directory: string, street: MemoryStreet) {
   const read = (...args: readonly string[]) =>
     edso([...args, "--data", directory], { agentClient: () => agentClient(file("socket")) });
   let files = 0;
-  /** With the number that is due; `--charter charter` stands for a fresh one. */
+  /** Signs with the next sequence number. The argument `charter` stands for a file with fresh street info. */
   const sign = async (...args: readonly string[]) => {
     const charter = await ask("charter", "--json");
     await writeFile(file("charter"), charter.out);

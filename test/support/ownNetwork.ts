@@ -1,17 +1,17 @@
-/** A network of its own, with one private address: what is sent there, multicast too, reaches nobody else. */
+/** A network namespace with one private address. Nothing that is sent in it, including multicast, can leave it. */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { promisify } from "node:util";
 import { type CommandResult, PROGRAM } from "./demoProcess.ts";
 
-/** Both ends of the cable are here; the second one only makes the first a network that is up. */
+/** Both ends of the veth pair are in the namespace. The second is needed only so that the first is up. */
 const SET_UP = `ip link set lo up && ip link add lan0 type veth peer name lan1 &&
 ip address add 10.99.0.1/24 dev lan0 && ip link set lan0 up && ip link set lan1 up && echo ready && exec cat`;
 const run = promisify(execFile);
-/** No time service is in there. */
+/** The namespace has no time service. */
 const ENV = { ...process.env, EDSO_CLOCK_TRUST: "assume" };
 
-/** Holds the namespace as long as it is wanted. */
+/** Keeps the namespace alive until it is closed. */
 export class OwnNetwork {
   readonly #holder: ChildProcess;
 
@@ -19,7 +19,7 @@ export class OwnNetwork {
     this.#holder = holder;
   }
 
-  /** Without root, a user namespace of one's own gives the right to it. */
+  /** Creates the namespace. Without root, a new user namespace provides the permission. */
   static async open(): Promise<OwnNetwork> {
     const rights = process.getuid?.() === 0 ? [] : ["--map-root-user"];
     const holder = spawn("unshare", [...rights, "--net", "sh", "-c", SET_UP], {
@@ -33,7 +33,7 @@ export class OwnNetwork {
     return new OwnNetwork(holder);
   }
 
-  /** @param args of `edso` @returns how it ended, whatever that was */
+  /** Runs `edso` in this network and returns its result, whatever its exit status. */
   async edso(...args: readonly string[]): Promise<CommandResult> {
     try {
       const { stdout, stderr } = await run("nsenter", [...this.#into(), process.execPath, PROGRAM, ...args], {
@@ -46,7 +46,7 @@ export class OwnNetwork {
     }
   }
 
-  /** @param args of `edso` @returns the process, its stdout to be read */
+  /** Starts `edso` in this network, and returns the process. The caller must read its stdout. */
   start(...args: readonly string[]): ChildProcess {
     return spawn("nsenter", [...this.#into(), process.execPath, PROGRAM, ...args], {
       env: ENV,
@@ -54,13 +54,13 @@ export class OwnNetwork {
     });
   }
 
-  /** @param url in this network @returns the status that it is answered with */
+  /** Requests a URL in this network, and returns the HTTP status. */
   async statusOf(url: string): Promise<number> {
     const script = "fetch(process.argv[1]).then(({ status }) => console.log(String(status)))";
     return Number((await run("nsenter", [...this.#into(), process.execPath, "-e", script, url])).stdout);
   }
 
-  /** @returns the command, run in this network; the process keeps its id */
+  /** Wraps a command so that it runs in this network. The process keeps its id. */
   inside(command: readonly string[]): readonly [string, ...string[]] {
     return ["nsenter", ...this.#into(), ...command];
   }

@@ -1,4 +1,4 @@
-/** The page's server over real HTTP on loopback, with real keys, and meters and a founding that are made up. */
+/** Runs the web UI's server over real HTTP on loopback, with real keys, fake meters and a fake founding. */
 
 import { randomBytes } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -26,17 +26,17 @@ export const OWN_CODE = "K7QM2X9F" as ShortCode;
 const nobodyInvites = () => Promise.reject(new Error("no invitation was expected"));
 const QUIET: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
-/** A running page, and what is behind it. */
+/** A running web UI and its dependencies. */
 export type PageWorld = {
   readonly url: string;
   readonly directory: string;
   readonly founding: FakeFounding;
   readonly server: PageServer;
-  /** @returns status and body of a request that the page itself might send */
+  /** Sends a request as the web UI would, and returns its status and body. */
   ask(path: string, asked?: unknown, headers?: Record<string, string>): Promise<PageAnswer>;
-  /** What the phone keeps. */
+  /** Returns the cookie that the browser would keep. */
   cookie(): string;
-  /** Types the code; later questions have the session. */
+  /** Enters the code, so that later requests have a session. */
   signIn(): Promise<void>;
 };
 
@@ -49,11 +49,11 @@ export type PageAnswer = {
 
 export type PageOverrides = Partial<PageModules> & {
   readonly options?: Partial<PageOptions>;
-  /** Of an earlier world: it is kept. */
+  /** The directory of an earlier run. It is not removed. */
   readonly directory?: string;
 };
 
-/** @param overrides of this run @param act with the running page */
+/** Runs `act` with a running web UI. */
 export async function withPage(
   overrides: PageOverrides,
   act: (world: PageWorld) => Promise<void>,
@@ -85,7 +85,7 @@ export async function withPage(
   }
 }
 
-/** @returns the household's side of a gateway whose agent, if any, answers at `agent.sock` of that directory */
+/** Returns the household's services for a gateway whose agent, if it runs, listens at `agent.sock` in the directory. */
 export function householdIn(
   directory: string,
   ground: Partial<HouseholdDependencies> = {},

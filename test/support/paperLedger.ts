@@ -1,4 +1,6 @@
-/** One gateway's ledger service in a street on paper: the readings, transactions and votes of all are made here. */
+/**
+ * Runs one gateway's ledger service without a network. This file creates all members' readings, transactions and votes.
+ */
 
 import { encode } from "../../agent/core/codec.ts";
 import { mandateFor } from "../../agent/core/consensus/mandate.ts";
@@ -32,22 +34,22 @@ import type { StoreDisk } from "./memoryStore.ts";
 import { enrolmentOf } from "./memoryStreet.ts";
 import { commitCertificate } from "./testCertificates.ts";
 
-/** Of the generation and the consumption meter, in Wh. */
+/** The registers of the generation and the consumption meter, in Wh. */
 export type Registers = readonly [generation: bigint, consumption: bigint];
 
-/** A transaction before it is numbered and signed; the GridAdmin's unless another is named. */
+/** A transaction before it is numbered and signed. The GridAdmin signs it unless another signer is named. */
 export type Wish = { readonly content: TransactionContent; readonly signer?: TransactionSigner };
 
-/** Where the counters of test meters begin. */
+/** The value at which the counters of test meters begin. */
 export const FIRST_REGISTER_WH = 1_000_000n;
 
-/** What the meters of every household show. Every second one has a roof, which gives most at noon. */
+/** The meters of all households. Every second household has a solar roof, which generates most at noon. */
 export class PaperHouseholds {
   readonly #registers = new Map<string, Registers>();
   readonly #firstNames = new Map<string, string>();
   readonly #random = seededRandom(1);
 
-  /** The gateway with a household's new key reads the same meters. */
+  /** Lets the gateway with a household's new key read the same meters. */
   handOver(name: string, successor: string): void {
     this.#firstNames.set(successor, this.#firstNames.get(name) ?? name);
   }
@@ -56,7 +58,11 @@ export class PaperHouseholds {
     return this.#registers.get(this.#firstNames.get(name) ?? name) ?? [FIRST_REGISTER_WH, FIRST_REGISTER_WH];
   }
 
-  /** @param name `dep` and a number @param hour since the epoch @returns what it generated and consumed, now on its meters */
+  /**
+   * Advances a household's meters by one hour, and returns what it generated and consumed.
+   * @param name `dep` followed by a number.
+   * @param hour Counted from the Unix epoch.
+   */
   live(name: string, hour: number): readonly [number, number] {
     const sun = Math.max(0, Math.sin((((hour % 24) - 6) * Math.PI) / 12)) * (Number(name.slice(3)) % 2);
     const did = [Math.round(3_000 * sun * this.#random()), 100 + Math.round(700 * this.#random())] as const;
@@ -69,7 +75,7 @@ export class PaperHouseholds {
   }
 }
 
-/** @returns the service of dep1 on that store, started */
+/** Starts the ledger service of dep1 on the store. */
 export async function paperLedger(context: LedgerContext, store: LedgerStore): Promise<LedgerService> {
   const self = enrolledMember(enrolmentOf("dep1").body);
   const logger = { ...eventLog(), info: () => {} };
@@ -78,7 +84,7 @@ export async function paperLedger(context: LedgerContext, store: LedgerStore): P
   return ledger;
 }
 
-/** @returns the readings of all members of the next interval */
+/** Returns the readings of all members for the next interval. */
 export function paperReadings(
   { next, state }: LedgerService,
   households: PaperHouseholds,
@@ -100,7 +106,7 @@ export function paperReadings(
   });
 }
 
-/** @returns the wish as its signer's next transaction */
+/** Numbers and signs the content as its signer's next transaction. */
 export function signedWish(
   { next, state }: Pick<LedgerService, "next" | "state">,
   { content, signer = GRID_ADMIN }: Wish,
@@ -108,7 +114,7 @@ export function signedWish(
   return signTransaction(next, { signer, sequence: (state.sequences.get(signer) ?? 0) + 1, content });
 }
 
-/** What the next block holds; its quorum is taken in turns from the voters that are not `away`. */
+/** The content of the next block. The voters that are not in `away` take turns in its quorum. */
 export type PaperBlock = {
   readonly intervals: readonly (readonly SignedReading[])[];
   readonly late?: readonly SignedReading[];
@@ -116,7 +122,7 @@ export type PaperBlock = {
   readonly away?: readonly string[];
 };
 
-/** Computes a block and commits it. @throws Error when its transaction has no effect */
+/** Computes and commits a block. Throws if its transaction has no effect. */
 export async function commitPaper(
   ledger: LedgerService,
   { intervals, late = [], wish, away = [] }: PaperBlock,
@@ -138,7 +144,9 @@ export async function commitPaper(
   );
 }
 
-/** @returns a disk with the trail of that store, its newest snapshot and the blocks above, as after a catch-up */
+/**
+ * Returns a disk as after a catch-up: the store's membership history, its newest snapshot and the blocks above that.
+ */
 export async function snapshotDisk(from: LedgerStore): Promise<StoreDisk> {
   const [base = height(0)] = from.snapshotHeights();
   const [head, snapshot] = [await from.head(), await from.snapshot(base)];

@@ -19,7 +19,7 @@ import type { MemberId } from "../../agent/core/membership/address.ts";
 import { intervalIndex } from "../../agent/core/units.ts";
 import { A, B, C, D, inWh, perKwh } from "./plainFigures.ts";
 
-/** @param nets the positions of A, B, … in Wh; the street is islanded and under protocol version 4 */
+/** Returns the input of an islanded street under protocol version 4. `nets` has the positions of A, B, … in Wh. */
 export function balanceInput(nets: readonly number[], changes: Partial<BalanceInput> = {}): BalanceInput {
   const tieOrder = [A, B, C, D].slice(0, nets.length);
   return {
@@ -53,7 +53,7 @@ export function bidOf(side: BidSide, changes: Partial<Bid> = {}): Bid {
   };
 }
 
-/** Returns an order of consumption. */
+/** Returns a curtailment order for consumption. */
 export function drawing(member: MemberId, max: number, wanted: number, interval = 12): ConsumptionOrder {
   return {
     kind: "consumption",
@@ -64,7 +64,7 @@ export function drawing(member: MemberId, max: number, wanted: number, interval 
   };
 }
 
-/** Returns an order of generation. */
+/** Returns a curtailment order for generation. */
 export function feeding(member: MemberId, max: number, wanted: number, interval = 12): GenerationOrder {
   return {
     kind: "generation",
@@ -75,7 +75,7 @@ export function feeding(member: MemberId, max: number, wanted: number, interval 
   };
 }
 
-/** A generator runs on diesel. */
+/** Returns a dispatch. A generator runs on diesel. */
 export function dispatchOf(member: MemberId, action: DeviceAction, amount: number, called = 0): Dispatch {
   return {
     member,
@@ -105,7 +105,7 @@ export function delivered(
   return { ...dispatch, delivered: inWh(amount), result };
 }
 
-/** Returns a call for the intervals 12 to 14. */
+/** Returns a feed-in request for the intervals 12 to 14. */
 export function callOf(amount: number, price: number): FeedInPeriod {
   return { from: intervalIndex(12), to: intervalIndex(15), wh: inWh(amount), price: perKwh(price) };
 }
@@ -114,7 +114,7 @@ export function fuelsOf(amounts: Partial<Record<Provenance, number>>): FuelAmoun
   return fuelAmountsOf((fuel) => BigInt(amounts[fuel] ?? 0));
 }
 
-/** @param fuels what A, B, … generated @returns a plan's input without devices, at a going price of 200 */
+/** Returns a plan's input without devices, at a going price of 200. `fuels` has what A, B, … generated. */
 export function planInput(
   input: BalanceInput,
   changes: Partial<PlanInput> = {},

@@ -30,12 +30,12 @@ export function household(id: MemberId, changes: Partial<RosterMember> = {}): Ro
   return { ...BASE.roster.members[0]!, id, connectionRatingW: 10_000, ...changes };
 }
 
-/** Returns a point of the gateway `D`, with the same meters. */
+/** Returns a metering point of the gateway `D`, with the same meters. */
 export function sitePoint(id: MemberId, kind: MeteringPoint["kind"] = "flat"): RosterMember {
   return household(id, { point: { kind, gateway: D } });
 }
 
-/** The tie order is that of `members` in interval {@link NOW}. */
+/** Returns a context in which the tie order of interval {@link NOW} is the order of `members`. */
 export function contextWith(
   members: readonly RosterMember[],
   genesis: Partial<GenesisBody> = {},
@@ -120,7 +120,7 @@ export function basisWith(apartGenerated: number, apartConsumed: number): Correc
   };
 }
 
-/** Returns a member's state with these open gaps, whose edges are unknown. */
+/** Returns a member's state with these open gaps, whose boundary registers are unknown. */
 export function withOpenGaps(...gaps: readonly (readonly [from: number, to: number])[]): MemberState {
   const open = gaps.map(([from, to]) => ({
     from: intervalIndex(from),

@@ -1,6 +1,6 @@
 /**
- * Runs a test module against a core with one rule broken: the source is patched while it is bundled, so that
- * the product has no switch for it. A patch whose text is not found fails.
+ * Runs a test module against a core with one rule broken. The source is patched during bundling, so the product needs
+ * no switch for it. A patch fails if its text is not found.
  */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -12,19 +12,17 @@ const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** One change of one file of the product. */
 export type Patch = {
-  /** From the root of the repository. */
+  /** The path from the root of the repository. */
   readonly file: string;
-  /** Must occur exactly once. */
+  /** The text to replace, which must occur exactly once. */
   readonly from: string;
   readonly to: string;
 };
 
 /**
- * @param module of the tests, from the root of the repository
- * @param patches to apply
- * @param use what to do with the module's exports
- * @param plugins of the bundler beside
- * @returns its result
+ * Bundles a test module with the patches, passes its exports to `use`, and returns the result.
+ * @param module The path from the root of the repository.
+ * @param plugins Further plugins for the bundler.
  */
 export async function withPlantedBug<Exports, T>(
   module: string,
@@ -39,7 +37,7 @@ export async function withPlantedBug<Exports, T>(
   });
 }
 
-/** @param module from the root of the repository @param outfile to write, an ES module @param plugins of the bundler */
+/** Bundles a module, given by its path from the root of the repository, into the ES module `outfile`. */
 export async function bundleModule(
   module: string,
   outfile: string,

@@ -1,14 +1,17 @@
-/** A day of two meters with values that are to be found nowhere but in the profile, and the search for them. */
+/** Plants values in a day's load profile of two meters, and searches for them. They must not appear anywhere else. */
 
 import { unixMs } from "../../agent/core/units.ts";
 import type { ProfileSample } from "../../agent/ports/profileStore.ts";
 
 export const DAY_MS = 86_400_000;
 
-/** Watts, each once in a day. Of four bytes none is zero, so that chance and padding make none. */
+/**
+ * Powers in W that each occur once in the day. None of their four bytes is zero, so chance and padding cannot produce
+ * them.
+ */
 export const PLANTED = [1_987_654_321, 1_357_924_681, 1_122_334_455];
 
-/** @param dayMs a midnight @returns a restless household's points */
+/** Returns the samples of a household with a changing load, for the day that begins at the midnight `dayMs`. */
 export function plantedDay(dayMs: number, everySeconds: number): readonly ProfileSample[] {
   const registers = [4_000_000, 9_000_000];
   let noise = dayMs / DAY_MS;
@@ -26,7 +29,9 @@ export function plantedDay(dayMs: number, everySeconds: number): readonly Profil
   });
 }
 
-/** @returns how many of the planted values are in them: as digits, as a CBOR integer, or as 64 bits of either order */
+/**
+ * Counts the planted values that occur in the data as digits, as a CBOR integer, or as 64 bits in either byte order.
+ */
 export function plantedIn(haystacks: Iterable<Uint8Array>): number {
   const all = Buffer.concat([...haystacks]);
   return PLANTED.filter((value) => {

@@ -1,4 +1,4 @@
-/** A policy file that is sound, and each of its lines replaceable. */
+/** A valid policy file in which a test can replace each line. */
 
 const LINES: Readonly<Record<string, string>> = {
   microgrid: "test-street",
@@ -20,7 +20,7 @@ const LINES: Readonly<Record<string, string>> = {
   carbonRate: "0.05",
 };
 
-/** @param changes by key; an empty text leaves a line out @returns the file */
+/** Returns the file with its lines changed by key. An empty text removes a line. */
 export function policyFileText(changes: Readonly<Record<string, string>> = {}): string {
   return Object.entries({ ...LINES, ...changes })
     .filter(([, value]) => value !== "")

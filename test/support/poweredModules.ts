@@ -1,26 +1,29 @@
-/** Modules of an agent whose power can be cut: from then on nothing it began is finished, and nothing wakes it. */
+/**
+ * Wraps an agent's modules so that a test can cut its power. After that, none of its work finishes and nothing wakes
+ * it.
+ */
 import type { Cancel, Clock } from "../../agent/ports/clock.ts";
 import type { Outbox } from "../../agent/ports/outbox.ts";
 import type { AgentModules } from "../../agent/services/agentModules.ts";
 import { wrappedTransport } from "./wrappedTransport.ts";
 
-/** How long a message is under way at most. */
+/** The longest time for which a message is in flight. */
 const UNDER_WAY_MS = 10;
 
 /** One run of a gateway. */
 export type Power = {
   /** The modules to build the agent of this run from. */
   readonly modules: AgentModules;
-  /** Cuts the power: what is on the disks stays, all else is gone. */
+  /** Cuts the power. Only the content of the disks survives. */
   readonly cut: () => void;
 };
 
-/** @param modules of the run; disk and network of a cut run never answer @returns them under a switch */
+/** Wraps the modules of one run. After the power is cut, its disk and network never answer. */
 export function powered(modules: AgentModules): Power {
   const { clock, signer, store, transport, voteJournal } = modules;
   const wakes = new Set<Cancel>();
   let isOn = true;
-  /** Runs while the power is on; a promise of a cut run never settles. */
+  /** Runs a call while the power is on. After a power cut its promise never settles. */
   const guard =
     <Arguments extends unknown[], T>(call: (...given: Arguments) => Promise<T>) =>
     async (...given: Arguments): Promise<T> => {
@@ -97,7 +100,7 @@ export function powered(modules: AgentModules): Power {
         dropBelow: guard((at, state) => store.dropBelow(at, state)),
         prepend: guard((past) => store.prepend(past)),
         sizeBytes: guard(() => store.sizeBytes()),
-        // Asked at a stop, which a test also asks of a run that was cut.
+        // A stop calls this, and a test may also stop a run whose power was cut.
         markVerified: async (upTo) => (isOn ? store.markVerified(upTo) : undefined),
         noteAudited: (at) => store.noteAudited(at),
         noteStarted: guard((onDamage: (error: unknown) => void) => store.noteStarted(onDamage)),
@@ -123,7 +126,7 @@ export function powered(modules: AgentModules): Power {
     cut: () => {
       isOn = false;
       for (const cancel of wakes) cancel();
-      // What it has handed to the network by now still arrives.
+      // Messages that it has already handed to the network still arrive.
       clock.after(UNDER_WAY_MS, () => void transport.stop());
     },
   };

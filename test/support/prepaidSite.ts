@@ -1,4 +1,6 @@
-/** A real agent with three flats and their relays on Sunday, 11 January 1970: two are let without credit, from noon on. */
+/**
+ * A real agent with three flats and their relays on Sunday, 11 January 1970. From noon on, two are let without credit.
+ */
 
 import type { TransactionContent } from "../../agent/core/ledger/state/transaction.ts";
 import { accountNumbered } from "../../agent/core/market/siteAccount.ts";
@@ -15,7 +17,9 @@ export type PrepaidSite = Awaited<ReturnType<typeof prepaidSite>>;
 
 export const FLAT = meteringPointIdOf("flat-1");
 
-/** @param changes to the strictest terms; null for a policy without any */
+/**
+ * Returns the site with the strictest disconnection terms and the given changes. With null, the policy has no terms.
+ */
 export async function prepaidSite(changes: Partial<DisconnectionTerms> | null = {}) {
   const places = ["flat-1", "flat-2", "vacant"].map(
     (name): Place => ({ name, kind: "flat", serial: name, importWh: 0, exportWh: 0, isSilent: false }),
@@ -30,7 +34,10 @@ export async function prepaidSite(changes: Partial<DisconnectionTerms> | null = 
     await site.clock.advance(0);
     return outcome;
   };
-  /** @param offWh drawn by a flat whose relay is off @returns flat-1 in each of the next intervals: `.` on, `x` off */
+  /**
+   * Lets intervals pass, and returns the state of flat-1 in each: `.` for on and `x` for off.
+   * @param offWh What a flat draws while its relay is off.
+   */
   const pass = async (intervals: number, offWh = 0) => {
     let seen = "";
     for (let count = 0; count < intervals; count += 1) {
@@ -62,7 +69,7 @@ export function moveOf(flat: string, account: number, from: number): AccountStep
   };
 }
 
-/** @param amount micro-coins; below 0 it bounces */
+/** Returns a payment in micro-coins by the numbered account. A negative amount is a bounced payment. */
 export function paidBy(number: number, amount: bigint): AccountStep {
   const [account, sum] = [accountNumbered(number), { kind: "book", at: FIRST_INTERVAL } as const];
   return amount > 0n

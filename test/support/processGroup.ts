@@ -1,11 +1,9 @@
-/** The processes a test file has started: all that share its process group. */
+/** Finds the processes that a test file has started, which are those in its process group. */
 import { readdirSync, readFileSync } from "node:fs";
 
 /**
- * Lists the living processes of a group; one that has ended and waits for its parent is not living.
- *
- * @param groupId id of the process that leads the group
- * @returns their ids; empty where there is no /proc
+ * Returns the ids of the running processes of a group, without zombies. The list is empty if there is no /proc.
+ * @param groupId The id of the process that leads the group.
  * @source proc_pid_stat(5): pid (comm) state ppid pgrp
  */
 export function livingProcesses(groupId: number): readonly number[] {
@@ -15,12 +13,12 @@ export function livingProcesses(groupId: number): readonly number[] {
   });
 }
 
-/** @param pid id of a process @returns true until it has ended, whether or not its parent has looked */
+/** Returns true until the process has ended, whether or not its parent has reaped it. */
 export function isLiving(pid: number): boolean {
   return readStat(pid).isLiving;
 }
 
-/** @param groupId id of the process that leads the group; every member is killed, none is no error */
+/** Kills every process in the group that `groupId` leads. An empty group is not an error. */
 export function killGroup(groupId: number): void {
   try {
     process.kill(-groupId, "SIGKILL");

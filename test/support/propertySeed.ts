@@ -1,9 +1,9 @@
-/** The seed of a file's properties: random, printed, and repeatable through the environment. */
+/** Chooses the random seed of a file's property tests, and prints it. An environment variable repeats a seed. */
 
 /** Set to repeat a run: `EDSO_PROPERTY_SEED=12345 npx tsx test/unit/….test.ts`. */
 const VARIABLE = "EDSO_PROPERTY_SEED";
 
-/** @param file name that is printed beside the seed @returns the seed to hand to fast-check */
+/** Returns the seed for fast-check, and prints it with the file's name. */
 export function propertySeed(file: string): number {
   const given = process.env[VARIABLE];
   const seed = given === undefined ? Math.floor(Math.random() * 2 ** 31) : Number(given);

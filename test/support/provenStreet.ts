@@ -1,4 +1,4 @@
-/** A street on paper whose members change, in the data directory of dep1, for the commands that prove and check. */
+/** A ledger whose members change, in the data directory of dep1, for the commands that create and verify proofs. */
 
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -20,7 +20,7 @@ import { rememberedVerify } from "./rememberedVerify.ts";
 import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 import { signPolicy, testPolicy } from "./testPolicy.ts";
 
-/** Ten in the morning for {@link PaperHouseholds}, so that roofs give. */
+/** This is ten in the morning for {@link PaperHouseholds}, so that the roofs generate. */
 export const PROVEN_FIRST = intervalIndex(1_999_978);
 
 export const RECORD_DIGEST = hashOf(encode("a record"));
@@ -32,10 +32,9 @@ export type ProvenStreet = {
 };
 
 /**
- * Twelve blocks: dep1 gets coins in 1 and enters a record in 2, a newcomer is admitted in 3, the readings of 5 come with
- * 6, and in 7 dep3 gets another key.
- *
- * @param coins that are issued: with others, the same voters sign another history
+ * Builds twelve blocks. In block 1 dep1 is issued ledger units, and in 2 it enters a record. A newcomer is admitted in
+ * 3, the readings of 5 arrive with 6, and dep3 gets another key in 7.
+ * @param coins The issued amount. With another amount, the same voters sign a different history.
  */
 export async function provenStreet({
   rules = NEWEST_PROTOCOL_VERSION,
@@ -70,7 +69,7 @@ export async function provenStreet({
   return { genesis, context, disk };
 }
 
-/** @returns the commands of dep1 on that ledger; `prove` gives the file, `check` runs `edso verify --json` on one */
+/** Returns the commands of dep1 on that ledger. `prove` returns a proof file, and `check` runs `edso verify --json`. */
 export async function provingDesk(directory: string, genesis: Uint8Array, overrides: CliOverrides) {
   await writeConfig(directory);
   await mkdir(join(directory, "ledger"), { recursive: true });
@@ -105,7 +104,7 @@ export function atDeskOf<Result>(
   );
 }
 
-/** @returns how often each code, or `proven`, came of so many changes of one byte; they pass over every byte in turn */
+/** Changes one byte at a time, going through all bytes in turn, and counts how often each code or `proven` results. */
 export function changedBytes(
   context: LedgerContext,
   proof: Uint8Array,

@@ -1,7 +1,6 @@
 /**
- * What must hold of the claims on an interval's energy, checked from what every member generated and the
- * claims alone: nothing here calls the code under test.
- *
+ * Checks the properties of the claims on an interval's energy, from each member's generation and the claims alone.
+ * Nothing here calls the code under test.
  * @source docs/reference/protocol/market.md, "Provenance"
  */
 import type { IntervalOutcome } from "../../agent/core/market/balance.ts";
@@ -9,7 +8,7 @@ import type { Claims, FuelAmounts, Provenance } from "../../agent/core/market/pr
 import type { MemberId } from "../../agent/core/membership/address.ts";
 import { isLargestRemainder, sum } from "./largestRemainder.ts";
 
-/** Name of a property that does not hold. */
+/** The name of a property that does not hold. */
 export type ClaimViolation =
   | "claims-not-parallel"
   | "claim-not-whole"
@@ -19,17 +18,17 @@ export type ClaimViolation =
   | "claim-of-the-supplier"
   | "excess-not-in-proportion";
 
-/** The order that lists by fuel have. @source docs/reference/protocol/market.md, "Provenance" */
+/**
+ * The order of every list by fuel.
+ * @source docs/reference/protocol/market.md, "Provenance"
+ */
 const ORDER = ["solar", "wind", "hydro", "biogas", "diesel", "battery", "grid-mix", "undeclared"] as const;
 
 /**
- * Checks the claims of one outcome.
- *
- * @param outcome of the interval
- * @param generated of every member, by fuel
- * @param excesses that are claimed to be made of it
- * @param claims on them
- * @returns the properties that do not hold, none for right claims
+ * Returns the properties that the claims of one outcome violate. The list is empty for correct claims.
+ * @param generated Each member's generation by fuel.
+ * @param excesses The surpluses that are said to consist of that generation.
+ * @param claims The claims on those surpluses.
  */
 export function claimViolations(
   outcome: Pick<IntervalOutcome, "positions" | "trades" | "residuals">,
@@ -79,7 +78,7 @@ export function claimViolations(
   return Object.entries(holds).flatMap(([name, isHeld]) => (isHeld ? [] : [name as ClaimViolation]));
 }
 
-/** Each claim in turn is the split of its total over what the ones before it left. */
+/** Checks that each claim in turn is the split of its total over what the earlier claims left. */
 function isWalked(claims: readonly FuelAmounts[], excess: FuelAmounts): boolean {
   let left = excess;
   return claims.every((claim) => {

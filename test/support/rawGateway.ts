@@ -1,4 +1,4 @@
-/** A gateway of the roster that has gone bad: its true key, and gossipsub without our limits. */
+/** A malicious gateway on the roster. It has its real key, and runs gossipsub without edso's limits. */
 import { type GossipSub, type GossipsubOpts, gossipsub, StrictNoSign } from "@chainsafe/libp2p-gossipsub";
 import { type Identify, identify } from "@libp2p/identify";
 import type { Libp2p } from "@libp2p/interface";
@@ -15,16 +15,14 @@ export const TEST_TOPICS = {
   votes: "edso/1/test/votes",
 } as const;
 
-/** Its node, and what gossip brought it. */
+/** The gateway's libp2p node, and the messages that it received by gossip. */
 export type RawGateway = {
   readonly node: Libp2p<{ gossip: GossipSub; identify: Identify }>;
   readonly received: readonly Uint8Array[];
 };
 
 /**
- * @param seat whose key it has, and where it listens
- * @param options gossipsub options that differ from "no limits"
- * @returns the node, started and subscribed
+ * Starts and subscribes a node with the key and address of `seat`. `options` changes gossipsub's unlimited settings.
  */
 export async function startRawGateway(
   seat: { readonly secretKey: Uint8Array; readonly address: string },

@@ -1,6 +1,6 @@
 /**
- * Measures which codes the tests reach. A code counts when the product raises it in a test's process, or when an
- * assertion that holds was given it as what came out, which is how those of other processes are seen.
+ * Measures which error codes the tests reach. A code counts when the product raises it in a test's process. It also
+ * counts when it is the actual value of an assertion that passes, which covers the codes of other processes.
  */
 import { appendFileSync, openSync } from "node:fs";
 
@@ -8,25 +8,25 @@ import { appendFileSync, openSync } from "node:fs";
 export const CODES_FILE = "EDSO_TEST_CODES";
 
 const CAPITALS = /\b[A-Z][A-Z0-9_]{2,}\b/g;
-/** A code as the first argument of what raises it. */
+/** Matches a code that is the first argument of the call that raises it. */
 const RAISED = /\b((?:reject|ignore|note|count|Refused|\w+Error)\(\s*)("[A-Z][A-Z0-9_]+")/g;
-/** A value with more is a list of codes, not an outcome. */
+/** A value with more codes than this is a list of codes, not an outcome. */
 const MOST_IN_OUTCOME = 40;
-/** Of one value: a code stands near its top. */
+/** The most parts of one value that are searched. A code is near the top of a value. */
 const MOST_PARTS = 500;
 
 declare global {
   var noteCodes: ((outcome: unknown) => void) | undefined;
 }
 
-/** @param source of the product @returns the same lines, telling each code that they raise */
+/** Instruments a source of the product so that it reports each code that it raises. The line numbers stay the same. */
 export function tellingCodes(source: string): string {
   return source.replace(RAISED, "$1(globalThis.noteCodes?.($2), $2)");
 }
 
-/** @returns what adds the codes in a value to that file, each once */
+/** Returns a function that appends the codes in a value to the file, each code once. */
 export function codesTo(file: string): (outcome: unknown) => void {
-  // Now: a test may give up its rights.
+  // Open the file now, because a test may drop its privileges later.
   const descriptor = openSync(file, "a");
   const noted = new Set<string>();
   return (outcome) => {

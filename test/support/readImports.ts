@@ -3,14 +3,14 @@ import { type Token, tokens } from "./tokens.ts";
 
 /** One import. */
 export type Import = {
-  /** As written; null when it is computed, so that nobody can say what is imported. */
+  /** The specifier as written, or null if it is computed and therefore unknown. */
   readonly specifier: string | null;
   /** True for `import type` and `export type`, which leave nothing at run time. */
   readonly isTypeOnly: boolean;
   readonly line: number;
 };
 
-/** @param source TypeScript @returns its imports, in order */
+/** Returns the imports of a TypeScript source in order. */
 export function readImports(source: string): readonly Import[] {
   const all = tokens(source);
   return all.flatMap((token, at) => {
@@ -22,7 +22,7 @@ export function readImports(source: string): readonly Import[] {
   });
 }
 
-/** @param all tokens of a file @param at place of a name @returns true when it is a member of what stands before it */
+/** Returns true if the name at index `at` is a member of the expression before it. */
 export function isMember(all: readonly Token[], at: number): boolean {
   const before = all[at - 1];
   return before?.kind === "other" && (before.text === "." || before.text === "?.");

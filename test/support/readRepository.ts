@@ -6,8 +6,8 @@ import { join } from "node:path";
 const READ = /\.ts$/;
 
 /**
- * @param root path of the repository
- * @returns path with `/`, relative to the root → text, empty for what is no TypeScript; without .git and what .gitignore names
+ * Maps each path, relative to `root` and with `/`, to the file's text. The text is empty unless the file is TypeScript.
+ * The result leaves out .git and everything that .gitignore names.
  */
 export function readRepository(root: string): ReadonlyMap<string, string> {
   const isIgnored = ignoring(root);

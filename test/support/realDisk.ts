@@ -13,14 +13,14 @@ import type { CliDependencies } from "../../agent/cli/dependencies.ts";
 import { readerOf } from "../../agent/core/membership/sealedDirectory.ts";
 import type { Identity } from "../../agent/ports/signer.ts";
 
-/** As the agent has them. */
+/** The same functions that the agent uses. */
 export const REAL_DISK: Pick<CliDependencies, "createKeys" | "loadIdentity" | "createVoteJournal"> = {
   createVoteJournal: (directory, key) => createVoteJournal(join(directory, "votes.journal"), key),
   createKeys: async (directory) => identityOf(await createKeys(directory)),
   loadIdentity: async (directory) => identityOf(await loadKeys(directory)),
 };
 
-/** @param keys of a gateway or a GridAdmin @returns who signs with them */
+/** Returns the identity that signs with the keys of a gateway or a GridAdmin. */
 export function identityOf({ ledger, transport, records }: GatewayKeys): Identity {
   const signer = openSigner(ledger);
   const recordsKey = recordsPublicKey(records);

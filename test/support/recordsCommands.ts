@@ -1,4 +1,7 @@
-/** The commands against a street in memory: dep1's API on a socket, readers' calls over its links. */
+/**
+ * Runs commands against a street in memory. The API of dep1 is on a socket, and readers connect over the street's
+ * links.
+ */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { agentClient } from "../../agent/adapters/http/client.ts";
@@ -11,10 +14,10 @@ import { type CliRun, edso, writeConfig } from "./cliWorld.ts";
 import { identityNamed, type RecordsStreet, recordsSecretOf } from "./recordsStreet.ts";
 import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 
-/** @param line words of a command; `--keys NAME` is that test key, and `--genesis` needs no file */
+/** Runs a command line. `--keys NAME` selects the named test key, and `--genesis` needs no file. */
 export type RunLine = (line: string) => Promise<CliRun>;
 
-/** Commands go by the street's clock meanwhile. */
+/** Runs a test with the commands, which use the street's clock. */
 export function withCommands(
   records: RecordsStreet,
   use: (run: RunLine, directory: string) => Promise<void>,

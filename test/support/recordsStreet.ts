@@ -1,4 +1,6 @@
-/** A street of real agents that keeps records, on disks and links in memory. dep1 has a profile of the days before. */
+/**
+ * A street of real agents that keeps records, with disks and links in memory. dep1 has a load profile of earlier days.
+ */
 import * as assert from "uvu/assert";
 import { PACKING } from "../../agent/adapters/records/packing.ts";
 import type { RecordsApi, RecordsOrder } from "../../agent/api/records.ts";
@@ -51,7 +53,7 @@ export const TODAY = Date.UTC(2026, 0, 1) / 1_000;
 export const YESTERDAY: TimeRange = { from: TODAY - DAY_SECONDS, to: TODAY };
 
 export type RecordsStreetOptions = Partial<StreetOptions> & {
-  /** Of the genesis; null for none. */
+  /** The record terms of the genesis, or null for none. */
   readonly terms?: Partial<RecordTerms> | null;
   readonly days?: number;
   readonly world?: (name: string) => Partial<RecordsIo>;
@@ -71,7 +73,7 @@ export function readerNamed(name: string): Reader {
   return readers[name];
 }
 
-/** Gives the test a street in which dep1's days are with their holders, and finds no failure in any log afterwards. */
+/** Runs a test with a street whose holders have dep1's records, and then checks that no log has a failure. */
 export async function withRecords(
   options: RecordsStreetOptions,
   use: (street: RecordsStreet) => Promise<void>,
@@ -95,11 +97,11 @@ export async function withRecords(
 export class RecordsStreet {
   readonly street: MemoryStreet;
   readonly profile: MemoryProfile = memoryProfile();
-  /** All that was handed to a link: gossip, and questions and answers about records. */
+  /** Everything that was sent over a link: gossip, and the requests and answers about records. */
   readonly sent: Uint8Array[] = [];
-  /** Questions about records, and writes of them. */
+  /** Counts the requests about records and the writes of records. */
   work = 0;
-  /** What a gateway makes of its answers. */
+  /** The functions with which malicious gateways change their answers, by name. */
   readonly liars = new Map<string, (answer: RecordsAnswer) => RecordsAnswer>();
   readonly #disks: Record<string, Map<string, Uint8Array>> = {};
   readonly #handlers = new Map<string, RequestHandler>();
@@ -134,12 +136,12 @@ export class RecordsStreet {
   }
 
   async pass(intervals: number): Promise<void> {
-    // Loading the records' code takes time that the clock does not know of.
+    // Loading the code for records takes real time, which the fake clock does not see.
     await import("../../agent/services/records/records.ts");
     const { clock, genesis } = this.street;
     const { intervalMs } = genesis.body;
     if (intervalMs === INTERVAL_MS) return this.street.pass(intervals, {});
-    // Of a long interval only the time around its block.
+    // In a long interval, only the time around its block is simulated.
     for (let passed = 0; passed < intervals; passed += 1) {
       clock.leapTo((Math.floor(clock.nowMs() / intervalMs) + 1) * intervalMs - INTERVAL_MS);
       await clock.advance(graceMs(intervalMs) + 3 * INTERVAL_MS);
@@ -151,12 +153,12 @@ export class RecordsStreet {
     return this.#disks[name];
   }
 
-  /** @returns the running gateways beside dep1 on whose disk that file is */
+  /** Returns the running gateways other than dep1 that have the file on their disks. */
   holders(file: string): readonly string[] {
     return this.running.filter((name) => name !== "dep1" && this.disk(name).has(file));
   }
 
-  /** @returns the slips of a record on that disk */
+  /** Returns the key envelopes of a record on the named gateway's disk. */
   slips(name: string, cid: string): readonly KeyEnvelope[] {
     const read = decode(
       this.disk(name).get(`${cid}.slips`) ?? new Uint8Array(),
@@ -181,7 +183,7 @@ export class RecordsStreet {
     return notices.map(({ code }) => code).filter((code) => code.startsWith("RECORDS"));
   }
 
-  /** @returns `accept`, or the code */
+  /** Submits an order, and returns `accept` or the error code. */
   async order(order: RecordsOrder): Promise<string> {
     const done = await (await this.api()).order(order);
     return done.kind === "accept" ? done.kind : done.code;
@@ -194,7 +196,7 @@ export class RecordsStreet {
     );
   }
 
-  /** @returns that reader's request for dep1's yesterday */
+  /** Returns the named reader's request for dep1's record of yesterday. */
   request(name: string, changes: Partial<AccessRequest> = {}): SignedRequest {
     const { microgridId, gridAdminKey } = this.street.genesis.body;
     const request = {
@@ -215,12 +217,12 @@ export class RecordsStreet {
     return readRecordsAnswer((await this.carry(from, at, encodeQuestion(question)))!);
   }
 
-  /** @returns the rule, or the code */
+  /** Returns the rule that permits a request, or the code of its refusal. */
   async verdict(at: string, signed: SignedRequest): Promise<string> {
     return saidBy(await this.ask(at, { kind: "request", signed }));
   }
 
-  /** @returns the points that this reader gets at that gateway, or the code */
+  /** Returns the samples that the reader gets from the gateway `at`, or the error code. */
   async read(name: string, at: string, span = YESTERDAY): Promise<readonly RecordedSample[] | string> {
     const allowed = await this.ask(at, { kind: "request", signed: this.request(name, { span }) });
     if (allowed.kind !== "allowed") return saidBy(allowed);
@@ -279,7 +281,7 @@ export class RecordsStreet {
   }
 }
 
-/** @returns the code of a refusal, the rule of a permission, else the kind */
+/** Returns the code of a refusal, the rule of a permission, or else the kind of the answer. */
 export function saidBy(answer: RecordsAnswer): string {
   return answer.kind === "refused" ? answer.code : answer.kind === "allowed" ? answer.rule : answer.kind;
 }

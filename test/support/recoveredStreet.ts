@@ -1,4 +1,4 @@
-/** A street of four that lost one for good, and went on in a second epoch. */
+/** A street of four that lost one gateway permanently, and continued in a second epoch. */
 
 import { encodeGenesis } from "../../agent/core/membership/genesis.ts";
 import { MemoryStreet } from "./memoryStreet.ts";
@@ -8,7 +8,9 @@ import { signPolicy, testPolicy } from "./testPolicy.ts";
 const ENERGIES = { dep1: [500, 200], dep2: [0, 400] } as const;
 const LEFT = ["dep1", "dep2", "dep3"];
 
-/** @returns both genesis files, and the ledger of dep1 before and after; `base` is the first epoch's last block */
+/**
+ * Returns both genesis files, and dep1's ledger before and after the recovery. `base` is the first epoch's last block.
+ */
 export async function recoveredStreet(directory: string) {
   const street = new MemoryStreet({ gateways: 4, policiesFrom: (first) => [signPolicy(testPolicy(first))] });
   await street.start();

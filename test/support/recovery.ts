@@ -1,4 +1,6 @@
-/** What a street does that has lost its quorum for good: gateways renounce, the GridAdmin signs, all begin anew. */
+/**
+ * Recovers a street that has permanently lost its quorum. The gateways renounce, the GridAdmin signs, and all restart.
+ */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nodeVerifier } from "../../agent/adapters/signer/nodeVerifier.ts";
@@ -18,24 +20,24 @@ import { emptyVoteJournalDisk, memoryVoteJournal } from "./memoryVoteJournal.ts"
 
 const { verify } = nodeVerifier();
 
-/** Arguments of `edso admin recover` beside the files. */
+/** The arguments of `edso admin recover` other than the files. */
 export type RecoverArguments = {
-  /** Reports by file name, which need not be those of the gateways' names. */
+  /** The reports by file name. The file names need not be the gateways' names. */
   readonly reports: Readonly<Record<string, Uint8Array>>;
-  /** Chain that is given as blocks, or its export; none when null. */
+  /** The chain as blocks or as an export, or null for none. */
   readonly blocks: StoreDisk | Uint8Array | null;
-  /** Name of the key that signs; the GridAdmin's by default. */
+  /** The name of the signing key. The default is the GridAdmin's. */
   readonly key?: string;
   readonly rest?: readonly string[];
 };
 
-/** What becomes of a vote journal whose file is lost: a fresh one, which abstains. */
+/** Replaces a lost vote journal by a new one, with which the gateway abstains. */
 export function loseVoteJournal({ voteDisk }: StreetGateway): void {
   Object.assign(voteDisk, { ...emptyVoteJournalDisk(), written: voteDisk.written });
   voteDisk.abstention = { code: "AMNESIA", reason: "amnesia: there is a key, but no vote journal" };
 }
 
-/** @param street whose gateway does not run @param name of the gateway @returns what it reports, on the disks it has */
+/** Returns the report that a stopped gateway makes from its disks. */
 export function renounceGateway(street: MemoryStreet, name: string): Promise<Renunciation> {
   const { storeDisk, voteDisk, outboxDisk } = street.gateway(name);
   return renounce({
@@ -49,7 +51,7 @@ export function renounceGateway(street: MemoryStreet, name: string): Promise<Ren
   });
 }
 
-/** @param street whose gateways do not run @param names of those that report @returns their reports as files have them */
+/** Returns the reports of the named stopped gateways, encoded as in their files. */
 export async function reportsOf(
   street: MemoryStreet,
   names: readonly string[],
@@ -59,7 +61,10 @@ export async function reportsOf(
   return Object.fromEntries(reports);
 }
 
-/** @param street in its first epoch @param directory for the files @param given reports, blocks and options @returns what the command did; `genesis` is what it wrote */
+/**
+ * Runs `edso admin recover` for a street in its first epoch, and returns its result. `genesis` is the file that it
+ * wrote.
+ */
 export async function adminRecover(
   street: MemoryStreet,
   directory: string,
@@ -84,14 +89,14 @@ export async function adminRecover(
   return { ...run, genesis: async () => Uint8Array.from(await readFile(out)) };
 }
 
-/** @param street to be started with a new genesis file @param encoded the file */
+/** Makes the street's gateways start with a new genesis file. */
 export function adoptGenesis(street: MemoryStreet, encoded: Uint8Array): void {
   const read = openGenesisFile(encoded, verify);
   if (read.kind !== "accept") throw new Error(read.code);
   street.context = chainContext(read.value, verify);
 }
 
-/** As `edso ledger export --format cbor` writes it. */
+/** Encodes the blocks as `edso ledger export --format cbor` does. */
 export function blocksFile({ blocks }: StoreDisk): Uint8Array {
   return Buffer.concat(
     blocks.map(({ height, blockHash, block, certificate }) =>

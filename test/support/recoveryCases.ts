@@ -1,4 +1,7 @@
-/** Recoveries and reports on paper, with real signatures, each part replaceable by what a test wants refused. */
+/**
+ * Builds recoveries and reports with real signatures. A test can replace each part by one that it expects to be
+ * refused.
+ */
 import { encode } from "../../agent/core/codec.ts";
 import { cborPreparedCertificate } from "../../agent/core/consensus/certificateCodec.ts";
 import { signBytesOf } from "../../agent/core/consensus/message.ts";
@@ -21,17 +24,17 @@ import { signMessage } from "./fixtureSignatures.ts";
 import { secretKeyOf } from "./memoryStreet.ts";
 import { quorumOf } from "./testCertificates.ts";
 
-/** @param recovery any @param key whose name signs @returns it, signed */
+/** Signs a recovery with the named key. */
 export function signRecovery(recovery: RecoveryBody, key = "grid-admin"): SignedRecovery {
   return { recovery, signature: signMessage(secretKeyOf(key), recoverySignBytes(recovery)) };
 }
 
-/** @param chain on paper @returns what reports are judged against */
+/** Returns the chain in the form against which reports are validated. */
 export function reportedChain({ context, state, entries }: ChainBuilder): ReportedChain {
   return { context, state, hashAt: (height) => entries[height - 1]?.blockHash ?? ZERO_HASH };
 }
 
-/** @param chain on paper @param name of the reporter @param changes to what it reports @param key whose name signs */
+/** Returns the report of the named gateway with the given changes, signed by the key named `key`. */
 export function reportBy(
   chain: ChainBuilder,
   name: string,
@@ -52,7 +55,7 @@ export function reportBy(
   return { report, signature: signMessage(secretKeyOf(key), reportSignBytes(report)) };
 }
 
-/** @param context with the voters of the block @param assembled the block @param round it was prepared in @param signers by default a quorum */
+/** Returns the proof that a block was prepared in the given round. By default a quorum of its voters signs. */
 export function preparedOf(
   context: LedgerContext,
   assembled: AssembledBlock,

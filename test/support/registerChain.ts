@@ -1,4 +1,4 @@
-/** A chain whose members have any meters, for tests of gaps. Signatures are not checked, but every block is judged. */
+/** A chain whose members have any meters, for tests of gaps. Every block is validated, except for its signatures. */
 
 import * as assert from "uvu/assert";
 import { type Block, encodeBlock, readBlock } from "../../agent/core/ledger/blocks/block.ts";
@@ -38,7 +38,7 @@ export function meterOf(serial: string, role: MeterRole): EnrolledMeter {
   return { serial, role, fuel: role === "generation" ? "solar" : null };
 }
 
-/** A grid-tied chain with one interval in each block. Members that are not silent span their gaps as gateways do. */
+/** A grid-tied chain with one interval in each block. Members that report send catch-up readings as gateways do. */
 export class RegisterChain {
   readonly chain: ChainBuilder;
   readonly #counters = new Map<string, readonly [number, number]>();

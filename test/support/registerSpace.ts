@@ -1,22 +1,22 @@
-/** A device in memory: registers where they were put, and the refusals of a real one. */
+/** The registers of a device in memory, which refuses reads as a real device does. */
 
 import type { RegisterTable } from "../../drivers/definition/register.ts";
 import type { RegisterRead } from "../../drivers/reading/plan.ts";
 import type { ReadRegisters } from "../../drivers/reading/registerAccess.ts";
 import type { BuiltDevice } from "../vectors/builtDevices.ts";
 
-/** A device that is read; what it was asked is kept. */
+/** A readable device that records its requests. */
 export type RegisterSpace = {
   readonly read: ReadRegisters;
   readonly asked: RegisterRead[];
   put(address: number, words: readonly number[], table?: RegisterTable): void;
-  /** Registers that make up one value: a read that begins or ends within is refused. */
+  /** Marks registers as one value, so that a read that begins or ends inside it is refused. */
   bind(address: number, count: number): void;
-  /** Answers a read of exactly this register otherwise than within a block. */
+  /** Makes a read of exactly this register return another value than a read of a block does. */
   putAlone(address: number, word: number, table: RegisterTable): void;
 };
 
-/** @param maxCount longest read it answers @returns an empty device */
+/** Returns an empty device that answers reads of at most `maxCount` registers. */
 export function registerSpace(maxCount = 125): RegisterSpace {
   const tables = { input: new Map<number, number>(), holding: new Map<number, number>() };
   const alone = { input: new Map<number, number>(), holding: new Map<number, number>() };
@@ -46,14 +46,14 @@ export function registerSpace(maxCount = 125): RegisterSpace {
   };
 }
 
-/** @param text of printable ASCII @param registers its length @returns its words, filled with zeros */
+/** Encodes printable ASCII into the given number of registers, padded with zeros. */
 export function textWords(text: string, registers: number): readonly number[] {
   const bytes = Buffer.alloc(registers * 2);
   bytes.write(text, "ascii");
   return Array.from({ length: registers }, (_, index) => bytes.readUInt16BE(2 * index));
 }
 
-/** @param words in hex, by table and address @param space to put them into @returns it */
+/** Puts registers, given in hex by table and address, into `space`, and returns it. */
 export function spaceOf(words: Pick<BuiltDevice, RegisterTable>, space = registerSpace()): RegisterSpace {
   for (const table of ["input", "holding"] as const)
     for (const [address, hex] of Object.entries(words[table] ?? {}))

@@ -1,11 +1,11 @@
-/** Signatures judged once: a rig reads the same blocks a hundred times, and the same bytes get the same verdict. */
+/** Caches signature checks, because a rig reads the same blocks a hundred times. */
 import { createHash } from "node:crypto";
 import type { Verify } from "../../agent/core/signature.ts";
 
-/** Verdicts kept: those of a few streets. */
+/** The size of the cache, which is enough for a few streets. */
 const MOST_VERDICTS = 200_000;
 
-/** @param verify that judges what was not seen yet @returns it, with a memory */
+/** Wraps `verify` so that it checks the same bytes only once. */
 export function rememberedVerify(verify: Verify): Verify {
   const verdicts = new Map<string, boolean>();
   return (publicKey, message, signature) => {

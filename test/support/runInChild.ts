@@ -1,6 +1,6 @@
 /**
- * Entry of a test file's own process: imports the file, runs what it registered, and tells the
- * runner what happened. Arguments: the bundled test file, its source, the report file.
+ * The entry point of a test file's process. It imports the file, runs the registered tests, and reports to the runner.
+ * Its arguments are the bundled test file, its source and the report file.
  */
 import { pathToFileURL } from "node:url";
 import { ownCpuMs } from "./processGroup.ts";

@@ -1,4 +1,4 @@
-/** Runs one test file in a process group of its own, under a time limit, and judges it. */
+/** Runs one test file in its own process group under a time limit, and decides whether it passed. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,11 +13,11 @@ import { killGroup, livingProcesses } from "./processGroup.ts";
 import { readEvents } from "./testEvents.ts";
 import { timeLimitSeconds } from "./timeLimit.ts";
 
-/** One file's judgement, with what it printed. */
+/** The verdict on one file, with its output. */
 export type FileResult = FileJudgement & {
   readonly file: string;
   readonly durationMs: number;
-  /** CPU time of the file and of its processes; 0 when the file did not finish. */
+  /** The CPU time of the file and of its processes, or 0 if the file did not finish. */
   readonly cpuMs: number;
   readonly output: string;
 };
@@ -33,21 +33,16 @@ export type RunOptions = {
 type LeftBehind = Pick<ProcessEnd, "leftRunning" | "isOutputHeld">;
 
 const REPO = fileURLToPath(new URL("../..", import.meta.url));
-/** Kept of the beginning and of the end of a file's output. */
+/** This much is kept of the beginning of a file's output, and as much of its end. */
 const MAX_OUTPUT_CHARACTERS = 64 * 1024;
 /**
- * How often one looks whether the children of a test file have followed it, and how long one waits before each look.
- * Looks are counted, not seconds: where the runner itself gets no time, its children get none either.
+ * How often the runner checks whether the children of a test file have ended, and how long it waits before each check.
+ * It counts checks and not seconds, because the children get no CPU time when the runner gets none.
  */
 const FOLLOW_LOOKS = 100;
 const LOOK_EVERY_MS = 20;
 
-/**
- * @param file path of the test file
- * @param bundle that its program comes from
- * @param options limit and abort
- * @returns its judgement; never throws for its faults
- */
+/** Runs a test file from the bundle, and returns its result. A failure of the file never makes this function throw. */
 export async function runTestFile(
   file: string,
   bundle: TestBundle,
@@ -127,7 +122,7 @@ function exited(child: ChildProcess): Promise<{ exitCode: number | null; signal:
   });
 }
 
-/** Waits a while until the group is empty and the output closed. @returns what is left then */
+/** Waits a limited time until the process group is empty and the output is closed, and returns what is left. */
 async function leftBehind(child: ChildProcess, closed: Promise<void>): Promise<LeftBehind> {
   const groupId = child.pid ?? 0;
   let isOutputHeld = true;

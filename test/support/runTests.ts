@@ -4,7 +4,7 @@ import { bundleTests } from "./bundleTests.ts";
 import { slowestLines } from "./fileTimes.ts";
 import { type FileResult, type RunOptions, runTestFile } from "./runTestFile.ts";
 
-/** What to run. The three groups run beside each other. */
+/** The files to run. The three groups run concurrently. */
 export type TestPlan = {
   /** Files that only compute. About one runs on each core. */
   readonly parallel: readonly string[];
@@ -17,15 +17,18 @@ export type TestPlan = {
 /** The options of each file, and a function that takes the results of all. */
 export type PlanOptions = RunOptions & { readonly onResults?: (results: readonly FileResult[]) => void };
 
-/** Counted tests; a fault of a file as a whole is one failure. */
+/** The test counts. A problem of a file as a whole counts as one failure. */
 export type Totals = { readonly passed: number; readonly failed: number };
 
-/** Files at a time: one more than cores, since each waits for a moment when it begins and ends. With one core it is one. */
+/**
+ * The number of files at a time. It is one more than the cores, because each file idles briefly when it starts and
+ * ends. With a single core it is one.
+ */
 const LANES = availableParallelism() === 1 ? 1 : availableParallelism() + 1;
 /** A waiting file uses about a third of a core. With more lanes, gateways miss their intervals. */
 const ISOLATED_LANES = 2 * availableParallelism();
 
-/** @param plan files @param options of each @param print takes whole lines @returns totals; of no test at all a failure */
+/** Runs the plan, passes whole lines to `print`, and returns the totals. A run without any test counts as a failure. */
 export async function runTests(
   plan: TestPlan,
   options: PlanOptions,
@@ -50,12 +53,12 @@ export async function runTests(
   }
 }
 
-/** @param totals of a run @returns true when something passed and nothing failed */
+/** Returns true if at least one test passed and none failed. */
 export function isPassed(totals: Totals): boolean {
   return totals.passed > 0 && totals.failed === 0;
 }
 
-/** @param totals of a run @returns the closing line */
+/** Returns the last line of a run's output. */
 export function closingLine(totals: Totals): string {
   return `${totals.passed} passed, ${totals.failed} failed`;
 }

@@ -21,9 +21,9 @@ import { FakeClock } from "./fakeClock.ts";
 import { dispatchOf } from "./paperMarket.ts";
 import { inWh, perKwh } from "./plainFigures.ts";
 
-/** A busy device is looked at every 30 s. */
+/** At this pace the agent checks a busy device every 30 s. */
 export const QUARTER_HOURS = { intervalMs: 900_000, timeLapse: 1 } as const;
-/** The places of the home's meters. */
+/** The indexes of the home's meters. */
 export const METERS = { battery: 0, secondBattery: 1, generator: 2, grid: 3 } as const;
 
 const ENROLLED = (["battery", "battery", "diesel", null] as const).map(
@@ -37,7 +37,7 @@ const CONTEXT = ledgerContext(
 /** Implements both a battery's and a generator's driver. */
 export class ScriptedDriver implements Battery, Starter {
   readonly calls: string[] = [];
-  /** The call of that name throws this. */
+  /** The errors that calls throw, by the name of the call. */
   readonly failures = new Map<string, unknown>();
   shown: BatteryState = {
     chargePercent: 81,
@@ -60,7 +60,7 @@ export class ScriptedDriver implements Battery, Starter {
     this.#write("drive", { held: true }, `${action} ${powerW} W ${holdS} s`);
   release = () => this.#write("release", { held: false, on: false });
 
-  /** Returns the calls since the last time. */
+  /** Returns the calls that were made since this method was last called. */
   taken(): string {
     return this.calls.splice(0).join(", ");
   }
@@ -76,7 +76,7 @@ export class ScriptedDriver implements Battery, Starter {
   }
 }
 
-/** 10 kWh and 4 kW with a reserve of 30 %; it can spare 4,500 Wh and take 1,800 Wh. */
+/** Returns a battery of 10 kWh and 4 kW with a reserve of 30 %. It can deliver 4,500 Wh and take 1,800 Wh. */
 export function scriptedBattery(changes: Partial<Omit<OwnBattery, "driver">> = {}) {
   const prices = { discharge: perKwh(150), charge: perKwh(100) };
   return {
@@ -92,7 +92,7 @@ export function scriptedBattery(changes: Partial<Omit<OwnBattery, "driver">> = {
   } as const;
 }
 
-/** 6 kW; its minimum run of five minutes makes 500 Wh. */
+/** Returns a generator of 6 kW. Its minimum run of five minutes generates 500 Wh. */
 export function scriptedGenerator(changes: Partial<Omit<OwnGenerator, "driver">> = {}) {
   return {
     kind: "generator",
@@ -106,7 +106,7 @@ export function scriptedGenerator(changes: Partial<Omit<OwnGenerator, "driver">>
   } as const;
 }
 
-/** It begins at the start of interval 1,000, with all registers at 1,000 Wh. */
+/** The home begins at the start of interval 1,000, with all registers at 1,000 Wh. */
 export class ScriptedHome {
   readonly clock = new FakeClock(FIRST_INTERVAL * QUARTER_HOURS.intervalMs);
   readonly logger = eventLog();

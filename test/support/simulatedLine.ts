@@ -1,4 +1,4 @@
-/** A simulated line as most driver tests want it: three meters of two makes, without think time. */
+/** The simulated bus that most driver tests use. It has three meters of two makes, which answer without delay. */
 import { type UnixMs, unixMs } from "../../agent/core/units.ts";
 import { eastronSdm120 } from "../../drivers/definitions/eastronSdm120.ts";
 import { eastronSdm630 } from "../../drivers/definitions/eastronSdm630.ts";
@@ -16,25 +16,25 @@ export const QUICK_TUNING: Partial<BusTuning> = {
   reopenFirstMs: 20,
   reopenMostMs: 100,
 };
-/** An SDM630 that gives up sooner. */
+/** An SDM630 with a shorter timeout. */
 export const QUICK_SDM630 = {
   ...eastronSdm630,
   timing: { ...eastronSdm630.timing, answerTimeoutMs: 150, gapMs: 5 },
 };
-/** An SDM120 that gives up sooner. */
+/** An SDM120 with a shorter timeout. */
 export const QUICK_SDM120 = {
   ...eastronSdm120,
   timing: { ...eastronSdm120.timing, answerTimeoutMs: 150, gapMs: 5 },
 };
-/** Registers of unit 1, 2 and 3 at start, in Wh. */
+/** The initial registers of units 1, 2 and 3. */
 export const INITIAL_WH = { 1: 5_000_000n, 2: 7_654_321n, 3: 1_000n } as const;
 
-/** @returns the system's time */
+/** Returns the system's time. */
 export function systemNowMs(): UnixMs {
   return unixMs(Date.now());
 }
 
-/** @returns a line with an SDM630 (unit 1, import), an SDM120 (unit 2, export) and an SDM120 (unit 3, import) */
+/** Starts a bus with an SDM630 (unit 1, import) and two SDM120s (unit 2, export, and unit 3, import). */
 export function startThreeMeters(): Promise<SimulatedLine> {
   const none = { importWh: 0n, exportWh: 0n };
   return startSimulatedLine({

@@ -1,4 +1,6 @@
-/** One gateway as an installer sets it up, alone in its microgrid, running as a process of its own. */
+/**
+ * One gateway that is alone in its street. It is set up as an installer would do it, and runs as a separate process.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -8,21 +10,21 @@ import { edso, PROGRAM } from "./demoProcess.ts";
 import { freePorts } from "./freePorts.ts";
 import { until } from "./until.ts";
 
-/** One line of its log. */
+/** One line of the gateway's log. */
 export type LogEvent = { readonly event: string; readonly level: string } & Readonly<Record<string, unknown>>;
 
-/** How it is set up. */
+/** The options of the setup. */
 export type SoloOptions = {
   readonly directory: string;
   readonly line: string;
-  /** As on the command line. */
+  /** The meter, written as on the command line. */
   readonly meter: string;
   /** Further arguments of `edso init`. */
   readonly more?: readonly string[];
   readonly intervalSeconds: number;
 };
 
-/** @param options line, meter and interval @returns its data directory; the program must be bundled */
+/** Sets a gateway up, and returns its data directory. The program must already be bundled. */
 export async function setUpSolo({
   directory,
   line,
@@ -43,13 +45,13 @@ export async function setUpSolo({
   return data;
 }
 
-/** A gateway that runs. */
+/** A running gateway. */
 export class SoloProcess {
   readonly events: LogEvent[] = [];
   readonly #child: ChildProcess;
   readonly #ended: Promise<unknown[]>;
 
-  /** @param data directory of a gateway that was set up */
+  /** Starts the gateway that was set up in the data directory. */
   constructor(data: string) {
     this.#child = spawn(process.execPath, [PROGRAM, "start", "--data", data], {
       env: { ...process.env, EDSO_CLOCK_TRUST: "assume" },
@@ -69,18 +71,18 @@ export class SoloProcess {
     return this.#child.exitCode === null && this.#child.signalCode === null;
   }
 
-  /** @param event name @returns those logged so far */
+  /** Returns the events of that name that were logged so far. */
   named(event: string): readonly LogEvent[] {
     return this.events.filter((logged) => logged.event === event);
   }
 
-  /** @param event name @param count of them in all @param limitMs when to give up, without the test runner */
+  /** Waits until the event has been logged `count` times in all. `limitMs` is for use outside the test runner. */
   async logged(event: string, count: number, limitMs?: number): Promise<void> {
     await until(`${count} × ${event}`, () => this.named(event).length >= count || !this.isRunning, limitMs);
     assert.ok(this.isRunning, "the agent has ended");
   }
 
-  /** Ends it, by default in order. @returns its exit code */
+  /** Stops the gateway, by default cleanly, and returns its exit status. */
   async stop(signal: NodeJS.Signals = "SIGTERM"): Promise<number | null> {
     this.#child.kill(signal);
     const [code] = await this.#ended;

@@ -1,11 +1,10 @@
 /**
- * Reads what `strace -f -y -xx -s BIG -o FILE` wrote of writes and syncs: which began and which ended, in the order in
- * which the kernel stopped the threads for it. Only calls that the tests ask about are read.
- *
+ * Parses the writes and syncs that `strace -f -y -xx -s BIG -o FILE` recorded. It gives their beginnings and ends in
+ * the order in which the kernel stopped the threads for them. It reads only the calls that the tests ask about.
  * @source strace(1), "-f", "-y", "-xx"; a call that another thread interrupts is printed twice, unfinished and resumed
  */
 
-/** Calls that are read. */
+/** The system calls that are parsed. */
 export const TRACED_CALLS = [
   "write",
   "writev",
@@ -16,21 +15,21 @@ export const TRACED_CALLS = [
   "fdatasync",
   "fsync",
 ] as const;
-/** Name of one. */
+/** The name of one such call. */
 export type TracedCall = (typeof TRACED_CALLS)[number];
 
 /** One call. */
 export type TracedEvent = {
   readonly call: TracedCall;
-  /** What the descriptor is, as `-y` says: a path, or `socket:[…]`. */
+  /** The descriptor's target as `-y` prints it: a path, or `socket:[…]`. */
   readonly target: string;
   readonly descriptor: number;
-  /** What was to be written; empty for a sync. */
+  /** The bytes that the call was to write. A sync has none. */
   readonly bytes: Buffer;
-  /** Lines at which it began and ended; the end is null when the trace ends before. */
+  /** The lines at which the call began and ended. The end is null if the trace ends first. */
   readonly beganAt: number;
   readonly endedAt: number | null;
-  /** Null when it did not end. */
+  /** Null if the call did not end. */
   readonly result: number | null;
 };
 
@@ -39,7 +38,7 @@ const RESUMED = new RegExp(`^(\\d+)\\s+<\\.\\.\\. (${TRACED_CALLS.join("|")}) re
 const RESULT = /\)\s+= (-?\d+)/;
 const STRING = /"((?:\\x[0-9a-f]{2})*)"/g;
 
-/** @param text of the whole file @returns its calls by where they began */
+/** Returns the calls of a whole trace file in the order in which they began. */
 export function readTrace(text: string): readonly TracedEvent[] {
   const events: { -readonly [Key in keyof TracedEvent]: TracedEvent[Key] }[] = [];
   const open = new Map<string, number>();

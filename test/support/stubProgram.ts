@@ -1,7 +1,7 @@
 /**
- * Stands for `edso` where only the demo's supervision is tested: `demo` is the real command on stub
- * dependencies, `start` a process with a gateway's outside – a socket, a port, a pid file – and nothing in it.
- * A gateway named in STUB_FAILS ends at once; it tells its commits as lines `height` on its socket.
+ * Replaces `edso` in tests of the demo's supervision. `demo` is the real command on stub dependencies. `start` is a
+ * process that has only a gateway's socket, port and pid file, and writes the height of each commit as a line to its
+ * socket. A gateway that STUB_FAILS names exits at once.
  */
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createConnection, createServer } from "node:net";
@@ -83,7 +83,7 @@ function agentClient(socketPath: string): FollowedGateway {
   };
 }
 
-/** All stub gateways have the same height at the same time: it is the time. */
+/** Runs a stub gateway. Its height follows from the time, so all stub gateways have the same height. */
 function runGateway(configPath: string): void {
   const directory = dirname(configPath);
   const name = directory.split("/").at(-1) ?? "";

@@ -4,7 +4,10 @@ import { closingLine, type Totals } from "./runTests.ts";
 
 const CLOSING_LINE = /^(\d+) passed, (\d+) failed$/;
 
-/** @param path file that holds the sum of earlier runs, or does not exist yet, or is empty @param own totals of this run @returns the new sum, written there @throws Error when the file holds anything else */
+/**
+ * Adds this run's totals to the sum in a file, which may be missing or empty, and returns the new sum.
+ * @throws Error if the file contains anything else.
+ */
 export function addToSum(path: string, own: Totals): Totals {
   const earlier = existsSync(path) ? readSum(path) : { passed: 0, failed: 0 };
   const sum = { passed: earlier.passed + own.passed, failed: earlier.failed + own.failed };

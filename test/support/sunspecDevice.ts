@@ -1,7 +1,9 @@
-/** SunSpec devices in memory, written by hand from the models: a SolarEdge inverter with meters, and what makers get wrong. */
+/**
+ * SunSpec devices in memory, worked out from the specification: a SolarEdge inverter with meters, and makers' mistakes.
+ */
 import { type RegisterSpace, registerSpace, textWords } from "./registerSpace.ts";
 
-/** Registers of one model's body, by their offset from the identifier; the rest is marked as not implemented. */
+/** The registers of one model's body by their offset from the identifier. The others are marked as not implemented. */
 export type Body = Readonly<Record<number, readonly number[]>>;
 
 /** "SunS". */
@@ -9,12 +11,8 @@ const MARKER = [0x5375, 0x6e53] as const;
 const NOT_IMPLEMENTED = 0x8000;
 
 /**
- * Puts models into a device, one after another.
- *
- * @param space to put them into
- * @param address of the first
- * @param models identifier, length and body of each
- * @returns the address after the last
+ * Puts models into a device one after another, starting at `address`, and returns the address after the last.
+ * @param models The identifier, length and body of each model.
  */
 export function putModels(
   space: RegisterSpace,
@@ -30,7 +28,7 @@ export function putModels(
   return at;
 }
 
-/** @returns body of model 1 */
+/** Returns the body of model 1. */
 export function common(maker: string, model: string, serial: string): Body {
   return {
     2: textWords(maker, 16),
@@ -62,10 +60,12 @@ export const METER_BODY: Body = {
   54: [1],
 };
 
-/** Addresses of {@link solarEdge}, from the maker's technical note. */
+/** The addresses in {@link solarEdge}, from the maker's technical note. */
 export const SOLAREDGE = { inverter: 40_069, meterCommon: 40_121, meter: 40_188 } as const;
 
-/** @returns a SolarEdge inverter with one meter: common blocks of 65 registers, so that models stand at odd addresses */
+/**
+ * Returns a SolarEdge inverter with one meter. Its common blocks have 65 registers, so models begin at odd addresses.
+ */
 export function solarEdge(): RegisterSpace {
   const space = registerSpace();
   space.put(40_000, MARKER);
@@ -79,7 +79,9 @@ export function solarEdge(): RegisterSpace {
   return space;
 }
 
-/** @param base of the marker @param models after a common block of 66 registers @returns a device that ends as specified */
+/**
+ * Returns a device with its marker at `base`, a common block of 66 registers, the models and the specified end marker.
+ */
 export function oneDevice(
   base: number,
   models: readonly (readonly [id: number, length: number, body?: Body])[],

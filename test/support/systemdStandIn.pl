@@ -1,8 +1,8 @@
-# Starts a program as systemd starts a service, and prints what it is told, a line a message.
-# Node has no unix datagram sockets, so this is the other end of one.
+# Starts a program as systemd starts a service, and prints each notification from it on one line.
+# This is a Perl script because Node has no Unix datagram sockets.
 #
 # Usage: perl systemdStandIn.pl descriptor|socket SOCKET_PATH PROGRAM ARGUMENT...
-# descriptor: as systemd 253 and later does for OpenFile=PATH:notify; socket: as before.
+# "descriptor" passes the socket as systemd 253 and later do for OpenFile=PATH:notify. "socket" acts as older versions do.
 use strict;
 use warnings;
 use POSIX qw(WNOHANG dup2);

@@ -1,9 +1,9 @@
-/** A directory of its own for one test, removed afterwards. */
+/** Gives a test its own directory, and removes it afterwards. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** @param use what to do in the directory @returns its result; the directory is gone by then */
+/** Runs `use` in a new directory, removes the directory, and returns the result. */
 export async function withTemporaryDirectory<T>(use: (directory: string) => Promise<T>): Promise<T> {
   const directory = await mkdtemp(join(tmpdir(), "edso-test-"));
   try {

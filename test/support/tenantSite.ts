@@ -6,7 +6,7 @@ import { FIRST_INTERVAL } from "./chainBuilder.ts";
 import { moveOf, steps } from "./prepaidSite.ts";
 import { testPolicy } from "./testPolicy.ts";
 
-/** @returns the site, running, after the tenant has moved in */
+/** Returns the running site after the tenant has moved in. */
 export async function tenantSite() {
   const flat = {
     name: "flat-1",
@@ -41,7 +41,7 @@ export async function tenantSite() {
     pass,
     state,
     balance: () => state().money.accounts.get(accountNumbered(1)),
-    /** @returns by how many intervals the ledger is ahead of the clock; 0 while it keeps up */
+    /** Returns by how many intervals the ledger is ahead of the clock. This is 0 while the ledger keeps up. */
     intervalsAhead: () => state().nextInterval - Math.floor(site.clock.nowMs() / QUARTER_MS),
   };
 }

@@ -1,4 +1,4 @@
-/** Certificates with real signatures, of whichever voters and claims a test wants. */
+/** Builds certificates with real signatures, from any voters and with any claims. */
 import { candidates, dsoOf } from "../../agent/core/consensus/candidates.ts";
 import { type ItemList, NO_ITEMS } from "../../agent/core/consensus/item.ts";
 import {
@@ -16,13 +16,13 @@ import { type Height, round as roundOf } from "../../agent/core/units.ts";
 import { signMessage } from "./fixtureSignatures.ts";
 import { secretKeyOf } from "./memoryStreet.ts";
 
-/** Signers of a quorum, by roster order unless others are named. */
+/** Returns the signers of a quorum in roster order. */
 export function quorumOf(context: LedgerContext): readonly MemberId[] {
   const ids = context.voters.voters.map((voter) => voter.id as MemberId);
   return ids.slice(0, quorum(ids.length));
 }
 
-/** @param context of a microgrid @param height of a block @param blockHash its hash @param changes who signs, in which round */
+/** Returns the commit certificate of a block. `changes` selects the signers and the round. */
 export function commitCertificate(
   context: LedgerContext,
   height: Height,
@@ -42,7 +42,7 @@ export function commitCertificate(
   return { height, round: at, blockHash, signers };
 }
 
-/** @param context of a microgrid @param state after the head @param round of the recall @param changes who signs what */
+/** Returns a recall in the given round, for the block that follows `state`. `changes` selects who signs what. */
 export function recallOf(
   context: LedgerContext,
   state: LedgerState,
@@ -68,7 +68,7 @@ export function recallOf(
   return { height, round: at, candidate, signers };
 }
 
-/** @returns COMMITs of those voters, each with a held list of its own */
+/** Returns the COMMITs of those voters, each with its own list of held items. */
 export function signedCommits(
   context: LedgerContext,
   height: Height,
@@ -85,7 +85,7 @@ export function signedCommits(
   return { height, round, blockHash, signers };
 }
 
-/** @returns ROUND_CHANGEs of those voters that prepared nothing, each with a list of its own */
+/** Returns the ROUND_CHANGEs of those voters without a prepared block, each with its own list of held items. */
 export function signedRoundChanges(
   context: LedgerContext,
   state: LedgerState,

@@ -1,4 +1,4 @@
-/** What a test file's process tells the runner while it runs: one JSON line per event, so that a kill loses nothing. */
+/** The events that a test file's process reports to the runner. Each is one JSON line, so that a kill loses nothing. */
 import { appendFileSync, readFileSync } from "node:fs";
 
 /** One thing that happened in a test file. `suite` counts from 0 in order of creation. */
@@ -21,12 +21,12 @@ export type TestEvent =
 /** Takes one event. */
 export type RecordEvent = (event: TestEvent) => void;
 
-/** @param path report file of this process @returns a recorder that has written when it returns */
+/** Returns a function that appends an event to the report file synchronously. */
 export function recordTo(path: string): RecordEvent {
   return (event) => appendFileSync(path, `${JSON.stringify(event)}\n`);
 }
 
-/** @param path report file @returns its events; a last line cut by a kill is left out */
+/** Returns the events of a report file. It ignores a last line that a kill has truncated. */
 export function readEvents(path: string): readonly TestEvent[] {
   const lines = readFileSync(path, "utf8").split("\n");
   return lines.slice(0, -1).map((line) => JSON.parse(line) as TestEvent);

@@ -1,4 +1,4 @@
-/** Policies of test streets: round prices, and each part replaceable by what a test wants. */
+/** Policies for test streets. They have round prices, and a test can replace each part. */
 import {
   type Policy,
   type PriceStep,
@@ -9,14 +9,14 @@ import { type IntervalIndex, intervalIndex, microCoins, pricePerKwh, wh } from "
 import { signMessage } from "./fixtureSignatures.ts";
 import { secretKeyOf } from "./memoryStreet.ts";
 
-/** Prices in micro-coins per kWh: what members trade at, what the supplier asks and what it gives. */
+/** The prices in micro-coins per kWh at which members trade, the supplier sells and the supplier buys. */
 export const TEST_PRICES = {
   trade: pricePerKwh(200_000n),
   supplierSells: pricePerKwh(300_000n),
   supplierBuys: pricePerKwh(80_000n),
 } as const;
 
-/** @param from interval @param prices other than the usual @returns a step of a policy's prices */
+/** Returns a price step that begins at the interval `from`. `prices` replaces the usual prices. */
 export function testStep(
   from: number,
   prices: Partial<Record<keyof typeof TEST_PRICES, bigint>> = {},
@@ -25,7 +25,7 @@ export function testStep(
   return { from: intervalIndex(from), ...TEST_PRICES, ...Object.fromEntries(changed) };
 }
 
-/** @param from first interval @param changes to the usual @returns version 1, in force for a thousand intervals */
+/** Returns version 1 of a policy, which is in force for a thousand intervals starting at `from`. */
 export function testPolicy(from: IntervalIndex | number, changes: Partial<Policy> = {}): Policy {
   return {
     microgridId: "test-street",
@@ -51,10 +51,10 @@ export function testPolicy(from: IntervalIndex | number, changes: Partial<Policy
   };
 }
 
-/** @param policy any @param key name of the key that signs, the Regulator's by default @returns it with a signature */
+/** Signs a policy with the named key, which is the Regulator's by default. */
 export function signPolicy(policy: Policy, key = "regulator"): SignedPolicy {
   return { policy, signature: signMessage(secretKeyOf(key), policySignBytes(policy)) };
 }
 
-/** Energy of a test, for short. */
+/** Converts a number to Wh. */
 export const energyWh = (value: number | bigint) => wh(BigInt(value));

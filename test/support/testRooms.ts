@@ -7,7 +7,7 @@ import { declaresTimeLimit } from "./timeLimit.ts";
 /** Folders below test/ whose files test a rule, a service, a command or the repository, and start no process. */
 const QUICK_FOLDERS =
   /^(unit\/(agent|drivers|firmware-config|released|support|rigs\/image)\/|integration\/services\/|(unit\/)?[^/]+$)/;
-/** `balance.property.test.ts`, `curtail.street.test.ts`: very many cases of rules that have quick tests too. */
+/** Matches files such as `balance.property.test.ts`, which run very many cases of rules that also have quick tests. */
 const MANY_CASES = /\.(property|street)\.test\.ts$/;
 /** Folders whose files start processes or open ports, and spend most of their time waiting. */
 const WAITING_FOLDERS = /^(e2e|contract|integration(?!\/services\/))\//;
@@ -21,19 +21,14 @@ export type PlanFacts = {
   readonly canIsolate: boolean;
 };
 
-/**
- * Returns true when `npm test` runs the file without being asked for it.
- *
- * @param path of a test file, from test/
- */
+/** Returns true when `npm test` runs the file by default. `path` is relative to test/. */
 export function isQuick(path: string, source: string): boolean {
   return QUICK_FOLDERS.test(path) && !MANY_CASES.test(path) && !declaresTimeLimit(source);
 }
 
 /**
- * Returns true when the file starts processes or opens ports, and false when it only computes.
- *
- * @param path of a test file, from test/
+ * Returns true when the file starts processes or opens ports, and false when it only computes. `path` is relative to
+ * test/.
  */
 export function isWaiting(path: string): boolean {
   return WAITING_FOLDERS.test(path);

@@ -1,14 +1,17 @@
 /** How long a test file may take: what its first lines declare (`// time limit: 300 s`), or the default. */
 
-/** Limit of a file that declares none: for what hangs, not for what is slow on a machine that does much else. */
+/** The limit of a file that declares none. It is meant to catch a hang, not a slow run on a busy machine. */
 export const DEFAULT_TIME_LIMIT_SECONDS = 300;
-/** Greatest limit a file may declare. */
+/** The highest limit that a file may declare. */
 export const MAX_TIME_LIMIT_SECONDS = 600;
 
 const LINES_READ = 10;
 const DECLARATION = /^\/\/ time limit: (\d+) s$/;
 
-/** @param source text of a test file @returns its limit in seconds @throws RangeError outside 1 to 600 */
+/**
+ * Returns the time limit of a test file from its text.
+ * @throws RangeError if the limit is outside 1 to 600.
+ */
 export function timeLimitSeconds(source: string): number {
   const declared = declaration(source);
   if (declared === undefined) return DEFAULT_TIME_LIMIT_SECONDS;
@@ -18,7 +21,7 @@ export function timeLimitSeconds(source: string): number {
   return seconds;
 }
 
-/** @param source text of a test file @returns true when it asks for a limit of its own */
+/** Returns true when the text of a test file declares its own limit. */
 export function declaresTimeLimit(source: string): boolean {
   return declaration(source) !== undefined;
 }

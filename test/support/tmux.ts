@@ -15,22 +15,24 @@ export class Tmux {
     this.#directory = directory;
   }
 
-  /** @param command to run in it, in that folder */
+  /** Starts the command in the terminal, with that folder as its working directory. */
   async start(command: readonly string[]): Promise<void> {
     await this.#tmux("new-session", "-d", "-x", "80", "-y", "24", "-c", this.#directory, ...command);
   }
 
-  /** @param text typed as it is; a line ends with `\r` */
+  /** Types the text literally. A line ends with `\r`. */
   async type(text: string): Promise<void> {
     await this.#tmux("send-keys", "-l", "--", text);
   }
 
-  /** @returns all that it has shown, what has scrolled away included */
+  /** Returns everything that the terminal has shown, including the scrollback. */
   async text(): Promise<string> {
     return (await this.#tmux("capture-pane", "-p", "-J", "-S", "-")).replace(/ +$/gm, "").trimEnd();
   }
 
-  /** @param from characters to pass over @returns the rest, once it matches @throws Error with it */
+  /**
+   * Waits until the text after the first `from` characters matches, and returns it. A timeout throws with that text.
+   */
   async shows(wanted: RegExp, limitMs = SHOWN_LIMIT_MS, from = 0): Promise<string> {
     const limit = AbortSignal.timeout(limitMs);
     for (;;) {

@@ -2,7 +2,7 @@
 import { SyntaxKind } from "typescript/unstable/ast";
 import { createScanner } from "typescript/unstable/ast/scanner";
 
-/** One token; `text` of a string or name is with its escapes resolved. */
+/** One token. The `text` of a string or name has its escapes resolved. */
 export type Token = {
   readonly kind: "word" | "string" | "template" | "other";
   readonly text: string;
@@ -10,12 +10,12 @@ export type Token = {
   readonly line: number;
 };
 
-/** Words after which a slash begins a regular expression, as after an operator. */
+/** The keywords after which a slash begins a regular expression, as it does after an operator. */
 const OPERATOR_WORDS: ReadonlySet<string> = new Set(
   "return typeof case in of delete void throw new do else instanceof yield await".split(" "),
 );
 
-/** @param source TypeScript without JSX @returns its tokens in order */
+/** Returns the tokens of a TypeScript source without JSX, in order. */
 export function tokens(source: string): readonly Token[] {
   const scanner = createScanner(true, undefined, source);
   const found: Token[] = [];

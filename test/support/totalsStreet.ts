@@ -33,7 +33,7 @@ export type TotalsLedger = { readonly context: LedgerContext; readonly disk: Sto
 export type StreetPlan = {
   readonly seed: number;
   readonly intervalMs: number;
-  /** At least; the ledger goes on until its first day is closed. */
+  /** The least number of blocks. The ledger continues until its first day is closed. */
   readonly blocks: number;
   /** The most intervals that one block settles. */
   readonly longestBlock: number;
@@ -45,7 +45,7 @@ export type StreetPlan = {
 export const REKEY_AT = 20;
 const MIDNIGHT_MS = Date.UTC(2026, 2, 29);
 
-/** @returns a street of two that begins shortly before a UTC midnight, with outages, late readings and payments */
+/** Returns a street of two that begins shortly before a UTC midnight, with outages, late readings and payments. */
 export async function randomLedger(
   plan: StreetPlan,
 ): Promise<TotalsLedger & { readonly street: MemoryStreet }> {
@@ -94,7 +94,7 @@ export class TotalsGateway {
     this.#name = name;
   }
 
-  /** @returns the same ledger without any totals */
+  /** Returns the same ledger without any totals. */
   withoutTotals(): TotalsGateway {
     return new TotalsGateway(this.ledger, `${this.files.directory}/absent`, this.#name);
   }
@@ -116,7 +116,7 @@ export class TotalsGateway {
     return updateTotals({ ...this.source(), pace });
   }
 
-  /** @returns History's answer as JSON, so that the order of the fields counts too */
+  /** Returns the answer for the History screen as JSON, so that the order of the fields counts too. */
   async sums(edges: readonly number[]): Promise<string> {
     const { context, head, nextInterval, block, history } = this.source();
     const books = new LedgerQueries({
@@ -133,7 +133,7 @@ export class TotalsGateway {
     return JSON.stringify(answer.periods);
   }
 
-  /** @returns what `edso statement --summary` prints from, as JSON, so that the order of the fields counts too */
+  /** Returns the data of `edso statement --summary` as JSON, so that the order of the fields counts too. */
   async summary(from: number, to: number, zone = "UTC", by: CalendarUnit = "day"): Promise<string> {
     const { context, head, block, history } = this.source();
     const source = { kind: "store", head: async () => head, block, history } as LedgerSource;
@@ -144,7 +144,7 @@ export class TotalsGateway {
     return JSON.stringify([summaryView(read, this.#name, calendar), read.isPartial]);
   }
 
-  /** @returns everything that `edso dues` prints from, in its order */
+  /** Returns all the data that `edso dues` prints, in its order. */
   async dues(from: number, to: number, terminal: Display = {}): Promise<unknown> {
     const { context, head, block } = this.source();
     const history = ledgerHistory(memoryStore(this.ledger.disk));
@@ -163,7 +163,7 @@ export class TotalsGateway {
 
 function wishAt(at: number, { next }: LedgerService, chance: number): Wish | undefined {
   const account = memberNamed(next, "dep2").id;
-  // Above 2^53, so that an amount that a JSON number would round is among them.
+  // One amount is above 2^53, where a JSON number would be rounded.
   const amount = microCoins(at === 3 ? 2n ** 53n + 1n : BigInt(at));
   if (at === REKEY_AT) {
     const member = memberNamed(next, "dep1").id;

@@ -1,4 +1,4 @@
-/** Transition tables of the agreement: inputs in order, and what each must put out. */
+/** Runs transition tables for consensus, which list inputs in order with the outputs that each must cause. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { VoterId } from "../../agent/core/consensus/candidates.ts";
@@ -27,10 +27,10 @@ type Proposed = { readonly blockHash: Hash; readonly body: Uint8Array | null };
 
 const VOTERS = voterIds(4);
 
-/** One input, and the words of its outputs. */
+/** One input, and the short texts of its outputs. */
 export type Transition = readonly [input: InstanceInput, outputs: readonly string[]];
 
-/** Sequences of transitions by what they show, each from a fresh instance of four voters. */
+/** Sequences of transitions by test title. Each starts from a new instance with four voters. */
 export type TransitionTable = Readonly<
   Record<
     string,
@@ -38,7 +38,7 @@ export type TransitionTable = Readonly<
   >
 >;
 
-/** @param name of the suite @param table to play, each sequence as one test; the caller runs the suite */
+/** Returns a suite with one test for each sequence of the table. The caller runs the suite. */
 export function transitionSuite(name: string, table: TransitionTable): ReturnType<typeof suite> {
   const transitions = suite(name);
   for (const [what, { self = "v2", isVoter = true, rows }] of Object.entries(table)) {
@@ -53,7 +53,7 @@ export function transitionSuite(name: string, table: TransitionTable): ReturnTyp
 
 const A = block("a");
 
-/** Inputs as transition tables name them; block A where none is named. */
+/** The inputs as the transition tables name them. They refer to block A unless they name another. */
 export const begin: InstanceInput = { kind: "begin" };
 
 export function message(sent: Message): InstanceInput {
@@ -94,13 +94,13 @@ export function mandate(
   );
 }
 
-/** A fresh proposal of a round by its DSO, justified. */
+/** Returns a new, justified proposal by the round's DSO. */
 export function proposal(at: number, of: Proposed = A): Proposal {
   const dso = VOTERS[at % VOTERS.length] ?? "";
   return proposalBy(dso, at, of, at === 0 ? null : mandate(at, dso));
 }
 
-/** Block A, prepared in round 0, proposed again. */
+/** Returns a proposal that repeats block A, which was prepared in round 0. */
 export function again(at: number, of: Proposed = A): Proposal {
   const dso = VOTERS[at % VOTERS.length] ?? "";
   return proposalBy(dso, at, of, mandate(at, dso, PREPARED));

@@ -1,26 +1,26 @@
 /**
- * What the transport contract does with a street: starts it, speaks in it, and knows who has heard what.
- * The first word of a message says how its receivers judge it.
+ * Lets the transport's contract tests start a street, publish in it, and see which gateway received what. The first
+ * word of a message selects the verdict of its receivers.
  */
 import { accept, ignore, reject, type Verdict } from "../../agent/core/verdict.ts";
 import type { Channel, GossipValidator, Received } from "../../agent/ports/transport.ts";
 import type { TransportStreet } from "./transportStreet.ts";
 
-/** One message as a judge saw it. */
+/** One message as a validator received it. */
 export type Arrived = { readonly text: string; readonly channel: Channel; readonly peerId: string };
 
-/** A street, and what was heard in it. */
+/** A street, and the messages that its gateways received. */
 export type Party = {
   readonly street: TransportStreet;
   readonly arrived: (name: string) => readonly Arrived[];
   readonly start: (...names: readonly string[]) => Promise<void>;
   readonly connected: (...pairs: readonly (readonly [string, string])[]) => Promise<void>;
   readonly publish: (name: string, text: string, channel?: Channel) => Promise<number>;
-  /** Waits until `name` has judged `text`. */
+  /** Waits until `name` has validated `text`. */
   readonly heard: (name: string, text: string) => Promise<void>;
 };
 
-/** @param street transports that are not started @returns the street with an inbox per gateway */
+/** Gives each gateway of the street an inbox. The transports must not have started. */
 export function partyIn(street: TransportStreet): Party {
   const inboxes = new Map<string, Arrived[]>();
   const arrived = (name: string) => inboxes.get(name) ?? [];
@@ -66,7 +66,7 @@ function verdictOf(text: string): Verdict<null> {
   }
 }
 
-/** @returns true when the transport of `from` says that it is connected with `to` */
+/** Returns true when the transport of `from` reports that it is connected to `to`. */
 export function isConnected(street: TransportStreet, from: string, to: string): boolean {
   const { peerId } = street.gateway(to);
   return street

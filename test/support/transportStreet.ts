@@ -10,13 +10,13 @@ import { liveClock } from "./liveClock.ts";
 import { MemoryHub } from "./memoryTransport.ts";
 import { until } from "./until.ts";
 
-/** Who lives in a street. */
+/** The gateways of a street and their links. */
 export type StreetPlan = {
   /** Gateways that have one another in their roster. */
   readonly gateways: readonly string[];
-  /** Pairs that can reach each other; every pair when left out. */
+  /** The pairs that can reach each other. By default all pairs can. */
   readonly links?: readonly (readonly [string, string])[];
-  /** The roster knows them by a name, not by an IP address. */
+  /** If true, the roster has host names and not IP addresses. */
   readonly isNamed?: boolean;
   /** Gateways that have the street in their roster, but are in nobody's. */
   readonly strangers?: readonly string[];
@@ -28,25 +28,22 @@ export type StreetGateway<T extends Transport = Transport> = {
   readonly transport: T;
   readonly faults: readonly unknown[];
   readonly log: ReturnType<typeof eventLog>;
-  /** The address others dial; empty in memory. */
+  /** The address that others dial. It is empty for a street in memory. */
   readonly address: string;
   readonly secretKey: Uint8Array;
 };
 
-/** Transports that are not started, and how to wait for what they do. */
+/** Transports that have not started, and a way to wait for their effects. */
 export type TransportStreet<T extends Transport = Transport> = {
   readonly gateway: (name: string) => StreetGateway<T>;
   readonly until: (what: string, holds: () => boolean) => Promise<void>;
-  /** From now on the gateways see no time pass, so that a pace is kept to on a machine of any speed. */
+  /** Stops the gateways' clocks, so that rate limits behave the same on a machine of any speed. */
   readonly holdTime: () => void;
   /** Stops every transport. */
   readonly close: () => Promise<void>;
 };
 
-/**
- * @param plan who lives in the street
- * @returns the street over libp2p on 127.0.0.1; PeerIds ascend in the order of the names, so the first named dials
- */
+/** Returns a street over libp2p on 127.0.0.1. PeerIds ascend in the order of the names, so the first named dials. */
 export async function openLibp2pStreet(plan: StreetPlan): Promise<TransportStreet<Libp2pTransport>> {
   const names = [...plan.gateways, ...(plan.strangers ?? [])];
   const ports = await freePorts(names.length);
@@ -93,7 +90,7 @@ export async function openLibp2pStreet(plan: StreetPlan): Promise<TransportStree
   };
 }
 
-/** @param plan who lives in the street @returns the street in memory, on a fake clock that `until` moves */
+/** Returns a street in memory, on a fake clock that `until` moves. */
 export async function openMemoryStreet(plan: StreetPlan): Promise<TransportStreet> {
   const clock = new FakeClock();
   const hub = new MemoryHub(clock);
@@ -116,7 +113,7 @@ export async function openMemoryStreet(plan: StreetPlan): Promise<TransportStree
         await clock.advance(1);
       }
     },
-    // It moves by a few milliseconds a request.
+    // The fake clock moves by only a few milliseconds for each request.
     holdTime: () => {},
     close: async () => {
       await Promise.all([...gateways.values()].map(({ transport }) => transport.stop()));
@@ -124,7 +121,7 @@ export async function openMemoryStreet(plan: StreetPlan): Promise<TransportStree
   };
 }
 
-/** @param index 0 to 255 @returns a seed for an Ed25519 key, the same each time */
+/** Returns a fixed seed for an Ed25519 key, for each index from 0 to 255. */
 export function seedOf(index: number): Uint8Array {
   return new Uint8Array(32).fill(index + 1);
 }

@@ -1,4 +1,4 @@
-/** Two terminal devices back to back, made by socat: what goes in at one comes out at the other. */
+/** Connects two terminal devices back to back with socat, so that what is written to one can be read from the other. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { access, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -16,7 +16,7 @@ export type TtyPair = {
   close(): Promise<void>;
 };
 
-/** @returns both ends, there @throws Error when socat makes none */
+/** Creates the pair, and waits until both ends exist. Throws if socat does not create them. */
 export async function openTtyPair(): Promise<TtyPair> {
   const directory = await mkdtemp(join(tmpdir(), "edso-ttys-"));
   const near = join(directory, "ttyA");
@@ -31,10 +31,10 @@ export async function openTtyPair(): Promise<TtyPair> {
   return { directory, near, far, close };
 }
 
-/** A device passed through TCP, byte by byte, as serial servers do. */
+/** A device that is forwarded over TCP byte by byte, as a serial server does. */
 export type PassedThrough = { readonly port: number; close(): Promise<void> };
 
-/** @param device to pass through @returns the TCP port it is found at, listening */
+/** Forwards the device over TCP, and waits until the port listens. */
 export async function passThroughTcp(device: string): Promise<PassedThrough> {
   const [port = 0] = await freePorts(1);
   const socat = spawn(
@@ -48,7 +48,7 @@ export async function passThroughTcp(device: string): Promise<PassedThrough> {
   return { port, close: () => ended(socat) };
 }
 
-/** @param child that says something on stderr when it is ready @param text of it @throws Error when it ends before */
+/** Waits until the child prints the text on stderr, and throws if it ends first. */
 export function said(child: ChildProcess, text: string): Promise<void> {
   return new Promise((resolve, reject) => {
     let told = "";
@@ -60,7 +60,7 @@ export function said(child: ChildProcess, text: string): Promise<void> {
   });
 }
 
-/** @param child to end */
+/** Ends the child process, and waits until it has exited. */
 export function ended(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve();
   return new Promise((resolve) => {

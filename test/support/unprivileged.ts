@@ -1,4 +1,4 @@
-/** Nothing is closed to root: a test of permissions gives that up for a moment. */
+/** Drops root's privileges temporarily, because file permissions do not apply to root. */
 
 const NOBODY = 65_534;
 

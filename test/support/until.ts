@@ -1,17 +1,18 @@
-/** Waiting in tests: for a statement to hold, never for a time to pass. */
+/** Lets tests wait for a condition instead of a fixed time. */
 import { setTimeout as sleep } from "node:timers/promises";
 
 const POLL_MS = 10;
-/** After this long the statement is printed, so that a file that is killed at its time limit says what it waited for. */
+/**
+ * After this time the condition is printed, so that a file that is killed at its time limit shows what it waited for.
+ */
 const TOLD_AFTER_MS = 10_000;
 
 /**
- * Waits as long as the test file may take: how fast the machine is decides nothing.
- *
- * @param what the statement in words
- * @param holds asked every 10 ms
- * @param limitMs when to give up, for a program that runs without the test runner
- * @throws Error when it does not hold in `limitMs`
+ * Waits for a condition as long as the test file may run, so that the machine's speed does not affect the result.
+ * @param what A description of the condition.
+ * @param holds This is called every 10 ms.
+ * @param limitMs A limit for programs that run without the test runner.
+ * @throws Error if the condition does not hold within `limitMs`.
  */
 export async function until(
   what: string,

@@ -1,4 +1,4 @@
-/** A street on paper whose households decide. */
+/** A chain whose households vote on proposals. */
 
 import type { Council } from "../../agent/core/council/council.ts";
 import { type Motion, motionHash } from "../../agent/core/council/motion.ts";
@@ -17,10 +17,10 @@ import { ChainBuilder, FIRST_INTERVAL, signTransaction, testContext } from "./ch
 import { keyOf, nextWith } from "./governedChain.ts";
 import { signPolicy, testPolicy } from "./testPolicy.ts";
 
-/** Who signs, by name, and what. */
+/** The name of a signer, and the content that it signs. */
 export type Word = readonly [name: string, content: TransactionContent];
 
-/** `dep1` … under a policy; more than half carry a proposal, within four intervals. */
+/** The homes from `dep1` on, under a policy. A proposal needs more than half of them within four intervals. */
 export class VotingStreet extends ChainBuilder {
   constructor(homes = 5, share: Majority | null = [1, 2], changes: Partial<GenesisBody> = {}) {
     super(
@@ -41,14 +41,14 @@ export class VotingStreet extends ChainBuilder {
     return this.state.council!;
   }
 
-  /** Such as `1 carried`, of all blocks. */
+  /** The decisions of all blocks, such as `1 carried`. */
   get decided(): readonly string[] {
     return this.blocks
       .flatMap(({ block }) => block.body.decisions ?? [])
       .map(({ number, outcome }) => `${number} ${outcome}`);
   }
 
-  /** One block, judged and read back. @returns what came of each word, in their order */
+  /** Appends one block that is validated and read back. Returns each transaction's refusal or null, in their order. */
   say(...words: readonly Word[]): readonly (string | null)[] {
     const signed = words.map(([name, content], at) => {
       const signer = name === GRID_ADMIN ? name : homeId(name);
@@ -64,7 +64,7 @@ export class VotingStreet extends ChainBuilder {
     return signed.map((one) => outcomes[ordered.indexOf(one)] ?? null);
   }
 
-  /** One block of the votes of these homes, by their numbers. */
+  /** Appends one block with the votes of these homes, which are given by their numbers. */
   vote(number: number, isYes: boolean, ...homes: readonly (number | string)[]): readonly (string | null)[] {
     const open = this.council.open.find((one) => one.number === number);
     const act = { kind: "vote", number, isYes, motion: open ? motionHash(open.motion) : ZERO_HASH } as const;
@@ -75,7 +75,7 @@ export class VotingStreet extends ChainBuilder {
     );
   }
 
-  /** `dep1` proposes, two more agree, and it comes into force. */
+  /** Lets `dep1` propose the motion and two more homes agree, so that it comes into force. */
   carry(motion: Motion): void {
     this.say(["dep1", proposing(motion)]);
     this.vote(this.council.proposed, true, 2, 3);

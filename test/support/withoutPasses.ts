@@ -1,9 +1,9 @@
-/** For a relay whose streets invite nobody. */
+/** Options for a relay whose streets invite nobody. */
 import type { RegisterOptions } from "../../agent/adapters/transport/relay/relayRegister.ts";
 import { ZERO_HASH } from "../../agent/core/hash.ts";
 import type { RelayedStreet } from "../../agent/ports/relay.ts";
 
-/** @returns what a relay needs to serve these members, and to believe no pass */
+/** Returns the options with which a relay serves these members and accepts no pass. */
 export function withoutPasses(
   streets: readonly Pick<RelayedStreet, "name" | "members">[],
 ): Omit<RegisterOptions, "clock"> {

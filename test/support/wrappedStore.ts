@@ -1,8 +1,8 @@
-/** A ledger store that passes everything on, but for what a test puts in the way. */
+/** Wraps a ledger store so that a test can replace some of its methods. */
 import type { LedgerStore } from "../../agent/ports/ledgerStore.ts";
 import { blocksOneByOne } from "./memoryStore.ts";
 
-/** @param store what it passes on to @param changes what it does itself @returns the wrapped store */
+/** Returns a store that forwards every call except those in `changes`. */
 export function wrappedStore(store: LedgerStore, changes: Partial<LedgerStore>): LedgerStore {
   const wrapped: LedgerStore = {
     get verified() {

@@ -1,7 +1,7 @@
-/** A transport that passes everything on, but for what a test puts in the way. */
+/** Wraps a transport so that a test can replace some of its methods. */
 import type { Transport } from "../../agent/ports/transport.ts";
 
-/** @param transport what it passes on to @param changes what it does itself @returns the wrapped transport */
+/** Returns a transport that forwards every call except those in `changes`. */
 export function wrappedTransport(transport: Transport, changes: Partial<Transport>): Transport {
   return {
     maxAnswerBytes: transport.maxAnswerBytes,

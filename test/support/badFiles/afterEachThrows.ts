@@ -1,4 +1,4 @@
-/** Its `after.each` hook throws. */
+/** This file's `after.each` hook throws. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 

@@ -1,4 +1,4 @@
-/** Its `after` hook throws. */
+/** This file's `after` hook throws. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 

@@ -1,4 +1,4 @@
-/** Its `before.each` hook throws. */
+/** This file's `before.each` hook throws. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 

@@ -1,4 +1,4 @@
-/** Its `before` hook throws. */
+/** This file's `before` hook throws. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 

@@ -1,4 +1,4 @@
-/** A table without rows: its suite has no test. */
+/** This file's table has no rows, so its suite has no test. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 

@@ -1,2 +1,2 @@
-/** Leaves with success before anything is registered. */
+/** Exits with status 0 before it registers a test. */
 process.exit(0);

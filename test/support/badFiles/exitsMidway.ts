@@ -1,4 +1,4 @@
-/** Leaves with success in the middle. */
+/** Exits with status 0 in the middle of its tests. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 

@@ -1,4 +1,4 @@
-/** A file the runner must judge good: two suites, hooks, a resource that is closed. */
+/** The runner must pass this file. It has two suites, hooks, and a resource that it closes. */
 import { createServer, type Server } from "node:net";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,4 +1,4 @@
-/** Its second test lets nothing else run, far beyond any limit; it ends at all so that nobody's crash leaves it spinning. */
+/** The second test blocks the event loop far beyond any limit. It ends eventually, in case the runner has crashed. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 

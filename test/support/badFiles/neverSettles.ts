@@ -1,4 +1,4 @@
-/** Awaits what nobody will settle: Node ends the process by itself, with code 0 if nobody looks. */
+/** Awaits a promise that never settles. Node then ends the process, with status 0 unless something checks for this. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 

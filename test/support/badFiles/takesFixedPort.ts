@@ -11,7 +11,7 @@ const GIVE_UP_MS = 120_000;
 const marks = process.env.EDSO_TEST_MARKS ?? "";
 const test = suite("takes a fixed port");
 
-test("holds the port while the other run does", async () => {
+test("holds the port while the other run holds it too", async () => {
   const server = createServer().listen(PORT, "127.0.0.1");
   await once(server, "listening");
   try {

@@ -1,4 +1,4 @@
-/** Fails when another run of this file, started by the same runner, is going on. */
+/** Fails if the same runner is running this file a second time at the same moment. */
 import { mkdirSync, rmdirSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
