@@ -1,4 +1,4 @@
-/** A member that lies: takes what its own sound code would publish, and publishes something else. */
+/** A Byzantine member, which replaces the messages that its honest code would publish. */
 import type { Message } from "../../../agent/core/consensus/message.ts";
 import type { ChainEntry } from "../../../agent/core/ledger/chain/chain.ts";
 import type { SignedTransaction } from "../../../agent/core/ledger/state/transaction.ts";
@@ -16,7 +16,7 @@ import { VotingLies } from "./votingLies.ts";
 
 const REPLAYS_KEPT = 20;
 
-/** The lies of one member. */
+/** Applies the Byzantine behaviours of one member. */
 export class Adversary {
   readonly #lies: readonly Lie[];
   readonly #draw: Draw;
@@ -32,7 +32,7 @@ export class Adversary {
     this.#votes = new VotingLies({ street, lies, draw, tells });
   }
 
-  /** @param gateway that lies @param said as its code would publish it @param wire the same in bytes @returns what leaves instead */
+  /** Returns the messages to send in place of the honest message `said`, whose encoding is `wire`. */
   publish(gateway: Gateway, said: Said, wire: Uint8Array): readonly Outgoing[] {
     const honest: Outgoing = { said, wire, to: TO_ALL };
     if (this.#tells("silent")) return [];
@@ -46,7 +46,7 @@ export class Adversary {
     return this.#tells("mutate") ? withPast.flatMap((outgoing) => this.#mutated(outgoing)) : withPast;
   }
 
-  /** @param gateway that lies @param message it has just heard @returns votes that its code would not have cast */
+  /** Answers a received message with votes that honest code would not cast. */
   heard(gateway: Gateway, message: Message): readonly Outgoing[] {
     if (message.kind !== "proposal" || !this.#tells("vote-for-all")) return [];
     return this.#votes.votesFor(gateway, message);
@@ -65,7 +65,7 @@ export class Adversary {
     }
   }
 
-  /** One transaction to one half, another under the same sequence to the other. */
+  /** Sends one transaction to half of the street, and another with the same sequence number to the rest. */
   #transaction(gateway: Gateway, signed: SignedTransaction, honest: Outgoing): readonly Outgoing[] {
     if (!this.#tells("two-transactions")) return [honest];
     const { sequence, content } = signed.transaction;
@@ -79,17 +79,17 @@ export class Adversary {
     ];
   }
 
-  /** @param gateway that is asked for the next block @returns one that nobody decided, of a member that lies so */
+  /** Answers a request for the next block with a block that was never decided, if the member has that behaviour. */
   uncertified(gateway: Gateway): ChainEntry | undefined {
     return this.#tells("false-sync") ? uncertifiedBlock(gateway, gateway.context) : undefined;
   }
 
-  /** @returns true when it puts a message on the topic that every release listens to, whatever it needs */
+  /** Returns true if the member publishes on the topic of all releases, whichever release the message needs. */
   takesWrongTopic(): boolean {
     return this.#tells("wrong-topic");
   }
 
-  /** Some places hear bytes that are not what was signed. */
+  /** Sends some gateways bytes that differ from the signed ones. */
   #mutated(outgoing: Outgoing): readonly Outgoing[] {
     const { wire } = outgoing;
     const bent = Uint8Array.from(wire);

@@ -1,7 +1,4 @@
-/**
- * Books of the street's bids, kept without the product's: which stand, and whether an auction came out as its rule
- * says when every price is tried.
- */
+/** Tracks the active bids independently of the production code, and checks each auction by trying every price. */
 
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import type { SettledTransaction } from "../../../agent/core/ledger/settlement/settledTransaction.ts";
@@ -21,17 +18,17 @@ import { chargesAll } from "../../support/marketProperties.ts";
 import { excessFuels } from "./fuelsByHand.ts";
 import type { RosterByHand } from "./rosterBook.ts";
 
-/** One book. */
+/** Checks the bids and auctions of one run. */
 export class BidBook {
   readonly #roster: () => RosterByHand;
   readonly #standing = new Map<string, { readonly member: MemberId; readonly bid: Bid }>();
 
-  /** @param roster gives who takes part in the block that is entered */
+  /** `roster` returns the members of the block that is being checked. */
   constructor(roster: () => RosterByHand) {
     this.#roster = roster;
   }
 
-  /** @returns what is wrong with what became of a bid; `nextInterval` after the block's intervals */
+  /** Checks the result of a bid and returns the errors. `nextInterval` follows the block's last interval. */
   enterTransaction({ signed, refusal }: SettledTransaction, nextInterval: number): readonly string[] {
     const { signer, content } = signed.transaction;
     if (content.kind !== "bid") return [];
@@ -48,7 +45,7 @@ export class BidBook {
     return isDue === (refusal === null) ? [] : [`bid of ${signer} ${refusal ?? "taken"}`];
   }
 
-  /** @returns what is wrong with an auctioned interval */
+  /** Checks an auctioned interval and returns the errors. */
   enterInterval(settled: SettledInterval, input: BalanceInput, policy: Policy): readonly string[] {
     const { interval, outcome, settlement } = settled;
     const auction = this.#auctionOf(input, policy);
@@ -60,14 +57,14 @@ export class BidBook {
     return faults.map((fault) => `auction of ${interval}: ${fault}`);
   }
 
-  /** What is over goes with the interval that it ends with, and so does what somebody bid who has left. */
+  /** Drops the bids that end with this interval, and the bids of members that have left. */
   closeInterval(interval: number): void {
     const { members } = this.#roster();
     for (const [key, { member, bid }] of this.#standing)
       if (!members.has(member) || (bid.to !== null && bid.to <= interval + 1)) this.#standing.delete(key);
   }
 
-  /** @returns what the state says of the bids that these books do not */
+  /** Lists the differences between the bids in the state and the expected bids. */
   differences({ bids }: LedgerState): readonly string[] {
     const text = (list: Iterable<{ readonly member: MemberId; readonly bid: Bid }>) =>
       [...list]

@@ -1,4 +1,4 @@
-/** Plants one bug after another in a copy of the sources and runs seeds until one of them shows it. */
+/** Plants each bug in a copy of the sources, and runs seeds until one of them detects it. */
 
 import { withPlantedBug } from "../../support/plantedBug.ts";
 import { AGREEMENT_BUGS } from "./bugs/agreementBugs.ts";
@@ -22,10 +22,10 @@ import type { SeedResult } from "./runSeed.ts";
 import type { SeedSpec } from "./scenario.ts";
 import { sharedWorkPlugin } from "./sharedWorkPlugin.ts";
 
-/** The first seed that shows a bug. */
+/** The first seed that detects a bug. */
 export type Catch = { readonly spec: SeedSpec; readonly fault: string; readonly seedsTried: number };
 
-/** All that are planted. */
+/** All planted bugs. */
 export const BUGS: readonly PlantedBug[] = [
   ...AGREEMENT_BUGS,
   ...CENSORSHIP_BUGS,
@@ -49,7 +49,7 @@ const FAULT_CHARACTERS = 90;
 
 type RunSeedModule = { readonly runSeed: (spec: SeedSpec) => SeedResult };
 
-/** @param bug to plant @param most seeds of each hunt @returns the first seed that shows it, null when none does */
+/** Runs up to `most` seeds of each hunt, and returns the first that detects the bug, or null. */
 export function catchBug(bug: PlantedBug, most: number): Promise<Catch | null> {
   const hunt = ({ runSeed }: RunSeedModule): Catch | null => {
     let seedsTried = 0;
@@ -72,7 +72,7 @@ export function catchBug(bug: PlantedBug, most: number): Promise<Catch | null> {
   return withPlantedBug("test/rigs/sim/runSeed.ts", bug.patches, hunt, [sharedWorkPlugin()]);
 }
 
-/** @param pattern part of the names of the bugs to plant @param most seeds of each hunt @param print a line */
+/** Plants every bug whose name contains `pattern`, and runs up to `most` seeds of each of its hunts. */
 export async function runBugs(
   pattern: string,
   most: number,

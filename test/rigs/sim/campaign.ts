@@ -1,21 +1,21 @@
 /**
- * Campaigns add up: each chunk of seeds is one line of a file, with the digest of the sources it ran on. A campaign
- * that is started again runs what the file lacks for the sources as they are.
+ * Resumable campaigns. Each chunk of seeds is stored as one line of a file, with the digest of the sources that it ran
+ * on. A restarted campaign runs only the chunks that are missing for the current sources.
  */
 import type { Chunk, ChunkResult } from "./chunk.ts";
 import type { Mode } from "./scenario.ts";
 import { mergedTallies, type Tally, tallyLines } from "./tally.ts";
 
-/** One line of the file. */
+/** One line of a campaign file. */
 export type CampaignLine = ChunkResult & { readonly sources: string };
 
-/** Seeds of one line. */
+/** The number of seeds in one line. */
 export const CHUNK_SEEDS = 50;
 
-/** What a run of seeds depends on. */
+/** The sources that determine the result of a seed. */
 export const SOURCES = ["agent/core", "agent/services", "test/rigs/sim"] as const;
 
-/** @param wanted seeds @param lines done before @param sources as they are @returns the chunks still to run */
+/** Returns the chunks of `wanted` that `lines` does not yet cover for the current sources. */
 export function chunksLeft(wanted: Chunk, lines: readonly CampaignLine[], sources: string): readonly Chunk[] {
   const done = new Set<number>();
   for (const { chunk, sources: ranOn } of lines) {
@@ -36,7 +36,7 @@ export function chunksLeft(wanted: Chunk, lines: readonly CampaignLine[], source
   return chunks;
 }
 
-/** @param lines of a campaign @returns totals by mode and members, failed seeds, and the rate per core */
+/** Formats a campaign's totals by mode and street size, its failed seeds, and its rate per core. */
 export function reportLines(lines: readonly CampaignLine[]): readonly string[] {
   const tallies = mergedTallies(lines.flatMap((line) => line.tallies as Tally[]));
   const versions = new Set(lines.map((line) => line.sources));

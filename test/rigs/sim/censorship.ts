@@ -1,6 +1,6 @@
 /**
- * What a seed of mode "censor" is made of: a sound network, members that want to keep others' items out of blocks or
- * have honest DSOs recalled, and an onlooker that knows what every block must hold.
+ * The parts of mode "censor". The network is reliable, and Byzantine members try to keep other members' items out of
+ * blocks or to have honest DSOs recalled. A checker knows what every block must contain.
  */
 import { type ItemList, itemListOf } from "../../../agent/core/consensus/item.ts";
 import type { Block } from "../../../agent/core/ledger/blocks/block.ts";
@@ -21,7 +21,7 @@ import type { Gateway } from "./gateway.ts";
 import type { Lie } from "./lies.ts";
 import type { Scenario } from "./scenario.ts";
 
-/** Lies of those who censor, or depose DSOs by what they send and when. */
+/** The behaviours that censor items, or that cause recalls through the content and timing of messages. */
 export const CENSOR_LIES = [
   "omit-readings",
   "omit-transactions",
@@ -32,18 +32,18 @@ export const CENSOR_LIES = [
   "silent",
 ] as const satisfies readonly Lie[];
 
-/** Longest one-way delay of a street in which every sound reading is everywhere by the middle of the grace. */
+/** The longest one-way delay at which every honest reading reaches all gateways by the middle of the grace period. */
 const TIMELY_DELAY_MS = 100;
-/** A transaction is everywhere, whatever way it takes. */
+/** After this time, a transaction has reached all gateways by any route. */
 const WELL_BEFORE_MS = 500;
 
-/** @param draw of the seed @returns a network that delays everything alike and loses nothing */
+/** Returns a network that delays all messages equally and loses none. */
 export function steadyNetwork(draw: Draw): Scenario["network"] {
   const delayMs = draw.one([20, TIMELY_DELAY_MS, 300]);
   return { delayMs, slowShare: 0, dropShare: 0, duplicateShare: draw.one([0, 0.1]), isSteady: true };
 }
 
-/** @param members of the street @returns a list that names all there could be */
+/** Returns a list that names every possible item in a street of this size. */
 export function everyItem(members: number): ItemList {
   const places = Array.from({ length: members + 1 }, (_, place) => place);
   const positions = Array.from({ length: MAX_WAITING_PER_SIGNER }, (_, index) => index + 1);
@@ -55,24 +55,20 @@ export function everyItem(members: number): ItemList {
   ]);
 }
 
-/** Contents that change nobody's office: presence, and a ballot that is taken back. */
+/** Transactions that do not affect the choice of DSO: a presence notice and a withdrawn ballot. */
 export const IDLE_CONTENTS = [
   { kind: "present" },
   { kind: "ballot", candidate: null },
 ] as const satisfies readonly TransactionContent[];
 
-/**
- * @param draw of the world
- * @param orders that stand
- * @returns what a member asks for: something idle, or to acknowledge an order that may be its own or another's
- */
+/** Draws a member's transaction. It is either idle, or acknowledges an active order to this member or another. */
 export function wantedContent(draw: Draw, orders: readonly StandingOrder[]): TransactionContent {
   if (orders.length === 0 || draw.chance(0.5)) return draw.one(IDLE_CONTENTS);
   const order = draw.one(orders);
   return { kind: "acknowledge", interval: order.interval, order: order.kind, max: maxOf(order) };
 }
 
-/** @returns a transaction of that gateway's member under a sequence */
+/** Signs a transaction of the gateway's member with the given sequence number. */
 export function simTransaction(
   { context, options: { member } }: Gateway,
   sequence: number,
@@ -83,7 +79,7 @@ export function simTransaction(
   return { transaction, signature: member.sign(transactionSignBytes(transaction, chainId, epoch)) };
 }
 
-/** Knows which items sound members have sent in good time, and sees whether blocks hold them. */
+/** Checks that blocks contain the items that honest members sent in time. */
 export class CensorWatch {
   readonly faults: string[] = [];
   readonly #scenario: Scenario;
@@ -96,18 +92,18 @@ export class CensorWatch {
     this.#startMs = startMs;
   }
 
-  /** @param name of a sound member @param signed reading that it has published */
+  /** Records a reading that an honest member has published. */
   published(name: string, { reading }: SignedReading): void {
     const ofInterval = this.#readings.get(reading.interval) ?? new Map<string, string>();
     this.#readings.set(reading.interval, ofInterval.set(reading.member, name));
   }
 
-  /** @param name of a sound member @param transaction that it has published @param atMs when */
+  /** Records a transaction that an honest member has published. */
   submitted(name: string, { transaction: { signer, sequence } }: SignedTransaction, atMs: number): void {
     this.#waiting.set(`${signer}/${sequence}`, { name, atMs });
   }
 
-  /** @param block decided by a sound gateway */
+  /** Checks a block that an honest gateway has decided. */
   sawBlock({ header, body }: Block): void {
     const isTimely = this.#scenario.network.delayMs <= TIMELY_DELAY_MS;
     for (const { interval, readings } of isTimely ? body.intervals : []) {

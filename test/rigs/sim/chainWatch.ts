@@ -1,6 +1,6 @@
 /**
- * An onlooker of the ledger: takes each height's first decided block, has the product verify it as stored, and then
- * enters it into books of its own, which say what must never happen to energy, readings, money and office.
+ * The ledger checker. It verifies the first decided block of each height with the production code, and then checks
+ * energy, readings, money and the DSO's mandate against its own independent records.
  */
 
 import { decodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
@@ -30,16 +30,16 @@ import { NEWEST, type RulesPlan } from "./rules/rulesPlan.ts";
 import { wrongTotals } from "./rules/totalsByHand.ts";
 import { CouncilBook } from "./votes/councilBook.ts";
 
-/** What the onlooker is told of the run. */
+/** What the checker needs to know about the run. */
 export type ChainWatchModules = {
-  /** Know who takes part in which block and what was voted, and hear of every block. */
+  /** These track the members of each block and the votes, and are notified of every block. */
   readonly books: EpochBooks;
   readonly liars: ReadonlySet<string>;
   readonly counts: Counts;
   readonly rules: RulesPlan | null;
 };
 
-/** Books of one run's chain. */
+/** Checks the chain of one run. */
 export class ChainWatch {
   readonly faults: string[] = [];
   readonly rules: RulesBook;
@@ -104,7 +104,7 @@ export class ChainWatch {
     return this.#readings.settledReadings;
   }
 
-  /** Orders judged, and acknowledgements that took effect. */
+  /** The numbers of evaluated orders and of acknowledgements that took effect. */
   get orders(): ComplianceBook["counts"] {
     return this.#orders.counts;
   }
@@ -113,17 +113,17 @@ export class ChainWatch {
     return this.#offices.terms;
   }
 
-  /** @param signed of a sound gateway @param forgotten what it cannot answer for */
+  /** Records an honest gateway's reading. `forgotten` says what the gateway may have lost with its disk. */
   sawReading(signed: SignedReading, forgotten: Forgotten): void {
     this.#readings.sawReading(signed, forgotten);
   }
 
-  /** @returns intervals of members that were measured, or lie between measured ones, and are closed but not settled */
+  /** Lists the closed but unsettled intervals that a member measured, or that lie between measured ones. */
   unsettled(isOfInterest: (member: MemberId) => boolean): readonly string[] {
     return this.#readings.unsettled((member) => isOfInterest(member) && !this.#council.isStopped(member));
   }
 
-  /** @param entry as a sound gateway is about to store it; heights that were seen are passed over */
+  /** Checks a block that an honest gateway is about to store. Heights that were already checked are skipped. */
   sawBlock(entry: ChainEntry): void {
     if (entry.height !== this.#state.height + 1) return;
     const verified = verifyNext(this.#modules.books.newest.context, this.#state, entry);
@@ -162,13 +162,13 @@ export class ChainWatch {
     this.#compare();
   }
 
-  /** Who takes part in the block above the last one that was seen. */
+  /** The roster of the block after the last checked one. */
   get #roster(): RosterByHand {
     const height = this.#state.height + 1;
     return this.#modules.books.at(height).roster.at(height);
   }
 
-  /** A household that has another key from this block on goes on where it was. */
+  /** Transfers the records of a household whose key changes with this block. */
   #succeed(): void {
     const { from, succession } = this.#roster;
     if (succession === null || from !== this.#state.height + 1) return;
@@ -186,7 +186,7 @@ export class ChainWatch {
     if (wrong.length > 0) this.faults.push(`TOTALS of ${settled.interval}: ${wrong.join(", ")}`);
   }
 
-  /** One certificate a block, of however many intervals. */
+  /** Each block counts as one certificate, regardless of its number of intervals. */
   #enterAbsences({ header, body: { parentCertificate } }: Block): void {
     const { books } = this.#modules;
     const parent = heightOf(Math.max(0, header.height - 1));
@@ -217,7 +217,7 @@ export class ChainWatch {
     }
   }
 
-  /** What the state after the block says, and what the books do. */
+  /** Compares the state after the block with the independent records. */
   #compare(): void {
     const { height, members, absences } = this.#state;
     for (const what of this.#modules.books.at(height).roster.absences.differences(absences))

@@ -1,34 +1,29 @@
 /**
- * The onlookers' book of curtailment orders: what was ordered, who said that it would obey, and what the registers say of
- * it, worked out from what stands in the blocks without the product's arithmetic.
+ * Checks curtailment orders, their acknowledgements, and compliance according to the registers. It computes everything
+ * from the blocks, without the production arithmetic.
  */
 import type { BlockBody } from "../../../agent/core/ledger/blocks/block.ts";
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import type { CurtailmentOrder } from "../../../agent/core/market/curtail.ts";
 import { limitOf } from "../../support/curtailmentProperties.ts";
 
-/** An order in the book. */
+/** A tracked order. */
 type Entry = { readonly order: CurtailmentOrder; readonly height: number; isAcknowledged: boolean };
 
-/** Orders that are open. */
+/** Tracks the open orders. */
 export class ComplianceBook {
   #open: Entry[] = [];
-  /** Orders judged, and acknowledgements that took effect. */
+  /** The numbers of evaluated orders and of acknowledgements that took effect. */
   readonly counts = { judged: 0, ofGeneration: 0, acknowledged: 0 };
 
-  /** @param interval that is settled @param isMember tells who takes part in it @returns the orders that bind it */
+  /** Returns the orders that apply to the members of an interval. */
   binding(interval: number, isMember: (member: string) => boolean): readonly CurtailmentOrder[] {
     return this.#open
       .filter(({ order }) => order.interval === interval && isMember(order.member))
       .map(({ order }) => order);
   }
 
-  /**
-   * @param settled an interval
-   * @param height of its block
-   * @param isMember tells who takes part in it: orders to whoever has left bind nobody
-   * @returns what its compliance entries have wrong
-   */
+  /** Checks an interval's compliance entries and returns the errors. Orders to members that have left do not apply. */
   settle(
     settled: SettledInterval,
     height: number,
@@ -49,7 +44,7 @@ export class ComplianceBook {
     return isRight ? [] : [`compliance in ${interval} is [${found}], not [${expected}]`];
   }
 
-  /** @param transactions of a block, after its intervals @returns which acknowledgements have a wrong effect */
+  /** Applies a block's transactions after its intervals, and lists the acknowledgements with a wrong effect. */
   acknowledge(transactions: BlockBody["transactions"]): readonly string[] {
     return transactions.flatMap(({ signed: { transaction }, refusal }) => {
       const { signer, content } = transaction;
@@ -85,7 +80,7 @@ function entryText({ order, height, isAcknowledged }: Entry, settled: SettledInt
   const amount = kind === "consumption" ? consumed - generated : generated - consumed;
   const measured = amount < 0n ? 0n : amount;
   const steps = meters.reduce((sum, meter) => sum + BigInt(meter.resolutionMilliWh), 0n);
-  // In thousandths of a Wh: the limit, 2 % of it, and the steps, the last two in whole Wh.
+  // The sum of the limit, 2 % of it and the meter resolution, in mWh. The last two terms are whole Wh.
   const whole = (milli: bigint) => (milli % 1000n === 0n ? milli : milli - (milli % 1000n) + 1000n);
   const most = limit * 1000n + (limit * 20n - ((limit * 20n) % 1000n)) + whole(steps);
   const result = height === now ? "unknown" : measured * 1000n <= most ? "complied" : "exceeded";

@@ -1,4 +1,4 @@
-/** The onlookers' book of corrections and adjustments: which are due, of what energy, against whom, and for how much. */
+/** Checks corrections and adjustments: whether they are due, and their energy, counterparty and amount. */
 import { isDeepStrictEqual } from "node:util";
 import type { Correction } from "../../../agent/core/ledger/settlement/correction.ts";
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
@@ -16,7 +16,7 @@ import type { RosterByHand } from "./rosterBook.ts";
 
 const MS_PER_HOUR = 3_600_000;
 
-/** What the book is kept with; roster and edition are those of the block that is entered. */
+/** The checker's dependencies. The roster and protocol version are those of the block that is being checked. */
 export type CorrectionBookModules = {
   readonly genesis: GenesisBody;
   readonly present: () => RosterByHand;
@@ -26,7 +26,7 @@ export type CorrectionBookModules = {
   readonly say: (fault: string) => void;
 };
 
-/** One book. */
+/** Checks the corrections of one run. */
 export class CorrectionBook {
   readonly #modules: CorrectionBookModules;
   readonly #against: string;
@@ -36,7 +36,7 @@ export class CorrectionBook {
     this.#against = modules.genesis.mode === "islanded" ? "imbalance" : "supplier";
   }
 
-  /** @param reading a late one @param entered into its member's book @param correction that the block gives it */
+  /** Checks the correction that a block contains for a late reading. */
   enterLate(reading: Reading, entered: Entered, correction: Correction): void {
     const due =
       this.#modules.edition() < 3
@@ -45,7 +45,7 @@ export class CorrectionBook {
     this.#compare(reading, correction, due);
   }
 
-  /** @param reading a timely one @param entered into its member's book @param settled its interval @returns it with the figures that are traded */
+  /** Checks a timely reading, and returns it with the figures that are traded. */
   enterTimely(reading: Reading, entered: Entered, { adjustments, outcome }: SettledInterval): Reading {
     const { member, content, interval } = reading;
     if (content.kind !== "measured") return reading;

@@ -1,4 +1,7 @@
-/** What counts of a reading from edition 3 on, worked out again from docs/reference/protocol/late-energy.md. */
+/**
+ * Computes the counted energy of a reading from protocol version 3 on, independently of the production code.
+ * @source docs/reference/protocol/late-energy.md
+ */
 import type { MeterRole } from "../../../agent/core/membership/enrolment.ts";
 import type { Reading } from "../../../agent/core/metering/reading.ts";
 import type { Energy, Entered, Memory } from "./coverageBook.ts";
@@ -6,26 +9,26 @@ import { highest, lowest } from "./integersByHand.ts";
 import type { LateEnergy } from "./money/pricesByHand.ts";
 import { advanceByHand, unreadByHand } from "./readingByHand.ts";
 
-/** A home under the policy of a reading's last interval. */
+/** A home's limits under the policy of a reading's last interval. */
 export type Home = {
   readonly roles: readonly MeterRole[];
-  /** R and B. */
+  /** R and B in the specification. */
   readonly rated: bigint;
   readonly believed: bigint;
   readonly nettedIntervals: number;
 };
 
-/** G, C and A of a reading, what became of the rest, and what its edges remember. */
+/** A reading's G, C and A, the treatment of its remaining energy, and what its boundary registers record. */
 export type CountedByHand = LateEnergy & {
   readonly arrears: bigint;
   readonly apart: Energy;
   readonly overRating: bigint;
-  /** n · m. */
+  /** n · m in the specification. */
   readonly netted: bigint;
   readonly memory: Memory;
 };
 
-/** @param reading that is settled @param entered what its member's book says of it @param home of the member */
+/** Computes the counted energy of a settled reading from its entry in the member's coverage. */
 export function countedByHand(
   { content, interval: to }: Reading,
   entered: Entered,
@@ -61,7 +64,7 @@ export function countedByHand(
   return { generated, consumed, met, since, from, to, arrears, apart, overRating, netted, memory };
 }
 
-/** Steps 2 to 5; `length` is n, `madeIn` M. */
+/** Applies steps 2 to 5 of the specification, in which `length` is n and `madeIn` is M. */
 function bounded(
   stated: Energy,
   {

@@ -1,4 +1,4 @@
-/** What mode "rules" is there to bring about. */
+/** The cases that mode "rules" is meant to produce. */
 export const RULES_CASES = [
   "updates",
   "updates of the left behind",
@@ -25,7 +25,7 @@ export const RULES_CASES = [
   "gaps ended with their member",
 ] as const;
 
-/** What mode "grid" is there to bring about. */
+/** The cases that mode "grid" is meant to produce. */
 export const GRID_CASES = [
   "words taken",
   "offers taken",
@@ -37,7 +37,7 @@ export const GRID_CASES = [
   "calls paid",
 ] as const;
 
-/** What edition 3 is there for, in any mode. */
+/** The cases that protocol version 3 handles, in any mode. */
 export const THIRD_EDITION_CASES = [
   "dips",
   "readings of two inverters",
@@ -53,7 +53,7 @@ export const THIRD_EDITION_CASES = [
   "payments refused",
 ] as const;
 
-/** What mode "votes" is there to bring about. */
+/** The cases that mode "votes" is meant to produce. */
 export const VOTES_CASES = [
   "proposals carried",
   "proposals rejected",
@@ -69,7 +69,7 @@ export const VOTES_CASES = [
 const CASES = [...GRID_CASES, ...VOTES_CASES, ...RULES_CASES, ...THIRD_EDITION_CASES];
 type CaseCounts = Record<(typeof CASES)[number], number>;
 
-/** What happened often enough to be worth counting: a campaign shows with it that its faults were real. */
+/** Event counts, with which a campaign shows that its faults really occurred. */
 export type Counts = CaseCounts & {
   messages: number;
   highestRound: number;
@@ -80,7 +80,7 @@ export type Counts = CaseCounts & {
   refusals: number;
 };
 
-/** @returns nothing yet */
+/** Returns counts that are all zero. */
 export function noCounts(): Counts {
   return {
     ...(Object.fromEntries(CASES.map((name) => [name, 0])) as CaseCounts),

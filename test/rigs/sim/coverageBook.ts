@@ -1,46 +1,46 @@
 /**
- * Books of what was settled of each member's intervals, kept without the product's coverage: which reading settled
- * which interval, whether registers and carries go on from one to the next, and what all of it adds up to.
+ * Tracks each member's settled intervals independently of the production code. It records which reading settled each
+ * interval, checks that registers and carries are continuous, and sums the energy.
  */
 import type { MeterRole } from "../../../agent/core/membership/enrolment.ts";
 import type { Measured, MeterRegisters, Reading } from "../../../agent/core/metering/reading.ts";
 import { highest, lowest } from "./integersByHand.ts";
 import { advanceByHand, unmeteredByHand } from "./readingByHand.ts";
 
-/** Energy of a reading, worked out from its registers. */
+/** A reading's energy, computed from its registers. */
 export type Energy = { readonly generated: bigint; readonly consumed: bigint };
 
-/** Of all meters, in their order; null for a generator that need not join its neighbours. */
+/** The registers of all meters in order. A generator whose register need not be continuous has null. */
 type Registers = readonly (bigint | null)[];
 
-/** What the edges of a reading remember from edition 3 on. */
+/** What a reading's boundary registers record from protocol version 3 on. */
 export type Memory = { readonly bothWays: bigint; readonly since: number | null };
 
-/** A reading in its member's line. */
+/** A reading's position among its member's settled readings. */
 export type Entered = {
   readonly energy: Energy;
-  /** Where the gap begins that it lies in or follows; else its own first interval. */
+  /** The start of the gap that contains or precedes the reading, or else the reading's own first interval. */
   readonly openFrom: number;
-  /** Of the last piece before it, and of the one that begins where it ends. */
+  /** These come from the last earlier reading, and from the reading that begins where this one ends. */
   readonly before: Memory;
   readonly after: Memory;
   readonly remember: (memory: Memory) => void;
 };
 
-/** A settled piece of a member's line. */
+/** A settled range of a member's intervals. */
 type Settled = {
   readonly from: number;
   readonly to: number;
-  /** Registers at both ends; null after a reset. */
+  /** The registers at both ends, or null after a reset. */
   readonly start: Registers | null;
   readonly end: Registers | null;
-  /** Null for a span, which takes whatever the readings around it leave. */
+  /** Null for a catch-up reading, which takes whatever carry the adjacent readings leave. */
   readonly carryIn: bigint | null;
   readonly carryOut: bigint | null;
   memory?: Memory;
 };
 
-/** One member's book. */
+/** Tracks the settled intervals of one member. */
 export class CoverageBook {
   readonly #roles: readonly MeterRole[];
   readonly #settled: Settled[] = [];
@@ -48,26 +48,26 @@ export class CoverageBook {
   #generated = 0n;
   #consumed = 0n;
 
-  /** @param roles of the member's meters, in the order of its enrolment @param firstInterval that it takes part in */
+  /** `roles` are in the order of the member's enrolment, and `firstInterval` is its first interval as a member. */
   constructor(roles: readonly MeterRole[], firstInterval: number) {
     this.#firstInterval = firstInterval;
     this.#roles = roles;
   }
 
-  /** Everything that was settled, in time, late or set apart. */
+  /** All settled energy, whether timely, late or excluded. */
   get total(): Energy {
     return { generated: this.#generated, consumed: this.#consumed };
   }
 
-  /** @param interval any @returns true when a reading has settled it */
+  /** Returns true if a reading has settled the interval. */
   isSettled(interval: number): boolean {
     return this.#settled.some(({ from, to }) => from <= interval && interval <= to);
   }
 
   /**
-   * @param reading measured, of an interval that is closed and not settled
-   * @returns false when it precedes all that is settled and its registers do not go on where that begins: a clock that
-   *   was wrong put it there, no block can take it, and no gap begins before the first settled interval
+   * Returns true if a measured reading of a closed, unsettled interval must still be settled. It need not be if it
+   * precedes all settled readings and its registers do not connect to the first. Such a reading comes from a wrong
+   * clock. No block can accept it, because no gap begins before the first settled interval.
    */
   isOwed({ content, interval }: Reading): boolean {
     const first = this.#settled[0];
@@ -75,7 +75,10 @@ export class CoverageBook {
     return touches(this.#registersOf(content.meters, "end"), first.start);
   }
 
-  /** @param nextInterval the oldest open one @returns gaps between settled intervals whose registers did not fall */
+  /**
+   * Returns the gaps between settled intervals across which no register fell.
+   * @param nextInterval the oldest open interval
+   */
   openGaps(nextInterval: number): readonly { readonly from: number; readonly to: number }[] {
     return this.#settled.flatMap((left, index) => {
       const right = this.#settled[index + 1];
@@ -86,10 +89,8 @@ export class CoverageBook {
   }
 
   /**
-   * Enters a reading that a block settles.
-   *
-   * @param reading that the block holds
-   * @returns its place, or what is wrong with it; null for one without energy and without a reset
+   * Records a reading that a block settles.
+   * @returns its position or an error message, or null if it has neither energy nor a reset
    */
   enter(reading: Reading): Entered | string | null {
     const { content, interval } = reading;
@@ -125,7 +126,10 @@ export class CoverageBook {
     };
   }
 
-  /** @param interval in which a settled piece ends @returns the same of another that has some of its watt-hours, where no counter ever falls */
+  /**
+   * Looks for energy that the reading which ends in `interval` shares with another reading, and returns the last
+   * interval of that other reading. It assumes that no counter ever falls.
+   */
   countedAlsoIn(interval: number): number | undefined {
     const own = this.#settled.findLast(({ to }) => to === interval)!;
     return this.#settled.find((other) => other !== own && shareEnergy(own, other))?.to;

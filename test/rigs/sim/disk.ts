@@ -1,14 +1,14 @@
 /**
- * A file on a simulated disk with a volatile cache: what was appended is durable only after a sync, and a power cut
- * keeps a drawn part of the rest, the last record of it perhaps torn. Records carry checksums: a torn or rotten one
- * is seen as such, never read as another.
+ * A file on a simulated disk with a volatile cache. Appended records are durable only after a sync. A power cut keeps a
+ * random prefix of the others, and may tear the last one. Records have checksums, so a torn or corrupt record is always
+ * detected.
  */
 import type { Draw } from "./draw.ts";
 
-/** What reading a file after a start gives. */
+/** The content of a file after a start. */
 export type FileContent<T> = {
   readonly records: readonly T[];
-  /** True when a record before the last is damaged: something that was acknowledged may be gone. */
+  /** True if a record before the last is damaged, so that acknowledged data may be lost. */
   readonly isDamaged: boolean;
 };
 
@@ -18,10 +18,10 @@ export class SimFile<T> {
   #cached: T[] = [];
   #isDamaged = false;
   readonly #hasFsync: boolean;
-  /** How often it was asked to make durable what it was given. */
+  /** The number of sync calls. */
   syncs = 0;
 
-  /** @param hasFsync false for a disk that acknowledges what it has only cached: a planted bug of the simulator */
+  /** Setting `hasFsync` to false plants a bug: the disk acknowledges data that it has only cached. */
   constructor(hasFsync = true) {
     this.#hasFsync = hasFsync;
   }
@@ -41,19 +41,19 @@ export class SimFile<T> {
     return { records: [...this.#durable, ...this.#cached], isDamaged: this.#isDamaged };
   }
 
-  /** @returns what a sync has acknowledged: all that may leave the gateway */
+  /** Returns the synced records, which are the only ones that may leave the gateway. */
   acknowledged(): readonly T[] {
     return this.#hasFsync ? this.#durable : this.#cached;
   }
 
-  /** The power goes: unsynced records survive up to a drawn place; the one there is torn and drops out on reading. */
+  /** Keeps the unsynced records up to a random position. The record at that position is torn, and reading drops it. */
   cutPower(draw: Draw): void {
     const survivors = this.#cached.length === 0 ? 0 : draw.integer(0, this.#cached.length);
     this.#durable.push(...this.#cached.slice(0, survivors));
     this.#cached = [];
   }
 
-  /** One acknowledged record no longer matches its checksum. */
+  /** Corrupts one acknowledged record, so that it no longer matches its checksum. */
   rot(): void {
     if (this.#durable.length > 0) this.#isDamaged = true;
   }

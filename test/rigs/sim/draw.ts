@@ -1,21 +1,21 @@
-/** Numbers, choices and times drawn from a seed: one stream per purpose, so that a new fault does not move the others. */
+/** Random values from a seed. Each purpose has its own stream, so that a new fault does not change the others. */
 import { seeded } from "./schedule.ts";
 
-/** Draws from one stream. */
+/** Draws values from one random stream. */
 export type Draw = {
-  /** @returns a number in [from, to) */
+  /** Returns a number in [from, to). */
   readonly within: (from: number, to: number) => number;
-  /** @returns an integer in [from, to] */
+  /** Returns an integer in [from, to]. */
   readonly integer: (from: number, to: number) => number;
-  /** @returns true with that probability */
+  /** Returns true with the given probability. */
   readonly chance: (share: number) => boolean;
-  /** @returns one of them */
+  /** Returns one of the items. */
   readonly one: <T>(items: readonly T[]) => T;
-  /** @returns `count` of them, in a drawn order */
+  /** Returns `count` of the items in random order. */
   readonly some: <T>(items: readonly T[], count: number) => readonly T[];
 };
 
-/** @param seed of the run @param purpose names the stream @returns its draws, the same for the same seed */
+/** Returns the stream named `purpose`, which is the same for the same seed. */
 export function drawFor(seed: number, purpose: string): Draw {
   const random = seeded(mixed(seed, purpose));
   const integer = (from: number, to: number): number => from + Math.floor(random() * (to - from + 1));

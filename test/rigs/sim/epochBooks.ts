@@ -1,4 +1,4 @@
-/** The onlookers' books of each epoch: who takes part in it, what is voted in it, and where its instances stand. */
+/** The checkers of each epoch, which track its roster, its votes and its consensus instances. */
 import type { Hash } from "../../../agent/core/hash.ts";
 import { type LedgerContext, newestEpoch } from "../../../agent/core/ledger/state/context.ts";
 import { baseHeight, type Epoch, epochAt } from "../../../agent/core/membership/epoch.ts";
@@ -7,21 +7,21 @@ import { InstanceWatch } from "./instanceWatch.ts";
 import { RosterBook } from "./rosterBook.ts";
 import { VoteWatch } from "./voteWatch.ts";
 
-/** Those of one epoch. */
+/** The checkers of one epoch. */
 export type BooksOfEpoch = {
   readonly epoch: Epoch;
-  /** Of the chain, as whoever is in that epoch knows it. */
+  /** The chain's context as a gateway in this epoch knows it. */
   readonly context: LedgerContext;
   readonly roster: RosterBook;
   readonly votes: VoteWatch;
   readonly instances: InstanceWatch;
 };
 
-/** Those of one run. */
+/** The checkers of all epochs of one run. */
 export class EpochBooks {
   readonly #all: BooksOfEpoch[];
 
-  /** @param context of the genesis @param liars ids of members that lie */
+  /** Takes the context of the genesis and the ids of the Byzantine members. */
   constructor(context: LedgerContext, liars: ReadonlySet<string>) {
     this.#all = [booksOf(context, new RosterBook(context.genesis, liars, context.voters.verify))];
   }
@@ -30,23 +30,23 @@ export class EpochBooks {
     return this.#all.at(-1)!;
   }
 
-  /** What must not be and was, in any epoch. */
+  /** The violations in all epochs. */
   get faults(): readonly (readonly string[])[] {
     return this.#all.flatMap(({ votes, instances }) => [votes.faults, instances.faults]);
   }
 
-  /** @param height of the chain that goes on @returns the books of the epoch of that height */
+  /** Returns the checkers of the epoch that contains this height of the surviving chain. */
   at(height: number): BooksOfEpoch {
     const { number } = epochAt(this.newest.context.epochs, heightOf(height));
     return this.#all[number]!;
   }
 
-  /** @param chainId that signatures of an epoch are bound to @returns its books; the newest for an epoch that nobody began */
+  /** Returns the checkers of the epoch with this chain id, or of the newest epoch if the id is unknown. */
   of(chainId: Hash): BooksOfEpoch {
     return this.#all.find(({ epoch }) => epoch.chainId === chainId) ?? this.newest;
   }
 
-  /** @param context of the chain with one epoch more */
+  /** Adds checkers for the newest epoch of `context`. */
   begin(context: LedgerContext): void {
     const epoch = newestEpoch(context);
     const lost = epoch.recovery?.lost ?? [];

@@ -1,6 +1,6 @@
 /**
- * An onlooker of epochs: who gave one up, who entered which, and whether every block that any gateway ever decided is in
- * the chain that goes on. How many reports prove a recovery it finds by search.
+ * The epoch checker. It tracks which gateways renounced and entered each epoch, and checks that the surviving chain
+ * contains every block that any gateway decided. It finds the number of reports that prove a recovery by search.
  */
 import { decodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
 import type { Message } from "../../../agent/core/consensus/message.ts";
@@ -13,36 +13,35 @@ import type { EpochBooks } from "./epochBooks.ts";
 import type { Gateway } from "./gateway.ts";
 import { reportsByHand } from "./quorumByHand.ts";
 
-/** What the GridAdmin was given, and which of it counts. */
+/** The reports that the GridAdmin received, and which of them count. */
 export type ReportsSeen = {
-  /** Voters of the height in progress. */
+  /** The number of voters at the height in progress. */
   readonly voters: number;
   readonly lost: number;
   readonly reports: readonly { readonly report: RecoveryReport; readonly isOfSound: boolean }[];
 };
 
-/** Books of one run. */
+/** Checks the epochs of one run. */
 export class EpochWatch {
   readonly faults: string[] = [];
   readonly #books: EpochBooks;
-  /** Epochs that a gateway has given up, by what their signatures are bound to. */
+  /** The chain ids of the epochs that each gateway has renounced. */
   readonly #renounced = new Map<Gateway, Set<Hash>>();
   readonly #entered = new Map<Gateway, Epoch>();
-  /** Successors of an epoch that somebody entered. */
+  /** The chain id of each epoch number that a gateway has entered. */
   readonly #successors = new Map<number, Hash>();
 
-  /** @param books of all epochs */
   constructor(books: EpochBooks) {
     this.#books = books;
   }
 
-  /** @param at a sound gateway whose journal has it */
+  /** Records that an honest gateway has written its renunciation to its journal. */
   sawRenounced(at: Gateway): void {
     const given = this.#renounced.get(at) ?? new Set();
     this.#renounced.set(at, given.add(newestEpoch(at.context).chainId));
   }
 
-  /** @param at a sound gateway that starts in the epoch of its genesis file */
+  /** Checks an honest gateway that starts in the epoch of its genesis file. */
   sawEntered(at: Gateway): void {
     const epoch = newestEpoch(at.context);
     const before = this.#entered.get(at);
@@ -57,7 +56,7 @@ export class EpochWatch {
     this.#entered.set(at, epoch);
   }
 
-  /** @param at a sound gateway @param message that it is about to publish */
+  /** Checks a vote that an honest gateway is about to publish. */
   sawVote(at: Gateway, { kind, height, round }: Message): void {
     const epoch = newestEpoch(at.context);
     const vote = `${at.options.name} sends a ${kind} of height ${height} round ${round}`;
@@ -67,19 +66,22 @@ export class EpochWatch {
       this.faults.push(`BORDER: ${vote} in epoch ${epoch.number}, which goes on above it`);
   }
 
-  /** @param at a sound gateway @param height of a block that it has for decided @param blockHash of it */
+  /** Records a block that an honest gateway considers decided. */
   sawDecided(at: Gateway, height: number, blockHash: Hash): void {
     const { recovery } = this.#books.newest.epoch;
     if (recovery !== null && newestEpoch(at.context).number < recovery.epoch)
       this.#checkKept(recovery, height, blockHash);
   }
 
-  /** @param at a sound gateway that refuses the first genesis file of the next epoch that it is given */
+  /** Called when an honest gateway refuses the first genesis file that it receives for the next epoch. */
   sawRefusal(at: Gateway): void {
     this.faults.push(`EPOCH: ${at.options.name} refuses the next one`);
   }
 
-  /** @param seen what the GridAdmin has @param code why it does not sign @param blamed members whose reports it refuses */
+  /**
+   * Checks the GridAdmin's refusal to sign a recovery.
+   * @param blamed the members whose reports it refuses
+   */
   sawRefused({ voters, lost, reports }: ReportsSeen, code: string, blamed: readonly string[]): void {
     if (code === "RECOVERY_REPORT_REFUSED")
       for (const { report, isOfSound } of reports)
@@ -91,9 +93,8 @@ export class EpochWatch {
   }
 
   /**
-   * @param recovery that the GridAdmin signs
-   * @param seen what it rests on
-   * @param hashAt of the chain that goes on, up to the head
+   * Checks a recovery that the GridAdmin signs.
+   * @param hashAt returns the block hashes of the surviving chain, up to its head
    */
   sawSigned(recovery: RecoveryBody, seen: ReportsSeen, hashAt: (height: number) => Hash): void {
     const { voters, lost, reports } = seen;
@@ -115,7 +116,7 @@ export class EpochWatch {
       else this.#checkKept(recovery, height, blockHash);
   }
 
-  /** Of the blocks that are reported prepared above the head the one of the highest round is taken over. */
+  /** Checks that, of the reported prepared blocks above the head, the one with the highest round is adopted. */
   #checkHighest({ head, prepared }: RecoveryBody, reports: ReportsSeen["reports"]): void {
     const height = heightOf(head.height + 1);
     const { voters } = this.#books.newest.roster.at(height);
@@ -131,7 +132,7 @@ export class EpochWatch {
       );
   }
 
-  /** What was decided in an epoch that has ended is in the chain that goes on. */
+  /** Checks that the surviving chain contains a block that was decided in an ended epoch. */
   #checkKept(recovery: RecoveryBody, height: number, blockHash: Hash): void {
     const base = baseOf(recovery);
     if (height < base.height || (height === base.height && blockHash === base.hash)) return;

@@ -1,4 +1,7 @@
-/** Blocks that a lying DSO makes up: hashes fit, signatures fit, and yet they are not what the readings give. */
+/**
+ * Invalid blocks from a Byzantine DSO. Their hashes and signatures are valid, but their content does not follow from
+ * the readings.
+ */
 
 import {
   decodeCommitCertificate,
@@ -31,17 +34,17 @@ import type { Lie } from "./lies.ts";
 /** A block to propose. */
 export type FalseBlock = { readonly blockHash: Hash; readonly body: Uint8Array };
 
-/** What a false block is made from. */
+/** The inputs of an invalid block. */
 export type FalseBlockFacts = {
   readonly context: LedgerContext;
   readonly state: LedgerState;
-  /** Fresh, and right. */
+  /** A fresh, valid proposal. */
   readonly proposal: Proposal;
   readonly lie: Lie;
   readonly draw: Draw;
 };
 
-/** @param facts the right block and how to lie about it @returns the false one; null when this lie does not fit it */
+/** Derives an invalid block from a valid one. Returns null if the requested behaviour does not apply to it. */
 export function falseBlock(facts: FalseBlockFacts): FalseBlock | null {
   const { proposal, lie, draw } = facts;
   const read = proposal.body === null ? null : readBlock(proposal.body);
@@ -103,7 +106,9 @@ export function falseBlock(facts: FalseBlockFacts): FalseBlock | null {
   }
 }
 
-/** With totals that are off, or that its edition has not; named as of another edition, or computed by another. */
+/**
+ * Returns a block whose totals are wrong or not part of its protocol version, or which names or uses another version.
+ */
 function byOtherRules(facts: FalseBlockFacts, block: Block, first: SettledInterval): FalseBlock | null {
   const { context, state, lie, draw } = facts;
   const { header } = block;
@@ -118,7 +123,7 @@ function byOtherRules(facts: FalseBlockFacts, block: Block, first: SettledInterv
   return assembled({ ...facts, state: { ...state, rules } }, block, {});
 }
 
-/** The parent's certificate with a signer too few, or with one that never signed. */
+/** Returns the parent's certificate with one signer too few, or with a voter that never signed. */
 function falseCertificate(
   { context, state, draw }: FalseBlockFacts,
   encoded: Uint8Array | null,
@@ -135,7 +140,7 @@ function falseCertificate(
   return encodeCommitCertificate({ ...decoded.value, signers }, voters);
 }
 
-/** Computed like a right block, from other readings, for another office, or with intervals that have not ended. */
+/** Assembles a block correctly, but from other readings, for another term of office, or with unfinished intervals. */
 function assembled(
   { context, state, proposal }: FalseBlockFacts,
   { body }: Block,
@@ -164,8 +169,8 @@ function assembled(
 }
 
 /**
- * Computed as if the oldest open interval were settled already: right in all else, with every reading of the intervals
- * after it that goes on from what is settled.
+ * Assembles a block as if the oldest open interval were already settled. It is otherwise valid, and contains every
+ * later reading that connects to the settled ones.
  */
 function skipping(facts: FalseBlockFacts, block: Block): FalseBlock {
   const state = { ...facts.state, nextInterval: laterInterval(facts.state.nextInterval, 1) };
@@ -187,7 +192,7 @@ function skipping(facts: FalseBlockFacts, block: Block): FalseBlock {
   );
 }
 
-/** Offices that the DSO does not hold: a term too many, or one that nobody gave it. */
+/** Returns offices that the DSO does not hold: one with too high a term, or one without a mandate. */
 function usurpations({ context, state, proposal }: FalseBlockFacts): readonly MandateClaim[] {
   const certificate = proposal.justification?.roundChanges ?? null;
   const rightful = mandateFor(seatingOf(context, state), proposal.round, certificate);

@@ -1,4 +1,4 @@
-/** Readings and certificates that a liar makes up. */
+/** Invalid readings and certificates from a Byzantine member. */
 import { encodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
 import type { InstanceState } from "../../../agent/core/consensus/instanceState.ts";
 import { NO_ITEMS } from "../../../agent/core/consensus/item.ts";
@@ -33,7 +33,10 @@ import type { Gateway } from "./gateway.ts";
 
 const FORGED = new Uint8Array(SIGNATURE_BYTES).fill(1);
 
-/** @param gateway that lies @param context of its street @returns a block of the next height that no quorum decided, with a certificate of its own vote alone; undefined without a vote */
+/**
+ * Returns an undecided block for the next height, certified only by the gateway's own vote.
+ * @returns undefined if the gateway is not a voter
+ */
 export function uncertifiedBlock(gateway: Gateway, context: LedgerContext): ChainEntry | undefined {
   const { ledger, transactionPool } = gateway.life;
   const { state, headCertificate } = ledger;
@@ -63,9 +66,8 @@ export function uncertifiedBlock(gateway: Gateway, context: LedgerContext): Chai
 }
 
 /**
- * @param reading a right one
- * @param other another member
- * @returns some that the ledger must not settle: figures, sequence or registers do not follow, or another one's name
+ * Derives readings that the ledger must refuse from a valid one. They have wrong figures, a wrong sequence number,
+ * discontinuous registers, or the name of the member `other`.
  */
 export function falseReadings(
   reading: Reading & { readonly content: Measured },
@@ -89,9 +91,9 @@ export function falseReadings(
 }
 
 /**
- * @param reading a right one that has just been made
- * @param coverage of the liar in its own ledger
- * @returns late statements that the ledger must not settle: over settled intervals, beyond a gap, or from other registers
+ * Derives late readings that the ledger must refuse from a new, valid reading. They cover settled intervals, extend
+ * beyond a gap, or start from the wrong registers.
+ * @param coverage the Byzantine member's coverage in its own ledger
  */
 export function falseLate(
   { interval, content, ...rest }: Reading & { readonly content: Measured },
@@ -123,11 +125,8 @@ export function falseLate(
 }
 
 /**
- * @param context of the street
- * @param state that it goes on from
- * @param reading of any member, also of one that has left
- * @returns another of the same member and interval that joins what is settled: nothing is wrong with it, but that its
- *   member never made it
+ * Forges a reading for the same member and interval, which connects to the settled readings. Its only defect is that
+ * the member never made it. The member may already have left.
  */
 export function inventedReading(
   context: LedgerContext,
@@ -160,9 +159,8 @@ export function inventedReading(
 }
 
 /**
- * @param coverage of the liar in its own ledger
- * @returns where a span may begin and what it may say, with an interval too many at its end that is settled; null
- *   without a gap between settled intervals
+ * Returns the start and content of a catch-up reading that extends one interval into the settled ones.
+ * @returns null if the member has no gap between settled intervals
  */
 export function overlappingSpan({ gaps }: Coverage): Pick<Reading, "interval" | "content"> | null {
   for (const { from, to, before, after } of gaps)
@@ -174,7 +172,7 @@ export function overlappingSpan({ gaps }: Coverage): Pick<Reading, "interval" | 
   return null;
 }
 
-/** @param reading a right span @returns some that cover an interval too many, or more than a connection carries */
+/** Derives catch-up readings that cover one interval too many, or that exceed the connection capacity. */
 export function falseSpans(reading: Reading & { readonly content: CatchUpContent }): readonly Reading[] {
   const { content, interval } = reading;
   const meters = content.meters.map((meter) => ({
@@ -187,16 +185,14 @@ export function falseSpans(reading: Reading & { readonly content: CatchUpContent
   return [wide, short];
 }
 
-/** Registers that begin where a gap does. */
+/** Returns registers that begin at the start of a gap. */
 function joined({ registers }: BoundaryRegisters, ends: readonly Registers[]): readonly MeterRegisters[] {
   return registers.map((start, meter) => ({ meter, start, end: ends[meter] ?? [], resolutionMilliWh: 0 }));
 }
 
 /**
- * @param instance of the liar
- * @param before which round
- * @param isFilled with signatures that nobody made, up to a quorum
- * @returns a certificate that is short of a quorum; null when it has no PREPARE
+ * Returns a certificate without a quorum from a round before `before`, or null if the instance has no PREPARE.
+ * @param isFilled pads the certificate to a quorum with forged signatures
  */
 export function thinCertificate(
   { keeper, config }: InstanceState,

@@ -1,9 +1,9 @@
-/** The number that a signer gives its next transaction at a simulated gateway. */
+/** Chooses the sequence number of a signer's next transaction at a simulated gateway. */
 import { GRID_ADMIN, type TransactionSigner } from "../../../agent/core/ledger/state/transaction.ts";
 import { lastSequence } from "../../../agent/core/ledger/transactions/validateTransaction.ts";
 import type { Life } from "./gatewayLife.ts";
 
-/** @param life of the gateway @param signer any @returns the one after all that wait; the GridAdmin first fills what a dropped one has left free */
+/** Returns the number after all pending ones. The GridAdmin first reuses the number of a dropped transaction. */
 export function freeSequence(
   { ledger: { state }, transactionPool }: Life,
   signer: TransactionSigner,

@@ -1,6 +1,6 @@
 /**
- * What each excess and each trade of an interval is made from. A simulated home has generators of one fuel, and from
- * protocol version 5 on also export that they did not count, which is undeclared.
+ * Computes the fuels of each excess and each trade in an interval. A simulated home has generators of one fuel. From
+ * protocol version 5 on, it may also export energy that they did not count, whose fuel is undeclared.
  */
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
@@ -8,18 +8,18 @@ import type { EnrolmentBody } from "../../../agent/core/membership/enrolment.ts"
 import { sharesByHand, sum } from "../../support/largestRemainder.ts";
 import { advanceByHand, unmeteredByHand } from "./readingByHand.ts";
 
-/** Wh above 0 by fuel, the undeclared last. */
+/** The positive Wh of each fuel, with undeclared energy last. */
 export type Fuels = readonly (readonly [fuel: string, wh: bigint])[];
 
 type Enrolled = Pick<EnrolmentBody, "meters">;
 type Interval = Pick<SettledInterval, "readings" | "outcome" | "settlement">;
 
-/** @returns the fuel of a household's generators */
+/** Returns the fuel of a household's generators. */
 export function fuelOf({ meters }: Enrolled): string {
   return meters.find(({ role }) => role === "generation")?.fuel ?? "undeclared";
 }
 
-/** @returns the fuels of a member's excess in an interval; none without an excess */
+/** Returns the fuels of a member's excess in an interval, or none if it has no excess. */
 export function excessFuels({ readings, outcome }: Interval, member: MemberId, enrolled: Enrolled): Fuels {
   const excess = outcome.positions.find((one) => one.member === member)?.position ?? 0n;
   const content = readings.find(({ reading }) => reading.member === member)?.reading.content;
@@ -34,10 +34,8 @@ export function excessFuels({ readings, outcome }: Interval, member: MemberId, e
 }
 
 /**
- * A buyer's restriction may choose among the fuels of a seller, so a block's choice is followed as far as the seller
- * has that much left. Otherwise a trade takes its share of each fuel.
- *
- * @returns the fuels of each trade
+ * Returns the fuels of each trade. A buyer's restriction may choose among a seller's fuels, so the block's choice is
+ * accepted as long as the seller has that much left. Otherwise a trade takes its share of each fuel.
  */
 export function tradeFuels(settled: Interval, enrolledOf: (member: MemberId) => Enrolled): readonly Fuels[] {
   const open = new Map<MemberId, Fuels>();

@@ -1,4 +1,4 @@
-/** A whole simulated gateway: the product's core, inbox and proposal builder around a simulated disk and clock. */
+/** A simulated gateway: the production core, inbox and proposal builder on a simulated disk and clock. */
 
 import { isForeignVote, keepHeld } from "../../../agent/core/consensus/ownVote.ts";
 import { type LedgerContext, newestEpoch } from "../../../agent/core/ledger/state/context.ts";
@@ -33,17 +33,17 @@ import { SimLedger } from "./simLedger.ts";
 import { SimMetering } from "./simMetering.ts";
 import { SimOutbox, simHeard } from "./simOutbox.ts";
 
-/** One gateway, up or down. */
+/** One gateway, which may be running or switched off. */
 export class Gateway {
   readonly options: GatewayOptions;
   readonly disk: GatewayDisk;
-  /** How far its wall clock is ahead of the truth. */
+  /** How far its wall clock is ahead of true time. */
   clockOffsetMs = 0;
-  /** The most that it ever was off, either way. */
+  /** The largest error that its clock has had, in either direction. */
   mostClockOffsetMs = 0;
-  /** It has lost its votes: it follows, and does not vote until the ledger gives its vote back, if it asks for it. */
+  /** True if it has lost its vote journal. It then follows the chain without voting until it has rejoined. */
   isObserver = false;
-  /** The newest edition of the rules that it knows from its next start on. */
+  /** The newest protocol version that it supports from its next start on. */
   release = NEWEST_PROTOCOL_VERSION;
   readonly #world: GatewayWorld;
   #context: LedgerContext;
@@ -61,13 +61,16 @@ export class Gateway {
     return this.#life !== null;
   }
 
-  /** @throws RangeError while it is down */
+  /**
+   * The state of the running process.
+   * @throws RangeError while the gateway is switched off
+   */
   get life(): Life {
     if (this.#life === null) throw new RangeError(`${this.options.name} is down`);
     return this.#life;
   }
 
-  /** True while it is up and its own ledger has it for a member: only then does it take its household's wishes. */
+  /** True while it is running and is a member in its own ledger. Only then does it accept its household's requests. */
   get isAdmitted(): boolean {
     return this.#life?.ledger.next.roster.byId.has(this.options.member.id) === true;
   }
@@ -76,17 +79,14 @@ export class Gateway {
     return unixMs(Math.max(0, Math.floor(this.#world.trueMs() + this.clockOffsetMs)));
   }
 
-  /** What its genesis file says. */
+  /** The context from its genesis file. */
   get context(): LedgerContext {
     return this.#context;
   }
 
   /**
-   * Stops, and starts with another genesis file.
-   *
-   * @param context of the file
-   * @param draw of what the stop leaves
-   * @returns false when it refuses the file; then it runs with the one that it had
+   * Restarts with another genesis file. `draw` decides which unsynced data survives the stop.
+   * @returns false if it refuses the file and runs with its previous one
    */
   restartWith(context: LedgerContext, draw: Draw): boolean {
     if (this.isUp) this.crash("cache-only", draw);
@@ -98,7 +98,10 @@ export class Gateway {
     return false;
   }
 
-  /** The power comes back: what the disk holds is all there is. @returns false when it refuses its genesis file */
+  /**
+   * Starts the gateway from the content of its disk.
+   * @returns false if it refuses its genesis file
+   */
   boot(): boolean {
     const boot = this.disk.open();
     if (!entersEpoch(this.disk, newestEpoch(this.context))) return false;
@@ -123,7 +126,10 @@ export class Gateway {
     return true;
   }
 
-  /** Signs a transaction under the next free sequence and publishes it. @returns false when it is not taken */
+  /**
+   * Signs a transaction with the next free sequence number and publishes it.
+   * @returns false if the transaction is refused
+   */
   submit(
     signedAs: (sequence: number) => SignedTransaction,
     id: TransactionSigner = this.options.member.id,
@@ -137,20 +143,20 @@ export class Gateway {
     return true;
   }
 
-  /** The power goes. @param fault beyond the lost cache */
+  /** Cuts the power. `fault` is the damage to the disk in addition to the loss of its cache. */
   crash(fault: DiskFault, draw: Draw): void {
     this.#lives += 1;
     this.#life = null;
     this.disk.cutPower(fault, draw);
   }
 
-  /** @returns the verdict that the transport hears; an ignore when the gateway is down */
+  /** Handles a message and returns the verdict for the transport. A gateway that is switched off ignores it. */
   receive(channel: Channel, bytes: Uint8Array, peerId: string): Verdict<unknown> {
     if (this.#life === null) return { kind: "ignore", code: "DOWN" };
     return this.#life.judge({ channel, bytes, peerId });
   }
 
-  /** The chain as stored, and the block that the newest epoch takes over when that is the next one. */
+  /** Opens the stored chain, and appends the block that the newest epoch adopts if that block is next. */
   #open(ledger: SimLedger): void {
     const damage = ledger.open();
     if (damage !== null)
@@ -163,7 +169,7 @@ export class Gateway {
     this.disk.forgetVotesBelow(next.entry.height);
   }
 
-  /** What waits for a block, as the disk has it. */
+  /** Restores the pools of pending items from the disk. */
   #newPools(ledger: SimLedger, outbox: SimOutbox, releases: Life["releases"]): Pools {
     const pool = readingPool(
       () => this.#world.trueMs(),
@@ -269,7 +275,7 @@ export class Gateway {
     });
   }
 
-  /** Callbacks of a life that is over never come. */
+  /** Returns a clock whose callbacks stop when the gateway does. */
   #newClock(): Clock {
     const born = this.#lives;
     const isAlive = () => this.#lives === born;

@@ -1,4 +1,4 @@
-/** The files of one simulated gateway, and what a power cut or worse leaves of them. */
+/** The files of one simulated gateway, and the effects of power cuts and disk faults on them. */
 import {
   EMPTY_VOTE_JOURNAL,
   followVoteRecord,
@@ -16,20 +16,20 @@ import type { DiskFault } from "./scenario.ts";
 
 const FORGOTTEN = { code: "AMNESIA", reason: "amnesia: the journal is lost" } as const;
 
-/** Journal, ledger and outbox. */
+/** Holds the journal, the ledger and the outbox. */
 export class GatewayDisk {
   readonly votes: SimFile<OwnVote>;
   readonly blocks: SimFile<ChainEntry>;
   readonly outbox: SimFile<SignedReading>;
-  /** The journal's other records: votes lost and given back, epochs entered and renounced. */
+  /** The journal's records other than votes: amnesia, rejoining, and entered and renounced epochs. */
   readonly standing: SimFile<VoteRecord>;
-  /** True once everything was gone: sequence numbers begin again. */
+  /** True once the disk has been wiped, which restarts the sequence numbers. */
   wasWiped = false;
   #boots = 0;
-  /** Starts that the outbox has counted. */
+  /** The number of starts that the outbox has counted. */
   #outboxStarts = 0;
 
-  /** @param hasFsync false plants a disk that acknowledges what it has only cached */
+  /** Setting `hasFsync` to false plants a bug: the disk acknowledges data that it has only cached. */
   constructor(hasFsync: boolean) {
     this.votes = new SimFile(hasFsync);
     this.blocks = new SimFile(hasFsync);
@@ -37,13 +37,16 @@ export class GatewayDisk {
     this.standing = new SimFile(hasFsync);
   }
 
-  /** Reads what is there, and counts the start. @returns how often it was started */
+  /**
+   * Reads the files and counts the start.
+   * @returns the number of starts so far
+   */
   open(): number {
     this.#boots += 1;
     this.#outboxStarts += 1;
     const isDamaged = this.votes.read().isDamaged || this.blocks.read().isDamaged;
     if (isDamaged) {
-      // What does not verify is set aside and fetched again; votes are not, so this gateway only follows.
+      // Damaged blocks are discarded and fetched again. Votes cannot be fetched, so the gateway becomes an observer.
       this.blocks.wipe();
       this.#loseVotes();
     }
@@ -55,7 +58,7 @@ export class GatewayDisk {
     return this.#outboxStarts;
   }
 
-  /** What the journal's records but for its votes add up to, by the product's own rule. */
+  /** The journal's state without its votes, as the production code derives it. */
   get journal(): VoteJournalState {
     const { records } = this.standing.read();
     return records.reduce<VoteJournalState>(
@@ -64,27 +67,30 @@ export class GatewayDisk {
     );
   }
 
-  /** Own votes of the height in progress, as the journal keeps them. */
+  /** The gateway's own votes at the height in progress, as stored in the journal. */
   get ownVotes(): readonly OwnVote[] {
     return this.votes.read().records.reduce<readonly OwnVote[]>(keepOwnVote, []);
   }
 
-  /** Not durable before the file is synced. */
+  /** Renounces the epoch. The record is not durable until the file is synced. */
   renounce(): void {
     this.standing.append({ kind: "renounce", starts: this.#outboxStarts });
   }
 
-  /** Votes again above that block; not durable before the file is synced. */
+  /** Resumes voting above this height. The record is not durable until the file is synced. */
   resume(height: Height): void {
     this.standing.append({ kind: "resume", height, starts: this.#outboxStarts });
   }
 
-  /** @param vote new by `checkOwnVote` @returns true when the journal takes it: neither its epoch nor its height is given up */
+  /**
+   * Returns true if the journal accepts a vote that `checkOwnVote` found to be new. It refuses a vote for an epoch or
+   * height that the gateway has given up.
+   */
   takes(vote: OwnVote): boolean {
     return followVoteRecord(this.journal, { kind: "vote", vote, electors: [] }, false) !== null;
   }
 
-  /** Durable at once, where the journal takes it; votes of the epoch before are dropped with it. */
+  /** Durably enters an epoch if the journal allows it, and drops the votes of the previous epoch. */
   enter(epoch: EnteredEpoch, forgiven: number | null): void {
     const record: VoteRecord = { kind: "epoch", epoch, forgiven };
     if (followVoteRecord(this.journal, record, false) === null) return;
@@ -106,7 +112,7 @@ export class GatewayDisk {
     this.#loseVotes();
   }
 
-  /** A return from an earlier loss is forgotten with the votes since, and so is the epoch. */
+  /** Loses the votes, together with the entered epoch and any earlier rejoining. */
   #loseVotes(): void {
     this.votes.wipe();
     this.standing.wipe();
@@ -118,7 +124,7 @@ export class GatewayDisk {
     this.standing.sync();
   }
 
-  /** Fsyncs of all files so far. */
+  /** The number of fsyncs of all files so far. */
   get syncs(): number {
     return this.votes.syncs + this.blocks.syncs + this.outbox.syncs + this.standing.syncs;
   }

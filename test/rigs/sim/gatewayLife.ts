@@ -1,4 +1,4 @@
-/** What a simulated gateway consists of between a start and a power cut. */
+/** The parts of a simulated gateway during one life, which lasts from a start to the next power cut. */
 
 import type { RoundTrips } from "../../../agent/services/consensus/roundTrips.ts";
 import type { inbox } from "../../../agent/services/exchange/inbox.ts";
@@ -11,7 +11,7 @@ import type { SimLedger } from "./simLedger.ts";
 import type { SimMetering } from "./simMetering.ts";
 import type { SimOutbox } from "./simOutbox.ts";
 
-/** Everything that a power cut takes. */
+/** Everything that a power cut destroys. */
 export type Life = {
   readonly ledger: SimLedger;
   readonly releases: Releases;
@@ -23,15 +23,15 @@ export type Life = {
   readonly roundTrips: RoundTrips;
 };
 
-/** What waits for a block. */
+/** The pools of items that wait for a block. */
 export type Pools = Pick<Life, "readingPool" | "transactionPool">;
-/** What its metering is made of. */
+/** The parts that metering needs. */
 export type MeteringParts = Pick<Life, "ledger" | "releases" | "outbox" | "readingPool"> & {
   readonly boot: number;
   readonly heard: LostReadings;
 };
-/** What its agreement is made of. */
+/** The parts that consensus needs. */
 export type ConsensusParts = Omit<Life, "consensus" | "judge"> & { readonly metering: SimMetering };
-/** What its inbox is made of. */
+/** The parts that the inbox needs. */
 export type InboxParts = Pick<Life, "ledger" | "releases" | "consensus"> &
   Pools & { readonly heard: LostReadings };

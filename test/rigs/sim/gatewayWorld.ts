@@ -1,4 +1,4 @@
-/** What a simulated gateway is given: its place and key, and the world that it asks and tells. */
+/** The inputs of a simulated gateway: its position, its key, and its interface to the simulation. */
 import type {
   InstanceInput,
   InstanceOutput,
@@ -12,22 +12,22 @@ import type { Gateway } from "./gateway.ts";
 import type { Household } from "./household.ts";
 import type { SimMember, SimStreet } from "./street.ts";
 
-/** What a gateway publishes. */
+/** A message that a gateway publishes. */
 export type Said =
   | { readonly channel: "votes"; readonly message: Message }
   | { readonly channel: "readings"; readonly signed: SignedReading }
   | { readonly channel: "transactions"; readonly signed: SignedTransaction };
 
-/** What a gateway asks of the world, and tells it. */
+/** The queries and notifications from a gateway to the simulation. */
 export type GatewayWorld = {
   readonly street: SimStreet;
   readonly fsyncMs: number;
   readonly trueMs: () => number;
   readonly after: (delayMs: number, run: () => void) => void;
   readonly publish: (from: Gateway, said: Said, wire: Uint8Array) => void;
-  /** Hears of each start, before anything is said in that life. */
+  /** Called at each start, before the gateway publishes anything. */
   readonly onBoot: (at: Gateway) => void;
-  /** What stands on the disk counts as said, published or not. */
+  /** Called when a message is durable. From then on it counts as sent, even if it is never published. */
   readonly onDurable: (at: Gateway, said: Said) => void;
   readonly onHeard: (at: Gateway, message: Message) => void;
   readonly onDecision: (at: Gateway, certificate: CommitCertificate, entry: ChainEntry) => void;
@@ -40,24 +40,24 @@ export type GatewayWorld = {
     instance: InstanceState,
   ) => void;
   readonly onTimer: (at: Gateway, timeoutMs: number) => void;
-  /** @returns true while one that it hears is further on */
+  /** Returns true while a reachable gateway is further ahead. */
   readonly isBehind: (at: Gateway) => boolean;
-  /** Hears that this gateway lacks what others say they hold. */
+  /** Called when this gateway lacks an item that others claim to have. */
   readonly onMissing: (at: Gateway) => void;
-  /** Hears that this gateway holds two different statements of one member on one interval. */
+  /** Called when this gateway has two different readings of one member for one interval. */
   readonly onContradiction: (at: Gateway, signed: SignedReading) => void;
   readonly onFault: (fault: string) => void;
 };
 
-/** Who it is. */
+/** The identity of a gateway. */
 export type GatewayOptions = {
   readonly name: string;
-  /** Place in the world: a twin has a place of its own and its member's key. */
+  /** Its index in the simulation. A twin has its own index, but shares its member's key. */
   readonly place: number;
   readonly member: SimMember;
   readonly isSound: boolean;
   readonly household: Household;
   readonly hasFsync: boolean;
-  /** Asks for its vote when it has lost it; else it observes for good. */
+  /** If true, it asks to rejoin after losing its votes. Otherwise it remains an observer permanently. */
   readonly asksBack: boolean;
 };

@@ -1,38 +1,43 @@
-/** The truth of one household: cumulative registers as a function of true time, whoever reads them and whenever. */
+/** The true energy of one household: its cumulative registers as a function of true time. */
 import type { MeterRole } from "../../../agent/core/membership/enrolment.ts";
 import type { BoundaryMeter, BoundarySample } from "../../../agent/core/metering/intervalContent.ts";
 import type { UnixMs } from "../../../agent/core/units.ts";
 import { wh } from "../../../agent/core/units.ts";
 import type { Draw } from "./draw.ts";
 
-/** Registers start here, so that a fallen one can be told from a young one. */
+/** Registers start at this value, so that a register that has fallen differs from a new one. */
 const FIRST_REGISTER = 10_000_000;
-/** Largest energy of a bucket in Wh: below what the connection carries, except once in a while. */
+/**
+ * The largest usual energy of a bucket in Wh. It is below the connection capacity, which a bucket only rarely exceeds.
+ */
 const USUAL_MAX_WH = 2_000;
 const IMPLAUSIBLE_WH = 5_000;
 const IMPLAUSIBLE_SHARE = 0.01;
-/** In a troubled home: buckets with more than the connection carries, samples of 0, and inverters that doze off or wake. */
+/**
+ * The probabilities in a troubled home of an overloaded bucket, a sample of 0, and an inverter going to sleep or
+ * waking.
+ */
 const TROUBLE_SHARES = { overload: 0.2, dip: 0.04, turn: 0.3 } as const;
 
 /** Cumulative generation, consumption, import and export of a household. */
 type Totals = readonly [generated: number, consumed: number, imported: number, exported: number];
 
-/** How a household lives and its meters answer. */
+/** The behaviour of a household and its meters. */
 export type HouseholdOptions = {
   readonly startMs: number;
   readonly bucketMs: number;
-  /** Samples that a meter does not answer. */
+  /** The share of samples that a meter does not answer. */
   readonly silentShare: number;
-  /** Buckets in which anything is consumed. */
+  /** The share of buckets with any consumption. */
   readonly consumesShare: number;
-  /** Meters of one bus are read one after the other, so many buckets apart: consumption may come out below zero. */
+  /** The delay in buckets between reading two meters on one bus. It can make the computed consumption negative. */
   readonly skewShare: number;
-  /** Inverters sleep, counters dip, and the connection is overloaded. */
+  /** If true, inverters sleep, counters dip, and the connection is overloaded. */
   readonly isTroubled?: boolean;
   readonly onDip?: () => void;
 };
 
-/** Meters that are read nearly at once, in a household that nearly always consumes. */
+/** A household that nearly always consumes, and whose meters are read at almost the same time. */
 export const USUAL_MANNERS = { consumesShare: 0.9, skewShare: 0.01 };
 
 /** Meters that keep counting while the gateway is down. */
@@ -46,7 +51,7 @@ export class Household {
   readonly #skewShare: number;
   readonly #isTroubled: boolean;
   readonly #onDip: HouseholdOptions["onDip"];
-  /** By place. One that sleeps counts on, like one whose cable is pulled. */
+  /** Indexed by meter. A sleeping meter keeps counting, like one whose cable is unplugged. */
   readonly #isAsleep: boolean[] = [];
   readonly #totals: Totals[] = [[0, 0, 0, 0]];
 
@@ -62,7 +67,7 @@ export class Household {
     this.#onDip = options.onDip;
   }
 
-  /** @param trueMs when the meters are read @param clockMs what the gateway's clock says then @returns its sample */
+  /** Reads the meters at true time `trueMs`, when the gateway's clock shows `clockMs`. */
   sample(trueMs: number, clockMs: UnixMs): BoundarySample {
     return this.#roles.map((role, index): BoundaryMeter => {
       const atMs = trueMs + index * this.#bucketMs * this.#skewShare;

@@ -1,25 +1,25 @@
-/** The households of a run: two gateways of one household read the same meters, a twin has some of its own. */
+/** The households of a run. Two gateways of one household read the same meters, but a twin has its own. */
 import type { Counts } from "./counts.ts";
 import { drawFor } from "./draw.ts";
 import { Household } from "./household.ts";
 import type { Scenario } from "./scenario.ts";
 import type { SimMember } from "./street.ts";
 
-/** Those of one run. */
+/** Creates the households of one run. */
 export class Households {
   readonly #scenario: Scenario;
   readonly #startMs: number;
   readonly #counts: Counts;
   readonly #byName = new Map<string, Household>();
 
-  /** @param scenario of the run @param startMs of it, on the wall clock @param counts of it */
+  /** `startMs` is the start of the run on the wall clock. */
   constructor(scenario: Scenario, startMs: number, counts: Counts) {
     this.#counts = counts;
     this.#scenario = scenario;
     this.#startMs = startMs;
   }
 
-  /** @param member with a gateway @param place of the gateway's member @returns what its gateway meters */
+  /** Returns the household that a member's gateway meters. */
   of(member: SimMember, place: number): Household {
     const { name } = member.enrolment.body;
     const household = this.#byName.get(name) ?? this.another(member, place);
@@ -27,7 +27,7 @@ export class Households {
     return household;
   }
 
-  /** @param member with a key that runs twice @param place of it @returns meters that nobody else reads */
+  /** Returns a separate household for the twin of a member, whose key runs twice. */
   another({ enrolment }: SimMember, place: number): Household {
     const { seed, intervalMs, silentMeterShare, consumesShare, skewShare } = this.#scenario;
     const roles = enrolment.body.meters.map((meter) => meter.role);

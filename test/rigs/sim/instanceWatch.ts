@@ -1,6 +1,6 @@
 /**
- * An onlooker inside each sound gateway: keeps what its instance was told and took, and compares where that should have
- * led with where the instance stands. So it sees what no vote shows: a gateway that must go on, and does not.
+ * Records the inputs that each honest gateway's consensus instance accepted, and compares the expected state with the
+ * actual one. This detects what votes cannot show: a gateway that must advance but does not.
  */
 import type {
   InstanceConfig,
@@ -14,34 +14,37 @@ import type { Gateway } from "./gateway.ts";
 import { faultyByHand } from "./quorumByHand.ts";
 import type { RosterBook } from "./rosterBook.ts";
 
-/** What one instance has heard. */
+/** What one instance has received. */
 type Heard = {
-  /** Of each voter, rounds that it voted in. */
+  /** The rounds in which each voter has voted. */
   readonly roundsOf: Map<string, Set<number>>;
-  /** Of each voter, the highest round that it said it entered. */
+  /** The highest round that each voter has claimed to enter. */
   readonly enteredBy: Map<string, number>;
-  /** By round and block, who committed it; of each voter the first COMMIT of a round. */
+  /** The voters that committed each block in each round. Only a voter's first COMMIT in a round counts. */
   readonly commits: Map<string, Commits>;
   readonly hasCommitted: Set<string>;
 };
 
 type Commits = { readonly round: number; readonly blockHash: Hash; readonly voters: Set<string> };
 
-/** Rounds of a voter that a gateway must remember. @source docs/reference/protocol/recovery.md, "The vote journal" */
+/**
+ * The number of rounds that a gateway must remember for each voter.
+ * @source docs/reference/protocol/recovery.md, "The vote journal"
+ */
 const ROUNDS_KEPT = 8;
 
-/** Books of one run. */
+/** Checks the consensus instances of one run. */
 export class InstanceWatch {
   readonly faults: string[] = [];
   readonly #heard = new WeakMap<InstanceConfig, Heard>();
   readonly #roster: RosterBook;
 
-  /** @param roster knows who votes at which height */
+  /** `roster` provides the voters of each height. */
   constructor(roster: RosterBook) {
     this.#roster = roster;
   }
 
-  /** @param at a sound gateway @param input that its instance was given @param outputs of it @param instance after it */
+  /** Checks an honest gateway's instance after it has applied an input. */
   sawApplied(
     at: Gateway,
     input: InstanceInput,
@@ -59,7 +62,10 @@ export class InstanceWatch {
     this.#checkDecides(at, heard, instance);
   }
 
-  /** Whoever agrees on a height, decided, fetched or restarted below it, does so with the voters that its blocks give. */
+  /**
+   * Checks that an instance has the voters that follow from the chain, whether the gateway decided the previous block,
+   * fetched it or restarted.
+   */
   #checkVoters(at: Gateway, { height, voters }: InstanceConfig): void {
     const right = this.#roster.at(height).voters.map(({ id }) => id);
     if (voters.join() !== right.join())
@@ -68,7 +74,7 @@ export class InstanceWatch {
       );
   }
 
-  /** Step 5: f + 1 voters that are further on are followed, as far as one of them is surely sound. */
+  /** Checks step 5: a gateway follows f + 1 voters to the highest round that an honest one must have reached. */
   #checkFollows(at: Gateway, { enteredBy }: Heard, { config, round }: InstanceState): void {
     const descending = [...enteredBy.values()].sort((left, right) => right - left);
     const target = descending[faultyByHand(this.#roster.at(config.height).voters.length)] ?? 0;
@@ -78,7 +84,9 @@ export class InstanceWatch {
       );
   }
 
-  /** Step 4: a quorum of COMMITs of one round, current or left, decides as soon as the body is there. */
+  /**
+   * Checks step 4: a quorum of COMMITs from the current or an earlier round decides as soon as the body is available.
+   */
   #checkDecides(at: Gateway, { commits, roundsOf }: Heard, { config, round, bodies }: InstanceState): void {
     for (const { round: of, blockHash, voters } of commits.values()) {
       const isRemembered = (voter: string) =>

@@ -1,4 +1,4 @@
-/** Rounding and extremes of the onlookers' own: a fault in the product's must not be one in the books, too. */
+/** The checkers' own rounding, minimum and maximum, so that they do not share a bug with the production code. */
 
 export function down(value: bigint, by: bigint): bigint {
   return (value - (((value % by) + by) % by)) / by;

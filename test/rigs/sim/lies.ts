@@ -1,11 +1,11 @@
-/** Ways to lie, and which of them the liars of a seed have. */
+/** The Byzantine behaviours, called lies in this code, and their assignment to the members of a seed. */
 import { maxFaulty } from "../../../agent/core/consensus/quorum.ts";
 import { CENSOR_LIES } from "./censorship.ts";
 import type { Draw } from "./draw.ts";
 import type { Mode, SeedSpec } from "./scenario.ts";
 import { liesApart } from "./scenarioApart.ts";
 
-/** Told in mode "rules" alone. */
+/** The behaviours that occur only in mode "rules". */
 export const RULES_LIES = [
   "false-knows",
   "extreme-registers",
@@ -15,7 +15,7 @@ export const RULES_LIES = [
   "wrong-topic",
 ] as const;
 
-/** Ways to lie; a liar has a few of them. */
+/** All Byzantine behaviours. Each Byzantine member has a few of them. */
 export const LIES = [
   "equivocate",
   "alter-trade",
@@ -60,10 +60,10 @@ const ONLY_CENSOR: ReadonlySet<Lie> = new Set([
   "false-names",
 ]);
 
-/** Drawn by streams of their own. */
+/** These behaviours are drawn from separate random streams. */
 const ONLY_APART: ReadonlySet<Lie> = new Set(["forged-reading", "overlapping-span", ...RULES_LIES]);
 
-/** Lies that a DSO tells with its block. */
+/** The behaviours that affect a DSO's block. */
 const DSO_LIES = [
   "equivocate",
   "alter-trade",
@@ -80,16 +80,16 @@ const DSO_LIES = [
   "skip-interval",
 ] as const satisfies readonly Lie[];
 
-/** A member that lies. */
+/** A Byzantine member. */
 export type Liar = { readonly member: number; readonly lies: readonly Lie[]; readonly hasTwin: boolean };
 
-/** Lies of members in general; those of mode "censor" need its sound network to be seen. */
+/** The behaviours for any mode. Those of mode "censor" can only be detected on its reliable network. */
 export const GENERAL_LIES = LIES.filter((lie) => !ONLY_CENSOR.has(lie) && !ONLY_APART.has(lie));
 
-/** Without any, or with liars of a plan of its own. */
+/** The modes that have no Byzantine members, or that choose them in their own plan. */
 const WITHOUT_LIARS: ReadonlySet<Mode> = new Set(["straggler", "recovery", "suspension"]);
 
-/** @param spec of the seed @param draw of its plan @returns its liars, up to f, each with a few lies */
+/** Draws up to f Byzantine members for a seed, each with a few behaviours. */
 export function liarsOf(spec: SeedSpec, draw: Draw): readonly Liar[] {
   const most = WITHOUT_LIARS.has(spec.mode) ? 0 : maxFaulty(spec.members);
   const usual = spec.mode === "liar" || spec.mode === "censor" ? Math.max(1, most) : draw.integer(0, most);

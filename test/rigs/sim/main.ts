@@ -1,4 +1,4 @@
-/** `npm run rig -- sim`: seeds, campaigns, twins and planted bugs; closes with `N passed, N failed`. */
+/** `npm run rig -- sim` runs seeds, campaigns, twins and planted bugs. Its last line is `N passed, N failed`. */
 import { withPlantedBug } from "../../support/plantedBug.ts";
 import { addResult, readResults, runRig, sourcesDigest, type Totals } from "../rig.ts";
 import { runWorkers } from "../workers.ts";
@@ -14,7 +14,7 @@ import { sharedWorkPlugin } from "./sharedWorkPlugin.ts";
 import { type Failure, mergedTallies, tallyLines } from "./tally.ts";
 import { runTwins } from "./twins.ts";
 
-/** Seeds of a commit's run. `.ci/run --release` runs more safety seeds. */
+/** The seeds that CI runs for each commit. `.ci/run --release` runs more safety seeds. */
 const CI_SEEDS = {
   safety: 1_000,
   liveness: 500,
@@ -110,7 +110,7 @@ function report(file: string): Totals {
   return totalsOf(lines);
 }
 
-/** Adds what a campaign came to to the file that the document's table is made from. */
+/** Adds a campaign's results to the file from which the documented table is generated. */
 function record(file: string): Totals {
   const lines = readResults<CampaignLine>(file);
   const today = new Date().toISOString().slice(0, "YYYY-MM-DD".length);

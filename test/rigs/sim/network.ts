@@ -1,11 +1,11 @@
-/** The simulated network: what is lost, late, twice or cut, as the scenario says. */
+/** The simulated network, which loses, delays, duplicates and blocks messages according to the scenario. */
 import type { Draw } from "./draw.ts";
 import type { Scenario } from "./scenario.ts";
 
-/** How long a slow message takes at most, in ms. */
+/** The longest delay of a slow message. */
 const SLOWEST_MS = 4_000;
 
-/** Says of each message when it arrives, if at all. */
+/** Decides whether and when each message arrives. */
 export class SimNetwork {
   readonly #scenario: Scenario;
   readonly #draw: Draw;
@@ -16,12 +16,12 @@ export class SimNetwork {
     this.#draw = draw;
   }
 
-  /** From now on nothing is cut, lost or slow. */
+  /** Ends all partitions, losses and slow deliveries. */
   heal(): void {
     this.#isHealed = true;
   }
 
-  /** @param from member @param to member @param atMs since the start @returns true when a cut lies between them */
+  /** Returns true if a partition separates two members at `atMs` after the start. */
   isCut(from: number, to: number, atMs: number): boolean {
     return this.#scenario.cuts.some(
       (cut) =>
@@ -29,7 +29,7 @@ export class SimNetwork {
     );
   }
 
-  /** @returns delays in ms of each copy that arrives; none when the message is lost */
+  /** Returns the delay in ms of each delivered copy, or none if the message is lost. */
   delays(from: number, to: number, atMs: number): readonly number[] {
     const { delayMs, slowShare, dropShare, duplicateShare, isSteady } = this.#scenario.network;
     if (this.isCut(from, to, atMs)) return [];

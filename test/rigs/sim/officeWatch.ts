@@ -1,6 +1,6 @@
 /**
- * An onlooker of what decides blocks: certificates, the parent's among them, and the office that each block is made in.
- * A sound signer really signed that, and the DSO is the one of the order of office.
+ * Checks each block's certificate, its parent's certificate and its DSO. Every honest signer must really have signed,
+ * and the DSO must follow from the order of candidates.
  */
 import type { VoterId } from "../../../agent/core/consensus/candidates.ts";
 import {
@@ -16,18 +16,18 @@ import type { EpochBooks } from "./epochBooks.ts";
 import type { RosterByHand } from "./rosterBook.ts";
 import { type OfficeByHand, seatsByHand } from "./seatsByHand.ts";
 
-/** What the onlooker is told of the run. */
+/** What the checker needs to know about the run. */
 export type OfficeWatchModules = {
   readonly genesis: GenesisBody;
-  /** Know who takes part in which block, and what was voted. */
+  /** These track the members of each block and the votes. */
   readonly books: EpochBooks;
   readonly liars: ReadonlySet<string>;
-  /** Whom evidence in the parent names. */
+  /** The voters against which the parent block contains evidence. */
   readonly demoted: ReadonlySet<string>;
   readonly say: (fault: string) => void;
 };
 
-/** The offices of one run. */
+/** Checks the certificates and DSOs of one run. */
 export class OfficeWatch {
   readonly #modules: OfficeWatchModules;
   #office: OfficeByHand | null = null;
@@ -40,7 +40,7 @@ export class OfficeWatch {
     return this.#office?.term ?? 0;
   }
 
-  /** @param entry as it is stored @param block that it holds; in the order of heights */
+  /** Checks a stored entry and its decoded block. Call it in order of height. */
   sawBlock(entry: ChainEntry, block: Block): void {
     this.#checkCertificate(entry);
     this.#checkParent(block);
@@ -55,7 +55,7 @@ export class OfficeWatch {
     if (signers < quorum) this.#modules.say(`height ${entry.height} stored with ${signers} signers`);
   }
 
-  /** Whoever is sound and stands in the parent's certificate really committed the parent, in that round. */
+  /** Checks that each honest signer of the parent's certificate really committed the parent in that round. */
   #checkParent({ header, body }: Block): void {
     const { books, liars, say } = this.#modules;
     if (header.height === 1) return;
@@ -103,7 +103,7 @@ export class OfficeWatch {
     this.#office = { dso: header.dso, term: header.term, blocks };
   }
 
-  /** The order of office, the round by the block's own account. */
+  /** Checks the DSO against the order of candidates, for the round that the block itself states. */
   #isSeated({ header, body }: Block): boolean {
     const { voters } = this.#rosterAt(header.height);
     const { seed, termMax } = this.#modules.genesis;
@@ -115,7 +115,7 @@ export class OfficeWatch {
     return seats[round % seats.length] === header.dso;
   }
 
-  /** A recall names a quorum; the sound ones among it really asked for this DSO and had prepared nothing. */
+  /** Checks that a recall names a quorum whose honest voters really asked for this DSO and had prepared nothing. */
   #isMandated(height: Height, dso: VoterId, proof: Uint8Array | null): boolean {
     const { liars, books } = this.#modules;
     if (proof === null) return false;

@@ -1,4 +1,7 @@
-/** Everybody who watches a run and keeps books of their own: votes, chain, timers, and what sound gateways may expect of each other. */
+/**
+ * Combines the independent checkers of a run: votes, the chain, timers, and what honest gateways may expect of each
+ * other.
+ */
 
 import { decodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
 import type {
@@ -27,30 +30,36 @@ import { ReleaseWatch } from "./rules/releaseWatch.ts";
 import type { Scenario } from "./scenario.ts";
 import type { SimStreet } from "./street.ts";
 
-/** How far two clocks may differ before one holds the other's block back. @source docs/reference/protocol/timers.md */
+/**
+ * The largest clock difference at which a gateway does not delay another gateway's block.
+ * @source docs/reference/protocol/timers.md
+ */
 const CLOCK_SKEW_MS = 500;
-/** No round is longer, nor longer than an interval. @source docs/reference/protocol/timers.md */
+/**
+ * A round never lasts longer than this, or longer than an interval.
+ * @source docs/reference/protocol/timers.md
+ */
 const LONGEST_ROUND_MS = 60_000;
 
-/** What the onlookers are told of the run. */
+/** What the checkers need to know about the run. */
 export type OnlookersModules = {
   readonly scenario: Scenario;
   readonly street: SimStreet;
   readonly counts: Counts;
-  /** On the wall clock. */
+  /** The start of the run on the wall clock. */
   readonly startMs: number;
   readonly nowMs: () => number;
   readonly gateways: () => readonly Gateway[];
   readonly memberOf: (gateway: Gateway) => number;
 };
 
-/** All onlookers of one run. */
+/** All checkers of one run. */
 export class Onlookers {
   readonly chain: ChainWatch;
   readonly epochs: EpochWatch;
   readonly releases = new ReleaseWatch();
   readonly #epochBooks: EpochBooks;
-  /** In mode "censor" alone. */
+  /** Set only in mode "censor". */
   readonly #censors: CensorWatch | null;
   readonly #modules: OnlookersModules;
   readonly #faults: string[] = [];
@@ -71,12 +80,12 @@ export class Onlookers {
     this.chain = new ChainWatch({ books, liars: this.#liars, counts: modules.counts, rules: scenario.rules });
   }
 
-  /** Who takes part, in the newest epoch. */
+  /** The roster of the newest epoch. */
   get roster(): RosterBook {
     return this.#epochBooks.newest.roster;
   }
 
-  /** @returns what must not be and was */
+  /** All violations found so far. */
   get faults(): readonly string[] {
     return this.#books.flat();
   }
@@ -95,12 +104,12 @@ export class Onlookers {
     this.#faults.push(what);
   }
 
-  /** Links are whole, clocks right, and who can be is up. */
+  /** Called when all links work, all clocks are correct, and every gateway that can run is running. */
   healed(): void {
     this.#healedAtMs = this.#modules.nowMs();
   }
 
-  /** @param context of the chain with the epoch that the GridAdmin has begun */
+  /** Called when the GridAdmin has begun the newest epoch of `context`. */
   sawEpoch(context: LedgerContext): void {
     this.#epochBooks.begin(context);
   }
@@ -109,7 +118,7 @@ export class Onlookers {
     if (at.options.isSound) this.epochs.sawEntered(at);
   }
 
-  /** What stands on a gateway's disk, or leaves it. */
+  /** Checks a message that a gateway has stored or sent. */
   sawSaid(at: Gateway, said: Said): void {
     if (this.#modules.scenario.rules !== null) this.releases.sawSaid(at, said);
     if (!at.options.isSound) return;
@@ -119,13 +128,16 @@ export class Onlookers {
     } else if (said.channel === "readings") this.chain.sawReading(said.signed, this.#forgottenBy(at));
   }
 
-  /** Nobody who has lost everything, and whose clock was off by an interval, can know what it stated when. */
+  /**
+   * A gateway that has lost its disk, and whose clock was off by an interval, cannot know which intervals it has
+   * reported.
+   */
   #forgottenBy({ disk, mostClockOffsetMs }: Gateway): Forgotten {
     if (!disk.wasWiped) return "nothing";
     return mostClockOffsetMs < this.#modules.scenario.intervalMs ? "sequence" : "everything";
   }
 
-  /** What leaves a gateway, before the network has it. */
+  /** Checks a message that a gateway publishes, before the network receives it. */
   sawPublished(at: Gateway, said: Said): void {
     if (!at.options.isSound) return;
     if (said.channel === "votes") this.epochs.sawVote(at, said.message);
@@ -134,7 +146,7 @@ export class Onlookers {
       this.#censors?.submitted(at.options.name, said.signed, this.#modules.nowMs());
   }
 
-  /** Nobody is made out to contradict itself, unless it does, or has lost what it stated before. */
+  /** Checks that a member is only accused of a contradiction if it made one, or has lost its earlier readings. */
   sawContradiction(at: Gateway, { reading: { member, interval } }: SignedReading): void {
     const isOwn = (gateway: Gateway) => gateway.options.member.id === member;
     const hasForgotten = this.#modules.gateways().some((other) => isOwn(other) && other.disk.wasWiped);
@@ -154,7 +166,7 @@ export class Onlookers {
     if (read?.kind === "accept") this.#censors?.sawBlock(read.value);
   }
 
-  /** A block that came with its certificate binds its taker like one that it decided. */
+  /** A block that a gateway fetched with its certificate binds it like a block that it decided. */
   sawAdopted(at: Gateway, entry: ChainEntry): void {
     if (!at.options.isSound) return;
     const { voters } = this.#booksAt(at, entry.height).roster.at(entry.height);
@@ -170,12 +182,12 @@ export class Onlookers {
     return this.#epochBooks.of(newestEpoch(at.context).chainId);
   }
 
-  /** Of the epoch that a height belongs to, as far as the gateway knows. */
+  /** Returns the checkers of the epoch to which the gateway assigns this height. */
   #booksAt(at: Gateway, height: Height): BooksOfEpoch {
     return this.#epochBooks.of(epochAt(at.context.epochs, height).chainId);
   }
 
-  /** @param at a gateway @param input given to its instance @param outputs of it @param instance after it */
+  /** Checks a gateway's instance after it has applied an input. */
   sawApplied(
     at: Gateway,
     input: InstanceInput,
@@ -192,7 +204,7 @@ export class Onlookers {
       this.fault(`TIMER: ${at.options.name} gives a round ${timeoutMs} ms`);
   }
 
-  /** @param at a gateway @param output of its core @param before its instance before the input that gave the output */
+  /** Checks an output of a gateway's core. `before` is the instance before the input that caused the output. */
   sawOutput(at: Gateway, output: InstanceOutput, before: InstanceState): void {
     if (!at.options.isSound) return;
     if (output.kind === "judge") this.#judging.set(at, output.proposer);
@@ -203,8 +215,8 @@ export class Onlookers {
   }
 
   /**
-   * Sound gateways compute alike: none finds another one's block invalid. Where messages are lost or late a sound DSO
-   * may lack what another one holds; on a sound network none is ever recalled for it.
+   * Checks that no honest gateway finds another honest gateway's block invalid. If messages are lost or late, an honest
+   * DSO may lack an item that another gateway has. On a reliable network it must never be recalled for that.
    */
   #checkBlame(at: Gateway, detail: string | undefined): void {
     if (this.#modules.scenario.mode !== "censor" && detail?.startsWith("BLOCK_OMITS_TIMELY")) return;
@@ -213,7 +225,10 @@ export class Onlookers {
       this.fault(`JUDGE: ${at.options.name} finds the block of sound ${proposer} invalid: ${detail}`);
   }
 
-  /** After the heal nobody holds a mandate to propose a prepared block that it can read for a whole round, and lets it pass. */
+  /**
+   * Checks that, after the faults end, no DSO lets a whole round pass while it must propose a prepared block that it
+   * can read.
+   */
   #checkIdle(at: Gateway, { building, round, config }: InstanceState): void {
     const prepared = building?.justification?.prepared ?? null;
     if (prepared === null || (this.#enteredAtMs.get(at) ?? 0) < this.#healedAtMs) return;
@@ -227,7 +242,7 @@ export class Onlookers {
       );
   }
 
-  /** Nobody prepares a block, its own included, before its own clock says that the interval is over. */
+  /** Checks that no gateway prepares a block, even its own, before the interval has ended on its own clock. */
   #checkEnded(at: Gateway, message: Message): void {
     if (message.kind !== "prepare" || !at.isUp) return;
     const { scenario, memberOf } = this.#modules;
@@ -241,7 +256,7 @@ export class Onlookers {
   }
 }
 
-/** The last block of an epoch may rest on PREPAREs, and on the GridAdmin's word. */
+/** The last block of an epoch may be proved by PREPAREs and the GridAdmin's signature. */
 function isTakenOver({ context }: Gateway, { height, blockHash }: ChainEntry): boolean {
   return context.epochs.some(
     ({ recovery }) => recovery?.prepared?.hash === blockHash && baseOf(recovery).height === height,

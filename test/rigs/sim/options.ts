@@ -3,7 +3,7 @@ import { oneOf, parseFlags, UsageError, whole } from "../rig.ts";
 import type { Chunk } from "./chunk.ts";
 import { MODES } from "./scenario.ts";
 
-/** What is asked for. */
+/** A parsed command line. */
 export type SimCommand =
   | { readonly kind: "seeds"; readonly chunk: Chunk; readonly lines: number; readonly workers: number }
   | { readonly kind: "campaign"; readonly chunk: Chunk; readonly file: string; readonly workers: number }
@@ -25,7 +25,10 @@ npm run rig -- sim --bugs [PATTERN] [--most 400]`;
 
 const DEFAULT_FILE = ".sim/campaign.jsonl";
 
-/** @param args after the script's name @returns the command @throws UsageError with what is wrong */
+/**
+ * Parses the arguments after the script's name.
+ * @throws UsageError if they are invalid
+ */
 export function parseCommand(args: readonly string[]): SimCommand {
   const { values, positionals } = parseFlags({
     args: [...args],

@@ -1,6 +1,6 @@
 /**
- * The onlookers' book of what intervals come to: every market property again, orders, money and bids by the books of
- * each, and sums that the state's totals must be.
+ * Checks the outcome of each interval against the market properties and the checkers of orders, money and bids. It also
+ * computes the expected totals of the state.
  */
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import type { MemberState } from "../../../agent/core/ledger/state/memberState.ts";
@@ -19,10 +19,10 @@ import type { RosterByHand } from "./rosterBook.ts";
 
 type Sums = { generated: bigint; consumed: bigint; sold: bigint; bought: bigint };
 
-/** What the book is kept with. */
+/** The checker's dependencies. */
 export type OutcomeBookModules = {
   readonly genesis: GenesisBody;
-  /** Who takes part in the block that is entered. */
+  /** Returns the roster of the block that is being checked. */
   readonly present: () => RosterByHand;
   readonly edition: () => number;
   readonly money: MoneyBook;
@@ -32,7 +32,7 @@ export type OutcomeBookModules = {
   readonly say: (fault: string) => void;
 };
 
-/** One book. */
+/** Checks the outcomes of one run. */
 export class OutcomeBook {
   readonly #modules: OutcomeBookModules;
   readonly #sums = new Map<MemberId, Sums>();
@@ -41,21 +41,21 @@ export class OutcomeBook {
     this.#modules = modules;
   }
 
-  /** A household that has another key from the next block on goes on where it was. */
+  /** Transfers a household's records to the key that it uses from the next block on. */
   succeed(from: MemberId, to: MemberId): void {
     const own = this.#sums.get(from);
     this.#sums.delete(from);
     if (own !== undefined) this.#sums.set(to, own);
   }
 
-  /** @param settled an interval of the block @param height of the block */
+  /** Checks one interval of the block at `height`. */
   enter(settled: SettledInterval, height: number): void {
     const { interval, outcome } = settled;
     const { money, bids, grid, orders, say } = this.#modules;
     const input = this.#inputOf(settled);
     const policy = money.policyAt(interval);
     grid.enterInterval(settled, height);
-    // Conditions and plans move shares and orders; all that conserves energy holds as in an auction.
+    // Restrictions and dispatch plans change shares and orders. Energy must still be conserved, as in an auction.
     const isByLots =
       grid.isUsed || !money.isProRata(interval) || (chargesAll(input) && input.ineligible.size > 0);
     const violations = isByLots
@@ -77,7 +77,7 @@ export class OutcomeBook {
     }
   }
 
-  /** @returns what the state's totals of a member say that the sums do not */
+  /** Lists the differences between a member's totals in the state and the expected sums. */
   differences(member: MemberId, { totals }: Pick<MemberState, "totals">): readonly string[] {
     const sums = this.#sums.get(member) ?? nothing();
     const differs = (Object.keys(sums) as (keyof Sums)[]).find((key) => sums[key] !== totals[key]);
@@ -88,7 +88,10 @@ export class OutcomeBook {
 
   readonly #isMember = (member: string): boolean => this.#modules.present().members.has(member);
 
-  /** From edition 3 on an order of generation cannot be judged where neither the generator nor a grid meter was read. */
+  /**
+   * From protocol version 3 on, a generation order cannot be evaluated if neither the generator nor a grid meter was
+   * read.
+   */
   #asSeenByOrders(settled: SettledInterval): SettledInterval {
     const { genesis, present, edition } = this.#modules;
     if (edition() < 3 || genesis.mode === "islanded") return settled;
@@ -102,7 +105,7 @@ export class OutcomeBook {
     return { ...settled, readings };
   }
 
-  /** What the market had to go on, as the readings and the other books give it. */
+  /** Rebuilds the market's input from the readings and the other checkers. */
   #inputOf({ interval, readings, outcome }: SettledInterval): BalanceInput {
     const { genesis, present, edition, money, orders, say } = this.#modules;
     const members = [...present().members.values()];

@@ -1,30 +1,30 @@
-/** What a liar sends, and what it lies with. */
+/** The messages and dependencies of a Byzantine member. */
 import type { Draw } from "./draw.ts";
 import type { Said } from "./gatewayWorld.ts";
 import type { Lie } from "./lies.ts";
 import type { SimStreet } from "./street.ts";
 
-/** Something to publish to some of the others. */
+/** A message for some of the other gateways. */
 export type Outgoing = {
   readonly said: Said;
   readonly wire: Uint8Array;
-  /** Which places hear it. */
+  /** Selects the recipients by their index. */
   readonly to: (place: number) => boolean;
-  /** When it arrives, in place of what the network takes. */
+  /** Overrides the network's delay. */
   readonly arrivesInMs?: number;
 };
 
-/** What the lies of one member are made of. */
+/** The dependencies of one member's Byzantine behaviours. */
 export type LiarModules = {
   readonly street: SimStreet;
   readonly lies: readonly Lie[];
   readonly draw: Draw;
-  /** @returns whether the member tells that lie now, if it is one of its own */
+  /** Returns true if the member has this behaviour and uses it now. */
   readonly tells: (lie: Lie) => boolean;
 };
 
-/** Every place hears it. */
+/** Selects every gateway. */
 export const TO_ALL = (): boolean => true;
 
-/** How often a liar lies when it could. */
+/** The probability that a Byzantine member misbehaves when it can. */
 export const LIE_SHARE = 0.7;

@@ -1,6 +1,7 @@
 /**
- * What a simulated gateway asks for by itself, by the product's rules and without promises: its vote, when it has lost
- * it; that it is there, and its vote back, when certificates passed over it; a suspension, when it is in office.
+ * The requests that a simulated gateway makes automatically, by the production rules but without promises. It asks to
+ * rejoin after losing its votes. If certificates omit it, it reports its presence and asks to vote again. As the DSO,
+ * it requests suspensions.
  */
 import type { SignedTransaction, TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
 import { presenceDue } from "../../../agent/services/duties/presence.ts";
@@ -10,19 +11,19 @@ import type { Gateway } from "./gateway.ts";
 import type { SimLedger } from "./simLedger.ts";
 import { SimRejoin } from "./simRejoin.ts";
 
-/** What one life asks with. */
+/** The dependencies of one life's requests. */
 export type OwnRequestsModules = {
   readonly gateway: Gateway;
-  /** Names the life. */
+  /** Identifies the life. */
   readonly life: string;
   readonly ledger: SimLedger;
   readonly transactions: TransactionPool;
   readonly isBehind: () => boolean;
-  /** Hears that the vote is back above a block; it counts once that is durable. */
+  /** Called when the gateway may vote again above a block. This takes effect once it is durable. */
   readonly onReturn: () => void;
 };
 
-/** @param modules of a life that begins */
+/** Starts the automatic requests when a gateway starts. */
 export function startOwnRequests(modules: OwnRequestsModules): void {
   const { gateway, life, ledger, isBehind, onReturn } = modules;
   const { id: self } = gateway.options.member;

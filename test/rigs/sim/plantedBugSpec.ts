@@ -2,18 +2,18 @@
 import type { Patch } from "../../support/plantedBug.ts";
 import type { Mode } from "./scenario.ts";
 
-/** Seeds of one mode and one number of members. */
+/** A search through the seeds of one mode and one street size. */
 export type Hunt = { readonly mode: Mode; readonly members: number };
 
-/** One rule broken in a copy of the sources, or in the simulator's disk; never in the product. */
+/** A rule that is broken in a copy of the sources or in the simulated disk, never in the production code. */
 export type PlantedBug = {
   readonly name: string;
   /** Empty for a fault of the simulated disk. */
   readonly patches: readonly Patch[];
   /** False plants a disk without fsync. */
   readonly hasFsync?: boolean;
-  /** Where the hunts begin, for a bug that few seeds show; 0 when absent. */
+  /** The first seed of the hunts, for a bug that few seeds detect. The default is 0. */
   readonly firstSeed?: number;
-  /** Taken in turns, seed by seed. */
+  /** The hunts take turns, one seed at a time. */
   readonly hunts: readonly Hunt[];
 };

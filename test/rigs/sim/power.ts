@@ -1,10 +1,10 @@
-/** Power and disks of a run: who is switched off and on again, and who never comes back. */
+/** Switches the gateways of a run off and on, and removes those that never return. */
 import type { Counts } from "./counts.ts";
 import type { Draw } from "./draw.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Crash } from "./scenario.ts";
 
-/** What power fails with. */
+/** The dependencies of the power simulation. */
 export type PowerModules = {
   readonly gateways: () => readonly Gateway[];
   readonly memberOf: (gateway: Gateway) => number;
@@ -14,7 +14,7 @@ export type PowerModules = {
   readonly word: (gateway: Gateway, word: string) => void;
 };
 
-/** Power of one run. */
+/** Controls the power of one run. */
 export class Power {
   readonly #modules: PowerModules;
   readonly #retired = new Set<Gateway>();
@@ -24,7 +24,7 @@ export class Power {
     this.#modules = modules;
   }
 
-  /** @param member whose gateways lose their power @param crash how, and for how long */
+  /** Cuts the power of a member's gateways, with the disk fault and duration in `crash`. */
   cut(member: number, crash: Crash): void {
     const { gateways, memberOf, draw, after, word } = this.#modules;
     if (this.#isHealed) return;
@@ -36,14 +36,14 @@ export class Power {
     }
   }
 
-  /** A gateway is taken off the wall: another one has its household. */
+  /** Removes a gateway that another one has replaced. */
   retire(gateway: Gateway): void {
     this.#retired.add(gateway);
     this.switchOff(gateway);
     this.#modules.word(gateway, "is taken off the wall");
   }
 
-  /** A gateway is gone for good, disk and all. */
+  /** Removes a gateway and its disk permanently. */
   lose(gateway: Gateway): void {
     this.#retired.add(gateway);
     if (gateway.isUp) gateway.crash("wipe", this.#modules.draw);
@@ -53,12 +53,12 @@ export class Power {
     if (gateway.isUp) gateway.crash("cache-only", this.#modules.draw);
   }
 
-  /** The power stays, whatever is still planned: a recovery may be over before the faults were to end. */
+  /** Cancels all planned power cuts, because a recovery may finish before the planned end of the faults. */
   heal(): void {
     this.#isHealed = true;
   }
 
-  /** @returns true for one that never comes back */
+  /** Returns true if the gateway never returns. */
   isGone(gateway: Gateway): boolean {
     return this.#retired.has(gateway);
   }

@@ -1,6 +1,8 @@
-/** The quorum as the checks know it: found by search, so that a wrong formula in the product does not check itself. */
+/**
+ * The checkers' own quorum sizes. They are found by search, so that a wrong production formula cannot confirm itself.
+ */
 
-/** @param voters of a street @returns the smallest number such that any two such sets share more than f voters */
+/** Returns the smallest size at which any two sets of voters share more than f voters. */
 export function quorumByHand(voters: number): number {
   const faulty = faultyByHand(voters);
   let size = 1;
@@ -8,7 +10,7 @@ export function quorumByHand(voters: number): number {
   return size;
 }
 
-/** @param voters of a street @returns the most that may lie: voters ≥ 3f + 1 */
+/** Returns the largest number f of Byzantine voters for which voters ≥ 3f + 1. */
 export function faultyByHand(voters: number): number {
   let faulty = 0;
   while (3 * (faulty + 1) + 1 <= voters) faulty += 1;
@@ -16,9 +18,8 @@ export function faultyByHand(voters: number): number {
 }
 
 /**
- * @param voters of a street
- * @param lost of them that will never be heard of again; up to as many as may lie, they are the liars
- * @returns the fewest reports of others such that every quorum shares one with them that is no liar's
+ * Returns the smallest number of reports such that every quorum contains an honest voter that reported.
+ * @param lost the number of permanently lost voters; if it is at most f, they count among the Byzantine ones
  */
 export function reportsByHand(voters: number, lost: number): number {
   const faulty = faultyByHand(voters);

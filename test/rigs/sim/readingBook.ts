@@ -1,6 +1,6 @@
 /**
- * The onlookers' book of readings: what sound gateways signed, what blocks settle of it and as what. Each reading once
- * and as it was signed, each interval once, and registers that go on.
+ * Tracks the readings that honest gateways signed, and how blocks settle them. Each reading must be settled once and
+ * unchanged, each interval must be settled once, and registers must be continuous.
  */
 import type { Hash } from "../../../agent/core/hash.ts";
 import type { LateEntry } from "../../../agent/core/ledger/settlement/lateSection.ts";
@@ -15,26 +15,26 @@ import type { EpochBooks } from "./epochBooks.ts";
 import { areFiguresRight } from "./readingByHand.ts";
 import type { RosterByHand } from "./rosterBook.ts";
 
-/** What a gateway that lost its disk may have stated without knowing it. */
+/** What a gateway may have reported and then forgotten when it lost its disk. */
 export type Forgotten = "nothing" | "sequence" | "everything";
 
-/** What the book is kept with. */
+/** The checker's dependencies. */
 export type ReadingBookModules = {
   readonly liars: ReadonlySet<string>;
   readonly books: EpochBooks;
-  /** Who takes part in the block that is entered. */
+  /** Returns the roster of the block that is being checked. */
   readonly present: () => RosterByHand;
-  /** First interval that no block before the one that is entered settles. */
+  /** Returns the first interval that no earlier block has settled. */
   readonly nextInterval: () => number;
   readonly edition: () => number;
   readonly corrections: CorrectionBook;
   readonly say: (fault: string) => void;
 };
 
-/** One book. */
+/** Checks the readings of one run. */
 export class ReadingBook {
   readonly #modules: ReadingBookModules;
-  /** Readings that sound gateways signed, by id. */
+  /** The readings that honest gateways signed, by id. */
   readonly #issued = new Map<Hash, Reading>();
   readonly #stated = new Map<string, Hash>();
   readonly #settled = new Set<Hash>();
@@ -48,7 +48,7 @@ export class ReadingBook {
     return this.#settled.size;
   }
 
-  /** A sound gateway signs at most one reading of an interval and at most one with a sequence number. */
+  /** Checks that an honest gateway signs at most one reading for each interval and each sequence number. */
   sawReading({ reading }: SignedReading, forgotten: Forgotten): void {
     const id = readingId(reading);
     const { member, interval, sequence, content } = reading;
@@ -65,7 +65,7 @@ export class ReadingBook {
     this.#issued.set(id, reading);
   }
 
-  /** @returns intervals of members that were measured, or lie between measured ones, and are closed but not settled */
+  /** Lists the closed but unsettled intervals that a member measured, or that lie between measured ones. */
   unsettled(isOfInterest: (member: MemberId) => boolean): readonly string[] {
     const nextInterval = this.#modules.nextInterval();
     const isAsked = (member: MemberId) => this.#modules.present().members.has(member) && isOfInterest(member);
@@ -84,18 +84,18 @@ export class ReadingBook {
     ];
   }
 
-  /** A household that has another key from the next block on goes on where it was. */
+  /** Transfers a household's records to the key that it uses from the next block on. */
   succeed(from: MemberId, to: MemberId): void {
     const own = this.#books.get(from);
     this.#books.delete(from);
     if (own !== undefined) this.#books.set(to, own);
   }
 
-  /** @param settled an interval of a block @returns it with what counts of each reading in the place of what that states */
+  /** Checks an interval, and returns it with each reading's counted energy in place of its reported energy. */
   enterInterval(settled: SettledInterval): SettledInterval {
     const { say, present, corrections } = this.#modules;
     const { interval } = settled;
-    // A newcomer's first gap begins here, whether it speaks or not.
+    // A new member's first gap begins here, whether or not it sends a reading.
     for (const { id } of present().members.values()) this.#bookOf(id);
     const readings = settled.readings.map(({ reading, signature }) => {
       if (reading.interval !== interval)
@@ -111,7 +111,7 @@ export class ReadingBook {
     return { ...settled, readings };
   }
 
-  /** A late reading is of a closed interval, and has the correction that its registers give. */
+  /** Checks that a late reading is for a closed interval, and that its correction follows from its registers. */
   enterLate({ signed: { reading }, correction }: LateEntry): void {
     const { say, nextInterval, corrections } = this.#modules;
     if (reading.interval >= nextInterval())
@@ -120,7 +120,9 @@ export class ReadingBook {
     if (entered !== null) corrections.enterLate(reading, entered, correction);
   }
 
-  /** @returns what the state of a member says of all that is settled, in time or late, and its registers do not give */
+  /**
+   * Lists the differences between a member's totals of timely and late energy and those that follow from its registers.
+   */
   differences(member: MemberId, { totals }: Pick<MemberState, "totals">): readonly string[] {
     const all = this.#bookOf(member).total;
     return (["generated", "consumed"] as const).flatMap((key) => {
@@ -131,7 +133,10 @@ export class ReadingBook {
     });
   }
 
-  /** Each reading once, each interval once, and registers that go on. @returns its place, null when it has none */
+  /**
+   * Checks that the reading and its intervals are settled only once, and that its registers are continuous.
+   * @returns its position among the member's readings, or null if it has none
+   */
   #settle(reading: Reading): Entered | null {
     const { member, interval } = reading;
     const id = readingId(reading);

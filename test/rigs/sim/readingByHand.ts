@@ -1,8 +1,8 @@
-/** A reading's figures worked out again from its registers, without the product's arithmetic. */
+/** Computes a reading's figures from its registers, without the production arithmetic. */
 import type { MeterRole } from "../../../agent/core/membership/enrolment.ts";
 import type { MeterRegisters, Reading } from "../../../agent/core/metering/reading.ts";
 
-/** @param meters all or some of a reading @param roles as enrolled @returns what those of a role counted in one register */
+/** Sums the advance of one register over the given meters that have a role. */
 export function advanceByHand(
   meters: readonly MeterRegisters[],
   roles: readonly MeterRole[],
@@ -14,7 +14,7 @@ export function advanceByHand(
     .reduce((sum, { start, end }) => sum + (end[place] ?? 0n) - (start[place] ?? 0n), 0n);
 }
 
-/** @param content of a reading @param roles as enrolled @returns the generators that it measures without having read them */
+/** Returns the generators that a measured reading lists although they were not read. */
 export function unreadByHand(
   content: Reading["content"],
   roles: readonly MeterRole[],
@@ -23,7 +23,7 @@ export function unreadByHand(
   return content.meters.filter((one) => roles[one.meter] === "generation" && one.resolutionMilliWh === 0);
 }
 
-/** @param content of a reading @param roles as enrolled @returns the net export beyond the generation meters, where it counts that as generated */
+/** Returns the net export in excess of the generation meters, if the reading counts it as generation. */
 export function unmeteredByHand(content: Reading["content"], roles: readonly MeterRole[]): bigint {
   if (content.kind !== "measured" || !roles.includes("generation") || !roles.includes("grid")) return 0n;
   const advance = (role: MeterRole, place = 0) => advanceByHand(content.meters, roles, role, place);
@@ -31,7 +31,7 @@ export function unmeteredByHand(content: Reading["content"], roles: readonly Met
   return beyond > 0n && content.generated !== advance("generation") ? beyond : 0n;
 }
 
-/** @param reading of a member @param roles of its meters @returns true when E_G, E_C and position follow from the registers */
+/** Returns true if a reading's E_G, E_C and position follow from its registers. */
 export function areFiguresRight({ content }: Reading, roles: readonly MeterRole[]): boolean {
   if (content.kind !== "measured") return true;
   const delta = (role: MeterRole, place: number) =>
@@ -55,10 +55,8 @@ export function areFiguresRight({ content }: Reading, roles: readonly MeterRole[
 }
 
 /**
- * @param reading of one interval or several
- * @param energy of it
- * @param mostWh what the connection carries in one interval
- * @returns true when an energy or a register's advance is more than that in all its intervals
+ * Returns true if a reading's energy or a register's advance exceeds the capacity of all of its intervals.
+ * @param mostWh the connection capacity in one interval
  */
 export function exceeds(
   { content, interval }: Reading,

@@ -1,4 +1,4 @@
-/** Lies of a member about its own readings, and about those of others. */
+/** Byzantine behaviours that affect a member's own readings or those of others. */
 
 import type { Coverage } from "../../../agent/core/metering/coverage.ts";
 import { type Reading, readingSignBytes, type SignedReading } from "../../../agent/core/metering/reading.ts";
@@ -10,10 +10,10 @@ import type { Gateway } from "./gateway.ts";
 import { type LiarModules, type Outgoing, TO_ALL } from "./outgoing.ts";
 import { edgeReadings, evidenceAhead } from "./rules/rulesLies.ts";
 
-/** Before the middle of the grace. */
+/** The time before the middle of the grace period at which a last-moment reading arrives. */
 const LAST_MOMENT_MS = 3;
 
-/** Lies of one member. */
+/** Falsifies the readings of one member. */
 export class ReadingLies {
   readonly #modules: LiarModules;
 
@@ -21,7 +21,7 @@ export class ReadingLies {
     this.#modules = modules;
   }
 
-  /** @param gateway that lies @param signed as its code states it @param honest the same as it would leave @returns what leaves instead */
+  /** Returns the messages to send in place of the honest reading. */
   told(gateway: Gateway, signed: SignedReading, honest: Outgoing): readonly Outgoing[] {
     if (!gateway.isUp) return this.#usual(gateway, signed, honest);
     if (this.#modules.tells("evidence-ahead")) {
@@ -69,7 +69,10 @@ export class ReadingLies {
     ];
   }
 
-  /** Keeps a reading to itself, so that a gap opens between two settled ones, and then spans it and more. */
+  /**
+   * Withholds a reading to open a gap between settled ones, and then sends a catch-up reading that covers more than the
+   * gap.
+   */
   #overlapping(gateway: Gateway, reading: Reading, honest: Outgoing): readonly Outgoing[] {
     const coverage = this.#coverageOf(gateway);
     if (coverage === undefined) return [honest];
@@ -78,7 +81,7 @@ export class ReadingLies {
     return coverage.gaps.length === 0 && coverage.edge !== null ? [] : [honest];
   }
 
-  /** A reading in another one's name, under the liar's own key. */
+  /** Forges a reading in another member's name, signed with the Byzantine member's own key. */
   #forgedReading(gateway: Gateway, reading: Reading): Outgoing {
     const { members } = this.#modules.street;
     const { context } = gateway;
@@ -102,7 +105,7 @@ export class ReadingLies {
     return { said: { channel: "readings", signed }, wire: encodeReadingMessage(signed, chainId), to: TO_ALL };
   }
 
-  /** To all but the DSO, and there just before the middle of the grace. */
+  /** Sends a reading to every gateway except the DSO, to arrive just before the middle of the grace period. */
   #atLastMoment(gateway: Gateway, honest: Outgoing): readonly Outgoing[] {
     const { config } = gateway.life.consensus.instance;
     const dso = this.#modules.street.members.findIndex(({ id }) => id === config.candidates[0]);

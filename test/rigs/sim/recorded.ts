@@ -1,15 +1,18 @@
-/** What campaigns came to, kept in the repository: `campaigns.json`, and the row of BENCHMARKS.md made from it. */
+/**
+ * The campaign results that the repository stores in `campaigns.json`, and the row of BENCHMARKS.md that is generated
+ * from them.
+ */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { CampaignLine } from "./campaign.ts";
 import { MODES, type Mode } from "./scenario.ts";
 
-/** Seeds of one mode on one version of the sources. */
+/** The seeds of one mode that ran on one version of the sources. */
 export type Recorded = {
   readonly mode: Mode;
-  /** Digest of the sources they ran on. */
+  /** The digest of those sources. */
   readonly sources: string;
-  /** Day of the last of them, YYYY-MM-DD. */
+  /** The date of the last run, as YYYY-MM-DD. */
   readonly date: string;
   readonly seeds: number;
   readonly failed: number;
@@ -18,10 +21,10 @@ export type Recorded = {
   readonly coreSeconds: number;
 };
 
-/** The file in the repository. */
+/** The path of `campaigns.json`. */
 export const RECORDED_FILE = fileURLToPath(new URL("campaigns.json", import.meta.url));
 
-/** @param lines of a campaign @param date of today @returns one record for each mode and version of the sources */
+/** Returns one record for each mode and version of the sources in a campaign. */
 export function recordsOf(lines: readonly CampaignLine[], date: string): readonly Recorded[] {
   const records = new Map<string, Recorded>();
   for (const { chunk, sources, tallies, tookMs } of lines) {
@@ -44,7 +47,7 @@ export function recordsOf(lines: readonly CampaignLine[], date: string): readonl
   return [...records.values()];
 }
 
-/** @param known records @param found newer ones @returns both; of the same mode and sources the one with more seeds */
+/** Merges two lists of records. Of two with the same mode and sources, it keeps the one with more seeds. */
 export function mergedRecords(known: readonly Recorded[], found: readonly Recorded[]): readonly Recorded[] {
   const merged = new Map(known.map((record) => [`${record.mode}/${record.sources}`, record]));
   for (const record of found) {
@@ -54,18 +57,18 @@ export function mergedRecords(known: readonly Recorded[], found: readonly Record
   return [...merged.values()];
 }
 
-/** @param file to read @returns its records; none when there is no file */
+/** Reads the records, or returns none if the file does not exist. */
 export function readRecords(file: string = RECORDED_FILE): readonly Recorded[] {
   return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as readonly Recorded[]) : [];
 }
 
-/** @param records to write @param file to replace */
+/** Replaces the file with these records. */
 export function writeRecords(records: readonly Recorded[], file: string = RECORDED_FILE): void {
   const rounded = records.map((record) => ({ ...record, coreSeconds: Math.round(record.coreSeconds) }));
   writeFileSync(file, `${JSON.stringify(rounded, null, 2)}\n`);
 }
 
-/** @param records of all campaigns @returns their row of BENCHMARKS.md: seeds by mode, all versions added up */
+/** Formats the row of BENCHMARKS.md, with each mode's seeds summed over all versions. */
 export function recordedRow(records: readonly Recorded[]): string {
   const sum = (of: readonly Recorded[], figure: "seeds" | "failed") =>
     grouped(of.reduce((total, record) => total + record[figure], 0));
@@ -77,7 +80,7 @@ export function recordedRow(records: readonly Recorded[]): string {
   return `| Simulated streets with faults and malicious gateways, all campaigns | ${found} | \`npm run rig -- sim --campaign safety --seeds 0..9999\` |`;
 }
 
-/** @param records of all campaigns @returns a table: a row for each mode, all versions added up */
+/** Formats a table with one row for each mode, summed over all versions. */
 export function recordedTable(records: readonly Recorded[]): readonly string[] {
   const rows = MODES.flatMap((mode) => {
     const ofMode = records.filter((record) => record.mode === mode);

@@ -1,70 +1,75 @@
 /**
- * What a seed of mode "recovery" decides: when more voters than the street can spare are gone for good, who gives the
- * epoch up when, and who hears of the next one how late. So many are left that their reports prove what was decided,
- * with as many liars among them as the rule bears, and that they are a quorum of the next epoch; now and then one
- * sound report is too few.
+ * The plan of mode "recovery". It decides when the street permanently loses its quorum, when each survivor renounces
+ * the epoch, and when each learns of the next one. The survivors' reports prove what was decided, even with as many
+ * Byzantine survivors as the rule tolerates, and the survivors form a quorum of the next epoch. Some seeds have one
+ * honest report too few.
  */
 import { type Draw, drawFor } from "./draw.ts";
 import { GENERAL_LIES, type Liar } from "./lies.ts";
 import { faultyByHand, quorumByHand, reportsByHand } from "./quorumByHand.ts";
 import type { Crash, Cut, Scenario } from "./scenario.ts";
 
-/** What a liar reports of itself. */
+/** The kinds of report that a Byzantine member makes. */
 const REPORTS = ["true", "behind", "without-prepared"] as const;
 
-/** How one gateway that is left comes into the next epoch; times from the loss, or from the recovery's signature. */
+/** How one surviving gateway enters the next epoch. Times count from the loss or from the signing of the recovery. */
 export type Leaver = {
   readonly member: number;
-  /** Null for one that never gives the epoch up and runs on in it. */
+  /** Null if the gateway never renounces the epoch and keeps running in it. */
   readonly renouncesAfterMs: number | null;
-  /** The power fails between renunciation and report; then it is asked again. */
+  /** If true, the power fails between the renunciation and the report, and the gateway is asked again. */
   readonly isCutBetween: boolean;
-  /** Runs on in the old epoch after its report, without a vote. */
+  /** If true, the gateway keeps running in the old epoch after its report, without voting. */
   readonly followsOn: boolean;
   readonly reports: (typeof REPORTS)[number];
-  /** Hands in a report first whose proof is none; the GridAdmin refuses it by name, and leaves it out. */
+  /** If true, it first submits a report with an invalid proof, which the GridAdmin refuses by name and omits. */
   readonly isForgedFirst: boolean;
   readonly hearsAfterMs: number;
-  /** Is given another genesis file once it has entered: the old one, or a second one of the same number. */
+  /**
+   * The genesis file that it is offered after entering the epoch: the old one, or a second one with the same number.
+   */
   readonly isTempted: "with-old" | "with-second" | null;
 };
 
-/** What a seed decides of its recovery. */
+/** The recovery of one seed. */
 export type RecoveryPlan = {
-  /** The first vote of this kind, or decision, of a sound gateway once it is armed; at the latest an instant. */
+  /**
+   * The loss begins with an honest gateway's first vote or decision of this kind after `armedMs`, or else at
+   * `latestMs`.
+   */
   readonly trigger: {
     readonly kind: (typeof TRIGGERS)[number];
     readonly armedMs: number;
     readonly latestMs: number;
   };
-  /** Members that are gone for good, disk and all, and how long after the trigger. */
+  /** The members that are permanently lost with their disks, and how long after the trigger. */
   readonly gone: readonly { readonly member: number; readonly afterMs: number }[];
-  /** For how long nobody hears anybody from the trigger on. */
+  /** How long the whole network is down after the trigger. */
   readonly severedMs: number;
-  /** Of those that are gone, whom the GridAdmin declares lost. */
+  /** The lost members that the GridAdmin declares lost. */
   readonly declared: readonly number[];
   readonly left: readonly Leaver[];
-  /** The GridAdmin first tries with the shortest chain. */
+  /** If true, the GridAdmin first tries with the shortest chain. */
   readonly hasShortBlocks: boolean;
-  /** Those that are left are a quorum of the next epoch, if there is one. */
+  /** True if the survivors form a quorum of the next epoch, provided that it begins. */
   readonly isQuorumLeft: boolean;
-  /** Calm after the last has heard of the next epoch. */
+  /** How long the run continues without faults after the last survivor learns of the next epoch. */
   readonly afterwardsMs: number;
 };
 
 const TRIGGERS = ["proposal", "prepare", "commit", "round-change", "decision", "time"] as const;
 const TOO_FEW_SHARE = 0.1;
 const ALONE_SHARE = 0.3;
-/** In intervals from the start: when the loss comes at the latest, and everything is over. */
+/** The latest time of the loss and the end of the run, in intervals from the start. */
 const LATEST_LOSS = 4.5;
 const LONGEST = 11;
-/** Of the time to the latest loss: before that nothing triggers it. */
+/** The earliest time of the trigger, as a fraction of the latest time of the loss. */
 const EARLIEST_TRIGGER = 0.3;
-/** In intervals: how long renouncing, and bringing the next genesis to everybody, may take. */
+/** The longest times for renouncing and for distributing the next genesis, in intervals. */
 const RENOUNCING = 2;
 const HEARING = 2;
 
-/** How many are gone, without votes, and lying among those that are left. */
+/** The numbers of lost members, of survivors that have lost their votes, and of Byzantine survivors. */
 type Losses = {
   readonly gone: number;
   readonly declared: number;
@@ -72,7 +77,7 @@ type Losses = {
   readonly liars: number;
 };
 
-/** @param plan of mode "recovery", without liars @returns the same with a recovery */
+/** Adds a recovery to a scenario of mode "recovery" that has no Byzantine members yet. */
 export function withRecovery(plan: Scenario): Scenario {
   const { seed, members, intervalMs, byzantine } = plan;
   const draw = drawFor(seed, `recovery ${members}`);
@@ -117,7 +122,7 @@ export function withRecovery(plan: Scenario): Scenario {
   };
 }
 
-/** Each number of liars is as likely as each other. */
+/** Every number of Byzantine members is equally likely. */
 function drawnLosses(draw: Draw, members: number, liars: number | null, isTooFew: boolean): Losses {
   const wished = lossesOf(members).filter((losses) => isTooFewOf(members, losses) === isTooFew);
   const all = wished.length > 0 ? wished : lossesOf(members);
@@ -126,7 +131,7 @@ function drawnLosses(draw: Draw, members: number, liars: number | null, isTooFew
   return draw.one(all.filter((losses) => losses.liars === wanted));
 }
 
-/** All that a street of so many can bear, and all that lack one report. */
+/** Lists all losses that a street of this size can survive, and all for which it lacks one report. */
 function lossesOf(members: number): readonly Losses[] {
   const upTo = (most: number) => Array.from({ length: Math.max(0, most) + 1 }, (_, index) => index);
   const spared = members - quorumByHand(members);
@@ -152,7 +157,7 @@ function isTooFewOf(members: number, losses: Losses): boolean {
   return losses.liars === 0 && missing(members, losses) === 1;
 }
 
-/** Liars report as if they were sound. */
+/** Returns the number of missing reports. The reports of Byzantine members count like honest ones. */
 function missing(members: number, { gone, declared, forgetful }: Losses): number {
   return reportsByHand(members, declared) - (members - gone - forgetful);
 }
@@ -162,7 +167,7 @@ function liarsBorne(members: number, declared: number): number {
   return declared > faulty ? faulty : faulty - declared;
 }
 
-/** Who is declared lost may have lied, too: before the loss there are no more liars than the street bears. */
+/** A member that is declared lost may also have been Byzantine. Before the loss, at most f members are. */
 function liarsOf(
   draw: Draw,
   members: number,
@@ -177,7 +182,10 @@ function liarsOf(
   }));
 }
 
-/** One that is left hears nobody from before the loss until after it has entered the next epoch: it is behind its border. */
+/**
+ * Isolates one survivor from before the loss until after it has entered the next epoch, so that its chain ends before
+ * that epoch begins.
+ */
 function aloneCuts(draw: Draw, order: readonly number[], intervalMs: number): readonly Cut[] {
   const alone = new Set(order.slice(-1));
   const all = new Set(order);
@@ -189,7 +197,10 @@ function aloneCuts(draw: Draw, order: readonly number[], intervalMs: number): re
   ];
 }
 
-/** Votes are lost before the street is: what is forgotten of an epoch that was given up is another matter. */
+/**
+ * The gateway loses its votes before the street loses its quorum. Losing the votes of a renounced epoch is a different
+ * case.
+ */
 function forgetting(draw: Draw, member: number, lossMs: number): Crash {
   return {
     atMs: draw.within(0.02, EARLIEST_TRIGGER) * lossMs,

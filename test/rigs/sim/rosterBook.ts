@@ -1,6 +1,6 @@
 /**
- * The onlookers' book of who takes part and who votes at which height, kept from the transactions that blocks hold and
- * by a few lines of its own: nothing here asks the product whose vote counts.
+ * Derives the members and voters of each height from the transactions in the blocks, independently of the production
+ * code.
  */
 
 import type { SettledTransaction } from "../../../agent/core/ledger/settlement/settledTransaction.ts";
@@ -15,33 +15,39 @@ import { AbsenceBook } from "./absenceBook.ts";
 import { quorumByHand } from "./quorumByHand.ts";
 import { NEWEST } from "./rules/rulesPlan.ts";
 
-/** A member as it enrolled. */
+/** A member with its enrolment. */
 export type MemberByHand = EnrolmentBody & { readonly id: MemberId; readonly isVoter: boolean };
 
-/** Who takes part from a height on. */
+/** The roster from one height on. */
 export type RosterByHand = {
   readonly from: number;
-  /** In the order of their ids. */
+  /** The members, sorted by id. */
   readonly members: ReadonlyMap<string, MemberByHand>;
-  /** In the same order. */
+  /** The voters, sorted by id. */
   readonly voters: readonly MemberByHand[];
   readonly quorum: number;
-  /** Voters that lie. */
+  /** The number of Byzantine voters. */
   readonly liars: number;
-  /** A household whose key is another one from this height on. */
+  /** A household whose key changes at this height. */
   readonly succession: { readonly from: MemberId; readonly to: MemberId } | null;
 };
 
-/** Height of a change, counted from the block that holds it. @source docs/reference/protocol/transactions.md, "Roster changes" */
+/**
+ * The number of blocks after which a change takes effect.
+ * @source docs/reference/protocol/transactions.md, "Roster changes"
+ */
 const ACTIVE_AFTER = 2;
-/** Voters that stay when one is suspended. @source docs/reference/protocol/transactions.md, "Roster changes" */
+/**
+ * The number of voters that must remain after a suspension.
+ * @source docs/reference/protocol/transactions.md, "Roster changes"
+ */
 const FEWEST_VOTERS = 4;
 
-/** One book. */
+/** Tracks the roster of one epoch. */
 export class RosterBook {
-  /** Changes that took effect, and those that had none. */
+  /** The numbers of changes with and without effect. */
   readonly counts = { changes: 0, withoutEffect: 0, suspensions: 0 };
-  /** Voters that take no part. */
+  /** Tracks the absent voters. */
   readonly absences = new AbsenceBook();
   readonly #verify: Verify;
   readonly #liars: ReadonlySet<string>;
@@ -56,25 +62,24 @@ export class RosterBook {
     this.#rosters = [this.#rosterOf(0, members, null)];
   }
 
-  /** @param height that is agreed on, at most two above the newest block that was entered @returns who takes part in it */
+  /** Returns the roster of a height that is at most two above the last recorded block. */
   at(height: number): RosterByHand {
     return this.#rosters.findLast(({ from }) => from <= height)!;
   }
 
-  /** The roster that the changes so far lead to. */
+  /** The roster after all changes so far. */
   get newest(): RosterByHand {
     return this.#rosters.at(-1)!;
   }
 
-  /** @param member any that ever took part @returns what it enrolled with */
+  /** Returns the enrolment of a current or former member. */
   enrolled(member: string): MemberByHand | undefined {
     return this.#rosters.findLast(({ members }) => members.has(member))?.members.get(member);
   }
 
   /**
-   * @param base height that an epoch goes on from
-   * @param lost members that are none any more
-   * @returns the book of that epoch: every change on its way is made with its first block
+   * Returns the tracker of an epoch that continues from `base` without the `lost` members. All pending changes take
+   * effect with its first block.
    */
   recovered(base: number, lost: readonly string[]): RosterBook {
     const book = new RosterBook({ members: [] }, this.#liars, this.#verify);
@@ -85,7 +90,7 @@ export class RosterBook {
     return book;
   }
 
-  /** @param height of a block @param transactions that it holds, in order @param edition of it @returns whose effect is wrong */
+  /** Applies a block's transactions in order, and lists those whose effect is wrong. */
   enter(height: number, transactions: readonly SettledTransaction[], edition = NEWEST): readonly string[] {
     return transactions.flatMap(({ signed, refusal }) => {
       const { signer, content } = signed.transaction;
@@ -103,18 +108,20 @@ export class RosterBook {
     });
   }
 
-  /** One change at a time; who takes part is the GridAdmin's to say; who left never comes back. */
+  /**
+   * Only one change may be pending, only the GridAdmin decides on membership, and a member that has left never returns.
+   */
   #isDue(height: number, signer: string, change: RosterChange): boolean {
     if (this.newest.from > height) return false;
     return this.allows(height, signer, change);
   }
 
-  /** @returns true when the roster of that height could take the change, were none on its way */
+  /** Returns true if the roster of this height would accept the change when no other change is pending. */
   allows(height: number, signer: string, change: RosterChange): boolean {
     const roster = this.at(height);
     const isAdmin = signer === GRID_ADMIN;
     if (change.kind === "admit") return isAdmin && this.#fits(roster, change.enrolment, null);
-    // Lists that have an effect are the site's simulator's.
+    // Valid lists of metering points are covered by the site simulator.
     if (change.kind === "points") return false;
     const member = roster.members.get(change.member);
     if (member === undefined) return false;
@@ -155,7 +162,7 @@ export class RosterBook {
     );
   }
 
-  /** Enters a change that the block of that height has made. */
+  /** Records a change that the block at this height has made. */
   make(height: number, change: RosterChange): void {
     const members = new Map(this.newest.members);
     const before = "member" in change ? members.get(change.member) : undefined;
@@ -200,7 +207,7 @@ export class RosterBook {
   }
 }
 
-/** Several meters of one role came with the third. */
+/** Several meters with one role need protocol version 3. */
 function editionFor(change: RosterChange): number {
   const roles = "enrolment" in change ? change.enrolment.body.meters.map(({ role }) => role) : [];
   return new Set(roles).size < roles.length ? 3 : 1;

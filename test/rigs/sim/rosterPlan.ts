@@ -1,13 +1,13 @@
 /**
- * Which seeds change their roster, and how: drawn by a stream of its own, so that the plans of all other seeds stay as
- * they were. Never may so many leave that the rest has a liar too many, or in liveness mode no quorum, whichever of the
- * wishes come true and in whatever order.
+ * Decides which seeds change their roster, and how. It uses its own random stream, so the plans of all other seeds are
+ * unaffected. Whichever changes succeed and in whatever order, the remaining street never has too many Byzantine
+ * members, and in liveness mode it keeps a quorum.
  */
 import { type Draw, drawFor } from "./draw.ts";
 import { faultyByHand, quorumByHand } from "./quorumByHand.ts";
 import type { Crash, Cut, Scenario } from "./scenario.ts";
 
-/** What the GridAdmin asks for, or whoever poses as it; the last five must have no effect. */
+/** The changes that the GridAdmin or an impostor requests. The last five must have no effect. */
 export const ROSTER_WISHES = [
   "admit",
   "admit-guest",
@@ -23,14 +23,16 @@ export const ROSTER_WISHES = [
 ] as const;
 export type RosterWish = (typeof ROSTER_WISHES)[number];
 
-/** What a seed decides of its roster. */
+/** The roster changes of one seed. */
 export type RosterPlan = {
-  /** Households that the genesis does not have; they come after the members, the second gateway of `rekeyed` last. */
+  /**
+   * The number of households outside the genesis. They follow the members, and the second gateway of `rekeyed` is last.
+   */
   readonly newcomers: number;
   readonly rekeyed: number | null;
-  /** When the gateway with the old key ends for good; null for one that runs on. */
+  /** When the gateway with the old key stops permanently, or null if it keeps running. */
   readonly retiresAtMs: number | null;
-  /** Members that may be revoked, in this order. */
+  /** The members that may be revoked, in this order. */
   readonly leavers: readonly number[];
   readonly wishes: readonly { readonly atMs: number; readonly wish: RosterWish }[];
 };
@@ -38,12 +40,12 @@ export type RosterPlan = {
 const ROSTER_SHARE = 0.25;
 const REKEY_SHARE = 0.4;
 const MOST_LEAVERS = 2;
-/** Time for a change to be asked for, to become active, and to be lived with. */
+/** The extra intervals in which a change is requested, takes effect and is exercised. */
 const MORE_INTERVALS = 4;
 const CUT_SHARE = 0.3;
 const CRASH_SHARE = 0.3;
 
-/** @param plan of mode "safety" or "liveness" @param share of the seeds @returns the same, or with a roster that changes */
+/** Adds roster changes to the given share of "safety" and "liveness" scenarios. */
 export function withRosterChanges(plan: Scenario, share = ROSTER_SHARE): Scenario {
   const { seed, mode, members, intervalMs } = plan;
   const draw = drawFor(seed, `roster ${mode}/${members}`);
@@ -82,7 +84,7 @@ function rosterPlan(plan: Scenario, draw: Draw, endMs: number): RosterPlan {
   return { newcomers, rekeyed, retiresAtMs, leavers, wishes: [...wishes, ...rekeying] };
 }
 
-/** @returns true when the street bears that any of these are gone, and the others not */
+/** Returns true if the street tolerates the departure of any subset of `leavers`. */
 export function isBearable(plan: Scenario, leavers: readonly number[]): boolean {
   const { members, mode, liars, crashes } = plan;
   const lying = liars.map(({ member }) => member);
@@ -104,7 +106,7 @@ function subsetsOf<T>([first, ...others]: readonly T[]): readonly (readonly T[])
   return subsetsOf(others).flatMap((subset) => [subset, [first, ...subset]]);
 }
 
-/** Some newcomers do not hear some of the street for a while. */
+/** Cuts some new members off from part of the street for a while. */
 function cutsOf({ members }: Scenario, outsider: number, draw: Draw, endMs: number): readonly Cut[] {
   if (!draw.chance(CUT_SHARE)) return [];
   const all = Array.from({ length: members }, (_, index) => index);

@@ -1,4 +1,4 @@
-/** Runs one seed to its end and says what came of it. */
+/** Runs one seed to its end and reports the result. */
 
 import { graceMs, longestRoundMs } from "../../../agent/core/consensus/timing.ts";
 import type { Counts } from "./counts.ts";
@@ -12,10 +12,10 @@ import type { SimRecovery } from "./simRecovery.ts";
 import { startVotes } from "./votes/simVotes.ts";
 import { World } from "./world.ts";
 
-/** What came of a seed. */
+/** The result of a seed. */
 export type SeedResult = {
   readonly spec: SeedSpec;
-  /** Empty when everything held. */
+  /** Empty if no rule was violated. */
   readonly faults: readonly string[];
   readonly heights: number;
   readonly terms: number;
@@ -23,24 +23,27 @@ export type SeedResult = {
   readonly counts: Counts;
 };
 
-/** A late reading is pooled after one block and settled by the next; a gap of a liar's making takes its spans one more. */
+/**
+ * A late reading is pooled after one block and settled by the next. A gap that a Byzantine member caused takes one more
+ * block.
+ */
 const INTERVALS_TO_CATCH_UP = 4;
-/** One that may have been under way at the heal, and one more. */
+/** One block may have been in progress when the faults ended, so one more is required. */
 const MIXED_BLOCKS = 2;
 const FAULTS_SAID = 4;
-/** For the blocks of a suspension, where each exchange brings one. */
+/** The time to fetch the blocks of a suspension, at one block per exchange. */
 const INTERVALS_TO_FETCH = 40;
-/** The same for the dozen blocks that a gateway could not read before its update. */
+/** The time to fetch the dozen blocks that a gateway could not read before its update. */
 const INTERVALS_TO_FETCH_UPDATED = 4;
-/** Capped rounds within which the street commits after a heal. */
+/** The street must commit within this many maximum-length rounds after the faults end. */
 const ROUNDS_TO_COMMIT = 3;
 
-/** @param spec of the seed @returns what came of it; the same spec gives the same result */
+/** Runs a seed. The same specification always gives the same result. */
 export function runSeed(spec: SeedSpec): SeedResult {
   return playSeed(spec).result;
 }
 
-/** @param spec of the seed @returns the result and the world it left, for a timeline */
+/** Runs a seed, and also returns the final simulation state for a timeline. */
 export function playSeed(spec: SeedSpec): { readonly result: SeedResult; readonly world: World } {
   const scenario = scenarioOf(spec);
   forgetSharedWork(!scenario.hasRealSignatures);
@@ -85,7 +88,7 @@ function play(world: World): void {
   if (scenario.suspension !== null) checkVotesAreBack(world);
 }
 
-/** @returns true when the street goes on in a new epoch; it does not where a report is wanting, or a quorum of that epoch */
+/** Returns true if the street continues in a new epoch. It cannot if it lacks a report or a quorum of that epoch. */
 function outlivesLoss(world: World, recovery: SimRecovery): boolean {
   const { afterwardsMs, isQuorumLeft } = world.scenario.recovery!;
   world.runUntil(world.nowMs + afterwardsMs);
@@ -94,7 +97,10 @@ function outlivesLoss(world: World, recovery: SimRecovery): boolean {
   return recovery.isOver && isQuorumLeft;
 }
 
-/** After the heal every sound gateway commits within three capped rounds, and one more for each voter that fails its office. */
+/**
+ * Checks that every honest gateway commits within three maximum-length rounds after the faults end, plus one round for
+ * each voter that fails as DSO.
+ */
 function checkLiveness(world: World): void {
   const { scenario } = world;
   const wanted = Math.max(...world.gateways.map(heightOf)) + 1;
@@ -119,8 +125,8 @@ function checkLiveness(world: World): void {
 }
 
 /**
- * Some blocks after the heal every interval is settled that a sound member measured, and every gap between such
- * intervals. A member that lost its outbox cannot answer for it.
+ * Checks that, a few blocks after the faults end, every interval that an honest member measured is settled, as is every
+ * gap between them. A member that lost its outbox is exempt.
  */
 function checkNothingLost(world: World): void {
   if (world.onlookers.hasFault) return;
@@ -137,7 +143,7 @@ function checkNothingLost(world: World): void {
   for (const what of unsettled().slice(0, FAULTS_SAID)) world.onlookers.fault(`LOST: ${what}`);
 }
 
-/** Before anybody is updated: as long as a quorum of sound voters can read what the chain has come to, it grows. */
+/** Checks that, before the updates, the chain grows as long as a quorum of honest voters can read it. */
 function checkMixedGoesOn(world: World): void {
   const { scenario, onlookers, gateways, counts } = world;
   const { chain, releases } = onlookers;
@@ -157,7 +163,7 @@ function checkMixedGoesOn(world: World): void {
     onlookers.fault(`STALL: releases ${gateways.map(({ release }) => release)} at height ${chain.height}`);
 }
 
-/** Once all are updated, a GridAdmin that keeps asking gets the newest rules. */
+/** Checks that the street reaches the newest protocol version once all gateways are updated. */
 function checkNewestRules(world: World): void {
   const { scenario, onlookers, gateways } = world;
   const untilMs = world.nowMs + INTERVALS_TO_CATCH_UP * patienceMs(scenario, gateways.length);
@@ -165,7 +171,7 @@ function checkNewestRules(world: World): void {
   onlookers.fault("RULES: all are updated, and the newest edition does not come");
 }
 
-/** Whoever was suspended asks for its vote as soon as it has caught up. */
+/** Checks that every suspended voter asks to vote again as soon as it has caught up. */
 function checkVotesAreBack(world: World): void {
   const { members } = world.street;
   const areBack = () => world.onlookers.roster.newest.voters.length === members.length;
@@ -179,13 +185,15 @@ function patienceMs({ intervalMs, members }: Scenario, failing: number): number 
   return intervalMs + graceMs(intervalMs) + (ROUNDS_TO_COMMIT + failing) * cappedMs + intervalMs / 3;
 }
 
-/** Whoever was away or outdated fetches its blocks one by one; meanwhile the street goes on. */
+/**
+ * Returns the time that an offline or outdated gateway needs to fetch its blocks one by one while the street continues.
+ */
 function fetchingMs({ suspension, rules, intervalMs }: Scenario): number {
   if (rules !== null) return INTERVALS_TO_FETCH_UPDATED * intervalMs;
   return suspension === null ? 0 : INTERVALS_TO_FETCH * intervalMs;
 }
 
-/** Voters that hold the office and are not there. */
+/** Counts the voters that are gone but still take their turn as DSO. */
 function goneIn({ straggle, recovery }: Scenario): number {
   return (straggle === null ? 0 : 1) + (recovery?.gone.length ?? 0);
 }

@@ -1,11 +1,11 @@
-/** `npm run rig -- sim --scale N --heights H`: the costs of a large street against their budgets. */
+/** `npm run rig -- sim --scale N --heights H` compares the costs of a large street with their budgets. */
 import { budgetFor, budgetLines } from "./scaleBudgets.ts";
 import { type HeightCost, ScaleStreet } from "./scaleStreet.ts";
 
-/** Heights after which the figures so far are told: a large street takes seconds a height. */
+/** Progress is printed after this many heights, because a large street takes seconds for each. */
 const PROGRESS_EVERY = 10;
 
-/** What a run came to, as plain data. */
+/** The result of a run, as plain data. */
 export type ScaleResult = {
   readonly lines: readonly string[];
   readonly passed: number;
@@ -13,10 +13,9 @@ export type ScaleResult = {
 };
 
 /**
- * @param members of the street
- * @param heights to commit
- * @param note takes a line of progress now and then
- * @returns passed and failed figures, or one failed for a height that did not come
+ * Runs a street for some heights, and counts the figures within and over budget. A height that is never committed
+ * counts as one failure.
+ * @param note receives progress lines
  */
 export function runScale(members: number, heights: number, note: (line: string) => void): ScaleResult {
   const street = new ScaleStreet(members);

@@ -1,28 +1,31 @@
-/** What a height may cost in a street of n, and why; the table of a run against it. */
+/** The cost budgets of one height in a street of n members, and the table that compares a run with them. */
 import { quorumByHand } from "./quorumByHand.ts";
 import type { HeightCost } from "./scaleStreet.ts";
 
-/** Most that any height may cost. */
+/** The most that any height may cost. */
 export type Budget = { readonly [Figure in Exclude<keyof HeightCost, "height">]: number };
 
-/** Longest signed reading with its envelope. @source docs/reference/protocol/consensus.md; 192 bytes and an envelope of 16 */
+/**
+ * The longest signed reading has 192 bytes, and its envelope has 16.
+ * @source docs/reference/protocol/consensus.md
+ */
 const READING_BYTES = 208;
-/** A PREPARE or COMMIT: signature, block hash, place, height, round, envelope. */
+/** A PREPARE or COMMIT has a signature, block hash, voter index, height, round and envelope. */
 const VOTE_BYTES = 144;
-/** A trade, residual or missing entry: two addresses of 20 bytes and an amount. */
+/** A trade, residual or missing entry has two addresses of 20 bytes and an amount. */
 const ENTRY_BYTES = 56;
 const HEADER_BYTES = 512;
-/** Beside signatures and bitmap. */
+/** The size of a certificate without its signatures and bitmap. */
 const CERTIFICATE_REST_BYTES = 40;
 
 /**
- * Own bytes: a reading, a PREPARE, a COMMIT. A block: n readings, at most 2 n trades and residuals, the parent's
- * certificate of 64 q bytes, a bitmap and 40 more. Verifications: n readings as they come and n again in the block,
- * one proposal, 2 n votes, the parent's q, and n more at the DSO as it builds. Fsyncs: the reading, PREPARE, COMMIT,
- * the block, and the DSO's PROPOSAL.
- *
- * @param members of the street
- * @returns its budget
+ *   Returns the budget of a street of n members with quorum q.
+ * - A gateway's own bytes are a reading, a PREPARE and a COMMIT.
+ * - A block has n readings, at most 2 n trades and residuals, and the parent's certificate of 64 q bytes, a bitmap and
+ *   40 more bytes.
+ * - A gateway verifies n readings on arrival and n in the block, one proposal, 2 n votes and the parent's q signatures.
+ * The DSO verifies n more while it builds the block.
+ * - A gateway syncs the reading, the PREPARE, the COMMIT and the block. The DSO also syncs the PROPOSAL.
  */
 export function budgetFor(members: number): Budget {
   const certificateBytes = 64 * quorumByHand(members) + Math.ceil(members / 8) + CERTIFICATE_REST_BYTES;
@@ -40,7 +43,7 @@ export function budgetFor(members: number): Budget {
   };
 }
 
-/** @param costs of all heights @param budget of the street @returns a line for each figure: largest, mean, budget; and which are over it */
+/** Formats each figure's maximum, mean and budget, and lists the figures that exceed their budget. */
 export function budgetLines(
   costs: readonly HeightCost[],
   budget: Budget,

@@ -1,4 +1,4 @@
-/** A large street on a sound network, and what each height costs its gateways. */
+/** Runs a large street on a reliable network, and measures what each height costs its gateways. */
 
 import type { Message } from "../../../agent/core/consensus/message.ts";
 import { intervalStartMs } from "../../../agent/core/metering/interval.ts";
@@ -13,17 +13,17 @@ import { SimSchedule } from "./schedule.ts";
 import { FIRST_INTERVAL, type SimStreet, simStreet } from "./street.ts";
 import type { VoteWatch } from "./voteWatch.ts";
 
-/** What one height cost; the largest figure that any gateway had. */
+/** The cost of one height. Each figure is the maximum over all gateways. */
 export type HeightCost = {
   readonly height: number;
-  /** Bytes that one gateway published itself: of whoever was not in office, and of the DSO. */
+  /** The bytes that one gateway published itself, for an ordinary voter and for the DSO. */
   readonly ownBytes: number;
   readonly dsoBytes: number;
-  /** Bytes of all messages of the height: what everybody has to hear once. */
+  /** The bytes of all messages of the height, which every gateway must receive once. */
   readonly heardBytes: number;
   readonly blockBytes: number;
   readonly certificateBytes: number;
-  /** Signatures verified by a gateway that shares no work with others. */
+  /** The signatures verified by a gateway that does not use the shared cache. */
   readonly verifications: number;
   readonly fsyncs: number;
 };
@@ -32,12 +32,12 @@ const INTERVAL_MS = 60_000;
 const DELAY_MS = [5, 60] as const;
 const FSYNC_MS = 5;
 const SEED = 1;
-/** Gateways that do all of their work themselves, so that it can be counted; the others share theirs. */
+/** This many gateways bypass the shared cache, so that their work can be counted. */
 const COUNTED = 2;
-/** Simulated time after which a height that is not there never comes. */
+/** A height that is not committed within this simulated time counts as failed. */
 const INTERVALS_TO_WAIT = 3;
 
-/** One run. */
+/** One run of a large street. */
 export class ScaleStreet {
   readonly #street: SimStreet;
   readonly #schedule = new SimSchedule();
@@ -71,12 +71,15 @@ export class ScaleStreet {
     this.#gateways = this.#street.members.map((_, place) => this.#newGateway(place));
   }
 
-  /** @returns what must not be and was */
+  /** All violations found so far. */
   get faults(): readonly string[] {
     return [...this.#faults, ...this.#votes.faults, ...this.#chain.faults];
   }
 
-  /** @param heights to commit everywhere @param onHeight hears of each @throws RangeError when one does not come */
+  /**
+   * Runs until every gateway has committed `heights` blocks.
+   * @throws RangeError if a height is not committed in time
+   */
   run(heights: number, onHeight: (cost: HeightCost) => void): void {
     for (const gateway of this.#gateways) gateway.boot();
     for (let height = 1; height <= heights; height += 1) {
@@ -123,7 +126,9 @@ export class ScaleStreet {
     return gateway;
   }
 
-  /** The same street for one gateway alone: a context of its own shares nothing, and its verifier counts. */
+  /**
+   * Copies the street for one gateway. Its separate context bypasses the shared cache, and its verifier counts calls.
+   */
   #countedStreet(gateway: () => Gateway): SimStreet {
     const { context } = this.#street;
     const { verify } = context.voters;
@@ -134,7 +139,7 @@ export class ScaleStreet {
         return verify(...facts);
       },
     };
-    // Derived contexts are remembered by epoch: one of its own keeps them apart.
+    // Derived contexts are cached by epoch, so a separate epoch object keeps them apart.
     const epoch = { ...context.epoch };
     return { ...this.#street, context: { ...context, epoch, epochs: [epoch], voters } };
   }

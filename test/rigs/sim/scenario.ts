@@ -1,4 +1,7 @@
-/** Everything that a seed decides: the street, its network, its disks, its clocks, its liars and when what breaks. */
+/**
+ * Everything that a seed decides: the street, its network, disks, clocks and Byzantine members, and the time of each
+ * fault.
+ */
 
 import { steadyNetwork } from "./censorship.ts";
 import { type Draw, drawFor } from "./draw.ts";
@@ -14,13 +17,19 @@ import { type SuspensionPlan, withSuspension } from "./suspensionPlan.ts";
 import { type VotesPlan, withVotes } from "./votes/votesPlan.ts";
 
 /**
- * Safety: faults to the end. Liveness: faults, then a heal. Liar: a DSO that lies on a sound network. Straggler: rounds
- * pass without one gateway and without one kind of message; then it is needed, since another one is gone for good.
- * Censor: members that keep items out of blocks, or depose DSOs by what they send when, on a sound network. Recovery:
- * faults, then more voters are gone for good than the street can spare, and what is left goes on in a new epoch.
- * Suspension: voters are away for a hundred blocks, lose their vote to that, and come back. Rules: a seed of
- * liveness or recovery, in a street of several releases that changes its rules and its keys. Votes: such a seed in a
- * street whose households decide.
+ * The simulation modes.
+ * - safety: faults continue to the end.
+ * - liveness: faults occur and then end, which this code calls the heal.
+ * - `liar`: a Byzantine DSO acts on a reliable network.
+ * - straggler: rounds pass without one gateway and one kind of message. That gateway is then needed, because another is
+ *   permanently lost.
+ * - censor: on a reliable network, members keep items out of blocks, or cause recalls through the content and timing of
+ *   their messages.
+ * - recovery: after some faults, the street permanently loses its quorum, and the survivors continue in a new epoch.
+ * - suspension: voters are offline for a hundred blocks, are suspended, and return.
+ * - rules: a liveness or recovery seed with mixed releases, in which the protocol version and the keys change.
+ * - votes: a liveness or recovery seed with member voting.
+ * - grid: a liveness seed with grid instructions, offers and source restrictions.
  */
 export const MODES = [
   "safety",
@@ -36,18 +45,18 @@ export const MODES = [
 ] as const;
 export type Mode = (typeof MODES)[number];
 
-/** What is asked for; with the same spec everything repeats. */
+/** The specification of a run. The same specification always gives the same run. */
 export type SeedSpec = {
   readonly mode: Mode;
   readonly seed: number;
   readonly members: number;
-  /** Members that lie; null lets the seed decide, up to f. */
+  /** The number of Byzantine members. If null, the seed chooses up to f. */
   readonly byzantine: number | null;
-  /** Planted in the simulated disk, never in the product. */
+  /** False plants a bug in the simulated disk, never in the production code. */
   readonly hasFsync?: boolean;
 };
 
-/** Links that are cut for a while: from each of `from` to each of `to`, one way. */
+/** A temporary one-way partition from each member of `from` to each member of `to`. */
 export type Cut = {
   readonly fromMs: number;
   readonly toMs: number;
@@ -55,7 +64,7 @@ export type Cut = {
   readonly to: ReadonlySet<number>;
 };
 
-/** What a power cut does to a disk beyond its cache. */
+/** What a power cut does to a disk in addition to losing its cache. */
 export type DiskFault = "cache-only" | "rot" | "wipe";
 export type Crash = {
   readonly atMs: number;
@@ -64,7 +73,7 @@ export type Crash = {
   readonly disk: DiskFault;
 };
 
-/** A wall clock that steps; the monotonic one never does. */
+/** A step of a wall clock. The monotonic clock never steps. */
 export type ClockStep = { readonly atMs: number; readonly member: number; readonly offsetMs: number };
 
 export type Scenario = SeedSpec & {
@@ -72,7 +81,7 @@ export type Scenario = SeedSpec & {
   readonly gridMode: "islanded" | "grid-tied";
   readonly termMax: number;
   readonly hasRealSignatures: boolean;
-  /** From the start of the ledger's first interval. */
+  /** Counted from the start of the ledger's first interval. */
   readonly faultsEndMs: number;
   readonly liars: readonly Liar[];
   readonly network: {
@@ -80,7 +89,7 @@ export type Scenario = SeedSpec & {
     readonly slowShare: number;
     readonly dropShare: number;
     readonly duplicateShare: number;
-    /** Every message takes about as long as every other. */
+    /** If true, all messages have about the same delay. */
     readonly isSteady?: boolean;
   };
   readonly cuts: readonly Cut[];
@@ -88,30 +97,33 @@ export type Scenario = SeedSpec & {
   readonly clockSteps: readonly ClockStep[];
   readonly fsyncMs: number;
   readonly silentMeterShare: number;
-  /** Of the time, how much a household consumes at all. */
+  /** The share of the time in which a household consumes anything. */
   readonly consumesShare: number;
-  /** How much later than the one before a meter is read, in intervals. */
+  /** The delay between reading one meter and the next, in intervals. */
   readonly skewShare: number;
-  /** Inverters sleep, counters dip, and connections are overloaded. */
+  /** If true, inverters sleep, counters dip, and connections are overloaded. */
   readonly hasTroubledHomes: boolean;
   readonly hasSecondInverters: boolean;
-  /** Null but in straggler mode. */
+  /** Set only in mode "straggler". */
   readonly straggle: Straggle | null;
-  /** Whoever has lost its votes asks the ledger for its vote; else it observes for good. */
+  /** If true, a gateway that has lost its votes asks to rejoin. Otherwise it remains an observer permanently. */
   readonly hasReturns: boolean;
-  /** Null where nobody comes or goes. */
+  /** Null if no member joins or leaves. */
   readonly roster: RosterPlan | null;
-  /** Null but in recovery mode. */
+  /** Set only in mode "recovery". */
   readonly recovery: RecoveryPlan | null;
-  /** Null but in suspension mode. */
+  /** Set only in mode "suspension". */
   readonly suspension: SuspensionPlan | null;
-  /** Null but for a seed of mode "rules", whose scenario has the mode of its faults. */
+  /** Set only for a seed of mode "rules". Its scenario has the mode of its faults. */
   readonly rules: RulesPlan | null;
-  /** The same for mode "votes". */
+  /** Set only for a seed of mode "votes". Its scenario has the mode of its faults. */
   readonly votes: VotesPlan | null;
 };
 
-/** Until the heal one gateway is alone and one kind of vote reaches nobody; from then on another one is gone. */
+/**
+ * Until the faults end, one gateway is isolated and one kind of vote is never delivered. After that, another gateway is
+ * gone.
+ */
 export type Straggle = {
   readonly alone: number;
   readonly gone: number;
@@ -120,23 +132,23 @@ export type Straggle = {
 
 const SHORT_INTERVAL_MS = 5_000;
 const REAL_SIGNATURES_EVERY = 100;
-/** Intervals under fault: more members make more messages, so they get fewer. */
+/** The number of intervals with faults. Larger streets get fewer, because they send more messages. */
 const MOST_INTERVALS = 11;
 const LEAST_INTERVALS = 4;
 const INTERVALS_TO_HEAL = 5;
-/** So many longest rounds that a straggler which climbs them one by one is seen to come late. */
+/** Enough maximum-length rounds that a straggler which steps through them one by one is measurably late. */
 const ROUNDS_TO_STRAGGLE = 20;
 const LONGEST_ROUND_MS = 60_000;
-/** For a change of rules to be named and to hold, and for a successor to be named and to take over. */
+/** The time for a version change to be announced and take effect, and for a successor to be named and take over. */
 const INTERVALS_FOR_RULES = 6;
-/** For a supplier to be named, a call to be planned for, and its answer. */
+/** The time to name a supplier, plan for a feed-in request, and answer it. */
 const INTERVALS_FOR_GRID = 8;
-/** For a stop to lapse, and a proposal that waited for it too. */
+/** The time for the stop of a key to expire, and then a proposal that waited for it. */
 const INTERVALS_FOR_VOTES = 10;
 const RULES_RECOVERY_SHARE = 0.2;
 const RULES_ROSTER_SHARE = 0.5;
 
-/** @param spec asked for @returns the whole plan of the seed */
+/** Derives the whole scenario from a seed's specification. */
 export function scenarioOf(spec: SeedSpec): Scenario {
   if (spec.mode === "grid")
     return withGrid(planOf({ ...spec, mode: "liveness" }, INTERVALS_FOR_GRID, RULES_ROSTER_SHARE));

@@ -1,12 +1,12 @@
 /**
- * What a seed decides by streams of their own, each rare and only for what it takes to show one kind of fault: whoever
- * adds to it leaves the plans of all other seeds as they were.
+ * Rare additions to a scenario, each of which exposes one kind of bug. Each has its own random stream, so that a new
+ * one does not change the plans of other seeds.
  */
 import { drawFor } from "./draw.ts";
 import type { Lie } from "./lies.ts";
 import type { Scenario, SeedSpec } from "./scenario.ts";
 
-/** Lies that a liar may tell beside those of its mode. */
+/** The behaviours that a Byzantine member may have in addition to those of its mode. */
 const LIES_APART = ["forged-reading", "overlapping-span", "skip-interval"] as const satisfies readonly Lie[];
 
 const LIE_SHARE = 0.3;
@@ -17,37 +17,40 @@ const RETURN_SHARE = 0.5;
 const TROUBLED_SHARE = 0.5;
 const SECOND_INVERTER_SHARE = 0.4;
 
-/** Nobody at home, and a bus so slow that a carry is left over often; then a meter is silent, and answers again. */
+/**
+ * An empty home whose bus is so slow that a carry often remains. A meter sometimes stops answering and then resumes.
+ */
 const IDLE_MANNERS = { consumesShare: 0.2, skewShare: 0.1, silentMeterShare: 0.08 };
-/** Beyond the usual ones: time for gaps between settled readings, and for their spans. */
+/** Extra intervals for gaps between settled readings, and for their catch-up readings. */
 const IDLE_INTERVALS = 8;
 
-/** @param spec of the seed @param member that lies @returns the lies it tells beside others */
+/** Returns a Byzantine member's additional behaviours. */
 export function liesApart({ seed, mode, members }: SeedSpec, member: number): readonly Lie[] {
   const draw = drawFor(seed, `lies apart ${mode}/${members}/${member}`);
   const isUsual = mode !== "straggler" && mode !== "censor";
   return isUsual && draw.chance(LIE_SHARE) ? [draw.one(LIES_APART)] : [];
 }
 
-/** @param spec of the seed @returns whether gateways that lost their votes ask for them */
+/** Returns true if gateways that have lost their votes ask to rejoin. */
 export function hasReturns({ seed, mode, members }: SeedSpec): boolean {
   return drawFor(seed, `returns ${mode}/${members}`).chance(RETURN_SHARE);
 }
 
-/** @param spec of the seed @returns what its homes are like */
+/** Returns the behaviour of the seed's homes. */
 export function homesOf({ seed, mode }: SeedSpec): Pick<Scenario, "hasTroubledHomes" | "hasSecondInverters"> {
   const { chance } = drawFor(seed, `homes ${mode}`);
   return { hasTroubledHomes: chance(TROUBLED_SHARE), hasSecondInverters: chance(SECOND_INVERTER_SHARE) };
 }
 
-/** @param plan of mode "safety" or "liveness" @returns the same, or with what few seeds have */
+/** Adds rare faults to a few "safety" and "liveness" scenarios. */
 export function withRareFaults(plan: Scenario): Scenario {
   return withOutage(withIdleHouseholds(withFastClock(plan)));
 }
 
 /**
- * A clock that is ahead for an interval or two, while the gateway states what it takes for gone by; then it is right
- * again, and the power fails. A gateway that loses its disk does not know any more what it stated, and is none of these.
+ * Sets a clock ahead for an interval or two, so that the gateway reports intervals that have not ended. The clock is
+ * then corrected and the power fails. A gateway that loses its disk is never chosen, because it forgets what it
+ * reported.
  */
 function withFastClock(plan: Scenario): Scenario {
   const { seed, mode, members, intervalMs, clockSteps, crashes } = plan;
@@ -74,7 +77,10 @@ function withIdleHouseholds(plan: Scenario): Scenario {
   return { ...plan, ...IDLE_MANNERS, faultsEndMs: faultsEndMs + IDLE_INTERVALS * intervalMs };
 }
 
-/** Nobody hears anybody for two intervals and more; then a block may hold several, and a liar passes over the oldest. */
+/**
+ * Takes the whole network down for at least two intervals. A block may then contain several intervals, and a Byzantine
+ * DSO can skip the oldest.
+ */
 function withOutage(plan: Scenario): Scenario {
   const { seed, mode, members, intervalMs, liars, cuts } = plan;
   const draw = drawFor(seed, `outage ${mode}/${members}`);

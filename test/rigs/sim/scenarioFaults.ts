@@ -1,11 +1,11 @@
-/** What breaks when in modes "safety" and "liveness": links, power, disks and clocks. */
+/** Schedules the faults of links, power, disks and clocks in modes "safety" and "liveness". */
 import type { Draw } from "./draw.ts";
 import { quorumByHand } from "./quorumByHand.ts";
 import type { ClockStep, Crash, Cut, DiskFault, SeedSpec } from "./scenario.ts";
 
 const HOUR_MS = 3_600_000;
 
-/** @param spec of the seed @param draw of its plan @param endMs of its faults @returns links that are cut for a while */
+/** Draws the temporary network partitions before `endMs`. */
 export function cutsOf({ members }: SeedSpec, draw: Draw, endMs: number): readonly Cut[] {
   const all = Array.from({ length: members }, (_, index) => index);
   const cuts: Cut[] = [];
@@ -41,13 +41,8 @@ export function cutsOf({ members }: SeedSpec, draw: Draw, endMs: number): readon
 }
 
 /**
- * In liveness mode no more voters are lost for good than the street can do without.
- *
- * @param spec of the seed
- * @param draw of its plan
- * @param endMs of its faults
- * @param liars how many lie
- * @returns power cuts, and what they leave of a disk
+ * Draws the power cuts before `endMs`, and their damage to the disks. In liveness mode, the street never permanently
+ * loses more voters than it tolerates.
  */
 export function crashesOf(spec: SeedSpec, draw: Draw, endMs: number, liars: number): readonly Crash[] {
   const all = Array.from({ length: spec.members }, (_, index) => index);
@@ -70,7 +65,7 @@ export function crashesOf(spec: SeedSpec, draw: Draw, endMs: number, liars: numb
   return crashes;
 }
 
-/** @param spec of the seed @param draw of its plan @param endMs of its faults @param liars how many lie @returns steps of wall clocks */
+/** Draws the wall clock steps before `endMs`. */
 export function clockStepsOf(spec: SeedSpec, draw: Draw, endMs: number, liars: number): readonly ClockStep[] {
   const { members } = spec;
   const steps: ClockStep[] = [];
@@ -88,8 +83,8 @@ export function clockStepsOf(spec: SeedSpec, draw: Draw, endMs: number, liars: n
 }
 
 /**
- * A quorum whose clocks are ahead settles intervals before they end, and the chain waits for the time to come: nothing
- * can prevent that, so in liveness mode fewer than a quorum are fast or lie.
+ * A quorum whose clocks are ahead settles intervals before they end, and the chain then waits for true time. Nothing
+ * can prevent that, so in liveness mode fewer than a quorum are fast or Byzantine.
  */
 function outvoted(
   { mode, members }: SeedSpec,

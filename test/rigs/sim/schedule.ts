@@ -1,19 +1,22 @@
-/** What a simulation runs on: events in the order of a simulated clock, and numbers drawn from a seed. */
+/** The basis of a simulation: an event queue on a simulated clock, and a seeded random number generator. */
 
 type Event = { readonly atMs: number; readonly number: number; readonly run: () => void };
 
-/** Events by time, equals in the order they were set: a binary heap, since large streets have 100,000 under way. */
+/**
+ * Runs events in order of time, and ties in order of insertion. It uses a binary heap, because a large street has
+ * 100,000 pending events.
+ */
 export class SimSchedule {
   readonly #heap: Event[] = [];
   #nowMs = 0;
   #events = 0;
 
-  /** The simulated clock in ms, from 0. */
+  /** The simulated time in ms, starting at 0. */
   get nowMs(): number {
     return this.#nowMs;
   }
 
-  /** @param delayMs from now, ≥ 0 @param run what happens then */
+  /** Schedules `run` after a delay, which must not be negative. */
   after(delayMs: number, run: () => void): void {
     const heap = this.#heap;
     const event = { atMs: this.#nowMs + delayMs, number: this.#events, run };
@@ -28,7 +31,7 @@ export class SimSchedule {
     heap[place] = event;
   }
 
-  /** Runs the next event. @returns false when there is none */
+  /** Runs the next event, or returns false if there is none. */
   step(): boolean {
     const [next] = this.#heap;
     const last = this.#heap.pop();
@@ -39,7 +42,7 @@ export class SimSchedule {
     return true;
   }
 
-  /** Puts an event into the free place at the top, and lower until nothing below it comes first. */
+  /** Puts an event at the vacant root of the heap and sifts it down. */
   #sink(event: Event): void {
     const heap = this.#heap;
     let place = 0;
@@ -60,7 +63,10 @@ function isBefore(left: Event, right: Event): boolean {
   return left.atMs < right.atMs || (left.atMs === right.atMs && left.number < right.number);
 }
 
-/** @param seed any integer @returns numbers in [0, 1), the same for the same seed @source mulberry32 by Tommy Ettinger */
+/**
+ * Returns a generator of numbers in [0, 1) that depends only on the integer seed.
+ * @source mulberry32 by Tommy Ettinger
+ */
 export function seeded(seed: number): () => number {
   let state = seed >>> 0;
   return () => {

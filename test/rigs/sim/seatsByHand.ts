@@ -1,17 +1,19 @@
-/** The order of office worked out again, from the rule in docs/reference/protocol/consensus.md and not from the product's code. */
+/**
+ * Computes the order of DSO candidates independently of the production code.
+ * @source docs/reference/protocol/consensus.md
+ */
 import { createHash } from "node:crypto";
 import * as dagCbor from "@ipld/dag-cbor";
 
-/** What a block left: who was in office, in which term, for how many blocks. */
+/** The DSO after a block, its term, and the number of blocks that it has served. */
 export type OfficeByHand = { readonly dso: string; readonly term: number; readonly blocks: number };
 
 /**
- * @param voters of the street
- * @param before the office that the parent left, null before the first block
- * @param termMax blocks of a term
- * @param seed of the genesis
- * @param demoted by evidence: they come after all others
- * @returns the incumbent unless its term is served, the others by hash, a served incumbent last, and one that is no voter any more nowhere; ballots are not cast here
+ * Orders the candidates: the incumbent if its term continues, the others by hash, and then an incumbent whose term is
+ * over. An incumbent that is no longer a voter is omitted. The simulator casts no DSO ballots.
+ * @param before the office after the parent block, or null before the first block
+ * @param termMax the number of blocks in a term
+ * @param demoted the voters named in evidence, which come last
  */
 export function seatsByHand(
   voters: readonly string[],

@@ -1,4 +1,4 @@
-/** While the simulator is bundled, files of `shared/` stand in for files of the core of the same path. */
+/** A bundler plugin that substitutes the files of `shared/` for the core's files with the same path. */
 import { existsSync, readdirSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -7,12 +7,12 @@ import type { Plugin } from "esbuild";
 const CORE = fileURLToPath(new URL("../../../agent/core", import.meta.url));
 const SHARED = fileURLToPath(new URL("shared", import.meta.url));
 
-/** Files of `shared/` that stand in for nothing in the core. */
+/** The files of `shared/` that replace no file of the core. */
 const HELPERS: readonly string[] = ["sharedWork.ts", "sha256.ts", "quickDigest.ts"];
 
 /**
- * @returns the plugin; a file of `shared/` itself gets the original
- * @throws Error for a file of `shared/` that stands in for nothing: whatever it shares would silently be done anew
+ * Creates the plugin. Imports from within `shared/` resolve to the original files.
+ * @throws Error if a file of `shared/` replaces nothing, because its work would silently be repeated
  */
 export function sharedWorkPlugin(): Plugin {
   const idle = standsInForNothing();

@@ -1,11 +1,11 @@
-/** Bids that members of a simulated street place, take back and get wrong while it runs. */
+/** Draws the valid bids, withdrawals and invalid bids that members submit during a run. */
 import type { Bid } from "../../../agent/core/market/bid.ts";
 import { intervalIndex, pricePerKwh, wh } from "../../../agent/core/units.ts";
 import type { Draw } from "./draw.ts";
 
-/** Above every cap of the simulator; as far below zero is below every floor. */
+/** This is above every simulated price cap, and its negative is below every floor. */
 const HIGHEST_LIMIT = 420_000;
-/** Few prices, so that bids meet at the margin. */
+/** Few distinct prices are used, so that bids tie at the margin. */
 const LIMIT_STEP = 30_000;
 const CAPS = [0, 1, 300, 1_500, 1_000_000_000] as const;
 const AREAS = ["north", "south", "nowhere", null] as const;
@@ -13,7 +13,7 @@ const WISHED_FUELS = ["solar", "diesel", "hydro", null] as const;
 const BELOW_ZERO_SHARE = 0.2;
 const WRONG_SHARE = 0.1;
 
-/** @param draw of the bids @param nextInterval as its gateway sees it @returns a bid, which may be one that is refused */
+/** Draws a bid, which the ledger may refuse. `nextInterval` comes from the bidder's gateway. */
 export function drawnBid(draw: Draw, nextInterval: number): Bid {
   const side = draw.one(["buy", "sell"] as const);
   const isWished = (side === "buy") !== draw.chance(WRONG_SHARE);

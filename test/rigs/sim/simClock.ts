@@ -1,8 +1,8 @@
-/** The clock of one life of a simulated gateway. */
+/** The clock of a simulated gateway between a start and the next power cut. */
 import type { Clock } from "../../../agent/ports/clock.ts";
 import type { GatewayWorld } from "./gatewayWorld.ts";
 
-/** @param world with the true time @param nowMs its wall clock @param isAlive false once that life is over: then no callback comes */
+/** Creates a clock with the wall time `nowMs`. Its callbacks stop once `isAlive` returns false. */
 export function simClock(world: GatewayWorld, nowMs: Clock["nowMs"], isAlive: () => boolean): Clock {
   return {
     nowMs,

@@ -1,6 +1,6 @@
 /**
- * The agreement of a simulated gateway: performs what the product's core answers, in the order the product's service
- * does, but without promises. Only the disk takes time; what a power cut finds unfinished never happens.
+ * The consensus loop of a simulated gateway. It performs the production core's outputs in the same order as the
+ * production service, but without promises. Only the disk takes time, and a power cut discards unfinished work.
  */
 
 import { encodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
@@ -38,12 +38,12 @@ import { ownVotesAt, resumedInstance } from "./simInstance.ts";
 import type { SimLedger } from "./simLedger.ts";
 import type { SimMember } from "./street.ts";
 
-/** What the agreement is made of; the clock's callbacks fall silent when the gateway dies. */
+/** The dependencies of the consensus loop. The clock's callbacks stop when the gateway does. */
 export type SimConsensusModules = {
   readonly context: LedgerContext;
   readonly member: SimMember;
   readonly isVoter: boolean;
-  /** Own votes of the height in progress, as the journal holds them. */
+  /** The gateway's own votes at the height in progress, as stored in the journal. */
   readonly kept: readonly OwnVote[];
   readonly disk: GatewayDisk;
   readonly ledger: SimLedger;
@@ -52,27 +52,27 @@ export type SimConsensusModules = {
   readonly transactionPool: TransactionPool;
   readonly clock: Clock;
   readonly fsyncMs: number;
-  /** Hears of a vote when it is durable and about to be published. */
+  /** Called when a vote is durable and ready to be published. */
   readonly publish: (message: Message, wire: Uint8Array) => void;
-  /** Hears of a vote that its own journal forbids: a fault of the core. */
+  /** Called when the gateway's own journal forbids a vote, which indicates a bug in the core. */
   readonly onRefused: (what: string) => void;
-  /** Hears of a block that is durable and visible, before the next height begins. */
+  /** Called when a block is durable and visible, before the next height begins. */
   readonly onCommit: (state: LedgerState) => void;
   readonly onDecision: (certificate: CommitCertificate, entry: ChainEntry) => void;
-  /** Hears of a block that came with its certificate. */
+  /** Called for a block that was fetched with its certificate. */
   readonly onAdopted: (entry: ChainEntry) => void;
-  /** Hears of each output, and of the instance before the input that gave it. */
+  /** Called for each output, with the instance before the input that caused it. */
   readonly onOutput: (output: InstanceOutput, before: InstanceState) => void;
-  /** Hears of each input when it has been applied, of its outputs, and of the instance after it. */
+  /** Called after each input is applied, with its outputs and the resulting instance. */
   readonly onApplied: (
     input: InstanceInput,
     outputs: readonly InstanceOutput[],
     instance: InstanceState,
   ) => void;
-  /** Hears how long a round is given. */
+  /** Called with the timeout of each round. */
   readonly onTimer: (timeoutMs: number) => void;
   readonly roundTrips: RoundTrips;
-  /** Hears that an item is lacking which others say they hold. */
+  /** Called when the gateway lacks an item that others claim to have. */
   readonly onMissing: () => void;
 };
 
@@ -81,7 +81,7 @@ type Output<Kind extends InstanceOutput["kind"]> = Extract<InstanceOutput, { kin
 const SILENT: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 const UNCOUNTED: Refusals = { note: () => {}, counts: () => [] };
 
-/** Runs one instance of the core after another. */
+/** Runs one consensus instance after another. */
 export class SimConsensus {
   readonly #modules: SimConsensusModules;
   readonly #tasks: { readonly height: Height; readonly input: InstanceInput }[] = [];
@@ -113,24 +113,24 @@ export class SimConsensus {
     this.#early = earlyVotes(height, this.#votersAbove(height), UNCOUNTED);
   }
 
-  /** Own votes that are durable. */
+  /** The gateway's own durable votes. */
   get kept(): readonly OwnVote[] {
     return this.#kept;
   }
 
-  /** The vote is back: the height in progress begins anew, with it. */
+  /** Restarts the height in progress as a voter, after the gateway has rejoined. */
   regainVote(): void {
     this.#isVoter = true;
-    // A block that is being written begins the next height anyway.
+    // If a block is being written, the next height will start anyway.
     if (!this.#isWriting) this.#startHeight();
   }
 
-  /** Begins with the height after the ledger's head, where the own votes left it. */
+  /** Starts the height after the ledger's head, resuming from the gateway's own votes. */
   start(): void {
     this.#startHeight();
   }
 
-  /** @param message verified */
+  /** Handles a verified message. */
   receive(message: Message): void {
     const { height } = this.instance.config;
     this.#proposals.arrived(message);
@@ -139,13 +139,13 @@ export class SimConsensus {
     else if (message.height === height + 1) this.#early.keep(message);
   }
 
-  /** @param input for the running height */
+  /** Applies an input to the height in progress. */
   give(input: InstanceInput): void {
     this.#tasks.push({ height: this.instance.config.height, input });
     this.#run();
   }
 
-  /** Takes a decided block from a peer: verified, durable, then the next height. */
+  /** Verifies a decided block from a peer, stores it durably, and starts the next height. */
   catchUp(entry: ChainEntry): void {
     const { context, ledger } = this.#modules;
     if (this.#isWriting || entry.height !== ledger.state.height + 1) return;
@@ -210,7 +210,7 @@ export class SimConsensus {
     }
   }
 
-  /** Signed, durable, and only then published; what was signed before goes out again as it was. */
+  /** Signs a vote, and publishes it only once it is durable. A vote that was signed earlier is sent again unchanged. */
   #signAndSend({ message: unsigned, rest }: Output<"sign-and-send">): void {
     const { context, member, disk, onRefused } = this.#modules;
     const answer = checkOwnVote(this.#kept, unsigned, rest);
@@ -303,7 +303,7 @@ export class SimConsensus {
     });
   }
 
-  /** What the round timer and the proposals both work with. */
+  /** Returns the dependencies that the round timer and the proposals share. */
   #shared() {
     return {
       ...this.#modules,
@@ -317,7 +317,7 @@ export class SimConsensus {
     };
   }
 
-  /** A proposal in round 0 tells how long proposals take. */
+  /** Measures the delay of a proposal in round 0. */
   #noteDelay(): void {
     if (this.instance.round === 0 && this.instance.hasBegun) this.#roundClock.noteProposal();
   }

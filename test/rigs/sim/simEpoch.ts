@@ -1,6 +1,6 @@
 /**
- * A simulated gateway's epoch, entered by the product's service on the simulated journal. The service does all of its
- * work before it first waits, so that nothing here waits on its promise.
+ * Enters a simulated gateway's epoch by running the production service on the simulated journal. The service does all
+ * of its work before its first `await`, so this code does not wait for its promise.
  */
 
 import { reportSignBytes, type SignedReport } from "../../../agent/core/ledger/chain/recoveryReport.ts";
@@ -15,7 +15,7 @@ import type { Gateway } from "./gateway.ts";
 import type { GatewayDisk } from "./gatewayDisk.ts";
 import { SimLedger } from "./simLedger.ts";
 
-/** @param disk of a gateway @param epoch newest of its genesis file @returns whether it is in that epoch now */
+/** Tries to enter the newest epoch of a gateway's genesis file, and returns true if the gateway is now in it. */
 export function entersEpoch(disk: GatewayDisk, epoch: Epoch): boolean {
   const journal: EntryJournal = {
     damage: null,
@@ -29,18 +29,15 @@ export function entersEpoch(disk: GatewayDisk, epoch: Epoch): boolean {
   return disk.journal.epoch?.number === epoch.number;
 }
 
-/** @param disk of a gateway @returns whether it may vote: no vote is forgotten, and its epoch not given up */
+/** Returns true if the gateway has neither lost its votes nor renounced its epoch. */
 export function mayVote(disk: GatewayDisk): boolean {
   return disk.journal.abstention === null && renunciation({ renounced: () => renounced(disk) }) === null;
 }
 
 /**
- * Gives up the epoch, durably, and reports. The power may fail in between: then the journal may have it or not.
- *
- * @param gateway that is down
- * @param draw of what a power cut leaves
- * @param isCutBetween whether the power fails before there is a report
- * @returns its report; null when the power failed
+ * Durably renounces the epoch of a stopped gateway, and creates its report.
+ * @param isCutBetween cuts the power before the report, so that the journal may or may not contain the renunciation
+ * @returns null if the power was cut
  */
 export function renounceEpoch(gateway: Gateway, draw: Draw, isCutBetween: boolean): SignedReport | null {
   const { disk, context, options } = gateway;

@@ -1,6 +1,6 @@
 /**
- * The GridAdmin of a street without a quorum: what `edso admin recover` does with blocks and reports, by the product's
- * rules, and the genesis file that it signs.
+ * The GridAdmin of a street that has lost its quorum. Like `edso admin recover`, it evaluates blocks and reports by the
+ * production rules, and signs a genesis file.
  */
 
 import { isProvenBy } from "../../../agent/core/consensus/recoveryCount.ts";
@@ -34,29 +34,32 @@ import {
 } from "../../../agent/core/membership/genesisFile.ts";
 import type { SimStreet } from "./street.ts";
 
-/** What came of a try. */
+/** The result of a recovery attempt. */
 export type RecoveryTry =
   | {
       readonly kind: "signed";
       readonly recovery: RecoveryBody;
-      /** Of the chain that goes on, up to the recovery's head. */
+      /** The surviving chain, up to the recovery's head. */
       readonly chain: ReportedChain;
       readonly context: LedgerContext;
     }
   | { readonly kind: "refused"; readonly code: string; readonly members: readonly MemberId[] };
 
-/** One GridAdmin. */
+/** Performs the recovery attempts of one run. */
 export class SimGridAdmin {
   readonly #street: SimStreet;
   readonly #lost: readonly MemberId[];
 
-  /** @param street of the run @param lost voters that it declares lost */
+  /** `lost` lists the voters that the GridAdmin declares lost. */
   constructor(street: SimStreet, lost: readonly MemberId[]) {
     this.#street = street;
     this.#lost = lost;
   }
 
-  /** @param blocks of one gateway @param signed reports @returns the next epoch, or why there is none and whose report is to blame */
+  /**
+   * Attempts a recovery from one gateway's blocks and the signed reports.
+   * @returns the next epoch, or the reason for the refusal and the members whose reports caused it
+   */
   recover(blocks: readonly ChainEntry[], signed: readonly SignedReport[]): RecoveryTry {
     const chain = this.#walked(blocks);
     const judged: ValidatedReport[] = [];
@@ -82,7 +85,7 @@ export class SimGridAdmin {
     return { kind: "signed", recovery, chain, context: this.#signed(recovery, plan.value.adopted, key) };
   }
 
-  /** @returns how many vote at the height in progress of a chain */
+  /** Returns the number of voters at the height after these blocks. */
   votersAbove(blocks: readonly ChainEntry[]): number {
     const { context, state } = this.#walked(blocks);
     return contextOfNext(context, state).voters.voters.length;
@@ -101,7 +104,7 @@ export class SimGridAdmin {
     return { context, state, hashAt: (height) => hashes[height] ?? ZERO_HASH };
   }
 
-  /** Written as a file, and read as every gateway reads it. */
+  /** Encodes the genesis as a file, and parses it as every gateway does. */
   #signed(recovery: RecoveryBody, adopted: GenesisFile["adopted"], key: Uint8Array): LedgerContext {
     const { context, signAsAdmin, signWith } = this.#street;
     const body = context.genesis;

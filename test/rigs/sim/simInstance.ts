@@ -1,4 +1,4 @@
-/** The instance of a simulated gateway's next height, as the product's service starts it. */
+/** Starts the consensus instance of a simulated gateway's next height, as the production service does. */
 
 import type { InstanceState } from "../../../agent/core/consensus/instanceState.ts";
 import type { OwnVote } from "../../../agent/core/consensus/ownVote.ts";
@@ -18,13 +18,13 @@ export type SimInstanceFacts = {
   readonly isVoter: boolean;
 };
 
-/** @param facts of the gateway @param kept own votes @returns the instance after the head, where the own votes left it */
+/** Returns the instance of the height after the head, resumed from the gateway's own votes. */
 export function resumedInstance(facts: SimInstanceFacts, kept: readonly OwnVote[]): InstanceState {
   const ownVotes = { at: (height: Height) => ownVotesAt(height, kept) };
   return nextInstance({ ...facts, ownVotes }, facts.member.id, facts.isVoter && facts.releases.canFollow);
 }
 
-/** @param height of them @param kept own votes @returns those of that height, as the journal gives them */
+/** Returns the gateway's own votes at one height, in the form that the journal provides. */
 export function ownVotesAt(height: Height, kept: readonly OwnVote[]): readonly OwnVote[] {
   return kept.filter(({ message }) => message.height === height);
 }

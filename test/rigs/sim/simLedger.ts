@@ -11,7 +11,7 @@ import type { LedgerState } from "../../../agent/core/ledger/state/state.ts";
 import { type Height, height } from "../../../agent/core/units.ts";
 import type { SimFile } from "./disk.ts";
 
-/** What the product's ledger service is to the rest, without promises. */
+/** A synchronous replacement for the production ledger service. */
 export class SimLedger {
   readonly #context: LedgerContext;
   readonly #file: SimFile<ChainEntry>;
@@ -25,7 +25,10 @@ export class SimLedger {
     this.state = genesisState(context);
   }
 
-  /** Verifies the stored chain from the genesis. @returns what does not hold, or null */
+  /**
+   * Verifies the stored chain from the genesis.
+   * @returns an error message, or null
+   */
   open(): string | null {
     for (const entry of this.#file.read().records) {
       const verified = verifyNext(this.#context, this.state, entry);
@@ -37,7 +40,7 @@ export class SimLedger {
     return null;
   }
 
-  /** What decided the head; null where an epoch begins. */
+  /** The certificate of the head, or null at the start of an epoch. */
   get headCertificate(): Uint8Array | null {
     return opensEpoch(this.#context, height(this.state.height + 1)) ? null : this.#headCertificate;
   }
@@ -50,12 +53,12 @@ export class SimLedger {
     return contextOfNext(this.#context, this.state);
   }
 
-  /** First half of a commit: written, not yet durable. */
+  /** Writes a block without making it durable. This is the first half of a commit. */
   write(entry: ChainEntry): void {
     this.#file.append(entry);
   }
 
-  /** Second half: durable, then visible. */
+  /** Makes a written block durable and then visible. This is the second half of a commit. */
   commit(entry: ChainEntry, state: LedgerState): void {
     this.#file.sync();
     this.state = state;
@@ -63,13 +66,13 @@ export class SimLedger {
     for (const listener of this.#listeners) listener(entry);
   }
 
-  /** @param listener called with each block that is opened or committed @returns stops the calls */
+  /** Calls `listener` for each block that is opened or committed, and returns a function that unsubscribes. */
   onCommit(listener: (entry: ChainEntry) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** @returns the block of that height, if it is committed here */
+  /** Returns the block at a height, if this gateway has committed it. */
   block(at: number): ChainEntry | undefined {
     return at <= this.state.height ? this.#file.read().records[at - 1] : undefined;
   }

@@ -1,11 +1,14 @@
-/** Which gateways are connected: as in the product, each lets in whom its own ledger knows for the next two heights. */
+/**
+ * Decides which gateways are connected. As in production, each accepts the members of the next two heights in its own
+ * ledger.
+ */
 import { height } from "../../../agent/core/units.ts";
 import type { Gateway } from "./gateway.ts";
 
-/** Heights ahead of the head whose roster is known. */
+/** The roster is known for this many heights after the head. */
 const KNOWN_AHEAD = 2;
 
-/** @param one gateway @param other gateway @returns true while both are up and let each other in */
+/** Returns true while both gateways are running and accept each other. */
 export function areLinked(one: Gateway, other: Gateway): boolean {
   return letsIn(one, other) && letsIn(other, one);
 }

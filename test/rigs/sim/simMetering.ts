@@ -1,6 +1,6 @@
 /**
- * The metering of a simulated gateway: what the product's metering and late-reading services do, without waiting on
- * promises. Statements come from the product's core and are durable in the outbox before anybody hears of them.
+ * A synchronous replacement for the production metering and late-reading services. The production core creates the
+ * readings, and they are durable in the outbox before they are published.
  */
 
 import { canNeverBeSettled } from "../../../agent/core/ledger/settlement/validateForSettlement.ts";
@@ -34,9 +34,9 @@ import type { Household } from "./household.ts";
 import { SILENT, type SimOutbox } from "./simOutbox.ts";
 import type { SimMember } from "./street.ts";
 
-/** What the metering is made of; `after` falls silent when the gateway dies. */
+/** The dependencies of the metering. The callbacks of `after` stop when the gateway does. */
 export type SimMeteringModules = {
-  /** Of the epoch in progress. */
+  /** The context of the current epoch. */
   readonly context: LedgerContext;
   readonly member: SimMember;
   readonly household: Household;
@@ -54,7 +54,7 @@ export type SimMeteringModules = {
   readonly onReading: (signed: SignedReading) => void;
 };
 
-/** Most intervals stated at once after the process stood still, as in the product. */
+/** As in production, at most this many intervals are reported at once after the process has stalled. */
 const MAX_GAP_INTERVALS = 96;
 
 type Boundary = {
@@ -70,7 +70,7 @@ type Boundary = {
 export class SimMetering {
   readonly #modules: SimMeteringModules;
   readonly #counters: OwnCounters;
-  /** What the product's outbox would still hold. */
+  /** The readings that the production outbox would still contain. */
   #pending: readonly SignedReading[];
   #start: Boundary | null = null;
   #carry = wh(0n);
@@ -100,7 +100,7 @@ export class SimMetering {
     this.#schedule(this.#nextBoundary());
   }
 
-  /** @param state after a block, or at a start: gaps that no own reading will fill are spanned */
+  /** Signs catch-up readings for the gaps that no own reading will fill. It runs at a start and after each block. */
   spanGaps(state: LedgerState): void {
     const { context, member, outbox, readingPool } = this.#modules;
     this.#pending = this.#pending.filter((signed) => !canNeverBeSettled(context, state, signed));
@@ -121,7 +121,7 @@ export class SimMetering {
     return intervalIndex(Math.max(next === this.#start?.boundary ? next + 1 : next, firstInterval));
   }
 
-  /** Never longer than an interval: whoever sets the clock meanwhile is noticed by then. */
+  /** The timer never waits longer than an interval, so that a clock change is noticed within that time. */
   #schedule(boundary: IntervalIndex): void {
     const { context, nowMs, after } = this.#modules;
     const { intervalMs } = context.genesis;
@@ -158,7 +158,7 @@ export class SimMetering {
     );
   }
 
-  /** What a step of the clock passed over stays unsaid. */
+  /** Intervals that a clock step skipped are not reported. */
   #signSince(before: Boundary, end: Boundary): void {
     const start = before.boundary + 1 === end.boundary ? before.sample : null;
     const passed = Math.round((end.trueMs - before.trueMs) / this.#modules.context.genesis.intervalMs);

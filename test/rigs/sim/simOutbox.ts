@@ -1,6 +1,6 @@
 /**
- * Own readings of one life: as the file has them, and where an epoch has ended since, signed again in the one that is in
- * progress. What lies on the disk stays as it was.
+ * A gateway's own readings, as stored in its file. Readings from an ended epoch are signed again for the current one,
+ * without changing the file.
  */
 import type { LedgerContext } from "../../../agent/core/ledger/state/context.ts";
 import { NEW_MEMBER } from "../../../agent/core/ledger/state/memberState.ts";
@@ -19,7 +19,10 @@ import type { SimMember } from "./street.ts";
 /** The log of a simulated gateway. */
 export const SILENT: Logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
-/** @param outbox of a life @param ledger of it @param clock of it @returns what it hears of itself; nobody is waited for: what others know is heard when it comes */
+/**
+ * Creates the tracker of a gateway's lost readings. It does not wait for peers, and handles their copies when they
+ * arrive.
+ */
 export function simHeard(outbox: SimOutbox, ledger: SimLedger, clock: Clock): LostReadings {
   const last = () => Math.max(0, ...outbox.records.map(({ reading }) => reading.sequence));
   return new LostReadings({
@@ -31,7 +34,7 @@ export function simHeard(outbox: SimOutbox, ledger: SimLedger, clock: Clock): Lo
   });
 }
 
-/** One life's outbox. */
+/** The outbox between a start and the next power cut. */
 export class SimOutbox {
   readonly #file: SimFile<SignedReading>;
   readonly #context: LedgerContext;
@@ -45,17 +48,17 @@ export class SimOutbox {
     if (context.epochs.length > 1) for (const signed of file.read().records) this.#signAgain(signed);
   }
 
-  /** Everything stated. */
+  /** All signed readings. */
   get records(): readonly SignedReading[] {
     return this.#file.read().records.map((signed) => this.#again.get(signed) ?? signed);
   }
 
-  /** All that may leave the gateway. */
+  /** The durable readings, which may leave the gateway. */
   get acknowledged(): readonly SignedReading[] {
     return this.#file.acknowledged().map((signed) => this.#again.get(signed) ?? signed);
   }
 
-  /** Everything stated, as the product's outbox gives it. */
+  /** All signed readings, in the form that the production outbox provides. */
   get pending(): readonly OutboxEntry[] {
     return this.records.map((signed) => ({
       sequence: signed.reading.sequence,
@@ -63,7 +66,7 @@ export class SimOutbox {
     }));
   }
 
-  /** @returns those of the readings that the product offers: none that a clock which was ahead has misdated */
+  /** Returns the readings that the production code offers, which excludes those misdated by a fast clock. */
   offered({ members }: LedgerState, readings = this.acknowledged): readonly SignedReading[] {
     const settled = members.get(this.#member.id) ?? NEW_MEMBER;
     return withoutMisdated(readings, settled);

@@ -1,4 +1,4 @@
-/** The policies of simulated streets: on half of the seeds one in the genesis, and others that come while the street runs. */
+/** The policies of simulated streets. Half of the seeds have one in the genesis, and receive more during the run. */
 import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import { AFTER_ENDS, type Policy, type PriceStep } from "../../../agent/core/membership/policy.ts";
@@ -6,23 +6,23 @@ import { intervalIndex, microCoins, pricePerKwh, wh } from "../../../agent/core/
 import { type Draw, drawFor } from "./draw.ts";
 import type { SimStreet } from "./street.ts";
 
-/** Streets may feed in nothing, or one to three of these. */
+/** A feed-in limit is zero, or one to three times this amount. */
 const FEED_IN_STEP_WH = 700n;
-/** Seeds whose street has a policy. */
+/** The share of seeds whose street has a policy. */
 const WITH_POLICY_SHARE = 0.5;
-/** Intervals that the policy of the genesis holds for: some runs outlast it. */
+/** The duration of the genesis policy in intervals. Some runs last longer. */
 const INTERVALS = { least: 4, most: 40 } as const;
-/** Prices that leave a fraction of a µcoin on nearly every trade. */
+/** These prices leave a fraction of a µcoin on nearly every trade. */
 const PRICES = { least: 1_001, most: 399_999 } as const;
-/** Limits that a household of the simulator runs into within some intervals, and one that it never does. */
+/** A simulated household reaches these limits within a few intervals, except for one that it never reaches. */
 const CREDIT_LIMITS = [0n, 150_000n, 600_000n, 10_000_000_000n] as const;
-/** Policies whose trades are priced by bids. */
+/** The share of policies that price trades by auction. */
 const AUCTION_SHARE = 0.5;
-/** Policies that end within some intervals, and those with prices below zero; how far these are lowered. */
+/** The shares of short policies and of policies with negative prices, and how far those prices are lowered. */
 const THIRD_TERMS = { shortShare: 0.4, belowZeroShare: 0.4, loweredBy: 250_000n } as const;
 const DEPLOYMENTS = ["next", "past", "one-key", "overlap", "issue", "issue-to-nobody", "own-issue"] as const;
 
-/** @param seed of the run @param members of the street @param from its first interval @param edition of its genesis @returns the policy of its genesis; null on half of the seeds */
+/** Returns the genesis policy, which starts at interval `from`, or null on half of the seeds. */
 export function simPolicy(
   seed: number,
   members: readonly MemberId[],
@@ -35,7 +35,7 @@ export function simPolicy(
   return edition < 3 ? policy : withThirdTerms(policy, draw);
 }
 
-/** @returns the policy with some of what edition 3 allows, or with none of it */
+/** Returns the policy with a random, possibly empty selection of the features of protocol version 3. */
 export function withThirdTerms(policy: Policy, draw: Draw): Policy {
   const by = draw.chance(THIRD_TERMS.belowZeroShare) ? THIRD_TERMS.loweredBy : 0n;
   const lowered = (price: bigint) => pricePerKwh(price - by);
@@ -59,12 +59,8 @@ export function withThirdTerms(policy: Policy, draw: Draw): Policy {
 }
 
 /**
- * What a GridAdmin asks for while the street runs: policies that follow, and some that must not be taken.
- *
- * @param street of the run
- * @param draw of the deployments
- * @param standing policies and the next interval, as the gateway that submits it sees them
- * @returns the content
+ * Draws a GridAdmin transaction during the run: a subsequent policy, or one that the ledger must refuse.
+ * @param standing the policies and the next interval according to the submitting gateway
  */
 export function drawnDeployment(
   street: SimStreet,
@@ -101,7 +97,7 @@ export function drawnDeployment(
   }
 }
 
-/** @returns a policy of that version for those intervals, which may single out one of the members */
+/** Draws a policy with the given version and intervals. It may have special terms for one member. */
 export function drawnPolicy(
   draw: Draw,
   members: readonly MemberId[],
@@ -122,7 +118,7 @@ export function drawnPolicy(
     prices,
     floor: pricePerKwh(BigInt(PRICES.least)),
     cap: pricePerKwh(BigInt(PRICES.most)),
-    // Not drawn: it must not move the other draws.
+    // This value is not random, so that it does not change the other draws.
     feedInLimit: version % 2 === 0 ? null : wh(BigInt(from % 4) * FEED_IN_STEP_WH),
     creditLimit: microCoins(draw.one(CREDIT_LIMITS)),
     creditLimits: draw

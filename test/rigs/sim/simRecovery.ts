@@ -1,6 +1,7 @@
 /**
- * How a simulated street is lost and goes on: voters are gone for good, those that are left give the epoch up and
- * report, the GridAdmin signs the next one as soon as it is proven, and each gateway hears of it in its own time.
+ * Simulates the loss of a quorum and the recovery. Voters are permanently lost, and the survivors renounce the epoch
+ * and report. The GridAdmin signs the next epoch as soon as it is proved, and each gateway learns of it at its own
+ * time.
  */
 
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
@@ -18,7 +19,7 @@ import { renounceEpoch } from "./simEpoch.ts";
 import { type RecoveryTry, SimGridAdmin } from "./simGridAdmin.ts";
 import type { SimStreet } from "./street.ts";
 
-/** What a recovery acts on. */
+/** The dependencies of a recovery. */
 export type SimRecoveryModules = {
   readonly plan: RecoveryPlan;
   readonly street: SimStreet;
@@ -28,14 +29,14 @@ export type SimRecoveryModules = {
   readonly nowMs: () => number;
   readonly after: (delayMs: number, run: () => void) => void;
   readonly word: (gateway: Gateway, word: string) => void;
-  /** Takes a gateway away for good. */
+  /** Removes a gateway permanently. */
   readonly lose: (gateway: Gateway) => void;
   readonly watch: EpochWatch;
-  /** Hears of the next epoch before anybody enters it. */
+  /** Called with the next epoch before any gateway enters it. */
   readonly onEpoch: (context: LedgerContext) => void;
 };
 
-/** A report that the GridAdmin has. */
+/** A report that the GridAdmin has received. */
 type Handed = { readonly leaver: Leaver; readonly signed: SignedReport };
 
 /** The recovery of one run. */
@@ -45,7 +46,7 @@ export class SimRecovery {
   #lostAtMs: number | null = null;
   #handed: readonly Handed[] = [];
   #next: LedgerContext | null = null;
-  /** That the recovery was signed on. */
+  /** The blocks on which the signed recovery is based. */
   #blocks: readonly ChainEntry[] = [];
   #waiting: number;
 
@@ -63,7 +64,7 @@ export class SimRecovery {
     this.#modules.after(this.#modules.plan.trigger.latestMs, () => this.#lose());
   }
 
-  /** True while nobody hears anybody. */
+  /** True while the whole network is down. */
   get isSevered(): boolean {
     const { nowMs, plan } = this.#modules;
     return this.#lostAtMs !== null && nowMs() < this.#lostAtMs + plan.severedMs;
@@ -74,17 +75,17 @@ export class SimRecovery {
     return this.#next !== null;
   }
 
-  /** True once everybody that is left has been given the next epoch. */
+  /** True once every survivor has received the next epoch. */
   get isOver(): boolean {
     return this.isSigned && this.#waiting === 0;
   }
 
-  /** @param at a gateway @param said that has just left it */
+  /** Called when a gateway has sent a message. */
   sawSaid(at: Gateway, said: Said): void {
     if (said.channel === "votes") this.#saw(at, said.message.kind);
   }
 
-  /** @param at a gateway that has just decided a block */
+  /** Called when a gateway has decided a block. */
   sawDecision(at: Gateway): void {
     this.#saw(at, "decision");
   }
@@ -108,7 +109,7 @@ export class SimRecovery {
       if (leaver.renouncesAfterMs !== null) after(leaver.renouncesAfterMs, () => this.#renounce(leaver));
   }
 
-  /** With its agent stopped; where the power fails before there is a report, it is asked again. */
+  /** Stops the agent and renounces the epoch. If the power fails before the report exists, it tries again. */
   #renounce(leaver: Leaver, isCutBetween = leaver.isCutBetween): void {
     const { draw, intervalMs, after, word, watch } = this.#modules;
     const gateway = this.#gateway(leaver.member);
@@ -126,7 +127,7 @@ export class SimRecovery {
     if (!gateway.isUp) gateway.boot();
   }
 
-  /** The GridAdmin tries with every report that comes, and leaves out what it had to refuse. */
+  /** The GridAdmin attempts a recovery after each report, and omits the reports that it has refused. */
   #handIn({ leaver, signed }: Handed): void {
     const { plan } = this.#modules;
     const told = { leaver, signed: this.#told(leaver, signed) };
@@ -165,10 +166,10 @@ export class SimRecovery {
     const { draw, word, watch, after, intervalMs } = this.#modules;
     const gateway = this.#gateway(leaver.member);
     const { abstention, isRenounced } = gateway.disk.journal;
-    // Only whoever has given the old epoch up is forgiven what it forgot of it.
+    // A gateway's amnesia only ends with the new epoch if it has renounced the old one.
     if (abstention !== null && !isRenounced) this.#renounce(leaver, false);
     this.#waiting -= 1;
-    // A release refuses a genesis file with a block that it cannot read, so its owner updates first.
+    // A release refuses a genesis file with a block that it cannot read, so the owner updates the gateway first.
     if (context.adopted !== null)
       gateway.release = Math.max(gateway.release, releaseForBlock(context.adopted.block));
     if (gateway.restartWith(context, draw)) word(gateway, `enters epoch ${context.epoch.number}`);
@@ -177,7 +178,7 @@ export class SimRecovery {
       after(draw.within(0, 0.5) * intervalMs, () => this.#tempt(gateway, leaver));
   }
 
-  /** Whoever remembers what it entered takes no other file. */
+  /** Checks that a gateway which remembers its epoch refuses any other genesis file. */
   #tempt(gateway: Gateway, { isTempted }: Leaver): void {
     const { street, draw, word } = this.#modules;
     const file = isTempted === "with-old" ? street.context : this.#second();
@@ -187,7 +188,7 @@ export class SimRecovery {
     word(gateway, `is tempted ${isTempted}`);
   }
 
-  /** The GridAdmin signs again, with other reports: another recovery of the same number, if it can. */
+  /** Signs a second recovery with the same number from other reports, if that is possible. */
   #second(): LedgerContext | null {
     const reports = this.#handed.map(({ signed }) => signed);
     const tried = this.#admin.recover(this.#blocks, reports.slice(1));
@@ -200,7 +201,7 @@ export class SimRecovery {
     return this.#signedAs({ ...report, head, prepared: null, isSound: true });
   }
 
-  /** A block that nobody prepared, above the head. */
+  /** Forges a report of a block above the head that no gateway prepared. */
   #forged({ report }: SignedReport): SignedReport {
     const height = heightOf(report.head.height + 1);
     const nothing = new Uint8Array([0]);
@@ -223,7 +224,7 @@ export class SimRecovery {
     };
   }
 
-  /** Of the sound gateways that have reported. */
+  /** Returns the longest or shortest chain of the honest gateways that have reported. */
   #blocksOf(which: "longest" | "shortest"): readonly ChainEntry[] {
     const chains = this.#handed
       .map(({ leaver }) => this.#gateway(leaver.member))

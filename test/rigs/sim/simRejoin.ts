@@ -1,6 +1,6 @@
 /**
- * The way back of a simulated gateway that lost its votes: what the product's service does, without promises. The nonce
- * is of one life; a block that holds the request with it gives the vote back from the height above on.
+ * A synchronous replacement for the production service by which a gateway rejoins after losing its votes. Each life has
+ * its own nonce. Once a block contains the request with that nonce, the gateway votes again from the next height on.
  */
 import { hashBytes, hashOf } from "../../../agent/core/hash.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
@@ -11,10 +11,10 @@ import type { Height } from "../../../agent/core/units.ts";
 import { isRequestDue, rejoinAnswerIn } from "../../../agent/services/duties/rejoin.ts";
 import type { SimLedger } from "./simLedger.ts";
 
-/** What a return is made of. */
+/** The dependencies of rejoining. */
 export type SimRejoinModules = {
   readonly self: MemberId;
-  /** Names the life: nobody could have known its nonce before. */
+  /** Identifies the life, so that its nonce cannot be known in advance. */
   readonly life: string;
   readonly ledger: SimLedger;
   readonly isAmnesiac: () => boolean;
@@ -24,7 +24,7 @@ export type SimRejoinModules = {
   readonly onReturn: (height: Height) => void;
 };
 
-/** One life's return. */
+/** One life's attempt to rejoin. */
 export class SimRejoin {
   readonly #modules: SimRejoinModules;
   readonly #nonce: Uint8Array;

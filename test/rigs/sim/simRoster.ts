@@ -1,4 +1,4 @@
-/** The GridAdmin of a simulated street, and whoever would like to be: hands in the changes that a seed has planned. */
+/** Submits a seed's planned roster changes, as the GridAdmin or as an impostor. */
 
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { RosterChange } from "../../../agent/core/membership/rosterDelta.ts";
@@ -9,7 +9,7 @@ import type { RosterPlan, RosterWish } from "./rosterPlan.ts";
 import type { SimMember, SimStreet } from "./street.ts";
 import { submitAsAdmin } from "./submitAsAdmin.ts";
 
-/** What changes are handed in with. */
+/** The dependencies for submitting roster changes. */
 export type SimRosterModules = {
   readonly street: SimStreet;
   readonly plan: RosterPlan;
@@ -19,13 +19,13 @@ export type SimRosterModules = {
   readonly word: (gateway: Gateway, word: string) => void;
 };
 
-/** A change, and who signs that it is wished. */
+/** A change and the signer that requests it. */
 type Wished = { readonly change: RosterChange; readonly isOwn?: boolean };
 
-/** Tries to find a gateway that takes it before a wish is given up. */
+/** A change is abandoned after this many attempts to find a gateway that accepts it. */
 const TRIES = 4;
 
-/** Wishes of one run. */
+/** Submits the roster changes of one run. */
 export class SimRoster {
   readonly #modules: SimRosterModules;
   #revoked = 0;
@@ -39,7 +39,7 @@ export class SimRoster {
     for (const { atMs, wish } of plan.wishes) after(atMs, () => this.#handIn(wish));
   }
 
-  /** At any gateway of the genesis: its ledger says what is known, and which sequence is free. */
+  /** Submits a change at any founding gateway, whose ledger provides the roster and the next sequence number. */
   #handIn(wish: RosterWish): void {
     const { street, gateways, draw, word } = this.#modules;
     const known = gateways.slice(0, street.members.length);
@@ -106,7 +106,7 @@ export class SimRoster {
     }
   }
 
-  /** The next member that may go. */
+  /** Returns the next member that may leave. */
   #leaver(): readonly MemberId[] {
     const { street, plan } = this.#modules;
     const place = plan.leavers[this.#revoked];

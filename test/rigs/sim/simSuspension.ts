@@ -1,11 +1,11 @@
-/** Somebody who would have voters suspended: asks for it at the counts that the seed has planned. */
+/** Requests the suspension of voters at the absence counts that the seed has planned. */
 import type { RosterChange } from "../../../agent/core/membership/rosterDelta.ts";
 import { simTransaction } from "./censorship.ts";
 import type { Gateway } from "./gateway.ts";
 import type { SimStreet } from "./street.ts";
 import type { SuspensionPlan } from "./suspensionPlan.ts";
 
-/** What suspensions are asked for with. */
+/** The dependencies for requesting suspensions. */
 export type SimSuspensionModules = {
   readonly plan: SuspensionPlan;
   readonly street: SimStreet;
@@ -15,10 +15,10 @@ export type SimSuspensionModules = {
   readonly word: (gateway: Gateway, word: string) => void;
 };
 
-/** Looks so often that it sees every block. */
+/** Polling is frequent enough to see every block. */
 const LOOKS_PER_INTERVAL = 4;
 
-/** Wishes of one run. */
+/** Submits the suspension requests of one run. */
 export class SimSuspension {
   readonly #modules: SimSuspensionModules;
   readonly #asked = new Set<string>();

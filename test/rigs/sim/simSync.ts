@@ -1,7 +1,7 @@
 /**
- * Stands in for the sync stream: every now and then each gateway asks each other one for what it lacks, over the same
- * links. A gateway that is behind gets the next block with its certificate, one at the same height gets the votes
- * that the other has sent, and unsettled readings.
+ * Replaces the sync stream. Each gateway periodically asks every other gateway for what it lacks, over the simulated
+ * links. A gateway that is behind receives the next block with its certificate. A gateway at the same height receives
+ * the peer's votes and unsettled readings.
  */
 
 import type { Hash } from "../../../agent/core/hash.ts";
@@ -18,23 +18,23 @@ import {
 import type { Gateway } from "./gateway.ts";
 import type { Said } from "./gatewayWorld.ts";
 
-/** What the exchange runs on. */
+/** The dependencies of the exchange. */
 export type SimSyncModules = {
   readonly gateways: readonly Gateway[];
   readonly everyMs: number;
-  /** @returns how long an answer takes; undefined when it does not come */
+  /** Returns the delay of an answer, or undefined if it is lost. */
   readonly delayMs: (from: Gateway, to: Gateway) => number | undefined;
   readonly isCut: (from: Gateway, to: Gateway) => boolean;
   readonly after: (delayMs: number, run: () => void) => void;
-  /** @returns a block that no quorum decided, of a gateway that lies so */
+  /** Returns an undecided block, if the gateway has that Byzantine behaviour. */
   readonly uncertified: (from: Gateway) => ChainEntry | undefined;
   readonly carry: (from: Gateway, to: Gateway, said: Said, wire: Uint8Array) => void;
 };
 
-/** How soon a missing body is asked for again. */
+/** The delay before a missing body is requested again. */
 const FETCH_MS = 50;
 
-/** Exchanges of all gateways. */
+/** Runs the exchanges of all gateways. */
 export class SimSync {
   readonly #modules: SimSyncModules;
 
@@ -48,7 +48,7 @@ export class SimSync {
     after(everyMs, () => this.start());
   }
 
-  /** Asks for the body of a block until somebody who can be reached has it. */
+  /** Requests the body of a block until a reachable gateway has it. */
   fetchBody(at: Gateway, blockHash: Hash): void {
     this.#modules.after(FETCH_MS, () => {
       if (!at.isUp || !at.life.consensus.instance.bodiesWanted.has(blockHash)) return;
@@ -58,7 +58,7 @@ export class SimSync {
     });
   }
 
-  /** Asks everybody at once. */
+  /** Asks all other gateways at once. */
   pull(to: Gateway): void {
     for (const from of this.#modules.gateways) this.#pull(to, from);
   }
@@ -82,7 +82,7 @@ export class SimSync {
     }
   }
 
-  /** Stored bytes are sent again as they are. */
+  /** Sends the stored bytes of the votes again, unchanged. */
   #pullVotes(to: Gateway, from: Gateway): void {
     const { config, keeper } = to.life.consensus.instance;
     const held = keeper.voters.get(from.options.member.id);

@@ -1,4 +1,4 @@
-/** What members and the GridAdmin, or whoever poses as it, hand in while a street runs: roster changes, policies, payments, bids. */
+/** Submits roster changes, policies, payments and bids during a run, as members, the GridAdmin or an impostor. */
 
 import { MAX_WAITING_PER_SIGNER } from "../../../agent/core/ledger/state/transaction.ts";
 import { settledSeconds } from "../../../agent/core/records/register.ts";
@@ -15,25 +15,25 @@ import { SimSuspension } from "./simSuspension.ts";
 import type { SimStreet } from "./street.ts";
 import { submitAsAdmin } from "./submitAsAdmin.ts";
 
-/** Of the streets with a policy, those in which payments are booked. */
+/** The share of streets with a policy in which payments are recorded. */
 const PAYING_SHARE = 0.3;
 
-/** Of the streets that change their rules, those in which records are spoken of. */
+/** The share of streets with version changes that also have transactions about records. */
 const RECORDING_SHARE = 0.15;
 
-/** What wishes are handed in with. */
+/** The dependencies for submitting transactions. */
 export type SimWishesModules = {
   readonly scenario: Scenario;
   readonly street: SimStreet;
   readonly gateways: readonly Gateway[];
   readonly memberOf: (gateway: Gateway) => number;
-  /** Of what members ask for in mode "censor". */
+  /** The random stream for members' transactions in mode "censor". */
   readonly draw: Draw;
   readonly after: (delayMs: number, run: () => void) => void;
   readonly word: (gateway: Gateway, word: string) => void;
 };
 
-/** Wishes of one run. */
+/** Submits the transactions of one run. */
 export class SimWishes {
   readonly #modules: SimWishesModules;
 
@@ -56,14 +56,14 @@ export class SimWishes {
     if (payments.chance(PAYING_SHARE)) this.#pay(payments);
   }
 
-  /** On a network that loses what it likes, streets with a policy get others; where transactions are watched, none. */
+  /** Streets with a policy receive more on an unreliable network, but not in the modes that track transactions. */
   get #hasDeployments(): boolean {
     const { scenario, street } = this.#modules;
     const isRough = scenario.mode === "safety" || scenario.mode === "liveness";
     return isRough && street.context.genesis.policies.length > 0;
   }
 
-  /** Now and then somebody hands in what the GridAdmin, or whoever poses as it, asks for. */
+  /** Periodically submits a policy transaction as the GridAdmin or an impostor. */
   #deploy(draw: Draw): void {
     const { scenario, street, gateways, after } = this.#modules;
     const gateway = draw.one(gateways);
@@ -75,7 +75,7 @@ export class SimWishes {
     after(draw.within(0.5, 2) * scenario.intervalMs, () => this.#deploy(draw));
   }
 
-  /** Now and then the GridAdmin books a payment, or a member tries to. */
+  /** Periodically records a payment as the GridAdmin, or tries to as a member. */
   #pay(draw: Draw): void {
     const { scenario, street, gateways, after } = this.#modules;
     const gateway = draw.one(gateways);
@@ -87,7 +87,7 @@ export class SimWishes {
     after(draw.within(0.2, 1) * scenario.intervalMs, () => this.#pay(draw));
   }
 
-  /** Now and then the GridAdmin names terms for records, or a member acts on them. */
+  /** Periodically submits the GridAdmin's terms for records, or a member's transaction under them. */
   #record(draw: Draw): void {
     const { scenario, street, gateways, after } = this.#modules;
     const gateway = draw.one(gateways);
@@ -107,7 +107,7 @@ export class SimWishes {
     after(draw.within(0.2, 1) * scenario.intervalMs, () => this.#record(draw));
   }
 
-  /** Now and then a member bids. */
+  /** Periodically submits a member's bid. */
   #bid(draw: Draw): void {
     const { scenario, gateways, after } = this.#modules;
     const gateway = draw.one(gateways);
@@ -118,7 +118,10 @@ export class SimWishes {
     after(draw.within(0.1, 0.8) * scenario.intervalMs, () => this.#bid(draw));
   }
 
-  /** In mode "censor" members ask for something now and then; one that floods fills up what it may have waiting. */
+  /**
+   * Periodically submits members' transactions in mode "censor". A flooding member fills its quota of pending
+   * transactions.
+   */
   #submit(): void {
     const { scenario, gateways, memberOf, draw, after } = this.#modules;
     for (const gateway of gateways) {

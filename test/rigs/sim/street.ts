@@ -1,4 +1,4 @@
-/** A street on paper for one seed: genesis, roster, keys, and the signatures that the seed calls for. */
+/** The static data of one seed's street: its genesis, roster, keys and signature scheme. */
 
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import { equalBytes } from "../../../agent/core/bytes.ts";
@@ -21,30 +21,33 @@ import { intervalIndex } from "../../../agent/core/units.ts";
 import { digestBytes } from "./shared/quickDigest.ts";
 import { simPolicy } from "./simPolicy.ts";
 
-/** What a street is made from. */
+/** The parameters of a street. */
 export type StreetPlan = {
   readonly seed: number;
   readonly members: number;
   readonly intervalMs: number;
   readonly mode: "islanded" | "grid-tied";
   readonly termMax: number;
-  /** Of the genesis; the newest without it. */
+  /** The protocol version of the genesis. The default is the newest. */
   readonly rules?: { readonly edition: number } | null;
   readonly votes?: { readonly constitution: Constitution; readonly isInGenesis: boolean } | null;
-  /** Real P-256 instead of a keyed hash. */
+  /** If true, signatures use real P-256 instead of a keyed hash. */
   readonly hasRealSignatures: boolean;
-  /** Who generates has two meters for it: every newcomer, and whoever the edition of the genesis allows to. */
+  /**
+   * If true, generating homes have two generation meters. This applies to all new members, and to founders if the
+   * genesis version allows it.
+   */
   readonly hasSecondInverters?: boolean;
-  /** Households that the genesis does not have. */
+  /** The number of households outside the genesis. */
   readonly newcomers?: number;
-  /** Place of a household that has a second gateway, with a key that the genesis does not have. */
+  /** The index of a household that has a second gateway, whose key is not in the genesis. */
   readonly rekeyed?: number | null;
 };
 
 /** One gateway and its key. */
 export type SimMember = {
   readonly id: MemberId;
-  /** Of its transport; a household's second gateway has one of its own. */
+  /** The name of its transport. A household's second gateway has its own. */
   readonly name: string;
   readonly enrolment: Enrolment;
   readonly sign: (message: Uint8Array) => Uint8Array;
@@ -53,25 +56,28 @@ export type SimMember = {
 /** The street of a seed. */
 export type SimStreet = {
   readonly context: LedgerContext;
-  /** Of the genesis. */
+  /** The members in the genesis. */
   readonly members: readonly SimMember[];
-  /** Gateways that wait to be let in: households that are new, and then a known one's second gateway. */
+  /** The gateways that wait for admission: new households first, and then an existing household's second gateway. */
   readonly outsiders: readonly SimMember[];
-  /** Signs with any key that {@link keyOf} gave. */
+  /** Signs with any key from {@link keyOf}. */
   readonly signWith: (publicKey: Uint8Array, message: Uint8Array) => Uint8Array;
   /** Signs as the GridAdmin of the genesis. */
   readonly signAsAdmin: (message: Uint8Array) => Uint8Array;
-  /** @returns a policy with the Regulator's signature, or with the GridAdmin's where the Regulator's belongs */
+  /** Signs a policy as the Regulator, or puts the GridAdmin's signature in the Regulator's place. */
   readonly signPolicy: (policy: Policy, as?: "regulator" | "grid-admin") => SignedPolicy;
 };
 
-/** First interval of every simulated ledger; its start lies more than a clock's hour after the epoch. */
+/**
+ * The first interval of every simulated ledger. It starts more than an hour after the Unix epoch, to allow for slow
+ * clocks.
+ */
 export const FIRST_INTERVAL = intervalIndex(10_000);
-/** What households generate from, and where they live, in turn. */
+/** Households are assigned these fuels and areas in turn. */
 const FUELS_IN_TURN: readonly Fuel[] = ["solar", "diesel", "wind"];
 const AREAS = ["north", "south"] as const;
 const MICROGRID = "sim-street";
-/** Metered time of an interval, whatever its length. */
+/** The metered time of an interval, regardless of its simulated length. */
 const METERED_MS = 900_000;
 const CONNECTION_W = 11_000;
 
@@ -88,7 +94,7 @@ const realVerifier = nodeVerifier();
 const keyPairs = new Map<string, KeyPair>();
 const textBytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** @param plan of the seed @returns its street */
+/** Builds the street of a seed. */
 export function simStreet(plan: StreetPlan): SimStreet {
   const signAs = (name: string) => signerOf(plan, keyPairOf(name));
   const signWith: SimStreet["signWith"] = (key, message) => signerOf(plan, pairWith(key))(message);
@@ -128,7 +134,7 @@ export function simStreet(plan: StreetPlan): SimStreet {
   return { context, members, outsiders, signWith, signAsAdmin: signAs("grid-admin"), signPolicy };
 }
 
-/** @param name of anybody @returns its public key */
+/** Derives a public key from any name. */
 export function keyOf(name: string): Uint8Array {
   return keyPairOf(name).publicKey;
 }
@@ -155,7 +161,7 @@ function nameOf(household: number): string {
   return `dep${household + 1}`;
 }
 
-/** @param household by place @param gateway of it, which has keys of its own @param roles of its meters */
+/** Builds the enrolment of one gateway of the household with this index. Each gateway has its own keys. */
 function enrolmentOf(household: number, gateway: string, roles: readonly MeterRole[]): EnrolmentBody {
   const name = nameOf(household);
   const fuel = FUELS_IN_TURN[household % FUELS_IN_TURN.length]!;
@@ -188,7 +194,7 @@ function keyPairOf(name: string): KeyPair {
   return made;
 }
 
-/** Stands in for a signature: nobody but the owner's code calls it with the owner's key. */
+/** A cheap replacement for a signature. It is sufficient because only a key's owner calls it with that key. */
 function keyedHash(publicKey: Uint8Array, message: Uint8Array): Uint8Array {
   return digestBytes("sha512", [publicKey, message]);
 }

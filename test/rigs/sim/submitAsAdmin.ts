@@ -1,4 +1,4 @@
-/** What the GridAdmin hands in at a simulated gateway. */
+/** Submits the GridAdmin's transactions at a simulated gateway. */
 import { holderOf } from "../../../agent/core/ledger/state/successions.ts";
 import {
   GRID_ADMIN,
@@ -10,11 +10,9 @@ import type { Gateway } from "./gateway.ts";
 import type { SimStreet } from "./street.ts";
 
 /**
- * @param street with its keys
- * @param gateway that is up
- * @param contentAt of the next free sequence
- * @param key that signs; by default the holder's, as far as that gateway knows
- * @returns true when the gateway takes it
+ * Submits a transaction at a running gateway, and returns true if the gateway accepts it.
+ * @param contentAt builds the content for the next free sequence number
+ * @param key the signing key; by default the GridAdmin's current key according to that gateway
  */
 export function submitAsAdmin(
   street: SimStreet,

@@ -1,31 +1,34 @@
 /**
- * What a seed of mode "suspension" decides: voters that are away for a hundred blocks and come back, and who asks how
- * early that they lose their vote. So many are left that the street goes on.
+ * The plan of mode "suspension". It decides which voters are absent for a hundred blocks and then return, and who
+ * requests their suspension how early. Enough voters remain for the street to continue.
  */
 import { type Draw, drawFor } from "./draw.ts";
 import { quorumByHand } from "./quorumByHand.ts";
 import type { Crash, Cut, Scenario } from "./scenario.ts";
 
-/** How a voter is away: without power, without links, or without its votes: then it is there, and cannot vote. */
+/** An absent voter has lost its power, its links or its vote journal. In the last case it is online but cannot vote. */
 const WAYS = ["power", "links", "votes"] as const;
 
-/** What a seed decides of its suspensions. */
+/** The suspensions of one seed. */
 export type SuspensionPlan = {
   readonly away: readonly { readonly member: number; readonly way: (typeof WAYS)[number] }[];
-  /** Whoever asks for a suspension, and after how many missed certificates: some too early, some where too few stay. */
+  /**
+   * Who requests a suspension, and after how many missed certificates. Some requests are too early, or would leave too
+   * few voters.
+   */
   readonly hasty: { readonly member: number; readonly asksAt: readonly number[] };
 };
 
-/** In intervals, and blocks: from when on voters are away, for how long, and for how long that varies. */
+/** When the absences begin, how long they last, and how much that varies, in intervals or blocks. */
 const LEAVES_BY = 3;
 const AWAY = 104;
 const AWAY_MORE = 6;
 const OUTAGE_SHARE = 0.6;
-/** Certificates that a voter may be suspended for, or nearly. */
+/** Counts of missed certificates around the threshold for a suspension. */
 const ASKED_AT = [93, 94, 95, 96, 97];
 const MOST_AWAY = 2;
 
-/** @param plan of mode "suspension", of a sound network @returns the same with voters that are away */
+/** Adds absent voters to a "suspension" scenario with a reliable network. */
 export function withSuspension(plan: Scenario): Scenario {
   const { seed, members, intervalMs } = plan;
   const draw = drawFor(seed, `suspension ${members}`);
@@ -62,7 +65,7 @@ export function withSuspension(plan: Scenario): Scenario {
   };
 }
 
-/** Nobody hears anybody: the block after it holds several intervals, and embeds one certificate. */
+/** Takes the whole network down, so that the next block has several intervals but only one parent certificate. */
 function outage(draw: Draw, everybody: ReadonlySet<number>, intervalMs: number): Cut {
   const fromMs = draw.within(10, 60) * intervalMs;
   return { fromMs, toMs: fromMs + draw.within(2.1, 4.5) * intervalMs, from: everybody, to: everybody };

@@ -1,4 +1,4 @@
-/** What many seeds came to, by mode and number of members; tallies add up. */
+/** Sums the results of many seeds by mode and street size. Tallies can be merged. */
 
 import { type Counts, GRID_CASES, RULES_CASES, THIRD_EDITION_CASES, VOTES_CASES } from "./counts.ts";
 import type { SeedResult } from "./runSeed.ts";
@@ -13,7 +13,7 @@ export type Failure = {
   readonly faults: readonly string[];
 };
 
-/** Sums over seeds of one mode and one number of members. */
+/** The sums over the seeds of one mode and one street size. */
 export type Tally = {
   readonly mode: Mode;
   readonly members: number;
@@ -24,7 +24,7 @@ export type Tally = {
   counts: Counts;
 };
 
-/** @param results in any order @returns one tally per mode and number of members */
+/** Returns one tally for each mode and street size. The order of the results does not matter. */
 export function tallyOf(results: readonly SeedResult[]): readonly Tally[] {
   return mergedTallies(
     results.map(({ spec: { mode, members }, faults, heights, settledReadings, counts }) => ({
@@ -39,7 +39,7 @@ export function tallyOf(results: readonly SeedResult[]): readonly Tally[] {
   );
 }
 
-/** @param tallies of anything @returns them added up, by mode and members */
+/** Merges the tallies that have the same mode and street size. */
 export function mergedTallies(tallies: readonly Tally[]): readonly Tally[] {
   const merged = new Map<string, Tally>();
   for (const tally of tallies) {
@@ -51,7 +51,7 @@ export function mergedTallies(tallies: readonly Tally[]): readonly Tally[] {
   return [...merged].sort(([left], [right]) => (left < right ? -1 : 1)).map(([, tally]) => tally);
 }
 
-/** @param tallies to print @returns a table with a line each */
+/** Formats a table with one line for each tally. */
 export function tallyLines(tallies: readonly Tally[]): readonly string[] {
   const head = [
     "mode",

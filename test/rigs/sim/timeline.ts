@@ -1,9 +1,9 @@
-/** The last events of a run, kept raw and written out only when somebody reads them. */
+/** The last events of a run. They are stored raw, and formatted only on demand. */
 import type { Message } from "../../../agent/core/consensus/message.ts";
 import type { Hash } from "../../../agent/core/hash.ts";
 import type { SignedReading } from "../../../agent/core/metering/reading.ts";
 
-/** Something that happened. */
+/** An event in the simulation. */
 export type TimelineEvent =
   | { readonly kind: "sent" | "taken" | "lost"; readonly message: Message; readonly to: string }
   | {
@@ -17,7 +17,7 @@ export type TimelineEvent =
 
 const EVENTS_KEPT = 400;
 
-/** A ring of events. */
+/** A ring buffer of events. */
 export class Timeline {
   readonly #events: { readonly atMs: number; readonly who: string; readonly event: TimelineEvent }[] = [];
   #count = 0;
@@ -27,7 +27,7 @@ export class Timeline {
     this.#count += 1;
   }
 
-  /** @param last how many at most @returns one line each, oldest first: when, who, what */
+  /** Formats up to `last` recent events, oldest first, each with its time, gateway and description. */
   lines(last: number): readonly string[] {
     const kept = Math.min(this.#count, EVENTS_KEPT, last);
     return Array.from({ length: kept }, (_, index) => {
@@ -37,7 +37,7 @@ export class Timeline {
   }
 }
 
-/** @param message of the agreement @returns it in a few words */
+/** Describes a consensus message in a few words. */
 export function wordsOfMessage(message: Message): string {
   const place = `${message.height}/${message.round}`;
   switch (message.kind) {

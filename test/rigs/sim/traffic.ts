@@ -1,4 +1,4 @@
-/** What gateways say to each other in a run: links, liars between code and link, delivery, and what gossip passes on. */
+/** Carries messages between the gateways of a run, including Byzantine changes, link faults and gossip forwarding. */
 
 import type { Message } from "../../../agent/core/consensus/message.ts";
 import type { Hash } from "../../../agent/core/hash.ts";
@@ -17,19 +17,19 @@ import type { Scenario } from "./scenario.ts";
 import { areLinked } from "./simLinks.ts";
 import type { Timeline, TimelineEvent } from "./timeline.ts";
 
-/** What messages travel on. */
+/** The dependencies of message delivery. */
 export type TrafficModules = {
   readonly scenario: Scenario;
   readonly gateways: () => readonly Gateway[];
-  /** Members by gateway; a twin has its original's. */
+  /** Returns a gateway's member. A twin has the same member as its original. */
   readonly memberOf: (gateway: Gateway) => number;
-  /** Which of two gateways with one key it is; null for one whose key runs once. */
+  /** Distinguishes two gateways with one key. Returns null if the key runs only once. */
   readonly twinOf: (gateway: Gateway) => "original" | "twin" | null;
   readonly adversaries: ReadonlyMap<number, Adversary>;
   readonly network: SimNetwork;
-  /** True while nobody hears anybody. */
+  /** Returns true while the whole network is down. */
   readonly isSevered: () => boolean;
-  /** Of what leaks between twins. */
+  /** The random stream that decides which messages leak between the twins' halves of the street. */
   readonly draw: Draw;
   readonly timeline: Timeline;
   readonly onlookers: Onlookers;
@@ -38,10 +38,10 @@ export type TrafficModules = {
   readonly after: (delayMs: number, run: () => void) => void;
 };
 
-/** A twin talks to the other half only once in a while. */
+/** The share of a twin's messages that reach the other half of the street. */
 const TWIN_LEAK_SHARE = 0.1;
 
-/** Messages of one run. */
+/** Delivers the messages of one run. */
 export class Traffic {
   readonly #modules: TrafficModules;
 
@@ -49,7 +49,7 @@ export class Traffic {
     this.#modules = modules;
   }
 
-  /** @param from a gateway @param said as its code says it @param wire the same in bytes */
+  /** Publishes the message `said` from a gateway's honest code. `wire` is its encoding. */
   publish(from: Gateway, said: Said, wire: Uint8Array): void {
     const { onlookers, counts } = this.#modules;
     onlookers.sawSaid(from, said);
@@ -65,13 +65,13 @@ export class Traffic {
     this.#send(from, outgoing ?? [{ said, wire, to: () => true }]);
   }
 
-  /** A liar answers what it hears with votes of its own. */
+  /** Lets a Byzantine member answer a received message with its own votes. */
   heard(at: Gateway, message: Message): void {
     const adversary = this.#adversaryAt(at);
     if (adversary !== undefined) this.#send(at, adversary.heard(at, message));
   }
 
-  /** Over the network, which may lose, double and delay it. */
+  /** Sends a message over the network, which may lose, duplicate or delay it. */
   carry(from: Gateway, to: Gateway, said: Said, wire: Uint8Array): void {
     this.#carry(from, to, said, this.#posted(from, said, wire));
   }
@@ -95,13 +95,13 @@ export class Traffic {
     for (const delayMs of delays) after(delayMs, () => this.#deliver(from, to, said, wire, chainId));
   }
 
-  /** @returns how long an answer takes; undefined when it does not come */
+  /** Returns the delay of an answer, or undefined if it is lost. */
   delayMs(from: Gateway, to: Gateway): number | undefined {
     const { network, memberOf, nowMs } = this.#modules;
     return this.#talksTo(from, to) ? network.delays(memberOf(from), memberOf(to), nowMs())[0] : undefined;
   }
 
-  /** @returns true while nothing that the one says comes to the other */
+  /** Returns true while no message from one gateway reaches the other. */
   isCut(from: Gateway, to: Gateway): boolean {
     const { network, memberOf, nowMs } = this.#modules;
     return !this.#areLinked(from, to) || network.isCut(memberOf(from), memberOf(to), nowMs());
@@ -123,7 +123,7 @@ export class Traffic {
     }
   }
 
-  /** Twins are one member: each talks to half of the street, mostly, and not to the other. */
+  /** Twins are one member. Each talks mostly to one half of the street, and never to the other twin. */
   #talksTo(from: Gateway, to: Gateway): boolean {
     const { memberOf, twinOf, draw } = this.#modules;
     if (memberOf(to) === memberOf(from) || !this.#areLinked(from, to)) return false;
@@ -132,7 +132,7 @@ export class Traffic {
     return (to.options.place % 2 === 0) === (twin === "original") || draw.chance(TWIN_LEAK_SHARE);
   }
 
-  /** Two epochs do not hear each other. */
+  /** Gateways in different epochs are not connected. */
   #areLinked(from: Gateway, to: Gateway): boolean {
     const { scenario, isSevered } = this.#modules;
     if (isSevered() || from.context.roster.chainId !== to.context.roster.chainId) return false;
@@ -145,12 +145,16 @@ export class Traffic {
     return said.channel === "votes" && said.message.kind === straggle?.lost && nowMs() < faultsEndMs;
   }
 
-  /** @param chainId of the epoch that it was said in; topics and marks of messages are those of an epoch */
+  /**
+   * Delivers a message. `chainId` identifies the epoch in which it was sent, because topics and message ids belong to
+   * an epoch.
+   */
   #deliver(from: Gateway, to: Gateway, said: Said, wire: Posted, chainId: Hash): void {
     if (!to.isUp || !this.#areLinked(from, to) || to.context.roster.chainId !== chainId) return;
     const { scenario, counts, onlookers } = this.#modules;
     const edition = scenario.rules?.edition ?? NEWEST;
-    // The first release does not listen to the topic of newer ones, and takes what it cannot read for a lie.
+    // The first release does not subscribe to the topic of newer releases, and treats unreadable messages as
+    // misbehaviour.
     const isOffence =
       edition < NEWEST && wire.channel !== "newer" && offendsOldestRelease(said, to.context, edition);
     if (isOffence && from.options.isSound)
@@ -179,14 +183,14 @@ export class Traffic {
     this.#modules.timeline.note(this.#modules.nowMs(), at.options.name, event);
   }
 
-  /** Gossip also takes what is said to those who do not let its sender in, or not any more. */
+  /** Gossip also forwards a message to gateways that do not accept its sender, or no longer do. */
   #passOn(from: Gateway, by: Gateway, said: Said, wire: Posted): void {
     for (const gateway of this.#modules.gateways())
       if (gateway !== by && gateway !== from && !this.#areLinked(from, gateway) && this.#talksTo(by, gateway))
         this.#carry(by, gateway, said, wire);
   }
 
-  /** Gossip passes an item on when it comes first; among sound gateways everybody has sent to everybody already. */
+  /** Gossip forwards an item when it first arrives. An honest sender has already sent it to every gateway. */
   #forward(from: Gateway, said: Said, wire: Posted): void {
     for (const gateway of this.#modules.gateways())
       if (from.options.isSound && gateway !== from) this.#carry(from, gateway, said, wire);

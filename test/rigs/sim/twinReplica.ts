@@ -1,4 +1,7 @@
-/** One run of one voter in a Twins scenario: the product's instance, builder and judge, with nothing that takes time. */
+/**
+ * One replica of a voter in a Twins scenario. It runs the production instance, builder and validator without any
+ * delays.
+ */
 import { candidates } from "../../../agent/core/consensus/candidates.ts";
 import { apply, startInstance } from "../../../agent/core/consensus/instance.ts";
 import type {
@@ -24,17 +27,17 @@ import { readingPool } from "../../../agent/services/pools/readingPool.ts";
 import { transactionPool } from "../../../agent/services/pools/transactionPool.ts";
 import { FIRST_INTERVAL, type SimMember, type SimStreet } from "./street.ts";
 
-/** What a replica is made of. */
+/** The parameters of a replica. */
 export type TwinReplicaOptions = {
   readonly street: SimStreet;
   readonly member: SimMember;
-  /** A twin holds other readings than the original, so that it builds another block. */
+  /** A twin has different readings from the original, so that it builds a different block. */
   readonly readings: readonly SignedReading[];
   readonly onSent: (message: Message) => void;
   readonly onDecided: (certificate: CommitCertificate) => void;
 };
 
-/** Verdicts by block, round and freshness: judging is pure, and every replica has the same parent. */
+/** Cached verdicts by block, round and freshness. Validation is pure, and every replica has the same parent block. */
 export type JudgedBefore = Map<string, "valid" | "invalid">;
 
 /** One replica at height 1. */
@@ -42,9 +45,9 @@ export class TwinReplica {
   readonly sent: Message[] = [];
   readonly delivered = new Set<Message>();
   isDecided = false;
-  /** Whose contradicting votes it holds. */
+  /** The voters for which it has conflicting votes. */
   readonly caught = new Set<string>();
-  /** A block whose body was asked for. */
+  /** The block whose body it has requested. */
   wanted: Hash | null = null;
   readonly #options: TwinReplicaOptions;
   readonly #judgedBefore: JudgedBefore;
@@ -79,7 +82,7 @@ export class TwinReplica {
     }
   }
 
-  /** @param message of another replica @returns false when it was delivered before */
+  /** Handles another replica's message, or returns false if it was already delivered. */
   receive(message: Message): boolean {
     if (this.delivered.has(message)) return false;
     this.delivered.add(message);
@@ -87,12 +90,12 @@ export class TwinReplica {
     return true;
   }
 
-  /** @param blockHash of a block @returns its body, if it is here */
+  /** Returns the body of a block, if this replica has it. */
   bodyOf(blockHash: Hash): Uint8Array | undefined {
     return this.#instance.bodies.get(blockHash);
   }
 
-  /** The running timer, if any, runs out. */
+  /** Expires the running timer, if there is one. */
   timeOut(): void {
     if (this.#timer !== null && !this.isDecided) this.give({ kind: "timeout", round: this.#timer });
   }

@@ -1,9 +1,9 @@
 /**
- * Twins: one of four voters, or two of seven, run twice under one key. In every round the runs are parted into at most
- * two groups; votes of a round stay in their group. Of the small street all partitions of all rounds are played, with
- * the twin in each place of the order of office, of the large one drawn ones; then everything is delivered, and the
- * street must end in one block with every twin that contradicted itself caught.
- *
+ * Twins testing: one of four voters, or two of seven, run twice with the same key. Each round partitions the replicas
+ * into at most two groups, and the round's votes stay within their group. The small street is tested with all
+ * partitions of all rounds, and with the twin at each position among the DSO candidates. The large street is tested
+ * with random partitions. Finally all messages are delivered. The street must then decide one block, and detect every
+ * twin that contradicted itself.
  * @source Bano et al. 2020, "Twins: BFT Systems Made Robust"
  */
 import { candidates } from "../../../agent/core/consensus/candidates.ts";
@@ -16,34 +16,33 @@ import { FIRST_INTERVAL, type SimMember, type SimStreet, simStreet } from "./str
 import { type JudgedBefore, TwinReplica } from "./twinReplica.ts";
 import { VoteWatch } from "./voteWatch.ts";
 
-/** One scenario: who is twice, and who hears whom in each round. */
+/** One scenario: which voters run twice, and the partition of each round. */
 export type TwinsScenario = {
-  /** Places of the twins in the order of office. */
+  /** The positions of the twins among the DSO candidates. */
   readonly targets: readonly number[];
-  /** Per round, a bit per run: which of two groups it is in. */
+  /** A bit mask for each round, in which each replica's bit selects its group. */
   readonly partitions: readonly number[];
 };
 
-/** What came of it. */
+/** The result of a scenario. */
 export type TwinsResult = { readonly faults: readonly string[]; readonly hasEquivocated: boolean };
 
-/** Streets: as many twins as liars are tolerated. */
+/** Each street has as many twins as it tolerates Byzantine voters. */
 const SMALL = { voters: 4, twins: 1 } as const;
 const LARGE = { voters: 7, twins: 2 } as const;
-/** The last run is always in group 0: groups have no names. */
+/** The last replica is always in group 0, because the groups are interchangeable. */
 const PARTITIONS = 2 ** SMALL.voters;
 const SEED = 1;
-/** After the heal rounds are as many as there are voters, and a few more. */
+/** After the partitions end, the run allows one round for each voter and a few more. */
 const ROUNDS_AFTER_HEAL = 8;
 const FAILURES_SHOWN = 5;
 
-/** Streets and what was judged on them, shared by all scenarios. */
+/** A street and its cached verdicts, which all scenarios share. */
 export class TwinsGround {
   readonly street: SimStreet;
   readonly readings: readonly SignedReading[];
   readonly judgedBefore: JudgedBefore = new Map();
 
-  /** @param voters of the street */
   constructor(voters: number = SMALL.voters) {
     this.street = simStreet({
       seed: SEED,
@@ -56,7 +55,7 @@ export class TwinsGround {
     this.readings = this.street.members.map((member) => this.#readerContextOf(member));
   }
 
-  /** @returns the member in that place of the order of office */
+  /** Returns the member at this position among the DSO candidates. */
   inPlace(place: number): SimMember {
     const { context, members } = this.street;
     const order = candidates(seatingOf(context, genesisState(context)));
@@ -77,7 +76,7 @@ export class TwinsGround {
   }
 }
 
-/** @param ground of all scenarios @param scenario to play @returns what came of it */
+/** Runs one scenario. */
 export function playTwins(ground: TwinsGround, scenario: TwinsScenario): TwinsResult {
   const twins = scenario.targets.map((target) => ground.inPlace(target));
   const { genesis, voters } = ground.street.context;
@@ -108,10 +107,9 @@ export function playTwins(ground: TwinsGround, scenario: TwinsScenario): TwinsRe
 }
 
 /**
- * @param rounds that are parted
- * @param sampled drawn scenarios of the large street; 0 for all of the small one
- * @param print a line
- * @returns passed and failed scenarios
+ * Runs scenarios, and counts those that pass and fail.
+ * @param rounds the number of partitioned rounds
+ * @param sampled the number of random scenarios of the large street, or 0 for all scenarios of the small one
  */
 export async function runTwins(
   rounds: number,
@@ -136,7 +134,7 @@ export async function runTwins(
   return outcome;
 }
 
-/** @param rounds that are parted @returns every scenario: each target with each partition in each round */
+/** Yields every scenario: each twin position with each partition in each of the rounds. */
 export function* allScenarios(rounds: number): Generator<TwinsScenario> {
   for (let target = 0; target < SMALL.voters; target += 1)
     for (let index = 0; index < PARTITIONS ** rounds; index += 1)
@@ -149,7 +147,7 @@ export function* allScenarios(rounds: number): Generator<TwinsScenario> {
       };
 }
 
-/** @param rounds that are parted @param count of scenarios @returns drawn ones of the large street, the same each time */
+/** Yields `count` random scenarios of the large street, which are the same on every run. */
 export function* drawnScenarios(rounds: number, count: number): Generator<TwinsScenario> {
   const draw = drawFor(SEED, "twins");
   const places = Array.from({ length: LARGE.voters }, (_, place) => place);
@@ -183,7 +181,7 @@ function newRun(
   );
 }
 
-/** Delivers until nothing new is said. */
+/** Delivers messages until no replica sends a new one. */
 function deliver(
   runs: readonly TwinReplica[],
   isTransient: (message: Message, from: number, to: number) => boolean,
@@ -198,7 +196,7 @@ function deliver(
   }
 }
 
-/** Whoever lacks the body of a block that a quorum stands behind gets it from whoever holds it. */
+/** Gives each replica the missing body of a block that has a quorum, from any replica that has it. */
 function fetchBodies(runs: readonly TwinReplica[]): void {
   for (const run of runs) {
     const { wanted } = run;
@@ -220,7 +218,7 @@ function judged(runs: readonly TwinReplica[], twins: readonly SimMember[], watch
   return { faults, hasEquivocated: contradicted.length > 0 };
 }
 
-/** Whether the two runs of one key said different things in one place. */
+/** Returns true if the two replicas of one key sent conflicting messages. */
 function hasContradicted(twice: readonly TwinReplica[]): boolean {
   const [first, second] = twice.map(
     (run) => new Map(run.sent.map((vote) => [`${vote.kind}/${vote.round}`, digestOf(vote)])),

@@ -1,6 +1,6 @@
 /**
- * An onlooker of the agreement: sees every vote of every sound gateway as it leaves, every decision, and keeps its
- * own books. Nothing here asks the code under test whether a rule was kept.
+ * The consensus checker. It records every vote that an honest gateway sends, and every decision. It never asks the code
+ * under test whether a rule was followed.
  */
 import type {
   CommitCertificate,
@@ -14,34 +14,34 @@ import type { RosterBook, RosterByHand } from "./rosterBook.ts";
 
 type Prepared = { readonly round: Round; readonly blockHash: Hash; readonly voter: string };
 
-/** What a sound member said in a ROUND_CHANGE. */
+/** The content of an honest member's ROUND_CHANGE. */
 export type RoundChangeSeen = { readonly candidate: string; readonly preparedHash: Hash | null };
 
 const NOTHING_PREPARED = -1;
 
-/** Books of one run. */
+/** Checks the votes of one run. */
 export class VoteWatch {
   readonly faults: string[] = [];
-  /** First decision of each height. */
+  /** The first decision at each height. */
   readonly decided = new Map<Height, { readonly blockHash: Hash; readonly round: Round }>();
   readonly #roster: Pick<RosterBook, "at">;
   readonly #slots = new Map<string, string>();
   readonly #roundLeftFor = new Map<string, number>();
   readonly #support = new Map<string, Set<string>>();
   readonly #prepares = new Map<Height, Prepared[]>();
-  /** What sound voters had prepared when they entered a round. */
+  /** The rounds that honest voters had prepared when they entered each round. */
   readonly #entered = new Map<string, number[]>();
-  /** What each sound voter committed at a height: it had prepared that. */
+  /** The blocks that each honest voter committed at each height, and had therefore prepared. */
   readonly #committed = new Map<string, Omit<Prepared, "voter">[]>();
   readonly #furthest = new Map<Height, number>();
   readonly #roundChanges = new Map<string, RoundChangeSeen>();
 
-  /** @param roster knows who votes at which height */
+  /** `roster` provides the voters of each height. */
   constructor(roster: Pick<RosterBook, "at">) {
     this.#roster = roster;
   }
 
-  /** @param voter a sound member @param message as it is about to be published for the first time */
+  /** Checks an honest member's vote before it is first published. */
   sawVote(voter: string, message: Message): void {
     this.#checkOnce(voter, message);
     const { height, round } = message;
@@ -76,7 +76,7 @@ export class VoteWatch {
     }
   }
 
-  /** @param who decided @param certificate that decided */
+  /** Checks a gateway's decision and its certificate. */
   sawDecision(who: string, certificate: CommitCertificate): void {
     const { height, round, blockHash } = certificate;
     const first = this.decided.get(height);
@@ -96,7 +96,10 @@ export class VoteWatch {
     for (const prepared of this.#prepares.get(height) ?? []) this.#checkLock(height, prepared);
   }
 
-  /** @param who takes over a block that a quorum prepared @param certificate of it, as a certificate of COMMITs is written */
+  /**
+   * Checks a gateway's adoption of a block that a quorum prepared. The certificate has the format of a commit
+   * certificate.
+   */
   sawTakenOver(who: string, certificate: CommitCertificate): void {
     const { height, round, blockHash } = certificate;
     const areCommits = this.#isBacked("commit", height, round, blockHash);
@@ -107,17 +110,17 @@ export class VoteWatch {
       this.faults.push(`FORK at height ${height}: ${short(first)} and ${short(blockHash)} at ${who}`);
   }
 
-  /** @returns what that sound member said when it entered that round; undefined when it never did */
+  /** Returns an honest member's ROUND_CHANGE for a round, or undefined if it never entered that round. */
   roundChangeOf(voter: string, height: Height, round: Round): RoundChangeSeen | undefined {
     return this.#roundChanges.get(`${voter}/${height}/${round}`);
   }
 
-  /** @returns true when that sound member sent a COMMIT for that block in that round */
+  /** Returns true if an honest member sent a COMMIT for this block in this round. */
   hasCommitted(voter: string, height: Height, round: Round, blockHash: Hash): boolean {
     return this.#backing("commit", height, round, blockHash).has(voter);
   }
 
-  /** S1 and S2, across restarts. */
+  /** Checks rules S1 and S2, including across restarts. */
   #checkOnce(voter: string, message: Message): void {
     const place = `${voter}/${message.height}`;
     const slot = `${place}/${message.round}/${message.kind}`;
@@ -142,7 +145,7 @@ export class VoteWatch {
     this.#entered.set(`${height}/${round}`, entered);
   }
 
-  /** Whoever rests on a prepared certificate rests on PREPAREs that were really sent. */
+  /** Checks that the PREPAREs in a prepared certificate were really sent. */
   #checkProof(voter: string, prepared: PreparedCertificate | null): void {
     if (prepared === null) return;
     const { height, round, blockHash, signers } = prepared;
@@ -153,7 +156,10 @@ export class VoteWatch {
       );
   }
 
-  /** Whoever committed a block had prepared it, and claims it, or one prepared later, in every ROUND_CHANGE from then on. */
+  /**
+   * A voter that committed a block had prepared it. Each of its later ROUND_CHANGEs must name that block or one
+   * prepared later.
+   */
   #checkClaim({ voter, height, round, preparedRound, preparedHash }: RoundChange): void {
     const claimed = preparedRound ?? NOTHING_PREPARED;
     for (const commit of this.#committed.get(`${voter}/${height}`) ?? []) {
@@ -170,7 +176,10 @@ export class VoteWatch {
     this.#committed.set(place, [...(this.#committed.get(place) ?? []), commit]);
   }
 
-  /** S3: a quorum that entered the round had prepared nothing later than the block that is prepared in it. */
+  /**
+   * Checks rule S3: a quorum entered the round without having prepared anything later than the block that is prepared
+   * in it.
+   */
   #checkRight(voter: string, height: Height, round: Round, blockHash: Hash): void {
     if (round === 0) return;
     let since = round - 1;
@@ -184,7 +193,10 @@ export class VoteWatch {
       );
   }
 
-  /** A round is left one at a time, or for one that a sound voter has reached: liars alone drive nobody on. */
+  /**
+   * A voter advances by one round, or to a round that an honest voter has reached. Byzantine voters alone cannot
+   * advance it.
+   */
   #checkPace(voter: string, height: Height, round: Round): void {
     const furthest = this.#furthest.get(height) ?? 0;
     if (round > furthest + 1)
@@ -199,7 +211,9 @@ export class VoteWatch {
     this.#checkLock(height, prepared);
   }
 
-  /** What the rules S1 to S4 together promise: after a block was decided in a round, no later round prepares another. */
+  /**
+   * Checks the combined guarantee of rules S1 to S4: once a round has decided a block, no later round prepares another.
+   */
   #checkLock(height: Height, { round, blockHash, voter }: Prepared): void {
     const decided = this.decided.get(height);
     if (decided === undefined || round <= decided.round || blockHash === decided.blockHash) return;

@@ -1,4 +1,4 @@
-/** Lies of a member in its votes and in the blocks that it proposes. */
+/** Byzantine behaviours that affect a member's consensus votes and proposed blocks. */
 import { NO_ITEMS } from "../../../agent/core/consensus/item.ts";
 import { buildJustification } from "../../../agent/core/consensus/justification.ts";
 import type { Message, Prepare, Proposal, UnsignedMessage } from "../../../agent/core/consensus/message.ts";
@@ -16,7 +16,7 @@ import type { Gateway } from "./gateway.ts";
 import type { Lie } from "./lies.ts";
 import { LIE_SHARE, type LiarModules, type Outgoing, TO_ALL } from "./outgoing.ts";
 
-/** Lies told by changing the block. */
+/** The behaviours that change the block. */
 const BLOCK_LIES: ReadonlySet<Lie> = new Set([
   "alter-trade",
   "omit-readings",
@@ -33,7 +33,7 @@ const BLOCK_LIES: ReadonlySet<Lie> = new Set([
   "wrong-edition",
 ]);
 
-/** Lies of one member. */
+/** Falsifies the votes and proposals of one member. */
 export class VotingLies {
   readonly #modules: LiarModules;
 
@@ -41,7 +41,7 @@ export class VotingLies {
     this.#modules = modules;
   }
 
-  /** @param gateway that lies @param message as its code votes @param honest the same as it would leave @returns what leaves instead */
+  /** Returns the messages to send in place of the honest vote. */
   told(gateway: Gateway, message: Message, honest: Outgoing): readonly Outgoing[] {
     switch (message.kind) {
       case "proposal":
@@ -75,7 +75,7 @@ export class VotingLies {
     return made === null ? [honest] : [this.#voteFor(gateway, { ...withoutSignature(proposal), ...made })];
   }
 
-  /** One block to one half and another to the other, each with every vote that the liar has. */
+  /** Sends one block to half of the street and another to the rest, each with all of the Byzantine member's votes. */
   #twoBlocks(gateway: Gateway, proposal: Proposal, honest: Outgoing): readonly Outgoing[] {
     const other = this.#falseBlock(gateway, proposal, "omit-readings");
     if (other === null) return [honest];
@@ -89,7 +89,7 @@ export class VotingLies {
     ];
   }
 
-  /** @param gateway that lies @param proposal of a block @returns PREPARE and COMMIT for it, whatever was seen */
+  /** Returns a PREPARE and a COMMIT for a proposal, regardless of what the gateway has seen. */
   votesFor(
     gateway: Gateway,
     { height, round, blockHash }: Pick<Proposal, "height" | "round" | "blockHash">,
@@ -101,7 +101,7 @@ export class VotingLies {
     ];
   }
 
-  /** The same votes in the names of all others, under the liar's own key. */
+  /** Forges the same votes in the names of all other voters, signed with the Byzantine member's own key. */
   #forged(gateway: Gateway, { height, round, blockHash }: Prepare): readonly Outgoing[] {
     return gateway.life.consensus.instance.config.voters.flatMap((voter) => [
       this.#voteFor(gateway, { kind: "prepare", height, round, blockHash, voter }),
@@ -109,7 +109,10 @@ export class VotingLies {
     ]);
   }
 
-  /** A fresh block though the mandate names a prepared one: with ROUND_CHANGEs that name none, else with none shown. */
+  /**
+   * Proposes a fresh block although the mandate names a prepared one. It shows only ROUND_CHANGEs without a prepared
+   * block, or none at all.
+   */
   #overridingPrepared(gateway: Gateway, round: Round): readonly Outgoing[] {
     const { consensus, ledger, readingPool, transactionPool } = gateway.life;
     const { config, keeper } = consensus.instance;
@@ -138,7 +141,7 @@ export class VotingLies {
     ];
   }
 
-  /** Another block in the place of the prepared one, with the mandate of the round it pretends to be from. */
+  /** Proposes another block in place of the prepared one, with the mandate of the round that it claims to come from. */
   #anotherAgain(gateway: Gateway, proposal: Proposal, honest: Outgoing): readonly Outgoing[] {
     const made = this.#falseBlock(
       gateway,
@@ -191,7 +194,7 @@ export class VotingLies {
     });
   }
 
-  /** Whoever has no vote any more votes from the place that it had in the genesis. */
+  /** A member that is no longer a voter uses its voter index from the genesis. */
   #voteFor(gateway: Gateway, unsigned: UnsignedMessage): Outgoing {
     const { context } = gateway;
     const present = gateway.life.ledger.contextAt(unsigned.height).voters;

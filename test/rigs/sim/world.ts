@@ -1,4 +1,4 @@
-/** One run: gateways, network, disks and clocks of one scenario, and the onlookers that judge it. */
+/** One run: the gateways, network, disks and clocks of a scenario, and the checkers that verify it. */
 import type { InstanceOutput, InstanceState } from "../../../agent/core/consensus/instanceState.ts";
 import { intervalStartMs } from "../../../agent/core/metering/interval.ts";
 import { Adversary } from "./adversary.ts";
@@ -22,7 +22,7 @@ import { Traffic } from "./traffic.ts";
 const SYNCS_PER_INTERVAL = 4;
 const NOBODY_REKEYED = { rekeyed: null, retiresAtMs: null };
 
-/** Everything of one run. */
+/** The complete state of one run. */
 export class World {
   readonly scenario: Scenario;
   readonly street: SimStreet;
@@ -34,10 +34,10 @@ export class World {
   readonly #schedule = new SimSchedule();
   readonly #network: SimNetwork;
   readonly #traffic: Traffic;
-  /** In mode "recovery" alone. */
+  /** Set only in mode "recovery". */
   readonly recovery: SimRecovery | null;
   readonly #memberOf: readonly number[];
-  /** One for each that has a key: who is in the genesis, and who waits to be let in. */
+  /** All key holders: the members in the genesis, and those that wait for admission. */
   readonly #keyHolders: readonly SimMember[];
   readonly #households: Households;
   readonly #power: Power;
@@ -81,7 +81,7 @@ export class World {
     return this.#schedule.nowMs;
   }
 
-  /** Sets everything in motion; nothing has happened yet. */
+  /** Schedules the start of the run, without running any event. */
   begin(): void {
     for (const gateway of this.gateways) this.after(this.#draw.within(0, 50), () => gateway.boot());
     for (const crash of this.scenario.crashes)
@@ -96,7 +96,10 @@ export class World {
       this.after(retiresAtMs, () => this.#power.retire(this.gateways[rekeyed]!));
   }
 
-  /** Runs until a fault, a condition or an instant. @returns true when the condition came true */
+  /**
+   * Runs until a violation occurs, `isDone` returns true, or the time reaches `untilMs`.
+   * @returns true if the condition was met
+   */
   runUntil(untilMs: number, isDone: () => boolean = () => false): boolean {
     while (!this.onlookers.hasFault && this.nowMs < untilMs) {
       if (isDone()) return true;
@@ -118,7 +121,7 @@ export class World {
     }
   }
 
-  /** Links are whole again; now everybody is up with a right clock, but for whoever is gone for good. */
+  /** Ends the faults. All links work, and every gateway that is not permanently lost runs with a correct clock. */
   heal(): void {
     this.#network.heal();
     this.#power.heal();
@@ -130,12 +133,12 @@ export class World {
     this.onlookers.healed();
   }
 
-  /** @returns true for a gateway that never comes back after the heal */
+  /** Returns true if the gateway does not return when the faults end. */
   isGone(gateway: Gateway): boolean {
     return this.#power.isGone(gateway) || this.#member(gateway) === this.scenario.straggle?.gone;
   }
 
-  /** @returns true for one that takes part when every change so far is active */
+  /** Returns true if the gateway is a member once all changes so far have taken effect. */
   isMember({ options: { member } }: Gateway): boolean {
     return this.onlookers.roster.newest.members.has(member.id);
   }

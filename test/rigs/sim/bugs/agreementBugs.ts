@@ -1,4 +1,4 @@
-/** Planted bugs of the agreement: each breaks one rule of docs/reference/protocol/consensus.md in `agent/core/consensus`. */
+/** Planted bugs in `agent/core/consensus`. Each breaks one rule of docs/reference/protocol/consensus.md. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const CORE = "agent/core/consensus";

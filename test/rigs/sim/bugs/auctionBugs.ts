@@ -1,4 +1,4 @@
-/** Planted bugs of bids, auctions and provenance. */
+/** Planted bugs in bids, auctions and provenance. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const AUCTION = "agent/core/market/auction.ts";
@@ -46,7 +46,7 @@ export const AUCTION_BUGS: readonly PlantedBug[] = [
   },
   {
     name: "a bid holds for one interval too many",
-    // Where it is read and where it is dropped: either alone hides the other.
+    // Both the lookup and the expiry are patched, because either one would mask a bug in the other.
     patches: [
       { file: "agent/core/market/bid.ts", from: "at < bid.to)", to: "at <= bid.to)" },
       { file: "agent/core/market/bid.ts", from: "bid.to > nextInterval)", to: "bid.to >= nextInterval)" },

@@ -1,4 +1,4 @@
-/** Planted bugs of the rules against censorship, and of what keeps these rules from being turned on honest DSOs. */
+/** Planted bugs in the censorship rules, and in the safeguards that stop their use against honest DSOs. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const CORE = "agent/core";

@@ -1,7 +1,10 @@
-/** Planted bugs of words, offers and conditions. */
+/** Planted bugs in grid instructions, offers and source restrictions. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
-/** Name, file below `agent/core/`, its text, the text in its place, and a seed of four members that shows it. */
+/**
+ * Each row has a name, a file in `agent/core/`, the original text, its replacement, and a four-member seed that detects
+ * the bug.
+ */
 const TABLE = [
   ["offers and conditions in edition 3", "membership/contracts.ts", "grid: 4", "grid: 3", 1],
   [

@@ -1,4 +1,4 @@
-/** Planted bugs of late readings: of what is settled after its block, and what never is. */
+/** Planted bugs in the settlement of late readings. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const COVERAGE = "agent/core/metering/coverage.ts";
@@ -8,7 +8,7 @@ const HUNTS = [
   { mode: "liveness", members: 4 },
 ] as const;
 const HEALED = [{ mode: "liveness", members: 4 }] as const;
-/** A clock must be wrong where a gap begins, which takes many seeds. */
+/** These bugs need a wrong clock at the start of a gap, which few seeds have. */
 const HEALED_RARE = [
   { mode: "liveness", members: 4 },
   { mode: "liveness", members: 5 },

@@ -1,4 +1,4 @@
-/** Planted bugs that keep a street from committing, and those of its disks. */
+/** Planted bugs that stop a street from committing blocks, and planted disk faults. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const CORE = "agent/core/consensus";

@@ -1,4 +1,4 @@
-/** Planted bugs of money and policies: coins that vanish, and prices that nobody decided. */
+/** Planted bugs in accounts and policies, which lose money or apply the wrong prices. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const SETTLE = "agent/core/market/settle.ts";
@@ -6,7 +6,7 @@ const HUNTS = [
   { mode: "safety", members: 4 },
   { mode: "liveness", members: 4 },
 ] as const;
-/** Without it no list of postings that loses a coin comes to the books at all. */
+/** Without this patch, postings that lose money would never reach the accounts. */
 const UNBALANCED = {
   file: "agent/core/market/accounts.ts",
   from: "if (total !== 0n) throw",

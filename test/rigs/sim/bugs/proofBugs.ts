@@ -1,4 +1,4 @@
-/** Planted bugs of what is believed without proof: signatures, certificates, blocks from a peer. */
+/** Planted bugs that accept signatures, certificates or a peer's blocks without verifying them. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const CORE = "agent/core";

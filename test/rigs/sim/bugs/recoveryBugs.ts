@@ -1,4 +1,4 @@
-/** Planted bugs of recovery: what is lost, signed twice or left behind where a street goes on in a new epoch. */
+/** Planted bugs that lose data, sign twice or leave something behind when a street recovers into a new epoch. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const LEDGER = "agent/core/ledger";

@@ -1,4 +1,4 @@
-/** Planted bugs of own votes: what a restart forgets. */
+/** Planted bugs that make a gateway forget its own votes when it restarts. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const CORE = "agent/core/consensus";
@@ -12,7 +12,7 @@ const FORGET_SENT = {
   to: "sentInRound: new Set(kinds.slice(0, 0) as never[]),",
 };
 
-/** A vote is lost and given back only where a gateway loses its disk and the street goes on without it. */
+/** A gateway only rejoins as a voter if it loses its disk and the street continues without it. */
 const RETURN_HUNTS = [
   { mode: "safety", members: 4 },
   { mode: "safety", members: 5 },

@@ -1,4 +1,4 @@
-/** Planted bugs of roster changes: who takes part and who votes at which height. */
+/** Planted bugs in roster changes, which affect the members and voters of each height. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const LEDGER = "agent/core/ledger";

@@ -1,7 +1,10 @@
-/** Planted bugs of editions, releases and successors. */
+/** Planted bugs in protocol versions, releases and successor keys. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
-/** Name, file, its text, the text in its place, a seed of four members that shows it, and its mode unless "rules". */
+/**
+ * Each row has a name, a file, the original text, its replacement, a four-member seed that detects the bug, and the
+ * mode if it is not "rules".
+ */
 const TABLE = [
   [
     "registers have no bound in edition 2",

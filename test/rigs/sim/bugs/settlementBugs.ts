@@ -1,4 +1,4 @@
-/** Planted bugs of metering, market and ledger. */
+/** Planted bugs in metering, the market and the ledger. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const FOUR = [{ mode: "safety", members: 4 }] as const;

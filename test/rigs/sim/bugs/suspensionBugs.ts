@@ -1,4 +1,4 @@
-/** Planted bugs of suspensions: who is counted absent for how long, and who keeps or regains a vote. */
+/** Planted bugs in the counting of absences, the suspension of voters and their return. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const LEDGER = "agent/core/ledger";

@@ -1,4 +1,4 @@
-/** Planted bugs of what edition 3 counts, prices and books. */
+/** Planted bugs in the energy, prices and payments of protocol version 3. */
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
 const COUNTED = "agent/core/metering/countEnergy.ts";
@@ -6,7 +6,7 @@ const LATE = "agent/core/market/settleLate.ts";
 const RUN_ON = "agent/core/market/runOn.ts";
 const PAYMENT = "agent/core/ledger/transactions/applyPayment.ts";
 
-/** Name, file, its text, the text in its place, and a seed of four members that shows it. */
+/** Each row has a name, a file, the original text, its replacement, and a four-member seed that detects the bug. */
 const TABLE = [
   [
     "what is drawn over the rating is free",

@@ -1,4 +1,4 @@
-/** Planted bugs of proposals, votes and stops. */
+/** Planted bugs in proposals, member votes and the stopping of keys. */
 
 import type { PlantedBug } from "../plantedBugSpec.ts";
 
@@ -6,7 +6,7 @@ const ACT = "agent/core/ledger/transactions/council/applyCouncilAct.ts";
 const DECIDE = "agent/core/ledger/transactions/council/decideProposals.ts";
 const COUNCIL = "agent/core/council/council.ts";
 
-/** Name, file, its text, the text in its place, and a seed of four members that shows it. */
+/** Each row has a name, a file, the original text, its replacement, and a four-member seed that detects the bug. */
 // biome-ignore format: a row a bug
 const TABLE = [
   ["half carries a proposal", "agent/core/membership/constitution.ts", "Math.floor(households / 2) + 1", "1", 0],

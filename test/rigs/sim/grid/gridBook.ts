@@ -1,6 +1,6 @@
 /**
- * Books of words, offers and conditions, kept without the product's: what has to take effect, and what must never happen
- * from block to block. The amounts of one interval are the second market's to compare.
+ * Checks grid instructions, offers and source restrictions independently of the production code: which must take
+ * effect, and which invariants hold between blocks. The second market checks the amounts within an interval.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { DeviceOffer } from "../../../../agent/core/grid/deviceOffer.ts";
@@ -19,7 +19,7 @@ import { up } from "../integersByHand.ts";
 import type { RosterByHand } from "../rosterBook.ts";
 import { WordBook } from "./wordBook.ts";
 
-/** What the book is kept with. */
+/** The checker's dependencies. */
 export type GridBookModules = {
   readonly context: LedgerContext;
   readonly regulatorKey: () => Uint8Array;
@@ -30,9 +30,9 @@ export type GridBookModules = {
   readonly say: (fault: string) => void;
 };
 
-/** One book. A simulated home has one fuel, so one offer. */
+/** Checks the grid services of one run. A simulated home has one fuel, and therefore one offer. */
 export class GridBook {
-  /** True once a transaction of the kind has taken effect. */
+  /** True once a grid services transaction has taken effect. */
   isUsed = false;
   readonly #modules: GridBookModules;
   readonly #words: WordBook;
@@ -52,7 +52,7 @@ export class GridBook {
     this.#misses.set(to, this.#misses.get(from) ?? []);
   }
 
-  /** @returns the prices of a policy, with the supplier's own where they are better */
+  /** Returns a policy's prices, replaced by the supplier's own prices where those are better. */
   withTariff(step: PriceStep, interval: number): PriceStep {
     const { sells = null, buys = null } = this.#words.supply.get(interval) ?? {};
     return {
@@ -119,7 +119,7 @@ export class GridBook {
   }
 
   #checkConditions(settled: SettledInterval): void {
-    // From edition 5 on a buyer on an island takes other energy for the rest.
+    // From protocol version 5 on, a buyer in an islanded street covers the rest with other energy.
     if (this.#modules.context.genesis.mode === "islanded" && this.#modules.edition() >= 5) return;
     const made = tradeFuels(settled, (member) => this.#modules.present().members.get(member)!);
     for (const [index, { from, to, wh }] of settled.outcome.trades.entries()) {

@@ -1,13 +1,13 @@
-/** What a seed of mode "grid" changes of its faults: a plan counts only where blocks come in time. */
+/** Adjusts the faults for mode "grid", because a dispatch plan only counts if blocks arrive in time. */
 import { drawFor } from "../draw.ts";
 import type { Scenario } from "../scenario.ts";
 
 const GRID_TIED_SHARE = 0.8;
 const CALM_SHARE = 0.8;
-/** Streets that take edition 4 while they run, and whose Regulator is followed by others. */
+/** The share of streets that upgrade to protocol version 4 while running, and whose Regulator has successors. */
 const BORN_THIRD_SHARE = 0.25;
 
-/** @param plan of mode "liveness" @returns the same, mostly grid-tied and with few cuts */
+/** Returns a variant of a "liveness" scenario that is usually grid-tied and has few network partitions. */
 export function withGrid(plan: Scenario): Scenario {
   const draw = drawFor(plan.seed, "grid");
   const calm = { cuts: plan.cuts.slice(0, 1), network: { ...plan.network, dropShare: 0 }, clockSteps: [] };

@@ -1,4 +1,4 @@
-/** Words, offers and conditions that are handed in while a street of mode "grid" runs, right ones and wrong ones. */
+/** Submits valid and invalid grid instructions, offers and source restrictions in mode "grid". */
 
 import type { GridRequest } from "../../../../agent/core/grid/gridRequest.ts";
 import { gridOf } from "../../../../agent/core/grid/gridState.ts";
@@ -18,13 +18,13 @@ import { submitAsAdmin } from "../submitAsAdmin.ts";
 import type { World } from "../world.ts";
 
 const FUELS = ["solar", "diesel", "wind"] as const;
-/** Nothing, what a home has, and more than any street carries. */
+/** These range from zero, through a home's typical energy, to more than any street can carry. */
 const ENERGIES = [0n, 300n, 300n, 1_500n, 1_500n, 2_500n, 10n ** 9n];
-/** More than the smallest offer has, which is then refused. */
+/** This exceeds the smallest offer, which is therefore refused. */
 const LEAST_WH = 500n;
 const WRONG_SHARE = 0.08;
 
-/** @param world that has not begun */
+/** Schedules the submissions. Call it before the run begins. */
 export function startGridWishes(world: World): void {
   const { scenario, street, gateways } = world;
   const draw = drawFor(scenario.seed, "grid wishes");

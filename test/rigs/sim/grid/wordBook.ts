@@ -1,4 +1,6 @@
-/** What the Regulator and the supplier have said of each interval, kept without the product's spans. */
+/**
+ * Tracks the instructions of the Regulator and the supplier for each interval, independently of the production code.
+ */
 import { equalBytes } from "../../../../agent/core/bytes.ts";
 import {
   type Instruction,
@@ -9,7 +11,7 @@ import type { FeedInPeriod, GridPeriod, SupplyPeriod } from "../../../../agent/c
 import type { LedgerContext } from "../../../../agent/core/ledger/state/context.ts";
 import { chainIdOf } from "../../../../agent/core/membership/genesis.ts";
 
-/** One book. */
+/** Tracks the grid instructions of one run. */
 export class WordBook {
   readonly calls = new Map<number, FeedInPeriod>();
   readonly supply = new Map<number, SupplyPeriod>();
@@ -23,7 +25,10 @@ export class WordBook {
     this.#context = context;
   }
 
-  /** @param carriedWh by all connections @returns true when it has to take effect, and then it is entered */
+  /**
+   * Records an instruction and returns true if it must take effect.
+   * @param carriedWh the total capacity of all connections
+   */
   takes({ word, signature }: SignedInstruction, nextInterval: number, carriedWh: bigint): boolean {
     const { genesis, voters } = this.#context;
     const party = word.kind === "supply" ? "supplier" : "regulator";

@@ -1,4 +1,4 @@
-/** Payments that a GridAdmin books, books back and gets wrong while a street runs. */
+/** Draws the valid payments, reversals and invalid payments that a GridAdmin submits during a run. */
 import type { TransactionContent } from "../../../../agent/core/ledger/state/transaction.ts";
 import { NAMED_ACCOUNTS } from "../../../../agent/core/market/accounts.ts";
 import type { OpenPayment } from "../../../../agent/core/market/payment.ts";
@@ -9,7 +9,10 @@ import type { SimStreet } from "../street.ts";
 const MOST_MICRO_COINS = 3_000_000;
 const BACK_SHARE = 0.6;
 
-/** @param open as one gateway knows them: some are on their way back already @returns one that may be refused */
+/**
+ * Draws a payment, which the ledger may refuse.
+ * @param open the reversible payments that one gateway knows, some of which may have a pending reversal
+ */
 export function drawnPayment(
   { members, outsiders }: SimStreet,
   draw: Draw,

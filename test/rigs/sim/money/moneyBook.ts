@@ -1,6 +1,6 @@
 /**
- * Books of the street's money, kept without the product's: every trade, residual and late reading is priced again from
- * the policies by a few lines of its own, and no coin may come from nowhere or be lost.
+ * Keeps the street's accounts independently of the production code. It prices every trade, residual and late reading
+ * from the policies, and checks that no money is created or lost.
  */
 
 import type { SettledInterval } from "../../../../agent/core/ledger/settlement/settledInterval.ts";
@@ -29,7 +29,7 @@ import type { CouncilBook } from "../votes/councilBook.ts";
 import { PaymentBook } from "./paymentBook.ts";
 import { gramsOf, type LateEnergy, lateAmount, type PriceFacts, termsAt } from "./pricesByHand.ts";
 
-/** Who signs what in the street, and who is in it when the block is made that is entered. */
+/** The street's signing keys, and the members of the block that is being checked. */
 export type MoneyBookModules = {
   readonly regulatorKey: () => Uint8Array;
   readonly verify: Verify;
@@ -43,13 +43,13 @@ export type MoneyBookModules = {
   readonly enrolledOf: (member: MemberId) => Pick<EnrolmentBody, "meters">;
 };
 
-/** One book. */
+/** Checks the money of one run. */
 export class MoneyBook {
   readonly #modules: MoneyBookModules;
   readonly #policies: Policy[];
   readonly #accounts = new Map<string, bigint>();
   readonly #payments = new PaymentBook();
-  /** As the block found them. */
+  /** The balances at the start of the block. */
   #found: ReadonlyMap<string, bigint> = new Map();
   #issued = 0n;
 
@@ -58,24 +58,24 @@ export class MoneyBook {
     this.#policies = modules.policies.map(({ policy }) => policy);
   }
 
-  /** A household's key is another one from the next block on: what it holds and owes stays with it. */
+  /** Transfers a household's balance and debts to the key that it uses from the next block on. */
   succeed(from: MemberId, to: MemberId): void {
     this.#move(from, to, this.#accounts.get(from) ?? 0n);
     this.#payments.succeed(from, to);
   }
 
-  /** A new block begins: what the accounts hold now decides who may buy in all of its intervals. */
+  /** Begins a block. The current balances decide which members may buy in all of its intervals. */
   beginBlock(): void {
     this.#found = new Map(this.#accounts);
     this.#payments.sawMembers(this.#modules.present().members.keys());
   }
 
-  /** @returns the policy that holds or runs on in an interval */
+  /** Returns the policy that applies to an interval, which may be an expired policy that continues. */
   policyAt(interval: number): Policy | undefined {
     return termsAt(this.#priceFacts, interval)?.policy;
   }
 
-  /** @returns the Regulator's own policy of an interval, or else the next to come */
+  /** Returns the Regulator's own policy for an interval, or else its next one. */
   boundsAt(interval: number): Policy | undefined {
     const coming = this.#policies
       .filter(({ from }) => from > interval)
@@ -83,23 +83,26 @@ export class MoneyBook {
     return termsAt({ ...this.#priceFacts, bylaws: [] }, interval)?.policy ?? coming[0];
   }
 
-  /** @returns true unless the households have put some first or chosen a split: the market's own rigs judge those */
+  /**
+   * Returns true unless the households have set priorities or chosen an allocation rule. The market's own rigs check
+   * those.
+   */
   isProRata(interval: number): boolean {
     return this.#modules.council.critical.size === 0 && this.policyAt(interval)?.split === undefined;
   }
 
-  /** @returns what the street may feed in in an interval, null for any amount */
+  /** Returns the street's feed-in limit for an interval, or null if it has none. */
   feedInLimit(interval: number): Wh | null {
     return this.policyAt(interval)?.feedInLimit ?? null;
   }
 
-  /** @returns the rating of a connection by the policy of an interval, else the enrolled one */
+  /** Returns a connection's rating from the interval's policy, or else from the enrolment. */
   ratingOf(member: MemberId, interval: number, enrolledW: number): number {
     const named = this.policyAt(interval)?.connectionRatings.filter(([id]) => id === member) ?? [];
     return named[0]?.[1] ?? enrolledW;
   }
 
-  /** @returns who of those with a deficit takes no part in buying */
+  /** Returns the members with a deficit that are not allowed to buy. */
   ineligible(interval: number, lacking: readonly MemberId[]): readonly MemberId[] {
     const policy = this.policyAt(interval);
     if (policy === undefined) return [];
@@ -111,7 +114,7 @@ export class MoneyBook {
     );
   }
 
-  /** @returns what is wrong with the money of an interval */
+  /** Checks the money of an interval and returns the errors. */
   enterInterval(settled: SettledInterval): readonly string[] {
     const { interval, outcome, settlement } = settled;
     const policy = this.policyAt(interval);
@@ -121,7 +124,7 @@ export class MoneyBook {
         : [`settled by ${settlement?.policyVersion}`];
     const step = this.#modules.grid.withTariff(termsAt(this.#priceFacts, interval)!.step, interval);
     this.#payRewards(settled, step);
-    // What an auction's price must be is told by the book of bids; here it only has to be paid.
+    // `BidBook` checks the auction price. This code only checks that it is paid.
     const traded = policy.pricing === "auction" ? settlement.price : step.trade;
     this.#modules.counts["intervals after a policy's end"] += Number(interval >= policy.to);
     this.#modules.counts["trades below zero"] += (traded ?? 0n) < 0n ? outcome.trades.length : 0;
@@ -168,7 +171,10 @@ export class MoneyBook {
     return faults;
   }
 
-  /** Called energy is fed in first; from edition 5 on the rest has earned the neighbours' price. */
+  /**
+   * Energy for a feed-in request is exported first. From protocol version 5 on, the rest has earned the neighbours'
+   * price.
+   */
   #payRewards({ outcome, grid, settlement }: SettledInterval, step: PriceStep): void {
     const rewarded = new Map<MemberId, bigint>();
     for (const { member, wh } of grid?.rewards ?? []) rewarded.set(member, (rewarded.get(member) ?? 0n) + wh);
@@ -182,14 +188,20 @@ export class MoneyBook {
     }
   }
 
-  /** Prices late energy and books it. @returns what the member's account changes by */
+  /**
+   * Prices and posts late energy.
+   * @returns the change in the member's balance
+   */
   payLate(member: MemberId, against: string, energy: LateEnergy): bigint {
     const amount = lateAmount(this.#priceFacts, energy);
     this.#move(against, member, amount);
     return amount;
   }
 
-  /** @returns what is wrong with what became of the GridAdmin's wishes; `nextInterval` after the block's intervals */
+  /**
+   * Checks the result of a GridAdmin transaction and returns the errors. `nextInterval` follows the block's last
+   * interval.
+   */
   enterTransaction({ signed, refusal }: SettledTransaction, nextInterval: number): readonly string[] {
     const { signer, sequence, content } = signed.transaction;
     const isAdmin = signer === GRID_ADMIN;
@@ -218,7 +230,7 @@ export class MoneyBook {
     return isDue === (refusal === null) ? [] : [`policy ${policy.version} ${refusal ?? "taken"}`];
   }
 
-  /** @returns what the state says of the money that these books do not */
+  /** Lists the differences between the money in the state and the expected accounts. */
   differences({ money }: LedgerState): readonly string[] {
     const faults: string[] = [];
     const total = [...money.accounts.values()].reduce<bigint>((sum, amount) => sum + amount, 0n);
@@ -242,7 +254,7 @@ export class MoneyBook {
     };
   }
 
-  /** @returns paid, received, fee, carbon, and each fuel with its Wh */
+  /** Posts a trade, and returns the amounts paid and received, the fee, the carbon amount, and the Wh of each fuel. */
   #payTrade(
     { from, to, wh, fuels }: Trade & { readonly fuels: Fuels },
     policy: Policy,
@@ -260,7 +272,7 @@ export class MoneyBook {
     return [paid, received, fee, carbon, ...fuels.flat()];
   }
 
-  /** @returns amount and carbon */
+  /** Posts a residual, and returns its amount and its carbon amount. */
   #payResidual(
     { member, kind, wh }: IntervalOutcome["residuals"][number],
     policy: Policy,

@@ -1,23 +1,23 @@
-/** The onlookers' book of payments: whose accounts there are, and what may still be booked back. No run lasts 100 days. */
+/** Tracks which accounts exist and which payments can still be reversed. No run reaches the limit of 100 days. */
 import type { Payment } from "../../../../agent/core/market/payment.ts";
 
-/** One book. */
+/** Tracks the payments of one run. */
 export class PaymentBook {
   readonly #accounts = new Set(["supplier", "imbalance", "fees", "rounding", "carbon"]);
   readonly #open = new Map<number, { account: string; readonly amount: bigint }>();
 
-  /** @param members of a block: each has an account for good */
+  /** Records the members of a block. Each keeps its account permanently. */
   sawMembers(members: Iterable<string>): void {
     for (const member of members) this.#accounts.add(member);
   }
 
-  /** Account and payments of a household go over to its next key. */
+  /** Transfers a household's account and payments to its next key. */
   succeed(from: string, to: string): void {
     this.#accounts.delete(from);
     for (const payment of this.#open.values()) if (payment.account === from) payment.account = to;
   }
 
-  /** @param sequence of the GridAdmin's transaction @param payment in it @returns true when it is to be booked */
+  /** Returns true if the payment in the GridAdmin's transaction with this sequence number must be posted. */
   takes(sequence: number, { account, amount, booksBack }: Payment): boolean {
     if (!this.#accounts.has(account) || amount === 0n) return false;
     if (booksBack === null) {

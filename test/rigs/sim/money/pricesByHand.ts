@@ -1,11 +1,11 @@
-/** What holds in an interval, and what late energy is worth, worked out interval by interval from the documents. */
+/** Computes each interval's terms and the value of late energy from the specification, one interval at a time. */
 
 import type { Bylaws } from "../../../../agent/core/council/bylaws.ts";
 import type { Policy, PriceStep } from "../../../../agent/core/membership/policy.ts";
 import { pricePerKwh } from "../../../../agent/core/units.ts";
 import { down, highest, lowest, up } from "../integersByHand.ts";
 
-/** What a block finds. */
+/** The pricing inputs at the start of a block. */
 export type PriceFacts = {
   readonly policies: readonly Policy[];
   readonly bylaws: readonly { readonly from: number; readonly decided: Partial<Bylaws> }[];
@@ -13,14 +13,14 @@ export type PriceFacts = {
   readonly isIslanded: boolean;
 };
 
-/** Energy to be priced: consumed in `[from, to]`, generated in `[since, to]`, and what of both met. */
+/** Energy to price: the consumption in `[from, to]`, the generation in `[since, to]`, and the netted part of both. */
 export type LateEnergy = Readonly<
   Record<"generated" | "consumed" | "met", bigint> & Record<"since" | "from" | "to", number>
 >;
 
 type Terms = { readonly policy: Policy; readonly step: PriceStep };
 
-/** No simulated policy lasts a day, so one that repeats does so whole. */
+/** Returns the terms of an interval. No simulated policy lasts a day, so a repeating policy repeats in full. */
 export function termsAt({ policies, edition, bylaws }: PriceFacts, interval: number): Terms | undefined {
   const [policy] = policies
     .filter(({ from }) => from <= interval)
@@ -44,7 +44,7 @@ export function termsAt({ policies, edition, bylaws }: PriceFacts, interval: num
   };
 }
 
-/** @returns what the member's account changes by, µcoin */
+/** Returns the change in the member's balance, in µcoin. */
 export function lateAmount(
   facts: PriceFacts,
   { generated, consumed, met, since, from, to }: LateEnergy,

@@ -1,4 +1,4 @@
-/** What a GridAdmin and members say of records while a street runs, rightly or not. */
+/** Draws valid and invalid transactions about records, from the GridAdmin and from members. */
 
 import { ZERO_HASH } from "../../../../agent/core/hash.ts";
 import type { MemberId } from "../../../../agent/core/membership/address.ts";
@@ -6,7 +6,10 @@ import type { RecordsAct } from "../../../../agent/core/records/act.ts";
 import { LATEST_SECONDS } from "../../../../agent/core/records/timeRange.ts";
 import type { Draw } from "../draw.ts";
 
-/** @param nowSeconds of the signer's ledger @returns one that may be refused */
+/**
+ * Draws a transaction, which the ledger may refuse.
+ * @param nowSeconds the time according to the signer's ledger
+ */
 export function drawnRecordsAct(draw: Draw, members: readonly MemberId[], nowSeconds: number): RecordsAct {
   const instant = () => draw.one([0, Math.max(0, nowSeconds - draw.integer(1, 99)), LATEST_SECONDS - 1]);
   const from = instant();

@@ -1,4 +1,4 @@
-/** The onlookers' book of whose the GridAdmin's and the Regulator's keys are, kept without the product's successions. */
+/** Tracks the current keys of the GridAdmin and the Regulator, independently of the production code. */
 import { equalBytes } from "../../../../agent/core/bytes.ts";
 import type { SettledTransaction } from "../../../../agent/core/ledger/settlement/settledTransaction.ts";
 import { GRID_ADMIN, transactionSignBytes } from "../../../../agent/core/ledger/state/transaction.ts";
@@ -10,14 +10,14 @@ import {
 import type { Counts } from "../counts.ts";
 import type { EpochBooks } from "../epochBooks.ts";
 
-/** What the books of rules and keys are kept with. */
+/** The dependencies of the checkers of protocol versions and keys. */
 export type BookModules = {
   readonly books: EpochBooks;
   readonly counts: Counts;
   readonly say: (fault: string) => void;
 };
 
-/** One book. */
+/** Tracks the keys of one run. */
 export class KeyBook {
   readonly #modules: BookModules;
   readonly #holders: Record<Authority, Uint8Array[]>;
@@ -33,7 +33,10 @@ export class KeyBook {
     return this.#holders[authority].at(-1)!;
   }
 
-  /** @param height of a block @param settled its next transaction @returns false for one whose key has no say: no other book hears of it */
+  /**
+   * Checks a block's next transaction.
+   * @returns false if its key has no authority, in which case the other checkers do not see it
+   */
   enter(height: number, { signed: { transaction, signature }, refusal }: SettledTransaction): boolean {
     const { books, counts, say } = this.#modules;
     const { signer, content } = transaction;

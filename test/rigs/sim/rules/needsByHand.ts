@@ -1,4 +1,7 @@
-/** Which release can read what, worked out again from docs/reference/protocol/versions.md and not from the product's code. */
+/**
+ * Determines which release can read each message, independently of the production code.
+ * @source docs/reference/protocol/versions.md
+ */
 import { readBlock } from "../../../../agent/core/ledger/blocks/block.ts";
 import type { LedgerContext } from "../../../../agent/core/ledger/state/context.ts";
 import {
@@ -9,7 +12,7 @@ import {
 import type { Policy } from "../../../../agent/core/membership/policy.ts";
 import type { Said } from "../gatewayWorld.ts";
 
-/** @param signed a transaction @returns the oldest release that reads it */
+/** Returns the oldest release that can read a transaction. */
 export function releaseForTransaction({ transaction: { content } }: SignedTransaction): number {
   if (content.kind === "policy") return releaseForPolicy(content.signed.policy);
   if (content.kind === "records") return 4;
@@ -20,7 +23,7 @@ export function releaseForTransaction({ transaction: { content } }: SignedTransa
   return content.kind === "rules" ? 1 : 0;
 }
 
-/** @param encoded a block @returns the oldest release that reads it */
+/** Returns the oldest release that can read an encoded block. */
 export function releaseForBlock(encoded: Uint8Array): number {
   const read = readBlock(encoded);
   if (read.kind !== "accept") return 0;
@@ -34,7 +37,11 @@ export function releaseForBlock(encoded: Uint8Array): number {
   return Math.max(header.rules === 1 ? 0 : header.rules, ...parts);
 }
 
-/** @param said on a topic that it listens to @param context of the epoch @param edition of the genesis @returns true when the oldest release of such a street blames whoever hands it over */
+/**
+ * Returns true if the oldest release in a street would penalise the peer that delivers this message on one of its
+ * topics.
+ * @param edition the protocol version of the genesis
+ */
 export function offendsOldestRelease(
   said: Said,
   { genesis, voters }: LedgerContext,

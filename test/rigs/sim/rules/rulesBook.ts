@@ -1,7 +1,6 @@
 /**
- * The onlookers' book of editions: which one each block must be of, and what each allows of registers, evidence and
- * members that left. Kept by a few lines of its own; `SINCE` is never asked.
- *
+ * Checks each block's protocol version, and that version's rules for registers, evidence and departed members. It is
+ * independent of the production code, and never consults `SINCE`.
  * @source docs/reference/protocol/versions.md
  */
 import { isDeepStrictEqual } from "node:util";
@@ -20,27 +19,27 @@ import { releaseForTransaction } from "./needsByHand.ts";
 
 const HIGHEST_REGISTER = 1_099_511_627_776n;
 
-/** One book. */
+/** Checks the protocol versions of one run. */
 export class RulesBook {
-  /** Of the block that is entered, and after it of the next. */
+  /** The protocol version of the block that is being checked, and afterwards that of the next block. */
   edition: number;
   /** The oldest release that can follow the chain into its next block. */
   needed: number;
-  /** Whom evidence in the newest block names. */
+  /** The voters against which the newest block contains evidence. */
   readonly demoted = new Set<string>();
   readonly #modules: BookModules;
   readonly #offences = new Map<string, number>();
   #coming: { readonly edition: number; readonly from: number } | null = null;
   #height = 0;
 
-  /** @param modules of the run @param edition of its genesis */
+  /** Takes the protocol version of the genesis. */
   constructor(modules: BookModules, edition: number) {
     this.#modules = modules;
     this.edition = edition;
     this.needed = edition === 1 ? 0 : edition;
   }
 
-  /** @param block the next one, before its transactions are entered */
+  /** Begins the next block, before its transactions are checked. */
   begin({ header, body }: Block): void {
     this.#height = header.height;
     this.demoted.clear();
@@ -49,7 +48,7 @@ export class RulesBook {
     for (const { readings } of body.intervals) for (const signed of readings) this.#checkRegisters(signed);
   }
 
-  /** @param settled its next transaction @param nextInterval after its intervals */
+  /** Checks the block's next transaction. `nextInterval` follows the block's last interval. */
   enter({ signed, refusal }: SettledTransaction, nextInterval: number): void {
     const { content } = signed.transaction;
     const release = releaseForTransaction(signed);
@@ -63,7 +62,7 @@ export class RulesBook {
     if (isDue !== (refusal === null)) this.#say(`${content.kind} ${refusal ?? "taken"}`);
   }
 
-  /** @param block whose transactions every book has @param before the state below it @param after the state that it leaves */
+  /** Finishes a block after all checkers have seen its transactions, given the states before and after it. */
   end(block: Block, before: LedgerState, after: LedgerState): void {
     this.#checkLeft(before, after);
     this.#activate(block);
@@ -71,7 +70,9 @@ export class RulesBook {
     if (stated !== this.edition) this.#say(`edition ${stated} is to follow, not ${this.edition}`);
   }
 
-  /** @param block the newest @param state after it: written and read again, it is what the block commits to */
+  /**
+   * Checks that the state after the newest block still matches that block's state root when it is encoded and decoded.
+   */
   checkReadBack({ header }: Block, state: LedgerState): void {
     const read = readState(encodeState(state));
     if (read.kind !== "accept") this.#say(`a state that nobody can read: ${read.code}`);
@@ -109,7 +110,7 @@ export class RulesBook {
     }
   }
 
-  /** Liars of the simulator bring real contradictions of their own, and no old ones. */
+  /** Simulated Byzantine members only submit real, recent contradictions of their own. */
   #proves(evidence: Evidence, nextInterval: number): boolean {
     const [offender, place] = [offenderOf(evidence), offencePlace(evidence)];
     const latest = 1 + (evidence.kind === "votes" ? this.#height : nextInterval);
@@ -135,7 +136,7 @@ export class RulesBook {
     if (this.edition > 1) this.#say(`a register beyond any meter, of ${member}`);
   }
 
-  /** Edition 1 keeps what was open of whoever left; later ones keep nothing. */
+  /** Protocol version 1 keeps the open items of a member that has left. Later versions keep nothing. */
   #checkLeft(before: LedgerState, after: LedgerState): void {
     const { books, counts } = this.#modules;
     const { members, succession } = books.at(this.#height).roster.at(this.#height);

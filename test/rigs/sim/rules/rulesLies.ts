@@ -1,4 +1,6 @@
-/** What a liar signs at the edges of the rules: a release that it does not run, registers of no meter, offences to come. */
+/**
+ * Byzantine messages at the limits of the rules: a false release, impossible registers, and evidence from the future.
+ */
 import { signBytesOf } from "../../../../agent/core/consensus/message.ts";
 import { hashOf } from "../../../../agent/core/hash.ts";
 import {
@@ -13,10 +15,10 @@ import type { Draw } from "../draw.ts";
 import type { Gateway } from "../gateway.ts";
 import type { LiarModules } from "../outgoing.ts";
 
-/** At and above what a meter may show, and up to what a message can say. */
+/** Values at and above the largest register that a meter may show, up to the largest that a message can encode. */
 const EXTREMES = [2n ** 40n, 2n ** 40n + 1n, 2n ** 61n, 2n ** 62n];
 
-/** @param liar its lies @param gateway that is up @param honest as its code states it @returns what it states instead; nothing when it tells none of these */
+/** Returns the readings to send in place of the honest one, or none if the member uses none of these behaviours. */
 export function edgeReadings(liar: LiarModules, gateway: Gateway, honest: Reading): readonly Reading[] {
   const { draw, tells } = liar;
   const told = tells("false-knows") ? { ...honest, knows: draw.one([1, 2, 3, 3, 4, 255]) } : honest;
@@ -24,7 +26,7 @@ export function edgeReadings(liar: LiarModules, gateway: Gateway, honest: Readin
   return told === honest ? [] : [told];
 }
 
-/** @param draw of its lies @param gateway that is up @returns a contradiction of its own, of now or of the future */
+/** Returns evidence of the gateway's own contradiction, dated now or in the future. */
 export function evidenceAhead(draw: Draw, { context, options: { member }, life }: Gateway): Evidence {
   const { chainId, epoch } = context.roster;
   const { state } = life.ledger;
@@ -55,7 +57,10 @@ export function evidenceAhead(draw: Draw, { context, options: { member }, life }
   return draw.chance(0.5) ? evidenceOfVotes(vote(1), vote(2)) : evidenceOfReadings(stated(1), stated(2));
 }
 
-/** Right in their arithmetic: a span over the first interval of a gap, or else a reading that leaves one behind. */
+/**
+ * Returns arithmetically correct readings: a catch-up reading for the first interval of a gap, or else a reading that
+ * leaves a gap.
+ */
 function extremes(draw: Draw, { life: { ledger } }: Gateway, reading: Reading): readonly Reading[] {
   const { content } = reading;
   const member = ledger.next.roster.byId.get(reading.member);

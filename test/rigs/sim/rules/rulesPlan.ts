@@ -1,36 +1,40 @@
 /**
- * What a seed of mode "rules" decides beyond its faults: who runs which release when, and what the GridAdmin asks for.
- * A release goes by the newest edition that it knows; 0 is the first, which cannot read a change of rules.
+ * The plan of mode "rules", in addition to its faults. It decides when each gateway runs which release, and what the
+ * GridAdmin requests. A release is identified by the newest protocol version that it supports. Release 0 is the first
+ * one, which cannot read a version change.
  */
 import { type Draw, drawFor } from "../draw.ts";
 import { RULES_LIES } from "../lies.ts";
 import { quorumByHand } from "../quorumByHand.ts";
 import type { Scenario } from "../scenario.ts";
 
-/** What a seed decides of rules and releases. */
+/** The protocol versions and releases of one seed. */
 export type RulesPlan = {
-  /** Of the genesis. */
+  /** The protocol version of the genesis. */
   readonly edition: number;
-  /** Until then the GridAdmin is content with edition 2. */
+  /** Until this time, the GridAdmin requests only protocol version 2. */
   readonly newestFromMs: number;
-  /** At the start, by place; gateways beyond the list run the newest. */
+  /** The initial release of each gateway. Gateways beyond the end of the list run the newest. */
   readonly releases: readonly number[];
-  /** Updates, and rollbacks where the disk allows them. */
+  /** Updates, and rollbacks if the data on the disk allows them. */
   readonly installs: readonly { readonly atMs: number; readonly place: number; readonly release: number }[];
-  /** Places that go back to the first release just when the first change is handed in. */
+  /** The gateways that roll back to the first release just as the first version change is submitted. */
   readonly retreating: readonly number[];
 };
 
-/** The newest release, and the newest edition, that the books are written for. */
+/** The newest release and protocol version that the checkers support. */
 export const NEWEST = 5;
 
 const BORN_NEWEST_SHARE = 0.1;
 const BORN_SECOND_SHARE = 0.3;
 const RETREAT_SHARE = 0.15;
-/** Faults that leave the street standing most of the time leave no blocks for a change and two successors. */
+/**
+ * The share of seeds with few faults. A street that is mostly stalled has too few blocks for a version change and two
+ * successors.
+ */
 const CALM_SHARE = 0.5;
 
-/** @param plan of mode "liveness" or "recovery" @returns the same with releases side by side, and liars who know of them */
+/** Adds mixed releases, and Byzantine members that exploit them, to a "liveness" or "recovery" scenario. */
 export function withRules(plan: Scenario): Scenario {
   const draw = drawFor(plan.seed, `rules ${plan.members}`);
   const liars = plan.liars.map((liar) => ({

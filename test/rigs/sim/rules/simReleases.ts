@@ -1,4 +1,4 @@
-/** The product's view of releases, and its choice of a topic, for a simulated gateway. */
+/** Runs the production code that tracks releases and chooses topics, for a simulated gateway. */
 import { readBlock } from "../../../../agent/core/ledger/blocks/block.ts";
 import { protocolVersionOf } from "../../../../agent/core/membership/contracts.ts";
 import type { Clock } from "../../../../agent/ports/clock.ts";
@@ -9,13 +9,12 @@ import type { Gateway } from "../gateway.ts";
 import type { Said } from "../gatewayWorld.ts";
 import type { SimLedger } from "../simLedger.ts";
 
-/** A message on its topic. */
+/** A message and its topic. */
 export type Posted = Pick<Received, "channel" | "bytes">;
 
 /**
- * @param gateway that starts
- * @param ledger of it, not opened yet: with no block to read the service starts without waiting, and hears of each as it is opened
- * @param clock of its life
+ * Creates the release tracker of a gateway that is starting.
+ * @param ledger must not be open yet, so that the service starts without waiting and sees each block as it is opened
  */
 export function simReleases({ context, release }: Gateway, ledger: SimLedger, clock: Clock): Releases {
   const followed: ReleasesModules["ledger"] = {
@@ -41,12 +40,12 @@ export function simReleases({ context, release }: Gateway, ledger: SimLedger, cl
     newestProtocolVersion: release,
     onFault: () => {},
   });
-  // What others know matters for a first change alone.
+  // The releases of other gateways matter only for the first version change.
   if (protocolVersionOf(context.genesis.contracts) === 1) void releases.start();
   return releases;
 }
 
-/** @param from a gateway that is up @param said by it @param wire the same in bytes @returns it as the product publishes it */
+/** Returns a running gateway's message on the topic that the production code chooses. */
 export function posted(from: Gateway, said: Said, wire: Uint8Array): Posted {
   let found: Posted = { channel: said.channel, bytes: wire };
   const publish = (channel: Posted["channel"], bytes: Uint8Array) => {

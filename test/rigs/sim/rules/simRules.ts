@@ -1,4 +1,4 @@
-/** Owners who update and roll back, and a GridAdmin who changes rules and keys, while a street runs. */
+/** Simulates owners who update and roll back their gateways, and a GridAdmin who changes protocol versions and keys. */
 import { protocolVersionInForce } from "../../../../agent/core/ledger/state/protocolVersion.ts";
 import { holderOf, successionsOf } from "../../../../agent/core/ledger/state/successions.ts";
 import { GRID_ADMIN, type TransactionContent } from "../../../../agent/core/ledger/state/transaction.ts";
@@ -18,11 +18,11 @@ import type { World } from "../world.ts";
 import { releaseForBlock } from "./needsByHand.ts";
 import { NEWEST, type RulesPlan } from "./rulesPlan.ts";
 
-/** Few, so that some are named twice; the last is a member's. */
+/** The list is short, so that some successors are named twice. The last key belongs to a member. */
 const HEIRS = ["heir 1", "heir 2", "heir 3", "heir 4", "heir 5", "dep1"];
 const WRONG_KEY_SHARE = 0.15;
 
-/** Those of one run. */
+/** Performs the updates, version changes and key changes of one run. */
 export class SimRules {
   readonly #world: World;
   readonly #plan: RulesPlan;
@@ -30,7 +30,7 @@ export class SimRules {
   #retreating: readonly number[];
   #isIdle = false;
 
-  /** @param world that has not begun @param plan of its seed */
+  /** Create it before the run begins. */
   constructor(world: World, plan: RulesPlan) {
     this.#world = world;
     this.#plan = plan;
@@ -48,12 +48,15 @@ export class SimRules {
     this.#wish();
   }
 
-  /** Nobody installs anything any more, and the GridAdmin asks for the newest rules alone. */
+  /** Stops all installations. From now on, the GridAdmin requests only the newest protocol version. */
   calm(): void {
     this.#isIdle = true;
   }
 
-  /** The GridAdmin signs something just then: those who were left behind hear it before they have caught up. */
+  /**
+   * Updates every gateway. The GridAdmin signs a transaction at the same time, which outdated gateways receive before
+   * they catch up.
+   */
   updateAll(): void {
     for (const gateway of this.#world.gateways) this.#install(gateway, NEWEST);
     const { gateways, onlookers } = this.#world;
@@ -63,7 +66,7 @@ export class SimRules {
     if (at !== undefined) this.#submit(at, () => ({ kind: "present" }));
   }
 
-  /** No release is put on a disk with a block that it cannot read, in the ledger or under an own vote. */
+  /** A release is never installed if it cannot read a block in the gateway's ledger or in one of its own votes. */
   #install(gateway: Gateway, release: number): void {
     const { counts, onlookers } = this.#world;
     const { disk, context } = gateway;
@@ -123,7 +126,7 @@ export class SimRules {
     this.#submit(at, () => ({ kind: "policy", signed: { policy, signature } }));
   }
 
-  /** What the former key signs behind a taking over comes in the same block, or too late for it. */
+  /** After a takeover, the former key signs a transaction that arrives in the same block or a later one. */
   #succeed(at: Gateway, authority: Authority): void {
     const { street, scenario } = this.#world;
     const { named } = successionsOf(at.life.ledger.state)[authority];
@@ -154,7 +157,7 @@ export class SimRules {
     this.#submit(at, contentAt, authority === GRID_ADMIN && step === "take-over" ? successor : undefined);
   }
 
-  /** Now and then somebody else: the key of the genesis, or one that waits for its turn. */
+  /** Returns the holder's key, or occasionally a wrong one: the key of the genesis or of a waiting successor. */
   #holder(at: Gateway, authority: Authority): Uint8Array {
     if (this.#draw.chance(WRONG_KEY_SHARE)) return keyOf(this.#draw.one([authority, "heir 1"]));
     return holderOf(at.context.genesis, at.life.ledger.state, authority);

@@ -1,4 +1,6 @@
-/** A street's totals worked out again from readings and trades, without the product's signal, residuals and claims. */
+/**
+ * Computes a street's totals from readings and trades, without the production code for signals, residuals and claims.
+ */
 import { isDeepStrictEqual } from "node:util";
 import type { SettledInterval } from "../../../../agent/core/ledger/settlement/settledInterval.ts";
 import type { MemberId } from "../../../../agent/core/membership/address.ts";
@@ -6,7 +8,7 @@ import type { Policy } from "../../../../agent/core/membership/policy.ts";
 import { excessFuels, tradeFuels } from "../fuelsByHand.ts";
 import type { RosterByHand } from "../rosterBook.ts";
 
-/** What the other books know of an interval. */
+/** What the other checkers know about an interval. */
 export type TotalsFacts = {
   readonly edition: number;
   readonly isIslanded: boolean;
@@ -14,7 +16,7 @@ export type TotalsFacts = {
   readonly policy: Policy | undefined;
 };
 
-/** @param settled an interval of a block @param facts of it @returns the names of the totals that are wrong */
+/** Returns the names of an interval's wrong totals. */
 export function wrongTotals(settled: SettledInterval, facts: TotalsFacts): readonly string[] {
   const { totals } = settled;
   if (totals === undefined) return facts.edition === 1 ? [] : ["none"];

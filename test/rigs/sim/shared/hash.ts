@@ -1,4 +1,4 @@
-/** The same SHA-256 from OpenSSL, seven times as fast as the core's portable one. */
+/** SHA-256 from OpenSSL, which is seven times as fast as the core's portable implementation. */
 import type * as original from "../../../../agent/core/hash.ts";
 import { digestBytes, digestHex } from "./quickDigest.ts";
 

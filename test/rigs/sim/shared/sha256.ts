@@ -1,4 +1,4 @@
-/** Stands in for `@noble/hashes/sha2.js` in the core: the same SHA-256 from OpenSSL. */
+/** Replaces `@noble/hashes/sha2.js` in the core with SHA-256 from OpenSSL. */
 import { digestBytes } from "./quickDigest.ts";
 
 /** Hashes bytes at once, or with `create` piece by piece. */

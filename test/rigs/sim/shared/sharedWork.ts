@@ -1,16 +1,16 @@
 /**
- * Work that every gateway of a street does on the same bytes, done once for all of them. A function that is shared
- * must be pure and its values never changed: called again with the very same objects, and byte arrays of the same
- * content, it gives the value it gave before. Nothing is skipped that could come out otherwise.
+ * A cache for work that every gateway of a street does on the same bytes. A shared function must be pure, and its
+ * results must never be modified. When it is called again with identical objects and with byte arrays of equal content,
+ * it returns its earlier result. No work is skipped that could give a different result.
  *
- * The files of this folder stand in for the files of `agent/core` of the same path while the simulator is bundled
- * (`sharedWorkPlugin.ts`). One seed in a hundred runs without sharing, and so does whatever is not bundled.
+ * When the simulator is bundled, `sharedWorkPlugin.ts` substitutes the files of this folder for those with the same
+ * path in `agent/core`. One seed in a hundred runs without the cache, as does all unbundled code.
  */
 import { bytesAsText } from "./quickDigest.ts";
 
 type Place = Map<unknown, Place | unknown>;
 
-/** Results kept before all are forgotten: a bound on memory, far above what a usual seed needs. */
+/** The cache is cleared at this size. The limit bounds memory, and is far above what a typical seed needs. */
 const MOST_RESULTS = 100_000;
 
 let isShared = true;
@@ -18,9 +18,9 @@ let results = 0;
 let places = new Map<unknown, Place>();
 
 /**
- * @param work pure
- * @param keyOf what its result depends on: objects by identity, byte arrays by content; by default its declared parameters
- * @returns the same function, which does the same work once
+ * Memoizes a pure function.
+ * @param keyOf returns what the result depends on, by default the declared parameters; objects are compared by identity
+ * and byte arrays by content
  */
 export function shared<Args extends readonly unknown[], Result>(
   work: (...args: Args) => Result,
@@ -41,14 +41,17 @@ export function shared<Args extends readonly unknown[], Result>(
   };
 }
 
-/** Forgets all results: a new street begins. @param willShare false lets every gateway do all of its work itself */
+/**
+ * Clears the cache for a new street.
+ * @param willShare false disables the cache
+ */
 export function forgetSharedWork(willShare = isShared): void {
   isShared = willShare;
   results = 0;
   places = new Map();
 }
 
-/** @returns false while every gateway does all of its work itself */
+/** Returns false while the cache is disabled. */
 export function isWorkShared(): boolean {
   return isShared;
 }

@@ -35,12 +35,12 @@ export class Board {
     return this.#isOff;
   }
 
-  /** @param serverMs the time that the running task's work takes on a server core */
+  /** Spends the time that the running task's work takes, given as its duration on a server core. */
   spend(serverMs: number): void {
     this.#busyUntilMs = this.nowMs + serverMs * this.slowdown;
   }
 
-  /** @param delayMs from {@link nowMs} @param task runs once the delay has passed and the processor is free */
+  /** Runs a task once the delay from {@link nowMs} has passed and the processor is free. */
   after(delayMs: number, task: Task): void {
     this.#schedule.after(this.nowMs - this.#schedule.nowMs + delayMs, () => {
       this.#timers.push(task);
@@ -48,7 +48,7 @@ export class Board {
     });
   }
 
-  /** @param task handles input that has just arrived */
+  /** Queues a task that handles input which has just arrived. */
   receive(task: Task): void {
     const arrivedMs = this.#schedule.nowMs;
     this.#input.push(() => {
@@ -58,7 +58,7 @@ export class Board {
     this.#wake();
   }
 
-  /** No further task runs. */
+  /** Stops the processor, so that no further task runs. */
   switchOff(): void {
     this.#isOff = true;
   }
@@ -75,7 +75,7 @@ export class Board {
     this.#schedule.after(this.nowMs - this.#schedule.nowMs, () => this.#runNext());
   }
 
-  /** @returns the first task of the next turn, or undefined when that turn has none */
+  /** Returns the first task of the next turn, or undefined if that turn has none. */
   #nextTurn(): Task | undefined {
     this.#turn = (this.#isInputNext ? this.#input : this.#timers).splice(0).reverse();
     this.#isInputNext = !this.#isInputNext;

@@ -8,7 +8,7 @@ import type { Board } from "./board.ts";
 
 const DELAYS_KEPT = 64;
 
-/** @param board that keeps the time @param intervalMs of the street @returns a listener for the outputs of one gateway's core */
+/** Returns a listener for the outputs of one gateway's core, which runs the timer on `board`. */
 export function fixedTimer(
   board: Board,
   intervalMs: number,

@@ -36,7 +36,7 @@ export class SlowNetwork {
     this.#onFault = onFault;
   }
 
-  /** @param from the author @param messages that leave together, in one frame to each peer */
+  /** Sends messages from their author, together in one frame to each peer. */
   send(from: Host, messages: readonly Sent[]): void {
     const hosts = this.#hosts;
     const [first] = messages;

@@ -1,4 +1,4 @@
-/** A street of sound gateways whose work takes simulated time, and the recalls that this causes. */
+/** A street of honest gateways whose work takes simulated time, and the recalls that this causes. */
 import type { InstanceOutput } from "../../../../agent/core/consensus/instanceState.ts";
 import type { CommitCertificate } from "../../../../agent/core/consensus/message.ts";
 import { graceMs } from "../../../../agent/core/consensus/timing.ts";
@@ -77,7 +77,10 @@ const QUARTER_HOUR_MS = 900_000;
 const SPARE_INTERVALS = 8;
 const SEED = 1;
 
-/** @param plan of the run @returns what it measured @throws Error when the street stalls or breaks a rule */
+/**
+ * Runs a plan and returns the measurements.
+ * @throws Error if the street stalls or breaks a rule
+ */
 export function runSlowStreet(plan: SlowPlan): SlowOutcome {
   forgetSharedWork();
   return new SlowStreet(plan).run();
@@ -125,7 +128,9 @@ class SlowStreet {
     };
   }
 
-  /** @returns the place of the DSO that is to commit the first block: after a halt or a death, the successor */
+  /**
+   * Returns the index of the DSO that is to commit the first block. After a halt or a failure, this is the successor.
+   */
   #firstDso(): number {
     const { context, members } = this.#street;
     const modules = { context, ledger: { state: genesisState(context) }, ownVotes: { at: () => [] } };

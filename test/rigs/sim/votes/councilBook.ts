@@ -1,4 +1,7 @@
-/** The onlookers' book of proposals, votes and stops, counted again from docs/reference/protocol/member-voting.md and not by the product's code. */
+/**
+ * Counts proposals, member votes and stopped keys independently of the production code.
+ * @source docs/reference/protocol/member-voting.md
+ */
 import { isDeepStrictEqual } from "node:util";
 import type { Bylaws } from "../../../../agent/core/council/bylaws.ts";
 import type { ProposalOutcome, StopState } from "../../../../agent/core/council/council.ts";
@@ -14,9 +17,9 @@ import { highest } from "../integersByHand.ts";
 import type { RosterBook, RosterByHand } from "../rosterBook.ts";
 
 export type CouncilBookModules = {
-  /** Of the block that is entered. */
+  /** Returns the roster tracker of the block that is being checked. */
   readonly roster: () => RosterBook;
-  /** The Regulator's that holds in an interval, or else the next to come. */
+  /** Returns the Regulator's policy for an interval, or else its next one. */
   readonly boundsAt: (interval: number) => Policy | undefined;
   readonly counts: Counts;
   readonly say: (fault: string) => void;
@@ -24,7 +27,7 @@ export type CouncilBookModules = {
 
 type Ballot = { readonly motion: Motion; readonly votes: Map<string, boolean>; by: string; ends: number };
 
-/** One book. */
+/** Checks the member voting of one run. */
 export class CouncilBook {
   readonly bylaws: { readonly from: number; readonly decided: Partial<Bylaws> }[] = [];
   readonly critical = new Set<string>();
@@ -59,7 +62,7 @@ export class CouncilBook {
       if (this.isStopped(reading.member)) this.#say(`a reading of the stopped ${reading.member}`);
   }
 
-  /** @returns true when the transaction is the council's affair, and no other book's */
+  /** Returns true if the transaction belongs to member voting, so that no other checker handles it. */
   takes({
     signed: {
       transaction: { signer, content },

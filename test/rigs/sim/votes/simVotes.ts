@@ -1,4 +1,6 @@
-/** Households that propose and vote, rightly and wrongly, and a GridAdmin who stops keys, until the faults end. */
+/**
+ * Submits households' valid and invalid proposals and votes, and the GridAdmin's stops of keys, until the faults end.
+ */
 
 import type { Bylaws } from "../../../../agent/core/council/bylaws.ts";
 import type { OpenProposal, Resolution } from "../../../../agent/core/council/council.ts";
@@ -15,7 +17,7 @@ import { drawnConstitution, type VotesPlan } from "./votesPlan.ts";
 
 const WRONG_SHARE = 0.1;
 
-/** @param world that has not begun @param plan of its seed */
+/** Schedules the submissions. Call it before the run begins. */
 export function startVotes(world: World, plan: VotesPlan): void {
   const { seed, intervalMs, faultsEndMs } = world.scenario;
   const draw = drawFor(seed, "votes wishes");

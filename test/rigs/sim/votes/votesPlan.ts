@@ -1,4 +1,6 @@
-/** What a seed of mode "votes" decides beyond its faults: how its households decide, and whose keys may be stopped. */
+/**
+ * The plan of mode "votes", in addition to its faults. It decides how households vote, and whose keys may be stopped.
+ */
 
 import type { Constitution, Majority } from "../../../../agent/core/membership/constitution.ts";
 import { type Draw, drawFor } from "../draw.ts";
@@ -8,20 +10,20 @@ import type { Scenario } from "../scenario.ts";
 
 export type VotesPlan = {
   readonly constitution: Constitution;
-  /** Else the GridAdmin hands the running street over. */
+  /** If false, the GridAdmin enables member voting during the run. */
   readonly isInGenesis: boolean;
-  /** Places whose seat the street can spare. */
+  /** The indexes of the voters that the street can do without. */
   readonly stoppable: readonly number[];
-  /** How often a household agrees, and how often it cares to vote. */
+  /** The probabilities that a household approves, and that it votes at all. */
   readonly yesShare: number;
   readonly turnout: number;
 };
 
 const MIXED_RELEASES_SHARE = 0.2;
-/** Faults that leave the street standing leave no blocks to vote in. */
+/** The share of seeds with few faults. A stalled street has no blocks in which to vote. */
 const CALM_SHARE = 0.7;
 
-/** @param faulty of mode "liveness" or "recovery" @returns the same in a street that votes, at times among older releases */
+/** Adds member voting, and sometimes older releases, to a "liveness" or "recovery" scenario. */
 export function withVotes(faulty: Scenario): Scenario {
   const draw = drawFor(faulty.seed, `votes ${faulty.members}`);
   const plan = draw.chance(MIXED_RELEASES_SHARE) ? amongOlder(faulty) : faulty;
@@ -48,7 +50,7 @@ export function drawnConstitution(draw: Draw): Constitution {
   };
 }
 
-/** Every other such street begins with the last edition that has no votes. */
+/** Half of these streets begin with the last protocol version that has no member voting. */
 function amongOlder(plan: Scenario): Scenario {
   if (plan.seed % 2 === 1) return withRules(plan);
   return {
@@ -57,7 +59,7 @@ function amongOlder(plan: Scenario): Scenario {
   };
 }
 
-/** Below five voters a stopped key keeps its seat. */
+/** With fewer than five voters, a stopped key remains a voter. */
 function stoppable(plan: Scenario, draw: Draw): readonly number[] {
   const wanted = draw.some([...Array(plan.members).keys()], Math.min(2, plan.members));
   if (plan.members <= 4 && plan.roster === null) return wanted;

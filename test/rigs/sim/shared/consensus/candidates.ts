@@ -1,4 +1,4 @@
-/** One order of candidates for all gateways at the same state. */
+/** Computes the order of candidates once for all gateways with the same state. */
 import * as original from "../../../../../agent/core/consensus/candidates.ts";
 import { shared } from "../sharedWork.ts";
 

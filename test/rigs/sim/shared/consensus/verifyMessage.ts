@@ -1,4 +1,4 @@
-/** One verification of a message that all receivers decoded to the same object. */
+/** Verifies a message once for all receivers that decoded it to the same object. */
 import * as original from "../../../../../agent/core/consensus/verifyMessage.ts";
 import { shared } from "../sharedWork.ts";
 

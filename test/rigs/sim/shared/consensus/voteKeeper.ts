@@ -1,7 +1,7 @@
 /**
- * One list of a block's PREPAREs and COMMITs that grows with each vote, where the core makes it anew after every vote:
- * in a street of 200 that is most of a height. A keeper hands its lists on to the one that is made from it; whoever
- * has none, and what does not simply grow, is given to the original.
+ * Appends each PREPARE and COMMIT to a cached list. The core rebuilds that list after every vote, which takes most of a
+ * height's time in a street of 200. A keeper passes its lists on to the keeper that is derived from it. The original
+ * code handles keepers without lists, and any change other than an append.
  */
 import type { VoterId } from "../../../../../agent/core/consensus/candidates.ts";
 import type { Commit, Prepare } from "../../../../../agent/core/consensus/message.ts";
@@ -12,9 +12,9 @@ import { isWorkShared } from "../sharedWork.ts";
 
 type Counted = Prepare | Commit;
 type Lists = {
-  /** Place of each voter in the roster. */
+  /** The index of each voter in the roster. */
   readonly places: ReadonlyMap<VoterId, number>;
-  /** By kind, round and block: votes in roster order. */
+  /** The votes in roster order, by kind, round and block. */
   readonly votes: Map<string, Counted[]>;
 };
 
@@ -34,7 +34,7 @@ export const keepVote: typeof original.keepVote = (keeper, vote) => {
   const lists = listsOf.get(keeper);
   if (kept.keeper === keeper || lists === undefined) return kept;
   listsOf.delete(keeper);
-  // Whoever votes in round after round has its lowest dropped; evidence changes nobody's votes.
+  // A voter that votes in many rounds has its lowest round dropped. Evidence does not change any votes.
   const isGrown = kept.outcome.kind === "kept" && vote.round < original.ROUNDS_KEPT;
   if (!isGrown) return kept;
   if (vote.kind === "prepare" || vote.kind === "commit") insert(lists, vote);
@@ -50,7 +50,7 @@ export const commitsFor: typeof original.commitsFor = (keeper, round, blockHash)
   (listed(keeper, "commit", round, blockHash) as readonly Commit[] | null) ??
   original.commitsFor(keeper, round, blockHash);
 
-/** A copy: the list goes on growing. */
+/** Returns a copy, because the cached list keeps growing. */
 function listed(
   keeper: original.VoteKeeper,
   kind: Counted["kind"],

@@ -1,4 +1,4 @@
-/** One conversion of an address. */
+/** Converts each address only once. */
 import * as address from "../../../../../agent/core/membership/address.ts";
 import { shared } from "../sharedWork.ts";
 

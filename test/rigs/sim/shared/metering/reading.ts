@@ -1,4 +1,4 @@
-/** One encoding and one hash of a reading. */
+/** Encodes and hashes each reading only once. */
 import * as reading from "../../../../../agent/core/metering/reading.ts";
 import { shared } from "../sharedWork.ts";
 

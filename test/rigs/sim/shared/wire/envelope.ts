@@ -1,4 +1,4 @@
-/** One decoding of a gossip message for all who receive it, and one encoding for all who pass it on. */
+/** Decodes a gossip message once for all receivers, and encodes it once for all forwarders. */
 import type { VoterListAt } from "../../../../../agent/core/consensus/messageCodec.ts";
 import * as wire from "../../../../../agent/core/wire/envelope.ts";
 import { shared } from "../sharedWork.ts";
@@ -13,7 +13,7 @@ export const encodeTransactionMessage: typeof wire.encodeTransactionMessage = sh
   wire.encodeTransactionMessage,
 );
 
-/** The verdict, and which voters it rests on. */
+/** Returns the verdict and the voter lists that it depends on. */
 const readAsking = shared(
   (...[channel, received, chainId, electorsAt]: Parameters<ReadWire>) => {
     const asked: Asked[] = [];
@@ -27,7 +27,7 @@ const readAsking = shared(
   (channel, received, chainId) => [channel, received, chainId],
 );
 
-/** Whoever knows the same voters shares the first one's verdict. */
+/** Gateways that know the same voters share the first gateway's verdict. */
 export const readWire: ReadWire = (channel, received, chainId, electorsAt) => {
   const { verdict, asked } = readAsking(channel, received, chainId, electorsAt);
   const isSame = asked.every(({ height, electors }) => electorsAt(height) === electors);

@@ -1,4 +1,4 @@
-/** One computation of a block from the same parent state and the same facts: all gateways share the state after it. */
+/** Assembles a block once for the same parent state and inputs, so that all gateways share the resulting state. */
 import * as original from "../../../../../../agent/core/ledger/blocks/assemble.ts";
 import { shared } from "../../sharedWork.ts";
 
@@ -7,7 +7,7 @@ export const assembleBlock: typeof original.assembleBlock = shared(
   original.assembleBlock,
   (context, state, facts) => {
     const { parentCertificate, claim, late, intervals, transactions, ...others } = facts;
-    // A fact that is new to blocks must be part of the key: then this no longer compiles.
+    // A new input of blocks must become part of the cache key. This line fails to compile until it does.
     others satisfies Record<string, never>;
     const { dso, term, mandate } = claim;
     const certificate = mandate.kind === "recall" ? mandate.certificate : null;

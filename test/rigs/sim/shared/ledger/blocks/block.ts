@@ -1,4 +1,4 @@
-/** One reading, one encoding and one hash of a block. */
+/** Decodes, encodes and hashes each block only once. */
 import * as block from "../../../../../../agent/core/ledger/blocks/block.ts";
 import { shared } from "../../sharedWork.ts";
 

@@ -1,4 +1,4 @@
-/** One root of a body. */
+/** Computes the root of each body only once. */
 import * as tree from "../../../../../../agent/core/ledger/blocks/bodyTree.ts";
 import { shared } from "../../sharedWork.ts";
 

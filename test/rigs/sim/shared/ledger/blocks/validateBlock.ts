@@ -1,4 +1,4 @@
-/** One judgement of the same bytes on the same state. */
+/** Validates the same bytes against the same state only once. */
 import * as original from "../../../../../../agent/core/ledger/blocks/validateBlock.ts";
 import { shared } from "../../sharedWork.ts";
 

@@ -1,4 +1,4 @@
-/** One settlement of the same readings on the same state. */
+/** Settles the same readings on the same state only once. */
 import * as original from "../../../../../../agent/core/ledger/settlement/settleInterval.ts";
 import { shared } from "../../sharedWork.ts";
 

@@ -1,4 +1,4 @@
-/** One judgement of the same reading on the same state. */
+/** Validates the same reading against the same state only once. */
 import * as original from "../../../../../../agent/core/ledger/settlement/validateForSettlement.ts";
 import { shared } from "../../sharedWork.ts";
 

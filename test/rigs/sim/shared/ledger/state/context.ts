@@ -1,4 +1,4 @@
-/** One genesis state of a street, and one seating of a state. */
+/** Computes a street's genesis state, and the voters of each state, only once. */
 import * as original from "../../../../../../agent/core/ledger/state/context.ts";
 import { shared } from "../../sharedWork.ts";
 
