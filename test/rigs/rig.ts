@@ -7,28 +7,28 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type ParseArgsConfig, parseArgs } from "node:util";
 
-/** What a run came to. */
+/** The counts of a run. */
 export type Totals = {
   readonly passed: number;
   readonly failed: number;
-  /** Names in the closing line what was counted; tests and seeds have no name there. */
+  /** The noun for the counted things in the closing line. Tests and seeds have none. */
   readonly what?: string;
 };
 
 /** What `npm run rig -- NAME` does. */
 export type Rig<Options> = {
   readonly name: string;
-  /** How it is called: a line for each way. */
+  /** The usage text, with one line for each form of the command. */
   readonly usage: string;
-  /** @throws UsageError when the arguments cannot be read */
+  /** Parses the arguments. @throws UsageError when they are invalid */
   readonly read: (args: readonly string[]) => Options;
-  /** Gives what is counted, or an exit code where nothing is. */
+  /** Runs the rig. Returns the counts, or an exit code if the rig counts nothing. */
   readonly run: (options: Options) => Totals | number | Promise<Totals | number>;
-  /** Exit code after a UsageError. */
+  /** The exit code after a UsageError. */
   readonly usageExitCode?: number;
 };
 
-/** The command line cannot be read; the message names what is allowed. */
+/** The command line is invalid. The message says what is allowed. */
 export class UsageError extends Error {}
 
 /** @source sysexits(3), EX_USAGE */
@@ -37,15 +37,18 @@ export const EXIT_USAGE = 64;
 export const IGNORE_TIMING = { "ignore-timing": { type: "boolean", default: false } } as const;
 /** How long a rig waits for an outcome under `--ignore-timing` before it concludes that the outcome will never come. */
 export const UNTIMED_LIMIT_MS = 120_000;
-/** Seeds that are drawn stay short enough to be typed. */
+/** Random seeds stay short enough to type. */
 const SEEDS = 1_000_000_000;
 const MOST_DIGITS = 15;
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-/** Where files are cheap. */
+/** Files in this directory are stored in memory. */
 const MEMORY_DIRECTORY = "/dev/shm";
 const DIGEST_CHARACTERS = 12;
 
-/** @param rig to run @param args after the script's name @returns the exit code: 0 only when something passed and nothing failed */
+/**
+ * Runs a rig with the arguments after the script's name. Returns the exit code, which is 0 only if something passed and
+ * nothing failed.
+ */
 export async function runRig<Options>(
   rig: Rig<Options>,
   args: readonly string[] = process.argv.slice(2),
@@ -64,23 +67,26 @@ export function optionsOrExit<Options>(rig: Omit<Rig<Options>, "run">): Options 
   return parsed.kind === "exit" ? process.exit(parsed.code) : parsed.options;
 }
 
-/** @param totals of a run @returns the last line of its output */
+/** Returns the last line of a run's output. */
 export function closingLine({ passed, failed, what }: Totals): string {
   return `${passed} ${what === undefined ? "" : `${what} `}passed, ${failed} failed`;
 }
 
-/** @param totals of a run @returns 0 only when something passed and nothing failed */
+/** Returns 0 only if something passed and nothing failed. */
 export function exitCodeOf({ passed, failed }: Totals): number {
   return passed > 0 && failed === 0 ? 0 : 1;
 }
 
-/** @param what cannot run on this machine @param lack what it needs @returns the exit code: a failure where CI is to run everything */
+/**
+ * Reports that `what` is skipped because this machine lacks something. Returns the exit code, which is a failure where
+ * CI must run everything.
+ */
 export function leftOut(what: string, lack: string): number {
   console.log(`left out: ${what}: ${lack}`);
   return process.env.CI === "true" ? 1 : 0;
 }
 
-/** @param config as `parseArgs` of node:util takes it @returns what that returns @throws UsageError where that throws */
+/** Calls `parseArgs` of node:util, and converts its errors to a UsageError. */
 export function parseFlags<const Config extends ParseArgsConfig>(
   config: Config,
 ): ReturnType<typeof parseArgs<Config>> {
@@ -104,7 +110,12 @@ export function valueFlag(defaultValue: string | number) {
   return { type: "string", default: String(defaultValue) } as const;
 }
 
-/** @param flag without its dashes, or a positional argument in capitals @param text given @param least allowed @param most allowed @returns the number @throws UsageError */
+/**
+ * Parses a whole number from `least` to `most`.
+ *
+ * @param flag the flag without its dashes, or the name of a positional argument in capitals
+ * @throws UsageError
+ */
 export function whole(flag: string, text: string, least = 0, most = Number.MAX_SAFE_INTEGER): number {
   const value = /^\d+$/.test(text) && text.length <= MOST_DIGITS ? Number(text) : Number.NaN;
   if (value >= least && value <= most) return value;
@@ -113,26 +124,30 @@ export function whole(flag: string, text: string, least = 0, most = Number.MAX_S
   throw new UsageError(`${name} is ${JSON.stringify(text)}: give a whole number ${range}`);
 }
 
-/** @param flag without its dashes @param text given, as minutes are @returns a number above 0, to three places @throws UsageError */
+/**
+ * Parses a number above 0 with up to three decimal places, such as minutes. `flag` has no dashes.
+ *
+ * @throws UsageError
+ */
 export function positive(flag: string, text: string): number {
   const value = /^\d{1,6}(\.\d{1,3})?$/.test(text) ? Number(text) : Number.NaN;
   if (value > 0) return value;
   throw new UsageError(`--${flag} is ${JSON.stringify(text)}: give a number above 0`);
 }
 
-/** @param flag without its dashes @param text given @param allowed values @returns the one it names @throws UsageError */
+/** Returns the allowed value that `text` names. `flag` has no dashes. @throws UsageError */
 export function oneOf<T extends string>(flag: string, text: string, allowed: readonly T[]): T {
   const found = allowed.find((one) => one === text);
   if (found !== undefined) return found;
   throw new UsageError(`--${flag} is ${JSON.stringify(text)}: give one of ${allowed.join(", ")}`);
 }
 
-/** @returns a seed for a run that was given none */
+/** Returns a random seed for a run that was given none. */
 export function drawnSeed(): number {
   return Math.floor(Math.random() * SEEDS);
 }
 
-/** @param file with a line of JSON for each result @returns them; none without a file; a torn line is passed over */
+/** Reads a file with one JSON line for each result, and skips a torn line. A missing file has no results. */
 export function readResults<Result>(file: string): readonly Result[] {
   if (!existsSync(file)) return [];
   return readFileSync(file, "utf8")
@@ -146,14 +161,17 @@ export function readResults<Result>(file: string): readonly Result[] {
     });
 }
 
-/** @param file to add to; made with its folders where there is none @param result one line */
+/** Appends a result as one line, and creates the file and its folders if necessary. */
 export function addResult(file: string, result: object): void {
   mkdirSync(dirname(file), { recursive: true });
   const isTorn = existsSync(file) && !/(^|\n)$/.test(readFileSync(file, "utf8"));
   appendFileSync(file, `${isTorn ? "\n" : ""}${JSON.stringify(result)}\n`);
 }
 
-/** @param folders from the root of the repository @returns digest of their files: results of other sources do not count */
+/**
+ * Returns a digest of the files in these folders, which are relative to the repository's root. Results from other
+ * sources do not count.
+ */
 export function sourcesDigest(folders: readonly string[]): string {
   const digest = createHash("sha256");
   for (const folder of folders)
@@ -162,7 +180,7 @@ export function sourcesDigest(folders: readonly string[]): string {
   return digest.digest("hex").slice(0, DIGEST_CHARACTERS);
 }
 
-/** @returns aborted when the run is ended by a signal, so that it can clean up */
+/** Returns a signal that aborts when the process is told to terminate, so that the run can clean up. */
 export function endOfRun(): AbortSignal {
   const aborter = new AbortController();
   const abort = () => aborter.abort(new Error("the run was ended by a signal"));
@@ -170,7 +188,7 @@ export function endOfRun(): AbortSignal {
   return aborter.signal;
 }
 
-/** @param name of the rig @returns a new directory, in memory where the machine has that */
+/** Creates a directory for the named rig, in memory if the machine allows it. */
 export function cheapDirectory(name: string): Promise<string> {
   return mkdtemp(join(existsSync(MEMORY_DIRECTORY) ? MEMORY_DIRECTORY : tmpdir(), `edso-${name}-`));
 }

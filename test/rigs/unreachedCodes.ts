@@ -1,4 +1,4 @@
-/** `npm run rig -- unreached-codes`: names the codes of the table that the runs so far have not reached. */
+/** `npm run rig -- unreached-codes` lists the error codes that the test runs so far have not reached. */
 import { readFileSync } from "node:fs";
 import { CODES } from "../../agent/codes/codes.ts";
 import { CODES_FILE } from "../support/reachedCodes.ts";

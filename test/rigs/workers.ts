@@ -1,28 +1,31 @@
-/** Worker processes of a rig: each is fed one piece of work after another, and gives a result for each. */
+/** Runs a rig's worker processes. Each receives one piece of work at a time, and returns a result for it. */
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
 import type { Plugin } from "esbuild";
 import { bundleModule } from "../support/plantedBug.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
-/** What is to be done, and by how many. */
+/** The work, and the number of workers. */
 export type WorkPlan<Work, Result> = {
-  /** Module from the root of the repository; it answers each message with one. */
+  /** The worker's module, relative to the repository's root. It must answer each message with one message. */
   readonly worker: string;
   readonly plugins?: readonly Plugin[];
   readonly count: number;
-  /** Gives the next piece; undefined ends the worker that asks. */
+  /** Returns the next piece of work. Undefined stops the worker that asked. */
   readonly next: () => Work | undefined;
-  /** Called as each piece ends. */
+  /** Called with the result of each piece. */
   readonly onResult: (result: Result) => void;
 };
 
-/** Room for objects that die young: workers make many, and with the usual 16 MiB a warm simulator took half as long again. */
+/**
+ * The size of V8's young generation. Workers create many short-lived objects, and with the default of 16 MiB a warm
+ * simulator took 50 % longer.
+ */
 const YOUNG_MIB = 128;
 
-/** @param plan of the work @returns once every worker has ended @throws Error when one dies: its piece is not done */
+/** Runs the work and waits for every worker to exit. @throws Error when a worker dies with its piece unfinished */
 export function runWorkers<Work extends object, Result>(plan: WorkPlan<Work, Result>): Promise<void> {
-  // The sources as they are now, bundled once: what changes on disk meanwhile is not run.
+  // The sources are bundled once at the start, so later changes on disk do not affect the run.
   return withTemporaryDirectory(async (directory) => {
     const bundle = join(directory, "worker.mjs");
     await bundleModule(plan.worker, bundle, plan.plugins ?? []);

@@ -1,4 +1,7 @@
-/** `npm run rig -- battery`: a real gateway offers a battery on a tty, is killed while it discharges, and goes on down to the reserve. */
+/**
+ * `npm run rig -- battery`: a real gateway offers a battery on a tty. The rig kills it during a discharge, and checks
+ * that it then continues down to the reserve.
+ */
 import { readFile, writeFile } from "node:fs/promises";
 import * as assert from "uvu/assert";
 import type { DispatchableView } from "../../../agent/api/dispatchables.ts";

@@ -1,4 +1,4 @@
-/** Prints the bills of a running demo, and walks through its page as tenant and manager. */
+/** Prints the bills of a running demo, and walks through its web UI as a tenant and as the manager. */
 
 import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
@@ -18,10 +18,10 @@ import { DESK, PHONE, pageFlaws } from "../../support/pageFlaws.ts";
 
 export type BillClaim = readonly [claim: string, holds: boolean];
 
-/** Inches. */
+/** The paper size in inches. */
 const A4 = { paperWidth: 8.27, paperHeight: 11.69 };
 
-/** @param out gets the first bill as PDF, and a picture of each screen */
+/** Writes the first bill as a PDF, and a screenshot of each screen, to the directory `out`. */
 export async function takePictures(
   data: string,
   { bills }: BillsView,

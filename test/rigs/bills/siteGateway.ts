@@ -1,4 +1,7 @@
-/** A site's gateway as a process, with its clock set so that a command does not wait a whole interval for its block. */
+/**
+ * Runs a site's gateway as a process, with its clock set so that a command need not wait a whole interval for its
+ * block.
+ */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

@@ -1,6 +1,7 @@
 /**
- * `npm run rig -- site-year`: the demo's past, then its real gateway, then one `edso bill --all`. Each bill is held against the
- * ledger's own balances, and all together against what the supplier read off the main meter and invoiced.
+ * `npm run rig -- site-year` generates the demo's history, starts its real gateway, and runs one `edso bill --all`. It
+ * compares each bill with the ledger's own balances, and their sum with what the supplier read from the main meter and
+ * invoiced.
  */
 
 import { existsSync } from "node:fs";
@@ -18,7 +19,7 @@ import { parseFlags, runRig } from "../rig.ts";
 import { type BillClaim, takePictures } from "./pictures.ts";
 import { SiteGateway } from "./siteGateway.ts";
 
-/** Time for the gateway's start and the bills' sums, which grows with the length of the ledger. */
+/** The time that the gateway needs to start and to sum the bills. It grows with the length of the ledger. */
 const LEAD_MS = { least: 5_000, perDay: 250 } as const;
 
 const read = (args: readonly string[]) =>
@@ -96,7 +97,7 @@ async function run({ points, days, hourly, data: kept, pictures }: ReturnType<ty
   }
 }
 
-/** The balances of today, less what the intervals since the period did to them. */
+/** Compares each bill with the current balance, minus the postings of the intervals after the billing period. */
 async function againstLedger({ bills }: BillsView, agent: LocalApi): Promise<readonly BillClaim[]> {
   const end = (bills[0]?.bill.figures.toMs ?? 0) / (await agent.policies()).intervalMs;
   const { accounts, height: head } = await agent.accounts();

@@ -1,19 +1,15 @@
-/** One property of a campaign: runs so many cases from a seed. */
+/** Defines a campaign property, which runs a given number of cases from a seed. */
 import fc from "fast-check";
 
-/** What a run found wrong; null for nothing. */
+/** The fault that a run found, or null if it found none. */
 export type CampaignFault = { readonly what: string; readonly counterexample: string };
 
-/** @param seed of the run @param cases to draw @returns the first fault, shrunk, or null */
+/** Draws and checks `cases` cases. Returns the first fault after shrinking, or null. */
 export type CampaignProperty = (seed: number, cases: number) => CampaignFault | null;
 
 const LONGEST_COUNTEREXAMPLE = 4_000;
 
-/**
- * @param arbitrary of a case
- * @param violationsOf names what does not hold of it
- * @returns the property
- */
+/** Makes a property from a case generator and a function that names the violations of a case. */
 export function property<Case>(
   arbitrary: fc.Arbitrary<Case>,
   violationsOf: (drawn: Case) => readonly string[],

@@ -1,30 +1,35 @@
-/** A piece of a campaign, as it goes to a worker and comes back. */
+/** A chunk is the part of a campaign that a worker runs in one go. */
 import type { CampaignFault } from "./campaignProperty.ts";
 import { PROPERTIES } from "./properties.ts";
 
-/** So many cases of one property, from a seed that follows from the campaign's and its place. */
+/** A number of cases of one property. Their seed is derived from the campaign's seed and the chunk's position. */
 export type Chunk = {
   readonly property: string;
-  /** Of the campaign. */
+  /** The campaign's seed. */
   readonly seed: number;
   readonly place: number;
   readonly cases: number;
 };
 
-/** A chunk that was run. */
+/** A chunk with its result. */
 export type ChunkResult = Chunk & { readonly fault: CampaignFault | null };
 
-/** Seeds of neighbouring places are far apart: fast-check's first cases of neighbouring seeds are alike. @source Knuth, TAOCP 2, 3.3.4 */
+/**
+ * Keeps the seeds of neighbouring chunks far apart, because fast-check draws similar first cases from neighbouring
+ * seeds.
+ *
+ * @source Knuth, TAOCP 2, 3.3.4
+ */
 const STRIDE = 2_654_435_761;
 
-/** @param chunk to run @returns it, with the first fault */
+/** Runs a chunk and returns it with its first fault. */
 export function runChunk(chunk: Chunk): ChunkResult {
   const run = PROPERTIES[chunk.property];
   if (run === undefined) throw new RangeError(`no property ${chunk.property}`);
   return { ...chunk, fault: run(seedOf(chunk), chunk.cases) };
 }
 
-/** @param chunk any @returns the seed that fast-check is given */
+/** Returns the seed that fast-check gets for a chunk. */
 export function seedOf({ seed, place }: Chunk): number {
   return Math.imul(seed + place, STRIDE) | 0;
 }

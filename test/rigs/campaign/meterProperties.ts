@@ -1,4 +1,4 @@
-/** The properties of registers and late readings that the market rests on, as the campaign runs them. */
+/** The campaign's properties of registers and late readings, on which the market relies. */
 import fc from "fast-check";
 import { decode, encode } from "../../../agent/core/codec.ts";
 import { ROLE_SETS } from "../../../agent/core/membership/enrolment.ts";
@@ -30,8 +30,8 @@ const SCALES = [1, 5, 2_000, 2 ** 40] as const;
 const MOST_STATE_BYTES = 65_536;
 
 /**
- * @returns energy is the difference of registers that only rise: never negative, carried and not lost, the same over a
- *   span as over its intervals; and a register that falls is seen
+ * Energy is the difference of registers that only rise. It is never negative, the carry is never lost, and a catch-up
+ * reading has the same energy as its intervals. A register that falls is detected.
  */
 export function registersMonotone(): CampaignProperty {
   const drawn = fc.record({
@@ -86,7 +86,9 @@ export function registersMonotone(): CampaignProperty {
   });
 }
 
-/** @returns whatever is replayed, at once or later, over the wire or from a stored state, settles nothing again */
+/**
+ * A replayed reading is never settled again, whether it comes at once or later, over the wire or from a stored state.
+ */
 export function replayIdempotent(): CampaignProperty {
   const attempt = fc.record({ kind: fc.nat(3), from: fc.nat(9), length: fc.nat(3) });
   const drawn = fc.record({
@@ -141,7 +143,7 @@ function edgeAt(register: number): BoundaryRegisters {
   return { registers: [[wh(BigInt(register))]], carry: wh(0n) };
 }
 
-/** E_G and E_C by the table of docs/reference/protocol/market.md, "Quantities", with nothing clamped. */
+/** Computes E_G and E_C from the table in docs/reference/protocol/market.md, "Quantities", without clamping. */
 function totalsOf(spans: readonly MeterPeriod[]): { readonly generated: bigint; readonly consumed: bigint } {
   const of = (role: MeterPeriod["role"], register: number) => {
     const span = spans.find((one) => one.role === role);

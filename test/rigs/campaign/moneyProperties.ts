@@ -1,6 +1,5 @@
 /**
- * What must hold of the money of one interval, priced again by a few lines of its own: nothing here calls the code
- * under test.
+ * Checks the money of one interval by pricing it again independently. Nothing here calls the code under test.
  *
  * @source docs/reference/protocol/settlement.md, "Amounts"
  */
@@ -9,7 +8,7 @@ import type { IntervalOutcome } from "../../../agent/core/market/balance.ts";
 import type { Settlement } from "../../../agent/core/market/settle.ts";
 import type { Policy } from "../../../agent/core/membership/policy.ts";
 
-/** Name of a property that does not hold. */
+/** The name of a violated property. */
 export type MoneyViolation =
   | "coins-not-conserved"
   | "money-not-parallel"
@@ -17,14 +16,8 @@ export type MoneyViolation =
   | "account-wrong";
 
 /**
- * Checks one settled interval.
- *
- * @param policy in force
- * @param outcome of the interval
- * @param settlement that is claimed for it
- * @param before money before
- * @param after money that is claimed to be left
- * @returns the properties that do not hold
+ * Checks one settled interval, and returns the violated properties. `settlement` and `after` are the results under
+ * test. `before` is the money before the interval.
  */
 export function moneyViolations(
   policy: Policy,

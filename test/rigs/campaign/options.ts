@@ -1,26 +1,24 @@
-/** What `npm run rig -- campaign` is asked for. */
+/** The command-line options of `npm run rig -- campaign`. */
 import { oneOf, parseFlags, positive, whole } from "../rig.ts";
 import { PROPERTIES } from "./properties.ts";
 
-/** Settings of one run. */
 export type CampaignOptions = {
-  /** Cases of each property, those of earlier runs of the same seed included. */
+  /** The number of cases for each property, including those of earlier runs with the same seed. */
   readonly cases: number;
-  /** Null for that of the file, or a drawn one where there is none. */
+  /** Null selects the seed of the result file, or a random one if there is none. */
   readonly seed: number | null;
   readonly properties: readonly string[];
   readonly workers: number;
-  /** Ends a run with what is done by then. */
+  /** Stops the run after this time, and keeps the results so far. */
   readonly minutes: number | null;
   readonly file: string;
   readonly isReport: boolean;
 };
 
-/** How it is called. */
 export const USAGE = `npm run rig -- campaign [--cases 1000000] [--seed N] [--property ${Object.keys(PROPERTIES).join("|")}] [--workers 2] [--minutes M] [--file .campaign/market.jsonl]
 npm run rig -- campaign --report [--file …]`;
 
-/** @param args after the script's name @returns the settings @throws UsageError with what is wrong */
+/** Parses the arguments after the script's name. @throws UsageError */
 export function readOptions(args: readonly string[]): CampaignOptions {
   const { values } = parseFlags({
     args: [...args],

@@ -10,7 +10,7 @@ import {
   permutationFree,
 } from "./streetProperties.ts";
 
-/** Each under the name it has on the command line and in the file of results. */
+/** Each key is the name used on the command line and in the result file. */
 export const PROPERTIES: Readonly<Record<string, CampaignProperty>> = {
   energy: energyConserved(),
   coins: coinsConserved(),

@@ -1,14 +1,10 @@
-/** What a campaign has done, and what is left of it. */
+/** Tracks which chunks of a campaign are done and which remain. */
 import { type Chunk, type ChunkResult, seedOf } from "./chunk.ts";
 
-/** Cases of one chunk: a minute's work on a slow machine. */
+/** The number of cases in a chunk, which is about a minute of work on a slow machine. */
 export const CHUNK_CASES = 10_000;
 
-/**
- * @param wanted properties, seed and cases of each
- * @param done before
- * @returns the chunks that are left, the properties in turns
- */
+/** Returns the chunks that are not in `done`, alternating between the properties. */
 export function chunksLeft(
   {
     properties,
@@ -28,7 +24,7 @@ export function chunksLeft(
   return chunks.flat().filter((chunk) => !known.has(keyOf(chunk)));
 }
 
-/** @param results of any runs @returns cases by property, then each fault with what repeats it */
+/** Lists the number of cases for each property, and then each fault with the seeds that reproduce it. */
 export function reportLines(results: readonly ChunkResult[]): readonly string[] {
   const names = [...new Set(results.map(({ property }) => property))];
   const faults = results.filter(({ fault }) => fault !== null);

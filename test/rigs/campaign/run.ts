@@ -1,6 +1,6 @@
 /**
- * `npm run rig -- campaign`: millions of cases of the market's properties, in worker processes. Counted in chunks; a run
- * that is broken off goes on where it was.
+ * `npm run rig -- campaign` checks the market's properties on millions of cases in worker processes. Progress is
+ * recorded in chunks, so an interrupted run resumes where it stopped.
  */
 import { addResult, drawnSeed, readResults, runRig, type Totals } from "../rig.ts";
 import { runWorkers } from "../workers.ts";

@@ -1,4 +1,4 @@
-/** The market's properties of one random street each, as the campaign runs them. */
+/** The campaign's market properties. Each case is one random street. */
 import fc from "fast-check";
 import { applyPostings, type Money } from "../../../agent/core/market/accounts.ts";
 import { clear } from "../../../agent/core/market/auction.ts";
@@ -24,17 +24,20 @@ import { testPolicy } from "../../support/testPolicy.ts";
 import { type CampaignProperty, property } from "./campaignProperty.ts";
 import { moneyViolations } from "./moneyProperties.ts";
 
-/** Prices from nothing to ones that leave a fraction on every trade. */
+/** Prices range from zero to values that leave a fraction on every trade. */
 const MOST_PRICE = 399_999n;
 
-/** A street with bids, and the policy and accounts it is settled by. */
+/** A street with bids, and the policy and accounts with which it is settled. */
 type SettledCase = BidCase & {
   readonly policy: Policy;
   readonly money: Money;
   readonly ineligible: ReadonlySet<MemberId>;
 };
 
-/** @returns Σ sold = Σ bought, nobody beyond its position, residuals and orders exact; pro-rata where there is no auction */
+/**
+ * The energy sold equals the energy bought, no member exceeds its position, and residuals and orders are exact. Without
+ * an auction, energy is shared pro rata.
+ */
 export function energyConserved(): CampaignProperty {
   return property(settledCase(), (street) => {
     const { outcome } = traded(street, street.input);
@@ -42,20 +45,20 @@ export function energyConserved(): CampaignProperty {
   });
 }
 
-/** @returns every coin that one account loses another gets, to the micro-coin */
+/** Whatever one account loses, another gains, to the micro-coin. */
 export function coinsConserved(): CampaignProperty {
   return property(settledCase(), (street) => {
     const { policy, money, ineligible } = street;
     const { outcome, price, fuels } = traded(street, street.input);
     const settlement = settle({ outcome, policy, price, fuels, ineligible: [...ineligible] });
-    // More than 64 bits hold: no coin moves at all.
+    // The amounts exceed 64 bits, so no money moves.
     if (settlement === null) return [];
     const after = applyPostings(money, postingsOf(outcome, settlement));
     return after === null ? [] : moneyViolations(policy, outcome, settlement, money, after);
   });
 }
 
-/** @returns in whatever sequence members, bids and orders come in, outcome, price and fuels are the same */
+/** The outcome, price and fuels do not depend on the order of members, bids and curtailment orders. */
 export function permutationFree(): CampaignProperty {
   return property(settledCase(), (street) => {
     const { terms } = street;
@@ -65,7 +68,7 @@ export function permutationFree(): CampaignProperty {
   });
 }
 
-/** @returns a member cut into k moves the others by at most k Wh together */
+/** Splitting a member into k members changes the results of the others by at most k Wh in total. */
 export function cutBounded(): CampaignProperty {
   return property(
     marketCase().filter(({ cut }) => cut !== null),
@@ -77,7 +80,7 @@ export function cutBounded(): CampaignProperty {
   );
 }
 
-/** @returns nobody pays above its limit or sells below it, nobody is left who agrees, no price allows more */
+/** No member pays above its limit or sells below it, no willing pair is left, and no other price allows more trade. */
 export function auctionRational(): CampaignProperty {
   return property(auctionCase(), ({ input, permuted, preferences }) => {
     const [cleared, again] = [clear(input), clear(permuted)];
@@ -91,7 +94,7 @@ export function auctionRational(): CampaignProperty {
   });
 }
 
-/** @returns what trades and feed-in claim of a fuel is never more than there was */
+/** Trades and feed-in never claim more of a fuel than was generated. */
 export function claimsOnce(): CampaignProperty {
   return property(settledCase(), (street) => {
     const { outcome } = traded(street, street.input);

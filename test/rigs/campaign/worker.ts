@@ -1,4 +1,4 @@
-/** A worker process: runs the chunks it is sent, one after the other, until its parent lets it go. */
+/** A worker process that runs the chunks it receives in order, until its parent disconnects. */
 import { type Chunk, runChunk } from "./chunk.ts";
 
 process.on("message", (chunk: Chunk) => {

@@ -1,4 +1,4 @@
-/** What both scenarios share: a street with a watch on it, what is measured on the way, and the checks at the end. */
+/** The parts that all scenarios share: a watched street, the measurements during the run, and the final checks. */
 
 import { pause } from "../../../agent/cli/terminal/terminal.ts";
 import type { Roster } from "../../../agent/core/membership/roster.ts";
@@ -17,9 +17,9 @@ import { type ProcessFigures, processFigures } from "./processFigures.ts";
 import { edso } from "./program.ts";
 import { type ChaosReport, type Check, faultCheck, type GatewayFigures } from "./report.ts";
 
-/** How long the gateways may take to answer after their first start, in ms each. */
+/** The time allowed for each gateway to answer after its first start. */
 const START_LIMIT_MS = 20_000;
-/** A gateway that ends without being asked is started again after this pause in ms, so many times. */
+/** After an unexpected exit, a gateway is restarted after `pauseMs`, at most `most` times. */
 const RESCUE = { pauseMs: 1_000, most: 5 } as const;
 
 /** Owns one street from its first start to its last check. */
@@ -36,7 +36,7 @@ export class ChaosRun {
   #toldHeight: number;
   #isEnding = false;
 
-  /** @param options of the run @param street laid out @param signal ends it early @param note takes a line of progress */
+  /** `signal` aborts the run, and `note` receives progress lines. */
   constructor(options: ChaosOptions, street: ChaosStreet, signal: AbortSignal, note: (text: string) => void) {
     this.options = options;
     this.street = street;
@@ -52,18 +52,13 @@ export class ChaosRun {
     return this.options.intervalSeconds * 1000;
   }
 
-  /** @param text one line of progress */
+  /** Prints a progress line with the elapsed time. */
   note(text: string): void {
     const seconds = ((performance.now() - this.#startedMs) / 1000).toFixed(1);
     this.#note(`${seconds.padStart(6)} s  ${text}`);
   }
 
-  /**
-   * Starts the street and waits until it has a block.
-   *
-   * @param gateways who is started; by default all
-   * @throws Error when it does not
-   */
+  /** Starts the given gateways, by default all, and waits for a block. @throws Error when none is committed */
   async begin(gateways: readonly GatewayProcess[] = this.street.gateways): Promise<void> {
     this.note(`data in ${this.street.laidOut.dataDir}`);
     for (const gateway of gateways) gateway.start();
@@ -84,12 +79,12 @@ export class ChaosRun {
     this.note("the street is up");
   }
 
-  /** Notes what the processes hold of which that is not known yet. */
+  /** Records the initial resource use of each process for which it is not yet known. */
   noteFigures(): void {
     this.#begin = this.street.gateways.map(({ pid }, index) => this.#begin[index] ?? processFigures(pid));
   }
 
-  /** @param gateway killed without warning; null for all */
+  /** Sends SIGKILL to a gateway, or to all gateways if it is null. */
   async kill(gateway: GatewayProcess | null): Promise<void> {
     this.note(`kill -9 ${gateway === null ? "all" : gateway.name}`);
     this.#counts.kills += gateway === null ? this.street.gateways.length : 1;
@@ -97,18 +92,14 @@ export class ChaosRun {
     await (gateway === null ? this.street.killAll() : gateway.kill());
   }
 
-  /** @param durationMs to wait, unless the run is ended */
+  /** Waits for the given time, or until the run is aborted. */
   pause(durationMs: number): Promise<void> {
     return pause(Math.max(0, durationMs), this.signal);
   }
 
   /**
-   * Looks at the running street, stops it, and judges what it left.
-   *
-   * @param scenario for the report
-   * @param times measured on the way
-   * @param more checks made on the way
-   * @returns the report
+   * Checks the running street, stops it, checks its files, and returns the report. `times` and `more` are the
+   * scenario's own measurements and checks.
    */
   async end(
     scenario: ChaosReport["scenario"],
@@ -209,7 +200,7 @@ export class ChaosRun {
     ];
   }
 
-  /** @returns who takes part */
+  /** Returns the roster of the genesis. */
   async roster(): Promise<Roster> {
     const [first] = this.street.gateways;
     return (await streetAt(first?.place.directory ?? "")).roster;
@@ -262,7 +253,10 @@ export class ChaosRun {
     return checks;
   }
 
-  /** As a service manager would, so that one fault does not hide the next; the end itself stays a fault. */
+  /**
+   * Restarts the gateway as a service manager would, so that one fault does not hide the next. The exit still counts as
+   * a fault.
+   */
   #onUnaskedEnd(end: UnaskedEnd): void {
     this.#unaskedEnds.push(end);
     this.note(

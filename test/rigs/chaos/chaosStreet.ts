@@ -1,4 +1,4 @@
-/** A street of real processes on simulated meters, whose gateways may be killed and started at will. */
+/** A street of real processes with simulated meters. Its gateways can be killed and started at any time. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { gatewayConfig, layOutStreet, type Street } from "../../../agent/cli/demo/setup.ts";
@@ -11,18 +11,18 @@ import { type History, writeHistory } from "./history.ts";
 import type { ChaosOptions } from "./options.ts";
 import { DEPENDENCIES, startHouseholdLine } from "./simulatedMeters.ts";
 
-/** How long an orderly stop may take in ms. */
+/** The time allowed for a clean stop. */
 const STOP_LIMIT_MS = 10_000;
 
-/** Owns the lines and the processes. */
+/** Owns the simulated buses and the processes. */
 export class ChaosStreet {
   readonly laidOut: Street;
   readonly gateways: readonly GatewayProcess[];
-  /** What its ledgers hold before the first start; null for nothing. */
+  /** What the ledgers contain before the first start, or null if they are empty. */
   readonly history: History | null;
   readonly #lines: readonly SimulatedLine[];
 
-  /** Hears of ends that nobody asked for. */
+  /** Called when a gateway exits unexpectedly. */
   onUnaskedEnd: (end: UnaskedEnd) => void = () => {};
 
   private constructor(laidOut: Street, lines: readonly SimulatedLine[], history: History | null) {
@@ -32,12 +32,7 @@ export class ChaosStreet {
     this.gateways = laidOut.places.map((place) => new GatewayProcess(place, (end) => this.onUnaskedEnd(end)));
   }
 
-  /**
-   * @param options of the run
-   * @param signal ends it early
-   * @param note takes a line of progress
-   * @returns the street; nothing runs but its meters
-   */
+  /** Sets up the street and starts only its meters. `signal` aborts the setup, and `note` receives progress lines. */
   static async layOut(
     options: ChaosOptions,
     signal: AbortSignal,
@@ -52,7 +47,8 @@ export class ChaosStreet {
       plan: DEFAULT_STREET,
       dataDir,
     } as const;
-    // With a history the first interval lies that many intervals back, without one just ahead of the first start.
+    // With a history, the first interval lies that many intervals in the past. Without one, it begins just after the
+    // first start.
     const ahead = blocksPrepared === 0 ? [] : [-blocksPrepared * intervalSeconds * 1000];
     const laidOut = await layOutStreet(wanted, DEPENDENCIES, ...ahead);
     const history =
@@ -70,17 +66,17 @@ export class ChaosStreet {
     return new ChaosStreet(laidOut, lines, history);
   }
 
-  /** Starts all that are down, at the same instant. */
+  /** Starts all stopped gateways at the same instant. */
   startAll(): void {
     for (const gateway of this.gateways) gateway.start();
   }
 
-  /** `kill -9` to all that run, at the same instant. */
+  /** Sends SIGKILL to all running gateways at the same instant. */
   async killAll(): Promise<void> {
     await Promise.all(this.gateways.map((gateway) => gateway.kill()));
   }
 
-  /** @returns the names of those that did not stop in order */
+  /** Stops all gateways, and returns the names of those that did not stop cleanly. */
   async stopAll(): Promise<readonly string[]> {
     const ends = await Promise.all(
       this.gateways.map(async (gateway) => ({
@@ -91,7 +87,7 @@ export class ChaosStreet {
     return ends.filter(({ end }) => end !== null && end.exitCode !== 0).map(({ name }) => name);
   }
 
-  /** Ends the meters, and whatever still runs. */
+  /** Stops the meters and any remaining processes. */
   async close(): Promise<void> {
     await this.killAll();
     await Promise.allSettled(this.#lines.map((line) => line.stop()));

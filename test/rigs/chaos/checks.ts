@@ -4,9 +4,9 @@ import { IN_TIME_INTERVALS, type IntervalFigures } from "./judgeIntervals.ts";
 import type { ProcessFigures } from "./processFigures.ts";
 import { type Check, faultCheck, type GatewayFigures } from "./report.ts";
 
-/** Least share of intervals committed in time. @source requirement */
+/** The smallest share of intervals that must be committed in time. @source requirement */
 const IN_TIME_SHARE = 0.8;
-/** What a process may hold more at the end than at the beginning. */
+/** The growth allowed to a process between the beginning and the end of a run. */
 const GROWTH = { residentMiB: 150, descriptors: 32 } as const;
 
 /** Returns true when every gateway answers and takes part as a voter. */

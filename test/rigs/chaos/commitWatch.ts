@@ -1,4 +1,4 @@
-/** What the gateways tell over their local API while they come and go: who committed what, and when. */
+/** Records which gateway committed which block and when, as reported by the local APIs across restarts. */
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
 import { pause } from "../../../agent/cli/terminal/terminal.ts";
@@ -6,21 +6,21 @@ import type { Hash } from "../../../agent/core/hash.ts";
 import { type Height, height as heightOf } from "../../../agent/core/units.ts";
 import type { GatewayProcess } from "./gatewayProcess.ts";
 
-/** Pause in ms before a stream that ended is opened again. */
+/** The delay before a closed stream is reopened. */
 const RECONNECT_MS = 200;
-/** Pause in ms between two questions to the same gateway. */
+/** The delay between two requests to the same gateway. */
 const POLL_MS = 200;
 
-/** One commit as one gateway told it. */
+/** A commit as one gateway reported it. */
 export type ToldCommit = {
   readonly gateway: string;
   readonly height: Height;
   readonly blockHash: Hash;
-  /** Unix ms at which it was heard. */
+  /** The Unix time at which the report arrived. */
   readonly heardAtMs: number;
 };
 
-/** Owns one stream of commits per gateway, across all of its lives. */
+/** Owns one stream of commits for each gateway, across all of its restarts. */
 export class CommitWatch {
   readonly #gateways: readonly GatewayProcess[];
   readonly #onCommit: (commit: ToldCommit) => void;
@@ -30,9 +30,8 @@ export class CommitWatch {
   readonly #told: ToldCommit[] = [];
 
   /**
-   * @param gateways asked
-   * @param onCommit hears of each commit
-   * @param known heights of their ledgers before the first start, by name; nothing is told of what lies below
+   * `known` has the height of each ledger before the first start, by name. Commits up to that height are not passed to
+   * `onCommit`.
    */
   constructor(
     gateways: readonly GatewayProcess[],
@@ -49,22 +48,22 @@ export class CommitWatch {
     for (const gateway of this.#gateways) void this.#follow(gateway);
   }
 
-  /** Ends the streams. */
+  /** Closes the streams. */
   stop(): void {
     this.#aborter.abort();
   }
 
-  /** Every commit heard, in order of hearing. */
+  /** Every reported commit, in order of arrival. */
   get told(): readonly ToldCommit[] {
     return this.#told;
   }
 
-  /** @returns the highest height told by anyone, or known before; else 0 */
+  /** Returns the greatest height that any gateway has reported or started with, or 0. */
   highest(): number {
     return Math.max(0, ...this.#gateways.map(({ name }) => this.heightOf(name)));
   }
 
-  /** @param gateway its name @returns the highest height it told, or known before; else 0 */
+  /** Returns the greatest height that the named gateway has reported or started with, or 0. */
   heightOf(gateway: string): number {
     return this.#heads.get(gateway)?.height ?? this.#known.get(gateway) ?? 0;
   }
@@ -77,7 +76,7 @@ export class CommitWatch {
         const after = heightOf(this.heightOf(gateway.name));
         for await (const commit of client.commits({ after, signal })) this.#note(gateway.name, commit);
       } catch {
-        // It is down, or was killed while it told: it is asked again.
+        // The gateway is down or was killed during the stream, so the loop reconnects.
       }
       await pause(RECONNECT_MS, signal);
     }
@@ -91,7 +90,7 @@ export class CommitWatch {
   }
 }
 
-/** @param gateway asked once @returns what it says; null when it does not answer */
+/** Requests a gateway's status once. Returns null if it does not answer. */
 export async function statusOf(gateway: GatewayProcess): Promise<StatusView | null> {
   return agentClient(gateway.place.socketPath, { timeoutMs: 2_000 })
     .status()
@@ -99,13 +98,8 @@ export async function statusOf(gateway: GatewayProcess): Promise<StatusView | nu
 }
 
 /**
- * Asks all gateways again and again.
- *
- * @param gateways asked
- * @param holds of their answers, null for none
- * @param limitMs when to give up
- * @param signal ends the wait
- * @returns ms until it held, and the answers; `afterMs` null when it never did
+ * Polls the gateways until `holds` accepts their statuses. A status is null if the gateway does not answer. Returns the
+ * last statuses and the elapsed time, which is null if `limitMs` ran out.
  */
 export async function untilStatuses(
   gateways: readonly GatewayProcess[],

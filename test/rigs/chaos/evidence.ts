@@ -1,4 +1,4 @@
-/** What the stopped gateways left on disk: every block of each ledger, and every reading each outbox was given. */
+/** Reads what the stopped gateways left on disk: every block of each ledger, and every reading added to each outbox. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { decodeJournal } from "../../../agent/adapters/journal/journalFormat.ts";
@@ -16,11 +16,11 @@ import {
 } from "../../../agent/core/metering/reading.ts";
 import { type Height, height as heightOf } from "../../../agent/core/units.ts";
 
-/** A reading, wherever it was found. */
+/** A reading from a block or an outbox. */
 export type FoundReading = {
   readonly member: string;
   readonly kind: Reading["content"]["kind"];
-  /** First and last interval; the same but for a spanning reading. */
+  /** The first and last interval. They differ only for a catch-up reading. */
   readonly from: number;
   readonly interval: number;
   readonly sequence: number;
@@ -34,30 +34,30 @@ export type FoundBlock = {
   readonly parentHash: Hash;
   readonly from: number;
   readonly to: number;
-  /** In the order of the block: of its own intervals, and late ones. */
+  /** The readings of the block's own intervals and the late readings, each in block order. */
   readonly readings: readonly FoundReading[];
   readonly late: readonly FoundReading[];
 };
 
-/** What an outbox was given since its file was written; a rewritten file knows only what it kept. */
+/** The readings added to an outbox since its file was written. A rewritten file has only the readings that it kept. */
 export type FoundOutbox = {
   readonly boots: number;
   readonly nextSequence: number;
   readonly isRewritten: boolean;
   readonly readings: readonly FoundReading[];
-  /** Sequences that it was told are in a block. */
+  /** The sequence numbers that the outbox has released as being in a block. */
   readonly released: ReadonlySet<number>;
 };
 
-/** One gateway's. */
+/** The ledger and outbox of one gateway. */
 export type Evidence = {
   readonly name: string;
-  /** By height from 1. */
+  /** The blocks in order of height, starting at 1. */
   readonly chain: readonly FoundBlock[];
   readonly outbox: FoundOutbox;
 };
 
-/** @param name of a gateway that is stopped @param directory its data @returns what it left @throws Error, StoreError, when it cannot be read */
+/** Reads the data directory of a stopped gateway. @throws Error or StoreError when it is unreadable */
 export async function readEvidence(name: string, directory: string): Promise<Evidence> {
   return {
     name,

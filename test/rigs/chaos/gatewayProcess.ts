@@ -1,4 +1,4 @@
-/** One gateway's process: started, killed without warning, started again; what it writes goes to one file. */
+/** Starts, kills and restarts one gateway's process. All its output goes to one file. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, fstatSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,17 +7,17 @@ import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
 import { EXIT_WITH_PARENT } from "../../../agent/cli/terminal/parentWatch.ts";
 import { PROGRAM } from "./program.ts";
 
-/** Where a gateway's lines go, in its directory. */
+/** The name of the log file in a gateway's directory. */
 export const LOG_FILE = "log.jsonl";
-/** Lines that explain an end nobody asked for. */
+/** The number of log lines shown for an unexpected exit. */
 const TAIL_LINES = 12;
-/** Variables that would override the gateway's file, or change the form of its log. */
+/** These variables would override the gateway's configuration file or change its log format. */
 const WITHHELD_VARIABLE = /^(EDSO_.*|JOURNAL_STREAM|NODE_OPTIONS)$/;
 
 /** How a process ended. */
 export type ProcessEnd = { readonly exitCode: number | null; readonly signal: NodeJS.Signals | null };
 
-/** An end that nobody asked for. */
+/** An unexpected exit. */
 export type UnaskedEnd = ProcessEnd & {
   readonly name: string;
   readonly livedMs: number;
@@ -37,7 +37,7 @@ export class GatewayProcess {
   #isEndAsked = false;
   #starts = 0;
 
-  /** @param command what stands for `edso` */
+  /** `command` is the command line that runs `edso`. */
   constructor(
     place: GatewayPlace,
     onUnaskedEnd: (end: UnaskedEnd) => void,
@@ -49,7 +49,7 @@ export class GatewayProcess {
     this.#onUnaskedEnd = onUnaskedEnd;
   }
 
-  /** Process id; null while it is down. */
+  /** The process id, or null while the gateway is down. */
   get pid(): number | null {
     return this.#child?.pid ?? null;
   }
@@ -58,12 +58,12 @@ export class GatewayProcess {
     return this.#starts;
   }
 
-  /** Since when this life runs, Unix ms. */
+  /** The Unix time of the latest start. */
   get startedAtMs(): number {
     return this.#startedAtMs;
   }
 
-  /** Starts it; nothing happens when it runs. */
+  /** Starts the process unless it is already running. */
   start(): void {
     if (this.#child !== null) return;
     const { directory } = this.place;
@@ -90,12 +90,12 @@ export class GatewayProcess {
     });
   }
 
-  /** `kill -9`. @returns once the process is gone */
+  /** Sends SIGKILL and waits for the process to exit. */
   async kill(): Promise<void> {
     await this.#endBy("SIGKILL");
   }
 
-  /** @param limitMs until it is killed instead @returns how it ended; null when it did not run */
+  /** Stops the process, and kills it after `limitMs`. Returns how it ended, or null if it was not running. */
   async stop(limitMs: number): Promise<ProcessEnd | null> {
     if (this.#child === null) return null;
     const killer = setTimeout(() => this.#child?.kill("SIGKILL"), limitMs);

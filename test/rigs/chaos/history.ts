@@ -1,6 +1,6 @@
 /**
- * A street that has run for a month when its processes start for the first time: written by the product's own services
- * into the data directories, with the keys, meters and journals that the processes go on with.
+ * Gives a street a month of history before its processes first start. The product's own services write it into the data
+ * directories, with the keys, meters and journals that the processes then continue to use.
  */
 
 import type { Street } from "../../../agent/cli/demo/setup.ts";
@@ -9,35 +9,36 @@ import { streetAt } from "../../support/streetAt.ts";
 import { paperMeters } from "./paperMeters.ts";
 import { PaperStreet } from "./paperStreet.ts";
 
-/** Blocks that a gateway has which was away since. */
+/** The number of blocks that the offline gateway has. */
 export const BLOCKS_BEFORE_AWAY = 3;
-/** Blocks between two lines of progress. */
+/** The number of blocks between two progress lines. */
 const PROGRESS_EVERY = 250;
-/** The street is written faster than it lives, or never comes to an end: so many times the blocks asked for. */
+/**
+ * Writing must be faster than real time, or it would never finish. It fails at this multiple of the requested blocks.
+ */
 const MOST_BLOCKS = 3;
 
-/** What is to have happened. */
+/** The history to write. */
 export type HistoryPlan = {
-  /** At least so many: the street goes on to the present instant. */
+  /** The minimum number of blocks. The history continues up to the present. */
   readonly blocks: number;
   readonly intervalSeconds: number;
 };
 
-/** What has happened. */
+/** The history that was written. */
 export type History = {
-  /** Height of each gateway's ledger, by name; the last gateway stopped after its first blocks. */
+  /** The height of each gateway's ledger, by name. The last gateway stopped after its first blocks. */
   readonly heights: ReadonlyMap<string, number>;
-  /** First interval that no block has settled. */
+  /** The first interval that no block has settled. */
   readonly nextInterval: number;
 };
 
 /**
- * @param laidOut nothing of which was ever started, its first interval far enough back
- * @param plan what is to have happened
- * @param note takes a line of progress
- * @param signal ends it early
- * @returns once every gateway has stopped in order, and the next interval is not over yet
- * @throws Error when anything goes wrong on the way
+ * Writes the history and stops every gateway cleanly. When it returns, the next interval has not ended yet.
+ *
+ * @param laidOut a street that has never been started, with its first interval far enough in the past
+ * @param note receives progress lines
+ * @throws Error when any step fails
  */
 export async function writeHistory(
   laidOut: Street,

@@ -1,16 +1,18 @@
-/** What must hold of the ledgers and outboxes of a street, whatever was done to its gateways. Pure. */
+/**
+ * Pure checks of the invariants of a street's ledgers and outboxes, which must hold whatever happened to its gateways.
+ */
 import type { ToldCommit } from "./commitWatch.ts";
 import type { Evidence, FoundBlock, FoundReading } from "./evidence.ts";
 
-/** Readings that are in no block, and why that may be. */
+/** Counts the readings that are in no block, by reason. */
 export type UnsettledReadings = {
-  /** Of an interval that no block has settled yet. */
+  /** Readings of an interval that no block has settled yet. */
   readonly open: number;
-  /** Of an interval that was closed without it: it waits in the outbox for the `late` section of a block. */
+  /** Readings whose interval was closed without them. They wait in the outbox for the `late` section of a block. */
   readonly late: number;
 };
 
-/** @param all gateways @returns heights at which two of them have another block, gaps, and links that do not hold */
+/** Reports heights at which two gateways have different blocks, gaps, and broken parent links. */
 export function chainFaults(all: readonly Evidence[]): readonly string[] {
   const faults = all.flatMap(({ name, chain }) => linkFaults(name, chain));
   const highest = Math.max(0, ...all.map(({ chain }) => chain.length));
@@ -25,7 +27,7 @@ export function chainFaults(all: readonly Evidence[]): readonly string[] {
   return faults;
 }
 
-/** @param all gateways @param told commits of any life @returns commits that are not, or not so, in the ledger of who told them */
+/** Reports each commit that a gateway announced, but that is missing or different in its ledger. */
 export function takenBack(all: readonly Evidence[], told: readonly ToldCommit[]): readonly string[] {
   const chains = new Map(all.map(({ name, chain }) => [name, chain]));
   return told.flatMap(({ gateway, height, blockHash }) => {
@@ -35,9 +37,8 @@ export function takenBack(all: readonly Evidence[], told: readonly ToldCommit[])
 }
 
 /**
- * @param all gateways
- * @param memberOf their member ids by name
- * @returns readings doubled, altered, out of order, or gone from the outbox without being in a block
+ * Reports readings that are duplicated, altered, out of order, or gone from the outbox without being in a block.
+ * `memberOf` maps gateway names to member ids.
  */
 export function readingFaults(
   all: readonly Evidence[],
@@ -53,7 +54,7 @@ export function readingFaults(
   });
 }
 
-/** @param all gateways @returns readings in outboxes that are in no block */
+/** Counts the readings in the outboxes that are in no block. */
 export function unsettledReadings(all: readonly Evidence[]): UnsettledReadings {
   const chain = longestChain(all);
   const settled = new Set(chain.flatMap(({ readings, late }) => [...readings, ...late].map(({ id }) => id)));
@@ -65,7 +66,7 @@ export function unsettledReadings(all: readonly Evidence[]): UnsettledReadings {
   return { open: waiting.length - late, late };
 }
 
-/** @param all gateways @returns the chain that reaches furthest */
+/** Returns the longest chain of all gateways. */
 export function longestChain(all: readonly Evidence[]): readonly FoundBlock[] {
   return all.reduce<readonly FoundBlock[]>(
     (longest, { chain }) => (chain.length > longest.length ? chain : longest),
@@ -102,7 +103,7 @@ function memberFaults(
       faults.push(`sequence ${sequence} in a block is not what the outbox was given`);
   }
   for (const sequence of outbox.released) {
-    // One that says that nothing was measured leaves when its interval is closed, with it or without.
+    // A reading of the kind "missing" leaves the outbox when its interval is closed, even if no block contains it.
     const mayBeLeftOut = given.get(sequence)?.kind === "missing";
     if (!inBlocks.has(sequence) && !mayBeLeftOut)
       faults.push(`sequence ${sequence} left the outbox and is in no block: lost`);
@@ -121,7 +122,7 @@ function orderFaults(inTime: readonly FoundReading[]): readonly string[] {
   });
 }
 
-/** No interval's energy is in two readings, in time or late. */
+/** Checks that no interval's energy is in two readings, whether on time or late. */
 function doubleFaults(settled: readonly FoundReading[]): readonly string[] {
   const withEnergy = settled.filter(({ kind }) => kind !== "missing");
   const byTime = [...withEnergy].sort((left, right) => left.from - right.from);

@@ -1,32 +1,32 @@
-/** Which intervals were committed soon after they had ended. Pure. */
+/** A pure calculation of which intervals were committed soon after they ended. */
 import type { FoundBlock } from "./evidence.ts";
 
-/** Intervals within which a commit is in time. @source requirement: ≥ 80 % within three intervals */
+/** A commit is in time if it comes within this many intervals. @source requirement: ≥ 80 % within three intervals */
 export const IN_TIME_INTERVALS = 3;
 
-/** What became of the intervals. */
+/** Statistics on the commit times of the intervals. */
 export type IntervalFigures = {
-  /** Those that had ended early enough to be judged. */
+  /** The number of intervals that ended early enough to be counted. */
   readonly judged: number;
   readonly inTime: number;
-  /** Longest time in ms from the end of an interval to its commit; null when none was committed. */
+  /** The longest time from the end of an interval to its commit, or null if none was committed. */
   readonly longestMs: number | null;
-  /** Most intervals that one block settled. */
+  /** The largest number of intervals that one block settled. */
   readonly mostPerBlock: number;
 };
 
-/** What the intervals are judged by. */
+/** The input of the calculation. */
 export type IntervalFacts = {
   readonly chain: readonly FoundBlock[];
-  /** When the first gateway told each height, Unix ms. */
+  /** The Unix time at which each height was first reported. */
   readonly heardAtMs: ReadonlyMap<number, number>;
   readonly intervalMs: number;
   readonly firstInterval: number;
-  /** When watching ended, Unix ms. */
+  /** The Unix time at which the observation ended. */
   readonly untilMs: number;
 };
 
-/** @param facts of a run @returns the share of intervals in time, of those that ended three intervals before the end */
+/** Counts the intervals committed in time, among those that ended three intervals before the end of the run. */
 export function intervalFigures(facts: IntervalFacts): IntervalFigures {
   const { chain, heardAtMs, intervalMs, firstInterval, untilMs } = facts;
   const graceMs = IN_TIME_INTERVALS * intervalMs;

@@ -1,11 +1,14 @@
-/** Gateways are killed one after another, two at most at a time, and now and then all at once; then there is quiet. */
+/**
+ * Kills gateways one after another, with at most two down at a time, and occasionally all at once. A quiet period
+ * follows.
+ */
 import type { ChaosRun } from "./chaosRun.ts";
 import { type Outage, planOutages } from "./outages.ts";
 import type { ChaosReport } from "./report.ts";
 
 type Event = { readonly atMs: number; readonly kind: "kill" | "start"; readonly gateway: number | null };
 
-/** @param run laid out @returns the report */
+/** Runs the scenario on a street that is set up, and returns the report. */
 export async function runKills(run: ChaosRun): Promise<ChaosReport> {
   const { gateways, minutes, seed, downMost, allAtOnce, quietSeconds } = run.options;
   const durationMs = Math.round(minutes * 60_000);
@@ -27,7 +30,9 @@ export async function runKills(run: ChaosRun): Promise<ChaosReport> {
   return run.end("kills", {}, []);
 }
 
-/** Kill and start of one outage are two events; whoever was to start with all of them is started once. */
+/**
+ * Turns each outage into a kill and a start. A gateway that is due to start together with all others is started once.
+ */
 function eventsOf(outages: readonly Outage[]): readonly Event[] {
   return outages
     .flatMap(({ atMs, upAtMs, gateway }): readonly Event[] => [
@@ -37,7 +42,7 @@ function eventsOf(outages: readonly Outage[]): readonly Event[] {
     .sort((left, right) => left.atMs - right.atMs || rank(left) - rank(right));
 }
 
-/** At one instant a kill comes before the start it belongs to, and all are started before one that is up then. */
+/** Orders simultaneous events: kills first, then the start of all gateways, then starts of single gateways. */
 function rank({ kind, gateway }: Event): number {
   if (kind === "kill") return 0;
   return gateway === null ? 1 : 2;

@@ -1,25 +1,24 @@
-/** What the gateways complained of, counted: the first thing to look at when a check failed. */
+/** Counts the warnings and errors in the gateways' logs. Read these first when a check fails. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { LOG_FILE } from "./gatewayProcess.ts";
 
-/** Most kinds of complaint that are told. */
+/** The largest number of kinds that are reported. */
 const MAX_KINDS = 40;
 
 type LoggingGateway = { readonly name: string; readonly directory: string };
 
-/** One kind of complaint. */
+/** One kind of warning or error. */
 export type Complaint = {
-  /** Event, and code when there is one. */
+  /** The event name, and the code if there is one. */
   readonly what: string;
   readonly count: number;
-  /** Names of the gateways that wrote it. */
+  /** The names of the gateways that logged it. */
   readonly gateways: readonly string[];
 };
 
 /**
- * @param places name and directory of each gateway
- * @returns warnings and errors of all lives, most frequent first; what is no event is one too
+ * Returns the warnings and errors of all starts, the most frequent first. A line that is not a log event also counts.
  */
 export function complaints(places: readonly LoggingGateway[]): readonly Complaint[] {
   const found = new Map<string, { count: number; readonly gateways: Set<string> }>();
@@ -39,7 +38,10 @@ export function complaints(places: readonly LoggingGateway[]): readonly Complain
     .slice(0, MAX_KINDS);
 }
 
-/** @returns the line of each ledger that was set aside: neighbours heal that, so no other check sees it */
+/**
+ * Returns the log line of each ledger that was moved aside as damaged. Neighbours restore such a ledger, so no other
+ * check detects it.
+ */
 export function damagedLedgers(places: readonly LoggingGateway[]): readonly string[] {
   return places.flatMap(({ name, directory }) =>
     linesOf(join(directory, LOG_FILE))

@@ -1,6 +1,6 @@
 /**
- * A street that has run for a month, and a gateway that was away for all of it but three blocks: started at the same
- * instant as the others behind one address, or alone beside them.
+ * A street has run for a month, and one gateway has been offline since the third block. That gateway starts either at
+ * the same instant as the others behind one address, or alone while they are running.
  */
 import type { ChaosRun } from "./chaosRun.ts";
 import type { GatewayProcess } from "./gatewayProcess.ts";
@@ -8,14 +8,14 @@ import type { ChaosReport } from "./report.ts";
 import { checksOf, measure, type Times } from "./times.ts";
 import { hasVoted } from "./votedIn.ts";
 
-/** Longest wait in ms for what is measured: thousands of blocks are recomputed. */
+/** The time limit for a measurement. It is long because thousands of blocks are recomputed. */
 const MONTH_LIMIT_MS = 1_200_000;
-/** Blocks that the others build before the one that was away is started alone. */
+/** The number of blocks that the others build before the offline gateway is started alone. */
 const BLOCKS_BEFORE_ALONE = 3;
-/** Quiet before the last look, in ms. */
+/** The quiet period before the final checks. */
 const QUIET_MS = 10_000;
 
-/** @param run laid out with a history, nothing started @returns the report */
+/** Runs the scenario on a street that has a history and has not been started, and returns the report. */
 export async function runMonth(run: ChaosRun): Promise<ChaosReport> {
   const { gateways } = run.street;
   const away = gateways.at(-1);
@@ -42,7 +42,10 @@ export async function runMonth(run: ChaosRun): Promise<ChaosReport> {
   return run.end("month", times, checksOf(times));
 }
 
-/** All are started at the same instant: until anyone has a new block, and until those that had the month have it. */
+/**
+ * Starts the gateways at the same instant. Measures the time until one of `others` has a new block, and until all of
+ * them have it.
+ */
 async function startAndAgree(
   run: ChaosRun,
   times: Times,
@@ -62,7 +65,7 @@ async function startAndAgree(
   await Promise.all([run.begin(started), agreed()]);
 }
 
-/** Until the one that was away has every block, and until it counts again. */
+/** Measures the time until the offline gateway has every block, and until its vote is in a certificate. */
 async function comeBack(run: ChaosRun, times: Times, away: GatewayProcess, startedMs: number): Promise<void> {
   const { watch } = run;
   const had = watch.heightOf(away.name);

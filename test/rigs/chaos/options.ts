@@ -1,47 +1,45 @@
-/** What `npm run rig -- chaos` is asked for. */
+/** The command-line options of `npm run rig -- chaos`. */
 import { allowedIntervalSeconds } from "../../../agent/cli/demo/street.ts";
 import { drawnSeed, IGNORE_TIMING, parseFlags, positive, UsageError, whole } from "../rig.ts";
 
-/** Settings of one run. */
 export type ChaosOptions = {
   readonly gateways: number;
   readonly minutes: number;
   readonly seed: string;
   readonly intervalSeconds: number;
-  /** Most gateways that are killed and not yet started again. */
+  /** The largest number of gateways that may be down at the same time. */
   readonly downMost: number;
-  /** How often all are killed at once and started again at the same instant. */
+  /** How often all gateways are killed and restarted at the same instant. */
   readonly allAtOnce: number;
-  /** Instead of ten minutes of kills: all started together, and one that was away. */
+  /** Replaces the ten minutes of kills with a restart of all gateways and the return of one that was offline. */
   readonly isRestartTogether: boolean;
-  /** Blocks that the others build while one is away. */
+  /** The number of blocks that the others build while one gateway is offline. */
   readonly blocksAway: number;
-  /** Instead of both: blocks that the street has when it first starts, and one gateway has not; 0 for none. */
+  /** If above 0, selects the third scenario. The street starts with this many blocks, which one gateway lacks. */
   readonly blocksPrepared: number;
-  /** That gateway is started when the others are running, not with them. */
+  /** Starts that gateway after the others are running, instead of together with them. */
   readonly isAwayAlone: boolean;
   /** How long the street runs undisturbed between the last kill and the checks. */
   readonly quietSeconds: number;
   /** False when a slow street must not fail the run. */
   readonly isTimed: boolean;
   readonly isJson: boolean;
-  /** Null for a temporary directory, which is removed when every check passed. */
+  /** Null selects a temporary directory, which is removed if every check passes. */
   readonly dataDir: string | null;
 };
 
-/** How it is called. */
 export const USAGE = `npm run rig -- chaos [--gateways 7] [--minutes 10] [--seed TEXT] [--interval-seconds 5] [--down-most 2] [--all-at-once 3] [--quiet-seconds 30] [--ignore-timing] [--json] [--data DIR]
 npm run rig -- chaos --restart-together [--blocks-away 60] [--month | --blocks-prepared N] [--away-alone] […]`;
 
-/** 31 days of quarters of an hour. */
+/** The number of quarter-hours in 31 days. */
 const BLOCKS_OF_A_MONTH = 2_976;
-/** Fewest and most blocks that are prepared: a gateway that was away has the first three. */
+/** The range of the number of prepared blocks. The offline gateway has the first three. */
 const PREPARED = { min: 10, max: 20_000 } as const;
 
-/** Intervals of the second scenario are short, so that many blocks need little time. */
+/** The second scenario uses short intervals, so that many blocks take little time. */
 const DEFAULT_INTERVAL_SECONDS = { kills: "5", together: "2" } as const;
 
-/** @param argv the arguments alone @returns the settings @throws UsageError */
+/** Parses the arguments after the script's name. @throws UsageError */
 export function readChaosOptions(argv: readonly string[]): ChaosOptions {
   const values = parse(argv);
   const isRestartTogether = values["restart-together"] === true;

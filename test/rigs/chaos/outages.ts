@@ -1,23 +1,26 @@
-/** When which gateway is killed and started again: drawn from the seed before the run, so that a run can be repeated. */
+/**
+ * Plans when each gateway is killed and restarted. The plan is drawn from the seed in advance, so that a run can be
+ * repeated.
+ */
 import { drawHash } from "../../../agent/cli/demo/street.ts";
 import { between, type Random, seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 
-/** Pause between two kills in ms. */
+/** The time between two kills. */
 const KILL_EVERY_MS = { least: 5_000, most: 10_000 } as const;
-/** How long a killed gateway stays down in ms. */
+/** How long a killed gateway stays down. */
 const DOWN_MS = { least: 0, most: 8_000 } as const;
-/** How far the moment at which all are killed is drawn around its place, as a share of the pause between two. */
+/** The jitter of a kill of all gateways, as a share of the time between two such kills. */
 const ALL_JITTER_SHARE = 0.2;
 
-/** One kill, and when what it killed is started again; ms since the street is up. */
+/** A kill and the following restart. Times count from the moment when the street is up. */
 export type Outage = {
   readonly atMs: number;
   readonly upAtMs: number;
-  /** Place in the street; null for all of them. */
+  /** The gateway's index in the street, or null for all gateways. */
   readonly gateway: number | null;
 };
 
-/** What a plan is drawn for. */
+/** The parameters of a plan. */
 export type OutagePlan = {
   readonly gateways: number;
   readonly durationMs: number;
@@ -27,9 +30,8 @@ export type OutagePlan = {
 };
 
 /**
- * @param plan how many, how long, and the seed
- * @returns the outages in order of their kills; no kill after the duration, never more than `downMost` down but
- *   when all are, and nobody is killed while it is down
+ * Returns the outages in the order of their kills. No kill comes after the duration or hits a gateway that is down. At
+ * most `downMost` gateways are down at a time, except when all are killed.
  */
 export function planOutages(plan: OutagePlan): readonly Outage[] {
   const random = seededRandom(Number.parseInt(drawHash(plan.seed, "chaos/outages").slice(0, 8), 16));
@@ -59,7 +61,7 @@ export function planOutages(plan: OutagePlan): readonly Outage[] {
   return outages;
 }
 
-/** Spread over the run, each somewhere around its place. */
+/** Spreads the kills of all gateways evenly over the run, with jitter. */
 function drawAllAt({ allAtOnce, durationMs }: OutagePlan, random: Random): number[] {
   const stepMs = durationMs / (allAtOnce + 1);
   return Array.from({ length: allAtOnce }, (_, index) =>
@@ -67,7 +69,7 @@ function drawAllAt({ allAtOnce, durationMs }: OutagePlan, random: Random): numbe
   );
 }
 
-/** Whoever is down when all are killed is started with them. */
+/** A gateway that is down when all are killed restarts together with the others. */
 function cutShort(outages: readonly Outage[], all: Outage): readonly Outage[] {
   return outages.map((outage) => (outage.upAtMs > all.atMs ? { ...outage, upAtMs: all.upAtMs } : outage));
 }

@@ -1,6 +1,6 @@
 /**
- * One gateway without network and timers of its own: the product's services between its real key files, its real
- * journals and its real ledger, moved from one interval to the next by whoever holds it.
+ * A gateway without its own network or timers. It runs the product's services on real key files, journals and a real
+ * ledger, and its caller advances it from one interval to the next.
  */
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
@@ -40,19 +40,19 @@ import { type OwnVotes, ownVotes } from "../../../agent/services/voting/ownVotes
 import { VotingRight } from "../../../agent/services/voting/votingRight.ts";
 import { memoryFrames } from "../../support/memoryFrames.ts";
 
-/** What all gateways of a street have in common on paper: nothing gets lost between them. */
+/** The objects that all gateways of the street share, so that no message between them is lost. */
 export type PaperWorld = {
   readonly context: LedgerContext;
   readonly clock: Clock;
   readonly readingPool: ReadingPool;
   readonly transactionPool: TransactionPool;
-  /** @returns the meters of a gateway, in the order of its enrolment */
+  /** Returns a gateway's meters in the order of its enrolment. */
   readonly metersOf: (place: GatewayPlace) => readonly MeteredMeter[];
-  /** Hears of everything that must not be. */
+  /** Called for every unexpected error. */
   readonly onFault: (error: unknown) => void;
 };
 
-/** What a data directory holds, as a start opens it. */
+/** The contents of a data directory, opened as at a start. */
 type Disk = {
   readonly store: LedgerStore;
   readonly voteJournal: VoteJournal;
@@ -60,9 +60,9 @@ type Disk = {
   readonly transactionOutbox: Outbox;
 };
 
-/** As the product opens it: few own transactions wait at a time. */
+/** The same limits as in the product. Few of a gateway's own transactions are pending at a time. */
 const TRANSACTION_OUTBOX = { capacityBytes: 262_144, maxPending: 64 };
-/** What its last commit set off may still be on its way to the disk, in ms. */
+/** The time allowed for the writes that follow the last commit to reach the disk. */
 const QUIET_MS = 500;
 
 /** Owns one data directory until it is closed. */
@@ -118,7 +118,7 @@ export class PaperGateway {
     this.#late = new LateReadings({ ...own, readingsOf: () => own.readings });
   }
 
-  /** @param world it lives in @param place laid out, never started @returns the gateway after its first start */
+  /** Starts a gateway for the first time in its prepared directory. */
   static async start(world: PaperWorld, place: GatewayPlace): Promise<PaperGateway> {
     const { directory } = place;
     const signer = openSigner((await loadKeys(join(directory, "keys"))).ledger);
@@ -140,7 +140,11 @@ export class PaperGateway {
     this.#metering.start();
   }
 
-  /** @param vote to sign @param basis of a COMMIT @returns it, durable in the journal @throws Error when it may not vote so */
+  /**
+   * Signs a vote, and returns it once it is durable in the journal. `basis` is for a COMMIT.
+   *
+   * @throws Error when the gateway may not cast this vote
+   */
   async vote<Vote extends UnsignedMessage>(vote: Vote, basis: CommitBasis | null = null) {
     if (!this.#votingRight.isVoter) throw new Error(`${this.self.name} does not vote`);
     const signed = await this.#votes.once(vote, basis);
@@ -148,7 +152,7 @@ export class PaperGateway {
     return signed as Extract<Message, { kind: Vote["kind"] }>;
   }
 
-  /** An orderly stop: nothing of it runs afterwards, and its ledger is noted as sound. */
+  /** Stops all services cleanly, and marks the ledger as verified. */
   async stop(): Promise<void> {
     this.#metering.stop();
     this.#late.stop();
@@ -161,7 +165,7 @@ export class PaperGateway {
   }
 }
 
-/** On paper nothing goes wrong: an error that is logged is a fault. */
+/** Returns a logger that treats every logged error as a fault, because nothing should fail here. */
 function faultLog(onFault: (error: unknown) => void): Logger {
   const silent = () => {};
   const error = (event: string, cause: unknown) => onFault(new Error(event, { cause }));

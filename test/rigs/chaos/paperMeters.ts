@@ -1,6 +1,6 @@
 /**
- * The meters of a household read at any instant of the past: the product's driver asks the very meters that answer on
- * the household's line, without the line between them.
+ * Reads a household's meters at any past instant. The product's driver queries the same simulated meters that answer on
+ * the household's bus, but bypasses the bus.
  */
 
 import type { HouseholdPlan } from "../../../agent/cli/demo/street.ts";
@@ -15,16 +15,16 @@ import { SimulatedMeter } from "../../../drivers/simulator/simulatedMeter.ts";
 
 /** @source Modbus Application Protocol V1.1b3, sections 6.3 and 6.4 */
 const FUNCTION_CODE = { holding: 3, input: 4 } as const;
-/** Unit, function code and byte count stand before the registers of an answer. */
+/** The unit id, function code and byte count precede the registers in a response. */
 const HEAD_BYTES = 3;
 const NEVER_FAILED = { ok: 0, timeout: 0, crc: 0, wrongUnit: 0, exception: 0, late: 0, echo: 0 } as const;
 
 /**
- * @param household whose meters are read
- * @param startedAtMs instant at which their registers begin to advance
- * @param timeLapse metered seconds per second
- * @param nowMs instant of a reading
- * @returns the meters in the order of the household's enrolment
+ * Returns the meters in the order of the household's enrolment.
+ *
+ * @param startedAtMs the instant at which the registers begin to advance
+ * @param timeLapse metered seconds per real second
+ * @param nowMs gives the instant of a reading
  */
 export function paperMeters(
   household: HouseholdPlan,

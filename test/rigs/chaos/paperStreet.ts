@@ -1,6 +1,6 @@
 /**
- * A street whose gateways agree height by height without a network: the DSO's block is built, judged and voted for by
- * the product's own code and keys, and every gateway that is there commits it to its own disk.
+ * A street whose gateways agree on each block without a network. The product's own code and keys build, validate and
+ * vote for the DSO's block, and every running gateway commits it to its own disk.
  */
 
 import type { GatewayPlace } from "../../../agent/cli/demo/setup.ts";
@@ -23,12 +23,11 @@ import { transactionPool } from "../../../agent/services/pools/transactionPool.t
 import { FakeClock } from "../../support/fakeClock.ts";
 import { PaperGateway, type PaperWorld } from "./paperGateway.ts";
 
-/** Longest wait in ms of the real clock until every reading of an interval is durable. */
+/** The real time allowed for every reading of an interval to become durable. */
 const STATE_LIMIT_MS = 30_000;
 
-/** What a street on paper is made of. */
 export type PaperStreetOptions = Pick<PaperWorld, "context"> & {
-  /** @returns the meters of a gateway at whatever instant is asked for */
+  /** Returns a gateway's meters, which show their values at the instant that `nowMs` gives. */
   readonly metersOf: (
     place: GatewayPlace,
     nowMs: PaperWorld["clock"]["nowMs"],
@@ -38,14 +37,13 @@ export type PaperStreetOptions = Pick<PaperWorld, "context"> & {
 /** A block that a quorum decided. */
 type Decided = { readonly judged: ValidatedBlock; readonly certificate: CommitCertificate };
 
-/** Owns the data directories of the gateways that are there. */
+/** Owns the data directories of the running gateways. */
 export class PaperStreet {
   readonly #world: PaperWorld;
   readonly #clock: FakeClock;
   readonly #faults: unknown[] = [];
   #present: readonly PaperGateway[] = [];
 
-  /** @param options facts and meters */
   constructor({ context, metersOf }: PaperStreetOptions) {
     const { firstInterval, intervalMs } = context.genesis;
     this.#clock = new FakeClock(intervalEndMs(firstInterval, intervalMs) - 2 * intervalMs);
@@ -60,7 +58,7 @@ export class PaperStreet {
     };
   }
 
-  /** @param places laid out, never started; starts all of them just before the first interval begins */
+  /** Starts the gateways for the first time, just before the first interval begins. */
   async start(places: readonly GatewayPlace[]): Promise<void> {
     this.#present = await Promise.all(places.map((place) => PaperGateway.start(this.#world, place)));
     await this.#clock.advance(this.#world.context.genesis.intervalMs);
@@ -70,30 +68,30 @@ export class PaperStreet {
     return this.#first.ledger.state.height;
   }
 
-  /** First interval that no block has settled. */
+  /** The first interval that no block has settled. */
   get nextInterval(): number {
     return this.#first.ledger.state.nextInterval;
   }
 
-  /** When the next interval can be settled, Unix ms. */
+  /** The Unix time at which the next interval can be settled. */
   get nextCutOffMs(): number {
     return cutOffMs(this.#world.context, this.#first.ledger.state);
   }
 
-  /** @param name of a gateway that stops in order; the others go on without it */
+  /** Stops the named gateway cleanly. The others continue without it. */
   async stop(name: string): Promise<void> {
     const leaving = this.#present.filter(({ self }) => self.name === name);
     this.#present = this.#present.filter((gateway) => !leaving.includes(gateway));
     await Promise.all(leaving.map((gateway) => gateway.stop()));
   }
 
-  /** Stops all that are there, in order. @throws Error the first thing that went wrong on the way */
+  /** Stops all running gateways cleanly. @throws Error for the first fault that occurred */
   async stopAll(): Promise<void> {
     await Promise.all(this.#present.map((gateway) => gateway.stop()));
     this.#throwFault();
   }
 
-  /** Lets one interval pass and settles it in one block. @throws Error when anything goes wrong */
+  /** Lets one interval pass and settles it in one block. @throws Error when any step fails */
   async settleNext(): Promise<void> {
     const { readingPool, transactionPool } = this.#world;
     const { nextInterval } = this.#first.ledger.state;
@@ -116,7 +114,7 @@ export class PaperStreet {
     return first;
   }
 
-  /** PROPOSAL, PREPAREs and COMMITs of all that vote, each in its journal before anybody counts it. */
+  /** Collects the PROPOSAL, PREPAREs and COMMITs of all voters. Each vote is in its journal before it is counted. */
   async #decide(): Promise<Decided> {
     const { round, dso, justification } = await this.#seat();
     const { judged, body } = this.#build(round, justification);
@@ -138,7 +136,7 @@ export class PaperStreet {
     return { judged, certificate };
   }
 
-  /** Round 0, or the first whose DSO is there: the one before is recalled by all that vote. */
+  /** Returns the first round whose DSO is running. If that is not round 0, all voters recall the previous DSO. */
   async #seat(): Promise<{ round: Round; dso: PaperGateway; justification: Justification | null }> {
     const { context, state, voters } = this.#facts();
     const order = candidates(seatingOf(context, state));

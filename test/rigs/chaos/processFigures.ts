@@ -1,15 +1,15 @@
-/** Memory and descriptors of a running process. */
+/** Reads the memory use and the number of file descriptors of a running process. */
 import { readdirSync, readFileSync } from "node:fs";
 
-/** What one process holds. */
+/** The resource use of one process. */
 export type ProcessFigures = {
   readonly residentMiB: number;
   readonly descriptors: number;
 };
 
 /**
- * @param pid of a process of this user
- * @returns what it holds; null when it is gone, or where there is no /proc
+ * Returns the resource use of a process of this user, or null if it has exited or there is no /proc.
+ *
  * @source proc_pid_status(5): VmRSS in kB; proc_pid_fd(5)
  */
 export function processFigures(pid: number | null): ProcessFigures | null {

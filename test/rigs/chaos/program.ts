@@ -1,6 +1,6 @@
 /**
- * A bundle of the run's own: gateways start again for many minutes, and whoever builds meanwhile must not change
- * what they start as.
+ * Gives the run its own copy of the program. Gateways restart for many minutes, and a concurrent build must not change
+ * what they run.
  */
 import { execFile } from "node:child_process";
 import { copyFile, rm } from "node:fs/promises";
@@ -10,12 +10,12 @@ import * as shared from "../../support/demoProcess.ts";
 
 const run = promisify(execFile);
 const ROOT = resolve(import.meta.dirname, "../../..");
-/** The files of a built program. */
+/** The file name suffixes of a built program. */
 const ENDINGS = ["", ".parts", ".bytecode"];
-/** Longest run of one command. */
+/** The time limit for one command. */
 const COMMAND_LIMIT_MS = 600_000;
 
-/** Beside the product's, so that native modules are found. */
+/** The copy is stored beside the product's bundle, so that it finds the native modules. */
 export const PROGRAM = resolve(ROOT, `dist/chaos-${process.pid}.js`);
 
 /** How a command ended. */
@@ -32,7 +32,7 @@ export async function removeProgram(): Promise<void> {
   for (const ending of ENDINGS) await rm(`${PROGRAM}${ending}`, { force: true });
 }
 
-/** @param args of `edso` @returns how it ended, whatever that was */
+/** Runs `edso` with these arguments, and returns the result even if the command fails. */
 export async function edso(...args: readonly string[]): Promise<CommandResult> {
   try {
     const { stdout, stderr } = await run(process.execPath, [PROGRAM, ...args], { timeout: COMMAND_LIMIT_MS });

@@ -1,32 +1,32 @@
-/** The outcome of a run, for people and as JSON. */
+/** Formats the outcome of a run as text and as JSON. */
 import { closingLine } from "../rig.ts";
 import type { UnsettledReadings } from "./judgeEvidence.ts";
 import type { IntervalFigures } from "./judgeIntervals.ts";
 import type { Complaint } from "./logSummary.ts";
 import type { ProcessFigures } from "./processFigures.ts";
 
-/** Most faults that are printed of one check. */
+/** The largest number of faults that are printed for one check. */
 const FAULTS_SHOWN = 8;
 
-/** One thing that had to hold. */
+/** The result of one check. */
 export type Check = {
   readonly name: string;
   readonly passed: boolean;
-  /** Figures, or what was found. */
+  /** The measured figures, or the faults found. */
   readonly detail: string;
 };
 
-/** Memory and descriptors of one gateway. */
+/** The memory use and file descriptors of one gateway. */
 export type GatewayFigures = {
   readonly name: string;
   readonly starts: number;
   readonly begin: ProcessFigures | null;
   readonly end: ProcessFigures | null;
-  /** How old the process was at the end, in s. */
+  /** The age of the process at the end of the run. */
   readonly endAgeSeconds: number;
 };
 
-/** Everything that is told of a run. */
+/** The full report of a run. */
 export type ChaosReport = {
   readonly schema: "edso.chaos/1";
   readonly scenario: "kills" | "restart-together" | "month";
@@ -40,11 +40,14 @@ export type ChaosReport = {
   readonly restarts: number;
   readonly blocks: number;
   readonly readingsInBlocks: number;
-  /** Gateways times intervals in blocks: one that is down at an end of an interval has no reading of it. */
+  /**
+   * The number of gateways times the number of settled intervals. A gateway that is down at a boundary has no reading
+   * of that interval.
+   */
   readonly readingsPossible: number;
   readonly intervals: IntervalFigures;
   readonly unsettled: UnsettledReadings;
-  /** Times of the second scenario in ms; null when it was not reached. */
+  /** The times measured by the second scenario. A time is null if its event never came. */
   readonly timesMs: Readonly<Record<string, number | null>>;
   readonly processes: readonly GatewayFigures[];
   readonly complaints: readonly Complaint[];
@@ -53,7 +56,7 @@ export type ChaosReport = {
   readonly failed: number;
 };
 
-/** @param name of the check @param faults found @param whenNone told when there are none @returns the check */
+/** Makes a check that passes if there are no faults. Its detail is then `whenNone`. */
 export function faultCheck(name: string, faults: readonly string[], whenNone: string): Check {
   if (faults.length === 0) return { name, passed: true, detail: whenNone };
   const shown = faults.slice(0, FAULTS_SHOWN).join("; ");
@@ -61,7 +64,7 @@ export function faultCheck(name: string, faults: readonly string[], whenNone: st
   return { name, passed: false, detail: `${faults.length}: ${shown}${rest}` };
 }
 
-/** @param report of a run @returns it in words; the last line counts the checks */
+/** Formats the report as text. The last line counts the checks. */
 export function reportText(report: ChaosReport): string {
   const { intervals, unsettled, processes, checks } = report;
   const lines = [

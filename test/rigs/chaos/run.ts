@@ -1,6 +1,6 @@
 /**
- * `npm run rig -- chaos`: real gateways on simulated meters under `kill -9`, and what must hold nevertheless.
- * docs/contributing/rigs.md says what is claimed; the exit code is 0 only when every check passed.
+ * `npm run rig -- chaos` sends SIGKILL to real gateways with simulated meters, and checks the street's invariants.
+ * docs/contributing/rigs.md lists the checks. The exit code is 0 only if every check passed.
  */
 import "../../../agent/compat.ts";
 import { rm } from "node:fs/promises";
@@ -29,7 +29,7 @@ async function run(options: ChaosOptions): Promise<number> {
   return exitCodeOf(report);
 }
 
-/** Whatever happens, nothing of the street runs afterwards. */
+/** Runs one scenario, and always stops the street afterwards. */
 async function runOnce(options: ChaosOptions): Promise<ChaosReport> {
   const signal = endOfRun();
   const note = (text: string) => process.stderr.write(`${text}\n`);

@@ -1,4 +1,4 @@
-/** Keys and simulated lines of a street under test, as the demo has them from the composition root. */
+/** Provides keys and simulated buses for a street under test, as the composition root does for the demo. */
 
 import { join } from "node:path";
 import { systemClock } from "../../../agent/adapters/clock/systemClock.ts";
@@ -20,7 +20,7 @@ import type { Identity } from "../../../agent/ports/signer.ts";
 import { startPlannedLine } from "../../../drivers/simulator/plannedLine.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 
-/** What laying out a street asks for, on real key files. */
+/** The dependencies for setting up a street with real key files. */
 export const DEPENDENCIES: DemoDependencies = {
   env: {},
   terminal: { hasColour: false, out: () => {}, error: () => {} },
@@ -34,10 +34,10 @@ export const DEPENDENCIES: DemoDependencies = {
 };
 
 /**
- * @param household whose meters answer
- * @param startedAtMs instant at which their registers begin to advance
- * @param timeLapse metered seconds per second
- * @returns the line, answering at the pace of a wire
+ * Starts a bus on which the household's meters answer at the speed of a real wire.
+ *
+ * @param startedAtMs the instant at which the registers begin to advance
+ * @param timeLapse metered seconds per real second
  */
 export function startHouseholdLine(
   household: HouseholdPlan,

@@ -1,24 +1,19 @@
-/** How long things take in a running street, as a report tells it. */
+/** Measures how long events take in a running street, for the report. */
 import type { ChaosRun } from "./chaosRun.ts";
 import type { Check } from "./report.ts";
 
-/** Times in ms by what was waited for; null when it did not come in time. */
+/** Maps each awaited event to its time in ms, or to null if it timed out. */
 export type Times = Record<string, number | null>;
 
-/** Longest wait in ms for anything that is measured, unless a scenario says otherwise. */
+/** The default time limit for a measurement. */
 export const LIMIT_MS = 90_000;
-/** Pause between two looks, in ms. */
+/** The polling interval. */
 const LOOK_EVERY_MS = 100;
 
 /**
- * Waits, and notes how long it took.
+ * Polls `holds` until it is true or `limitMs` has passed, and records the time in `times` under `what`.
  *
- * @param run that goes on
- * @param times takes the figure
- * @param what is waited for
- * @param sinceMs from when it counts, of the monotonic clock
- * @param holds asked again and again
- * @param limitMs when to give up
+ * @param sinceMs the start of the measurement on the monotonic clock
  */
 export async function measure(
   run: ChaosRun,
@@ -33,7 +28,7 @@ export async function measure(
   run.note(`${what}: ${ms === null ? "not in time" : `${(ms / 1000).toFixed(1)} s`}`);
 }
 
-/** @returns ms since then when it holds; null when it did not within the limit */
+/** Returns the elapsed ms once the condition holds, or null if it does not hold within the limit. */
 export async function elapsed(
   run: ChaosRun,
   sinceMs: number,
@@ -49,7 +44,7 @@ export async function elapsed(
   return Math.round(performance.now() - sinceMs);
 }
 
-/** @param times of a scenario @returns a check for each: it came */
+/** Returns a check for each measurement, which passes if the event came. */
 export function checksOf(times: Times): readonly Check[] {
   return Object.entries(times).map(([name, ms]) => ({
     name,

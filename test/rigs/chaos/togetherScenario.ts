@@ -1,16 +1,16 @@
-/** A street that comes back as a whole, and a gateway that comes back alone after many blocks: how long it takes. */
+/** Measures how long a street takes to recover when all gateways restart, and when one returns after many blocks. */
 import type { ChaosRun } from "./chaosRun.ts";
 import type { GatewayProcess } from "./gatewayProcess.ts";
 import type { ChaosReport } from "./report.ts";
 import { checksOf, elapsed, LIMIT_MS, measure, type Times } from "./times.ts";
 import { hasVoted } from "./votedIn.ts";
 
-/** Blocks before the first interruption. */
+/** The number of blocks before the first interruption. */
 const FIRST_BLOCKS = 3;
-/** Quiet before the last look, in ms. */
+/** The quiet period before the final checks. */
 const QUIET_MS = 10_000;
 
-/** @param run laid out @returns the report */
+/** Runs the scenario on a street that is set up, and returns the report. */
 export async function runTogether(run: ChaosRun): Promise<ChaosReport> {
   const times: Times = {};
   await run.begin();
@@ -26,7 +26,7 @@ export async function runTogether(run: ChaosRun): Promise<ChaosReport> {
   return run.end("restart-together", times, checksOf(times));
 }
 
-/** All are started at the same instant: until anyone has a new block, and until everyone has it. */
+/** Starts all gateways at the same instant. Measures the time until one has a new block, and until all have it. */
 async function comeBack(run: ChaosRun, when: string, times: Times): Promise<void> {
   const before = run.watch.highest();
   run.note(`start all at the same instant, ${when}`);
@@ -59,7 +59,7 @@ async function loseOneWithAll(run: ChaosRun, times: Times): Promise<void> {
   await comeBack(run, `${behind} blocks behind for ${away.name}`, times);
 }
 
-/** @returns the gateway that was killed, once the others are many blocks ahead */
+/** Kills one gateway, and returns it once the others are many blocks ahead. */
 async function loseOne(run: ChaosRun): Promise<GatewayProcess> {
   const { gateways } = run.street;
   const away = gateways.at(-1);

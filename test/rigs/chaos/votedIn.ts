@@ -1,4 +1,4 @@
-/** Whether a gateway's vote is in a certificate, as the certificate itself proves. */
+/** Verifies from its signatures whether a certificate contains a gateway's vote. */
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import { verifyCommitCertificate } from "../../../agent/core/consensus/certificate.ts";
@@ -9,7 +9,7 @@ import type { ChaosRun } from "./chaosRun.ts";
 import { statusOf } from "./commitWatch.ts";
 import type { GatewayProcess } from "./gatewayProcess.ts";
 
-/** @param run that goes on @param gateway asked, and looked for @param above a height @returns true when a certificate above it carries the gateway's signature */
+/** Returns true if the gateway has a certificate above the given height that carries its own signature. */
 export async function hasVoted(run: ChaosRun, gateway: GatewayProcess, above: number): Promise<boolean> {
   const status = await statusOf(gateway);
   if (status === null) return false;
@@ -25,13 +25,9 @@ export async function hasVoted(run: ChaosRun, gateway: GatewayProcess, above: nu
 }
 
 /**
- * A certificate names its signers by their places among the voters of its height. Read with other voters it seems to
- * name somebody else, whose key then does not fit.
- *
- * @param certificate encoded
- * @param at its height
- * @param roster of the genesis
- * @returns who signed; nobody when the voters of that height are not all members of the genesis
+ * Returns the signers of an encoded certificate, or none if some voters at its height are not members of the genesis. A
+ * certificate identifies its signers by their indices among the voters at its height. With a different list of voters,
+ * an index would select another member, whose key would not verify.
  */
 export function signersOf(
   certificate: Uint8Array,

@@ -1,7 +1,7 @@
 /**
- * A street of real agents in one process, of which one – the patient – keeps its data in real files, as the product
- * writes them; time and network are the test's. When it is built, the patient is stopped with a vote on its way, and
- * the others stand still: too few for a block, enough to hand out the chain.
+ * Builds a street of real agents in one process, with a fake clock and network. One gateway, called `patient`, stores
+ * its data in real files as the product does. That gateway is finally stopped with a vote outstanding. The others are
+ * then too few to make a block, but can still serve the chain.
  */
 
 import { randomBytes } from "node:crypto";
@@ -39,32 +39,34 @@ import { DEPENDENCIES } from "../chaos/simulatedMeters.ts";
 import { contextOf } from "../powercut/powercutStreet.ts";
 import { keepTotals } from "./dailyTotals.ts";
 
-/** Seven in the roster, of which five run: with the patient exactly a quorum. */
+/** Five of the seven members run, so they have a quorum only with the gateway under test. */
 const MEMBERS = 7;
 const RUNNING = 5;
 const INTERVAL_SECONDS = 5;
-/** Intervals before and after the patient is started again, so that its ledger has tables and a log. */
+/**
+ * The number of intervals before and after the gateway under test restarts, so that its ledger has tables and a log.
+ */
 const INTERVALS = 20;
-/** Fake time between two looks at the real disk, in ms, and how long a look takes. */
+/** The fake clock advances by `STEP_MS` at a time, and then waits `LOOK_MS` of real time for the disk. */
 const STEP_MS = 100;
 const LOOK_MS = 1;
 
 type Run = { readonly agent: StartedAgent; readonly closers: (() => Promise<void>)[] };
 
-/** The street begins a minute before a UTC midnight, so that the patient has the totals of a day. */
+/** The street begins a minute before midnight UTC, so that the gateway under test has the totals of one day. */
 function untilStreetBeginsMs(): number {
   return 2 * DAY_MS - (Date.now() % DAY_MS) - 60_000;
 }
 
-/** The street, built. */
+/** A street with a finished chain. */
 export class BuiltStreet {
   readonly clock: FakeClock;
   readonly hub: MemoryHub;
   readonly context: LedgerContext;
-  /** Data directory of the patient, as it was stopped. */
+  /** The data directory of the gateway under test, as it was when the gateway stopped. */
   readonly directory: string;
   readonly patient: RosterMember;
-  /** What all agreed on, by height from 1. */
+  /** The agreed blocks in order of height, starting at 1. */
   chain: readonly StoredBlock[] = [];
   readonly #places: readonly GatewayPlace[];
   readonly #runs = new Map<string, Run>();
@@ -82,7 +84,9 @@ export class BuiltStreet {
     this.patient = patient;
   }
 
-  /** @param dataDir an empty directory @param seed of plan and genesis @returns the street, with its patient stopped */
+  /**
+   * Builds the street in an empty directory, and stops the gateway under test. `seed` determines the plan and genesis.
+   */
   static async build(dataDir: string, seed: string): Promise<BuiltStreet> {
     const wanted = {
       gateways: MEMBERS,
@@ -114,7 +118,7 @@ export class BuiltStreet {
     }
   }
 
-  /** Stops whoever still runs. */
+  /** Stops all running agents. */
   async close(): Promise<void> {
     for (const name of [...this.#runs.keys()]) await this.#stop(name);
   }
@@ -126,7 +130,7 @@ export class BuiltStreet {
     await this.#stop(this.patient.name);
     await this.#start(running[0] as GatewayPlace);
     await this.pass(INTERVALS * INTERVAL_SECONDS * 1_000);
-    // Whatever the patient votes from now on, nobody can conclude from it.
+    // From here on, the votes of the gateway under test cannot complete a quorum.
     await this.#stop(running.at(-1)?.household.name ?? "");
     await this.pass(2 * INTERVAL_SECONDS * 1_000);
     await this.#stop(this.patient.name);
@@ -210,7 +214,10 @@ export class BuiltStreet {
     this.#runs.set(name, { agent, closers });
   }
 
-  /** Once the street is built, nobody takes a vote from the patient: each of its runs is alone with the same past. */
+  /**
+   * Once the street is built, the others drop all votes of the gateway under test, so each of its runs starts from the
+   * same history.
+   */
   #transport(name: string): AgentModules["transport"] {
     const peerIdOf = new Map(this.context.roster.members.map((member) => [member.name, member.peerId]));
     const peerId = peerIdOf.get(name) ?? "";

@@ -1,4 +1,4 @@
-/** Corruptions add up: one line of a file each, and the table of what became of them. */
+/** Accumulates the cases in a result file, one line each, and tabulates their outcomes. */
 import type { Done } from "./damage.ts";
 import { DAMAGES, KINDS } from "./damage.ts";
 import { type Judged, OUTCOMES } from "./judgeCourse.ts";
@@ -6,7 +6,7 @@ import { type Judged, OUTCOMES } from "./judgeCourse.ts";
 /** One corruption and its outcome. */
 export type Case = Done & Judged & { readonly seed: number; readonly sources: string };
 
-/** @param cases of one or more runs @returns the table by file and damage, sums, and what must not be */
+/** Returns a table by file and kind of damage, the totals, and the cases with an unacceptable outcome. */
 export function caseLines(cases: readonly Case[]): readonly string[] {
   const rows = KINDS.flatMap((kind) =>
     DAMAGES.flatMap((damage) => {

@@ -1,4 +1,4 @@
-/** The daily totals of a gateway in this rig: kept as the composition root keeps them, and compared with its blocks. */
+/** Maintains a gateway's daily totals as the composition root does, and compares them with its blocks. */
 import { isAgentError } from "../../../agent/core/errors.ts";
 import type { AgentModules } from "../../../agent/services/agentModules.ts";
 import { isLedgerDamage } from "../../../agent/services/ledger/ledgerOpening.ts";

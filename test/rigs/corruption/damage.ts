@@ -1,10 +1,10 @@
-/** What can happen to one file of a data directory, drawn from a seed. */
+/** Applies seeded random damage to one file of a data directory. */
 import { copyFile, open, readdir, readFile, rename, rm, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Level } from "level";
 import { AUDITED_KEY, VERIFIED_KEY } from "../../../agent/adapters/store/keySpace.ts";
 
-/** Kinds of file, and which files are of a kind. */
+/** The kinds of file, and the files that belong to each kind. */
 export const FILE_KINDS = {
   "LevelDB log": /^ledger\/\d+\.log$/,
   "LevelDB table": /^ledger\/\d+\.(ldb|sst)$/,
@@ -18,26 +18,23 @@ export const FILE_KINDS = {
   configuration: /^edso\.yaml$/,
   "daily totals": /^totals\/.+$/,
 } as const satisfies Readonly<Record<string, RegExp>>;
-/** Values inside the database, which damage to a whole file would hardly ever hit alone. */
+/** Values inside the database. Damage to a whole file would hardly ever hit only one of them. */
 const MARK_KINDS = { "verified mark": VERIFIED_KEY, "audit mark": AUDITED_KEY } as const;
-/** Name of a kind. */
 export type FileKind = keyof typeof FILE_KINDS | keyof typeof MARK_KINDS;
-/** Every kind. */
 export const KINDS = Object.keys({ ...FILE_KINDS, ...MARK_KINDS }) as readonly FileKind[];
 
-/** What is done to a file; `swap` exchanges its content with that of another file. */
+/** The kinds of damage. `swap` exchanges the content of two files. */
 export const DAMAGES = ["bit", "page", "truncation", "deletion", "swap"] as const;
-/** Name of one. */
 export type Damage = (typeof DAMAGES)[number];
 
-/** What was done. */
+/** Describes the damage that was applied. */
 export type Done = {
   readonly kind: FileKind;
   readonly damage: Damage;
   readonly file: string;
-  /** Where, or with which file. */
+  /** The position of the damage, or the other file of a swap. */
   readonly where: string;
-  /** Whether a byte of any file differs now. */
+  /** True if any byte of any file has changed. */
   readonly hasChanged: boolean;
 };
 
@@ -45,11 +42,8 @@ const PAGE_BYTES = 4_096;
 const DIRECTORIES = ["", "keys", "ledger", "totals"] as const;
 
 /**
- * @param directory of a gateway that does not run
- * @param kind of file
- * @param damage to do
- * @param draw random numbers from 0 to below 1
- * @returns what was done; null when there is no such file
+ * Damages a file of a stopped gateway. Returns what was done, or null if there is no file of this kind. `draw` returns
+ * random numbers in [0, 1).
  */
 export async function damageFile(
   directory: string,
@@ -146,7 +140,10 @@ async function change(
   }
 }
 
-/** Journals are mostly zeros behind their end: half of the places are drawn where something is written. */
+/**
+ * Draws a position. Journals are mostly zeros after their end, so half of the positions are drawn from the written
+ * part.
+ */
 function positionIn(bytes: Buffer, draw: () => number): number {
   let end = bytes.length;
   if (draw() < 0.75) while (end > 1 && bytes[end - 1] === 0) end -= 1;
@@ -158,7 +155,7 @@ async function writeAt(path: string, at: number, bytes: Buffer): Promise<void> {
   await file.write(bytes, 0, bytes.length, at).finally(() => file.close());
 }
 
-/** Files that mean something: not LevelDB's lock and its log for people. */
+/** Lists the files that hold data, which excludes LevelDB's lock file and text log. */
 async function filesOf(directory: string): Promise<readonly string[]> {
   const names = await Promise.all(
     DIRECTORIES.map(async (sub) =>

@@ -1,6 +1,6 @@
 /**
- * What became of a damaged gateway, and whether anything went wrong without a word: a block, vote or reading that
- * differs from what it had before, or that is gone, while the gateway says that all is well.
+ * Classifies how a gateway reacted to damage. The worst outcome is a silent failure, in which a block, vote or reading
+ * is changed or lost while the gateway reports no problem.
  */
 import { isDeepStrictEqual } from "node:util";
 import { decodeJournal } from "../../../agent/adapters/journal/journalFormat.ts";
@@ -16,9 +16,15 @@ import type { StoredBlock } from "../../../agent/ports/ledgerStore.ts";
 import { type Course, TOTALS_FILES } from "./patient.ts";
 
 /**
- * `refused` to start or ended, with a code that `explain` knows · `abstains` from voting and says why · `resynced` what
- * it lacked from its neighbours · `told` what it has lost and went on · `unaffected` · `setting` changed into another
- * valid one, which nothing can tell · `unclear` failed without a code · `silent` divergence.
+ * The possible outcomes:
+ * - `refused`: it did not start, or it exited, with a code that `explain` knows.
+ * - `abstains`: it does not vote, and says why.
+ * - `resynced`: it fetched what it lacked from its neighbours.
+ * - `told`: it reported what it had lost, and continued.
+ * - `unaffected`: the damage had no effect.
+ * - `setting`: a setting changed to another valid value, which cannot be detected.
+ * - `unclear`: it failed without a code.
+ * - `silent`: it diverged without reporting it.
  */
 export const OUTCOMES = [
   "refused",
@@ -30,35 +36,34 @@ export const OUTCOMES = [
   "unclear",
   "silent",
 ] as const;
-/** Name of one. */
 export type Outcome = (typeof OUTCOMES)[number];
 
-/** The patient before it was damaged. */
+/** The state of the gateway before the damage. */
 export type Sound = {
   readonly context: LedgerContext;
   readonly chain: readonly StoredBlock[];
   readonly config: Config;
-  /** Of its own ledger; its neighbours may be further on. */
+  /** The height of its own ledger. Its neighbours may be ahead. */
   readonly height: number;
   readonly nextSequence: number;
   readonly pending: ReadonlySet<number>;
-  /** Digests of every vote it ever wrote, by place. */
+  /** The digest of every vote that it wrote, by kind, height and round. */
   readonly votes: ReadonlyMap<string, string>;
 };
 
-/** The outcome, and why. */
+/** An outcome with its reason. */
 export type Judged = { readonly outcome: Outcome; readonly why: string };
 
-/** A failure that nobody foresaw. @source sysexits(3), EX_SOFTWARE */
+/** The exit code of an unexpected failure. @source sysexits(3), EX_SOFTWARE */
 const EXIT_SOFTWARE = 70;
-/** Something that is gone, and the event that would say so. */
+/** A loss of data, and the log event that should report it. */
 type Lost = { readonly text: string; readonly event: string };
 const LEDGER_EVENT = "ledger.behind";
 const READINGS_EVENT = "outbox.forgot-readings";
-/** Events of the log that tell somebody who looks. */
+/** The log levels that count as a report to the operator. */
 const TELLING = new Set(["warn", "error"]);
 
-/** @param sound before @param course after @returns the outcome */
+/** Compares the gateway's behaviour after the damage with its state before, and returns the outcome. */
 export function judgeCourse(sound: Sound, course: Course): Judged {
   const contradictions = contradictedVotes(sound, course);
   if (contradictions.length > 0) return { outcome: "silent", why: contradictions.join("; ") };
@@ -87,7 +92,7 @@ export function judgeCourse(sound: Sound, course: Course): Judged {
   return { outcome: "unaffected", why: words.join(", ") };
 }
 
-/** @param file the vote journal @param context of its street @returns digests of the votes in it, by place */
+/** Returns the digests of the votes in a vote journal, by kind, height and round. */
 export function votesWritten(file: Buffer, context: LedgerContext): ReadonlyMap<string, string> {
   const { records, damage } = decodeJournal(file, "votes");
   if (damage !== null) throw new Error("the sound vote journal is damaged");
@@ -124,7 +129,7 @@ function contradictedVotes({ context, votes }: Sound, course: Course): readonly 
   });
 }
 
-/** A block that cannot be read is told of; one that is read must be the right one. */
+/** An unreadable block must be reported with an error code, and a readable block must be correct. */
 function wrongBlocks({ chain }: Sound, { blocks }: Course): readonly string[] {
   return blocks.flatMap((block, index) => {
     const right = chain[index];
@@ -160,7 +165,7 @@ function lostThings({ height, nextSequence, pending }: Sound, course: Course): r
   ];
 }
 
-/** The data directory is another one: a copy. */
+/** Compares the configurations without their paths, because the data directory is a copy. */
 function isSameConfig({ config }: Sound, found: Config): boolean {
   const without = ({ dataDirectory, genesisFile, api, lines, ...rest }: Config) => ({
     ...rest,

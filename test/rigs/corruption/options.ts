@@ -1,27 +1,25 @@
-/** What `npm run rig -- corrupt` is asked for. */
+/** The command-line options of `npm run rig -- corrupt`. */
 import { oneOf, parseFlags, whole } from "../rig.ts";
 import { DAMAGES, type Damage, type FileKind, KINDS } from "./damage.ts";
 
-/** Settings of one run. */
 export type CorruptOptions = {
   readonly count: number;
-  /** Of the first corruption; each has the next. */
+  /** The seed of the first case. Each further case takes the next number. */
   readonly seed: number;
-  /** Only this kind of file, only this damage; null for all in turn. */
+  /** Restricts the run to one kind of file or damage. Null selects all in turn. */
   readonly kind: FileKind | null;
   readonly damage: Damage | null;
-  /** Where results are added up; null for nowhere. */
+  /** The file to which results are appended, or null. */
   readonly file: string | null;
   readonly isReport: boolean;
 };
 
-/** How it is called. */
 export const USAGE = `npm run rig -- corrupt --count N --seed S [--kind "${KINDS.join("|")}"] [--damage ${DAMAGES.join("|")}] [--file FILE]
 npm run rig -- corrupt --report [--file FILE]`;
 
 const DEFAULT_FILE = ".corruption/cases.jsonl";
 
-/** @param argv the arguments alone @returns the settings @throws UsageError */
+/** Parses the arguments after the script's name. @throws UsageError */
 export function readCorruptOptions(argv: readonly string[]): CorruptOptions {
   const { count, seed, kind, damage, file, report } = parseFlags({
     args: [...argv],

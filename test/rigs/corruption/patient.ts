@@ -1,4 +1,4 @@
-/** Starts the product on a damaged data directory beside gateways that hold the chain, and looks at what it does. */
+/** Starts the product on a damaged data directory beside gateways that have the chain, and records what it does. */
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { openSigner } from "../../../agent/adapters/signer/fileSigner.ts";
@@ -25,38 +25,41 @@ import { wrappedTransport } from "../../support/wrappedTransport.ts";
 import type { BuiltStreet } from "./builtStreet.ts";
 import { type KeptTotals, keepTotals } from "./dailyTotals.ts";
 
-/** Fake time that a patient is given, in ms: several exchanges with its neighbours. */
+/** The most fake time that the gateway gets, which is enough for several exchanges with its neighbours. */
 const GIVEN_MS = 15_000;
-/** The household's and the accounts' totals of the one day that the street has closed. */
+/** The street has closed one day, which has one file of totals for the household and one for the accounts. */
 export const TOTALS_FILES = 2;
-/** And at least, so that its neighbours have told it of its own votes. */
+/** The least fake time that the gateway gets, so that its neighbours can report its own votes to it. */
 const LEAST_MS = 4_000;
 
-/** What a patient did. */
+/** The observed behaviour of the damaged gateway. */
 export type Course = {
-  /** What starting threw; null when it started. */
+  /** The error thrown by the start, or null if the gateway started. */
   readonly refusal: unknown;
-  /** What ended it afterwards. */
+  /** The errors that stopped it later. */
   readonly faults: readonly unknown[];
   readonly config: Config | null;
   readonly heightAtStart: number;
   readonly status: StatusView | null;
-  /** By height from 1: the block, or what reading it threw. */
+  /** For each height from 1, the block or the error from reading it. */
   readonly blocks: readonly (StoredBlock | null | Error)[];
   readonly votes: readonly Uint8Array[];
   readonly nextSequence: number;
   readonly pending: ReadonlySet<number>;
   /** The height up to which the ledger counted as verified in the end. */
   readonly verified: number;
-  /** Usable files of daily totals in the end; "wrong" if one differed from its blocks then or at the start. */
+  /**
+   * The number of usable files of daily totals at the end, or "wrong" if one differed from its blocks at the start or
+   * the end.
+   */
   readonly totals: number | "wrong";
   readonly events: readonly LoggedEvent[];
 };
 
-/** A run of the patient, as the composition root begins it. */
+/** One run of the gateway, started as the composition root starts it. */
 type Run = { readonly agent: StartedAgent; readonly disk: GatewayDisk; readonly totals: KeptTotals };
 
-/** What all runs of one course share. */
+/** The state that all runs of one case share. */
 type Place = {
   readonly street: BuiltStreet;
   readonly directory: string;
@@ -64,7 +67,7 @@ type Place = {
   readonly votes: Uint8Array[];
 };
 
-/** @param street with the chain @param directory damaged @returns what the gateway did */
+/** Runs the gateway on the damaged directory, and returns what it did. */
 export async function observe(street: BuiltStreet, directory: string): Promise<Course> {
   const place: Place = { street, directory, log: eventLog(), votes: [] };
   const nothing = {

@@ -1,4 +1,4 @@
-/** Opens a ledger and reads all of it, in a process that LevelDB may end. */
+/** Opens a ledger and reads all of it. This is a separate process because LevelDB may abort. */
 
 import { openStore } from "../../../agent/adapters/store/levelStore.ts";
 import { height as heightOf } from "../../../agent/core/units.ts";

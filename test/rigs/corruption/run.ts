@@ -1,6 +1,6 @@
 /**
- * `npm run rig -- corrupt`: damages files of a real gateway's data directory and starts the product on them.
- * docs/contributing/rigs.md says what is claimed; the exit code is 0 only when nothing was silent and nothing unclear.
+ * `npm run rig -- corrupt` damages files in a real gateway's data directory and starts the product on them.
+ * docs/contributing/rigs.md lists the checks. The exit code is 0 only if no outcome was `silent` or `unclear`.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,7 +14,7 @@ import { type CorruptOptions, readCorruptOptions, USAGE } from "./options.ts";
 import type { WorkOrder, WorkReport } from "./worker.ts";
 
 const WORKER_MODULE = join(import.meta.dirname, "worker.ts");
-/** Lines of what an ended worker said that go into the report. */
+/** The number of characters from the end of a crashed worker's stderr that go into the report. */
 const LAST_WORDS = 200;
 
 process.exitCode = await runRig({ name: "corrupt", usage: USAGE, read: readCorruptOptions, run });
@@ -44,7 +44,10 @@ async function runCases(options: CorruptOptions): Promise<readonly Case[]> {
   return cases;
 }
 
-/** @returns the last seed that was done; a worker that ended in the middle of one counts as its outcome */
+/**
+ * Runs a worker, and returns the last seed that it handled. If the worker exits during a case, that is the case's
+ * outcome.
+ */
 async function runWorker(
   order: WorkOrder,
   take: (seed: number, done: Done, judged: Judged) => void,

@@ -1,4 +1,6 @@
-/** The process that damages and looks: LevelDB may end it, which is then the outcome of that corruption. */
+/**
+ * The process that applies the damage and observes the result. If LevelDB aborts it, that is the outcome of the case.
+ */
 import "../../../agent/compat.ts";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,9 +16,9 @@ import { DAMAGES, type Damage, type Done, damageFile, type FileKind, KINDS } fro
 import { type Judged, judgeCourse, type Sound, votesWritten } from "./judgeCourse.ts";
 import { observe } from "./patient.ts";
 
-/** Corruptions to do, as one JSON argument. */
+/** The cases to run, passed as one JSON argument. */
 export type WorkOrder = {
-  /** Of the street. */
+  /** The seed from which the street is built. */
   readonly streetSeed: number;
   readonly from: number;
   readonly count: number;
@@ -24,7 +26,7 @@ export type WorkOrder = {
   readonly damage: Damage | null;
 };
 
-/** What it tells: first what is done, then what became of it. */
+/** The worker's messages. For each case it reports the damage first, and then the outcome. */
 export type WorkReport =
   | { readonly kind: "built"; readonly text: string; readonly directory: string }
   | { readonly kind: "none"; readonly seed: number }
@@ -32,7 +34,7 @@ export type WorkReport =
   | { readonly kind: "judged"; readonly judged: Judged };
 
 const PROBE_MODULE = join(import.meta.dirname, "probe.ts");
-/** Starts that a supervisor is expected to make. */
+/** The number of starts that a supervisor is expected to try. */
 const MOST_STARTS = 3;
 
 process.on("disconnect", () => process.exit(0));
@@ -67,7 +69,7 @@ async function refuseUnlessUnaffected(street: BuiltStreet, sound: Sound, copy: s
   if (outcome !== "unaffected") throw new Error(`without damage the outcome is "${outcome}": ${why}`);
 }
 
-/** A copy is opened and asked, so that the patient itself stays as it was. */
+/** Reads the undamaged state from a copy, so that the original directory stays unchanged. */
 async function soundOf(street: BuiltStreet, copy: string): Promise<Sound> {
   await cp(street.directory, copy, { recursive: true });
   const closers: (() => Promise<void>)[] = [];
@@ -88,7 +90,7 @@ async function soundOf(street: BuiltStreet, copy: string): Promise<Sound> {
   }
 }
 
-/** Kinds and damages in turn, places drawn: every pair is met equally often. */
+/** Runs one case. Kinds of file and damage rotate, so that every pair occurs equally often. Positions are random. */
 async function runCase(
   street: BuiltStreet,
   sound: Sound,
@@ -121,7 +123,7 @@ async function runCase(
   return true;
 }
 
-/** As a supervisor starts a service again. @returns how many processes LevelDB has ended by its assertions */
+/** Retries the probe as a supervisor restarts a service. Returns how many processes a LevelDB assertion aborted. */
 async function endedStarts(ledger: string): Promise<number> {
   for (let ended = 0; ended < MOST_STARTS; ended += 1) {
     const probe = spawn(process.execPath, ["--import", "tsx", PROBE_MODULE, ledger], { stdio: "ignore" });

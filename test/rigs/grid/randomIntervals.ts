@@ -1,4 +1,4 @@
-/** What must hold of every interval with conditions, calls, offers and critical members, checked on random ones. */
+/** Checks invariants on random intervals with source restrictions, feed-in requests, offers and critical members. */
 import assert from "node:assert/strict";
 import { greatest, least } from "../../../agent/core/integers.ts";
 import { intervalPostings } from "../../../agent/core/ledger/settlement/settledInterval.ts";
@@ -14,7 +14,7 @@ import { settledOf } from "../secondMarket/settleFirst.ts";
 
 type Case = SettledStep & { readonly drawn: DrawnInterval; readonly saw: (what: string) => void };
 
-/** @param count of intervals @param seed of the draw @returns how often each thing was checked @throws at the first that does not hold */
+/** Checks `count` random intervals, and returns how often each invariant was checked. Throws at the first violation. */
 export function checkRandomIntervals(count: number, seed: number): Readonly<Record<string, number>> {
   const seen: Record<string, number> = {};
   const saw = (what: string) => {
@@ -99,7 +99,7 @@ function feedIn({ drawn, settled: { outcome, settlement }, saw }: Case): void {
   saw("net flows within the feed-in limit");
 }
 
-/** Nobody sells more of a fuel than its meters counted. */
+/** No member sells more of a fuel than its meters counted. */
 function fuels({ drawn, settled: { outcome, settlement } }: Case): void {
   const left = new Map<string, bigint>();
   for (const { id, meters, content } of drawn.members)
@@ -126,7 +126,9 @@ function money({ drawn, settled, state }: Case): void {
   assert.ok(answer.given <= answer.asked && answer.given <= settled.totals!.fedIn - settled.totals!.baseLoad);
 }
 
-/** Each rewarded Wh was sold or fed in by its member, at a price that the reward raises to exactly the call's. */
+/**
+ * Each rewarded Wh was sold or fed in by its member, and the reward raises its price to exactly that of the request.
+ */
 function rewards({ drawn, settled: { outcome, settlement, grid }, saw }: Case): void {
   if (!grid?.answer || settlement === null || !followsFlows(drawn)) return;
   for (const { member, wh, rate } of grid.rewards) {

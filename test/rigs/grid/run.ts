@@ -1,4 +1,7 @@
-/** `npm run rig -- grid`: a week of calls under a target mix, a shortage with a critical home, and random intervals. */
+/**
+ * `npm run rig -- grid` checks a week of feed-in requests under a target mix, a shortage with a critical home, and
+ * random intervals.
+ */
 import { figureTable } from "../../../agent/cli/terminal/text.ts";
 import type { StreetReport } from "../../../agent/core/ledger/reports/streetReport.ts";
 import { coinsText } from "../../../agent/core/market/coins.ts";
@@ -10,9 +13,9 @@ import { CALLS, DAY, week } from "./week.ts";
 
 const USAGE = "npm run rig -- grid week | shortage | random [--intervals 10000] [--seed N]";
 const RUNS = { week: runWeek, shortage: runShortage, random: runRandom };
-/** Intervals that are drawn at once. */
+/** The number of intervals that are drawn at once. */
 const BATCH = 500;
-/** How near its target each fuel has to come. */
+/** How close each fuel must come to its target. */
 const NEAR_PERMILLE = 50;
 
 type Options = {

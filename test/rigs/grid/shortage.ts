@@ -1,21 +1,24 @@
-/** An island with a clinic whose hydro plant fails and comes back; everybody obeys its orders. */
+/**
+ * Simulates an islanded street with a clinic. The hydro plant fails and recovers, and every home obeys its curtailment
+ * orders.
+ */
 import { maxOf } from "../../../agent/core/market/curtail.ts";
 import type { Did } from "../../support/chainBuilder.ts";
 import { GridStreet } from "../../support/gridStreet.ts";
 
-/** What each would use in an interval, Wh. */
+/** The Wh that each home would use in an interval. */
 export const WANTED = { clinic: 600, bakery: 900, home: 300 } as const;
-/** What the plant gives, interval by interval. */
+/** The plant's output in each interval. */
 const SUPPLY = [1_800, 1_000, 1_000, 1_000, 1_000, 400, 400, 400, 400, 1_000, 1_000, 1_800, 1_800, 1_800];
 
-/** One interval; by home as {@link WANTED}, Wh. */
+/** The Wh of one interval. The lists have the order of {@link WANTED}. */
 export type ShortageRow = {
   readonly supply: number;
   readonly served: readonly number[];
   readonly curtailed: readonly number[];
 };
 
-/** @param isCritical whether the street has voted the clinic critical */
+/** Runs the shortage. `isCritical` says whether the members have voted the clinic critical. */
 export function shortage(isCritical: boolean): readonly ShortageRow[] {
   const fuels = { plant: "hydro", clinic: "solar", bakery: "solar", home: "solar" } as const;
   const street = new GridStreet(fuels, {}, { mode: "islanded", constitution: { share: [1, 2], period: 8 } });

@@ -1,4 +1,7 @@
-/** A week of a street with two solar roofs, a battery and two generators, under calls to feed in and a target mix. */
+/**
+ * Simulates a week of a street with two solar roofs, a battery and two generators, under feed-in requests and a target
+ * mix.
+ */
 import assert from "node:assert/strict";
 import { openStreetHistory } from "../../../agent/core/ledger/reports/streetHistory.ts";
 import { type StreetReport, streetReport } from "../../../agent/core/ledger/reports/streetReport.ts";
@@ -8,9 +11,9 @@ import { keyOf } from "../../support/governedChain.ts";
 import { GridStreet } from "../../support/gridStreet.ts";
 import { type Draw, drawFor } from "../sim/draw.ts";
 
-/** Intervals of a day. */
+/** The number of intervals in a day. */
 export const DAY = 96;
-/** Each lasts two hours; Wh of one interval. */
+/** The feed-in requests. Each lasts two hours, and `wh` is per interval. */
 export const CALLS = [
   { day: 0, hour: 11, wh: 500, what: "noon, from excess" },
   { day: 1, hour: 18, wh: 800, what: "evening, from devices" },
@@ -38,7 +41,7 @@ const POLICY = {
   },
 } as const;
 
-/** @param isReached whether the policy has `reachMix` @returns the Regulator's report, from Monday 00:00 on */
+/** Returns the Regulator's report of a week from Monday 00:00. `isReached` sets `reachMix` in the policy. */
 export function week(isReached: boolean): StreetReport {
   const fuels = { roof: "solar", barn: "solar", store: "battery", farm: "biogas", garage: "diesel" } as const;
   const street = new GridStreet(fuels, { ...POLICY, ...(isReached && { reachMix: true }) });
@@ -70,7 +73,7 @@ export function week(isReached: boolean): StreetReport {
   return streetReport(settled, openStreetHistory(street.chain.context.genesis, street.chain.state));
 }
 
-/** In the night before, the supplier states its deficit and the Regulator calls for it. */
+/** In the night before a request, the supplier states its deficit and the Regulator requests that amount. */
 function announce(street: GridStreet, at: number): void {
   for (const { hour, wh } of CALLS.filter(({ day }) => at === day * DAY + 1)) {
     const from = hour * 4 - 1;

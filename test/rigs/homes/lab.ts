@@ -1,4 +1,4 @@
-/** Homes behind their routers, each in network namespaces of its own: `homes.sh` builds them, this file uses them. */
+/** Controls homes behind routers, each in its own network namespaces. `homes.sh` creates the namespaces. */
 import { execFile, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -6,16 +6,16 @@ import { isAsked, type Kind } from "./options.ts";
 
 const run = promisify(execFile);
 const SCRIPT = join(import.meta.dirname, "homes.sh");
-/** Addresses that look public and are routed nowhere; see `homes.sh`. */
+/** These addresses look public but are not routed outside the lab. See `homes.sh`. */
 const NETWORK = "44.128";
 const FIREWALL = join(import.meta.dirname, "../../../deploy/image/overlay/etc/nftables.conf");
 const OTHER_LAN = "192.168.178";
 const PORT = 4001;
 
-/** What one home has sent and received, in bytes. */
+/** The bytes that one home has sent and received. */
 export type Traffic = { readonly sent: number; readonly received: number };
 
-/** One lab; its name keeps it apart from others on this machine. */
+/** One lab. Its name separates it from other labs on this machine. */
 export class Lab {
   readonly #name: string;
   readonly #kinds: readonly Kind[];
@@ -29,7 +29,7 @@ export class Lab {
     this.#moves = kinds.map(() => 0);
   }
 
-  /** @returns what this machine lacks to build one; null for nothing */
+  /** Returns what this machine lacks to build a lab, or null. */
   static lack(kinds: readonly Kind[]): string | null {
     if (process.getuid?.() !== 0) return "needs root";
     const tools = ["ip", "nft", ...(kinds.some(isAsked) ? ["miniupnpd"] : [])];
@@ -37,36 +37,36 @@ export class Lab {
     return missing === undefined ? null : `needs ${missing}`;
   }
 
-  /** @param kinds of the homes, in their order @returns the lab, built */
+  /** Builds a lab with one home for each entry of `kinds`. */
   static async build(kinds: readonly Kind[]): Promise<Lab> {
     const lab = new Lab(`h${process.pid}`, kinds);
     await lab.#script("up", String(kinds.length), ...kinds);
     return lab;
   }
 
-  /** Gives every home the firewall of the card image. */
+  /** Installs the firewall of the SD card image in every home. */
   async raiseFirewalls(): Promise<void> {
     for (const index of this.#kinds.keys())
       await this.#script("run", String(index + 1), "nft", "-f", FIREWALL);
   }
 
-  /** The relay's machine drops off the internet without a word, or comes back. */
+  /** Silently disconnects the relay's machine from the internet, or reconnects it. */
   async plugRelay(isIn: boolean): Promise<void> {
     const off = "table ip off { chain input { type filter hook input priority 0; policy drop; }; }";
     await this.#script("run", "internet", "nft", isIn ? "delete table ip off" : off);
   }
 
-  /** @param home null for the relay @returns where a stranger calls it */
+  /** Returns the public IP address of a home, or of the relay if `home` is null. */
   publicHost(home: number | null): string {
     return home === null ? "198.18.0.1" : `${NETWORK}.${home}.${2 + (this.#moves[home - 1] ?? 0)}`;
   }
 
-  /** Ends what runs in the homes and removes them. */
+  /** Stops all processes in the homes and removes the namespaces. */
   async remove(): Promise<void> {
     await this.#script("down");
   }
 
-  /** @param place home from 1, or "internet" @returns what a command there begins with */
+  /** Returns the prefix that runs a command in a home (numbered from 1) or in "internet". */
   inside(place: number | string): readonly string[] {
     return ["ip", "netns", "exec", `${this.#name}-${place}`];
   }
@@ -75,27 +75,26 @@ export class Lab {
     return this.#kinds[home - 1] ?? "nat";
   }
 
-  /** @param home from 1 @returns the address under which others can call it; null where nobody can */
+  /** Returns the address at which others can dial a home (numbered from 1), or null if it is unreachable. */
   doorOf(home: number): string | null {
     const kind = this.kindOf(home);
     if (kind === "open") return `/ip4/${NETWORK}.${home}.2/tcp/${PORT}`;
     if (kind === "ipv6open") return `/ip6/2001:db8:1:${home}::10/tcp/${PORT}`;
-    // Computers of one house call each other there; elsewhere the address means nothing.
+    // Computers in the same house can dial each other at this address. It is useless elsewhere.
     const isShared = kind === "lan" || this.kindOf(home + 1) === "lan";
     return isShared ? `/ip4/192.168.1.${this.#hostOf(home)}/tcp/${PORT}` : null;
   }
 
-  /** The first computer of a house is .10, the next ones follow. */
+  /** The first computer in a house has the address .10, and the others follow in order. */
   #hostOf(home: number): number {
     return this.kindOf(home) === "lan" ? this.#hostOf(home - 1) + 1 : 10;
   }
 
-  /** @returns the relay's address */
   get relayAddress(): string {
     return `/ip4/198.18.0.1/tcp/${PORT}`;
   }
 
-  /** Pulls out the cable between a home's router and the world, or puts it back. */
+  /** Unplugs or reconnects the uplink of a home's router. */
   async plug(home: number, isIn: boolean): Promise<void> {
     const route = await this.#ip(`r${home}`, "route", "show", "default");
     await this.#ip(`r${home}`, "link", "set", "wan", isIn ? "up" : "down");
@@ -104,7 +103,7 @@ export class Lab {
       await this.#ip(`r${home}`, "route", "add", "default", "via", this.#upstream(home));
   }
 
-  /** The provider gives the home's router another address. */
+  /** Gives the home's router a new public address, as its provider might. */
   async readdress(home: number): Promise<void> {
     const net = this.#upstream(home).replace(/\.1$/, "");
     const moves = (this.#moves[home - 1] ?? 0) + 1;
@@ -112,11 +111,13 @@ export class Lab {
     await this.#ip(`r${home}`, "addr", "del", `${net}.${1 + moves}/24`, "dev", "wan");
     await this.#ip(`r${home}`, "addr", "add", `${net}.${2 + moves}/24`, "dev", "wan");
     await this.#ip(`r${home}`, "route", "replace", "default", "via", `${net}.1`);
-    // Else the old address leads to the router for half a minute more.
+    // Otherwise the old address would still reach the router for half a minute.
     await this.#ip("internet", "neigh", "flush", "all");
   }
 
-  /** Another router gives every computer of the house an address in another network; their cables stay in. */
+  /**
+   * Simulates a new router, which gives every computer in the house an address in another subnet. Their links stay up.
+   */
   async replaceRouter(house: number): Promise<void> {
     await this.#ip(`r${house}`, "-4", "addr", "flush", "dev", "lan");
     await this.#ip(`r${house}`, "addr", "add", `${OTHER_LAN}.1/24`, "dev", "lan");
@@ -127,7 +128,7 @@ export class Lab {
     }
   }
 
-  /** @param place home from 1, or "internet" @returns what passed since it was built */
+  /** Returns the total traffic of a home (numbered from 1) or of "internet" since the lab was built. */
   async traffic(place: number | "internet"): Promise<Traffic> {
     const [command = "", ...args] = this.inside(place);
     const { stdout } = await run(command, [...args, "cat", "/proc/net/dev"]);

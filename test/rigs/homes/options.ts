@@ -1,10 +1,10 @@
-/** What `npm run rig -- homes` is asked for. */
+/** The command-line options of `npm run rig -- homes`. */
 import { allowedIntervalSeconds } from "../../../agent/cli/demo/street.ts";
 import { IGNORE_TIMING, parseFlags, UsageError, whole } from "../rig.ts";
 
-/** Routers that take orders, in homes whose owners have said yes. */
+/** These routers accept requests to open a port, and their owners have allowed the gateway to send them. */
 const ASKED_KINDS = ["upnp", "pmp", "liar", "double", "ipv6pcp"] as const;
-/** Kinds of connection that a home may have; `homes.sh help` says what each is. */
+/** The kinds of internet connection that a home can have. `homes.sh help` describes them. */
 export const KINDS = [
   "nat",
   "open",
@@ -17,38 +17,36 @@ export const KINDS = [
 ] as const;
 export type Kind = (typeof KINDS)[number];
 
-/** What happens to a home, or to the relay, while the street runs. */
+/** The events that can happen to a home or the relay while the street runs. */
 export const EVENTS = ["off", "on", "address", "router", "stop", "start", "callers"] as const;
 export type PlannedEvent = {
   readonly what: (typeof EVENTS)[number];
-  /** From 1; null for the relay. */
+  /** The home's number from 1, or null for the relay. */
   readonly home: number | null;
   readonly atSeconds: number;
 };
 
-/** Settings of one run. */
 export type HomesOptions = {
   readonly kinds: readonly Kind[];
   readonly seconds: number;
   readonly intervalSeconds: number;
   readonly events: readonly PlannedEvent[];
   readonly hasRelay: boolean;
-  /** The relay starts with the street unless it is started later. */
+  /** True if an event starts the relay. Otherwise it starts with the street. */
   readonly isRelayLate: boolean;
-  /** Homes that run another build, from the last one on. */
+  /** The last `homes` homes run this other build. */
   readonly older: { readonly program: string; readonly homes: number } | null;
-  /** Homes enrol no address: their doors are to be found. */
+  /** The homes enrol without an address, so they must discover the publicly reachable gateways. */
   readonly isUnnamed: boolean;
-  /** For long intervals: bytes between blocks are told from those of a block. */
+  /** Measures the traffic between blocks separately from that of a block. Use it with long intervals. */
   readonly isIdle: boolean;
   /** False when a slow street must not fail the run. */
   readonly isTimed: boolean;
   readonly isJson: boolean;
-  /** Null for a temporary directory, which is removed when every check passed. */
+  /** Null selects a temporary directory, which is removed if every check passes. */
   readonly dataDir: string | null;
 };
 
-/** How it is called. */
 export const USAGE = `npm run rig -- homes KIND… [--seconds 60] [--interval-seconds 5] [--relay] [--unnamed] [--idle] [--event WHAT:HOME@SECOND]… [--older PROGRAM --older-homes 2] [--ignore-timing] [--json] [--data DIR]
 
 KIND   ${KINDS.join(", ")}
@@ -59,7 +57,7 @@ WHAT   off, on (its cable); address (a new public one); router (another one: new
 const EVENT = /^(off|on|address|router|stop|start|callers):(relay|\d{1,3})@(\d{1,5})$/;
 const MOST_HOMES = 40;
 
-/** @param argv the arguments alone @returns the settings @throws UsageError */
+/** Parses the arguments after the script's name. @throws UsageError */
 export function readHomesOptions(argv: readonly string[]): HomesOptions {
   const { values, positionals } = parse(argv);
   const kinds = positionals.map(readKind);
@@ -89,7 +87,7 @@ export function readHomesOptions(argv: readonly string[]): HomesOptions {
   };
 }
 
-/** @returns true where the gateway asks the router for its port */
+/** Returns true if a gateway in this kind of home asks its router to open a port. */
 export function isAsked(kind: Kind): boolean {
   return ASKED_KINDS.some((asked) => asked === kind);
 }

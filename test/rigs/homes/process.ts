@@ -1,14 +1,14 @@
-/** One program inside a home; started and stopped at will, its output in a file. */
+/** Starts and stops one program inside a home, and writes its output to a file. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, openSync, readFileSync } from "node:fs";
 import { EXIT_WITH_PARENT } from "../../../agent/cli/terminal/parentWatch.ts";
 
-/** How long an orderly stop may take in ms. */
+/** The time allowed for a clean stop. */
 const STOP_LIMIT_MS = 10_000;
 
-/** What runs where. */
+/** A program and the place where it runs. */
 export type HomeProgram = {
-  /** What the command begins with, to run in a namespace. */
+  /** The command prefix that enters the namespace. */
   readonly inside: readonly string[];
   readonly program: string;
   readonly args: readonly string[];
@@ -25,12 +25,12 @@ export class HomeProcess {
     this.#plan = plan;
   }
 
-  /** Id of the process; undefined while it is down. */
+  /** The process id, or undefined while the process is down. */
   get pid(): number | undefined {
     return this.#child?.pid;
   }
 
-  /** Most that it has had resident, in MiB; null while it is down. */
+  /** The peak resident memory, or null while the process is down. */
   get peakMib(): number | null {
     if (this.pid === undefined) return null;
     return Math.round(
@@ -38,7 +38,7 @@ export class HomeProcess {
     );
   }
 
-  /** Starts it; nothing happens when it runs. */
+  /** Starts the process unless it is already running. */
   start(): void {
     if (this.#child !== null) return;
     const { inside, program, args, logFile } = this.#plan;
@@ -58,7 +58,7 @@ export class HomeProcess {
     });
   }
 
-  /** @returns once it has ended */
+  /** Stops the process and waits for it to exit. */
   async stop(): Promise<void> {
     const child = this.#child;
     if (child === null) return;

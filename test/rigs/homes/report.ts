@@ -1,37 +1,37 @@
-/** What a run of the homes came to, for people. */
+/** Formats the result of a run as text. */
 import type { StatusView } from "../../../agent/api/status.ts";
 import { textTable } from "../../../agent/cli/terminal/text.ts";
 import type { Kind } from "./options.ts";
 
-/** One home. */
+/** The result of one home. */
 export type HomeReport = {
   readonly kind: Kind;
   readonly name: string;
   readonly status: StatusView | null;
-  /** From the begin of the first interval; null when there was none. */
+  /** The time from the start of the first interval to the first block, or null if there was none. */
   readonly firstBlockMs: number | null;
-  /** Between two blocks. */
+  /** The longest time between two blocks. */
   readonly longestWaitMs: number;
-  /** Times that it said that nothing can be agreed, and a block came at once. */
+  /** How often the gateway reported that it had no quorum just before a block came. */
   readonly saidStuck: number;
   readonly peakMib: number | null;
   readonly sent: number;
   readonly received: number;
-  /** Intervals that are over and in no block here. */
+  /** The number of finished intervals that are in none of this gateway's blocks. */
   readonly unsettled: number;
 };
 
-/** All of them. */
+/** The result of all homes. */
 export type HomesReport = {
   readonly dataDir: string;
   readonly seconds: number;
   readonly intervals: number;
   readonly homes: readonly HomeReport[];
-  /** Readings that missed the block of their interval. */
+  /** The number of readings that missed the block of their interval. */
   readonly missing: number;
-  /** Both ways of each home before the first block; null unless asked for. */
+  /** Each home's traffic in both directions before the first block. It is null without `--idle`. */
   readonly idle: { readonly seconds: number; readonly bytes: readonly number[] } | null;
-  /** Of the machine, at the end. */
+  /** The machine's load average at the end. */
   readonly load: number;
   readonly passed: number;
   readonly failed: number;
@@ -52,7 +52,7 @@ const RIGHT = [
   "right",
 ] as const;
 
-/** @param report of a run @returns it as a table, and its closing line */
+/** Formats the report as a table with a closing line. */
 export function reportText(report: HomesReport): string {
   const { homes, seconds, intervals, missing, passed, failed } = report;
   const rows = homes.map((home) => [
@@ -96,7 +96,7 @@ export function reportText(report: HomesReport): string {
   ].join("\n");
 }
 
-/** A day is its idle pace, and 96 times what a block has cost beyond that. */
+/** Estimates a day's traffic as the idle rate plus 96 times the extra traffic of a block. */
 function dayLines({ idle, homes, seconds, intervals }: HomesReport): readonly string[] {
   if (idle === null || intervals === 0) return [];
   const paces = idle.bytes.map((bytes) => bytes / idle.seconds);

@@ -1,6 +1,6 @@
 /**
- * `npm run rig -- homes`: gateways behind the routers of their homes, and whether the street settles every interval.
- * docs/contributing/rigs.md says what is claimed; the exit code is 0 only when every check passed.
+ * `npm run rig -- homes` runs gateways behind home routers, and checks that the street settles every interval.
+ * docs/contributing/rigs.md lists the checks. The exit code is 0 only if every check passed.
  */
 import "../../../agent/compat.ts";
 import { rm } from "node:fs/promises";
@@ -27,7 +27,7 @@ async function run(options: HomesOptions): Promise<number> {
   return exitCodeOf(report);
 }
 
-/** Whatever happens, nothing of the street is left afterwards. */
+/** Runs the scenario, and always removes the street afterwards. */
 async function runOnce(options: HomesOptions): Promise<HomesReport> {
   const signal = endOfRun();
   const lab = await Lab.build(options.kinds);

@@ -1,4 +1,4 @@
-/** One run: the homes start, things happen to them, and what each of them says is watched until the end. */
+/** Starts the homes, applies the planned events, and polls each gateway's status until the end of the run. */
 import { loadavg } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { StatusView } from "../../../agent/api/status.ts";
@@ -12,11 +12,11 @@ import { callSilently } from "./silentCallers.ts";
 import type { Home, HomesStreet } from "./street.ts";
 
 const LOOK_MS = 500;
-/** Asking costs more than an idle gateway does. */
+/** Polling is slower with `--idle`, because a status request costs more than an idle gateway does. */
 const IDLE_LOOK_MS = 5_000;
-/** What a start costs is over by then. */
+/** The extra traffic of a start is over after this time. */
 const QUIET_MS = 45_000;
-/** How long the newest interval may take to be settled once everything is quiet. */
+/** The time allowed for the last interval to be settled after all events. */
 const SETTLING_MS = 20_000;
 
 type Watched = {
@@ -24,13 +24,13 @@ type Watched = {
   lastHeight: number;
   lastBlockMs: number;
   longestWaitMs: number;
-  /** Since when it says that nothing can be agreed; null while it does not. */
+  /** The time since which the gateway has reported that it has no quorum, or null. */
   stuckSinceMs: number | null;
-  /** Times that it said so and a block came within an interval. */
+  /** How often a block came within an interval of such a report. */
   saidStuck: number;
 };
 
-/** Owns nothing: lab and street are closed by whoever made them. */
+/** One run. The caller owns the lab and the street, and must close them. */
 export class HomesRun {
   readonly #options: HomesOptions;
   readonly #lab: Lab;
@@ -46,18 +46,18 @@ export class HomesRun {
     this.#signal = signal;
   }
 
-  /** @returns what became of it */
+  /** Runs the scenario and returns its report. */
   async run(): Promise<HomesReport> {
     const { homes, laidOut } = this.#street;
     if (!this.#options.isRelayLate) this.#street.relay?.start();
     for (const home of homes) home.process.start();
-    // Seconds count from the first interval on: how long a start takes is the machine's matter.
+    // Time counts from the first interval, because the duration of a start depends on the machine.
     const beganMs = laidOut.firstIntervalAtMs + (this.#options.isIdle ? QUIET_MS : 0);
     const events = [...this.#options.events];
     let before: readonly Traffic[] | null = null;
     while (Date.now() - beganMs < this.#options.seconds * 1000) {
       this.#signal.throwIfAborted();
-      // What the start costs is no part of what a day costs.
+      // The traffic of the start does not count towards that of a day.
       if (before === null && Date.now() > beganMs) before = await this.#traffic();
       if (before !== null) await this.#noteIdle(before, beganMs);
       while ((events[0]?.atSeconds ?? Number.POSITIVE_INFINITY) * 1000 <= Date.now() - beganMs)
@@ -65,14 +65,14 @@ export class HomesRun {
       await Promise.all(homes.map((home) => this.#look(home)));
       await sleep(this.#options.isIdle ? IDLE_LOOK_MS : LOOK_MS, undefined, { signal: this.#signal });
     }
-    // The bytes of a block that is slow count, too.
+    // The traffic of a slow block counts too.
     if (this.#options.isIdle) await this.#settled(this.#lastInterval());
     const after = await this.#traffic();
     const seconds = (Date.now() - beganMs) / 1000;
     return this.#judge(before ?? after, after, seconds);
   }
 
-  /** What has passed shortly before the first interval ends has passed for no block. */
+  /** Records the traffic shortly before the first interval ends. None of it belongs to a block. */
   async #noteIdle(before: readonly Traffic[], beganMs: number): Promise<void> {
     const endMs = this.#street.laidOut.firstIntervalAtMs + this.#options.intervalSeconds * 1000;
     if (!this.#options.isIdle || this.#idle !== null || Date.now() < endMs - 3 * IDLE_LOOK_MS) return;
@@ -122,7 +122,7 @@ export class HomesRun {
       saidStuck: 0,
     };
     this.#watched.set(home, watched);
-    // 0.1.0 tells nothing of reach, and counts only whom it is connected with.
+    // Release 0.1.0 does not report `reach`, and counts only its direct connections.
     const isStuck =
       status.reach !== undefined &&
       watched.firstBlockMs !== null &&
@@ -181,7 +181,7 @@ export class HomesRun {
     return intervalAt(unixMs(Date.now()), this.#options.intervalSeconds * 1000) - 1;
   }
 
-  /** @returns what each says once all have settled that interval, or the time is up */
+  /** Returns each gateway's status once all have settled the interval `last`, or the time limit has passed. */
   async #settled(last: number): Promise<readonly (StatusView | null)[]> {
     const { isTimed, isIdle } = this.#options;
     const limitMs = Date.now() + (isTimed ? SETTLING_MS * (isIdle ? 3 : 1) : UNTIMED_LIMIT_MS);
@@ -193,7 +193,7 @@ export class HomesRun {
     }
   }
 
-  /** Readings that came too late for their interval. */
+  /** Counts the readings that came too late for their interval. */
   async #missing(height: number): Promise<number> {
     const [home] = this.#street.homes;
     let missing = 0;

@@ -1,10 +1,11 @@
-/** Intervals begin by the clock. So that a run does not wait a quarter of an hour for one, all its clocks go ahead alike. */
+/**
+ * Intervals are aligned to the clock. A run shifts all its clocks forward equally, so that it need not wait a
+ * quarter-hour for one.
+ */
 
 /**
- * Puts the clock of this process ahead, and that of every Node that it starts; they go at their usual pace.
- *
- * @param intervalMs of the street
- * @param inMs from now, when an interval is to begin; less than one lasts
+ * Shifts the clock of this process, and of every Node process that it starts, so that an interval begins in `inMs`. The
+ * clocks run at normal speed. `inMs` must be less than `intervalMs`.
  */
 export function shiftClocks(intervalMs: number, inMs: number): void {
   const { now } = Date;

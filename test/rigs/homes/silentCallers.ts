@@ -1,4 +1,7 @@
-/** Strangers on the lab's internet who call a port, say nothing, and call again when they are cut off. */
+/**
+ * Simulates strangers on the lab's internet who connect to a port, send nothing, and reconnect when they are
+ * disconnected.
+ */
 import { spawn } from "node:child_process";
 import type { Lab } from "./lab.ts";
 
@@ -7,7 +10,7 @@ const PROGRAM = `const call = () => require("node:net").connect(4001, process.ar
   .on("error", () => {}).on("close", () => setTimeout(call, 1000));
 for (let caller = 0; caller < ${CALLERS}; caller += 1) call();`;
 
-/** They end with the lab. @param lab built @param home that is called; null for the relay */
+/** Starts the connections to a home, or to the relay if `home` is null. They end when the lab is removed. */
 export function callSilently(lab: Lab, home: number | null): void {
   const [command = "", ...before] = lab.inside("internet");
   spawn(command, [...before, process.execPath, "-e", PROGRAM, lab.publicHost(home)], { stdio: "ignore" });

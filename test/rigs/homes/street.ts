@@ -1,4 +1,4 @@
-/** A street whose gateways run each in a home of the lab, on simulated meters. */
+/** A street with simulated meters, in which each gateway runs in its own home of the lab. */
 import { execFile } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -26,10 +26,10 @@ import { type HomesOptions, isAsked, type Kind } from "./options.ts";
 import { HomeProcess } from "./process.ts";
 import { shiftClocks } from "./shiftedClock.ts";
 
-/** Bounds of what is asked while gateways may be busy. */
+/** The limits for API requests, which allow for busy gateways. */
 const CLIENT: AgentClientOptions = { timeoutMs: 5_000 };
 
-/** How long the gateways may take until they read their meters, in ms. */
+/** The time allowed for the gateways to begin reading their meters. */
 const START_MS = { base: 20_000, perHome: 4_000 } as const;
 
 /** One gateway in its home. */
@@ -38,15 +38,15 @@ export type Home = {
   readonly name: string;
   readonly process: HomeProcess;
   readonly client: LocalApi;
-  /** @returns null while it does not answer */
+  /** Returns the gateway's status, or null if it does not answer. */
   readonly status: () => Promise<StatusView | null>;
 };
 
-/** Owns meters and processes. */
+/** Owns the meters and the processes. */
 export class HomesStreet {
   readonly laidOut: Street;
   readonly homes: readonly Home[];
-  /** Null where none was asked for. */
+  /** Null if the run has no relay. */
   readonly relay: HomeProcess | null;
   readonly #lines: readonly SimulatedLine[];
 
@@ -62,7 +62,7 @@ export class HomesStreet {
     this.#lines = lines;
   }
 
-  /** @param options of the run @param lab built @param program that the homes run @returns the street; nothing runs but its meters */
+  /** Sets up the street in a built lab, and starts only its meters. */
   static async layOut(options: HomesOptions, lab: Lab, program: string): Promise<HomesStreet> {
     const { intervalSeconds, kinds } = options;
     const laidOut = await layOutFiles(options, lab, program);
@@ -90,7 +90,7 @@ export class HomesStreet {
     return new HomesStreet(laidOut, homes, lines, relay);
   }
 
-  /** Ends whatever runs. */
+  /** Stops all processes and meters. */
   async close(): Promise<void> {
     await Promise.all([this.relay, ...this.homes.map((home) => home.process)].map((one) => one?.stop()));
     await Promise.allSettled(this.#lines.map((line) => line.stop()));
@@ -126,7 +126,7 @@ function numberOf({ household }: GatewayPlace): number {
 async function configure(place: GatewayPlace, linePath: string, kind: Kind, relays: string[]): Promise<void> {
   const configFile = join(place.directory, CONFIG_FILE_NAME);
   const listen = ["/ip4/0.0.0.0/tcp/4001", ...(kind === "ipv6open" ? ["/ip6/::/tcp/4001"] : [])];
-  // Named only where they say something: other builds may not know them.
+  // These settings are written only when needed, because other builds may not know them.
   const doors = isAsked(kind) ? { openPort: true } : {};
   const through = relays.length > 0 ? { relays } : {};
   const config = { ...gatewayConfig(place, linePath), listen, ...doors, ...through };
@@ -150,7 +150,7 @@ function homeOf(place: GatewayPlace, number: number, lab: Lab, program: string):
   };
 }
 
-/** What an installer types, or what `edso init --open-port` finds out in the home. */
+/** Returns the addresses that an installer would enter, or that `edso init --open-port` discovers in the home. */
 async function addressesOf(home: number, lab: Lab, program: string): Promise<readonly string[]> {
   const door = lab.doorOf(home);
   if (door !== null || !isAsked(lab.kindOf(home))) return door === null ? [] : [door];

@@ -1,8 +1,8 @@
-/** What an image brings along for being booted without its own firmware: `boot.json` beside it. */
+/** Reads `boot.json` beside an image, which says how to boot the image without its own firmware. */
 import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 
-/** Paths and the kernel's command line. */
+/** The file paths and the kernel's command line. */
 export type BootFiles = {
   readonly disk: string;
   readonly kernel: string;
@@ -12,12 +12,16 @@ export type BootFiles = {
 
 const NAMES = ["disk", "kernel", "initrd", "append"] as const;
 
-/** @param directory of a built image @returns its files @throws Error when `boot.json` lacks one */
+/** Reads `boot.json` in the directory of a built image. @throws Error when an entry is missing */
 export async function readBootFiles(directory: string): Promise<BootFiles> {
   return bootFilesOf(resolve(directory), await readFile(join(directory, "boot.json"), "utf8"));
 }
 
-/** @param directory its names are in @param text of `boot.json` @returns paths @throws Error when one is missing */
+/**
+ * Parses the text of `boot.json`, and resolves its file names in `directory`.
+ *
+ * @throws Error when an entry is missing
+ */
 export function bootFilesOf(directory: string, text: string): BootFiles {
   const told = JSON.parse(text) as Readonly<Record<string, unknown>>;
   const [disk, kernel, initrd, append] = NAMES.map((name) => {

@@ -1,4 +1,4 @@
-/** A card written from an image: a copy of its own, whose boot partition is read and written as a PC does it. */
+/** Simulates an SD card as a copy of an image. Its boot partition is read and written as on a PC. */
 import { execFile } from "node:child_process";
 import { stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,12 +6,11 @@ import { promisify } from "node:util";
 
 const run = promisify(execFile);
 const SECTOR_BYTES = 512;
-/** Smaller than any card that is sold; what the image leaves of it is for the data. */
+/** This is smaller than any SD card on sale. The space after the image becomes the data partition. */
 const CARD_BYTES = 3 * 2 ** 30;
-/** As mtools reads names and texts without asking. */
+/** Makes mtools read names and texts without prompting. */
 const MTOOLS = { env: { ...process.env, MTOOLS_SKIP_CHECK: "1" }, encoding: "buffer" } as const;
 
-/** One partition. */
 export type Partition = { readonly startBytes: number; readonly sizeBytes: number };
 
 /** Owns one copy of an image. */
@@ -24,7 +23,7 @@ export class Card {
     this.#boot = `${path}@@${boot.startBytes}`;
   }
 
-  /** @param image to copy @param directory for the copy @param name of the card @returns the card */
+  /** Copies an image to a new card in `directory`. */
   static async flash(image: string, directory: string, name: string): Promise<Card> {
     const path = join(directory, `${name}.img`);
     await copyImage(image, path);
@@ -33,19 +32,19 @@ export class Card {
     return new Card(path, boot);
   }
 
-  /** @param image that it was flashed with; nothing else stays on it */
+  /** Overwrites the whole card with an image. */
   flashAnew(image: string): Promise<void> {
     return copyImage(image, this.path);
   }
 
-  /** @param name of a file on the boot partition @param content of it */
+  /** Writes a file on the boot partition. */
   async write(name: string, content: Uint8Array | string): Promise<void> {
     const file = `${this.path}.file`;
     await writeFile(file, content);
     await run("mcopy", ["-o", "-i", this.#boot, file, `::${name}`], MTOOLS);
   }
 
-  /** @param name of a file on the boot partition @returns its bytes; null when it is not there */
+  /** Reads a file on the boot partition. Returns null if it does not exist. */
   async read(name: string): Promise<Buffer | null> {
     return run("mtype", ["-i", this.#boot, `::${name}`], MTOOLS).then(
       ({ stdout }) => stdout,
@@ -54,12 +53,12 @@ export class Card {
   }
 }
 
-/** @param image of a disk @returns its partitions, in order */
+/** Returns the partitions of a disk image, in order. */
 export async function readPartitions(image: string): Promise<readonly Partition[]> {
   return partitionsOf((await run("sfdisk", ["--json", image])).stdout);
 }
 
-/** @param told by `sfdisk --json` @returns partitions in bytes */
+/** Parses the output of `sfdisk --json`, and converts the partitions to bytes. */
 export function partitionsOf(told: string): readonly Partition[] {
   const { partitiontable } = JSON.parse(told) as {
     readonly partitiontable: { readonly partitions: readonly { start: number; size: number }[] };

@@ -1,17 +1,16 @@
-/** Files that somebody puts on the card by mistake, and what status.txt must say of each. */
+/** Faulty files that a user might put on the SD card, and what status.txt must say about each. */
 
-/** One of them. */
 export type CardFault = {
   readonly name: string;
   readonly file: Buffer;
-  /** Each in status.txt. */
+  /** status.txt must match each of these patterns. */
   readonly told: readonly RegExp[];
 };
 
 const WELL = /^Everything is OK\./;
 const ATTENTION = /^(One problem needs|\d+ problems need) your attention/;
 
-/** @param key that may log in @returns ten faults, none of which keeps the gateway from being reached */
+/** Returns ten faults. After each, the SSH key `key` must still be able to log in. */
 export function cardFaults(key: string): readonly CardFault[] {
   const good = `name = "faults"\n[ssh]\nkeys = ["${key}"]\n`;
   const meter = '[[meter]]\nrole = "consumption"\ndefinition = "eastron-sdm630"\nunit = "1"\n';
@@ -53,7 +52,7 @@ export function cardFaults(key: string): readonly CardFault[] {
   ];
 }
 
-/** As Windows' editor saves "Unicode". */
+/** Encodes text as Windows Notepad does for "Unicode". */
 function utf16(text: string): Buffer {
   return Buffer.from(`\ufeff${text}`, "utf16le");
 }

@@ -1,15 +1,14 @@
-/** An `edso.toml` as an installer would fill it in. */
+/** Renders an `edso.toml` as an installer would fill it in. */
 import type { PlannedMeter } from "../../../agent/ports/simulatedLine.ts";
 
-/** What it says. */
 export type CardSettings = {
   readonly name: string;
-  /** Public keys that may log in. */
+  /** The public keys that may log in. */
   readonly sshKeys: readonly string[];
   readonly meters: readonly PlannedMeter[];
 };
 
-/** @param settings of a gateway @returns the file */
+/** Returns the text of the file. */
 export function cardSettings({ name, sshKeys, meters }: CardSettings): string {
   const parts = meters.map(
     ({ role, definition, unitId, serial }) =>

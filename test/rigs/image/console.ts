@@ -1,35 +1,33 @@
-/** What a guest says on its serial console, with the moment of each piece. */
+/** Records the output of a guest's serial console, with the time of each piece. */
 
-/** Waits for a text and gives up with what was said last. */
+/** Waits for a text on the console, and reports the last lines if it does not appear. */
 export class Console {
   readonly #startedMs = performance.now();
   readonly #waiting = new Set<() => void>();
   #text = "";
   #end: string | null = null;
 
-  /** All that was said. */
+  /** All output so far. */
   get text(): string {
     return this.#text;
   }
 
-  /** @param piece just received */
+  /** Appends a piece of output. */
   take(piece: string): void {
     this.#text += piece;
     this.#tell();
   }
 
-  /** @param why nothing more will come */
+  /** Marks the end of the output, for the given reason. */
   end(why: string): void {
     this.#end = why;
     this.#tell();
   }
 
   /**
-   * @param pattern to appear
-   * @param limitMs when to give up
-   * @param from place in the text to look from
-   * @returns seconds since the power was switched on
-   * @throws Error with the last lines
+   * Waits for a pattern at or after the offset `from`, and returns the seconds from power-on until it appeared.
+   *
+   * @throws Error with the last lines, after `limitMs`
    */
   async says(pattern: RegExp, limitMs: number, from = 0): Promise<number> {
     const deadlineMs = performance.now() + limitMs;
@@ -63,7 +61,7 @@ export class Console {
 
 const LAST_LINES = 15;
 
-/** @param text of a console @returns its end, without what colours it */
+/** Returns the last lines of console output, without colour codes. */
 export function lastLines(text: string, count = LAST_LINES): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal sequences begin with escape
   const plain = text.replace(/\u001b\[[0-9;?]*[A-Za-z]/g, "").replace(/\r/g, "");

@@ -1,11 +1,14 @@
-/** What the agent of a guest has logged: its journal costs the guest next to nothing, another `edso` process a minute. */
+/**
+ * Reads the log of a guest's agent. Reading the journal is cheap, whereas another `edso` process takes the guest a
+ * minute.
+ */
 import { setTimeout as pause } from "node:timers/promises";
 import type { Home } from "./home.ts";
 
-/** A line of the agent's log, as far as it counts here. */
+/** The fields of a log line that the rig uses. */
 export type AgentEvent = {
   readonly event: string;
-  /** RFC 3339. */
+  /** The time in RFC 3339 format. */
   readonly time: string;
   readonly height?: number;
   readonly head?: string;
@@ -17,7 +20,7 @@ const ASK_EVERY_MS = 10_000;
 const READING_LIMIT_MS = 600_000;
 const LAST_LINES = 8;
 
-/** @param home that runs @param event of the agent's log @returns all of this boot, in order */
+/** Returns all log events of this name since the boot, in order. */
 export async function eventsOf({ shell }: Home, event: string): Promise<readonly AgentEvent[]> {
   const { stdout } = await shell.try(`journalctl -b -u edso -o cat --no-pager -g '"${event}"'`);
   return stdout
@@ -28,12 +31,9 @@ export async function eventsOf({ shell }: Home, event: string): Promise<readonly
 }
 
 /**
- * @param home that runs
- * @param event of the agent's log, in this boot
- * @param limitMs when to give up
- * @param isWanted default: any
- * @returns the first one
- * @throws Error with the end of the log
+ * Waits for the first log event of this name since the boot that `isWanted` accepts. By default it accepts any.
+ *
+ * @throws Error with the end of the log, after `limitMs`
  */
 export async function firstEvent(
   home: Home,
@@ -53,23 +53,23 @@ export async function firstEvent(
   }
 }
 
-/** @param home that runs @param sinceS default: now @returns when the first reading after that came into the ledger; Unix time in seconds */
+/** Waits for the first reading that enters the ledger after `sinceS`, and returns that Unix time in seconds. */
 export async function nextReading(home: Home, sinceS = Date.now() / 1000): Promise<number> {
   const isNew = (block: AgentEvent) => hasReading(block) && secondsOf(block) > sinceS;
   return secondsOf(await firstEvent(home, "block.committed", READING_LIMIT_MS, isNew));
 }
 
-/** @param logged a committed block @returns true when a measured reading of somebody is in it */
+/** Returns true if a committed block contains a measured reading of any member. */
 export function hasReading({ intervals = 0, missing = 0 }: AgentEvent): boolean {
   return missing < intervals;
 }
 
-/** @param logged an event @returns its Unix time in seconds */
+/** Returns the Unix time of an event in seconds. */
 export function secondsOf({ time }: AgentEvent): number {
   return Date.parse(time) / 1000;
 }
 
-/** @param home that runs @param unit of systemd @returns Unix time at which it became active in this boot, in seconds */
+/** Returns the Unix time in seconds at which a systemd unit became active in this boot. */
 export async function activeSince({ shell }: Home, unit: string): Promise<number> {
   const told = await shell.run(`date -d "$(systemctl show -P ActiveEnterTimestamp ${unit})" +%s`);
   return Number(told);

@@ -1,4 +1,4 @@
-/** A running guest: its power, its console, its monitor. */
+/** Controls the power, console and monitor of a running guest. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { appendFileSync } from "node:fs";
@@ -18,7 +18,7 @@ export class Guest {
   #monitor: Monitor | null = null;
   readonly #monitorSocket: string;
 
-  /** @param machine to switch on @param consoleFile takes what it says, after what an earlier boot said */
+  /** Switches the machine on, and appends its console output to `consoleFile`. */
   constructor(machine: Machine, consoleFile: string) {
     this.#monitorSocket = machine.monitorSocket;
     this.#child = endsWithUs(spawn(QEMU, [...qemuArguments(machine)], { stdio: ["pipe", "pipe", "pipe"] }));
@@ -37,23 +37,23 @@ export class Guest {
     });
   }
 
-  /** @returns the monitor, connected */
+  /** Returns the connected monitor. */
   async monitor(): Promise<Monitor> {
     this.#monitor ??= await Monitor.connect(this.#monitorSocket);
     return this.#monitor;
   }
 
-  /** @param text typed at the console */
+  /** Types text at the console. */
   type(text: string): void {
     this.#child.stdin?.write(text);
   }
 
-  /** Pulls the RS-485 adapter. */
+  /** Unplugs the RS-485 adapter. */
   async unplugAdapter(): Promise<void> {
     await (await this.monitor()).unplug(ADAPTER);
   }
 
-  /** Puts it back. */
+  /** Plugs the RS-485 adapter in again. */
   async plugAdapter(): Promise<void> {
     await (await this.monitor()).ask("device_add", adapterDevice());
   }

@@ -1,4 +1,4 @@
-/** A household under test: a card, a guest that starts from it, and the meters on its line. */
+/** A household under test, with an SD card, a guest that boots from it, and the meters on its bus. */
 import { setTimeout as pause } from "node:timers/promises";
 import type { BootFiles } from "./bootFiles.ts";
 import type { Card } from "./card.ts";
@@ -9,10 +9,9 @@ import { portOf } from "./network.ts";
 import type { Disk } from "./qemuArguments.ts";
 import { Shell, type SshKey } from "./shell.ts";
 
-/** What it is made of. */
 export type HomeParts = {
   readonly name: string;
-  /** Its place on the bridge, from 0. */
+  /** The index of its port on the bridge, from 0. */
   readonly number: number;
   readonly card: Card;
   readonly boot: BootFiles;
@@ -21,13 +20,13 @@ export type HomeParts = {
   readonly monitorSocket: string;
 };
 
-/** Who may log in on a gateway. */
+/** The user who may log in to a gateway. */
 const USER = "installer";
-/** Emulated boards are slow, and slower beside others. */
+/** Emulated boards are slow, especially when several run at once. */
 const BOOT_LIMIT_MS = 600_000;
 const ASK_EVERY_MS = 1_000;
 
-/** Owns guest and line; the card outlives both. */
+/** Owns the guest and the bus. The SD card outlives both. */
 export class Home {
   readonly parts: HomeParts;
   readonly address: string;
@@ -35,20 +34,19 @@ export class Home {
   #guest: Guest | null = null;
   #line: MeterLine | null = null;
 
-  /** @param parts of the household */
   constructor(parts: HomeParts) {
     this.parts = parts;
     this.address = portOf(parts.number).address;
     this.shell = new Shell(this.address, USER, parts.key);
   }
 
-  /** The guest. @throws Error while the power is off */
+  /** The running guest. @throws Error while the power is off */
   get guest(): Guest {
     if (this.#guest === null) throw new Error(`${this.parts.name} is switched off`);
     return this.#guest;
   }
 
-  /** Switches it on. @param more changes of the kernel's command line or the disk */
+  /** Switches the guest on. `more` extends the kernel's command line or replaces the disk. */
   async start(more: { readonly append?: string; readonly disk?: Disk } = {}): Promise<Guest> {
     const { boot, card, meters, monitorSocket, number } = this.parts;
     this.#line ??= await leadToGuest(await meters());
@@ -58,17 +56,17 @@ export class Home {
     const linePort = this.#line.port;
     const machine = { boot: { ...boot, append }, disk, port, linePort, monitorSocket };
     this.#guest = new Guest(machine, `${card.path}.console`);
-    // A qemu that cannot start says why here, and is not waited for.
+    // If qemu cannot start, this fails at once with its message.
     await this.#guest.console.says(/Linux/, BOOT_LIMIT_MS);
     return this.#guest;
   }
 
-  /** Waits until it lets the key in. */
+  /** Waits until the SSH key can log in. */
   opens(): Promise<void> {
     return this.shell.opens(BOOT_LIMIT_MS);
   }
 
-  /** Waits until its page answers. */
+  /** Waits until the web UI answers. */
   async showsPage(): Promise<void> {
     const signal = AbortSignal.timeout(BOOT_LIMIT_MS);
     while (!signal.aborted) {
@@ -79,18 +77,18 @@ export class Home {
     throw new Error(`the page of ${this.parts.name} does not answer`);
   }
 
-  /** @param words of an `edso` command @returns what it printed */
+  /** Runs an `edso` command and returns its output. */
   edso(words: string): Promise<string> {
     return this.shell.run(`sudo -u edso edso ${words}`);
   }
 
-  /** @returns all that its ledger holds, read with the agent stopped: a busy emulated one answers too late */
+  /** Returns the ledger's contents. It stops the agent first, because a busy emulated agent answers too late. */
   async held(): Promise<Held> {
     await this.shell.run("sudo systemctl stop edso");
     return heldIn(await this.edso("ledger export"));
   }
 
-  /** Switches it off in order. */
+  /** Shuts the guest down cleanly. */
   async shutDown(): Promise<void> {
     await this.shell.hangUp();
     await this.#guest?.shutDown();
@@ -104,7 +102,7 @@ export class Home {
     this.#guest = null;
   }
 
-  /** Ends everything; the card stays as it is. */
+  /** Stops the guest and the bus, and leaves the SD card as it is. */
   async end(): Promise<void> {
     await this.cut();
     await this.#line?.stop();

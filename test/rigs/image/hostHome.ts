@@ -1,4 +1,4 @@
-/** A household whose gateway is a process beside the guests, on their bridge: the bundled program, as on any computer. */
+/** A household whose gateway runs the bundled program as a process on the host, on the same bridge as the guests. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, existsSync, openSync } from "node:fs";
@@ -14,7 +14,10 @@ const FIRST_PAGE_PORT = 8_101;
 const LOOK_EVERY_MS = 1_000;
 const STOP_LIMIT_MS = 60_000;
 
-/** Owns a data directory, a line and one process at a time: the page until there is a genesis, then the agent. */
+/**
+ * Owns a data directory, a bus and one process at a time: the setup wizard until there is a genesis, and then the
+ * agent.
+ */
 export class HostHome {
   readonly name: string;
   readonly #data: string;
@@ -29,7 +32,7 @@ export class HostHome {
     this.#line = line;
   }
 
-  /** @param name of the household @param number among those on the host @param directory for its data @returns the household, waiting for a street */
+  /** Sets up a household that waits for a street. `number` is its index among the households on the host. */
   static async setUp(name: string, number: number, directory: string): Promise<HostHome> {
     const meter = householdMeter(100 + number);
     const line = await startMeters([meter]);
@@ -43,14 +46,14 @@ export class HostHome {
     return home;
   }
 
-  /** @param words of an `edso` command @returns what it printed @throws Error with what it complained of */
+  /** Runs an `edso` command and returns its output. @throws Error with its error output */
   async edso(...words: readonly string[]): Promise<string> {
     const { code, stdout, stderr } = await edso(...words, "--data", this.#data);
     if (code !== 0) throw new Error(`${this.name}: edso ${words[0]} ended with ${code}: ${stderr.trim()}`);
     return stdout;
   }
 
-  /** Waits for the genesis and runs the agent instead of the page. @param limitMs when to give up */
+  /** Waits up to `limitMs` for the genesis, and then replaces the setup wizard with the agent. */
   async joins(limitMs: number): Promise<void> {
     const deadlineMs = performance.now() + limitMs;
     while (!existsSync(join(this.#data, "genesis.cbor"))) {
@@ -66,7 +69,7 @@ export class HostHome {
     this.#start("start");
   }
 
-  /** Ends whatever runs. */
+  /** Stops the running process. */
   async stop(): Promise<void> {
     const child = this.#child;
     this.#child = null;
@@ -78,7 +81,7 @@ export class HostHome {
     clearTimeout(killer);
   }
 
-  /** Ends the household. */
+  /** Stops the process and the bus. */
   async end(): Promise<void> {
     await this.stop();
     await this.#line.stop();

@@ -1,4 +1,4 @@
-/** What every scenario of a run shares: the image, a key, a directory, notes; and the homes it makes of them. */
+/** Holds the image, SSH key, directory and results that all scenarios share, and creates homes from them. */
 import { join } from "node:path";
 import type { PlannedMeter } from "../../../agent/ports/simulatedLine.ts";
 import type { BootFiles } from "./bootFiles.ts";
@@ -9,7 +9,6 @@ import { householdMeter, type Meters, startMeters } from "./meterLine.ts";
 import type { Notes } from "./notes.ts";
 import type { SshKey } from "./shell.ts";
 
-/** Shared by the scenarios. */
 export type Lab = {
   readonly boot: BootFiles;
   readonly directory: string;
@@ -20,11 +19,10 @@ export type Lab = {
 };
 
 /**
- * @param lab of the run
- * @param name of the card
- * @param number of its place on the bridge
- * @param text of its edso.toml; default: a household with one meter
- * @returns a home with a new card, its power off
+ * Creates a home with a new SD card and its power off.
+ *
+ * @param number the index of its port on the bridge
+ * @param text its edso.toml, by default that of a household with one meter
  */
 export async function newHome(lab: Lab, name: string, number = 0, text?: string): Promise<Home> {
   const card = await Card.flash(lab.boot.disk, lab.directory, name);
@@ -33,7 +31,9 @@ export async function newHome(lab: Lab, name: string, number = 0, text?: string)
   return homeWith(lab, name, number, card);
 }
 
-/** @param lab of the run @param name of the home @param number of its place on the bridge @param card in it @param meters on its line @returns the home, its power off */
+/**
+ * Creates a home with the given SD card and meters, and its power off. `number` is the index of its port on the bridge.
+ */
 export function homeWith(
   { boot, key, directory }: Lab,
   name: string,

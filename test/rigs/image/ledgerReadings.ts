@@ -1,6 +1,6 @@
-/** Which own readings a ledger holds, from what `edso ledger export` prints. */
+/** Extracts the readings of a ledger from the output of `edso ledger export`. */
 
-/** What of a block counts here. */
+/** The fields of a block that the rig uses. */
 type Block = {
   readonly height: number;
   readonly blockHash: string;
@@ -11,15 +11,15 @@ type Block = {
   }[];
 };
 
-/** A ledger, as far as nothing of it may be lost. */
+/** The contents of a ledger that must never be lost. */
 export type Held = {
-  /** Hash by height. */
+  /** The block hashes by height. */
   readonly blocks: ReadonlyMap<number, string>;
-  /** `interval member` of every reading with a value, in time or late. */
+  /** Has `interval member` for every reading with a value, whether on time or late. */
   readonly readings: ReadonlySet<string>;
 };
 
-/** @param exported lines of JSON @returns what the ledger holds */
+/** Parses the JSON lines of an export. */
 export function heldIn(exported: string): Held {
   const blocks = exported
     .split("\n")
@@ -41,14 +41,14 @@ export function heldIn(exported: string): Held {
   };
 }
 
-/** @param before a ledger @param after the same later on @returns what is gone or different, in words; empty when all is there */
+/** Describes everything in `before` that is missing or different in `after`. The list is empty if nothing was lost. */
 export function lostSince(before: Held, after: Held): readonly string[] {
   const blocks = [...before.blocks].filter(([height, hash]) => after.blocks.get(height) !== hash);
   const readings = [...before.readings].filter((reading) => !after.readings.has(reading));
   return [...blocks.map(([height]) => `block ${height}`), ...readings.map((reading) => `reading ${reading}`)];
 }
 
-/** @param held a ledger @param member whose readings @returns intervals without one between its first and its last */
+/** Returns the intervals between a member's first and last reading that have no reading. */
 export function gapsOf({ readings }: Held, member: string): readonly number[] {
   const own = [...readings]
     .map((reading) => reading.split(" "))

@@ -1,8 +1,8 @@
-/** Whether this machine can start a gateway's image. */
+/** Checks whether this machine can boot a gateway's image. */
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 
-/** Each with Debian's package that brings it. */
+/** The required commands, each with its Debian package. */
 const COMMANDS = {
   "qemu-system-aarch64": "qemu-system-arm",
   "qemu-img": "qemu-utils",
@@ -17,7 +17,7 @@ const COMMANDS = {
   ssh: "openssh-client",
 } as const;
 
-/** @returns what is lacking, for people; null when nothing is */
+/** Returns a message that says what is missing, or null. */
 export function whyNot(): string | null {
   if (process.getuid?.() !== 0) return "it needs root: its guests have a network of their own";
   if (!existsSync("/dev/net/tun")) return "there is no /dev/net/tun";

@@ -1,4 +1,4 @@
-/** The meters of a guest: the project's own simulated line, led to the guest's USB adapter. */
+/** Connects the project's simulated bus to a guest's USB adapter. */
 import { unixMs } from "../../../agent/core/units.ts";
 import type { PlannedLine, PlannedMeter } from "../../../agent/ports/simulatedLine.ts";
 import { plannedMeter, startPlannedLine } from "../../../drivers/simulator/plannedLine.ts";
@@ -8,12 +8,15 @@ import { startLineOverTcp } from "../../support/lineOverTcp.ts";
 const NOON_MINUTE = 720;
 const BAUD = 9_600;
 
-/** Meters that answer on a terminal device; those that heed its speed need the device itself, since TCP has none. */
+/**
+ * Meters that answer on a terminal device. Meters that check the baud rate need the device itself, because TCP has no
+ * baud rate.
+ */
 export type Meters = { readonly path: string; readonly heedsSpeed?: boolean; stop(): Promise<void> };
-/** A line that answers on a port of loopback, or on a device. */
+/** A bus that answers on a loopback port or on a device. */
 export type MeterLine = { readonly port: number | string; stop(): Promise<void> };
 
-/** @param seed of what the household uses @returns a consumption meter at unit 1, and its serial number */
+/** Returns a consumption meter at unit 1. The seed determines its load and serial number. */
 export function householdMeter(seed: number): PlannedMeter {
   return {
     role: "consumption",
@@ -26,14 +29,14 @@ export function householdMeter(seed: number): PlannedMeter {
   };
 }
 
-/** @param meters on a line @returns them, answering at the pace of real time */
+/** Starts a bus with these meters, in real time. */
 export function startMeters(meters: readonly PlannedMeter[]): Promise<Meters> {
   const startedAtMs = unixMs(Date.now());
   const plan: PlannedLine = { baudRate: BAUD, meters, timeLapse: 1, startedAtMs, startMinute: NOON_MINUTE };
   return startPlannedLine(plan, () => unixMs(Date.now()));
 }
 
-/** @param meter on a line @returns it, deaf at any other speed than 9600 baud */
+/** Starts a bus with one meter that answers only at 9600 baud. */
 export function startMeterOfOneSpeed(meter: PlannedMeter): Promise<SimulatedLine> {
   const nowMs = () => unixMs(Date.now());
   const time = { timeLapse: 1, startedAtMs: nowMs(), startMinute: NOON_MINUTE };
@@ -42,7 +45,7 @@ export function startMeterOfOneSpeed(meter: PlannedMeter): Promise<SimulatedLine
   return startSimulatedLine({ ...time, settings, meters, nowMs, thinkTimeMs: 0, hasWireTime: false });
 }
 
-/** @param line with its meters @returns the same for a guest's adapter */
+/** Makes a bus available to a guest's adapter. */
 export async function leadToGuest(line: Meters): Promise<MeterLine> {
   if (line.heedsSpeed) return { port: line.path, stop: line.stop };
   const server = await startLineOverTcp(line.path);

@@ -1,4 +1,4 @@
-/** qemu's monitor: plugs devices, resets, asks. */
+/** A client for qemu's monitor, which plugs in devices, resets the guest and answers queries. */
 import { once } from "node:events";
 import { createConnection, type Socket } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
@@ -25,7 +25,7 @@ export class Monitor {
     });
   }
 
-  /** @param path of the socket that qemu makes @returns the monitor, taking commands */
+  /** Connects to qemu's monitor socket, and returns once it accepts commands. */
   static async connect(path: string): Promise<Monitor> {
     for (let tried = 1; ; tried += 1) {
       const socket = createConnection(path);
@@ -43,7 +43,7 @@ export class Monitor {
     }
   }
 
-  /** @param execute name of a command @param given its arguments @returns what it gives @throws Error with qemu's words */
+  /** Executes a monitor command and returns its result. @throws Error with qemu's message */
   async ask(execute: string, given: Readonly<Record<string, unknown>> = {}): Promise<unknown> {
     const answered = new Promise<Answer>((resolve) => this.#answers.push(resolve));
     this.#socket.write(`${JSON.stringify({ execute, arguments: given })}\n`);
@@ -52,7 +52,7 @@ export class Monitor {
     return returned;
   }
 
-  /** Pulls a device and waits until the guest has let it go. @param id of the device */
+  /** Unplugs a device and waits until the guest has released it. */
   async unplug(id: string): Promise<void> {
     const before = this.#events.length;
     await this.ask("device_del", { id });

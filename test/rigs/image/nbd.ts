@@ -1,11 +1,11 @@
 /**
- * A block device on a unix socket for qemu, in the few words that it needs.
+ * Serves a block device to qemu on a Unix socket, with only the parts of NBD that qemu needs.
  *
  * @source github.com/NetworkBlockDevice/nbd, doc/proto.md: fixed newstyle negotiation, simple replies
  */
 import { createServer, type Server, type Socket } from "node:net";
 
-/** What the device is made of. */
+/** The storage behind the server. */
 export type BlockDevice = {
   readonly sizeBytes: number;
   read(offset: number, length: number): Buffer;
@@ -19,7 +19,7 @@ const OPTION_HEAD_BYTES = 16;
 const OPTION = { abort: 2, go: 7 } as const;
 const OPTION_REPLY_MAGIC = 0x3e889045565a9n;
 const REPLY = { done: 1, info: 3, unsupported: 0x80000001 } as const;
-/** Has flags, takes flushes, takes writes that are through when answered. */
+/** The export has flags, and supports flush and forced unit access (FUA). */
 const EXPORT_FLAGS = 0b1101;
 const REQUEST_HEAD_BYTES = 28;
 const REQUEST_MAGIC = 0x25609513;
@@ -28,10 +28,10 @@ const COMMAND = { read: 0, write: 1, disconnect: 2, flush: 3 } as const;
 const FLAG_THROUGH = 1;
 const ERROR_INVALID = 22;
 
-/** Takes bytes as they come and tells how many of them it has used. */
+/** Parses the bytes received so far, and reports how many it has consumed. */
 type Step = (bytes: Buffer) => { readonly used: number; readonly answer?: Buffer; readonly next?: Step };
 
-/** @param socket path that is not there yet @param device what is served @returns the server, listening */
+/** Serves a device on a socket path that does not exist yet, and returns the listening server. */
 export async function serveBlocks(socket: string, device: BlockDevice): Promise<Server> {
   const server = createServer((client) => converse(client, device));
   await new Promise<void>((resolve) => server.listen(socket, resolve));

@@ -1,6 +1,6 @@
 /**
- * The street's own network: this process runs in a network namespace that has a bridge and no way out. On it are an
- * address for each guest, names and the time. A guest reaches the host's side of that bridge and nothing else.
+ * The street's private network. This process runs in a network namespace that has a bridge and no route out, and serves
+ * DHCP, DNS and NTP on it. A guest can reach only the host's side of that bridge.
  */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { createSocket, type Socket } from "node:dgram";
@@ -13,21 +13,24 @@ const run = promisify(execFile);
 const BRIDGE = "edso0";
 const ANCHOR = { near: "anchor0", far: "anchor1" } as const;
 const NETWORK = "10.83.0";
-/** The host's side. */
+/** The host's address on the bridge. */
 export const HOST_ADDRESS = `${NETWORK}.1`;
 const FIRST_GUEST = 10;
 const TIME_PORT = 123;
 const INSIDE = "EDSO_RIG_NAMESPACE";
 
-/** What a guest is plugged into. */
+/** A guest's port on the bridge. */
 export type Port = { readonly tap: string; readonly mac: string; readonly address: string };
 
-/** @returns true in the process that {@link enterNamespace} has started */
+/** Returns true in the process that {@link enterNamespace} started. */
 export function isInNamespace(): boolean {
   return process.env[INSIDE] === "1";
 }
 
-/** Runs this program again, with the same arguments, in a network namespace of its own. @param env more variables @returns its exit code */
+/**
+ * Runs this program again in a new network namespace, with the same arguments and the extra variables `env`. Returns
+ * its exit code.
+ */
 export async function enterNamespace(env: Readonly<Record<string, string>> = {}): Promise<number> {
   const program = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
   const child = spawn("unshare", ["--net", "--", ...program], {
@@ -40,7 +43,7 @@ export async function enterNamespace(env: Readonly<Record<string, string>> = {})
   return code ?? 1;
 }
 
-/** @param number of a guest, from 0 @returns its place on the bridge */
+/** Returns the bridge port of a guest, numbered from 0. */
 export function portOf(number: number): Port {
   return {
     tap: `tap${number}`,
@@ -49,7 +52,7 @@ export function portOf(number: number): Port {
   };
 }
 
-/** Owns the bridge and what serves on it. */
+/** Owns the bridge and its servers. */
 export class Network {
   readonly #names: ChildProcess;
   readonly #clock: Socket;
@@ -59,13 +62,18 @@ export class Network {
     this.#clock = clock;
   }
 
-  /** @param guests how many can be plugged in @returns the network, serving @throws Error outside of a namespace of its own */
+  /**
+   * Creates the bridge with ports for `guests` guests, and starts the servers.
+   *
+   * @throws Error outside the rig's own namespace
+   */
   static async start(guests: number): Promise<Network> {
     if (!isInNamespace()) throw new Error("the network is made in a namespace of its own only");
     await ip("link", "set", "lo", "up");
     await ip("link", "add", BRIDGE, "type", "bridge");
     await ip("address", "add", `${HOST_ADDRESS}/24`, "dev", BRIDGE);
-    // A bridge is up while something hangs on it, and guests come later than who announces himself there.
+    // A bridge is up only while a link is attached, and the host's gateways announce themselves before any guest
+    // starts.
     await ip("link", "add", ANCHOR.near, "type", "veth", "peer", "name", ANCHOR.far);
     await ip("link", "set", ANCHOR.far, "up");
     await ip("link", "set", ANCHOR.near, "master", BRIDGE, "up");
@@ -78,7 +86,7 @@ export class Network {
     return new Network(serveNames(ports), await serveTime());
   }
 
-  /** Ends what serves; the namespace goes with its last process. */
+  /** Stops the servers. The namespace disappears with its last process. */
   async stop(): Promise<void> {
     const ended = this.#names.exitCode === null ? once(this.#names, "exit") : Promise.resolve();
     this.#names.kill("SIGTERM");
@@ -91,7 +99,7 @@ async function ip(...args: readonly string[]): Promise<void> {
   await run("ip", [...args]);
 }
 
-/** Addresses by DHCP; every time server's name leads to the host. */
+/** Starts DHCP and DNS. The name of every time server resolves to the host. */
 function serveNames(ports: readonly Port[]): ChildProcess {
   const hosts = ports.map(({ mac, address }) => `--dhcp-host=${mac},${address}`);
   const options = [

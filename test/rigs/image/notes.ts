@@ -1,10 +1,10 @@
-/** What a run notes: counted tests, and figures for the table. */
+/** Collects the test results of a run, and the figures for its table. */
 import type { Totals } from "../rig.ts";
 
 /** One line of the table. */
 export type Figure = { readonly scenario: string; readonly name: string; readonly value: string };
 
-/** Keeps tests and figures, and prints each test as it ends. */
+/** Stores test results and figures, and prints each test as it finishes. */
 export class Notes {
   readonly figures: Figure[] = [];
   readonly #print: (line: string) => void;
@@ -12,7 +12,7 @@ export class Notes {
   #failed = 0;
   #scenario = "";
 
-  /** @param print takes whole lines */
+  /** `print` receives whole lines. */
   constructor(print: (line: string) => void) {
     this.#print = print;
   }
@@ -21,12 +21,12 @@ export class Notes {
     return { passed: this.#passed, failed: this.#failed };
   }
 
-  /** @param name of what is run from now on */
+  /** Sets the name of the scenario that runs next. */
   begin(name: string): void {
     this.#scenario = name;
   }
 
-  /** @param name a sentence of behaviour @param holds throws when it is not so @returns what it gave; null when it failed */
+  /** Runs a test, which fails if `holds` throws. Returns the result of `holds`, or null on failure. */
   async test<T>(name: string, holds: () => Promise<T> | T): Promise<T | null> {
     try {
       const given = await holds();
@@ -41,20 +41,20 @@ export class Notes {
     }
   }
 
-  /** @param name with its unit @param value measured */
+  /** Records a measured value. Its name should include the unit. */
   figure(name: string, value: number | string): void {
     const text = typeof value === "number" && !Number.isInteger(value) ? value.toFixed(1) : String(value);
     this.figures.push({ scenario: this.#scenario, name, value: text });
     this.say(`${name}: ${text}`);
   }
 
-  /** @param text said in passing */
+  /** Prints a remark. */
   say(text: string): void {
     this.#print(`      ${this.#scenario}: ${text}`);
   }
 }
 
-/** @param figures in the order they were taken @returns lines of a table, the values below each other */
+/** Formats the figures as a table with aligned values, in the order given. */
 export function figureTable(figures: readonly Figure[]): readonly string[] {
   const width = (of: (figure: Figure) => string): number =>
     Math.max(0, ...figures.map((one) => of(one).length));

@@ -1,4 +1,4 @@
-/** What `npm run rig -- image` is asked for. */
+/** The command-line options of `npm run rig -- image`. */
 import { drawnSeed, parseFlags, UsageError, whole } from "../rig.ts";
 
 /** Every scenario, in the order they run. */
@@ -14,22 +14,19 @@ export const SCENARIOS = [
   "diskfull",
   "doctor",
 ] as const;
-/** Name of one. */
 export type ScenarioName = (typeof SCENARIOS)[number];
 
-/** Settings of one run. */
 export type ImageOptions = {
   readonly scenarios: readonly ScenarioName[];
-  /** Directory of a built image; null: build one. */
+  /** The directory of a built image, or null to build one. */
   readonly image: string | null;
-  /** Of the moments of power cuts. */
+  /** The seed for the times of the power cuts. */
   readonly seed: number;
   readonly cuts: number;
-  /** Where cards and logs stay; null: nowhere. */
+  /** The directory in which SD cards and logs are kept, or null to discard them. */
   readonly keep: string | null;
 };
 
-/** How it is called. */
 export const USAGE = `npm run rig -- image [${SCENARIOS.join("] [")}]
   --image DIR   of \`npm run image -- --test\`; default: build one
   --seed N      of the moments of power cuts
@@ -38,7 +35,7 @@ export const USAGE = `npm run rig -- image [${SCENARIOS.join("] [")}]
 
 const CUTS = "20";
 
-/** @param args after the script's name @returns the settings @throws UsageError */
+/** Parses the arguments after the script's name. @throws UsageError */
 export function readImageOptions(args: readonly string[]): ImageOptions {
   const { values, positionals } = parseFlags({
     args: [...args],

@@ -1,16 +1,16 @@
-/** Processes that must not outlive this one, however it ends. */
+/** Tracks child processes that must not outlive this process, however it exits. */
 import type { ChildProcess } from "node:child_process";
 
 const owned = new Set<ChildProcess>();
 
-/** @param child that ends with this process at the latest @returns the same */
+/** Registers a child to be killed when this process exits, and returns it. */
 export function endsWithUs<Child extends ChildProcess>(child: Child): Child {
   owned.add(child);
   child.once("exit", () => owned.delete(child));
   return child;
 }
 
-/** From now on a signal ends this process and all that it owns. */
+/** Installs signal handlers that end this process and all its registered children. */
 export function endOnSignal(): void {
   process.on("exit", () => {
     for (const child of owned) child.kill("SIGKILL");

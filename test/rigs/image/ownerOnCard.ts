@@ -1,4 +1,4 @@
-/** The household's page on a card: through the firewall, systemd's socket and the page's sandbox. */
+/** Tests the dashboard on the image, through the firewall, systemd's socket and the web UI's sandbox. */
 import * as assert from "uvu/assert";
 import { sealPassphrase } from "../../../agent/page/client/sealPassphrase.ts";
 import type { Home } from "./home.ts";
@@ -7,7 +7,7 @@ import type { Lab } from "./lab.ts";
 const STATUS = "/boot/firmware/status.txt";
 const STATUS_LIMIT_MS = 300_000;
 
-/** @param home whose readings are in its ledger */
+/** Runs the tests on a home whose ledger already has its readings. */
 export async function ownerOnCard(home: Home, { notes }: Lab): Promise<void> {
   const origin = `http://${home.address}`;
   const headers = { origin, cookie: "", "content-type": "application/json" };

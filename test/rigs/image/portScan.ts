@@ -1,12 +1,12 @@
-/** Which TCP ports of an own guest take a connection, and which ones SECURITY.md says are open. */
+/** Finds the open TCP ports of one of the rig's guests, and reads the ports that SECURITY.md lists as open. */
 import { connect } from "node:net";
 
 const LAST_PORT = 65_535;
-/** A firewall answers nothing, so most attempts end by this limit; an emulated guest answers late. */
+/** The firewall drops packets, so most attempts end with this timeout. It allows for a slow emulated guest. */
 const ANSWER_LIMIT_MS = 3_000;
 const AT_ONCE = 4_000;
 
-/** @param address of a guest on the rig's own bridge @returns its open ports, rising */
+/** Returns the open ports of a guest on the rig's own bridge, in ascending order. */
 export async function openPorts(address: string): Promise<readonly number[]> {
   const open: number[] = [];
   let next = 1;
@@ -20,7 +20,7 @@ export async function openPorts(address: string): Promise<readonly number[]> {
   return open.sort((one, other) => one - other);
 }
 
-/** @param page text of SECURITY.md @param protocol `TCP` or `UDP` @returns ports of its table of open ones, rising */
+/** Returns the ports from the table of open ports in the text of SECURITY.md, in ascending order. */
 export function portsTold(page: string, protocol: "TCP" | "UDP"): readonly number[] {
   const rows = page.matchAll(/^\|\s*(\d+)\s*\/?\s*(TCP|UDP)\s*\|/gim);
   return [...rows]
@@ -29,7 +29,7 @@ export function portsTold(page: string, protocol: "TCP" | "UDP"): readonly numbe
     .sort((one, other) => one - other);
 }
 
-/** @param host on the rig's own bridge @param port of TCP @returns true when somebody listens there */
+/** Returns true if a host on the rig's own bridge accepts connections on a TCP port. */
 export function takesConnections(host: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ host, port });

@@ -1,38 +1,41 @@
-/** The machine that stands in for a gateway's board: an ARM core, a disk, a network card, a USB adapter. */
+/**
+ * Defines the virtual machine that emulates a gateway's board, with an ARM core, a disk, a network card and a USB
+ * adapter.
+ */
 import type { BootFiles } from "./bootFiles.ts";
 import type { Port } from "./network.ts";
 
 /** Where a guest's disk is. */
 export type Disk =
-  /** A file; what the guest was told is written survives a cut. */
+  /** A file. Every acknowledged write survives a power cut. */
   | { readonly kind: "file"; readonly path: string }
-  /** A block device served on a unix socket, which has a volatile cache of its own. */
+  /** A block device with its own volatile cache, served on a Unix socket. */
   | { readonly kind: "served"; readonly socket: string };
 
-/** One guest. */
+/** The hardware of one guest. */
 export type Machine = {
   readonly boot: BootFiles;
   readonly disk: Disk;
   readonly port: Port;
-  /** TCP port on loopback, or device, at which the meters' line answers; null: no adapter is plugged in. */
+  /** The loopback TCP port or the device of the meters' bus, or null if no adapter is plugged in. */
   readonly linePort: number | string | null;
   readonly monitorSocket: string;
 };
 
-/** Id of the adapter on the monitor. */
+/** The adapter's id on the monitor. */
 export const ADAPTER = "adapter";
 const LINE = "line";
-/** Of a Zero 2 W, the smallest board. */
+/** The memory of a Raspberry Pi Zero 2 W, the smallest board. */
 const MEMORY_MIB = 512;
 const FOR_THE_EMULATOR = [
-  // What is cheap on a board and dear in qemu, and no part of edso.
+  // These features are cheap on a board but slow in qemu, and they are not part of edso.
   "kpti=0 init_on_alloc=0 norandmaps systemd.show_status=0",
   "systemd.mask=user@1000.service systemd.mask=getty@tty1.service",
-  // Beside other guests, a board's limits are too short.
+  // The timeouts for a real board are too short when several guests run.
   "systemd.watchdog_sec=300 systemd.default_timeout_start_sec=600 systemd.default_device_timeout_sec=600",
 ].join(" ");
 
-/** @param machine what to emulate @returns the arguments of qemu-system-aarch64, its console on stdin and stdout */
+/** Returns the arguments of qemu-system-aarch64, with the console on stdin and stdout. */
 export function qemuArguments({ boot, disk, port, linePort, monitorSocket }: Machine): readonly string[] {
   return [
     ...["-M", "virt", "-cpu", "cortex-a53", "-m", String(MEMORY_MIB)],
@@ -48,9 +51,9 @@ export function qemuArguments({ boot, disk, port, linePort, monitorSocket }: Mac
   ];
 }
 
-/** @returns what the monitor's `device_add` takes to plug the adapter in */
+/** Returns the arguments with which the monitor's `device_add` plugs the adapter in. */
 export function adapterDevice(): Readonly<Record<string, string>> {
-  // qemu makes the serial number of the port: in another one it would be another adapter.
+  // qemu derives the serial number from the USB port, so on another port this would be a different adapter.
   return { driver: "usb-serial", id: ADAPTER, chardev: LINE, bus: "usb.0", port: "1" };
 }
 

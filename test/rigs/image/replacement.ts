@@ -1,4 +1,7 @@
-/** docs/guides/operator/backup-and-recovery.md, "Replace a gateway": from the backup of one card to the vote of the next. */
+/**
+ * Follows "Replace a gateway" in docs/guides/operator/backup-and-recovery.md, from the old card's backup to the new
+ * card's first vote.
+ */
 import { cardSettings } from "./cardSettings.ts";
 import type { Home } from "./home.ts";
 import type { Lab } from "./lab.ts";
@@ -7,7 +10,7 @@ const FILE = "/tmp/home.backup";
 const AS_EDSO = "echo 'nine green kettles in a row' | sudo -u edso edso";
 const LIMIT_MS = 900_000;
 
-/** @param home in a street that can go on without it @param lab of the run @throws Error unless it is a voter again */
+/** Replaces the SD card of a home whose street can continue without it. @throws Error unless it votes again */
 export async function replaceCard(home: Home, { boot, key }: Lab): Promise<void> {
   const { shell, parts } = home;
   await shell.run(`${AS_EDSO} backup --out ${FILE}`, LIMIT_MS);

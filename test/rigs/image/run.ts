@@ -1,6 +1,6 @@
 /**
- * `npm run rig -- image`: starts a gateway's image in qemu, with simulated meters on its USB adapter, and does to it what
- * happens to gateways. docs/contributing/rigs.md says what is claimed; the exit code is 0 only when every test passed.
+ * `npm run rig -- image` boots a gateway's image in qemu, with simulated meters on its USB adapter, and exposes it to
+ * faults from the field. docs/contributing/rigs.md lists the checks. The exit code is 0 only if every test passed.
  */
 import "../../../agent/compat.ts";
 import { execFile } from "node:child_process";
@@ -42,7 +42,7 @@ const RUN: Readonly<Record<ScenarioName, (lab: Lab) => Promise<void>>> = {
   diskfull,
   doctor,
 };
-/** The most that a scenario has. */
+/** The largest number of guests in any scenario. */
 const GUESTS = 2;
 const BUILT = "image";
 
@@ -73,7 +73,7 @@ async function run(options: ImageOptions): Promise<Totals | number> {
   return notes.totals;
 }
 
-/** Builds outside, where packages can be fetched; the rest happens in a network of its own. */
+/** Builds the image first, while packages can still be fetched, and then runs the rest in a private network. */
 async function enterOnce({ image, keep, scenarios }: ImageOptions): Promise<number> {
   const directory = keep ?? (await mkdtemp(join(tmpdir(), "edso-test-image-")));
   await mkdir(directory, { recursive: true });

@@ -1,4 +1,4 @@
-/** Looks through an image's file systems for what must never be the same on two gateways. */
+/** Searches an image's file systems for secrets, which must never be the same on two gateways. */
 import { execFile } from "node:child_process";
 import { open, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -7,9 +7,9 @@ import { readPartitions } from "./card.ts";
 
 const run = promisify(execFile);
 const PART_BYTES = 64 * 1024 * 1024;
-/** Files begin with a block of the file system. */
+/** Every file begins at a block boundary of the file system. */
 const BLOCK_BYTES = 4_096;
-/** Longer than any of the texts looked for, so that none is cut in two. */
+/** The overlap is longer than any search text, so that no match is split between two reads. */
 const OVERLAP_BYTES = BLOCK_BYTES;
 const SHADOW = "/etc/shadow";
 const MUST_BE_ABSENT = [
@@ -18,20 +18,20 @@ const MUST_BE_ABSENT = [
   "/etc/ssh/ssh_host_ed25519_key",
 ] as const;
 
-/** Texts by which secrets begin. */
+/** The patterns with which secrets begin. */
 const MARKS: readonly (readonly [what: string, mark: RegExp])[] = [
-  // With the first letters of its content: programs that read keys hold the line alone.
+  // The pattern includes the start of the key itself, because programs that read keys contain the header line.
   ["a private key", /-----BEGIN (?:OPENSSH |RSA |EC |ENCRYPTED )?PRIVATE KEY-----\r?\n[A-Za-z0-9+/=]{40}/g],
   ["a token for a package registry", /_authToken=[A-Za-z0-9_-]{16}/g],
   ["a token for a code forge", /\bgh[pousr]_[A-Za-z0-9]{36}/g],
 ];
 
-/** @param image of a card @param directory for what is taken out of it @returns each secret found, in words */
+/** Describes each secret found in an image. Files are extracted to `directory`. */
 export async function secretsIn(image: string, directory: string): Promise<readonly string[]> {
   return [...(await marksIn(image)), ...(await filesIn(image, directory))];
 }
 
-/** @param text of /etc/shadow @returns users that could log in with a password */
+/** Returns the users in the text of /etc/shadow who could log in with a password. */
 export function usersWithPassword(text: string): readonly string[] {
   return text
     .split("\n")
@@ -41,10 +41,10 @@ export function usersWithPassword(text: string): readonly string[] {
 }
 
 /**
- * Cryptographic libraries test themselves with published keys, which lie among zeros in the middle of their files.
+ * Returns the kinds of secret that occur at the beginning of a file or within text. It skips keys that follow a zero
+ * byte in the middle of a file, because cryptographic libraries embed published keys for their self-tests.
  *
- * @param bytes of an image, from the beginning of a block on
- * @returns what of the marks stands in them at the beginning of a file, or within text
+ * @param bytes a part of an image that begins at a block boundary
  */
 export function marksOf(bytes: Buffer): readonly string[] {
   const text = bytes.toString("latin1");

@@ -1,4 +1,7 @@
-/** A card whose gateway has been through its first start and has a street of its own: made once, copied for each scenario. */
+/**
+ * Provides an SD card whose gateway has completed its first start and has its own street. It is made once and copied
+ * for each scenario.
+ */
 import { existsSync } from "node:fs";
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
@@ -10,13 +13,13 @@ import { foundByFiles, runs } from "./streetByFiles.ts";
 
 const FILE = "settled.img";
 
-/** @param home that was settled and shut down @param directory of the run */
+/** Saves the card of a home that has settled and shut down in the run's directory. */
 export async function keepSettled({ parts }: Home, directory: string): Promise<void> {
   const { path } = await Card.flash(parts.card.path, directory, "settling");
   await rename(path, join(directory, FILE));
 }
 
-/** @param lab of the run @param name of the copy @returns a home whose gateway settles as soon as it is started */
+/** Returns a home with a copy of the saved card. Its gateway settles as soon as it starts. */
 export async function settledHome(lab: Lab, name: string): Promise<Home> {
   const image = join(lab.directory, FILE);
   if (!existsSync(image)) await settle(lab);

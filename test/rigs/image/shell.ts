@@ -1,4 +1,4 @@
-/** Commands in a guest over SSH, by a key that this run has made. */
+/** Runs commands in a guest over SSH, with a key that this run has created. */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -11,13 +11,17 @@ import { takesConnections } from "./portScan.ts";
 const run = promisify(execFile);
 const CONNECT_LIMIT_S = 60;
 const COMMAND_LIMIT_MS = 300_000;
-/** Each question costs an emulated board half a second. */
+/** Each attempt costs an emulated board half a second. */
 const RETRY_MS = 5_000;
 const SSH_PORT = 22;
-/** Debian's sshd shuts out whoever fails to log in more often. @source sshd_config(5), PerSourcePenalties: 5 s for each */
+/**
+ * Debian's sshd blocks a client whose logins fail more often than this.
+ *
+ * @source sshd_config(5), PerSourcePenalties: 5 s for each
+ */
 const LOGIN_RETRY_MS = 7_000;
 const MAX_OUTPUT_BYTES = 64 * 1024 * 1024;
-/** @source ssh(1): the exit code of ssh itself, not of the command */
+/** The exit code of ssh itself, as opposed to the remote command. @source ssh(1) */
 const EXIT_NO_CONNECTION = 255;
 
 /** A key pair for this run. */
@@ -25,19 +29,18 @@ export type SshKey = { readonly file: string; readonly publicKey: string };
 /** How a command ended. */
 export type Ended = { readonly code: number; readonly stdout: string; readonly stderr: string };
 
-/** @param directory for the key @returns the pair there; a new one when there is none */
+/** Returns the key pair in a directory, and creates it if there is none. */
 export async function createSshKey(directory: string): Promise<SshKey> {
   const file = join(directory, "ssh-key");
   if (!existsSync(file)) await run("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-C", "rig", "-f", file]);
   return { file, publicKey: (await readFile(`${file}.pub`, "utf8")).trim() };
 }
 
-/** One user on one guest. */
+/** The SSH connection of one user to one guest. */
 export class Shell {
   readonly #address: string;
   readonly #target: readonly string[];
 
-  /** @param address of the guest @param user there @param key it lets in */
   constructor(address: string, user: string, key: SshKey) {
     this.#address = address;
     const options = {
@@ -48,7 +51,7 @@ export class Shell {
       BatchMode: "yes",
       ConnectTimeout: String(CONNECT_LIMIT_S),
       ServerAliveInterval: "20",
-      // One handshake serves many commands: it is the dearest part on an emulated board.
+      // Commands share one connection, because the handshake is the slowest part on an emulated board.
       ControlMaster: "auto",
       ControlPersist: "600",
       ControlPath: `${key.file}-${address}`,
@@ -57,17 +60,17 @@ export class Shell {
     this.#target = ["-F", "/dev/null", "-i", key.file, ...flags, `${user}@${address}`];
   }
 
-  /** The command by which a person logs in. */
+  /** The command with which a person would log in. */
   get login(): readonly string[] {
     return ["ssh", "-t", ...this.#target];
   }
 
-  /** Hangs up: the guest is gone, or will be. */
+  /** Closes the connection, for use when the guest is off or about to be. */
   async hangUp(): Promise<void> {
     await run("ssh", ["-O", "exit", ...this.#target]).catch(() => {});
   }
 
-  /** @param command for the guest's shell @param limitMs when to give up @returns how it ended; never throws */
+  /** Runs a shell command in the guest for at most `limitMs`, and returns how it ended. It never throws. */
   async try(command: string, limitMs = COMMAND_LIMIT_MS): Promise<Ended> {
     const options = { timeout: limitMs, maxBuffer: MAX_OUTPUT_BYTES };
     return run("ssh", [...this.#target, command], options).then(
@@ -80,14 +83,14 @@ export class Shell {
     );
   }
 
-  /** @param command for the guest's shell @returns its output @throws Error with what it said when it fails */
+  /** Runs a shell command in the guest and returns its output. @throws Error with its output when it fails */
   async run(command: string, limitMs = COMMAND_LIMIT_MS): Promise<string> {
     const { code, stdout, stderr } = await this.try(command, limitMs);
     if (code !== 0) throw new Error(`\`${command}\` ended with ${code}: ${(stderr || stdout).trim()}`);
     return stdout;
   }
 
-  /** @param content for the standard input of a command @param command for the guest's shell @throws Error when it fails */
+  /** Runs a shell command in the guest with `content` as its standard input. @throws Error when it fails */
   async send(content: Uint8Array, command: string): Promise<void> {
     const ssh = spawn("ssh", [...this.#target, command], { stdio: ["pipe", "inherit", "inherit"] });
     ssh.stdin.on("error", () => {});
@@ -96,7 +99,7 @@ export class Shell {
     if (code !== 0) throw new Error(`\`${command}\` ended with ${code}`);
   }
 
-  /** Waits until the guest lets this key in. @param limitMs when to give up */
+  /** Waits up to `limitMs` until this key can log in. */
   async opens(limitMs: number): Promise<void> {
     const deadlineMs = performance.now() + limitMs;
     while (!(await takesConnections(this.#address, SSH_PORT)) && performance.now() < deadlineMs)
@@ -109,7 +112,11 @@ export class Shell {
     }
   }
 
-  /** Asks again until a command succeeds. @param what is awaited, in words @returns its output @throws Error with its last words */
+  /**
+   * Retries a command until it succeeds, and returns its output. `what` describes the awaited state.
+   *
+   * @throws Error with the last output, after `limitMs`
+   */
   async until(what: string, command: string, limitMs: number): Promise<string> {
     const deadlineMs = performance.now() + limitMs;
     for (;;) {

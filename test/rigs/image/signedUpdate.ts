@@ -1,4 +1,4 @@
-/** Two newer versions of the package, a sound one and a broken one, signed by a key that this run has made. */
+/** Builds a working and a broken update of the package, signed with a key that this run has created. */
 import { execFile } from "node:child_process";
 import { generateKeyPairSync } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -11,16 +11,19 @@ import type { Home } from "./home.ts";
 const run = promisify(execFile);
 const BUILDER = join(import.meta.dirname, "../../../deploy/deb/main.ts");
 const FOLDER = "update";
-/** Above the version in package.json, which the image has. */
+/** This is higher than the version in package.json, which the image has. */
 export const NEWER_VERSION = "99.0.0";
-/** Of an update on an emulated board, with its trial. */
+/** The time limit for an update on an emulated board, including its trial period. */
 export const UPDATE_LIMIT_MS = 1_800_000;
 const SOUND = `edso_${NEWER_VERSION}_arm64`;
 
-/** Paths of the files. */
+/** The paths of the update files. */
 export type SignedUpdate = { readonly sound: string; readonly broken: string; readonly publicKey: string };
 
-/** @param directory of the run; packages are fetched, so this happens before it enters its own network; an update that is there already stays */
+/**
+ * Builds the updates in the run's directory, unless they exist. This fetches packages, so it must run before the rig
+ * enters its private network.
+ */
 export async function buildUpdate(directory: string): Promise<void> {
   const paths = signedUpdate(directory);
   if (existsSync(paths.broken)) return;
@@ -48,13 +51,13 @@ export async function buildUpdate(directory: string): Promise<void> {
   await bundleDeb(`${tree}.deb`, privateKey);
 }
 
-/** @param directory of the run @returns where {@link buildUpdate} puts its files */
+/** Returns the paths at which {@link buildUpdate} stores its files. */
 export function signedUpdate(directory: string): SignedUpdate {
   const at = (name: string) => join(directory, FOLDER, name);
   return { sound: at(`${SOUND}.edso-update`), broken: at("broken.edso-update"), publicKey: at("rig.pub") };
 }
 
-/** @param home that takes this run's updates from now on @param directory of the run */
+/** Makes a home trust the updates of this run. */
 export async function trustRig({ shell }: Home, directory: string): Promise<void> {
   const key = await readFile(signedUpdate(directory).publicKey);
   await shell.send(key, "sudo install -D -m 644 /dev/stdin /etc/edso/update-keys/rig.pub");

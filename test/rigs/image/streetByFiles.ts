@@ -1,16 +1,21 @@
-/** A street with one guest by the files of the GridAdmin, so that it settles at a quick pace. */
+/** Founds a street with one guest through the GridAdmin's files, which allows short intervals. */
 import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { edso } from "../../support/demoProcess.ts";
 import type { Home } from "./home.ts";
 
-/** Soon enough to be waited for; shorter ones are too quick for an emulated board. */
+/** This is short enough to wait for. An emulated board cannot keep up with shorter intervals. */
 const INTERVAL_SECONDS = 30;
 const STATE = "/var/lib/edso";
 const HOUSEHOLD_LIMIT_MS = 300_000;
 const READY_LIMIT_MS = 600_000;
 
-/** @param home that has been started for the first time @param directory for the GridAdmin's things; the genesis is signed there and taken to the gateway @param beside data directories of processes that are to be in it, too */
+/**
+ * Founds the street for a home after its first start.
+ *
+ * @param directory holds the GridAdmin's files; the genesis is signed there and copied to the gateway
+ * @param beside the data directories of host processes that also become members
+ */
 export async function foundByFiles(
   home: Home,
   directory: string,
@@ -33,7 +38,7 @@ export async function foundByFiles(
   await shell.run(`echo ${content} | sudo -u edso ${put}`);
 }
 
-/** Waits until systemd has heard READY. */
+/** Waits until the agent has sent READY to systemd. */
 export async function runs({ shell }: Home): Promise<void> {
   await shell.until("edso is active", "systemctl is-active --quiet edso", READY_LIMIT_MS);
 }

@@ -1,13 +1,13 @@
-/** What a time server answers, so that a guest's own daemon sets its clock as at home. */
+/** Builds NTP responses, so that a guest's own time daemon sets its clock as it would in a home. */
 
-/** @source RFC 5905, section 7.3: length of a packet without extensions */
+/** The length of a packet without extensions. @source RFC 5905, section 7.3 */
 const PACKET_BYTES = 48;
-/** Seconds from 1900, where NTP begins, to 1970. @source RFC 5905, figure 4 */
+/** The seconds from the NTP epoch in 1900 to 1970. @source RFC 5905, figure 4 */
 const SECONDS_BEFORE_1970 = 2_208_988_800;
-/** No warning of a leap second, version 4, server. */
+/** The header has no leap second warning, version 4 and server mode. */
 const HEADER = (0 << 6) | (4 << 3) | 4;
 const STRATUM_OF_A_CLOCK = 1;
-/** As power of 2 in seconds: about a millisecond. */
+/** The precision is 2 to this power in seconds, or about a millisecond. */
 const PRECISION = -10;
 const IDENTITY = "LOCL";
 const FRACTIONS_PER_SECOND = 2 ** 32;
@@ -22,7 +22,7 @@ const AT = {
   sent: 40,
 };
 
-/** @param request as it came in @param nowMs Unix time @returns the answer; null when it is no request */
+/** Returns the response for the Unix time `nowMs`, or null if the packet is not a request. */
 export function timeAnswer(request: Uint8Array, nowMs: number): Uint8Array | null {
   if (request.length < PACKET_BYTES) return null;
   const asked = Buffer.from(request);
@@ -32,7 +32,7 @@ export function timeAnswer(request: Uint8Array, nowMs: number): Uint8Array | nul
   answer.writeUInt8(asked.readUInt8(AT.poll), AT.poll);
   answer.writeInt8(PRECISION, AT.precision);
   answer.write(IDENTITY, AT.identity, "ascii");
-  // What the client has sent as its own time comes back as the origin.
+  // The client's transmit timestamp is returned as the origin timestamp.
   asked.copy(answer, AT.origin, AT.sent, PACKET_BYTES);
   for (const place of [AT.reference, AT.received, AT.sent]) writeTime(answer, place, nowMs);
   return answer;

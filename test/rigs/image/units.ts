@@ -1,9 +1,9 @@
-/** What the image's own systemd says of edso's units. */
+/** Checks edso's units with the image's own systemd. */
 import * as assert from "uvu/assert";
 import type { Home } from "./home.ts";
 import type { Notes } from "./notes.ts";
 
-/** Of the agent, on systemd's scale from 0 to 10. */
+/** The highest exposure allowed for the agent, on systemd's scale from 0 to 10. */
 const MOST_EXPOSURE = 1.5;
 const SERVICES = [
   "edso",
@@ -17,7 +17,7 @@ const SERVICES = [
   "edso-compile",
 ];
 
-/** @param home that has started @param notes take tests and figures */
+/** Checks the units of a running home, and records the results in `notes`. */
 export async function judgeUnits({ shell }: Home, notes: Notes): Promise<void> {
   notes.figure("systemd", (await shell.run("systemctl show -P Version")).trim());
   await notes.test("no unit has failed", async () => {

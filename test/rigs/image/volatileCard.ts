@@ -1,13 +1,13 @@
-/** A card with a volatile write cache, as cards have one: a cut may lose, keep or tear what was not flushed. */
+/** Simulates an SD card with a volatile write cache. A power cut may lose, keep or tear any unflushed write. */
 import type { Server } from "node:net";
 import { readImage } from "../powercut/imageFile.ts";
 import { CUT_MODELS, type CutModel, PAGE_BYTES, RecordedDisk } from "../powercut/recordedDisk.ts";
 import { serveBlocks } from "./nbd.ts";
 
-/** What a cut did. */
+/** The effect of a power cut. */
 export type CardCut = { readonly model: CutModel; readonly unflushedWrites: number };
 
-/** Owns the content of one card in memory, and the socket that a guest reaches it by. */
+/** Owns the content of one card in memory, and the socket through which a guest accesses it. */
 export class VolatileCard {
   readonly socket: string;
   readonly #server: Server;
@@ -19,7 +19,7 @@ export class VolatileCard {
     this.#content = content;
   }
 
-  /** @param image of a flashed card @param sizeBytes of the card @param socket path for it @returns the card, served */
+  /** Loads the image of a flashed card, and serves it on a socket. */
   static async insert(image: string, sizeBytes: number, socket: string): Promise<VolatileCard> {
     const size = Math.ceil(sizeBytes / PAGE_BYTES) * PAGE_BYTES;
     const content = { disk: new RecordedDisk(size, readImage(image, size)) };
@@ -32,7 +32,9 @@ export class VolatileCard {
     return new VolatileCard(socket, server, content);
   }
 
-  /** Cuts the power of the card; its guest is gone already. @param draw random numbers from 0 to below 1 @returns what it did */
+  /**
+   * Cuts the card's power after its guest has stopped, and returns the effect. `draw` returns random numbers in [0, 1).
+   */
   cut(draw: () => number): CardCut {
     const model = CUT_MODELS[Math.floor(draw() * CUT_MODELS.length)] ?? "kept";
     const { disk } = this.#content;
@@ -41,7 +43,7 @@ export class VolatileCard {
     return { model, unflushedWrites };
   }
 
-  /** Takes the card out. */
+  /** Stops serving the card. */
   remove(): Promise<void> {
     return new Promise((resolve) => this.#server.close(() => resolve()));
   }

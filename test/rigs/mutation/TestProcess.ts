@@ -19,7 +19,7 @@ export class TestProcess {
   readonly #options: { readonly env: NodeJS.ProcessEnv; readonly signal: AbortSignal };
   #child: ChildProcess | null = null;
 
-  /** @param program the bundled worker.ts @param seed of the tests' properties @param signal kills the process */
+  /** `program` is the bundled worker.ts, `seed` is for the property tests, and `signal` kills the process. */
   constructor(program: string, bundle: MutantBundle, seed: number, signal: AbortSignal) {
     this.#program = program;
     this.#bundle = bundle;
@@ -76,7 +76,7 @@ async function answerTo(
   }
 }
 
-/** @source proc_pid_stat(5), fields 14 and 15, in ticks of 10 ms */
+/** Returns the CPU time of a process. @source proc_pid_stat(5), fields 14 and 15, in ticks of 10 ms */
 function cpuMsOf({ pid }: ChildProcess): number {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "utf8");

@@ -14,7 +14,11 @@ import { SWITCH, withSwitches } from "./switches.ts";
  */
 export type MutantBundle = { readonly path: string; readonly packages: readonly string[] };
 
-/** @throws BuildFailure when a test or a mutation does not compile, so that the rig never counts it as caught */
+/**
+ * Builds the bundle.
+ *
+ * @throws BuildFailure when a test or a mutation does not compile, so that the rig never counts it as caught
+ */
 export async function bundleMutants(
   testFiles: readonly string[],
   mutations: readonly Mutation[],

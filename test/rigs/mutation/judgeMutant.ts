@@ -27,7 +27,11 @@ type Runner = Pick<TestProcess, "run">;
 /** A job hangs when it needs this much more CPU time than on the unchanged code. The sum allows for a cold process. */
 const HANG = { factor: 4, extraMs: 2_500 } as const;
 
-/** @throws Error when a test fails on the unchanged code, because every mutant would then count as caught */
+/**
+ * Runs a test file on the unchanged code.
+ *
+ * @throws Error when a test fails, because every mutant would then count as caught
+ */
 export async function baselineOf(runner: Runner, file: string): Promise<Baseline> {
   const end = await runner.run({ file, mutation: null, tests: null }, Number.POSITIVE_INFINITY);
   if (typeof end !== "string" && end.failure === null) return { ...end, file, passesAlone: new Map() };

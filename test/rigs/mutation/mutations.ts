@@ -22,7 +22,7 @@ export type Mutation = {
 const CONFIG = "/tsconfig.json";
 const MOST_SHOWN_CHARACTERS = 100;
 
-/** @param sources the text of each file, by its relative path @returns all their mutations */
+/** Returns all mutations of these sources. `sources` maps each relative path to the file's text. */
 export function mutationsOf(sources: ReadonlyMap<string, string>): readonly Mutation[] {
   const config = { compilerOptions: { noResolve: true, noLib: true, types: [] }, files: [...sources.keys()] };
   const files = Object.fromEntries([...sources].map(([file, text]) => [`/${file}`, text]));

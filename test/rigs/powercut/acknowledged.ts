@@ -1,4 +1,4 @@
-/** What gateways have told anyone, and when: from then on a power cut must not take it back. */
+/** Records what the gateways have announced, and when. A later power cut must not undo any of it. */
 import { digestOf, type Message, senderOf } from "../../../agent/core/consensus/message.ts";
 import type { Hash } from "../../../agent/core/hash.ts";
 import { type SignedTransaction, transactionId } from "../../../agent/core/ledger/state/transaction.ts";
@@ -21,27 +21,30 @@ export type SeenItem = {
   readonly member: string;
   readonly sequence: number;
   readonly id: Hash;
-  /** The interval that a reading states as missing: when that is closed, it takes no energy with it and is given up. */
+  /**
+   * The interval that a reading reports as missing. Such a reading has no energy, and is dropped when its interval is
+   * closed.
+   */
   readonly missingIn: number | null;
 };
-/** A block that a gateway told of over its API. */
+/** A block that a gateway reported through its API. */
 export type ToldBlock = {
   readonly kind: "block";
   readonly member: string;
   readonly height: number;
   readonly blockHash: Hash;
 };
-/** Anything that was told. */
+/** Anything that a gateway announced. */
 export type Told = SeenVote | SeenItem | ToldBlock;
 
-/** Collects what is told, in order, and what contradicts what was told before. */
+/** Collects announcements in order, and detects those that contradict earlier ones. */
 export class Acknowledged {
   #told: { readonly atNs: bigint; readonly told: Told }[] = [];
   readonly #places = new Map<string, string>();
-  /** Votes, readings or blocks told twice, differently. */
+  /** Votes, readings or blocks that were announced twice with different content. */
   readonly contradictions: string[] = [];
 
-  /** @param told just heard */
+  /** Records an announcement that has just arrived. */
   note(told: Told): void {
     const [place, content] = placeOf(told);
     const before = this.#places.get(place);
@@ -53,19 +56,19 @@ export class Acknowledged {
     this.#told.push({ atNs: process.hrtime.bigint(), told });
   }
 
-  /** @param atNs instant of a cut @returns what was told before it */
+  /** Returns what was announced before the instant of a cut. */
   before(atNs: bigint): readonly Told[] {
     return this.#told.filter((entry) => entry.atNs < atNs).map(({ told }) => told);
   }
 
-  /** @param atNs instant from which the street starts again: what was told later has not happened */
+  /** Forgets everything announced after the instant from which the street restarts. */
   forgetAfter(atNs: bigint): void {
     for (const { told } of this.#told.filter((entry) => entry.atNs >= atNs))
       this.#places.delete(placeOf(told)[0]);
     this.#told = this.#told.filter((entry) => entry.atNs < atNs);
   }
 
-  /** @returns the highest block told by a member; 0 for none */
+  /** Returns the greatest height that a member has announced, or 0. */
   heightOf(member: string): number {
     const heights = this.#told.map(({ told }) =>
       told.kind === "block" && told.member === member ? told.height : 0,
@@ -74,7 +77,7 @@ export class Acknowledged {
   }
 }
 
-/** @param message verified or not @param wire its gossip message @returns it, as told by its signer */
+/** Converts a vote and its gossip message to an announcement of its signer. The vote need not be verified. */
 export function seenVote(message: Message, wire: Uint8Array): SeenVote {
   return {
     kind: "vote",
@@ -87,14 +90,14 @@ export function seenVote(message: Message, wire: Uint8Array): SeenVote {
   };
 }
 
-/** @param signed a reading @returns it, as told by its signer */
+/** Converts a reading to an announcement of its signer. */
 export function seenReading({ reading }: SignedReading): SeenItem {
   const { member, sequence, content, interval } = reading;
   const missingIn = content.kind === "missing" ? interval : null;
   return { kind: "reading", member, sequence, id: readingId(reading), missingIn };
 }
 
-/** @param signed a transaction @returns it, as told by its signer */
+/** Converts a transaction to an announcement of its signer. */
 export function seenTransaction({ transaction }: SignedTransaction): SeenItem {
   const { signer, sequence } = transaction;
   return { kind: "transaction", member: signer, sequence, id: transactionId(transaction), missingIn: null };

@@ -1,4 +1,7 @@
-/** The process that looks at cuts: mounts an image, judges every gateway on it; an image without a fault is removed. */
+/**
+ * The process that checks cuts. It mounts an image, checks every gateway on it, and removes the image if it has no
+ * fault.
+ */
 import { execFile } from "node:child_process";
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -13,10 +16,10 @@ import { contextOf } from "./powercutStreet.ts";
 const run = promisify(execFile);
 const verify = rememberedVerify(nodeVerifier().verify);
 
-/** One image to look at. */
+/** A request to check one image. */
 export type CheckOrder = {
   readonly imagePath: string;
-  /** Where to mount it. */
+  /** The directory on which the image is mounted. */
   readonly mountPoint: string;
   readonly gateways: readonly {
     readonly name: string;
@@ -25,7 +28,7 @@ export type CheckOrder = {
   }[];
 };
 
-/** What was found. */
+/** The result of a check. */
 export type CheckReport = { readonly faults: readonly string[]; readonly tookMs: number };
 
 process.on("message", (order: CheckOrder) => {

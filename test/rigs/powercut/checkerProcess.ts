@@ -1,4 +1,4 @@
-/** Keeps the processes that look at cuts, so that their work does not hold up what listens to the street. */
+/** Runs the checks of cuts in separate processes, so that they do not delay the listener on the street. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -6,7 +6,7 @@ import type { CheckOrder, CheckReport } from "./checker.ts";
 
 const CHECKER_MODULE = join(import.meta.dirname, "checker.ts");
 
-/** Cuts that are looked at at the same time: looking mostly waits, for the disk and for its turn. */
+/** The number of cuts that are checked in parallel. A check mostly waits for the disk and for its turn. */
 const CHECKERS = 3;
 
 /** Owns the processes. */
@@ -15,19 +15,19 @@ export class Checkers {
   readonly #idle = [...this.#all];
   readonly #waiting: ((checker: Checker) => void)[] = [];
 
-  /** @returns once one of them is free */
+  /** Waits for a free checker. */
   async free(): Promise<Checker> {
     return this.#idle.pop() ?? new Promise((resolve) => this.#waiting.push(resolve));
   }
 
-  /** @param checker that has done its work */
+  /** Returns a checker to the pool after its work. */
   release(checker: Checker): void {
     const next = this.#waiting.shift();
     if (next === undefined) this.#idle.push(checker);
     else next(checker);
   }
 
-  /** Ends them. */
+  /** Stops all checkers. */
   async stop(): Promise<void> {
     await Promise.all(this.#all.map((checker) => checker.stop()));
   }
@@ -44,7 +44,7 @@ export class Checker {
     });
   }
 
-  /** @param order image and what was told @returns what was found */
+  /** Checks an image against the announcements in `order`. */
   check(order: CheckOrder): Promise<CheckReport> {
     return new Promise((resolve, reject) => {
       const onExit = () => reject(new Error("the checker ended"));
@@ -57,7 +57,7 @@ export class Checker {
     });
   }
 
-  /** Ends it. */
+  /** Stops the process. */
   async stop(): Promise<void> {
     if (this.#child.exitCode !== null) return;
     const gone = once(this.#child, "exit");

@@ -1,16 +1,16 @@
-/** Cuts add up: each street is one line of a file, with the digest of the sources it ran on. */
+/** Accumulates results in a file. Each street has one line, with the digest of the sources that it ran on. */
 import type { StreetResult } from "./cutStreet.ts";
 
 /** One line of the file. */
 export type CutLine = StreetResult & {
   readonly sources: string;
-  /** `product`, or what was planted. */
+  /** `product`, or the name of the planted bug. */
   readonly program: string;
   readonly seed: number;
   readonly tookMs: number;
 };
 
-/** @param lines of the product @returns totals, and every fault */
+/** Formats the totals and every fault of the product's results. */
 export function cutReport(lines: readonly CutLine[]): readonly string[] {
   const sum = (of: (line: CutLine) => number) => lines.reduce((total, line) => total + of(line), 0);
   const cuts = sum((line) => line.cuts);

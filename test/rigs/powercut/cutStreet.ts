@@ -1,6 +1,6 @@
 /**
- * One street from its first start to its last cut: the power is cut again and again while it runs, each time every
- * gateway on the image is judged, and now and then the street itself goes on from an image, as after a real cut.
+ * Runs one street and cuts its power repeatedly. After each cut, every gateway on the disk image is checked. From time
+ * to time the street itself restarts from an image, as after a real power cut.
  */
 import { copyFile, mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -14,43 +14,46 @@ import { PowercutStreet } from "./powercutStreet.ts";
 import { type MadeCut, RecordedDevice } from "./recordedDevice.ts";
 import { CUT_MODELS, type CutModel } from "./recordedDisk.ts";
 
-/** Cuts after which the street itself starts again from an image. */
+/** The street restarts from an image after this many cuts. */
 const CUTS_PER_LIFE = 20;
-/** Events of the disk before a cut, at most: more than one interval's worth, so that no moment of one is left out. */
+/**
+ * The largest number of disk events before a cut. It is more than one interval has, so a cut can hit any moment of an
+ * interval.
+ */
 const MOST_EVENTS = 70;
-/** An idle disk is cut after this, in ms: longer than an interval. */
+/** An idle disk is cut after this time, which is longer than an interval. */
 const IDLE_MS = 2_500;
-/** How long a street may take until every gateway has told a new block after a start, in ms. */
+/** The time allowed after a start for every gateway to report a new block. */
 const UP_LIMIT_MS = 90_000;
 const POLL_MS = 50;
 
-/** What one street went through. */
+/** The statistics and faults of one street. */
 export type StreetResult = {
   readonly cuts: number;
   readonly cutsByModel: Readonly<Record<CutModel, number>>;
-  /** Cuts that met writes which no flush had covered. */
+  /** The number of cuts that happened while writes were unflushed. */
   readonly cutsInFlight: number;
-  /** Starts of the street from an image, as real processes. */
+  /** How often the street's real processes restarted from an image. */
   readonly restarts: number;
-  /** Things told before a cut and looked for after it, over all cuts. */
+  /** The number of announcements that were looked for after a cut, summed over all cuts. */
   readonly looked: Readonly<Record<Told["kind"], number>>;
   readonly checkMs: number;
   readonly faults: readonly string[];
 };
 
-/** What a street is run with. */
+/** The parameters of one street. */
 export type StreetSpec = {
   readonly seed: number;
   readonly cuts: number;
   readonly program: string;
-  /** In memory where there is room. */
+  /** The working directory, which is in memory if there is enough space. */
   readonly directory: string;
   readonly checkers: Checkers;
   readonly signal: AbortSignal;
   readonly note: (text: string) => void;
 };
 
-/** @param spec of the run @returns what it went through; it ends early at the first cut with a fault */
+/** Runs the street and returns its result. It stops early at the first cut with a fault. */
 export async function cutStreet(spec: StreetSpec): Promise<StreetResult> {
   const run = new StreetRun(spec);
   try {
@@ -62,7 +65,7 @@ export async function cutStreet(spec: StreetSpec): Promise<StreetResult> {
   }
 }
 
-/** An image, and what had been told before it was taken. */
+/** An image, and what had been announced before it was taken. */
 type TakenCut = {
   readonly index: number;
   readonly model: CutModel;
@@ -142,7 +145,7 @@ class StreetRun {
     await this.#onlooker.start();
   }
 
-  /** The next cut is made while earlier ones are looked at. */
+  /** Makes one cut while earlier cuts are still being checked. */
   async #cutOnce(index: number, goesOn: boolean): Promise<void> {
     const model = CUT_MODELS[Math.floor(this.#draw() * CUT_MODELS.length)] ?? "kept";
     const afterEvents = 1 + Math.floor(this.#draw() * MOST_EVENTS);
@@ -196,7 +199,7 @@ class StreetRun {
     this.#onlooker = null;
   }
 
-  /** The street starts again from the image; what it told after the cut has not happened. */
+  /** Restarts the street from the image, and forgets what it announced after the cut. */
   async #goOn(atNs: bigint, imagePath: string): Promise<void> {
     this.#told.forgetAfter(atNs);
     await this.#device?.stop();
@@ -205,7 +208,7 @@ class StreetRun {
     this.#counts.restarts += 1;
   }
 
-  /** Every gateway has told a new block since the last start, or the street is at fault. */
+  /** Waits until every gateway has reported a new block since the last start. A timeout is a fault. */
   async #untilUp(): Promise<void> {
     const isUp = () =>
       [...this.#heightsAtStart].every(([member, height]) => this.#told.heightOf(member) > height);
@@ -221,7 +224,7 @@ class StreetRun {
   }
 }
 
-/** Votes of lower heights are closed by the block above them. */
+/** Returns a member's announcements, without the votes at old heights, which a later block has made obsolete. */
 function toldBy(told: readonly Told[], member: string): readonly Told[] {
   const own = told.filter((one) => one.member === member);
   const heights = own.map((one) => (one.kind === "vote" ? one.height : 0));

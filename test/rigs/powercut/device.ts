@@ -1,6 +1,6 @@
 /**
- * The process behind the block device: serves one file of a recorded disk and, when it is told to, cuts the power at
- * a write or a flush. A process of its own, because whoever serves a filesystem must never wait for it.
+ * The process behind the block device. It serves a recorded disk as one file, and on request cuts the power at a write
+ * or a flush. It is a separate process because the server of a file system must never wait for that file system.
  */
 import { closeSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
@@ -9,43 +9,43 @@ import { serveFile } from "./fuseFile.ts";
 import { readImage, writeImage } from "./imageFile.ts";
 import { type CutModel, RecordedDisk } from "./recordedDisk.ts";
 
-/** What it is started with, as one JSON argument. */
+/** The parameters of the process, passed as one JSON argument. */
 export type DeviceSpec = {
   readonly sizeBytes: number;
-  /** What the disk holds at first; null for nothing. */
+  /** The initial content of the disk, or null for an empty disk. */
   readonly imagePath: string | null;
-  /** Of how long each flush takes. */
+  /** The seed for the duration of each flush. */
   readonly seed: number;
 };
 
-/** Cut the power at the event that is so many writes and flushes away. */
+/** A request to cut the power after `afterEvents` more writes and flushes. */
 export type CutOrder = {
   readonly kind: "cut";
   readonly afterEvents: number;
-  /** Cut anyway when the disk is idle for so long, in ms. */
+  /** The power is cut after this time even if the disk is idle. */
   readonly latestMs: number;
   readonly model: CutModel;
   readonly seed: number;
   readonly imagePath: string;
 };
 
-/** What it tells. */
+/** The messages that the process sends to its parent. */
 export type DeviceReport =
   | { readonly kind: "serving" }
   | {
       readonly kind: "cut";
-      /** Of the monotonic clock that all processes share, in ns. */
+      /** The time of the cut on the monotonic clock that all processes share. */
       readonly atNs: string;
       readonly unflushedWrites: number;
       readonly unflushedSectors: number;
       readonly keptSectors: number;
-      /** Which event of the disk it was at; idle when none came. */
+      /** The disk event at which the power was cut, or "idle" if none came. */
       readonly at: "write" | "flush" | "idle";
     };
 
-/** Longest flush in ms: that of a good card, so that there is time for a promise to be told before it is kept. */
+/** The longest flush, as on a good SD card. It leaves a gateway time to announce something that is not yet durable. */
 const MOST_FLUSH_MS = 12;
-/** Descriptor of /dev/fuse, which the parent has opened and mounted. */
+/** The file descriptor of /dev/fuse, which the parent has opened and mounted. */
 const FUSE_DESCRIPTOR = 3;
 
 const spec = JSON.parse(process.argv[2] ?? "{}") as DeviceSpec;
@@ -67,7 +67,7 @@ const serving = serveFile(FUSE_DESCRIPTOR, {
     disk.write(offset, bytes);
     count("write");
   },
-  // Counted when the drive is asked and again just before it has done it: until then nothing is promised.
+  // A flush counts as two events: when it is requested, and just before it completes. Nothing is durable until then.
   flush: async () => {
     count("flush");
     await pause(flushDraw() * MOST_FLUSH_MS);
@@ -93,7 +93,7 @@ function cutPower(at: "write" | "flush" | "idle"): void {
   order = null;
   const atNs = process.hrtime.bigint().toString();
   const { pages, ...met } = disk.cut(cut.model, seededRandom(cut.seed));
-  // The agents wait for their disk meanwhile no longer than for a slow card.
+  // Writing the image delays the agents no more than a slow SD card would.
   setImmediate(() => {
     writeImage(cut.imagePath, pages, spec.sizeBytes);
     report({ kind: "cut", atNs, at, ...met });

@@ -1,18 +1,17 @@
 /**
- * One file, served to the kernel over /dev/fuse: its reads, writes and fsyncs arrive here one at a time. A loop device
- * on that file turns a flush of the filesystem above into an fsync of the file, so that whoever serves it sees what a
- * drive sees.
+ * Serves one file to the kernel over /dev/fuse. Its reads, writes and fsyncs arrive here one at a time. A loop device
+ * on that file turns each flush of the file system above into an fsync, so the server sees what a drive would see.
  *
  * @source include/uapi/linux/fuse.h, protocol 7.31: structures of requests and answers, numbers of operations
  */
 import { read, writeSync } from "node:fs";
 
-/** What the file is made of. */
+/** The storage behind the file. */
 export type ServedFile = {
   readonly sizeBytes: number;
   readonly read: (offset: number, length: number) => Buffer;
   readonly write: (offset: number, bytes: Buffer) => void;
-  /** Nothing else is answered until it is done, as by a card that is busy. */
+  /** No other request is answered until the flush is done, as with a busy SD card. */
   readonly flush: () => Promise<void>;
 };
 
@@ -35,25 +34,22 @@ const OPERATION = {
 const IN_HEADER_BYTES = 40;
 const OUT_HEADER_BYTES = 16;
 const MAX_WRITE_BYTES = 131_072;
-/** A request is read whole or not at all: the longest write with its header, rounded up. */
+/** A request must be read in one piece, so the buffer holds the longest write with its header, rounded up. */
 const REQUEST_BYTES = MAX_WRITE_BYTES + 4_096;
 const PROTOCOL = { major: 7, minor: 31 } as const;
 /** FUSE_BIG_WRITES and FUSE_MAX_PAGES. */
 const INIT_FLAGS = (1 << 5) | (1 << 22);
 const MAX_PAGES = 32;
-/** @source stat(2), S_IFREG with mode 0600 */
+/** S_IFREG with mode 0600. @source stat(2) */
 const FILE_MODE = 0o100600;
 const BLOCK_BYTES = 4_096;
 const ATTRIBUTES_VALID_S = 3_600n;
 const ERROR = { notSupported: -38, gone: "ENODEV", interrupted: "EINTR", retry: "ENOENT" } as const;
 
 /**
- * Answers requests until the file is unmounted.
+ * Answers requests until the file is unmounted, and throws any other error that stops it.
  *
- * @param device /dev/fuse, opened for reading and writing, already mounted
- * @param file what is served
- * @returns when it was unmounted
- * @throws the error that ended it otherwise
+ * @param device /dev/fuse, opened for reading and writing and already mounted
  */
 export function serveFile(device: number, file: ServedFile): Promise<void> {
   const request = Buffer.alloc(REQUEST_BYTES);

@@ -1,4 +1,4 @@
-/** One process of a gateway whose data directory is on the recorded disk; its log is elsewhere. */
+/** One process of a gateway whose data directory is on the recorded disk. Its log is stored elsewhere. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync, readFileSync } from "node:fs";
@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
 import { EXIT_WITH_PARENT } from "../../../agent/cli/terminal/parentWatch.ts";
 
-/** Variables that would override the gateway's file, or change the form of its log. */
+/** These variables would override the gateway's configuration file or change its log format. */
 const WITHHELD_VARIABLE = /^(EDSO_.*|JOURNAL_STREAM|NODE_OPTIONS)$/;
 const TAIL_CHARACTERS = 1_500;
 
@@ -16,12 +16,7 @@ export class GatewayLife {
   readonly #child: ChildProcess;
   readonly #logPath: string;
 
-  /**
-   * @param name of the gateway
-   * @param command that runs the bundle
-   * @param directory its data
-   * @param logPath appended to
-   */
+  /** Starts the gateway with `command` on the data directory `directory`, and appends its output to `logPath`. */
   constructor(name: string, command: readonly string[], directory: string, logPath: string) {
     this.name = name;
     this.#logPath = logPath;
@@ -37,7 +32,7 @@ export class GatewayLife {
     closeSync(log);
   }
 
-  /** How it ended without being asked; null while it runs. */
+  /** Describes an unexpected exit. It is null while the process runs. */
   get end(): string | null {
     const { exitCode, signalCode } = this.#child;
     if (exitCode === null && signalCode === null) return null;
@@ -49,7 +44,7 @@ export class GatewayLife {
     return readFileSync(this.#logPath, "utf8").slice(-TAIL_CHARACTERS);
   }
 
-  /** `kill -9`. @returns once it is gone */
+  /** Sends SIGKILL and waits for the process to exit. */
   async kill(): Promise<void> {
     if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
     const gone = once(this.#child, "exit");

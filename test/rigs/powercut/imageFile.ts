@@ -1,8 +1,8 @@
-/** Images of a disk as sparse files: what is zero takes no room. */
+/** Stores disk images as sparse files, in which zeros take no space. */
 import { closeSync, ftruncateSync, openSync, readSync, writeSync } from "node:fs";
 import { PAGE_BYTES, type Pages } from "./recordedDisk.ts";
 
-/** @param path of a new file @param pages content @param sizeBytes of the disk */
+/** Writes the pages of a disk to a new file. */
 export function writeImage(path: string, pages: Pages, sizeBytes: number): void {
   const file = openSync(path, "w", 0o600);
   try {
@@ -13,7 +13,7 @@ export function writeImage(path: string, pages: Pages, sizeBytes: number): void 
   }
 }
 
-/** @param path of an image @param sizeBytes of the disk @returns its pages that are not zero */
+/** Returns the pages of an image that are not all zeros. */
 export function readImage(path: string, sizeBytes: number): Pages {
   const pages = new Map<number, Buffer>();
   const zero = Buffer.alloc(PAGE_BYTES);

@@ -1,6 +1,6 @@
 /**
- * What a data directory still holds after a cut, against what its gateway had told: opened by the product's own code in
- * the order of the composition root, started as an agent without a network, and asked to vote again.
+ * Compares a data directory after a cut with what its gateway had announced. The product's own code opens the directory
+ * in the order of the composition root and starts an agent without a network, which is then asked to vote again.
  */
 
 import { randomBytes } from "node:crypto";
@@ -37,10 +37,10 @@ import type { SeenItem, SeenVote, Told, ToldBlock } from "./acknowledged.ts";
 import { markFaults } from "./markFaults.ts";
 import { SilentTransport } from "./silentTransport.ts";
 
-/** Some other block: nothing has this hash. */
+/** The hash of a different block. No real block has it. */
 const OTHER_HASH = "00".repeat(32);
 
-/** A directory, and what its gateway had told before the cut. */
+/** A data directory, and what its gateway had announced before the cut. */
 export type CutCase = {
   readonly name: string;
   readonly member: string;
@@ -50,7 +50,7 @@ export type CutCase = {
 
 type Disk = GatewayDisk & { readonly signer: Signer };
 
-/** @param context of the street @param cut to judge @returns what was lost, contradicted or did not start; [] is what must be */
+/** Returns everything that was lost, was contradicted or failed to start. The list must be empty. */
 export async function judgeCut(context: LedgerContext, cut: CutCase): Promise<readonly string[]> {
   const closers: (() => Promise<void>)[] = [];
   try {
@@ -87,8 +87,8 @@ async function blockFaults(store: LedgerStore, { told }: CutCase): Promise<reado
 }
 
 /**
- * Readings and transactions that were seen wait in their outbox, are in a block, or stated an interval as missing that
- * is closed; and no number is given again.
+ * Checks that each announced reading and transaction is in its outbox, is in a block, or reported a now closed interval
+ * as missing. Also checks that no sequence number is reused.
  */
 async function itemFaults(disk: Disk, cut: CutCase): Promise<readonly string[]> {
   const settled = await settledItems(disk.store, cut.member);
@@ -183,7 +183,7 @@ async function startFaults(
   return faults;
 }
 
-/** Each vote that was seen is asked for again, and then one that contradicts it. */
+/** Asks the gateway to repeat each announced vote, and then to cast one that contradicts it. */
 async function voteFaults(
   context: LedgerContext,
   { voteJournal, signer }: Disk,

@@ -1,11 +1,11 @@
-/** Whether this machine can cut the power of a disk of its own. */
+/** Checks whether this machine can run a recorded disk. */
 import { execFileSync } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 
 const NEEDED = ["/dev/fuse", "/dev/loop-control"] as const;
 const COMMANDS = ["losetup", "mkfs.ext4", "mount", "umount"] as const;
 
-/** @returns what is lacking, for people; null when nothing is */
+/** Returns a message that says what is missing, or null. */
 export function whyNot(): string | null {
   if (process.getuid?.() !== 0) return "it needs root: it mounts filesystems";
   for (const path of NEEDED) {

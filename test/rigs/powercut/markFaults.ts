@@ -1,4 +1,4 @@
-/** Whether the marks of a ledger survived a power cut, and whether they claim only what is true. */
+/** Checks that the marks of a ledger survived a power cut, and that they claim only what is true. */
 
 import { openDatabase } from "../../../agent/adapters/store/checksummedDatabase.ts";
 import { decodeHeight, HEIGHT_BYTES, VERIFIED_KEY } from "../../../agent/adapters/store/keySpace.ts";
@@ -11,9 +11,9 @@ import { checkChain } from "../../../agent/services/ledger/ledgerCheck.ts";
 const MOST_UNMARKED_SNAPSHOTS = 1;
 
 /**
- * @param directory of a closed ledger
- * @returns what is wrong with its marks
- * @throws what the product throws when a mark is unreadable, or when the blocks at the marks do not verify
+ * Returns the faults in the marks of a closed ledger.
+ *
+ * @throws the product's error when a mark is unreadable, or when the blocks at the marks do not verify
  */
 export async function markFaults(context: LedgerContext, directory: string): Promise<readonly string[]> {
   const written = await writtenMark(directory);

@@ -1,4 +1,7 @@
-/** A gateway of the roster that only listens: notes every vote and reading on the wire, and what each API tells. */
+/**
+ * A member of the roster that only listens. It records every vote and reading on the wire, and the commits that each
+ * API reports.
+ */
 import { join } from "node:path";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
@@ -13,25 +16,25 @@ import { liveClock } from "../../support/liveClock.ts";
 import { type Acknowledged, seenReading, seenTransaction, seenVote, type Told } from "./acknowledged.ts";
 import type { PowercutStreet, Seat } from "./powercutStreet.ts";
 
-/** Pause in ms before a stream that ended is opened again. */
+/** The delay before a closed stream is reopened. */
 const RECONNECT_MS = 100;
 
-/** The seat's keys; read once, so that nothing of the onlooker is on the disk that is cut. */
+/** The listener's keys. They are read once, so that the listener does not depend on the disk that is cut. */
 export type OnlookerKeys = { readonly transport: Uint8Array };
 
-/** @param seat of the roster @returns its keys */
+/** Loads the keys of a member. */
 export async function onlookerKeys(seat: Seat): Promise<OnlookerKeys> {
   return { transport: (await loadKeys(join(seat.place.directory, "keys"))).transport };
 }
 
-/** Owns one transport and a stream of commits per gateway. */
+/** Owns one transport, and one stream of commits for each gateway. */
 export class Onlooker {
   readonly #street: PowercutStreet;
   readonly #told: Acknowledged;
   readonly #aborter = new AbortController();
   readonly #transport: Libp2pTransport;
 
-  /** @param street watched @param keys of its seat @param told where to note */
+  /** Announcements are recorded in `told`. */
   constructor(street: PowercutStreet, keys: OnlookerKeys, told: Acknowledged) {
     this.#street = street;
     this.#told = told;
@@ -51,19 +54,19 @@ export class Onlooker {
     });
   }
 
-  /** Begins to listen. */
+  /** Starts listening. */
   async start(): Promise<void> {
     await this.#transport.start((received) => this.#judge(received));
     for (const seat of this.#street.gateways) void this.#follow(seat);
   }
 
-  /** Ends it. */
+  /** Stops listening. */
   async stop(): Promise<void> {
     this.#aborter.abort();
     await this.#transport.stop();
   }
 
-  /** Everything is taken and passed on; whether it may be is the gateways' to judge. */
+  /** Accepts and forwards every readable message. Validating it is left to the gateways. */
   #judge({ channel, bytes }: Received): Verdict<unknown> {
     if (channel === "newer") return ignore("RULES_UNKNOWN");
     const { roster, voters } = this.#street.context;
@@ -82,7 +85,7 @@ export class Onlooker {
         for await (const { height, blockHash } of client.commits({ after, signal }))
           this.#told.note({ kind: "block", member, height, blockHash });
       } catch {
-        // It is down or has not come up yet.
+        // The gateway is down or has not started yet.
       }
       await pause(RECONNECT_MS, signal);
     }

@@ -1,34 +1,32 @@
-/** What `npm run rig -- powercut` is asked for. */
+/** The command-line options of `npm run rig -- powercut`. */
 import { oneOf, parseFlags, whole } from "../rig.ts";
 import { PLANTS, PRODUCT } from "./program.ts";
 
-/** Settings of one run. */
 export type PowercutOptions = {
-  /** Cuts wanted in all; what the file has of these sources counts. */
+  /** The total number of cuts, including those in the result file for the same sources. */
   readonly cuts: number;
-  /** Of the first street; each street has the next. */
+  /** The seed of the first street. Each further street takes the next number. */
   readonly seed: number;
-  /** `product`, or a promise to break. */
+  /** `product`, or the name of a bug to plant. */
   readonly plant: string;
-  /** Where results are added up; null for nowhere. */
+  /** The file to which results are appended, or null. */
   readonly file: string | null;
   readonly isReport: boolean;
-  /** A machine that cannot run it is told and not counted, instead of a failure. */
+  /** If the machine cannot run the rig, the run is reported as skipped instead of failed. */
   readonly isCi: boolean;
   readonly isQuiet: boolean;
   readonly hasSmallJournals: boolean;
 };
 
-/** How it is called. */
 export const USAGE = `npm run rig -- powercut --cuts N --seed S [--file .powercut/cuts.jsonl] [--quiet] [--small-journals]
 npm run rig -- powercut --plant ${Object.keys(PLANTS).join("|")} [--cuts N]
 npm run rig -- powercut --report [--file …]`;
 
 const DEFAULT_FILE = ".powercut/cuts.jsonl";
-/** A minute's worth. */
+/** This many cuts take about a minute. */
 const CI_CUTS = "24";
 
-/** @param argv the arguments alone @returns the settings @throws UsageError */
+/** Parses the arguments after the script's name. @throws UsageError */
 export function readPowercutOptions(argv: readonly string[]): PowercutOptions {
   const {
     cuts,

@@ -1,4 +1,4 @@
-/** A street whose gateways keep their data on one recorded disk; the last of its roster is the onlooker's seat. */
+/** A street whose gateways store their data on one recorded disk. The last member of its roster is the listener. */
 import { execFile } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -15,24 +15,24 @@ import { streetAt } from "../../support/streetAt.ts";
 import { DEPENDENCIES, startHouseholdLine } from "../chaos/simulatedMeters.ts";
 import { GatewayLife } from "./gatewayLife.ts";
 
-/** Three gateways and the onlooker: each block needs the votes of all three. */
+/** The members are three gateways and the listener, so each block needs the votes of all three gateways. */
 const MEMBERS = 4;
-/** As short as 9600 baud, gossip and three votes allow, so that the disk is seldom idle. */
+/** This is as short as 9600 baud, gossip and three votes allow, so that the disk is seldom idle. */
 const INTERVAL_SECONDS = 1;
 /** Intervals that pass before a gateway is up are settled without it. */
 const START_TAKES_MS = 4_000;
 
-/** Where a street is, from which seed, and what runs each of its gateways. */
+/** The directories and seed of a street, and the command for each of its gateways. */
 export type StreetPlan = {
   readonly dataDir: string;
   readonly logs: string;
   readonly seed: string;
-  /** @param name of a gateway @returns the command that runs the bundle */
+  /** Returns the command that runs the bundle for the named gateway. */
   readonly command: (name: string) => readonly string[];
   readonly intervalSeconds?: number;
 };
 
-/** Where a gateway is, and who. */
+/** A gateway's directory and member id. */
 export type Seat = { readonly place: GatewayPlace; readonly member: string };
 
 /** Owns the meters and the processes of one street. */
@@ -57,7 +57,7 @@ export class PowercutStreet {
     this.#plan = plan;
   }
 
-  /** @param plan of the street @returns it; nothing runs but its meters */
+  /** Sets up the street and starts only its meters. */
   static async layOut(plan: StreetPlan): Promise<PowercutStreet> {
     const { dataDir, logs, seed, intervalSeconds = INTERVAL_SECONDS } = plan;
     await mkdir(logs, { recursive: true });
@@ -78,7 +78,7 @@ export class PowercutStreet {
       lines.push(line);
       await writeFile(join(directory, CONFIG_FILE_NAME), renderConfig(gatewayConfig(place, line.path)));
     }
-    // What an installer set up long ago is not at stake.
+    // The setup is flushed first, because an installer would have completed it long before any cut.
     await promisify(execFile)("sync", ["--file-system", dataDir]);
     const context = await contextOf(laidOut.places[0] as GatewayPlace);
     const seats = laidOut.places.map((place) => ({ place, member: memberOf(context, place.household.name) }));
@@ -100,30 +100,30 @@ export class PowercutStreet {
     );
   }
 
-  /** @returns what ended without being asked */
+  /** Describes each unexpected exit. */
   ends(): readonly string[] {
     return this.#lives.flatMap(({ end }) => end ?? []);
   }
 
-  /** @returns the end of each gateway's log */
+  /** Returns the end of each gateway's log. */
   lastWords(): readonly string[] {
     return this.#lives.map(({ name, lastWords }) => `${name}: ${lastWords}`);
   }
 
-  /** `kill -9` to all. */
+  /** Sends SIGKILL to all gateways. */
   async kill(): Promise<void> {
     await Promise.all(this.#lives.map((life) => life.kill()));
     this.#lives = [];
   }
 
-  /** Ends the meters too. */
+  /** Kills the gateways and stops the meters. */
   async close(): Promise<void> {
     await this.kill();
     await Promise.allSettled(this.#lines.map((line) => line.stop()));
   }
 }
 
-/** @param place of any gateway @param verify judges signatures @returns the facts of its genesis */
+/** Reads the ledger context from the genesis of any gateway. `verify` checks signatures. */
 export async function contextOf(
   place: Pick<GatewayPlace, "directory">,
   verify: Verify = nodeVerifier().verify,

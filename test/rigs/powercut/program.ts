@@ -1,4 +1,4 @@
-/** The bundled product as the gateways run it, or the same with a promise to the disk broken in the bundle. */
+/** Builds the bundle that the gateways run, either unchanged or with a planted durability bug. */
 import { execFile } from "node:child_process";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 
 const ROOT = resolve(import.meta.dirname, "../../..");
 
-/** One change of the bundle; its text must occur. A bundler renames variables, so some are patterns. */
+/** One change to the bundle, whose search text must occur. Some are patterns because the bundler renames variables. */
 export type Replacement = readonly [from: string | RegExp, to: string];
 
 const JOURNAL_SYNCS: readonly Replacement[] = [
@@ -19,19 +19,22 @@ const STORE_SYNC: readonly Replacement[] = [
   ["await this.#mayUseTail()", "false"],
 ];
 
-/** Journals that are full after a few blocks, so that cuts meet them while they are written anew. */
+/** Makes the journals fill up after a few blocks, so that cuts hit them while they are being rewritten. */
 export const SMALL_JOURNALS: readonly Replacement[] = [
   [/\b(USUAL_BYTES\d*) = \d+/g, "$1 = 4096"],
   [/\b(CAPACITY_BYTES\d*) = 262144/g, "$1 = 16384"],
 ];
 
-/** A snapshot every four blocks and an audit that hardly waits, so that cuts meet both marks while they are written. */
+/**
+ * Takes a snapshot every four blocks and shortens the audit's pauses, so that cuts hit both marks while they are being
+ * written.
+ */
 export const FREQUENT_MARKS: readonly Replacement[] = [
   [/\b(SNAPSHOT_EVERY\d*) = 256/g, "$1 = 4"],
   [/\b(PASS_(?:STEP|REST)_MS\d*) = [^;,]+/g, "$1 = 1000"],
 ];
 
-/** Promises that can be broken; the product has no switch for any of them. */
+/** The durability bugs that can be planted. The product has no switch for any of them. */
 export const PLANTS: Readonly<Record<string, readonly Replacement[]>> = {
   "no-fsync": [...JOURNAL_SYNCS, ...STORE_SYNC],
   "no-fsync-journals": JOURNAL_SYNCS,
@@ -43,17 +46,18 @@ export const PLANTS: Readonly<Record<string, readonly Replacement[]>> = {
   "vote-before-durable": [[/await (journal\.append\(.*\);)/g, "void $1"]],
 };
 
-/** Name of the product as it is. */
+/** The name of the unchanged product. */
 export const PRODUCT = "product";
 
-/** A bundle of a run's own. */
+/** A bundle that belongs to one run. */
 export type Program = { readonly path: string; readonly remove: () => Promise<void> };
 
 /**
+ * Builds the bundle beside the product's, so that it finds the native modules.
+ *
  * @param plant one of {@link PLANTS}, or {@link PRODUCT}
- * @param more changes that break nothing
- * @returns the bundle, beside the product's, so that native modules are found
- * @throws Error when the text of a plant does not occur
+ * @param more further changes that break nothing
+ * @throws Error when a search text does not occur
  */
 export async function buildProgram(plant: string, more: readonly Replacement[] = []): Promise<Program> {
   const path = resolve(ROOT, `dist/powercut-${process.pid}.js`);

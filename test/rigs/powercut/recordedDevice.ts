@@ -1,4 +1,4 @@
-/** A filesystem on a recorded disk: FUSE file, loop device, ext4. Root only. */
+/** Mounts ext4 on a recorded disk, through a FUSE file and a loop device. It needs root. */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
@@ -9,14 +9,18 @@ import type { CutOrder, DeviceReport, DeviceSpec } from "./device.ts";
 
 const run = promisify(execFile);
 const DEVICE_MODULE = join(import.meta.dirname, "device.ts");
-/** Room for three gateways with their preallocated journals, and for the free space below which they do not vote. */
+/** This holds three gateways with their preallocated journals, plus the free space that they need to vote. */
 export const DISK_BYTES = 268_435_456;
-/** Longest wait for a cut beyond its own limit, in ms. */
+/** The time allowed for a cut in addition to its own limit. */
 const CUT_LIMIT_MS = 30_000;
-/** Options of mount(8) for a file system whose root is one file. @source kernel documentation, filesystems/fuse */
+/**
+ * The options of mount(8) for a file system whose root is one file.
+ *
+ * @source kernel documentation, filesystems/fuse
+ */
 const FUSE_OPTIONS = "fd=3,rootmode=100600,user_id=0,group_id=0,default_permissions";
 
-/** A cut, as the device met it. */
+/** The device's report of a cut. */
 export type MadeCut = Extract<DeviceReport, { kind: "cut" }>;
 
 /** Owns one mounted recorded disk. */
@@ -34,10 +38,11 @@ export class RecordedDevice {
   }
 
   /**
-   * @param directory for its mount points, created when absent
-   * @param imagePath what the disk holds; null for a fresh filesystem
-   * @param seed of how long flushes take
-   * @returns the device, mounted
+   * Mounts a recorded disk.
+   *
+   * @param directory holds the mount points, and is created if absent
+   * @param imagePath the initial content, or null for a new file system
+   * @param seed determines how long flushes take
    */
   static async start(directory: string, imagePath: string | null, seed: number): Promise<RecordedDevice> {
     const file = join(directory, "disk");
@@ -59,7 +64,7 @@ export class RecordedDevice {
     return new RecordedDevice(child, file, loop, mountPoint);
   }
 
-  /** @param order when, how and where to @returns the cut once its image is written; the device goes on */
+  /** Requests a cut, and returns its report once the image is written. The device keeps running. */
   cut(order: Omit<CutOrder, "kind">): Promise<MadeCut> {
     return new Promise((resolve, reject) => {
       const limitMs = order.latestMs + CUT_LIMIT_MS;
@@ -73,13 +78,13 @@ export class RecordedDevice {
     });
   }
 
-  /** Unmounts everything; nothing may have a file open on it. */
+  /** Unmounts everything. No process may have a file open on the disk. */
   async stop(): Promise<void> {
     const isRunning = this.#child.exitCode === null && this.#child.signalCode === null;
     const ended = isRunning ? once(this.#child, "exit") : Promise.resolve();
     await quietly("umount", [this.mountPoint]);
     await quietly("losetup", ["--detach", this.#loop]);
-    // A loop device may let go of its file a moment after it was detached.
+    // A loop device may release its file a moment after it was detached.
     await quietly("umount", ["--lazy", this.#file]);
     const killer = setTimeout(() => this.#child.kill("SIGKILL"), 5_000);
     await ended;
@@ -87,7 +92,7 @@ export class RecordedDevice {
   }
 }
 
-/** A step of taking down that fails leaves the others to be tried. */
+/** Runs a cleanup step and ignores its failure, so that the remaining steps still run. */
 async function quietly(command: string, args: readonly string[]): Promise<void> {
   await run(command, [...args]).catch((error: Error) => {
     process.stderr.write(`powercut: ${command}: ${error.message.trim()}\n`);

@@ -1,30 +1,33 @@
 /**
- * A disk with a volatile write cache, as a drive has one: what was written is readable at once, but a power cut may
- * lose, keep or tear whatever was not flushed. Memory only; the FUSE file in front of it makes it a block device.
+ * Simulates a disk with a volatile write cache. A write is readable at once, but a power cut may lose, keep or tear any
+ * unflushed write. The disk exists only in memory, and the FUSE file in front of it makes it a block device.
  */
 
-/** Smallest unit that is kept or lost whole. @source ATA/ATAPI Command Set, logical sector */
+/** The smallest unit that is kept or lost as a whole. @source ATA/ATAPI Command Set, logical sector */
 export const SECTOR_BYTES = 512;
-/** Unit in which content is kept; a write is split along it. */
+/** The unit in which content is stored. A write is split at page boundaries. */
 export const PAGE_BYTES = 4_096;
 
 const ZERO_PAGE = Buffer.alloc(PAGE_BYTES);
 
-/** Content by page number; what is not in it is zero. A page that is in it is never changed. */
+/** The content by page number. Absent pages are zero, and a stored page is never modified. */
 export type Pages = ReadonlyMap<number, Buffer>;
 
 /** One write that no flush has covered yet. */
 export type UnflushedWrite = { readonly offset: number; readonly bytes: Buffer };
 
 /**
- * What a cut does to the writes since the last flush: `kept` all (a snapshot of the device), `lost` all, `some` whole
- * writes, `prefix` those up to one that is torn, `torn` single sectors in any order.
+ * What a cut does to the writes since the last flush:
+ * - `kept` keeps all of them, like a snapshot of the device.
+ * - `lost` loses all of them.
+ * - `some` keeps some whole writes.
+ * - `prefix` keeps the writes up to one that is torn.
+ * - `torn` keeps single sectors in any order.
  */
 export const CUT_MODELS = ["kept", "lost", "some", "prefix", "torn"] as const;
-/** Name of one. */
 export type CutModel = (typeof CUT_MODELS)[number];
 
-/** What a cut leaves, and what it met. */
+/** The content after a cut, and statistics on the unflushed writes. */
 export type CutImage = {
   readonly pages: Pages;
   readonly unflushedWrites: number;
@@ -39,7 +42,7 @@ export class RecordedDisk {
   #current: Map<number, Buffer>;
   #unflushed: UnflushedWrite[] = [];
 
-  /** @param sizeBytes whole pages @param content to begin with, durable */
+  /** `sizeBytes` must be a whole number of pages. The initial `content` is durable. */
   constructor(sizeBytes: number, content: Pages = new Map()) {
     if (sizeBytes % PAGE_BYTES !== 0) throw new RangeError(`a disk has whole pages of ${PAGE_BYTES} bytes`);
     this.sizeBytes = sizeBytes;
@@ -47,17 +50,17 @@ export class RecordedDisk {
     this.#current = new Map(content);
   }
 
-  /** Writes since the last flush. */
+  /** The number of writes since the last flush. */
   get unflushedWrites(): number {
     return this.#unflushed.length;
   }
 
-  /** @param offset in bytes @param length in bytes @returns what was last written there */
+  /** Returns the bytes last written at a byte offset. */
   read(offset: number, length: number): Buffer {
     return readPages(this.#current, offset, Math.max(0, Math.min(length, this.sizeBytes - offset)));
   }
 
-  /** @param offset in bytes @param bytes to write; copied */
+  /** Writes a copy of `bytes` at a byte offset. */
   write(offset: number, bytes: Buffer): void {
     const kept = Buffer.from(bytes);
     this.#unflushed.push({ offset, bytes: kept });
@@ -71,11 +74,8 @@ export class RecordedDisk {
   }
 
   /**
-   * Cuts the power; the disk itself goes on as if nothing had been.
-   *
-   * @param model what becomes of unflushed writes
-   * @param draw random numbers from 0 to below 1
-   * @returns what the platter holds
+   * Returns what would remain after a power cut now. The disk itself is unaffected. `draw` returns random numbers in
+   * [0, 1).
    */
   cut(model: CutModel, draw: () => number): CutImage {
     const pages = new Map(this.#flushed);
@@ -95,7 +95,7 @@ export class RecordedDisk {
   }
 }
 
-/** @returns for the index of a write whether to keep its sectors, asked one after another */
+/** Returns a function that decides for each sector in turn whether to keep it, given the index of its write. */
 function keeper(model: CutModel, writes: number, draw: () => number): (index: number) => () => boolean {
   const share = draw();
   const tornAt = Math.floor(draw() * writes);
@@ -131,7 +131,7 @@ function readPages(pages: Pages, offset: number, length: number): Buffer {
   return result;
 }
 
-/** A page is replaced, never changed: images share the pages of the disk. */
+/** Replaces pages instead of modifying them, because images share pages with the disk. */
 function writePages(pages: Map<number, Buffer>, offset: number, bytes: Buffer): void {
   for (let done = 0; done < bytes.length; ) {
     const at = offset + done;

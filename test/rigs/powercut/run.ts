@@ -1,6 +1,7 @@
 /**
- * `npm run rig -- powercut`: cuts the power of a street of real gateways again and again, at every moment of its disk.
- * docs/contributing/rigs.md says what is claimed; the exit code is 0 only when every cut passed, or for a plant, when it was found.
+ * `npm run rig -- powercut` repeatedly cuts the power of a street of real gateways, at any point in its disk activity.
+ * docs/contributing/rigs.md lists the checks. The exit code is 0 only if every cut passed or, with a planted bug, if
+ * the bug was found.
  */
 import "../../../agent/compat.ts";
 import { rm } from "node:fs/promises";
@@ -20,9 +21,13 @@ import { whyNot } from "./machine.ts";
 import { type PowercutOptions, readPowercutOptions, USAGE } from "./options.ts";
 import { buildProgram, FREQUENT_MARKS, PRODUCT, SMALL_JOURNALS } from "./program.ts";
 
-/** A machine that cannot run it has passed nothing. @source Automake manual, "Parallel test harness": skipped */
+/**
+ * A machine that cannot run the rig reports a skip, not a pass.
+ *
+ * @source Automake manual, "Parallel test harness": skipped
+ */
 const EXIT_LEFT_OUT = 77;
-/** Cuts of one street: its chain is verified at every cut, so it must not grow long. */
+/** A street's chain is verified at every cut, so the number of cuts is limited to keep the chain short. */
 const CUTS_PER_STREET = 60;
 
 process.exitCode = await runRig({ name: "powercut", usage: USAGE, read: readPowercutOptions, run });

@@ -1,9 +1,9 @@
-/** A transport that reaches nobody and remembers what it was to publish. */
+/** A transport that has no peers and records what is published on it. */
 import type { Channel, GossipCounters, PeerStatus, Transport } from "../../../agent/ports/transport.ts";
 
 const NONE = { accept: 0, ignore: 0, reject: 0 };
 
-/** Of a gateway that is alone. */
+/** The transport of an isolated gateway. */
 export class SilentTransport implements Transport {
   readonly maxAnswerBytes = 262_144;
   readonly #published: { readonly channel: Channel; readonly bytes: Uint8Array }[] = [];
@@ -37,7 +37,7 @@ export class SilentTransport implements Transport {
     return {};
   }
 
-  /** @param channel asked for @returns what was published on it */
+  /** Returns the messages published on a channel. */
   published(channel: Channel): readonly Uint8Array[] {
     return this.#published.filter((one) => one.channel === channel).map(({ bytes }) => bytes);
   }

@@ -1,4 +1,7 @@
-/** `npm run rig -- proofs`: bytes of proofs and of a light node's year in a street of 20, and 10,000 changes of one byte. */
+/**
+ * `npm run rig -- proofs` measures the size of proofs and of a light node's year in a street of 20, and tests 10,000
+ * changes of one byte.
+ */
 
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -62,7 +65,10 @@ await atDeskOf(street, async ({ ask, prove, file }) => {
 const plain = Buffer.from(assetText("/verify.js"));
 console.log(`verify.js: ${plain.length} bytes, ${gzipSync(plain).length} gzipped`);
 
-/** Half a million signatures would take minutes to make: every block has those of the first, and they are believed. */
+/**
+ * Half a million signatures would take minutes to make, so every block reuses those of the first and they are not
+ * verified.
+ */
 async function lightYearBytes(directory: string): Promise<number> {
   const context = ledgerContext(street.genesis, () => true);
   const node = await LightNode.open(directory, context);

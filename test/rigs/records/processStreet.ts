@@ -1,4 +1,7 @@
-/** Gateways as processes on loopback, set up by the commands; the first has a planted day in its profile. */
+/**
+ * Runs gateways as processes on loopback, set up with the edso commands. The first has a day of planted values in its
+ * load profile.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, openSync } from "node:fs";
@@ -30,7 +33,9 @@ export class ProcessStreet {
     return join(this.root, ...parts);
   }
 
-  /** @param line of edso, in which `~` is the root @returns its stdout, or the code that it fails with */
+  /**
+   * Runs an edso command line, in which `~` is the root directory. Returns its stdout, or its error code if it fails.
+   */
   async edso(line: string): Promise<string> {
     const { code, stdout, stderr } = await edso(
       ...line.split(" ").map((word) => word.replace("~", this.root)),
@@ -41,7 +46,7 @@ export class ProcessStreet {
   async found(): Promise<void> {
     for (const [at, name] of this.names.entries()) {
       const address = `/ip4/127.0.0.1/tcp/${4001 + at}`;
-      // No meter is needed: blocks are made without its readings.
+      // No meter is needed, because blocks are also made without readings.
       await this.edso(
         `init --name ${name} --street street --data ~/${name} --line ~/no-line --meter grid:eastron-sdm630:1:${at} --listen ${address} --address ${address}`,
       );
@@ -72,7 +77,7 @@ export class ProcessStreet {
 
   start(name: string, [program = "", ...args]: readonly string[], env: NodeJS.ProcessEnv = {}): void {
     const log = openSync(this.path(`${name}.log`), "a");
-    // Gateways as in the chaos rig: each by itself, and ended with this process.
+    // As in the chaos rig, each gateway runs detached and exits with this process.
     const detached = EXIT_WITH_PARENT in env;
     this.#running.set(
       name,
@@ -84,7 +89,7 @@ export class ProcessStreet {
     );
   }
 
-  /** @param names without any, all */
+  /** Kills the named processes, by default all. */
   async kill(names: readonly string[] = [...this.#running.keys()]): Promise<void> {
     for (const name of names) {
       const child = this.#running.get(name);
@@ -102,7 +107,7 @@ export class ProcessStreet {
   }
 }
 
-/** @param holds a failure counts as no @throws Error after five minutes */
+/** Polls until `holds` is true. An exception counts as false. @throws Error after five minutes */
 export async function eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
   const endMs = performance.now() + LIMIT_MS;
   while (!(await holds().catch(() => false))) {

@@ -1,4 +1,7 @@
-/** `npm run rig -- records`: one record from the profile to its erasure, among processes, with Kubo and rclone's S3 server. */
+/**
+ * `npm run rig -- records` follows one record from the load profile to its erasure, with real processes, Kubo and
+ * rclone's S3 server.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
@@ -40,7 +43,7 @@ function filesIn(directory: string): readonly Uint8Array[] {
     .map(({ parentPath, name }) => readFileSync(`${parentPath}/${name}`));
 }
 
-/** @returns the planted values in what that reader fetches, or the code */
+/** Fetches the record with a reader's keys. Returns the number of planted values in it, or the error code. */
 async function fetched(street: ProcessStreet, keys: string, at?: string): Promise<number | string> {
   const { address } = await agentOf(street).access();
   const via = at === undefined ? "" : ` --via /ip4/127.0.0.1/tcp/${4001 + street.names.indexOf(at)}`;
@@ -121,7 +124,7 @@ async function consent(street: ProcessStreet): Promise<void> {
     check(`planted values that the ${keys} reads`, await fetched(street, keys), PLANTED.length);
 }
 
-/** Holders are killed, and the block is read at a gateway that has none. */
+/** Kills some holders, and reads the record through a gateway that has no copy. */
 async function lose(street: ProcessStreet, cid: string, count: number): Promise<void> {
   const gone = street.holders(cid).slice(0, count);
   const desk = street.others.find((name) => !street.holders(cid).includes(name));

@@ -1,4 +1,6 @@
-/** A stored street, each gateway on a program of its own, and what people would type. */
+/**
+ * Runs a stored street in which each gateway can have a different program, and the commands that its users would type.
+ */
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cpSync, readdirSync, readFileSync } from "node:fs";
@@ -13,13 +15,13 @@ import { type StoredGateway, startGateways, stopAgent, stopGateways } from "../.
 import { type StoredStreet, unpackStreet } from "../../released/storedStreet.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
-/** For one step; twenty intervals take 100 s. */
+/** The time limit for one step. Twenty intervals take 100 s. */
 const PATIENCE_MS = 240_000;
 
-/** It runs today's program from the first step to the last. */
+/** This gateway runs the current program from the first step to the last. */
 export const WITNESS = "dep1";
 
-/** Running gateways of a stored street. */
+/** The running gateways of a stored street. */
 export class MixedStreet {
   readonly #stored: StoredStreet;
   readonly #today: string;
@@ -35,14 +37,14 @@ export class MixedStreet {
     return stopGateways([...this.#gateways.values()]);
   }
 
-  /** Its meters go on meanwhile. */
+  /** Restarts a gateway with another program. Its meters keep running. */
   async install(name: string, program: string): Promise<void> {
     const gateway = this.#gateways.get(name)!;
     await stopAgent(gateway);
     this.#gateways.set(name, { ...gateway, process: gateway.startWith(program) });
   }
 
-  /** Stops a gateway and tries to start it with a program. @returns how that ended, and the files that it changed */
+  /** Stops a gateway and tries to start it with a program. Returns how that ended, and the files that it changed. */
   async rollBack(name: string, program: string) {
     const gateway = this.#gateways.get(name)!;
     await stopAgent(gateway);
@@ -81,7 +83,7 @@ export class MixedStreet {
     return join(this.#stored.directoryOf(authority), "keys");
   }
 
-  /** `edso admin rules`, then `edso submit`. */
+  /** Signs a change of the protocol version with `edso admin protocol-version`, and submits it. */
   async nameRules(edition: number, from: number) {
     const { nextAdminSequence } = await this.ask<DsoView>(WITNESS, "dso");
     const admin = this.#stored.directoryOf("grid-admin");
@@ -107,7 +109,7 @@ export class MixedStreet {
     return signed.exit === 0 ? this.edso(["submit", file, ...this.data(WITNESS)]) : signed;
   }
 
-  /** @returns the answer of a route, once there is one and it is as wanted */
+  /** Polls an API route until `isWanted` accepts its answer, and returns that answer. */
   async ask<Answer>(
     name: string,
     route: string,
@@ -130,7 +132,7 @@ export class MixedStreet {
     return (await this.status(WITNESS)).ledger.height;
   }
 
-  /** @returns the block of a height, once all of these have it @throws Error when they have different ones */
+  /** Returns the block at a height once all named gateways have it. @throws Error when their blocks differ */
   async block(at: number, names: readonly string[] = [WITNESS]): Promise<Block> {
     const told = await Promise.all(names.map((name) => this.ask<{ block: string }>(name, `blocks/${at}`)));
     const read = readBlock(Uint8Array.from(Buffer.from(told[0]?.block ?? "", "base64")));
@@ -176,7 +178,7 @@ function filesOf(directory: string): ReadonlyMap<string, string> {
   );
 }
 
-/** Of a copy: to open a LevelDB is to write its files anew. @returns every key and value of the ledger */
+/** Returns every key and value of the ledger. It reads a copy, because opening a LevelDB rewrites its files. */
 function entriesOf(directory: string): Promise<string> {
   return withTemporaryDirectory(async (copy) => {
     cpSync(join(directory, "ledger"), copy, { recursive: true });

@@ -1,4 +1,7 @@
-/** `npm run rig -- releases PROGRAM`: today's gateways beside those of an earlier release, through a change of protocol version if the two differ. */
+/**
+ * `npm run rig -- releases PROGRAM` runs current gateways beside those of an earlier release. If their protocol
+ * versions differ, the street also upgrades.
+ */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import * as assert from "uvu/assert";
@@ -72,7 +75,10 @@ function leaveOneBehind(): Promise<void> {
   );
 }
 
-/** @param older a build that reads a change of rules, and lacks the newest */
+/**
+ * Upgrades from the first release. `older` is a build that can read a change of protocol version, but lacks the newest
+ * version.
+ */
 async function fromFirstRelease(street: MixedStreet, older: string): Promise<void> {
   await agree(street, blocks);
   const { said } = await street.nameRules(NEWEST_PROTOCOL_VERSION, 1);
@@ -88,7 +94,10 @@ async function fromFirstRelease(street: MixedStreet, older: string): Promise<voi
   await updateTo(street, "dep3", PROGRAM);
 }
 
-/** Both releases compute by an edition that both know; the newest is named, and waits for its quorum. */
+/**
+ * Both releases first use a protocol version that both know. The newest version is then scheduled, and waits for its
+ * quorum.
+ */
 async function byWayOf(street: MixedStreet, edition: number): Promise<void> {
   await agree(street, Math.ceil(blocks / 2));
   await changeRules(street, edition);
@@ -105,7 +114,10 @@ async function byWayOf(street: MixedStreet, edition: number): Promise<void> {
   await updateTo(street, "dep3", PROGRAM);
 }
 
-/** The last gateway asks for its update and gets it; there is no way back to the program that it ran. */
+/**
+ * Checks that the last gateway asks for an update, updates it, and checks that a rollback to the former program is
+ * refused.
+ */
 async function lastFollows(street: MixedStreet, former: string): Promise<void> {
   assert.match(await staysBehind(street, 5), "this gateway needs an update");
   await updateTo(street, LAST, PROGRAM);

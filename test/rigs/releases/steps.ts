@@ -1,4 +1,4 @@
-/** What a street goes through when its gateways are updated one by one. Each step tells its figures, or throws. */
+/** The steps of updating a street's gateways one by one. Each step prints its figures, or throws. */
 import { execFile } from "node:child_process";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
@@ -15,7 +15,9 @@ export const ALL = ["dep1", "dep2", "dep3", "home4"];
 /** The gateway that is updated last. */
 export const LAST = "home4";
 
-/** @param use a copy of today's program, beside it, that ends with edition 1 */
+/**
+ * Builds a copy of the current program that knows only protocol version 1, beside the original, and passes it to `use`.
+ */
 export async function withoutNewerRules(
   today: string,
   use: (program: string) => Promise<void>,
@@ -66,14 +68,14 @@ export async function agree(street: MixedStreet, blocks: number, names = ALL): P
   return Array.from({ length: blocks }, (_, index) => from + 1 + index);
 }
 
-/** @returns the newest edition of a built program; 0 for the first release, which does not say */
+/** Returns the newest protocol version of a built program, or 0 for the first release, which does not state one. */
 export async function editionOfProgram(program: string): Promise<number> {
   const text = await readFile(`${program}.parts`, "utf8").catch(() => readFile(program, "utf8"));
   // Earlier releases call the constant `NEWEST_RULES`.
   return Number(/NEWEST_(?:PROTOCOL_VERSION|RULES) ?= ?(\d+)/.exec(text)?.[1] ?? 0);
 }
 
-/** Names an edition once a quorum knows it, and sees it begin. */
+/** Schedules a protocol version once a quorum knows it, and waits for it to take effect. */
 export async function changeRules(street: MixedStreet, edition = NEWEST_PROTOCOL_VERSION): Promise<void> {
   const isReady = ({ members }: StreetInfoView) =>
     members.filter(({ knows }) => (knows ?? 0) >= edition).length >= 3;
@@ -95,7 +97,7 @@ export async function upgradeByCommand(street: MixedStreet): Promise<void> {
   await begins(street, NEWEST_PROTOCOL_VERSION, height + 1);
 }
 
-/** An edition that was named holds from some block on, and not below a height. */
+/** Checks that a scheduled protocol version takes effect at some block, and not below the height `earliest`. */
 export async function begins(street: MixedStreet, edition: number, earliest: number): Promise<void> {
   const { rules } = await street.status(WITNESS, (status) => status.rules?.inForce.edition === edition);
   const from = rules?.inForce.fromHeight ?? 0;
@@ -107,7 +109,10 @@ export async function begins(street: MixedStreet, edition: number, earliest: num
   console.log(`block ${from - 1} is of edition ${last.header.rules}, block ${from} of edition ${edition}`);
 }
 
-/** The last gateway stays behind on the same chain, while the others settle its readings and say what it needs. */
+/**
+ * Checks that the last gateway stays behind on the same chain, while the others settle its readings and report it as
+ * outdated.
+ */
 export async function staysBehind(street: MixedStreet, blocks: number): Promise<string> {
   await agree(street, blocks, ALL.slice(0, -1));
   const { ledger } = await street.status(LAST);
@@ -118,7 +123,7 @@ export async function staysBehind(street: MixedStreet, blocks: number): Promise<
   return said;
 }
 
-/** It has every block, recomputed, and votes. */
+/** Installs a program on a gateway, and checks that the gateway gets and verifies every block, and votes. */
 export async function updateTo(street: MixedStreet, name: string, program: string): Promise<void> {
   const [fromMs, head] = [Date.now(), await street.height()];
   await street.install(name, program);
@@ -132,7 +137,7 @@ export async function updateTo(street: MixedStreet, name: string, program: strin
   );
 }
 
-/** An older program refuses to start, and changes nothing that is stored. @returns the files whose bytes differ */
+/** Checks that an older program refuses to start and changes no stored data. Returns the files whose bytes differ. */
 export async function rollBack(
   street: MixedStreet,
   name: string,

@@ -1,6 +1,6 @@
 /**
- * A site by its commands, with a latching relay on a terminal device. Its tenant is cut, and the agent is killed: as the
- * relay falls, or at a moment of the two intervals after.
+ * Sets up a site with the edso commands and a latching relay on a terminal device. The tenant is disconnected, and the
+ * agent is killed as the relay opens or during the next two intervals.
  */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -28,14 +28,15 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { until } from "../../support/until.ts";
 
 const INTERVAL_MS = 2_000;
-/** So that a warning of two hours is one block. */
+/** With this time lapse, a warning of two hours lasts one block. */
 const TIME_LAPSE = 3_600;
 const PATIENCE_MS = 120_000;
 
 /**
- * @param moments as `kill` takes them; one that finds the flat with power is tried again
+ * Kills the agent at each moment, and returns for each the ms from the next start until the flat had power.
+ *
+ * @param moments as `kill` takes them; a moment at which the flat has power is tried again
  * @param hasLaterSteps false to skip the start without keys and the protection of the flat
- * @returns of each the ms from the next start until the flat had power
  */
 export function killDuringCuts(
   moments: readonly (number | null)[],
@@ -95,7 +96,10 @@ class KilledHouse {
     await this.#edso("site disconnect flat-1 --yes");
   }
 
-  /** @param part of two intervals after the relay fell; null before it has answered */
+  /**
+   * Kills the agent at the fraction `part` of the two intervals after the relay opened. Null kills it before the relay
+   * has answered.
+   */
   async kill(part: number | null): Promise<readonly number[]> {
     if (part === null) this.#onWrite = () => void (this.#isOff() && this.#agent?.child.kill("SIGKILL"));
     await until("a cut", () => this.#isOff(), PATIENCE_MS);
@@ -116,7 +120,7 @@ class KilledHouse {
     this.#start();
   }
 
-  /** Killed at once, as a rule before a block has it. */
+  /** Protects the flat and kills the agent at once, usually before the protection is in a block. */
   async protect(): Promise<void> {
     await this.#untilSaid("site disconnections", "off now");
     await this.#edso("site protect flat-1 --yes");
@@ -191,7 +195,7 @@ function lineWith(board: WritableSpace): Promise<SimulatedLine> {
   return startSimulatedLine({ ...time, settings: SETTINGS, thinkTimeMs: 0, hasWireTime: true, meters });
 }
 
-/** In the zone where it is eleven now; those names count westwards. */
+/** Returns a policy in the time zone where it is now eleven o'clock. The Etc/GMT names count westwards. */
 function pricesInTheMorning(): string {
   const west = new Date().getUTCHours() - 11;
   const day = (later: number) => new Date(Date.now() + later * 86_400_000).toISOString().slice(0, 10);
@@ -212,7 +216,7 @@ cutOff: { noticeHours: 2, days: [mon, tue, wed, thu, fri, sat, sun] }
 `;
 }
 
-/** No command makes a site in time-lapse. */
+/** Adds the time lapse to the genesis, because no command creates a site with one. */
 async function hurry(data: string): Promise<void> {
   const path = join(data, "genesis.cbor");
   const { genesis } = await readGenesisLayers(path, verify);

@@ -1,11 +1,14 @@
-/** `npm run rig -- site-kills [--kills N]`: `kill -9` at N moments of a cut; the flat must be on within a minute of each start. */
+/**
+ * `npm run rig -- site-kills [--kills N]` kills the agent at N moments of a disconnection. The flat must have power
+ * within a minute of each start.
+ */
 
 import { buildProgram } from "../../support/demoProcess.ts";
 import { IGNORE_TIMING, optionsOrExit, parseFlags, valueFlag, whole } from "../rig.ts";
 import { killDuringCuts } from "./killedCuts.ts";
 
 const LIMIT_MS = 60_000;
-/** Side by side: each mostly waits for its next cut. */
+/** The houses run in parallel, because each mostly waits for its next disconnection. */
 const HOUSES = 3;
 
 const { kills, hasLaterSteps, isTimed } = optionsOrExit({
@@ -29,7 +32,7 @@ const houses = Array.from({ length: Math.min(HOUSES, kills) }, (_, house) =>
   moments.filter((_, at) => at % HOUSES === house),
 );
 const runs = houses.map((some) => killDuringCuts(some, hasLaterSteps));
-// Each ends its agent before a failure ends this process.
+// Let each run stop its agent before a failure ends this process.
 await Promise.allSettled(runs);
 const waitsMs = (await Promise.all(runs))
   .flat()

@@ -1,6 +1,7 @@
 /**
- * `npm run rig -- site-line [BOUNDARIES] [SEED]`: 24 SDM120 on one terminal device at the pace of 9600 baud, three of them silent,
- * three others at every second boundary. Rounds take their real time; the clock leaps over the quarter-hours between.
+ * `npm run rig -- site-line [BOUNDARIES] [SEED]` reads 24 SDM120 meters on one terminal device at 9600 baud. Three are
+ * always silent, and three others at every second boundary. The reads take real time, and the clock skips the
+ * quarter-hours between them.
  */
 
 import { systemClock } from "../../../agent/adapters/clock/systemClock.ts";

@@ -1,6 +1,6 @@
 /**
- * `npm run rig -- site-load [BLOCKS]`: what the agent needs for 60 flats, a plant and a main meter on eight terminal devices.
- * An interval lasts 30 s, so the meters answer at once, and the lines make no pauses.
+ * `npm run rig -- site-load [BLOCKS]` measures the agent's resource use with 60 flats, a plant and a main meter on
+ * eight terminal devices. An interval lasts 30 s, so the meters answer at once and the buses do not pause.
  */
 
 import type { ChildProcess } from "node:child_process";

@@ -1,4 +1,4 @@
-/** A site of real agents in one process, on a clock that is moved by hand. A signature is a hash of key and message. */
+/** Runs a site of real agents in one process, with a fake clock. A signature is a hash of the key and the message. */
 
 import { createHash } from "node:crypto";
 import { equalBytes } from "../../../agent/core/bytes.ts";
@@ -47,7 +47,7 @@ export type GatewayName = (typeof GATEWAYS)[number];
 
 const METERS_A_LINE = 24;
 
-/** A point with its one meter, as it is in the cellar. */
+/** The physical state of a metering point with its one meter. */
 export type Place = {
   readonly name: string;
   readonly kind: MeteringPointKind;
@@ -55,7 +55,7 @@ export type Place = {
   importWh: number;
   exportWh: number;
   isSilent: boolean;
-  /** Step of the registers; 1 Wh if absent. */
+  /** The step of the registers, by default 1 Wh. */
   readonly stepWh?: number;
 };
 
@@ -94,7 +94,7 @@ export class MemorySite {
   };
   readonly places: readonly Place[];
   readonly faults: unknown[] = [];
-  /** Who has the lines. */
+  /** The gateway that is connected to the meters. */
   reader: GatewayName = "gateway";
   switches: readonly MeteringPointSwitch[] = [];
   readonly #hub: MemoryHub;
@@ -111,7 +111,7 @@ export class MemorySite {
     };
   }
 
-  /** The reader's; null while it is off. */
+  /** The agent of the gateway that reads the meters, or null while it is off. */
   get agent(): StartedAgent | null {
     return this.gateways[this.reader].run;
   }
@@ -162,7 +162,10 @@ export class MemorySite {
     gateway.run = { ...(await startAgent(power.modules)), ...power };
   }
 
-  /** From the middle of one interval to that of the next; the minutes in which agents only wait are leapt over. */
+  /**
+   * Advances from the middle of one interval to the middle of the next, and skips the minutes in which the agents only
+   * wait.
+   */
   async pass(): Promise<void> {
     const boundaryMs = this.clock.nowMs() + QUARTER_MS / 2;
     await this.clock.advance(5_000);
@@ -176,7 +179,7 @@ export class MemorySite {
     this.gateways[name].run = null;
   }
 
-  /** Hands in the GridAdmin's next transaction; one a block. @returns `accept`, or why not */
+  /** Submits the GridAdmin's next transaction, at most one for each block. Returns `accept` or the refusal code. */
   submit(content: TransactionContent): string {
     const { ledger, view } = this.agent!;
     const { roster, genesis } = ledger.next;
@@ -193,7 +196,10 @@ export class MemorySite {
     return taken.kind === "accept" ? taken.kind : taken.code;
   }
 
-  /** The first gateway is gone for good; the GridAdmin goes on from the witness's blocks. Both others are off then. */
+  /**
+   * Replaces the first gateway permanently, with a recovery from the witness's blocks. The gateway and the witness are
+   * off afterwards.
+   */
   succeedBy(name: GatewayName): void {
     const { gateway, witness } = this.gateways;
     const { next: context, state } = witness.run!.ledger;
@@ -212,7 +218,7 @@ export class MemorySite {
     };
     this.reader = name;
     if (name === "witness") return;
-    // As `edso site restore` leaves it.
+    // This is the state that `edso site restore` leaves.
     const { disks } = this.gateways[name];
     memoryVoteJournal(disks.votes);
     memoryOutbox(disks.outbox);

@@ -1,4 +1,4 @@
-/** `npm run rig -- site-meters DIR`: 24 meters on DIR/line-a and their list in DIR/flats.csv, until Ctrl-C. */
+/** `npm run rig -- site-meters DIR` simulates 24 meters on DIR/line-a until Ctrl-C, and lists them in DIR/flats.csv. */
 
 import { once } from "node:events";
 import { mkdir, rm, symlink, writeFile } from "node:fs/promises";

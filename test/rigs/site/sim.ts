@@ -1,4 +1,7 @@
-/** `npm run rig -- site-sim [--seeds N] [--from SEED]`: lives of sites against their books; every 25th has 60 flats. */
+/**
+ * `npm run rig -- site-sim [--seeds N] [--from SEED]` simulates sites and checks their accounts. Every 25th site has 60
+ * flats.
+ */
 
 import { optionsOrExit, parseFlags, valueFlag, whole } from "../rig.ts";
 import { runSite } from "./siteLife.ts";

@@ -1,4 +1,7 @@
-/** The meters of a house on terminal devices: flats, a solar roof, and a main meter that counts them all and 40 W more. */
+/**
+ * Simulates a building's meters on terminal devices: flats, a solar roof, and a main meter that counts them all plus 40
+ * W.
+ */
 
 import { readFile } from "node:fs/promises";
 import { parse, stringify } from "yaml";
@@ -11,7 +14,7 @@ import { SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
 const UNMETERED_W = 40;
 const FIRST_SERIAL = 21_040_000;
 
-/** Meters are dealt out to the lines in turn: the main meter, the roof, then the flats. */
+/** Meters are assigned to the buses in turn: the main meter, the roof, and then the flats. */
 export type HousePlan = {
   readonly flats: number;
   readonly lines: number;
@@ -54,13 +57,16 @@ export async function startHouse({ flats, lines: count, timeLapse = 1, isInstant
   return {
     meters,
     lines,
-    /** As a spreadsheet saves it. */
+    /** The list has the format in which a spreadsheet saves it. */
     list: `\ufeffName;Meter;Line;Unit;Serial number\r\n${rows.join("")}`,
     stop: () => Promise.all(lines.map((line) => line.stop())),
   };
 }
 
-/** @returns the policy file of docs/get-started/building.md for shorter intervals; one day of it, which runs on */
+/**
+ * Returns the policy file of docs/get-started/building.md for shorter intervals. It covers one day, and its prices
+ * continue after that.
+ */
 export async function pricesOfManual(intervalSeconds: number): Promise<string> {
   const manual = await readFile(new URL("../../../docs/get-started/building.md", import.meta.url), "utf8");
   const prices = parse(/```yaml\n(.*?)```/s.exec(manual)?.[1] ?? "");

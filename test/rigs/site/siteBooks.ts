@@ -1,4 +1,4 @@
-/** A site's books, kept from what really flowed and from docs/reference/protocol/sites.md, with none of the product's rules. */
+/** Computes a site's accounts from the true flows and docs/reference/protocol/sites.md, without the product's rules. */
 
 import type { Block } from "../../../agent/core/ledger/blocks/block.ts";
 import type { LateEntry } from "../../../agent/core/ledger/settlement/lateSection.ts";
@@ -11,17 +11,20 @@ import {
 } from "../../../agent/core/membership/meteringPoints.ts";
 import type { MeterDifferenceRule } from "../../../agent/core/membership/policy.ts";
 
-/** Micro-coins a Wh, and an interval: whole, so that nothing is rounded. */
+/**
+ * The prices in micro-coins per Wh, and the standing charge per interval. They are whole numbers, so nothing is
+ * rounded.
+ */
 export const TARIFF = { solar: 200, supplier: 300, fedIn: 80, standing: 1_000 } as const;
 
-/** It passes 100 Wh in 18 s. */
+/** At this rating, 100 Wh pass in 18 s. */
 export const RATING_W = 20_000;
 const MOST_CARRIED_WH = 100;
 
 /** What a meter counted in one interval, and whether it could be read at both ends. */
 export type Flow = { readonly inWh: number; readonly outWh: number; readonly isReadable: boolean };
 
-/** What happened in the house, by point and interval. */
+/** The true flows of the building, by metering point and interval. */
 export type Truth = ReadonlyMap<
   string,
   { readonly kind: MeteringPointKind; readonly flows: Map<number, Flow> }
@@ -66,7 +69,7 @@ export class SiteQueries {
     }
   }
 
-  /** @param state after the last block, with no meter silent for some time */
+  /** Checks the final accounts. `state` follows the last block, and no meter may have been silent for some time. */
   close({ money, nextInterval }: LedgerState, isIsland: boolean): void {
     const held = (account: string) => Number(money.accounts.get(account as AccountId) ?? 0n);
     for (const [account, balance] of this.#balances)
@@ -109,7 +112,7 @@ export class SiteQueries {
     }
   }
 
-  /** @param drawn what each point that was read takes from the market */
+  /** Checks the shares of the metering difference. `drawn` has what each point that was read takes from the market. */
   #gap(at: number, drawn: ReadonlyMap<string, number>): void {
     const behind = [...drawn.keys()].filter((point) => point !== MAIN_METERING_POINT);
     const isWhole = drawn.size === this.#truth.size;

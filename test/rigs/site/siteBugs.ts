@@ -1,4 +1,4 @@
-/** Planted bugs of a site, each with a seed whose books show it. */
+/** The planted bugs of a site, each with a seed whose accounts reveal it. */
 
 import type { Patch } from "../../support/plantedBug.ts";
 

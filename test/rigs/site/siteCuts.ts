@@ -1,4 +1,4 @@
-/** The relays of a simulated site, and what must hold of them whatever happens; told from accounts and clock alone. */
+/** Simulates the relays of a site, and checks their invariants from only the accounts and the clock. */
 
 import { bookedPostings } from "../../../agent/core/ledger/reports/coinLines.ts";
 import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
@@ -12,10 +12,10 @@ import type { MeteringPointSwitch } from "../../../agent/ports/actuator.ts";
 import { DriverError } from "../../../drivers/driverError.ts";
 import { type MemorySite, type Place, QUARTER_MS } from "./memorySite.ts";
 
-/** Blocks of the shortest warning. */
+/** The length of the shortest warning in blocks. */
 const NOTICE_BLOCKS = 8;
 
-/** In UTC, on every day: from 06:00, begun before 19:30, until 20:00. */
+/** Disconnections are allowed every day from 06:00 to 20:00 UTC, and must begin before 19:30. */
 export const STRICT_TERMS: DisconnectionTerms = {
   by: "rule",
   lowDays: 7,
@@ -29,7 +29,7 @@ export const STRICT_TERMS: DisconnectionTerms = {
 
 type Notes = Readonly<Record<"faults" | "events", string[]>>;
 
-/** A latching relay: it stays as it is while its gateway is off. */
+/** A latching relay, which keeps its state while its gateway is off. */
 export class MemoryRelay implements MeteringPointSwitch {
   readonly point: string;
   isOff = false;
@@ -48,14 +48,14 @@ export class MemoryRelay implements MeteringPointSwitch {
   }
 }
 
-/** Judges a site under {@link STRICT_TERMS} without credit. */
+/** Checks the disconnections of a site under {@link STRICT_TERMS} without credit. */
 export class SiteCuts {
-  /** Signed since the last look. */
+  /** The transaction that was signed since the last check. */
   waiting: TransactionContent | null = null;
   readonly #notes: Notes;
   readonly #site: MemorySite;
   readonly #relays: readonly MemoryRelay[];
-  /** Of each point, the last block after which it was not seen in the same tenant's debt. */
+  /** For each point, the last block after which its current tenant was not seen in debt. */
   readonly #clear = new Map<string, { readonly account: string; readonly at: number }>();
 
   constructor(site: MemorySite, notes: Notes) {
@@ -69,7 +69,7 @@ export class SiteCuts {
     return this.#relays.some(({ point, isOff }) => point === name && isOff);
   }
 
-  /** In the middle of an interval. */
+  /** Checks the relays. Call this in the middle of an interval. */
   async look(): Promise<void> {
     const { waiting } = this;
     this.waiting = null;

@@ -1,4 +1,7 @@
-/** One seed's life of a site: silent meters, swaps, power cuts, moves, payments, a lost gateway; then its books. */
+/**
+ * Simulates a site from one seed, with silent meters, swaps, power cuts, moves, payments and a lost gateway, and then
+ * checks its accounts.
+ */
 
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
@@ -23,13 +26,13 @@ import { MemorySite, type Place, QUARTER_MS, roleOf, signedByRegulator } from ".
 import { RATING_W, SiteQueries, TARIFF, type Truth } from "./siteBooks.ts";
 import { SiteCuts, STRICT_TERMS } from "./siteCuts.ts";
 
-/** Intervals in which things go wrong, and those before and after in which nothing does. */
+/** The number of intervals with incidents, and the number of calm intervals before and after them. */
 const INTERVALS = { eventful: 24, calm: 4 } as const;
 
-/** What a seed came to. */
+/** The result of one seed. */
 export type SiteResult = { readonly faults: readonly string[]; readonly events: readonly string[] };
 
-/** @param flats how many; drawn without it */
+/** Runs one seed. The number of flats is random unless `flats` is given. */
 export async function runSite(seed: number, flats?: number): Promise<SiteResult> {
   const life = new SiteLife(drawFor(seed, "site"), flats);
   const faults = await life.live().catch((error: Error) => [`thrown: ${error.stack}`]);
@@ -47,7 +50,7 @@ class SiteLife {
   readonly #isIsland: boolean;
   readonly #rules: number;
   readonly #gap: MeterDifferenceRule;
-  /** Places whose last boundary was read by the agent that still runs. */
+  /** The points whose last boundary was read by the agent that is still running. */
   #sampled = new Set<Place>();
   #isListed = false;
   #tenants = 0;
@@ -277,7 +280,10 @@ function listedAs(place: Place): ListedMeteringPoint {
   };
 }
 
-/** The battery charges now and then; the main meter counts skew, losses, and at times what no sub-meter sees. */
+/**
+ * Draws the flows of an interval. The battery charges occasionally. The main meter also counts skew, losses, and
+ * sometimes a load that no sub-meter sees.
+ */
 function flowsOf(places: readonly Place[], draw: Draw, cuts: SiteCuts): ReadonlyMap<Place, number> {
   const behind = places.filter(({ kind }) => kind !== "main");
   const flows = new Map(

@@ -1,4 +1,7 @@
-/** `npm run rig -- soak`: what grows in seven gateways that settle every five seconds. An hour has the blocks of a week. */
+/**
+ * `npm run rig -- soak` measures resource growth in seven gateways that settle every five seconds. An hour has as many
+ * blocks as a real week.
+ */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync } from "node:fs";
 import { loadavg, tmpdir } from "node:os";
@@ -58,7 +61,7 @@ process.exitCode = await runRig({
   },
 });
 
-/** Each step has two samples of every gateway, and asks the first for its status as a Prometheus would. */
+/** Each step takes two samples of every gateway, and requests the status of the first as Prometheus would. */
 async function soak({ gateways, until }: MeasuredStreet, steps: number, stepMs: number): Promise<Totals> {
   await until("each has a block", () => gateways.every((one) => blocksOf(one).length > 0));
   const [signal, fromMs, first] = [endOfRun(), Date.now(), gateways[0]!.place.directory];
@@ -124,7 +127,7 @@ function rowOf(gateway: GatewayProcess) {
 }
 
 function diskBytes(directory: string): number {
-  // A file that goes while it is counted makes du fail, after it has told the sum.
+  // If a file is deleted while du counts it, du prints the sum and then fails.
   return Number.parseInt(
     spawnSync("du", ["-sb", `--exclude=${LOG_FILE}`, directory], { encoding: "utf8" }).stdout,
     10,

@@ -1,8 +1,8 @@
-/** A straight line through points, by least squares. */
+/** Fits a straight line to points by least squares. */
 
 export type Estimate = { readonly value: number; readonly error: number };
 
-/** @param points at least three @returns the slope with its standard error, as if the deviations were independent */
+/** Returns the slope of at least three points with its standard error, assuming independent deviations. */
 export function slopeOf(points: readonly (readonly [x: number, y: number])[]): Estimate {
   const [meanX, meanY] = [meanOf(points.map(([x]) => x)).value, meanOf(points.map(([, y]) => y)).value];
   const sum = (of: (x: number, y: number) => number) =>
@@ -12,7 +12,7 @@ export function slopeOf(points: readonly (readonly [x: number, y: number])[]): E
   return { value, error: Math.sqrt(sum((x, y) => (y - value * x) ** 2) / (points.length - 2) / spread) };
 }
 
-/** @param values at least two @returns their mean with its standard error */
+/** Returns the mean of at least two values with its standard error. */
 export function meanOf(values: readonly number[]): Estimate {
   const value = values.reduce((sum, one) => sum + one, 0) / values.length;
   const squares = values.reduce((sum, one) => sum + (one - value) ** 2, 0);

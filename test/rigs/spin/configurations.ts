@@ -1,9 +1,9 @@
-/** Which searches `npm run rig -- spin` makes: of which model, with which switches, and what must come out. */
+/** Lists the searches of `npm run rig -- spin`, each with its model, its switches and its expected result. */
 
 /**
- * What a search must end with. "holds" means that every reachable state was visited and no claim is broken in any.
- * The others mean that a state was found: "reached" by a witness, which claims something wrong on purpose; else a
- * broken claim, where a rule is missing.
+ * The expected result of a search. "holds" means that every reachable state was visited and none violates a claim.
+ * "reached" means that a deliberately false claim was violated, which shows that a state is reachable. The other
+ * results name the claim that is violated when a rule is removed.
  */
 export type Expected =
   | "holds"
@@ -21,12 +21,12 @@ export type Expected =
 
 /** One search. */
 export type Configuration = {
-  /** The file beside this one. */
+  /** The name of the model file in this folder. */
   readonly model: string;
-  /** Unique; `npm run rig -- spin PART` picks those whose name contains a part. */
+  /** A unique name. `npm run rig -- spin PART` selects the searches whose name contains PART. */
   readonly name: string;
   readonly expected: Expected;
-  /** Switches of the model, without `-D`. */
+  /** The model's switches, without `-D`. */
   readonly switches: readonly string[];
 };
 
@@ -37,7 +37,10 @@ const searchOf =
   (name, ...switches) => ({ model, name, expected, switches: [...common, ...switches] });
 
 const holds = searchOf("agreement.pml", "holds");
-/** Rules are taken away one at a time, in a street where the liar is DSO of round 0 and an honest voter of round 1. */
+/**
+ * These searches remove one rule at a time. The Byzantine voter is the DSO of round 0, and an honest voter that of
+ * round 1.
+ */
 const fork = searchOf("agreement.pml", "fork", "LIAR_IN=1");
 const reached = searchOf("agreement.pml", "reached", "LIAR_IN=0");
 
@@ -127,7 +130,7 @@ const builds = searchOf(INCLUSION_FILE, "holds");
 const stalls = searchOf(INCLUSION_FILE, "stall");
 const omits = searchOf(INCLUSION_FILE, "omission");
 
-/** n, f, q and a threshold, as switches. */
+/** Returns the switches for n, f, q and a threshold. */
 const sized = (n: number, f: number, q: number, threshold: number) =>
   [`N=${n}`, `FAULTY=${f}`, `QUORUM=${q}`, `THRESHOLD=${threshold}`] as const;
 const NAMED_N6 = sized(6, 1, 4, 2);

@@ -1,6 +1,6 @@
-/** Reads what pan, the verifier that Spin generates, prints at its end. */
+/** Parses the final output of pan, the verifier that Spin generates. */
 
-/** How a search ended; "incomplete" claims nothing. */
+/** How a search ended. "incomplete" proves nothing. */
 export type Outcome =
   | { readonly kind: "exhausted"; readonly states: number; readonly depth: number }
   | {
@@ -12,7 +12,7 @@ export type Outcome =
     }
   | { readonly kind: "incomplete"; readonly reason: string };
 
-/** What makes a search less than exhaustive, whatever its error count says. */
+/** These messages mean that a search was not exhaustive, whatever its error count says. */
 const CUT_SHORT = [
   /max search depth too small/,
   /out of memory/,
@@ -25,10 +25,7 @@ const SUMMARY = /depth reached (\d+), errors: (\d+)/;
 const STATES = /^\s*([\d.e+]+) states, stored/m;
 const VIOLATED = /assertion violated +(.*?) *\(at depth (\d+)\)/;
 
-/**
- * @param output pan's standard output
- * @returns how the search ended; an error that is no violated assertion is no result either
- */
+/** Returns the outcome from pan's standard output. An error other than a violated assertion gives no result. */
 export function readPanReport(output: string): Outcome {
   const summary = SUMMARY.exec(output);
   const states = STATES.exec(output);

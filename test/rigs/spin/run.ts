@@ -1,6 +1,6 @@
 /**
- * `npm run rig -- spin [PART…]`: searches the models of the voting rules, prints a line per search and closes with
- * `N passed, N failed`. Without Spin or a C compiler it says so and runs nothing; with CI=true that is a failure.
+ * `npm run rig -- spin [PART…]` model-checks the voting rules. It prints one line for each search, and then
+ * `N passed, N failed`. Without Spin or a C compiler it reports that and runs nothing, which is a failure if CI=true.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -11,7 +11,10 @@ import { leftOut, runRig, type Totals } from "../rig.ts";
 import { CONFIGURATIONS, type Configuration, type Expected } from "./configurations.ts";
 import { type Outcome, readPanReport } from "./panReport.ts";
 
-/** What it means that a claim is broken; the claims of agreement.pml and rejoin.pml have no name and mean a fork. */
+/**
+ * The result that each violated claim stands for. The claims of agreement.pml and rejoin.pml are unnamed and mean a
+ * fork.
+ */
 const BROKEN_CLAIMS: ReadonlyMap<string, Expected> = new Map<string, Expected>([
   ["canBuild", "stall"],
   ["isIncluded", "omission"],
@@ -19,17 +22,17 @@ const BROKEN_CLAIMS: ReadonlyMap<string, Expected> = new Map<string, Expected>([
   ["canJudge", "refusal"],
   ["isOneChain", "fork"],
 ]);
-/** Memory of one search in MB; one that needs more is incomplete and fails. */
+/** The memory limit of a search. A search that needs more is incomplete and fails. */
 const MEMORY_MB = 6_000;
-/** Longest search, more than ten times the slowest seen. */
+/** The time limit of a search, which is more than ten times the slowest one observed. */
 const TIME_LIMIT_MS = 600_000;
-/** Deepest path that is followed; a longer one makes the search incomplete. */
+/** The depth limit. A longer path makes the search incomplete. */
 const MAX_DEPTH = 1_000_000;
-/** Every state is stored whole: nothing that could pass over a state. */
+/** Every state is stored in full, and no option that could skip a state is used. */
 const EXHAUSTIVE = ["-DSAFETY", "-DNOREDUCE", `-DMEMLIM=${MEMORY_MB}`] as const;
-/** Most searches end sooner than a better optimised pan is compiled. */
+/** Most searches finish in less time than stronger optimisation of pan would take. */
 const THOROUGH = "-O1";
-/** What is to be found is found with the fewest steps. */
+/** Breadth-first search finds the shortest path to an expected violation. */
 const SHORTEST = "-DBFS";
 
 process.exitCode = await runRig({

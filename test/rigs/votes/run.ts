@@ -1,4 +1,7 @@
-/** `npm run rig -- votes`: five real gateways govern themselves after the GridAdmin's key is destroyed. Prints commands and blocks. */
+/**
+ * `npm run rig -- votes` shows five real gateways governing their street after the GridAdmin's key is destroyed. It
+ * prints the commands and blocks.
+ */
 import { rm } from "node:fs/promises";
 import * as assert from "uvu/assert";
 import { type BlockBody, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
@@ -49,7 +52,7 @@ await withCommandStreet(intervalSeconds, async (street) => {
     }
   };
   let read = 0;
-  /** Shows the next block that is wanted. */
+  /** Prints the next block that `isWanted` accepts. */
   const block = async (isWanted: (body: BlockBody) => unknown) => {
     await street.until("haus1", async (agent) => {
       const stored = await agent.block(height(read + 1));

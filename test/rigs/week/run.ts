@@ -1,4 +1,4 @@
-/** `npm run rig -- week`: what each kind of fault costs six homes, against perfect meters. */
+/** `npm run rig -- week` measures what each kind of fault costs six homes, compared with perfect meters. */
 
 import { figureTable } from "../../../agent/cli/terminal/text.ts";
 import { coinsText } from "../../../agent/core/market/coins.ts";

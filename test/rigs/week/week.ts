@@ -1,4 +1,7 @@
-/** Six homes in the week in which Vienna's clocks go forward, with perfect meters or with what the field does to them. */
+/**
+ * Simulates six homes in the week in which Vienna's clocks go forward, with perfect meters or with faults from the
+ * field.
+ */
 import { compilePolicy } from "../../../agent/cli/market/compilePolicy.ts";
 import { policyFileSchema } from "../../../agent/config/policy/policySchema.ts";
 import { contractsOf } from "../../../agent/core/membership/contracts.ts";
@@ -7,7 +10,7 @@ import { type Flows, MeteredStreet } from "../../support/meteredStreet.ts";
 import { signPolicy } from "../../support/testPolicy.ts";
 
 export const FAULTS = ["sleep", "dips", "outage", "swap"] as const;
-/** The last is no part of the week: `solar` is without its gateway once, from 10:30 to 13:30. */
+/** "three hours" is not part of the standard week. It switches the gateway of `solar` off once, from 10:30 to 13:30. */
 export type Fault = (typeof FAULTS)[number] | "three hours";
 
 export const HOMES = {
@@ -20,9 +23,9 @@ export const HOMES = {
 } as const;
 
 const DAY = 96;
-/** Wh in the quarter at noon. */
+/** The Wh generated in the quarter-hour at noon. */
 const PEAK_WH: Readonly<Record<string, number>> = { solar: 1_200, small: 500, hybrid: 1_500, phases: 800 };
-/** Whose gateway is off on each day, and from which hour; its meters count on. */
+/** For each day, the home whose gateway is off and the hour at which that begins. Its meters keep counting. */
 const OUTAGES = [
   ["solar", 12],
   ["hybrid", 9],
@@ -54,7 +57,7 @@ const POLICIES = compilePolicy(
   }),
 );
 
-/** @returns the street after the week, and after an hour of rest in which all that is open is settled */
+/** Runs the week and one more quiet hour, in which all late energy is settled. Returns the street. */
 export async function week(faults: readonly Fault[], edition: number, days = 7): Promise<MeteredStreet> {
   const policies = POLICIES.map((policy) => signPolicy(policy));
   const street = await new MeteredStreet(HOMES, {
@@ -77,7 +80,7 @@ export async function week(faults: readonly Fault[], edition: number, days = 7):
   return street;
 }
 
-/** From a little after six to a little after six. */
+/** Returns the sun's strength. It shines from shortly after 06:00 to shortly after 18:00. */
 function sunAt(quarter: number): number {
   return Math.max(0, Math.sin((((quarter % DAY) - 24.3) / 48.4) * Math.PI)) ** 1.5;
 }

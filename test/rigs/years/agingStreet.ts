@@ -1,4 +1,7 @@
-/** A street whose gateway dep1 keeps a real ledger and real statements, through months on paper and hours of real agents. */
+/**
+ * A street whose gateway dep1 keeps a real ledger and real statements. It alternates between months of blocks that are
+ * computed without agents, and hours in which real agents run.
+ */
 
 import { join } from "node:path";
 import { openStore } from "../../../agent/adapters/store/levelStore.ts";
@@ -26,27 +29,27 @@ import { loseVoteJournal } from "../../support/recovery.ts";
 import { signPolicy } from "../../support/testPolicy.ts";
 
 export const HOUR_MS = 3_600_000;
-/** The gateway that keeps everything. */
+/** The gateway that stores everything. */
 export const KEEPER = "dep1";
-/** Voters whose line fails again and again: each is suspended and comes back every four days. */
+/** These voters have an unreliable connection. Each is suspended and reinstated every four days. */
 const FLAKY = ["dep4", "dep5", "dep6"];
-/** Blocks before the agents start in which everybody is there. */
+/** Every gateway is online for this many blocks before the agents start. */
 const CALM_BLOCKS = 16;
-/** Enough to vote, and too little to fetch the past: one gateway does that, at the end. */
+/** This is enough to vote, but too little to fetch old blocks. One gateway fetches them at the end. */
 const SMALL_DISK_BYTES = 2 * MIN_FREE_BYTES;
 const TOP_UP_BLOCKS = 720;
 
 export class AgingStreet {
   readonly street: MemoryStreet;
   readonly households = new PaperHouseholds();
-  /** Gateways that have not joined yet. */
+  /** The gateways that have not joined yet. */
   readonly waiting: string[];
   readonly directory: string;
   readonly statements: ArchiveStore;
-  /** Open ledgers in LevelDB; all other gateways have theirs in memory. */
+  /** The open LevelDB ledgers. All other gateways keep their ledger in memory. */
   readonly #stores = new Map<string, LedgerStore>();
   readonly #running = new Set<string>();
-  /** As seen before each pruning. */
+  /** The largest sizes, measured before each pruning. */
   readonly largest = { ledgerBytes: 0, totalBytes: 0 };
 
   constructor(directory: string, members: number, newcomers: number, policy: (from: number) => Policy) {
@@ -61,7 +64,7 @@ export class AgingStreet {
       wrapStore: (name, store) => this.#stores.get(name) ?? store,
     });
     for (const { space } of this.street.gateways) space.freeBytes = SMALL_DISK_BYTES;
-    // Everybody hears everybody: what is passed on would only come a second time.
+    // All gateways are connected directly, so a forwarded message would only be a duplicate.
     const origins = new WeakMap<Uint8Array, string>();
     this.street.hub.dropWhere(({ from, bytes }) => {
       if (!origins.has(bytes)) origins.set(bytes, from);
@@ -71,7 +74,7 @@ export class AgingStreet {
     this.street.gateway(KEEPER).storeDisk.statements = this.statements;
   }
 
-  /** @returns that gateway's ledger in LevelDB, opened unless it is */
+  /** Returns a gateway's LevelDB ledger, and opens it if necessary. */
   async store(name = KEEPER): Promise<LedgerStore> {
     const store = this.#stores.get(name) ?? this.#held(await openStore(join(this.directory, name, "ledger")));
     this.#stores.set(name, store);
@@ -83,21 +86,24 @@ export class AgingStreet {
     this.#stores.delete(name);
   }
 
-  /** @returns where the keeper's ledger stands */
+  /** Returns the head state of dep1's ledger and the context of its next block. */
   async head(): Promise<Pick<LedgerService, "state" | "next">> {
     const read = readState((await (await this.store()).head())?.state ?? new Uint8Array());
     if (read.kind !== "accept") throw new Error(read.code);
     return { state: read.value, next: contextOfNext(this.street.context, read.value) };
   }
 
-  /** Settles every hour before that one, a block each; the clock is then 10 s before it. The ledger is not noted as sound. */
+  /**
+   * Settles every hour before `until` in one block each, without agents. The clock ends 10 s before `until`, and the
+   * new blocks are not marked as verified.
+   */
   async onPaper(
     until: number,
     signal: AbortSignal,
     changes: readonly TransactionContent[] = [],
   ): Promise<void> {
     const { context, clock } = this.street;
-    // What it holds was computed or judged in this process.
+    // This process has computed or validated all blocks that the store already has.
     await (await this.store()).markVerified();
     const ledger = await paperLedger(context, await this.store());
     const flaky = FLAKY.map((name) => memberNamed(context, name).id);
@@ -117,7 +123,7 @@ export class AgingStreet {
     await clock.advance(until * HOUR_MS - 10_000 - clock.nowMs());
   }
 
-  /** Starts a gateway's agent, its meters where the household's are. */
+  /** Starts a gateway's agent, with its meters set to the household's registers. */
   async start(name: string): Promise<void> {
     const { generation, consumption } = this.street.gateway(name);
     generation.set(this.households.of(name)[0]);
@@ -126,7 +132,7 @@ export class AgingStreet {
     this.#running.add(name);
   }
 
-  /** @throws what any of them failed with */
+  /** Stops the named agents, by default all, and throws the first fault of any of them. */
   async stop(names: readonly string[] = [...this.#running]): Promise<void> {
     for (const name of names) {
       const { stop, faults } = this.street.gateway(name);
@@ -136,7 +142,7 @@ export class AgingStreet {
     }
   }
 
-  /** Leaves a gateway nothing but its key. */
+  /** Erases everything on a gateway except its key. */
   replaceCard(name: string): void {
     const gateway = this.street.gateway(name);
     Object.assign(gateway.storeDisk, emptyStoreDisk(), {
@@ -164,7 +170,7 @@ export class AgingStreet {
     await pruneOldest({ context, store, statements, enrolled: memberNamed(context, KEEPER) }, head);
   }
 
-  /** The street's clock stands still while a real disk works. */
+  /** Wraps a port so that the street's clock stands still during real disk I/O. */
   #held<Port extends object>(port: Port): Port {
     return new Proxy(port, {
       get: (target, key) => {

@@ -1,4 +1,7 @@
-/** Hours in which every gateway runs its agent: one has a new card, one joins, one leaves, one gets a new key, and the rules change. */
+/**
+ * Runs the hours in which every gateway runs its agent. One gets a new SD card, one joins, one leaves, one gets a new
+ * key, and the protocol version changes.
+ */
 
 import { protocolVersionInForce } from "../../../agent/core/ledger/state/protocolVersion.ts";
 import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
@@ -10,16 +13,16 @@ import { enrolmentOf } from "../../support/memoryStreet.ts";
 import { signedWish, snapshotDisk } from "../../support/paperLedger.ts";
 import { type AgingStreet, HOUR_MS, KEEPER } from "./agingStreet.ts";
 
-/** Each change of the roster takes two blocks, and no edition begins during one. */
+/** Each change of the roster takes two blocks, and no protocol version may begin during one. */
 export const LIVE_HOURS = 9;
-/** The gateway whose card is replaced. */
+/** The gateway whose SD card is replaced. */
 export const REPLACED = "dep2";
-/** Agents run for so long around the middle, the end and the cut-off of an hour; the idle time between is leapt over. */
+/** Agents run for this long around the middle, the end and the cut-off of an hour. The idle time between is skipped. */
 const AWAKE_MS = 10_000;
-/** So many members stay for good. */
+/** This many members stay permanently. */
 const STAYING = 6;
 
-/** Gives every member the ledger that it would have, had it run all the time. */
+/** Gives every member the ledger that it would have if it had been running all the time. */
 export async function handOutLedger(aging: AgingStreet): Promise<void> {
   const { state, next } = await aging.head();
   const disk = await snapshotDisk(await aging.store());
@@ -32,7 +35,9 @@ export async function handOutLedger(aging: AgingStreet): Promise<void> {
   }
 }
 
-/** Who comes and goes in a year, and the GridAdmin's transactions for that and for the next edition of the rules. */
+/**
+ * Returns who joins and leaves in a year, and the GridAdmin's transactions for that and for the next protocol version.
+ */
 export async function yearsChanges(aging: AgingStreet) {
   const { next, state } = await aging.head();
   const members = new Set(next.roster.members.map(({ name }) => name));
@@ -51,7 +56,10 @@ export async function yearsChanges(aging: AgingStreet) {
   return { names, leaver, rekeyed, joiner, successor, contents };
 }
 
-/** @param aging a street just before an hour @returns who is not at the head and voting afterwards */
+/**
+ * Runs the hours, starting just before an hour begins. Reports each gateway that is not at the head and voting
+ * afterwards.
+ */
 export async function liveHours(aging: AgingStreet): Promise<readonly string[]> {
   const { names, leaver, rekeyed, joiner, successor, contents } = await yearsChanges(aging);
   const [admit, rekey, revoke, rules] = contents;

@@ -1,4 +1,7 @@
-/** `npm run rig -- years`: a street through its years. Bundles the scenario with its stand-ins, and runs it. */
+/**
+ * `npm run rig -- years` simulates a street over many years. It bundles the scenario with its replacement modules, and
+ * runs it.
+ */
 
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -10,9 +13,9 @@ import type * as Scenario from "./scenario.ts";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
 const STAND_INS = join(HERE, "standIns.ts");
-/** Where the bundle finds the packages. */
+/** The bundle is stored here so that it finds the packages. */
 const CACHE = join(HERE, "../../../node_modules/.cache");
-/** Modules, and those of their exports that are replaced. */
+/** The modules and their exports that are replaced. */
 const REPLACED = [
   [/\/(signature|fixtureSignatures)\.ts$/, "signMessage, publicKeyOf"],
   [/\/bytes\.ts$/, "joinBytes"],

@@ -1,4 +1,7 @@
-/** Year after year: months on paper, then hours of all agents. Once a recovery; at the end the books are checked. */
+/**
+ * Each year has months of blocks computed without agents, and then hours in which all agents run. One year includes a
+ * recovery, and the accounts are checked at the end.
+ */
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -25,7 +28,10 @@ export type YearsOptions = {
   readonly members: number;
   readonly years: number;
   readonly daysAYear: number;
-  /** All agents run in the last year, and every so many before it; in the others the changes are on paper. With 0 all are on paper. */
+  /**
+   * All agents run in the last year, and in every nth year before it. In other years the changes are computed without
+   * agents. With 0, that applies to every year.
+   */
   readonly liveEvery: number;
   readonly keepDays: number;
 };
@@ -33,10 +39,10 @@ export type YearsOptions = {
 const MIB = 1_048_576;
 /** The gateway whose catch-up is timed. */
 const FOLLOWER = "dep3";
-/** Of the street's time, after which a catch-up has failed. */
+/** A catch-up fails after this much simulated time. */
 const MAX_CATCH_UP_MS = 86_400_000;
 
-/** @param options of the run @param directory for its files @param signal ends it @returns how its checks came out */
+/** Runs the scenario with its files in `directory`, and returns the counts of its checks. */
 export async function runYears(
   options: YearsOptions,
   directory: string,
@@ -73,7 +79,7 @@ export async function runYears(
   return totals;
 }
 
-/** @returns what went wrong in it */
+/** Runs one year and returns its faults. */
 async function passYear(
   aging: AgingStreet,
   { years, daysAYear, liveEvery }: YearsOptions,
@@ -111,7 +117,7 @@ async function tellYear(aging: AgingStreet, year: number, isCutTimed: boolean): 
   );
 }
 
-/** All renounce, and the GridAdmin signs on the keeper's export. */
+/** Recovers the street. All members renounce the old epoch, and the GridAdmin signs the recovery from dep1's export. */
 async function recover(aging: AgingStreet): Promise<void> {
   const { street, directory } = aging;
   const reports = await reportsOf(
@@ -129,7 +135,7 @@ async function recover(aging: AgingStreet): Promise<void> {
   console.log(`recovered from an export of ${mib(exported.length)}`);
 }
 
-/** What the ledger has settled of each member, against what its meters show. */
+/** Compares the energy that the ledger has settled for each member with its meters. */
 async function lostEnergy(aging: AgingStreet): Promise<readonly string[]> {
   const { state, next } = await aging.head();
   return next.roster.members.flatMap(({ id, name }) => {
@@ -142,7 +148,9 @@ async function lostEnergy(aging: AgingStreet): Promise<readonly string[]> {
   });
 }
 
-/** The keeper's statement of all years, against its meters and its account; and its very first line, explained. */
+/**
+ * Compares dep1's statement of all years with its meters and its account, and runs `edso explain` on the first line.
+ */
 async function lostLines(aging: AgingStreet): Promise<readonly string[]> {
   const { state, next } = await aging.head();
   const { energyWh, openingMicroCoins, closingMicroCoins, lines } = (
@@ -163,7 +171,7 @@ async function lostLines(aging: AgingStreet): Promise<readonly string[]> {
   ]);
 }
 
-/** An empty card beside the keeper alone; the time is that of both. */
+/** Times the catch-up of a gateway with an empty SD card from dep1 alone. The time includes the work of both. */
 async function timeCatchUp(aging: AgingStreet): Promise<void> {
   const { clock } = aging.street;
   const { state } = await aging.head();
@@ -178,7 +186,7 @@ async function timeCatchUp(aging: AgingStreet): Promise<void> {
   const level = await timed(() => until(async () => (await store.head())?.blockHash === state.head));
   console.log(`empty card: at the head after ${level.toFixed(1)} s`);
   const { base } = store;
-  // A short chain is fetched block by block from the genesis, which leaves no past to fetch.
+  // A short chain is fetched block by block from the genesis, so no old blocks remain to fetch.
   const past = base === 0 ? 0 : await timed(() => until(async () => store.base < base));
   console.log(`empty card: ${base - store.base} blocks of the past in ${past.toFixed(1)} s`);
   await aging.stop();

@@ -1,7 +1,6 @@
 /**
- * What the bundle of the rig has in the place of the product's: signatures that are a hash, of the same length and as
- * little to be compressed. While something is timed, all cost
- * what the product's do.
+ * Faster replacements for parts of the product in the rig's bundle. A signature is a hash, which is as long and as
+ * incompressible as a real one. During a timed step, the replacements cost as much as the originals.
  */
 import { hash } from "node:crypto";
 import { nodeVerifier as productVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
@@ -16,7 +15,7 @@ const SAMPLE = new Uint8Array(32).fill(1);
 const REAL = [product.publicKeyOf(SAMPLE), SAMPLE, product.signMessage(SAMPLE, SAMPLE)] as const;
 let isTimed = false;
 
-/** @returns seconds of CPU that the work took, in all threads */
+/** Runs the work and returns its CPU time in seconds, summed over all threads. */
 export async function timed(work: () => Promise<unknown>): Promise<number> {
   const from = process.cpuUsage();
   isTimed = true;
@@ -28,7 +27,7 @@ export async function timed(work: () => Promise<unknown>): Promise<number> {
 
 export const publicKeyOf = remembered(product.publicKeyOf);
 
-/** Out of Node's pool of small buffers. */
+/** Joins bytes in Node's pool of small buffers. */
 export function joinBytes(...parts: readonly Uint8Array[]): Uint8Array {
   if (isTimed) return productJoin(...parts);
   const { buffer, byteOffset, length } = Buffer.concat(parts);
@@ -48,7 +47,7 @@ export function nodeVerifier(): Verifier {
   };
 }
 
-/** By way of a text, which is several times cheaper to make than a Buffer. */
+/** Hashes into a string, which is several times cheaper to create than a Buffer. */
 function digest(algorithm: string, bytes: Uint8Array): Uint8Array {
   const text = hash(algorithm, bytes, "binary");
   const digested = new Uint8Array(text.length);

@@ -1,6 +1,6 @@
 /**
- * `npm run rig -- invitations`: a street begins in one home, and three join it from behind their own routers by invitation
- * alone. docs/guides/installer/invitations.md has the figures; the exit code is 0 only when every check passed.
+ * `npm run rig -- invitations` founds a street in one home. Three more join from behind their own routers with only an
+ * invitation. docs/guides/installer/invitations.md has the figures. The exit code is 0 only if every check passed.
  */
 import "../../../../agent/compat.ts";
 import { rm } from "node:fs/promises";
@@ -10,7 +10,7 @@ import { Lab } from "../lab.ts";
 import { InvitationRun, WAYS, type Way } from "./scenario.ts";
 import { Site } from "./site.ts";
 
-/** The fifth home only tries what must be refused. */
+/** The fifth home only makes attempts that must be refused. */
 const OTHERS = ["nat", "cgnat", "symmetric", "nat"] as const;
 
 type Options = { readonly ways: readonly Way[]; readonly isFirstOnly: boolean };
@@ -45,7 +45,7 @@ async function run({ ways, isFirstOnly }: Options): Promise<Totals | number> {
   return { passed, failed: checks.length - passed, what: "checks" };
 }
 
-/** Whatever happens, nothing of the street runs afterwards. */
+/** Runs one scenario, and always stops the street afterwards. */
 async function runOnce(way: Way, isFirstOnly: boolean, signal: AbortSignal): Promise<readonly boolean[]> {
   const kinds = [way === "door" ? "upnp" : "cgnat", ...OTHERS.slice(0, isFirstOnly ? 1 : undefined)] as const;
   console.log(`through a ${way}: ${kinds.join(" ")}`);

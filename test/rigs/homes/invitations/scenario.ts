@@ -1,4 +1,4 @@
-/** From house to house: each action of the installer, what came of it, and its seconds. */
+/** Performs the installer's actions in each home, and reports the result and duration of each. */
 
 import { deepEqual, equal, ok } from "node:assert/strict";
 import { existsSync } from "node:fs";
@@ -17,7 +17,7 @@ const INTERVAL_SECONDS = "5";
 const JOINING = [2, 3, 4];
 const REFUSED_HOME = 5;
 
-/** One street; it ends at the first check that fails. */
+/** The run of one street. It stops at the first failed check. */
 export class InvitationRun {
   readonly #site: Site;
   readonly #way: Way;
@@ -41,7 +41,7 @@ export class InvitationRun {
       await this.#join(2);
       if (isFirstOnly) return this.#checks;
       await this.#step("2 homes vote, and a block lacks no reading", () => this.#settles([1, 2]));
-      // Through a relay any member invites, also one that the genesis does not name.
+      // With a relay, any member can invite, including one that the genesis does not name.
       const inviter = this.#way === "relay" ? 2 : 1;
       await this.#step("a successor takes over as GridAdmin", () => takeOver(site, inviter));
       await this.#invite(1, 3);
@@ -94,7 +94,7 @@ export class InvitationRun {
     await this.#start(home);
   }
 
-  /** The rig stands in for the page, which leaves the code, and for systemd, which then runs the command. */
+  /** The rig acts as the setup wizard, which stores the code, and as systemd, which then runs the command. */
   async #joinAsCard(home: number): Promise<void> {
     const site = this.#site;
     await this.#action(`home${home}: init`, () => site.setUp(home));

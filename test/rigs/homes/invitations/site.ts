@@ -1,4 +1,4 @@
-/** The homes of the lab as an installer meets them: meters on a line, and the commands of edso. */
+/** The lab's homes as an installer sees them, with meters on a bus and the edso commands. */
 import { execFile } from "node:child_process";
 import { appendFile, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ import { startHouseholdLine } from "../../chaos/simulatedMeters.ts";
 import type { Lab } from "../lab.ts";
 import { HomeProcess } from "../process.ts";
 
-/** After this long a run gives up; no figure is judged by it. */
+/** A run gives up after this time. It is not a performance limit. */
 const GIVE_UP_MS = 240_000;
 const LOOK_MS = 250;
 const HOUSEHOLDS = planStreet(5, "invitations");
@@ -21,7 +21,7 @@ const HOUSEHOLDS = planStreet(5, "invitations");
 /** How a command ended, and the JSON that it printed. */
 export type Ended = { readonly exit: number; readonly told: Readonly<Record<string, string>> };
 
-/** Owns meters and processes. */
+/** Owns the meters and the processes. */
 export class Site {
   readonly #lab: Lab;
   readonly #directory: string;
@@ -33,7 +33,7 @@ export class Site {
     this.#lab = lab;
     this.#directory = directory;
     this.#signal = signal;
-    // No time server is in the lab.
+    // The lab has no time server.
     process.env.EDSO_CLOCK_TRUST = "assume";
   }
 
@@ -46,7 +46,7 @@ export class Site {
     return this.run(home, ...args, "--data", this.path(home), "--json");
   }
 
-  /** Runs one command in a home, as it is given. */
+  /** Runs one command in a home without adding arguments. */
   run(home: number, ...args: readonly string[]): Promise<Ended> {
     const [command = "", ...rest] = [...this.#lab.inside(home), process.execPath, PROGRAM, ...args];
     return new Promise((resolve) =>
@@ -60,7 +60,7 @@ export class Site {
     );
   }
 
-  /** Wires its meters and runs `edso init`. */
+  /** Connects a home's meters and runs `edso init`. */
   async setUp(home: number, ...flags: readonly string[]): Promise<Ended> {
     const household = HOUSEHOLDS[home - 1];
     if (household === undefined) throw new RangeError(`there is no home ${home}`);
@@ -73,7 +73,7 @@ export class Site {
     return this.edso(home, "init", "--name", `home${home}`, "--line", line.path, ...meters, ...flags);
   }
 
-  /** @returns the agent of a home, or the relay */
+  /** Returns the agent process of a home, or the relay process. */
   process(place: number | "internet"): HomeProcess {
     const command = place === "internet" ? ["relay", this.path(1, "genesis.cbor")] : ["start"];
     const args = [...command, "--data", this.path(place)];
@@ -88,7 +88,7 @@ export class Site {
     return known;
   }
 
-  /** Starts the relay, and names it in the first home alone. */
+  /** Starts the relay, and configures it in the first home only. */
   async addRelay(): Promise<void> {
     this.process("internet").start();
     const printed = async () => /\/p2p\/\w+/.exec(await this.log("internet"))?.[0];
@@ -106,7 +106,7 @@ export class Site {
       .catch(() => null);
   }
 
-  /** @throws when the run gives up, or is ended */
+  /** Waits until `holds` is true. Throws if the run times out or is aborted. */
   async until(holds: () => Promise<boolean>): Promise<void> {
     const untilMs = performance.now() + GIVE_UP_MS;
     while (!(await holds())) {

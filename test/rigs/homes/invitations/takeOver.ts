@@ -3,7 +3,9 @@ import { equal } from "node:assert/strict";
 import { rm, writeFile } from "node:fs/promises";
 import type { Ended, Site } from "./site.ts";
 
-/** Afterwards the file "key" is the successor's. @param inviter home that has heard of it by then */
+/**
+ * Performs the takeover, and waits until the home `inviter` has seen it. The file "key" then holds the successor's key.
+ */
 export async function takeOver(site: Site, inviter: number): Promise<void> {
   const passphrase = ["--passphrase-file", site.path("passphrase")];
   const admin = (...args: string[]) => toldBy(site.run(1, "admin", ...args));

@@ -1,4 +1,4 @@
-/** From power to the first signed reading, and who gets in. */
+/** Tests the time from power-on to the first signed reading, and who can log in. */
 
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
@@ -18,7 +18,7 @@ const run = promisify(execFile);
 const LOGIN_LIMIT_MS = 600_000;
 const SECURITY = join(import.meta.dirname, "../../../../SECURITY.md");
 
-/** @param lab of the run */
+/** Runs the scenario. */
 export async function boot(lab: Lab): Promise<void> {
   const home = await newHome(lab, "boot");
   try {
@@ -34,7 +34,7 @@ export async function boot(lab: Lab): Promise<void> {
   }
 }
 
-/** Keys are made, the card is read, the household founds a street of one. */
+/** At the first start, the gateway creates its keys and reads edso.toml. The household then founds a street of one. */
 async function firstStart(home: Home, { notes, directory }: Lab): Promise<void> {
   const startedS = Date.now() / 1000;
   await home.start();
@@ -57,7 +57,7 @@ async function firstStart(home: Home, { notes, directory }: Lab): Promise<void> 
   });
 }
 
-/** A gateway that has its street: the figures that a household sees after a power cut. */
+/** Starts a gateway that already has a street, and measures the times that a household sees after a power cut. */
 async function laterStart(home: Home, { notes }: Lab): Promise<void> {
   const startedS = Date.now() / 1000;
   const guest = await home.start();
@@ -81,7 +81,7 @@ async function whoGetsIn(home: Home, { notes }: Lab): Promise<void> {
     const open = await openPorts(home.address);
     notes.figure("open TCP ports", open.join(" "));
     assert.equal(open, portsTold(page, "TCP"));
-    // Silence tells nothing of UDP: the firewall is asked what it lets in from any port.
+    // A scan cannot detect UDP ports, so the test reads which ones the firewall accepts from any source port.
     const rules = await home.shell.run("sudo nft list ruleset");
     const udp = [...rules.matchAll(/^\s*udp dport (.+) accept/gm)].flatMap(
       ([, ports]) => ports?.match(/\d+/g) ?? [],
@@ -91,7 +91,11 @@ async function whoGetsIn(home: Home, { notes }: Lab): Promise<void> {
   });
 }
 
-/** @returns what the server offers whoever shows nothing. @source RFC 4252, section 5.1 */
+/**
+ * Returns the authentication methods that the server offers to a client without credentials.
+ *
+ * @source RFC 4252, section 5.1
+ */
 async function methodsFor(user: string, address: string): Promise<string> {
   const options = [
     "-F",

@@ -1,10 +1,10 @@
-/** Two cards from one image: what must differ does, and the image itself holds no secret. */
+/** Checks that two SD cards from one image get different identities, and that the image contains no secret. */
 import * as assert from "uvu/assert";
 import { type Lab, newHome } from "../lab.ts";
 import { secretsIn } from "../secrets.ts";
 
 const HOUSEHOLD_LIMIT_MS = 300_000;
-/** What makes a gateway itself, each as a command that prints it. */
+/** The values that identify a gateway, each with a command that prints it. */
 const OWN = {
   "gateway keys": "sudo sh -c 'cat /var/lib/edso/keys/* | sha256sum'",
   "SSH host keys": "sudo sh -c 'cat /etc/ssh/ssh_host_*_key | sha256sum'",
@@ -12,7 +12,7 @@ const OWN = {
   "claim code": "sudo cat /var/lib/edso/claim-code",
 } as const;
 
-/** @param lab of the run */
+/** Runs the scenario. */
 export async function cards(lab: Lab): Promise<void> {
   const { notes } = lab;
   await notes.test("no key, password or token lies in the image", async () => {

@@ -1,4 +1,4 @@
-/** The data partition fills up to its last block, the power goes, and a field engineer makes room. */
+/** The data partition fills up completely, the power fails, and a field engineer frees some space. */
 import * as assert from "uvu/assert";
 import { firstEvent, nextReading } from "../events.ts";
 import type { Lab } from "../lab.ts";
@@ -6,10 +6,10 @@ import { settledHome } from "../settledCard.ts";
 
 const NOTICED_LIMIT_MS = 420_000;
 const FILLER = "/var/lib/edso/filler";
-/** Below what the agent needs for voting. @source docs/guides/operator/troubleshooting.md, DISK_SPACE_LOW */
+/** This is less than the agent needs to vote. @source docs/guides/operator/troubleshooting.md, DISK_SPACE_LOW */
 const LEFT_MIB = 8;
 
-/** @param lab of the run */
+/** Runs the scenario. */
 export async function diskfull(lab: Lab): Promise<void> {
   const { notes } = lab;
   const home = await settledHome(lab, "diskfull");

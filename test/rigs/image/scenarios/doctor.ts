@@ -1,4 +1,7 @@
-/** Five faults, each found with `edso doctor` and mended as it says, typed into one terminal over SSH. */
+/**
+ * Causes five faults, finds each with `edso doctor`, and applies the suggested fix. All commands are typed into one SSH
+ * terminal.
+ */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
@@ -21,9 +24,12 @@ type Visit = {
 const LIMIT_MS = 900_000;
 const PROMPT = /installer@\S+\$$/;
 const DATA = "/var/lib/edso";
-/** The agent notices within an interval or two; on an emulated board one doctor takes as long. */
+/**
+ * The agent notices a fault within an interval or two, and one run of `edso doctor` takes about as long on an emulated
+ * board.
+ */
 const MOST_LOOKS = 5;
-/** Written here, not taken from the agent. @source sd-daemon(3) */
+/** The expected priorities are stated here independently of the agent. @source sd-daemon(3) */
 const PRIORITIES = ["error 3", "info 6", "warn 4"];
 
 const FAULTS: Readonly<Record<string, (visit: Visit) => Promise<void>>> = {
@@ -65,7 +71,7 @@ const FAULTS: Readonly<Record<string, (visit: Visit) => Promise<void>>> = {
   },
 };
 
-/** @param lab of the run; the transcript is left in its directory */
+/** Runs the scenario, and leaves the transcript in the lab's directory. */
 export async function doctor(lab: Lab): Promise<void> {
   const { notes, directory } = lab;
   const line = await startMeterOfOneSpeed(householdMeter(1));
@@ -95,7 +101,7 @@ export async function doctor(lab: Lab): Promise<void> {
   }
 }
 
-/** A street of two, whose agent has never seen its clock set. */
+/** Sets up a street of two, in which the guest's clock has never been set. */
 async function arrive({ home, neighbour, terminal }: Visit, directory: string): Promise<void> {
   await neighbour.stop();
   await home.start();
@@ -110,7 +116,7 @@ async function arrive({ home, neighbour, terminal }: Visit, directory: string): 
   await terminal.shows(PROMPT, LIMIT_MS);
 }
 
-/** @returns what the command printed, on one line */
+/** Types a command, and returns its output on one line. */
 async function enter({ terminal }: Visit, command: string): Promise<string> {
   const before = (await terminal.text()).length;
   await terminal.type(`${command}\r`);

@@ -1,4 +1,4 @@
-/** What comes and goes while the agent runs: the adapter, its driver, and the agent's own event loop. */
+/** Tests that the agent recovers when its adapter or the adapter's driver disappears, or its own event loop stalls. */
 import * as assert from "uvu/assert";
 import { firstEvent, nextReading, secondsOf } from "../events.ts";
 import type { Home } from "../home.ts";
@@ -7,12 +7,12 @@ import { settledHome } from "../settledCard.ts";
 import { runs } from "../streetByFiles.ts";
 
 const BACK_LIMIT_MS = 300_000;
-/** systemd takes a minute of silence for death, then the agent starts anew. */
+/** systemd's watchdog restarts the agent after a minute of silence. */
 const WATCHDOG_LIMIT_MS = 420_000;
-/** The adapter's driver stays out until somebody loads it. */
+/** Keeps the adapter's driver from loading automatically. */
 const WITHOUT_DRIVER = "modprobe.blacklist=ftdi_sio";
 
-/** @param lab of the run */
+/** Runs the scenario. */
 export async function hotplug(lab: Lab): Promise<void> {
   const { notes } = lab;
   const home = await settledHome(lab, "hotplug");

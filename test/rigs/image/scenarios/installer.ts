@@ -1,4 +1,7 @@
-/** docs/get-started/sd-card.md, step by step: two cards, a PC's editor and a phone's browser; no SSH, and real quarter hours. */
+/**
+ * Follows docs/get-started/sd-card.md with two SD cards, a PC's editor and a phone's browser. It uses real
+ * quarter-hours and no SSH.
+ */
 import { Resolver } from "node:dns/promises";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -17,16 +20,16 @@ const PASSPHRASE = "teapot violin harbour moss";
 const PHONE = { width: 390, height: 844 };
 const MDNS_PORT = 5353;
 const STEP_LIMIT_MS = 600_000;
-/** The quarter hour that has begun, the first whole one, and one more for an agent that started in it. */
+/** Allows for the current quarter-hour, the first whole one, and one more in case an agent started during that one. */
 const ENTRY_LIMIT_MS = 2_880_000;
 
 type House = { readonly home: Home; readonly line: HouseholdLine; readonly code: string };
 
-/** Counts what a person does: a press, a field, a plug. */
+/** Counts the user's actions, such as pressing a button, filling in a field or plugging in a cable. */
 class Hands {
   actions = 0;
 
-  /** @param actions one after another */
+  /** Performs and counts the actions in order. */
   async do(...actions: readonly (() => unknown)[]): Promise<void> {
     for (const action of actions) {
       this.actions += 1;
@@ -34,7 +37,7 @@ class Hands {
     }
   }
 
-  /** @param tab of the phone @param steps what to press, or a field and what to type */
+  /** Performs steps in a browser tab. A step is a button to press, or a field with the text to type. */
   on(tab: Tab, ...steps: readonly (string | readonly [string, string])[]): Promise<void> {
     return this.do(
       ...steps.map((step) => () => (typeof step === "string" ? tab.press(step) : tab.fill(...step))),
@@ -42,7 +45,7 @@ class Hands {
   }
 }
 
-/** @param lab of the run */
+/** Runs the scenario. */
 export async function installer(lab: Lab): Promise<void> {
   const hands = new Hands();
   const startedMs = performance.now();
@@ -91,7 +94,9 @@ async function flashAndStart(lab: Lab, hands: Hands, number: 0 | 1): Promise<Hou
   return { home, line, code };
 }
 
-/** The browser is told the names, since this computer knows no mDNS; so the gateway is asked as a phone asks. */
+/**
+ * Sends the gateway an mDNS query as a phone would. This computer has no mDNS, so the browser gets the names directly.
+ */
 async function answersByName(home: Home): Promise<void> {
   await home.showsPage();
   const resolver = new Resolver();

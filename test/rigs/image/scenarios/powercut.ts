@@ -1,6 +1,7 @@
 /**
- * Power cuts at drawn moments, from the first second of a new card on. A cut loses, keeps or tears what the card's cache
- * held; each must be followed by a boot that settles by itself, with everything that the ledger held before.
+ * Cuts the power at random moments, starting with the first second of a new SD card. A cut loses, keeps or tears the
+ * writes in the card's cache. After each cut, the gateway must boot and resume settling automatically, with everything
+ * that its ledger held before.
  */
 import { stat } from "node:fs/promises";
 import { setTimeout as pause } from "node:timers/promises";
@@ -12,24 +13,24 @@ import { type Lab, newHome } from "../lab.ts";
 import { foundByFiles } from "../streetByFiles.ts";
 import { VolatileCard } from "../volatileCard.ts";
 
-/** An emulated board takes about so long until its household is made, or its agent starts. */
+/** An emulated board takes about this long to set up its household or start its agent. */
 const SECONDS_OF_BOOT = 100;
-/** An interval of its street. */
+/** The length of an interval in this street. */
 const SECONDS_SETTLED = 30;
-/** Of the cuts that a running gateway meets, those that are followed by another in the boot after. */
+/** The share of cuts of a running gateway that are followed by another cut during the next boot. */
 const SHARE_AGAIN = 0.2;
-/** Of all cuts, those in the first start of a card. */
+/** The share of all cuts that happen during the first start of a card. */
 const SHARE_NEW = 0.15;
 const SETTLED_LIMIT_MS = 600_000;
-/** Making filters of system calls is a good part of each start, and writes nothing; every other scenario has them. */
+/** Compiling system call filters takes much of each start and writes nothing. All other scenarios keep the filters. */
 const WITHOUT_FILTERS = "SYSTEMD_SECCOMP=0";
 const NOTHING: Seen = { height: 0, head: "" };
 
-/** The newest block that a gateway has told of; it stands for all before it. */
+/** The newest block that a gateway has reported. Its hash covers all earlier blocks. */
 type Seen = { readonly height: number; readonly head: string };
 type Victim = { readonly home: Home; readonly card: VolatileCard; readonly draw: () => number };
 
-/** @param lab of the run */
+/** Runs the scenario. */
 export async function powercut(lab: Lab): Promise<void> {
   const { notes, seed, cuts, directory } = lab;
   const draw = seededRandom(seed);
@@ -42,7 +43,7 @@ export async function powercut(lab: Lab): Promise<void> {
     const victim = { home, card, draw };
     try {
       await switchOn(victim);
-      // Each card in another part of the start.
+      // Each card is cut in a different part of the start.
       const told = await cutAfter(
         victim,
         ((nth - draw()) / cards) * SECONDS_OF_BOOT,
@@ -95,7 +96,7 @@ async function switchOn({ home, card }: Victim): Promise<void> {
   await home.start({ append: WITHOUT_FILTERS, disk: { kind: "served", socket: card.socket } });
 }
 
-/** @returns when that was, and what the card lost */
+/** Cuts the power after a delay, and describes when that was and what the card lost. */
 async function cutAfter({ home, card, draw }: Victim, seconds: number, since: string): Promise<string> {
   await pause(seconds * 1000);
   await home.cut();
@@ -103,7 +104,9 @@ async function cutAfter({ home, card, draw }: Victim, seconds: number, since: st
   return `${seconds.toFixed(1)} s ${since}, ${unflushedWrites} writes unflushed: ${model}`;
 }
 
-/** @returns the newest block, once the ledger was opened with all that was seen of it and has gone on */
+/**
+ * Checks that the ledger opened with all blocks seen before, and returns the next block that it commits with a reading.
+ */
 async function nextBlock(home: Home, before: Seen): Promise<Seen> {
   const opened = await firstEvent(home, "ledger.opened", SETTLED_LIMIT_MS);
   const height = opened.height ?? 0;

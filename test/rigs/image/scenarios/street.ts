@@ -1,4 +1,7 @@
-/** Two guests and two processes become a street by their short codes alone, settle, and go on through an update and a new card. */
+/**
+ * Two guests and two host processes form a street with only their setup codes. They keep settling through an update and
+ * the replacement of an SD card.
+ */
 import { readFile } from "node:fs/promises";
 import { setTimeout as pause } from "node:timers/promises";
 import * as assert from "uvu/assert";
@@ -10,7 +13,7 @@ import { replaceCard } from "../replacement.ts";
 import { NEWER_VERSION, signedUpdate, trustRig, UPDATE_LIMIT_MS } from "../signedUpdate.ts";
 
 const STREET = "rig-street";
-/** Short, so that blocks come soon; long enough for an emulated board to vote in time. */
+/** This is short so that blocks come soon, but long enough for an emulated board to vote in time. */
 const INTERVAL_SECONDS = 30;
 const ASK_EVERY_MS = 10_000;
 const HOUSEHOLD_LIMIT_MS = 600_000;
@@ -24,7 +27,7 @@ type Street = {
   readonly hosts: readonly HostHome[];
 };
 
-/** @param lab of the run */
+/** Runs the scenario. */
 export async function street(lab: Lab): Promise<void> {
   const guests = [await newHome(lab, "guest1", 0), await newHome(lab, "guest2", 1)] as const;
   const hosts: HostHome[] = [];
@@ -57,7 +60,10 @@ export async function street(lab: Lab): Promise<void> {
   }
 }
 
-/** @returns true: the founder learns names by mDNS, and codes from whoever stands before each gateway */
+/**
+ * Founds the street and returns true. The founder discovers the names by mDNS, and the rig reads the code at each
+ * gateway.
+ */
 async function found({ founder, guests, hosts }: Street): Promise<true> {
   const others = [...guests.filter((guest) => guest !== founder), ...hosts];
   for (const other of others) {
@@ -78,7 +84,7 @@ async function found({ founder, guests, hosts }: Street): Promise<true> {
   return true;
 }
 
-/** @returns true once there are so many intervals after the given one in which nobody is missing */
+/** Returns true once `count` intervals after the interval `after` have a reading of every member. */
 async function settles({ hosts, guests }: Street, count: number, after = 0): Promise<true> {
   const names = [...guests.map(({ parts }) => parts.name), ...hosts.map(({ name }) => name)];
   const deadlineMs = performance.now() + BLOCKS_LIMIT_MS;
@@ -109,7 +115,7 @@ async function updateDso(whole: Street, lab: Lab): Promise<void> {
   await installing;
   notes.figure("update begun to judged good, s", Date.now() / 1000 - startedS);
   await notes.test("no interval of anybody is lost", async () => {
-    // What a gateway missed is stated once its next reading is in a block, and settled in the block after that.
+    // A gateway reports its missed intervals once its next reading is in a block, and the following block settles them.
     await settles(whole, 3, Date.now() / 1000 / INTERVAL_SECONDS);
     const after = heldIn(await ledgerOf(hosts));
     notes.figure("readings", after.readings.size);
@@ -118,7 +124,7 @@ async function updateDso(whole: Street, lab: Lab): Promise<void> {
   });
 }
 
-/** Stops the agent of a host in office until a guest has it. */
+/** Stops the DSO's agent while the DSO is a host process, until a guest is the DSO. */
 async function guestInOffice({ guests, hosts }: Street): Promise<Home> {
   for (;;) {
     const name = await officeOf(hosts, () => true);
@@ -143,7 +149,7 @@ async function install(home: Home, directory: string): Promise<void> {
   assert.match(await shell.run("edso --version"), NEWER_VERSION);
 }
 
-/** @returns who is DSO by the word of the first host that answers, once that pleases */
+/** Polls the hosts until one reports a DSO that `pleases` accepts, and returns its name. */
 async function officeOf(hosts: readonly HostHome[], pleases: (name: string) => boolean): Promise<string> {
   const deadlineMs = performance.now() + BLOCKS_LIMIT_MS;
   for (;;) {

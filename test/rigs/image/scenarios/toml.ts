@@ -1,4 +1,7 @@
-/** Mistakes in edso.toml: the gateway can be reached all the same, and status.txt says what was refused and why. */
+/**
+ * Checks that a gateway stays reachable despite mistakes in edso.toml, and that status.txt says what was refused and
+ * why.
+ */
 import * as assert from "uvu/assert";
 import { cardFaults } from "../cardFaults.ts";
 import { type Lab, newHome } from "../lab.ts";
@@ -6,7 +9,7 @@ import { type Lab, newHome } from "../lab.ts";
 const CARD = "/boot/firmware";
 const NO_KEY = '[ssh]\nkeys = ["ssh-ed25519 AAAA"]\n';
 
-/** @param lab of the run */
+/** Runs the scenario. */
 export async function toml(lab: Lab): Promise<void> {
   const { notes, key } = lab;
   const home = await newHome(lab, "toml", 0, NO_KEY);

@@ -1,4 +1,7 @@
-/** Updates that must not stay, under the image's own systemd: the gateway says why, and goes on with what it had. */
+/**
+ * Tests failing updates under the image's own systemd. The gateway must report the reason and keep its previous
+ * version.
+ */
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
@@ -15,7 +18,7 @@ import { runs } from "../streetByFiles.ts";
 const PORT = 8_080;
 const TOLD_LIMIT_MS = 300_000;
 
-/** @param lab of the run */
+/** Runs the scenario. */
 export async function update(lab: Lab): Promise<void> {
   const { notes, directory } = lab;
   const home = await settledHome(lab, "update");
@@ -48,7 +51,7 @@ export async function update(lab: Lab): Promise<void> {
   }
 }
 
-/** Does what the timer does; `edso status` and status.txt must both tell how it ended. */
+/** Does what the update timer does, and checks that both `edso status` and status.txt report the failure. */
 async function fails(home: Home, code: RegExp): Promise<void> {
   const { shell } = home;
   assert.is.not((await shell.try("sudo systemctl start edso-update", UPDATE_LIMIT_MS)).code, 0);

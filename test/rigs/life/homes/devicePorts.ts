@@ -9,7 +9,7 @@ import type { RegisterAccess } from "../../../../drivers/reading/registerAccess.
 import { HEAT_PUMP_W } from "./demand.ts";
 import { BATTERY, GENERATOR, type PhysicalHome, ROOF_W, SECOND_ROOF_W } from "./physicalHome.ts";
 
-/** The owners' prices in micro-coins per kWh. The generator suits the dear hours and calls. */
+/** The owners' prices in micro-coins per kWh. The generator's price suits the expensive hours and feed-in requests. */
 const ASKS = { discharge: 180_000n, charge: 210_000n, run: 0.16 } as const;
 
 /** What the devices need of a gateway. `holds` is on its disk and survives a restart. */
@@ -20,7 +20,7 @@ export type DeviceWiring = {
   readonly holds: Map<string, ActuatorHold | null>;
 };
 
-/** Returns the limiter of the roof or of the heat pump. Both lift a limit by themselves when its time is over. */
+/** Returns the limiter of the roof or of the heat pump. Both lift a limit automatically when it expires. */
 export function limiterOf(
   wiring: DeviceWiring,
   what: "roof" | "heatPump",

@@ -1,4 +1,4 @@
-/** The true power flows of one home. They are integrated up to the present whenever somebody looks or acts. */
+/** The true power flows of one home. They are integrated up to the present on every read or change. */
 import type { GeneratorRun, TrueInterval } from "../oracle/observations.ts";
 import { type Arrangement, PLACES, type Place } from "../plan/arrangements.ts";
 import { HOUR_MS, hourOf } from "../plan/calendar.ts";

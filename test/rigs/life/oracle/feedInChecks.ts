@@ -81,7 +81,7 @@ function unforeseeableWh({ before, now }: Step): number {
   }, 0);
 }
 
-/** Returns the room below the limit that no order could use: more consumption, less sun, and control error. */
+/** Returns the margin below the limit that no order could use: more consumption, less sun, and control error. */
 function unusableWh({ before, now }: Step): number {
   return now.reduce((sum, flow, home) => {
     const earlier = before[home]!;

@@ -13,7 +13,7 @@ import type {
   TrueInterval,
 } from "./observations.ts";
 
-/** Returns the Wh that a call asks for in an interval; 0 without a call. */
+/** Returns the Wh that a feed-in request asks for in an interval, or 0 without a request. */
 export function calledWh({ plan, firstInterval }: ObservedStreet, at: number): number {
   const call = plan.calls.find(({ atHour, hours }) => {
     const passed = firstInterval + at - intervalOf(atHour);

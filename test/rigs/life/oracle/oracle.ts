@@ -1,4 +1,4 @@
-/** Judges a street by its true flows and its prices alone. Nothing in this folder imports the product. */
+/** Checks a street against its true flows and its prices alone. Nothing in this folder imports the product. */
 import { checkDevices } from "./deviceChecks.ts";
 import { checkBookedEnergy, checkPaidEnergy, checkTimeliness, type Party } from "./energyChecks.ts";
 import { checkFeedIn } from "./feedInChecks.ts";

@@ -52,7 +52,7 @@ export type HomePlan = {
   readonly loadScale?: number;
 };
 
-/** A call to feed in `wh` in each interval. Its hours are whole. */
+/** A feed-in request for `wh` in each interval. Its hours are whole. */
 export type Call = Period & { readonly wh: number };
 
 export type StreetPlan = {

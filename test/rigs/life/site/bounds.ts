@@ -26,5 +26,5 @@ export const RECOVERY_MS = 2 * QUARTER_MS;
 /** A mean price is rounded to a micro-coin per kWh, first for each interval and then for the span. This is per Wh. */
 export const PRICE_ROUNDING = 0.002;
 
-/** The hours of UTC in which the site's policy allows cuts. */
+/** The hours of UTC in which the site's policy allows disconnections. */
 export const CUT_HOURS = { from: 6, until: 20 } as const;

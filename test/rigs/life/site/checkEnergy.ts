@@ -1,4 +1,4 @@
-/** Checks that the energy in the books is the energy that crossed each connection. */
+/** Checks that the energy in the ledger is the energy that crossed each connection. */
 
 import { UNMETERED } from "./building.ts";
 import { outside, sumOf } from "./range.ts";

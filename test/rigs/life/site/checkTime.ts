@@ -1,4 +1,4 @@
-/** Checks the ledger, its pruning and the cuts against the true time. */
+/** Checks the ledger, its pruning and the disconnections against the true time. */
 
 import { CUT_HOURS, KEEP_DAYS } from "./bounds.ts";
 import { sumOf } from "./range.ts";
@@ -48,7 +48,7 @@ const prunedEarly: Finding = (truth, { atMs, prunedUntilMs }) => {
   return isEarly ? `the blocks up to ${timeText(prunedUntilMs)} are pruned` : null;
 };
 
-/** Only a tenant in debt is cut off, and only by day. A followed wrong clock shifts the day. */
+/** Only a tenant in debt is disconnected, and only by day. A followed wrong clock shifts the day. */
 const wrongCut: Finding = (truth, { atMs, cut }, { lines }) => {
   if (cut.length === 0 || truth.isMisdated({ fromMs: atMs, toMs: atMs + 1 })) return null;
   const hour = (atMs % DAY_MS) / HOUR_MS;

@@ -33,7 +33,7 @@ export type Incident = Span &
 
 type Named = { readonly name: string; readonly kind: string };
 
-/** Nothing goes wrong in the last hours, so that all late energy is settled when the books are checked. */
+/** Nothing goes wrong in the last hours, so that all late energy is settled when the accounts are checked. */
 const QUIET_END_MS = 8 * HOUR_MS;
 
 /** After any end but a shutdown, the agent verifies up to 256 blocks again, which is costly to simulate. */

@@ -1,4 +1,4 @@
-/** Reads each block before it can be pruned, and writes what it claims as plain numbers. It judges nothing. */
+/** Reads each block before it can be pruned, and records its claims as plain numbers. It checks nothing. */
 
 import { type Block, readBlock } from "../../../../agent/core/ledger/blocks/block.ts";
 import type { LateEntry } from "../../../../agent/core/ledger/settlement/lateSection.ts";

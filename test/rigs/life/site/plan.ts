@@ -121,7 +121,7 @@ function drawMoves(
   }));
 }
 
-/** Tenants pay weekly in advance. One in three pays too little, and is warned and cut. */
+/** Tenants pay weekly in advance. One in three pays too little, and is warned and disconnected. */
 function drawPayments(draw: Draw, { tenant, atMs }: Move, endMs: number): readonly Payment[] {
   if (tenant === 0) return [];
   const amount = (draw.chance(1 / 3) ? 3 : 30) * COIN;

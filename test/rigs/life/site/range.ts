@@ -1,4 +1,4 @@
-/** Compares a figure of the books with the range that the truth allows. */
+/** Compares a figure from the ledger with the range that the truth allows. */
 
 import type { Violation } from "./records.ts";
 

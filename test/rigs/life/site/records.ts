@@ -5,11 +5,11 @@ import type { Span } from "./time.ts";
 /** Energy and money of one point, for one interval or one late span. Amounts are micro-coins. */
 export type Line = Span & {
   readonly point: string;
-  /** Account number of who pays; 0 is the house. */
+  /** The number of the account that pays. Number 0 is the house. */
   readonly tenant: number;
-  /** For late energy, the whole span between the two readings; a move may divide it into several lines. */
+  /** For late energy, the whole span between the two readings. A move may divide it into several lines. */
   readonly lateSpan: Span | null;
-  /** Drawn less fed in, by the point's own meter. */
+  /** The energy drawn minus the energy fed in, according to the point's own meter. */
   readonly wh: number;
   /** Its share of what only the main meter counted. */
   readonly lossWh: number;
@@ -39,7 +39,7 @@ export type Sighting = {
   readonly closedUntilMs: number;
   /** The true time of the newest pruned block: the end of its last interval, or when it was made if that is earlier. */
   readonly prunedUntilMs: number | null;
-  /** The flats that are cut off. */
+  /** The flats that are disconnected. */
   readonly cut: readonly string[];
 };
 

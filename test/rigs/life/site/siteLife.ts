@@ -1,5 +1,5 @@
 /**
- * The whole-life test of a lone site: the real agent runs in a simulated building, and its books are checked against
+ * The whole-life test of a lone site. The real agent runs in a simulated building, and its accounts are checked against
  * the true power flows and the prices.
  *
  * @source docs/contributing/whole-life-test.md

@@ -1,4 +1,4 @@
-/** A planned street in motion: the true time, the households, and one block after each interval. */
+/** Runs a planned street, with the true time, the households, and one block after each interval. */
 import { graceMs } from "../../../../agent/core/consensus/timing.ts";
 import type { Block } from "../../../../agent/core/ledger/blocks/block.ts";
 import { protocolVersionInForce } from "../../../../agent/core/ledger/state/protocolVersion.ts";

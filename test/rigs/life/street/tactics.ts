@@ -1,4 +1,4 @@
-/** What members do in the hope of gaining, and the calls of the Regulator. */
+/** What members do in the hope of gaining, and the Regulator's feed-in requests. */
 
 import { gridOf } from "../../../../agent/core/grid/gridState.ts";
 import type { TransactionContent } from "../../../../agent/core/ledger/state/transaction.ts";
@@ -10,7 +10,7 @@ import type { Call, Incident, StreetPlan, Tactic } from "../plan/streetPlan.ts";
 import type { Street } from "./street.ts";
 import { price, SIGNATURE } from "./streetGenesis.ts";
 
-/** A call is submitted this long before it begins, which is longer than any halt of the street. */
+/** A feed-in request is submitted this long before it begins, which is longer than any halt of the street. */
 const CALL_NOTICE_HOURS = 8;
 const ANY_AMOUNT_WH = 100_000;
 
@@ -62,7 +62,7 @@ export function transactionOf(tactic: Tactic, from: IntervalIndex): TransactionC
   }
 }
 
-/** A member who is silent in the dear hours unplugs the network on one day and the gateway on the next. */
+/** A member who is silent in the expensive hours unplugs the network on one day and the gateway on the next. */
 export function silences({ days, startHour }: StreetPlan): Incident[] {
   const hours = DEAR_HOURS.to - DEAR_HOURS.from;
   return Array.from({ length: days + 1 }, (_, day): Incident => {
