@@ -1,9 +1,9 @@
 /**
- * `npm run rig -- bench-bus [--minutes 1 --only default]`: three meters of three makes and three units on one line at 9600 baud, polled
- * without a pause between cycles, and how that compares with what the wire must take.
+ * `npm run rig -- bench-bus [--minutes 1 --only default]` polls three meters of three makes on one bus at 9600 baud,
+ * without a pause between cycles. It compares the measured time of a cycle with the planned time.
  *
- * Planned is what the driver's own arithmetic says a cycle takes: wire, silent intervals, the meters' think time and
- * the pauses that are set. Efficiency is planned over measured: what is lost beside it is software.
+ * The planned time is the driver's own calculation: transmission, silent intervals, the meters' response time and the
+ * configured pauses. Efficiency is planned time divided by measured time, so any shortfall is software overhead.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Meter } from "../../agent/ports/meter.ts";
@@ -20,11 +20,11 @@ const SETTINGS: LineSettings = { baudRate: 9600, parity: "none", dataBits: 8, st
 const THINK_TIME_MS = 20;
 const LEAST_EFFICIENCY = 0.85;
 const MS_PER_MINUTE = 60_000;
-/** More than one cycle has. */
+/** This is more than the requests of one cycle. */
 const MOST_REQUESTS = 64;
-/** A frame is told once its line has been quiet. */
+/** A frame is reported only after the bus has been quiet. */
 const FRAMES_SEEN_MS = 100;
-/** Pauses as they come from the shop, and none but what the standard asks for. */
+/** The pauses range from the defaults to only those that the standard requires. */
 const ARRANGEMENTS = [
   { name: "default pauses", unitChangeGapMs: 200, hasOwnGap: true },
   { name: "unit change 50 ms", unitChangeGapMs: 50, hasOwnGap: true },
@@ -113,7 +113,7 @@ async function measured(arrangement: Arrangement, minutes: number): Promise<Resu
   });
   try {
     const meters = definitions.map((definition, index) => line.meter({ definition, unitId: index + 1 }));
-    // One cycle beforehand, to see of which requests it is made.
+    // Run one cycle first, to find out which requests it consists of.
     for (const meter of meters) await meter.sample();
     await sleep(FRAMES_SEEN_MS);
     const { plannedMs, wireMs } = computed(sent.splice(0), definitions, unitChangeGapMs);
@@ -146,7 +146,7 @@ async function poll(meters: readonly Meter[], minutes: number) {
   return { cycles, failures, notOk, cycleMs };
 }
 
-/** What the requests of a cycle must take: each on the wire, thought about, and the silence before it. */
+/** Computes the time that a cycle's requests need: transmission, the meter's response time and the preceding pause. */
 function computed(requests: readonly Uint8Array[], definitions: Definitions, unitChangeGapMs: number) {
   const silentMs = silentIntervalMs(SETTINGS);
   let [plannedMs, wireMs, lastUnitId] = [0, 0, 0];

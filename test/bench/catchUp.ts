@@ -1,4 +1,4 @@
-/** A chain caught up block by block, and by a snapshot: `npm run rig -- bench-catch-up [blocks] [gateways]`. */
+/** `npm run rig -- bench-catch-up [blocks] [gateways]` compares a catch-up block by block with one from a snapshot. */
 import { BLOCKS_BEFORE_SNAPSHOT } from "../../agent/services/exchange/sync.ts";
 import { optionsOrExit, positionalsOf, whole } from "../rigs/rig.ts";
 import { longChain } from "../support/longChain.ts";

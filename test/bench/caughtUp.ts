@@ -1,4 +1,4 @@
-/** A gateway with an empty disk fetches a chain. Real services, signatures and LevelDB; one process, no network. */
+/** A gateway with an empty disk fetches a chain. It uses the real services, signatures and LevelDB in one process. */
 
 import { openStore } from "../../agent/adapters/store/levelStore.ts";
 import type { LedgerContext } from "../../agent/core/ledger/state/context.ts";
@@ -25,7 +25,7 @@ import { asGateway } from "./targets/computed/signedChain.ts";
 export const MONTH_OF_QUARTERS = 31 * 96;
 const LIMIT_MS = 1_800_000;
 
-/** @returns the time that it takes, the givers' work included, and that of opening the ledger again */
+/** Returns the time of the catch-up, including the serving gateways' work, and the time to open the ledger again. */
 export function caughtUp(context: LedgerContext, disk: StoreDisk, blocksBeforeSnapshot: number) {
   return withTemporaryDirectory(async (directory) => {
     const hub = new MemoryHub(liveClock);
@@ -70,7 +70,7 @@ function started(
     clock: liveClock,
     signer: { publicKey: publicKeyOf(secretKey), sign: async (message) => signMessage(secretKey, message) },
     voteJournal: memoryVoteJournal(),
-    // Started before without its votes: it only follows, so that nothing but the catch-up goes on.
+    // The gateway has run before and has lost its votes. It therefore does not vote, and only the catch-up is measured.
     outbox: memoryOutbox({ ...emptyOutboxDisk(), boot: 1 }),
     transactionOutbox: memoryOutbox(),
     store,

@@ -1,23 +1,23 @@
-/** Every fault that the simulator knows, as something that is switched on and off. */
+/** Lists every fault that the simulator knows, as a case that can be switched on and off. */
 import type { Fault } from "../../drivers/simulator/fault.ts";
 import type { RegisterFault } from "../../drivers/simulator/registerFault.ts";
 import type { SimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 
-/** One fault of one meter, or of the whole line. */
+/** One fault of one meter, or of the whole bus. */
 export type FaultCase = {
   readonly name: string;
-  /** True: every meter of the line has it. */
+  /** True if every meter on the bus has the fault. */
   readonly isOfLine: boolean;
-  /** True: the answers are sound, the registers are not; then intervals are judged instead of samples. */
+  /** True if the answers are valid but the registers are wrong. The matrix then checks intervals instead of samples. */
   readonly isOfRegisters: boolean;
   begin(line: SimulatedLine, unitId: number): void | Promise<void>;
   end(line: SimulatedLine, unitId: number): void | Promise<void>;
 };
 
-/** Speaks between the true answers: later than any time limit of the rig that uses it. */
+/** The delay of a late answer. It exceeds every timeout of the rig, so the answer arrives among later ones. */
 export type Lateness = { readonly lateByMs: number };
 
-/** @param lateness of a late answer @returns every case */
+/** Returns every fault case. */
 export function faultCases({ lateByMs }: Lateness): readonly FaultCase[] {
   const onWire: readonly Fault[] = [
     { kind: "late", byMs: lateByMs },

@@ -1,6 +1,6 @@
 /**
- * Each fault on one meter, and on one of three: what of the samples and intervals was accepted, compared with what the
- * simulated registers held at that moment, and what became of the readings once the fault was over.
+ * Applies each fault to a single meter, and to one meter of three. It compares the accepted samples and intervals with
+ * what the simulated registers held at that moment, and checks that the readings recover after the fault.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { type BoundarySample, intervalContent } from "../../agent/core/metering/intervalContent.ts";
@@ -13,16 +13,16 @@ import { constantCurve } from "../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import type { FaultCase } from "./faultCases.ts";
 
-/** How a matrix is run. */
+/** The options of a run of the matrix. */
 export type MatrixOptions = {
   readonly definitions: readonly MeterDefinition[];
   readonly tuning: Partial<BusTuning>;
   readonly thinkTimeMs: number;
   readonly hasWireTime: boolean;
-  /** Samples of each meter while the fault lasts. */
+  /** The number of samples of each meter while the fault lasts. */
   readonly faultyRounds: number;
   readonly nowMs: () => UnixMs;
-  /** What the drivers take a meter for; default: what it is. */
+  /** Returns the definition with which the drivers read a meter. The default is the meter's own. */
   readonly readAs?: (definition: MeterDefinition) => MeterDefinition;
 };
 
@@ -30,24 +30,27 @@ export type MatrixOptions = {
 export type MatrixRow = {
   readonly fault: string;
   readonly meters: number;
-  /** Samples of the faulty meter while it was faulty. */
+  /** The counts of the faulty meter's samples during the fault. */
   readonly accepted: number;
   readonly refused: number;
-  /** Accepted samples that the registers did not hold; of faulty registers: intervals with energy that never was. */
+  /**
+   * Accepted samples that differ from the registers. For a fault of the registers, intervals with energy that never
+   * flowed.
+   */
   readonly wrong: number;
-  /** Failed samples of meters in order, beside a faulty one. */
+  /** Failed samples of the healthy meters beside a faulty one. */
   readonly othersFailed: number;
-  /** From the end of the fault to the first sample. */
+  /** The time from the end of the fault to the first sample. */
   readonly recoveryMs: number;
   /** Failed samples of any meter from the end of the fault on. */
   readonly lost: number;
-  /** Intervals stated as missing, of faulty registers. */
+  /** Intervals that were reported as missing, for a fault of the registers. */
   readonly missing: number;
 };
 
 type Taken = {
   readonly sample: MeterSample;
-  /** What the counter held before and after the sample was taken, in a meter in order. */
+  /** What a healthy meter's counter held before and after the sample was taken. */
   readonly beforeMilliWh: bigint;
   readonly afterMilliWh: bigint;
 };
@@ -61,24 +64,24 @@ type Rig = {
 
 const BAUD_RATE = 9600;
 const SOUND_ROUNDS = 3;
-/** Enough to see a late consequence of the fault. */
+/** This many rounds are enough to see a late consequence of the fault. */
 const ROUNDS_AFTER = 6;
 const PAUSE_MS = 20;
 const RECOVERY_LIMIT_MS = 60_000;
-/** An hour a second: a counter moves by several steps between two samples. */
+/** At an hour per second, a counter moves by several steps between two samples. */
 const TIME_LAPSE = 3600;
 /**
- * A port that was put back is opened again a moment later, and a meter that was late is still at the requests of
- * before; samples until then are lost.
+ * After these faults, samples are lost for a short time. A port that was plugged in again is reopened a moment later,
+ * and a late meter is still answering earlier requests.
  */
 const COME_BACK_BY_THEMSELVES: readonly string[] = ["unplugged", "late"];
 const FAULTY_UNIT_ID = 1;
 const MILLI_PER_UNIT = 1000n;
 const INTERVAL_MS = 1_000;
-/** What passes a connection in one of these intervals, ten times over. */
+/** Ten times the energy that a connection can carry in one of these intervals. */
 const BOUND_WH = wh(50_000n);
 
-/** @param fault to be set @param meters how many, the first of them faulty @param options of the rig @returns what it did */
+/** Applies a fault to the first of `meters` meters, and returns its effects. */
 export async function runCase(fault: FaultCase, meters: number, options: MatrixOptions): Promise<MatrixRow> {
   const rig = await startRig(meters, options);
   try {
@@ -89,7 +92,7 @@ export async function runCase(fault: FaultCase, meters: number, options: MatrixO
   }
 }
 
-/** @param row of a matrix @returns true when nothing wrong was accepted and nothing lost once the fault was over */
+/** Returns true when no wrong value was accepted, and no sample was lost after the fault. */
 export function isHarmless({ fault, wrong, lost, othersFailed }: MatrixRow): boolean {
   return wrong === 0 && othersFailed === 0 && (lost === 0 || COME_BACK_BY_THEMSELVES.includes(fault));
 }
@@ -121,7 +124,7 @@ async function judged(fault: FaultCase, rig: Rig): Promise<MatrixRow> {
   };
 }
 
-/** The step of the register and one Wh are as near as a whole number of Wh can come. */
+/** Checks a sample against the counter. The tolerance is one step of the register plus one Wh for rounding. */
 function isTrue({ sample, beforeMilliWh, afterMilliWh }: Taken): boolean {
   const importMilliWh = (sample.activeEnergyImport ?? -1n) * MILLI_PER_UNIT;
   const slackMilliWh = slackOf({ sample, beforeMilliWh, afterMilliWh });
@@ -129,8 +132,9 @@ function isTrue({ sample, beforeMilliWh, afterMilliWh }: Taken): boolean {
 }
 
 /**
- * States the interval between any two samples that follow each other, as the metering would. Wrong is one after which
- * more energy has been stated than has flowed by then; a counter that stood still and catches up invents none.
+ * Computes the interval between each two consecutive samples, as the metering would. An interval is wrong if more
+ * energy has been reported than has flowed by its end. A counter that stalls and then catches up is therefore not
+ * wrong.
  */
 function statedIntervals(outcomes: readonly Outcome[]): { readonly wrong: number; readonly missing: number } {
   let [wrong, missing, statedWh] = [0, 0, 0n];
@@ -149,7 +153,7 @@ function statedIntervals(outcomes: readonly Outcome[]): { readonly wrong: number
   return { wrong, missing };
 }
 
-/** @returns what is stated about the interval; null for a missing one, or one that the other gateways would refuse */
+/** Returns the interval's consumption, or null if it is missing or the other gateways would refuse it. */
 function consumedBetween(start: Taken, end: Taken): bigint | null {
   const limits = { intervalMs: INTERVAL_MS, boundWh: BOUND_WH, timeLapse: 1 };
   const sampleAt = ({ sample }: Taken, atMs: number): BoundarySample => [

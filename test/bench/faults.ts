@@ -1,4 +1,6 @@
-/** `npm run rig -- bench-faults`: the fault matrix as an installation has it: 9600 baud, default pauses and time limits. */
+/**
+ * `npm run rig -- bench-faults` runs the fault matrix as in an installation: 9600 baud, default pauses and timeouts.
+ */
 
 import { IGNORE_TIMING, oneOf, optionsOrExit, parseFlags } from "../rigs/rig.ts";
 import { closingLine } from "../support/runTests.ts";
@@ -7,7 +9,9 @@ import { faultCases } from "./faultCases.ts";
 import { isHarmless, type MatrixOptions, type MatrixRow, runCase } from "./faultMatrix.ts";
 import { THREE_MAKES } from "./threeMakes.ts";
 
-/** Longer than the time limit of any of the three, shorter than it with the limit of the next attempt. */
+/**
+ * This is longer than the timeout of each of the three meters, and shorter than that timeout plus the next attempt's.
+ */
 const LATE_BY_MS = 1_300;
 const COLUMNS = [
   "fault",

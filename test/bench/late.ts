@@ -1,6 +1,7 @@
 /**
- * `npm run rig -- bench-late [--rounds 1000 --seed 1]`: answers that come after their time limit, by every lateness, and
- * reads of the same shape after them. Each accepted answer is compared with what the registers held while it was asked.
+ * `npm run rig -- bench-late [--rounds 1000 --seed 1]` delays answers beyond their timeout by varying amounts, and
+ * follows them with reads of the same shape. It compares each accepted answer with what the registers held during the
+ * request.
  */
 import { Bus, DEFAULT_BUS_TUNING } from "../../drivers/modbus/bus.ts";
 import type { RegisterRead } from "../../drivers/reading/plan.ts";
@@ -11,12 +12,15 @@ import { optionsOrExit, parseFlags, valueFlag, whole } from "../rigs/rig.ts";
 import { closingLine } from "../support/runTests.ts";
 import { QUICK_SDM630, QUICK_TUNING, SETTINGS, systemNowMs } from "../support/simulatedLine.ts";
 
-/** One shape, so that each answer would fit each request: a constant and a counter that moves a step each millisecond. */
+/**
+ * Both reads have one shape, so either answer fits either request. One is constant, and one counts up every
+ * millisecond.
+ */
 const VOLTAGE: RegisterRead = { table: "input", address: 0x0000, count: 2 };
 const IMPORT: RegisterRead = { table: "input", address: 0x0048, count: 2 };
 const TIME_LIMIT_MS = 20;
 const MOST_LATE_MS = 150;
-/** 3 kW at two hours a second are 6 Wh each millisecond; a float32 at 1 000 kWh steps by 0.06 Wh. */
+/** 3 kW at two hours per second is 6 Wh each millisecond. A float32 at 1,000 kWh has steps of 0.06 Wh. */
 const TIME_LAPSE = 7_200;
 const START_WH = 1_000_000n;
 const WH_PER_KWH = 1_000;

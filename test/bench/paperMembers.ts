@@ -1,6 +1,6 @@
 /**
- * One interval of a street of any size, on paper: as its block would be built from, without a signature. Random from a
- * seed, with as many who sell as who buy, bids, wishes and fuels; the bound of a genesis on its members is left out.
+ * Generates the unsigned inputs of one interval's block for a street of any size, from a random seed. It has as many
+ * sellers as buyers, with bids, preferences and fuels. It ignores the limit on the members of a genesis.
  */
 import { genesisState, type LedgerContext, ledgerContext } from "../../agent/core/ledger/state/context.ts";
 import type { LedgerState } from "../../agent/core/ledger/state/state.ts";
@@ -14,7 +14,7 @@ import { between, type Random, seededRandom } from "../../drivers/simulator/seed
 import { FIRST_INTERVAL, measured, testEnrolment, testGenesis } from "../support/chainBuilder.ts";
 import { signPolicy, testPolicy } from "../support/testPolicy.ts";
 
-/** What an interval is settled from. */
+/** The inputs from which an interval is settled. */
 export type PaperStreet = {
   readonly context: LedgerContext;
   readonly state: LedgerState;
@@ -25,20 +25,16 @@ const SIGNATURE = new Uint8Array(64);
 const KEY_BYTES = 33;
 const AREAS = ["north", "south", "street"] as const;
 const FUELS = ["solar", "wind", "biogas"] as const;
-/** A quarter of an hour of a household, Wh. */
+/** The bounds of a household's energy in a quarter of an hour. */
 const MOST_GENERATED_WH = 2_500;
 const MOST_CONSUMED_WH = 2_000;
-/** Micro-coins per kWh, on both sides of the policy's bounds, and so fine that hardly two bids share one. */
+/** The range of bids in micro-coins per kWh. It exceeds the policy's bounds on both sides, and two bids rarely tie. */
 const [LEAST_LIMIT, MOST_LIMIT] = [20_000, 450_000];
 const BID_SHARE = 0.8;
 const WISH_SHARE = 0.3;
 const SEED = 1;
 
-/**
- * @param members how many, ≥ 1
- * @param pricing of the policy in force
- * @returns an interval of theirs, the same one for the same arguments
- */
+/** Returns an interval of at least one member under the given pricing. The same arguments give the same interval. */
 export function paperStreet(members: number, pricing: Pricing): PaperStreet {
   const random = seededRandom(SEED, members);
   const enrolments = Array.from({ length: members }, (_, index) => enrolment(index, random));

@@ -1,4 +1,4 @@
-/** Pulls the adapter of a running agent for a while and puts it back under another name. */
+/** Unplugs the serial adapter of a running agent for a while, and plugs it in again under another name. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { readBlock } from "../../agent/core/ledger/blocks/block.ts";
 import { eastronSdm630 } from "../../drivers/definitions/eastronSdm630.ts";
@@ -8,44 +8,44 @@ import { edso } from "../support/demoProcess.ts";
 import { SETTINGS, systemNowMs } from "../support/simulatedLine.ts";
 import { type LogEvent, SoloProcess, setUpSolo } from "../support/soloGateway.ts";
 
-/** How it is done. */
+/** The options of a run. */
 export type ReplugOptions = {
   readonly directory: string;
   readonly outageMs: number;
   readonly intervalSeconds: number;
 };
 
-/** What was seen. */
+/** The results of a run. */
 export type ReplugFigures = {
-  /** Everything the agent logged between the pull and a moment after it was back. */
+  /** Everything that the agent logged from the unplugging until shortly after the adapter was back. */
   readonly lines: readonly LogEvent[];
-  /** From putting the adapter back to the log line. */
+  /** The time from plugging the adapter in to the log line that reports it. */
   readonly backAfterMs: number;
   readonly deviceName: string;
   readonly isSameProcess: boolean;
-  /** What was settled about the interval in which it happened. */
+  /** How the interval of the unplugging was settled. */
   readonly interval: "measured" | "missing" | "spanning" | "none";
 };
 
 const MS_PER_SECOND = 1_000;
 const MARGIN_MS = 60_000;
-/** For a line that would be one too many. */
+/** The rig waits this long for any unexpected further log line. */
 const AFTERWARDS_MS = 2_000;
-/** A block takes some moments; what it logs is not about the line. */
+/** A block may be committed meanwhile, and these events of it are not about the bus. */
 const ABOUT_BLOCKS = /^(block|consensus|round|office|metering|agreement|totals)\./;
 
-/** @param options where, how long, and how long an interval is @returns what was seen */
+/** Runs an agent, unplugs its adapter, plugs it in again, and returns the results. */
 export async function pullAndReplug(options: ReplugOptions): Promise<ReplugFigures> {
   const { directory, outageMs, intervalSeconds } = options;
   const device = await startDevice();
   const meter = "grid:eastron-sdm630:1:20239784";
   const data = await setUpSolo({ directory, line: device.path, meter, intervalSeconds });
-  // A process inherits the terminals that are open when it starts, and one that it holds would never vanish.
+  // A process inherits the terminals that are open when it starts, and a terminal that it holds would never disappear.
   await device.unplug();
   const agent = new SoloProcess(data);
   await device.replug();
   try {
-    // The first boundary is read: from here the interval counts.
+    // The interval counts once its first boundary has been read.
     const limitMs = intervalSeconds * MS_PER_SECOND + MARGIN_MS;
     await agent.logged("metering.began", 1, limitMs);
     const pid = agent.pid;
@@ -58,7 +58,7 @@ export async function pullAndReplug(options: ReplugOptions): Promise<ReplugFigur
     const backAfterMs = Math.round(performance.now() - replugAtMs);
     await sleep(AFTERWARDS_MS);
     const lines = agent.events.slice(before).filter(({ event }) => !ABOUT_BLOCKS.test(event));
-    // One more than there are: the first may be of the interval before the first boundary, in which nothing was measured.
+    // Wait for one more block. The first may be for the interval before the first boundary, which was not measured.
     await agent.logged("block.committed", agent.named("block.committed").length + 1, limitMs);
     const isSameProcess = agent.isRunning && agent.pid === pid;
     await agent.stop();
@@ -96,7 +96,7 @@ function startDevice(): Promise<SimulatedLine> {
   });
 }
 
-/** @returns what the first statement in the ledger says */
+/** Returns how the first reading in the ledger was settled. */
 async function settled(data: string): Promise<ReplugFigures["interval"]> {
   const exported = await edso("ledger", "export", "--data", data, "--format", "json");
   for (const line of exported.stdout.trim().split("\n")) {

@@ -1,6 +1,7 @@
 /**
- * `npm run rig -- bench-relay [STREETS]`: CPU and memory of one relay for 100 streets of 12. Members are bare libp2p nodes on
- * loopback that take a place, link with the same two and ping as gateways do; noise stands for what gateways send.
+ * `npm run rig -- bench-relay [STREETS]` measures the CPU time and memory of one relay for 100 streets of 12. The
+ * members are bare libp2p nodes on loopback. Each reserves a slot, connects to the same two members and pings as a
+ * gateway does. Random bytes stand for the gateways' messages.
  */
 import "../../agent/compat.ts";
 import { execFileSync, fork } from "node:child_process";
@@ -25,7 +26,7 @@ import { liveClock } from "../support/liveClock.ts";
 
 const MEMBERS = 12;
 const ECHO = "/bench/echo";
-/** On each link, each way: 1.3 MB a street. */
+/** The traffic of a block on each link in each direction, which makes 1.3 MB for a street. */
 const BLOCK = { messages: 20, bytes: 1_500 } as const;
 const PROGRAM = `dist/relay-${process.pid}.js`;
 

@@ -1,4 +1,6 @@
-/** The relay that `relay.ts` measures: the first message names its streets, each one is answered with what it has used. */
+/**
+ * The relay that `relay.ts` measures. The first message names its streets, and it answers each with its resource use.
+ */
 import "../../agent/compat.ts";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";

@@ -1,4 +1,4 @@
-/** `npm run rig -- bench-replug`: the adapter is pulled for 60 s and put back under another name, while an agent runs. */
+/** `npm run rig -- bench-replug` unplugs a running agent's adapter for 60 s, and plugs it in under another name. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,7 +7,7 @@ import { buildProgram } from "../support/demoProcess.ts";
 import { closingLine } from "../support/runTests.ts";
 import { pullAndReplug } from "./pullAndReplug.ts";
 
-/** What the specification allows. */
+/** The longest recovery that the specification allows. */
 const MOST_BACK_MS = 30_000;
 
 const { isTimed, ...size } = optionsOrExit({

@@ -4,8 +4,8 @@
 export type Marks = { readonly begin: string; readonly end: string };
 
 /**
- * @returns the page with `part` between the marks, and all else as it was
- * @throws RangeError where a mark is missing, because nothing then says what may be replaced
+ * Returns the page with the text between the marks replaced by `part`.
+ * @throws RangeError if a mark is missing, because it is then unclear what may be replaced.
  */
 export function withPart(page: string, part: string, marks: Marks): string {
   const [begin, end] = [page.indexOf(marks.begin), page.indexOf(marks.end)];

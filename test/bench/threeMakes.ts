@@ -1,4 +1,4 @@
-/** Three meters of three makes for one line. */
+/** Three meters of three makes for one bus. */
 import type { MeterDefinition } from "../../drivers/definition/definition.ts";
 import { meterDefinition } from "../../drivers/registry.ts";
 

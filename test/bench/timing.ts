@@ -1,32 +1,29 @@
-/** Times things beside each other on a machine that others use too, and what may be said of such times: medians, ratios, growth. */
+/** Times several things alternately on a shared machine, and computes medians, ratios and growth from the times. */
 
-/** One thing that is timed; each call does it once. */
+/** One thing that is timed. Each call of `run` does it once. */
 export type Subject = { readonly name: string; readonly run: () => void };
 
-/** Milliseconds a call of each subject took, one entry a round; the same rounds for all. */
+/** The milliseconds per call of each subject, with one entry for each round. All subjects have the same rounds. */
 export type Samples = ReadonlyMap<string, readonly number[]>;
 
 /** How long and how often things are timed. */
 export type TimingOptions = {
-  /** ≥ 1 */
+  /** At least 1. */
   readonly rounds: number;
-  /** A sample repeats its call until it takes about so long, so that the clock's step does not count, ms. */
+  /** A sample repeats its call until it takes about this long, so that the clock's resolution does not matter. */
   readonly leastMs: number;
-  /** How long each subject runs before, so that what is compiled on the way is not timed, ms. */
+  /** How long each subject runs beforehand, so that JIT compilation is not timed. */
   readonly warmUpMs: number;
-  /** A clock that only rises, ms. */
+  /** A monotonic clock. */
   readonly nowMs: () => number;
 };
 
-/** Most calls of one sample: a clock that stands still ends too. */
+/** The most calls in one sample, so that a sample ends even if the clock stands still. */
 const MOST_CALLS = 100_000;
 
 /**
- * Times subjects in rounds, each of them once a round, so that what else the machine does meets all of them alike.
- *
- * @param subjects with names of their own
- * @param options rounds, length of a sample, clock
- * @returns ms a call, by subject and round
+ * Times each subject once in every round, so that other load on the machine affects all of them alike. The subjects
+ * must have different names.
  */
 export function timed(subjects: readonly Subject[], options: TimingOptions): Samples {
   for (const subject of subjects) warmUp(subject, options);
@@ -38,7 +35,7 @@ export function timed(subjects: readonly Subject[], options: TimingOptions): Sam
   return new Map(subjects.map(({ name }, index) => [name, samples[index] ?? []]));
 }
 
-/** @param values at least one @returns the middle one, of an even number the mean of the middle two */
+/** Returns the median of at least one value. For an even count, that is the mean of the middle two. */
 export function median(values: readonly number[]): number {
   if (values.length === 0) throw new RangeError("no median of nothing");
   const ascending = values.toSorted((left, right) => left - right);
@@ -48,10 +45,9 @@ export function median(values: readonly number[]): number {
 }
 
 /**
- * Fits cost = factor · size ^ exponent by least squares of the logarithms.
- *
- * @param points of at least two sizes, all numbers > 0
- * @returns the exponent: 1 where twice the size costs twice as much
+ * Fits cost = factor · size ^ exponent by least squares of the logarithms, and returns the exponent. It is 1 if twice
+ * the size costs twice as much.
+ * @param points At least two sizes. All numbers must be positive.
  */
 export function growthExponent(points: readonly { readonly size: number; readonly cost: number }[]): number {
   const logs = points.map(({ size, cost }) => [Math.log(size), Math.log(cost)] as const);

@@ -1,8 +1,7 @@
 /**
- * What a trail costs in a large street: bytes of an entry, pages, and how much longer following it takes than the checking
- * of its signatures alone. On paper, with real signatures; every second block changes who votes.
- *
- *     npm run rig -- bench-trail [changes] [voters]
+ * `npm run rig -- bench-trail [changes] [voters]` measures the membership history of a large street: the bytes of an
+ * entry, the number of pages, and how much longer it takes to verify than its signatures alone. The chain has real
+ * signatures, and every second block changes the voters.
  */
 import { limitsOf } from "../../agent/adapters/transport/limits.ts";
 import { readRosterHistoryEntry } from "../../agent/core/ledger/chain/rosterHistoryEntry.ts";
@@ -22,7 +21,7 @@ import { memoryStore } from "../support/memoryStore.ts";
 
 const CHANGES = 256;
 const VOTERS = 200;
-/** Changes of some years, which the sizes are projected to. */
+/** The sizes are projected to this many changes, which is several years' worth. */
 const LONG_TRAIL = 2_048;
 const ROUNDS = 5;
 
@@ -41,7 +40,7 @@ const disk = diskOf(chain, kept);
 const store = memoryStore(disk);
 const { frameBytes: maxAnswerBytes } = limitsOf(voters);
 
-/** One member leaves, another comes in its place, and so on. */
+/** Plans changes in which one member leaves, another replaces it, and so on. */
 function plans(): readonly PlannedChange[] {
   const everybody = testContext(voters + Math.ceil(changes / 2));
   return Array.from({ length: changes }, (_, index) => {
@@ -53,7 +52,7 @@ function plans(): readonly PlannedChange[] {
   });
 }
 
-/** As somebody does who has nothing of this chain yet. */
+/** Fetches and verifies the history as a gateway does that has nothing of this chain. Returns the number of pages. */
 async function follow(judging: LedgerContext): Promise<number> {
   let pages = 0;
   const ask = async (request: Uint8Array) => {

@@ -20,7 +20,10 @@ export const AGES: Readonly<Record<Size, { readonly old: Age; readonly young: Ag
 
 /** Ten years take about 20 minutes to write, so a written street is kept here and only continued. */
 const KEPT = resolve(import.meta.dirname, "../../../dist/aged");
-/** A kept street ends so far before the present that a power cut at any place between two snapshots can follow. */
+/**
+ * A kept street ends this many blocks before the present, so that a power cut can follow anywhere between two
+ * snapshots.
+ */
 const KEPT_BEHIND = SNAPSHOT_EVERY + 1;
 
 export type AgedGateway = {
@@ -31,7 +34,7 @@ export type AgedGateway = {
   readonly firstInterval: number;
 };
 
-/** @param use the gateway, which is removed afterwards */
+/** Runs `use` with the gateway, and removes the gateway afterwards. */
 export async function withAgedGateway<Result>(
   age: Age,
   tell: (line: string) => void,
@@ -55,7 +58,7 @@ export async function withAgedGateway<Result>(
   }
 }
 
-/** A street that was kept on an earlier day has more blocks than its name says. */
+/** Continues a kept street. One that was kept on an earlier day has more blocks than its name says. */
 async function fromKept(street: string, { days, members }: Age, until: number, tell: (line: string) => void) {
   const kept = join(KEPT, `${members}-members-${days}-days`);
   if (existsSync(kept)) return cp(kept, street, { recursive: true });

@@ -1,7 +1,6 @@
 /**
- * Node preloads this file into an agent. It counts the different blocks that LevelDB hands to the agent, so that a
- * benchmark need not take the program's word for it. It prints the count at SIGWINCH.
- *
+ * Node preloads this file into an agent. It counts the different blocks that the agent reads from LevelDB, so that a
+ * benchmark need not rely on the program's own count. It prints the count on SIGWINCH.
  * @source agent/adapters/store/keySpace.ts: the key of a block begins with 0x10
  */
 const { createRequire } = require("node:module");

@@ -9,9 +9,9 @@ import { OwnNetwork } from "../../support/ownNetwork.ts";
 import { cpuMsOf } from "../street/costs.ts";
 import { onSmallMachine, SMALL_MACHINE_ENV } from "../targets/smallMachine.ts";
 
-/** Its days begin at other times than those of UTC, and two of them have 23 and 25 hours. */
+/** In this zone days begin at other times than in UTC, and two days a year have 23 and 25 hours. */
 export const TIME_ZONE = "Europe/Vienna";
-/** Without the caller's environment, in which a list of certificates may double the time of bare Node. */
+/** This omits the caller's environment, in which a list of certificates may double the time of bare Node. */
 const ENV = { PATH: process.env.PATH, TZ: TIME_ZONE };
 /** The shell reports the CPU time of all threads to a millisecond. */
 const TIMED = 'TIMEFORMAT="%3U %3S"; time "$@"';
@@ -23,12 +23,12 @@ export type LogLine = { readonly event: string } & Readonly<Record<string, unkno
 export type Service = {
   readonly pid: number;
   readonly cpuMs: () => number;
-  /** @returns the first line of its log with that event @throws Error when it ends without one */
+  /** Returns the first log line with that event, and throws if the process ends without one. */
   readonly logged: (event: string) => Promise<LogLine>;
   readonly stop: () => Promise<void>;
 };
 
-/** @param args of Node @throws Error when it fails */
+/** Runs Node with the arguments, and returns its CPU time and output. Throws if it fails. */
 export async function timedNode(...args: readonly string[]): Promise<{ cpuMs: number; output: string }> {
   const command = ["--norc", "-c", TIMED, "bash", process.execPath, ...args];
   const { stdout, stderr } = await promisify(execFile)("bash", command, { env: ENV, maxBuffer: 2 ** 30 });
@@ -36,7 +36,7 @@ export async function timedNode(...args: readonly string[]): Promise<{ cpuMs: nu
   return { cpuMs: 1000 * (Number(user) + Number(system)), output: stdout };
 }
 
-/** @param args of Node @returns the most anonymous memory that was seen, in MiB @throws Error when it fails */
+/** Runs Node with the arguments, and returns the peak of its anonymous memory in MiB. Throws if it fails. */
 export async function peakMemoryOf(...args: readonly string[]): Promise<number> {
   const [program, ...rest] = onSmallMachine([process.execPath, ...args]);
   const child = spawn(program, rest, { env: ENV, stdio: ["ignore", "ignore", "inherit"] });
@@ -50,9 +50,8 @@ export async function peakMemoryOf(...args: readonly string[]): Promise<number> 
 }
 
 /**
- * Runs an agent in a network of its own, where it finds no neighbour. Commands reach it through its socket.
- *
- * @param forNode the program, and any flags of Node before it
+ * Runs an agent in its own network, where it finds no neighbour. Commands reach it through its socket.
+ * @param forNode The program, preceded by any flags for Node.
  */
 export async function withAgent<Result>(
   forNode: readonly string[],

@@ -11,7 +11,7 @@ import { INTERVAL_MS } from "./writeLedger.ts";
 
 const TIME = new LocalTime(TIME_ZONE);
 const DAY_MS = 86_400_000;
-/** A question that has taken so much CPU is not repeated. */
+/** A question that has taken this much CPU time is not repeated. */
 const ENOUGH_MS = 15_000;
 const TOTALS_MS = 30_000;
 
@@ -43,23 +43,23 @@ export class Questions {
     };
   }
 
-  /** @returns the arguments that explain a line of the old day */
+  /** Returns the arguments that explain a statement line of the old day. */
   async explainOld(): Promise<readonly string[]> {
     const { lines } = JSON.parse((await timedNode(this.#program, ...this.asked.oldDay, "--json")).output);
     return ["explain", lines.at(-1).reference, "--data", this.#gateway.stopped];
   }
 
-  /** @returns the CPU time of `node -e 0` */
+  /** Returns the CPU time of `node -e 0`. */
   bareNodeMs(): Promise<number> {
     return this.#medianOf(async () => (await timedNode("-e", "0")).cpuMs, 3 * this.#rounds);
   }
 
-  /** @returns the CPU time of the command alone */
+  /** Returns the CPU time of the command alone. */
   commandMs(args: readonly string[]): Promise<number> {
     return this.#medianOf(async () => (await timedNode(this.#program, ...args)).cpuMs, 3 * this.#rounds);
   }
 
-  /** @returns the CPU time of the command and of the agent that answers it */
+  /** Returns the CPU time of the command and of the agent that answers it. */
   withAgentMs(args: readonly string[]): Promise<number> {
     return this.#medianOf(async () => {
       const before = this.#agent.cpuMs();
@@ -71,7 +71,7 @@ export class Questions {
     return this.#medianOf(() => peakMemoryOf(this.#program, ...args));
   }
 
-  /** Starts a web UI that has kept nothing, and asks it for the 365 days of the year's History. */
+  /** Starts a web UI with nothing cached, and requests the 365 days of the History screen's year. */
   async history(): Promise<{ startMs: number; historyMs: number; periods: unknown }> {
     const data = ["--data", this.#gateway.stopped];
     const key = (await timedNode(this.#program, "owner", "key", "benchmark", ...data)).output.trim();

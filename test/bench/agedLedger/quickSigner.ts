@@ -8,7 +8,7 @@ import { createECDH, hash } from "node:crypto";
 import { p256 } from "@noble/curves/nist.js";
 
 const { Fn } = p256.Point;
-/** With so many nonces, no compression window of LevelDB or gzip holds the same one often. */
+/** With this many nonces, the same one rarely repeats within a compression window of LevelDB or gzip. */
 const NONCES = 8_192;
 
 const nonces: { readonly r: bigint; readonly rHex: string; readonly inverse: bigint }[] = [];

@@ -7,7 +7,7 @@ import { type Service, withAgent } from "./processes.ts";
 
 const COUNT_READS = join(import.meta.dirname, "countReads.cjs");
 
-/** @returns the medians when the agent logs that it has started, by which time it meters */
+/** Returns the median costs at the moment when the agent logs that it has started. It is metering by then. */
 export async function startCosts(program: string, dataDirectory: string, rounds: number) {
   const all: { cpuMs: number; residentMiB: number }[] = [];
   while (all.length < rounds)
@@ -23,7 +23,7 @@ export async function startCosts(program: string, dataDirectory: string, rounds:
   };
 }
 
-/** @returns the blocks that a start reads, and those that it recomputes or leaves to its audit */
+/** Counts the blocks that a start reads, and those that it recomputes or leaves to its audit. */
 export function startCounts(
   program: string,
   dataDirectory: string,

@@ -29,7 +29,7 @@ import { FIRST_REGISTER_WH } from "../../support/paperLedger.ts";
 import { quickSigner, type Sign } from "./quickSigner.ts";
 
 export const INTERVALS_A_DAY = 96;
-/** The GridAdmin books a payment of one member so often. */
+/** The GridAdmin records a payment of one member at this interval, in blocks. */
 const PAYMENT_EVERY = 36 * 4;
 const REGULATOR = "regulator";
 
@@ -43,7 +43,7 @@ export async function loadStreetKeys(street: string, { roster }: LedgerContext):
   return keys;
 }
 
-/** Commits the block of the next interval. @throws Error when its transaction is refused */
+/** Commits the block of the next interval, and throws if its transaction is refused. */
 export async function commitNext(ledger: LedgerService, keys: StreetKeys): Promise<void> {
   const { next, state, headCertificate } = ledger;
   const assembled = assembleBlock(next, state, {
@@ -62,7 +62,7 @@ export async function commitNext(ledger: LedgerService, keys: StreetKeys): Promi
   );
 }
 
-/** Every second home has a solar roof. The registers go on from the totals in the state. */
+/** Returns the next readings. Every second home has a solar roof, and registers continue from the state's totals. */
 function readingsOf({ roster }: LedgerContext, state: LedgerState, keys: StreetKeys): SignedReading[] {
   const interval = state.nextInterval;
   const random = seededRandom(interval);

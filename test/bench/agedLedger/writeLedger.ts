@@ -1,4 +1,4 @@
-/** Lays out a street of quarter hours that began long ago, and writes the ledger of its first gateway. */
+/** Sets up a street with 15-minute intervals that began long ago, and writes the ledger of its first gateway. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { openStore } from "../../../agent/adapters/store/levelStore.ts";
@@ -46,8 +46,7 @@ export async function layOutAged(street: string, members: number, days: number):
 
 /**
  * Commits blocks up to an interval, prunes as the agent does, and stops cleanly.
- *
- * @param beforeStop sees the files as a power cut would leave them
+ * @param beforeStop This is called while the files are as a power cut would leave them.
  */
 export async function writeUntil(
   street: string,

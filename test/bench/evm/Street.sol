@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.0;
 
-/// Steps 1 to 7 of Dzobo, Malila, Sithole 2021, with the split and the tie order of docs/reference/protocol/market.md. Written for this
-/// benchmark, and to be cheap: one slot a report, sorting in n log n, trades as events. It knows no money.
+/// Steps 1 to 7 of Dzobo, Malila, Sithole 2021, with the split and the tie order of docs/reference/protocol/market.md.
+/// It is written to be cheap: a report takes one slot, sorting takes n log n, and trades are events. It handles no money.
 contract Street {
     struct Report { uint64 interval; uint96 generated; uint96 consumed; }
     struct Side { address[] members; uint256[] amounts; uint256 count; uint256 sum; }
@@ -14,7 +14,7 @@ contract Street {
     address[] private tieOrder;
     mapping(address => Report) private reports;
 
-    /// Members stand ascending by SHA-256(seed, the 20 bytes of their address in edso).
+    /// Members are in ascending order of SHA-256(seed, the 20 bytes of their address in edso).
     constructor(bytes32 seed, address[] memory members, uint160[] memory ids) {
         uint256[] memory draws = new uint256[](members.length);
         for (uint256 i; i < members.length; ++i)
@@ -59,7 +59,7 @@ contract Street {
         side.sum += wh;
     }
 
-    /// By largest remainder; ties go to whoever stands first.
+    /// Splits by largest remainder. A tie goes to the member that comes first.
     function split(Side memory side, uint256 total) private pure {
         if (total == side.sum) return;
         uint256[] memory ranks = new uint256[](side.count);

@@ -1,6 +1,6 @@
 /**
- * Runs rounds of Street.sol on revm: streets as JSON on stdin, trades and CPU times on stdout. A round is a signed
- * transaction of each member and one of the DSO, in one block, in memory; nobody votes.
+ * Runs rounds of Street.sol on revm. It reads streets as JSON from stdin, and writes trades and CPU times to stdout. A
+ * round is one block in memory, with a signed transaction from each member and one from the DSO. Nobody votes.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -57,7 +57,7 @@ function transactionsOf({ seed, ids, rounds }) {
   };
 }
 
-/** @param runBlock gives the data of the events of a block's last transaction */
+/** Plays a street's rounds. `runBlock` returns the event data of a block's last transaction. */
 async function played(runBlock, { addresses, deployment, blocks }) {
   await runBlock([deployment]);
   const rounds = [];

@@ -1,27 +1,30 @@
-/** What a gateway of a running street uses, by the kernel's counts. */
+/** Measures the resources that a gateway of a running street uses, from the kernel's counters. */
 import { readdirSync, readFileSync } from "node:fs";
 import { memoryOf } from "../targets/smallMachine.ts";
 import { median } from "../timing.ts";
 import { blocksOf } from "./gatewayLog.ts";
 import { type MeasuredStreet, untilQuiet, untilSteady } from "./measuredStreet.ts";
 
-/** Of one gateway: the median's CPU, all threads; the mean of what is received, with headers and acknowledgements. */
+/**
+ * The median gateway's CPU time in all threads, and the mean traffic that a gateway receives, including headers and
+ * acknowledgements.
+ */
 export type Costs = { readonly cpuMs: number; readonly bytes: number; readonly packets: number };
 
-/** Of the median interval, and the median gateway's memory after the last. */
+/** The costs of the median interval, and the median gateway's memory after the last interval. */
 export type IntervalCosts = Costs &
   Omit<ReturnType<typeof memoryOf>, "pssMiB"> & {
-    /** Intervals that had a block of their own with every reading, in the first round. */
+    /** The intervals that had their own block with every reading, in the first round. */
     readonly smooth: number;
   };
 
-/** @param intervals how many pass, for the compiler, once the start has left no trace */
+/** Waits until the street is steady, and then lets intervals pass so that the JIT compiler warms up. */
 export async function warmUp(street: MeasuredStreet, intervals: number): Promise<void> {
   await untilSteady(street);
   for (let passed = 0; passed <= intervals; passed += 1) await untilQuiet(street);
 }
 
-/** @param street as {@link warmUp} leaves it @param intervals how many are measured */
+/** Measures the given number of intervals. Call {@link warmUp} first. */
 export async function intervalCosts(street: MeasuredStreet, intervals: number): Promise<IntervalCosts> {
   const fromMs = Date.now();
   const all: Costs[] = [];
@@ -39,7 +42,7 @@ export async function intervalCosts(street: MeasuredStreet, intervals: number): 
   };
 }
 
-/** @throws Error when one has ended */
+/** Returns the gateways' process ids, and throws if a gateway has ended. */
 export function pidsOf({ gateways }: MeasuredStreet): readonly number[] {
   return gateways.map(({ pid, name }) => {
     if (pid === null) throw new Error(`${name} has ended`);
@@ -47,7 +50,10 @@ export function pidsOf({ gateways }: MeasuredStreet): readonly number[] {
   });
 }
 
-/** @source Linux, Documentation/scheduler/sched-stats.rst: the first field is time on the CPU in ns */
+/**
+ * Returns the CPU time of a process.
+ * @source Linux, Documentation/scheduler/sched-stats.rst: the first field is time on the CPU in ns
+ */
 export function cpuMsOf(pid: number): number {
   const ofThread = (thread: string) =>
     Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, "latin1"), 10);

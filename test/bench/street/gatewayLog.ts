@@ -1,18 +1,18 @@
-/** What a gateway has done, from its log: asking it would cost what is being measured. */
+/** Reads what a gateway has done from its log, because querying it would add to the costs that are being measured. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type GatewayProcess, LOG_FILE } from "../../rigs/chaos/gatewayProcess.ts";
 
-/** A block, when it was on this gateway's disk. */
+/** A block, with the time at which this gateway stored it. */
 export type LoggedBlock = {
   readonly atMs: number;
   readonly round: number;
   readonly intervals: number;
-  /** Readings that it lacks. */
+  /** The number of readings that the block lacks. */
   readonly missing: number;
 };
 
-/** @returns with how many others it gossips */
+/** Returns the number of the gateway's gossip peers. */
 export function peersOf(gateway: GatewayProcess): number {
   return linesOf(gateway, "peer_connected").length - linesOf(gateway, "peer_lost").length;
 }
@@ -22,7 +22,7 @@ export function isListening(gateway: GatewayProcess): boolean {
   return linesOf(gateway, "transport_started").length > 0;
 }
 
-/** @returns its blocks, from the first on */
+/** Returns all of the gateway's blocks. */
 export function blocksOf(gateway: GatewayProcess): readonly LoggedBlock[] {
   return linesOf(gateway, "block.committed").map((line) => {
     const { time, round, intervals, missing } = JSON.parse(line);

@@ -1,4 +1,4 @@
-/** A street of real processes of any release, all at 127.0.0.1, each shown the memory of a Pi Zero 2 W. */
+/** A street of real processes of any release on 127.0.0.1. Each process sees the memory size of a Pi Zero 2 W. */
 import { rm, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
@@ -21,20 +21,24 @@ import type { Run } from "../targets/figure.ts";
 import { onSmallMachine, SMALL_MACHINE_ENV } from "../targets/smallMachine.ts";
 import { blocksOf, isListening, peersOf } from "./gatewayLog.ts";
 
-/** CPU of a start, generously: intervals that end before all are linked leave a backlog of many minutes. */
+/**
+ * A generous estimate of a start's CPU time. Intervals that end before all are linked leave a backlog of many minutes.
+ */
 const START_MS = { gateway: 5_000, link: 80 } as const;
-/** Gateways that start at once. With too many for the cores, handshakes time out and are made again and again. */
+/**
+ * The number of gateways that start together. With too many for the cores, handshakes keep timing out and repeating.
+ */
 const WAVE = 5 * availableParallelism();
 const PATIENCE_MS = 900_000;
 const LOOK_MS = 1_000;
 
-/** What is to run. Without `addressesOf` it has a network of its own, in which every packet is the street's. */
+/** The street to run. Without `addressesOf` it has its own network, in which every packet is the street's. */
 export type StreetPlan = Pick<StreetOptions, "gateways" | "intervalSeconds" | "addressesOf"> & {
-  /** For Node, by the gateway's place. */
+  /** Returns the flags for Node, by the gateway's index. */
   readonly nodeFlags?: (index: number) => readonly string[];
-  /** The path of Node, by the gateway's place; by default that of this process. */
+  /** Returns the path of Node, by the gateway's index. The default is that of this process. */
   readonly nodeOf?: (index: number) => string;
-  /** How many times slower all clocks of this process and its children go; by default 1. */
+  /** The factor by which all clocks of this process and its children are slowed. The default is 1. */
   readonly slowed?: number;
 };
 
@@ -43,13 +47,16 @@ export type MeasuredStreet = {
   readonly gateways: readonly GatewayProcess[];
   readonly intervalMs: number;
   readonly firstIntervalAtMs: number;
-  /** @returns the command, run in the gateways' network and with their memory; it may begin with `NAME=value` */
+  /**
+   * Wraps a command so that it runs in the gateways' network and sees their memory size. It may begin with
+   * `NAME=value`.
+   */
   readonly beside: (command: readonly string[]) => readonly [string, ...string[]];
-  /** @throws Error when a gateway has ended unasked, or after a quarter of an hour */
+  /** Waits for a condition. Throws if a gateway ends unexpectedly, or after a quarter of an hour. */
   readonly until: (what: string, holds: () => boolean) => Promise<void>;
 };
 
-/** @param use the street, which is stopped and gone afterwards */
+/** Runs `use` with the street, and then stops and removes the street. */
 export async function withStreet<Result>(
   run: Pick<Run, "program" | "tell">,
   plan: StreetPlan,
@@ -88,7 +95,7 @@ export async function withStreet<Result>(
   }
 }
 
-/** Waits until the start has left no trace: the newest block has one interval, and every reading in time. */
+/** Waits until the start has no more effect: the newest block has one interval, and every reading arrived in time. */
 export function untilSteady({ gateways, until }: MeasuredStreet): Promise<void> {
   return until("a block has every reading", () =>
     gateways.every((gateway) => {
@@ -98,7 +105,7 @@ export function untilSteady({ gateways, until }: MeasuredStreet): Promise<void> 
   );
 }
 
-/** Waits for the quiet before the next interval's end, when no meter is read for it yet. */
+/** Waits for the idle time before the next interval ends, when no meter is being read for it yet. */
 export function untilQuiet({ intervalMs }: MeasuredStreet): Promise<void> {
   return sleep(intervalMs - ((Date.now() + intervalMs / 10) % intervalMs) + 5);
 }
@@ -130,7 +137,7 @@ async function startLines(street: Street, plan: StreetPlan, started: SimulatedLi
     );
     started.push(line);
     const config = gatewayConfig(place, line.path);
-    // With no fixed port first it seeks nobody by mDNS, which would find a way around the enrolled addresses.
+    // Unless its first port is fixed, a gateway does not use mDNS, which would bypass the enrolled addresses.
     const listen = [
       ...(plan.addressesOf === undefined ? [] : ["/ip4/127.0.0.1/tcp/0"]),
       ...(config.listen ?? []),

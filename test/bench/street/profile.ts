@@ -1,11 +1,14 @@
-/** Where the CPU of one interval goes. perf samples all threads and the kernel, and only while they run; V8's profiler does neither. */
+/**
+ * Profiles the CPU time of one interval with perf. Unlike V8's profiler, perf samples all threads and the kernel, and
+ * only while they run.
+ */
 import { execFile } from "node:child_process";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
-/** Node then names its functions to perf. */
+/** With these flags Node gives perf the names of its functions. */
 export const PROFILE_FLAGS = [
   "--perf-basic-prof",
   "--interpreted-frames-native-stack",
@@ -15,7 +18,7 @@ export const PROFILE_FLAGS = [
 
 const run = promisify(execFile);
 const MAX_STACKS_BYTES = 256 * 1024 * 1024;
-/** A sample belongs to the first of these that its stack has a function of. */
+/** A sample belongs to the first of these categories that matches a function on its stack. */
 const COSTS: readonly (readonly [string, RegExp])[] = [
   ["collecting garbage", /Heap::Collect|Scaveng|Marking|Sweep/],
   ["compiling", /compiler::|Compiler::/],
@@ -35,7 +38,7 @@ const COSTS: readonly (readonly [string, RegExp])[] = [
   ],
 ];
 
-/** @param pids started with {@link PROFILE_FLAGS} @returns ms of CPU in one of them by cost, the largest first */
+/** Returns one process's CPU time in ms by category, largest first. The processes need {@link PROFILE_FLAGS}. */
 export async function profileOf(
   pids: readonly number[],
   forMs: number,

@@ -1,4 +1,4 @@
-/** One size of street in the table of `npm run rig -- bench-street`. */
+/** Measures one size of street, which is one row in the table of `npm run rig -- bench-street`. */
 import { spawn } from "node:child_process";
 import { loadavg } from "node:os";
 import { text } from "node:stream/consumers";
@@ -7,7 +7,7 @@ import { type MeasuredStreet, withStreet } from "./measuredStreet.ts";
 import { PROFILE_FLAGS, profileOf } from "./profile.ts";
 import { slowable, slowedOf } from "./slowed.ts";
 
-/** So few that the median gateway is none of them. */
+/** Only this many gateways are profiled, so that the median gateway is not one of them. */
 export const PROFILED = 3;
 
 export type Job = {

@@ -1,4 +1,4 @@
-/** `npm run rig -- bench-street`: what an interval costs one gateway as the street grows, and where its CPU goes. */
+/** `npm run rig -- bench-street` measures and profiles what an interval costs one gateway as the street grows. */
 import { resolve } from "node:path";
 import { allowedIntervalSeconds } from "../../../agent/cli/demo/street.ts";
 import { MAX_MEMBERS } from "../../../agent/core/membership/genesis.ts";

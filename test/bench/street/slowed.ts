@@ -1,15 +1,21 @@
-/** A street too large for these cores runs by slower clocks. Its meters and its rig go with it, so it has a process of its own. */
+/**
+ * Runs a street that is too large for this machine's cores with slowed clocks. Its meters and its rig must be slowed
+ * too, so the measurement runs in a separate process.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 
-/** A street's work grows with the square of its size; one core does that of so many pairs within the grace and a round. */
+/**
+ * A street's work grows with the square of its size. One core serves this many pairs within the grace period and a
+ * round.
+ */
 const PAIRS_A_CORE = 250;
 
 /**
- * @returns how many times slower the street's clocks go, so that these cores can do the work of all its gateways in time
+ * Returns the factor by which the street's clocks are slowed, so that the cores can do all gateways' work in time.
  * @source Gupta et al., "To Infinity and Beyond: Time-Warped Network Emulation", NSDI 2006
  */
 export function slowedOf(gateways: number): number {
@@ -17,8 +23,8 @@ export function slowedOf(gateways: number): number {
 }
 
 /**
- * @param url of the caller's own module, which is run once more under faketime; job and result travel as JSON
- * @returns the same measurement, slowed where the street's size asks for it
+ * Wraps a measurement so that it runs slowed when the street's size requires it.
+ * @param url The caller's own module, which is run again under faketime. The job and the result are passed as JSON.
  */
 export async function slowable<Job extends { readonly gateways: number }, Result>(
   url: string,

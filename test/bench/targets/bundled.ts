@@ -63,7 +63,7 @@ function sourcesOf(checkout: string): Plugin {
         const file = JSON.stringify(join(checkout, relative(ROOT, dirname(path)), `${earlier}.ts`));
         return { contents: `export * from ${file}; export { ${earlier} as ${name} } from ${file};` };
       });
-      // Ours is asked for only where that release has none.
+      // This checkout's module is requested only if the measured release has none.
       bundler.onLoad({ filter: /batchVerify\.ts$/ }, ({ path }) =>
         path.startsWith(`${checkout}/`) ? null : { contents: ONE_BY_ONE },
       );

@@ -33,7 +33,7 @@ export async function measureBus(run: Run): Promise<readonly Figure[]> {
 
 export async function measurePage(run: Run): Promise<readonly Figure[]> {
   const rig = "test/rigs/page/household.ts";
-  // An earlier release's tells the sizes only while it takes its pictures.
+  // The rig of an earlier release reports the sizes only while it takes its screenshots.
   const hasFlag = readFileSync(resolve(run.program, "../..", rig), "utf8").includes('"--sizes"');
   const printed = await withTemporaryDirectory(async (pictures) =>
     printedBy(run, rig, hasFlag ? "--sizes" : pictures),

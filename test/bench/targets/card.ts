@@ -12,24 +12,27 @@ import type { Figure, Run } from "./figure.ts";
 
 const STOP_MS = 30_000;
 const INTERVALS_A_DAY = 96;
-/** @source deploy/image/initrd/init; the journal's commits come five times as often, so that each interval has its own */
+/**
+ * The image's mount options. The journal commits five times as often here, so that each interval has its own commit.
+ * @source deploy/image/initrd/init
+ */
 const MOUNT_OPTIONS = "noatime,lazytime,commit=1";
-/** With these `dd` has the kernel write what is dirty of a file, and forget the rest. */
+/** With these arguments, `dd` makes the kernel write a file's dirty pages and drop the others from the cache. */
 const OUT_OF_CACHE = ["iflag=nocache", "count=0", "status=none"];
-/** The street, and how many blocks are waited for and measured. */
+/** The size of the street, and the numbers of blocks for warming up and for measuring. */
 const SIZES = {
   whole: { gateways: 7, intervalSeconds: 3, warming: 4, wanted: INTERVALS_A_DAY },
   quick: { gateways: 4, intervalSeconds: 2, warming: 2, wanted: 5 },
   smoke: { gateways: 1, intervalSeconds: 2, warming: 1, wanted: 1 },
 } as const;
 
-/** What a device was given for each block. */
+/** What was written to the device for each block. */
 type Written = { readonly bytes: number; readonly flushes: number };
-/** A round that fails costs more writes: `smooth` blocks had none. */
+/** A failed round costs more writes. `smooth` counts the blocks without one. */
 type Day = Written & { readonly blocks: number; readonly smooth: number };
 
 export async function measureCard(run: Run): Promise<readonly Figure[]> {
-  // A whole day has a new tail and most of a new vote journal.
+  // A whole day includes a new ledger tail and most of a new vote journal.
   const [lack, card] = [whyNot(), SIZES[run.size]];
   const written = lack === null ? await withStreet(run, card, (street) => writtenIn(street, card)) : null;
   const what = `bytes written to the SD card in a day, ${card.gateways} gateways`;
@@ -55,7 +58,8 @@ function writtenIn(
   return onCard(gateway, async (count, data) => {
     await afterBlocks(warming);
     const [before, from] = [count("synced"), blocksOf(gateway).length];
-    // What the kernel does by itself within half a minute, and so in every real interval: it writes, and flushes nothing.
+    // Imitate the kernel's write-back, which happens within half a minute and so in every real interval. It does not
+    // flush.
     const writeBack = setInterval(
       () => execFile("dd", [`if=${join(data, "frames/frames.log")}`, ...OUT_OF_CACHE]),
       street.intervalMs,
@@ -73,7 +77,10 @@ function writtenIn(
   });
 }
 
-/** Moves a gateway's data to a loop device. @source Linux, Documentation/block/stat.rst */
+/**
+ * Moves a gateway's data to a loop device.
+ * @source Linux, Documentation/block/stat.rst
+ */
 function onCard<Result>(
   gateway: GatewayProcess,
   use: (count: (first?: "synced") => Written, data: string) => Promise<Result>,
@@ -93,7 +100,7 @@ function onCard<Result>(
     try {
       const device = basename(run("findmnt", "--noheadings", "--output=SOURCE", data));
       cpSync(gateway.place.directory, data, { recursive: true });
-      // As after a boot, nothing of it is in the page cache.
+      // None of the data is in the page cache, as after a boot.
       run("sync", "--file-system", data);
       run("find", data, "-type", "f", "-exec", "dd", "if={}", ...OUT_OF_CACHE, ";");
       writeFileSync(

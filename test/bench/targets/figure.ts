@@ -1,13 +1,13 @@
-/** One row of `npm run bench`, and what a measurement is told. */
+/** Defines one row of `npm run bench`, and the options that a measurement receives. */
 
 /** `quick` has shorter runs and smaller streets. `smoke` only shows that a measurement works; its figures mean nothing. */
 export type Size = "whole" | "quick" | "smoke";
 
 export type Run = {
   readonly size: Size;
-  /** A built `dist/edso.js`; may be an earlier release's. */
+  /** The path of a built `dist/edso.js`, which may be from an earlier release. */
   readonly program: string;
-  /** Takes a line of progress. */
+  /** Receives a line of progress. */
   readonly tell: (line: string) => void;
 };
 
@@ -39,14 +39,14 @@ export type Figure = {
   /** The key of the stored table. */
   readonly what: string;
   readonly unit: string;
-  /** Null when it could not be measured here; the baseline then says why. */
+  /** Null if the figure could not be measured on this machine. The baseline then says why. */
   readonly value: number | null;
   readonly target: { readonly atMost: number } | { readonly atLeast: number };
-  /** What was measured beside it in the same run, in words. */
+  /** A description of what was measured for comparison in the same run. */
   readonly baseline: string;
 };
 
-/** @returns it with three digits that count, and all before the point */
+/** Rounds to three significant digits, but keeps all digits before the decimal point. */
 export function rounded(value: number): number {
   return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
 }

@@ -45,7 +45,7 @@ const PHONE = `require("http").get(process.argv[1], (events) =>
 /** The first gateway of a street, with its web UI and one phone. */
 type Watched = {
   readonly street: MeasuredStreet;
-  /** Of its agent and its web UI. */
+  /** The process ids of its agent and its web UI. */
   readonly pids: readonly number[];
   readonly barePid: number;
   /** The PSS of bare Node when it had just started. */

@@ -19,7 +19,7 @@ import { MARKS, merged, moved, targetTable } from "./table.ts";
 
 const STORED = join(import.meta.dirname, "stored.json");
 const PAGE = resolve(import.meta.dirname, "../../../BENCHMARKS.md");
-/** These are bundled by themselves. */
+/** These targets are bundled separately. */
 const COMPUTED: readonly Target[] = ["round", "growth", "sizes"];
 
 type Measure = readonly [

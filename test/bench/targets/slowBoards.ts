@@ -1,4 +1,4 @@
-/** Recalls of a sound DSO in a large street on slow boards, counted in the deterministic simulator. */
+/** Counts the recalls of an honest DSO in a large street on slow boards, in the deterministic simulator. */
 import { sharedWorkPlugin } from "../../rigs/sim/sharedWorkPlugin.ts";
 import type { runSlowStreet, SlowOutcome, SlowPlan } from "../../rigs/sim/slow/slowStreet.ts";
 import { withPlantedBug } from "../../support/plantedBug.ts";
@@ -8,7 +8,7 @@ type Simulator = { readonly runSlowStreet: typeof runSlowStreet };
 
 const SLOWDOWN = 10;
 const SLOW_BOARDS = ["all", "dso", "voters"] as const;
-/** Long enough for two blocks of the largest size and for late readings after them. */
+/** This halt is long enough for two blocks of the largest size and for late readings after them. */
 const HALT = { haltedIntervals: 8, blocks: 3 } as const;
 
 const SIZES = {
@@ -18,10 +18,8 @@ const SIZES = {
 } as const satisfies Record<Size, unknown>;
 
 /**
- * Simulates the sources of this checkout, whatever `run.program` is.
- *
- * @param run its size, and where progress goes
- * @returns the recalls from the first block after a start on; the baseline has those of the timer of b4f8edfa
+ * Counts the recalls from the first block after a start on. The baseline counts those with the timer of b4f8edfa. It
+ * always simulates the sources of this checkout, whatever `run.program` is.
  */
 export async function measureRecalls(run: Run): Promise<readonly Figure[]> {
   const measure = (simulator: Simulator) => [recallsFigure(simulator, run)];

@@ -1,9 +1,9 @@
-/** Processes that are shown the memory of a Raspberry Pi Zero 2 W, by which V8 sizes its heap. */
+/** Makes processes see the memory size of a Raspberry Pi Zero 2 W, from which V8 sizes its heap. */
 import { readFileSync } from "node:fs";
 
 export { SMALL_MACHINE_ENV } from "../../../agent/cli/demo/gateways.ts";
 
-/** What its kernel leaves of 512 MB. */
+/** The memory that the Pi's kernel leaves of 512 MB. */
 const TOTAL_KIB = 436_224;
 const SHOW = [
   "shown=$(mktemp)",
@@ -13,7 +13,7 @@ const SHOW = [
   'exec "$@"',
 ].join(" && ");
 
-/** @returns the command, in a mount namespace of its own; the process keeps its id */
+/** Wraps a command so that it runs in its own mount namespace. The process keeps its id. */
 export function onSmallMachine(command: readonly string[]): [string, ...string[]] {
   const asRoot = process.getuid?.() === 0 ? [] : ["--map-root-user"];
   return ["unshare", ...asRoot, "--mount", "sh", "-c", SHOW, "sh", ...command];

@@ -5,7 +5,7 @@ import { withStreet } from "../street/measuredStreet.ts";
 import { slowedOf } from "../street/slowed.ts";
 import type { Figure, Run } from "./figure.ts";
 
-/** The grace, a tenth of an interval, must be long enough for two cores to do the work of all gateways. */
+/** The grace period, a tenth of an interval, must be long enough for two cores to do the work of all gateways. */
 const SIZES = {
   whole: { gateways: 30, crowd: 40, intervalSeconds: 30, warming: 1, measured: 3 },
   quick: { gateways: 4, crowd: 5, intervalSeconds: 3, warming: 0, measured: 1 },

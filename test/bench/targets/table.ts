@@ -1,4 +1,4 @@
-/** The table of targets, and how a run differs from the stored one. */
+/** Formats the table of targets, and compares a run with the stored one. */
 import { tableOf } from "../report.ts";
 import { type Figure, rounded, TARGETS } from "./figure.ts";
 
@@ -7,7 +7,7 @@ export const MARKS = { begin: "<!-- npm run bench writes from here -->", end: "<
 /** A smaller change than this is the noise of a shared machine. */
 const MOVED = 1 / 5;
 
-/** @returns the stored figures, each replaced by a new one if that could be measured */
+/** Returns the stored figures, each replaced by a new one if that could be measured. */
 export function merged(stored: readonly Figure[], figures: readonly Figure[]): readonly Figure[] {
   const all = new Map(stored.map((figure) => [figure.what, figure]));
   for (const figure of figures)
@@ -26,7 +26,7 @@ export function targetTable(figures: readonly Figure[]): string {
   return tableOf([["Name", "What is measured", "Target", "Result", "Details from the same run"], ...rows]);
 }
 
-/** @returns a line for each figure that has moved by more than a fifth */
+/** Returns a line for each figure that has changed by more than a fifth. */
 export function moved(figures: readonly Figure[], stored: readonly Figure[]): readonly string[] {
   return figures.flatMap(({ what, value: now, target, unit }) => {
     const then = stored.find((figure) => figure.what === what)?.value ?? null;

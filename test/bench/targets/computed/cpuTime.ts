@@ -1,7 +1,7 @@
-/** Time on a core, which other work on the machine changes little. */
+/** Measures CPU time, which other work on the machine affects only a little. */
 import { readFileSync } from "node:fs";
 
-/** Of all threads. */
+/** Returns the CPU time of all threads. */
 export function cpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1_000;

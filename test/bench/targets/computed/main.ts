@@ -1,4 +1,4 @@
-/** The targets that need no process but this one: `main.ts NAME SIZE` prints that one's figures as JSON. */
+/** Measures the targets that need no other process. `main.ts NAME SIZE` prints one target's figures as JSON. */
 import { quorum } from "../../../../agent/core/consensus/quorum.ts";
 import { type ChainEntry, verifyNext } from "../../../../agent/core/ledger/chain/chain.ts";
 import type { LedgerContext } from "../../../../agent/core/ledger/state/context.ts";
@@ -44,7 +44,7 @@ function judging(): Figures {
 function sizes(): Figures {
   const [members, votes] = isSmoke ? [4, quorum(4)] : [100, quorum(100)];
   const { entries, blocks } = signedChain(members, 2);
-  // Numbers as large as in the tenth year.
+  // The numbers are as large as in the tenth year.
   const readings = blocks[1]!.block.body.intervals[0]!.readings.map((signed) => ({
     ...signed,
     reading: { ...signed.reading, interval: intervalIndex(2_400_000), sequence: 350_000, boot: 300 },

@@ -15,9 +15,9 @@ import { solidityRoundsMs } from "./solidity.ts";
 import { accepted, trafficOf, VotingGateway } from "./votingGateway.ts";
 
 const MEMBERS = 100;
-/** A round cannot be decided with fewer: every reading, and a quorum each of PREPAREs and COMMITs. */
+/** The fewest signatures that decide a round: every reading, and a quorum each of PREPAREs and COMMITs. */
 const SIGNATURES = MEMBERS + 2 * quorum(MEMBERS);
-/** Rounds of each measurement, and the sizes of the other streets whose trades are compared. */
+/** The rounds of each measurement, and the sizes of the other streets whose trades are compared. */
 const RUNS = {
   whole: { ours: 80, withTraffic: 80, revm: 20, compared: [3, 4, 5, 7, 12, 30, 200, 500] },
   quick: { ours: 80, withTraffic: 40, revm: 10, compared: [3, 7] },

@@ -1,4 +1,4 @@
-/** Chains with real signatures and prices, and what a signature costs by itself. */
+/** Builds chains with real signatures and prices, and measures the cost of a signature alone. */
 import { generateKeyPairSync, sign, verify } from "node:crypto";
 import { batchVerify } from "../../../../agent/adapters/signer/batchVerify.ts";
 import type { LedgerContext } from "../../../../agent/core/ledger/state/context.ts";
@@ -9,7 +9,10 @@ const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256
 const MESSAGE = new Uint8Array(104);
 const SIGNATURE = sign("sha256", MESSAGE, privateKey);
 
-/** @returns E_G and E_C in Wh: every second member sells, the short side alternates, and few amounts make many ties */
+/**
+ * Returns generation and consumption in Wh. Every second member sells, the short side alternates, and ties are
+ * frequent.
+ */
 export function energyOf(member: number, round: number): readonly [number, number] {
   const amount = 100 + 37 * ((member * 5 + round) % 7);
   return member % 2 === 0 ? [50 + amount * (round % 2 === 0 ? 3 : 1), 50] : [0, 2 * amount + 1];
@@ -28,12 +31,12 @@ export function signedChain(members: number, blocks: number): ChainBuilder {
   return chain;
 }
 
-/** @returns the context with the verifier of a gateway that has seen nothing yet */
+/** Returns the context with the verifier of a gateway that has not seen any signature yet. */
 export function asGateway(context: LedgerContext): LedgerContext {
   return { ...context, voters: { ...context.voters, verify: batchVerify() } };
 }
 
-/** By OpenSSL, with nothing around it. */
+/** Verifies a signature repeatedly with OpenSSL alone. */
 export function verifyRaw(times: number): void {
   for (let done = 0; done < times; done += 1) verify("sha256", MESSAGE, publicKey, SIGNATURE);
 }

@@ -1,4 +1,7 @@
-/** The paper's steps as a contract on revm, whose trades must equal ours. Its packages are installed into dist/evm. */
+/**
+ * Runs the paper's steps as a contract on revm, whose trades must equal edso's. Its packages are installed into
+ * dist/evm.
+ */
 import { deepStrictEqual } from "node:assert";
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync } from "node:fs";
@@ -14,10 +17,9 @@ const [SOURCES, INSTALLED] = ["test/bench/evm", "dist/evm"];
 const COMPARED_ROUNDS = 2;
 
 /**
- * @param timed the street that is timed
- * @param compared the sizes of further streets, whose trades are only compared
- * @returns the CPU time of each timed round
- * @throws AssertionError if the contract's trades differ from ours
+ * Returns the CPU time of each round of the street `timed`.
+ * @param compared The sizes of further streets, whose trades are only compared.
+ * @throws AssertionError if the contract's trades differ from edso's.
  */
 export function solidityRoundsMs(
   timed: { readonly members: number; readonly rounds: number },
