@@ -13,7 +13,7 @@ export async function ownerOnCard(home: Home, { notes }: Lab): Promise<void> {
   const headers = { origin, cookie: "", "content-type": "application/json" };
   const ask = async (path: string) => (await fetch(`${origin}${path}`, { headers })).json();
   await notes.test(
-    "the owner code of status.txt opens the household's figures, and leaves that file",
+    "the owner code in status.txt opens the dashboard, and is then removed from that file",
     async () => {
       const line = await home.shell.until(
         "an owner code",

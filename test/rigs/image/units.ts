@@ -24,7 +24,7 @@ export async function judgeUnits({ shell }: Home, notes: Notes): Promise<void> {
     const failed = await shell.run("systemctl --failed --no-legend --plain");
     assert.is(failed, "", failed);
   });
-  await notes.test("the board's watchdog is fed, and the data have the whole card", async () => {
+  await notes.test("the board's watchdog is active, and the data partition fills the SD card", async () => {
     assert.is(await shell.run("cat /sys/class/watchdog/watchdog0/state"), "active\n");
     assert.ok(Number(await shell.run("df --output=size -BG /data | tr -dc 0-9")) > 1);
   });

@@ -1,4 +1,4 @@
-/** Loaded into a gateway before its program: on SIGUSR2 it collects all garbage, and logs what is left. */
+/** Node preloads this into a gateway. On SIGUSR2 it collects all garbage, and logs the remaining resource use. */
 const { readdirSync } = require("node:fs");
 const { monitorEventLoopDelay } = require("node:perf_hooks");
 const { getHeapCodeStatistics } = require("node:v8");
@@ -8,7 +8,7 @@ const TICK_MS = 50;
 const delay = monitorEventLoopDelay({ resolution: TICK_MS });
 delay.enable();
 process.on("SIGUSR2", () => {
-  // The collection is the probe's own pause, and shows in one tick of 600.
+  // The probe itself causes this pause, which affects one tick in 600.
   globalThis.gc();
   const { heapUsed, external, rss } = process.memoryUsage();
   const code = getHeapCodeStatistics();

@@ -1,16 +1,19 @@
 /*
- * The voting rules of docs/reference/protocol/consensus.md, one height, for exhaustive search by Spin.
+ * Models the voting rules of docs/reference/protocol/consensus.md at one height, for exhaustive search by Spin.
  *
- * HONEST voters follow S1 to S4, one voter lies; QUORUM votes decide; blocks A and B compete in ROUNDS rounds.
- * Messages are never taken back and nobody is made to read one: a step is possible once enough messages for it
- * have left, so loss, delay, duplication and every order are covered without a channel.
+ * HONEST voters follow S1 to S4, and one voter is Byzantine. QUORUM votes decide between the blocks A and B in ROUNDS
+ * rounds. Messages are never withdrawn, and no voter is forced to read one. A step is possible once enough messages for
+ * it have been sent, which covers loss, delay, duplication and every order without a channel.
  *
- * The liar needs no state. It has sent every vote it could sign, to whoever it pleases: it adds one to each quorum,
- * for both blocks at once. It can lie in a ROUND_CHANGE too, but not forge a prepared certificate.
+ * The Byzantine voter needs no state. It has sent every vote that it could sign to any voter, so it adds one to each
+ * quorum, for both blocks at once. It can also lie in a ROUND_CHANGE, but it cannot forge a prepared certificate.
  *
- * Switches (-D). The size: ROUNDS, HONEST, LIARS, QUORUM, LIAR_IN. More of the street: CRASH, WIPE,
- * NEXT_HEIGHT, RECOVER. One rule less: NO_…, JOURNAL_NO_…, SEND_FIRST, MIXED_ROUNDS, RENOUNCE_…. Wrong on purpose:
- * WITNESS_…. NAMED leaves the voters unsorted.
+ * Switches (-D):
+ * - Size: ROUNDS, HONEST, LIARS, QUORUM, LIAR_IN.
+ * - Further behaviour: CRASH, WIPE, NEXT_HEIGHT, RECOVER.
+ * - Remove one rule: NO_…, JOURNAL_NO_…, SEND_FIRST, MIXED_ROUNDS, RENOUNCE_….
+ * - Deliberately false claims: WITNESS_….
+ * - NAMED leaves the voters unsorted.
  */
 
 #ifndef ROUNDS
@@ -19,14 +22,14 @@
 #ifndef HONEST
 #define HONEST 3
 #endif
-/* Two liars are as one that adds two votes: each has sent everything. */
+/* Two Byzantine voters act like one that adds two votes, because each has sent everything. */
 #ifndef LIARS
 #define LIARS 1
 #endif
 #ifndef QUORUM
 #define QUORUM 3
 #endif
-/* Bit r is set when the liar is DSO of round r. */
+/* Bit r is set when the Byzantine voter is the DSO of round r. */
 #ifndef LIAR_IN
 #define LIAR_IN 0
 #endif
@@ -35,7 +38,7 @@
 #define B 1
 #define OTHER(v) (1 - (v))
 
-/* ---- What has left a voter: one bit per message. ---- */
+/* ---- The messages that a voter has sent, one bit each. ---- */
 
 /* PREPARE and COMMIT of round r for block v: bits 0 to 15. */
 #define PREPARE(r, v) (1 << (4 * (r) + (v)))
@@ -49,39 +52,41 @@
 #define NEXT_PREPARE(v) (1 << (25 + (v)))
 #define NEXT_COMMIT(v) (1 << (27 + (v)))
 #define ANY_NEXT (15 << 25)
-/* To the GridAdmin, for a new epoch: "I vote no more, and prepared last in round c - 1": bits 25 to 28 again, so
- * RECOVER excludes NEXT_HEIGHT. */
+/*
+ * The report to the GridAdmin for a new epoch: "I have stopped voting, and last prepared in round c - 1". It reuses
+ * bits 25 to 28, so RECOVER excludes NEXT_HEIGHT.
+ */
 #define REPORT(c) (1 << (25 + (c)))
 #define REPORTS_UP_TO(c) (((1 << ((c) + 1)) - 1) << 25)
 #define ANY_REPORT (15 << 25)
-/* In `pending` only: the vote is on the disk. */
+/* Set only in `pending`, when the vote is on the disk. */
 #define WRITTEN (1 << 29)
 
 int sent[HONEST];
-/* A vote that was resolved on and has not left yet; 0 for none. */
+/* A vote that the voter has decided on but not yet sent, or 0. */
 int pending[HONEST];
-/* What an honest DSO proposed: two bits per round. */
+/* What an honest DSO proposed, in two bits per round. */
 byte proposed;
 
 /* ---- What a voter knows, in memory and on its disk. ---- */
 
 #define ROUND(m) ((m) & 3)
-/* The round, plus one, of the certificate that its last COMMIT rests on; 0 for none. */
+/* One more than the round of the certificate behind the voter's last COMMIT, or 0 if there is none. */
 #define PREPARED(m) (((m) >> 2) & 7)
 #define PREPARED_BITS (7 << 2)
-/* Blocks it has sent PREPARE and COMMIT for in its round. */
+/* The blocks for which the voter has sent PREPARE and COMMIT in its current round. */
 #define HAS_PREPARED(m, v) (((m) >> (5 + (v))) & 1)
 #define HAS_COMMITTED(m, v) (((m) >> (7 + (v))) & 1)
 #define PREPARE_BITS (3 << 5)
 #define COMMIT_BITS (3 << 7)
-/* Parents it has sent PREPARE and COMMIT for at the next height. */
+/* The parents for which the voter has sent PREPARE and COMMIT at the next height. */
 #define NEXT_BITS (15 << 9)
 #define HAS_NEXT_PREPARED(m, v) (((m) >> (9 + (v))) & 1)
 #define NEXT_PREPARE_BITS (3 << 9)
 #define NEXT_COMMIT_BITS (3 << 11)
-/* It lost its journal, knows it, and votes no more. */
+/* The voter has lost its journal, knows that, and has stopped voting. */
 #define ABSTAINS (1 << 13)
-/* It renounced the epoch, and votes no more. */
+/* The voter has renounced the epoch and stopped voting. */
 #define RENOUNCED (1 << 14)
 
 short mind[HONEST];
@@ -120,7 +125,7 @@ short disk[HONEST];
 #else
 #define CERTIFICATE(r, v) QUORUM_OF(PREPARE(r, v))
 #endif
-/* A quorum of ROUND_CHANGEs none of which claims more than round p: the liar claims p and has the proof. */
+/* A quorum of ROUND_CHANGEs claims at most round p. The Byzantine voter claims p and has the proof. */
 #define AGAIN(r, v, p) ((p) < (r) && CERTIFICATE(p, v) && QUORUM_OF(CLAIMS_UP_TO(r, (p) + 1)))
 #ifdef NO_S3_HIGHEST
 #define FRESH(r) QUORUM_OF(CLAIMS_UP_TO(r, r))
@@ -136,7 +141,7 @@ short disk[HONEST];
 #define IS_LIARS(r) (((LIAR_IN >> (r)) & 1) == 1)
 #define IS_PROPOSED(r, v) (IS_LIARS(r) || ((proposed >> (2 * (r) + (v))) & 1) == 1)
 
-/* While no block is named anywhere, A stands for either. */
+/* Until a block is named anywhere, A stands for either block. */
 #define IS_NAMED \
   (proposed != 0 || ((UNION(sent) | UNION(pending)) & (ANY_BLOCK | ANY_NEXT)) != 0 || \
    ((UNION(mind) | UNION(disk)) & (PREPARE_BITS | NEXT_PREPARE_BITS)) != 0)
@@ -144,7 +149,7 @@ short disk[HONEST];
 
 /* ---- A voter's steps. ---- */
 
-/* S1, in the current round by memory. */
+/* S1 in the current round, according to the voter's memory. */
 #ifdef NO_S1
 #define S1_PREPARE(v) (!HAS_PREPARED(mind[me], v))
 #define S1_COMMIT(v) (!HAS_COMMITTED(mind[me], v))
@@ -167,7 +172,7 @@ short disk[HONEST];
 #define MAY_COMMIT(v) (IS_FREE && S1_COMMIT(v) && HAS_PREPARED(mind[me], v) && S4(MY_ROUND, v))
 #define MAY_LEAVE(to) (IS_FREE && MY_ROUND < (to))
 
-/* Votes in a round r that was left, which S2 forbids; S1 holds there. */
+/* Votes in a round r that the voter has left, which S2 forbids. S1 still holds there. */
 #define MAY_PREPARE_LATE(r, v) \
   (IS_FREE && (r) < MY_ROUND && !HAS(me, PREPARE(r, A) | PREPARE(r, B)) && MAY_NAME(v) && \
    IS_PROPOSED(r, v) && JUSTIFIED(r, v))
@@ -183,14 +188,16 @@ short disk[HONEST];
 #define MAY_COMMIT_NEXT(v) \
   (IS_FREE && (mind[me] & NEXT_COMMIT_BITS) == 0 && HAS_NEXT_PREPARED(mind[me], v) && QUORUM_OF(NEXT_PREPARE(v)))
 
-/* A vote with CRASH takes three steps (resolve, write, send), so that a crash can come between; else one. */
+/*
+ * With CRASH a vote takes three steps (decide, write, send), so that a crash can separate them. Otherwise it takes one.
+ */
 #ifdef CRASH
 #define VOTE(bit) pending[me] = bit
 #else
 #define VOTE(bit) sent[me] = sent[me] | (bit)
 #endif
 
-/* Honest voters are interchangeable: keep them sorted, so that one order stands for all. */
+/* Honest voters are interchangeable, so they are kept sorted and one order stands for all. */
 #define IS_BEFORE(i, j) \
   (sent[i] < sent[j] || (sent[i] == sent[j] && (mind[i] < mind[j] || (mind[i] == mind[j] && \
    (disk[i] < disk[j] || (disk[i] == disk[j] && pending[i] < pending[j]))))))
@@ -215,7 +222,7 @@ int kept;
   ORDER(0, 1); ORDER(1, 2); ORDER(0, 1)
 #endif
 
-/* What must never be: two blocks decided, or the next height certified on a block that lost. */
+/* A fork means that two blocks are decided, or that the next height is certified on a block that lost. */
 #define NEXT_DECIDED(v) QUORUM_OF(NEXT_COMMIT(v))
 #ifdef RECOVER
 #define IS_FORK (DECIDED(A) && DECIDED(B))
@@ -223,8 +230,10 @@ int kept;
 #define IS_FORK \
   ((DECIDED(A) && DECIDED(B)) || (NEXT_DECIDED(A) && DECIDED(B)) || (NEXT_DECIDED(B) && DECIDED(A)))
 #endif
-/* A new epoch takes over the highest block among RECOVER reports. Those may be any of the honest ones, and the
- * liars claim what they like and can prove. It must not miss what the old epoch decided, or still decides. */
+/*
+ * A new epoch adopts the highest block among RECOVER reports. These may come from any honest voters, and Byzantine
+ * voters claim anything that they can prove. The new epoch must not miss what the old one has decided or still decides.
+ */
 #ifdef RECOVER
 #define REPORTED_UP_TO(c) (COUNT(REPORTS_UP_TO(c)) + LIARS >= RECOVER)
 #define TAKES_OVER(c, v) (REPORTED_UP_TO(c) && QUORUM_OF(PREPARE((c) - 1, v)))
@@ -233,7 +242,7 @@ int kept;
 #else
 #define MISSES(v) false
 #endif
-/* Witnesses: claims that are wrong on purpose. That Spin refutes them shows that the search gets there. */
+/* These claims are deliberately false. When Spin refutes one, that shows that the search reaches such a state. */
 #if defined(WITNESS_DECISION)
 #define HOLDS !QUORUM_OF(COMMIT(ROUNDS - 1, A))
 #elif defined(WITNESS_AGAIN)
@@ -254,7 +263,7 @@ int kept;
   printf("voter %d PREPARE round %d block %d\n", me, MY_ROUND, v); \
   VOTE(PREPARE(MY_ROUND, v)); mind[me] = mind[me] | (1 << (5 + v)); SETTLE }
 
-/* The certificate is kept with the COMMIT that rests on it; the highest is the latest. */
+/* The certificate is stored with the COMMIT that is based on it. The highest is the latest. */
 #define COMMIT_STEP(v) d_step { MAY_COMMIT(v) -> \
   printf("voter %d COMMIT round %d block %d\n", me, MY_ROUND, v); \
   VOTE(COMMIT(MY_ROUND, v)); mind[me] = mind[me] | (1 << (7 + v)); \
@@ -263,7 +272,10 @@ int kept;
   :: else \
   fi; SETTLE }
 
-/* By timer, by a wrong block, behind f + 1 others or a justified proposal: at any time, to any higher round. */
+/*
+ * A voter may move to any higher round at any time. That covers a timeout, an invalid block, following f + 1 others,
+ * and following a justified proposal.
+ */
 #define LEAVE_STEP(to) d_step { MAY_LEAVE(to) -> \
   printf("voter %d ROUND_CHANGE to %d, prepared in %d\n", me, to, PREPARED(mind[me]) - 1); \
   VOTE(ROUND_CHANGE(to, PREPARED(mind[me]))); \
@@ -287,7 +299,7 @@ int kept;
   printf("voter %d COMMIT at the next height on block %d\n", me, v); \
   VOTE(NEXT_COMMIT(v)); mind[me] = mind[me] | (1 << (11 + v)); SETTLE }
 
-/* ---- The journal: what is durable before what is sent. ---- */
+/* ---- The journal, which makes a vote durable before it is sent. ---- */
 
 #define IS_PREPARE(bits) (((bits) & 13107) != 0)
 #define IS_COMMIT(bits) (((bits) & 52428) != 0)
@@ -327,12 +339,12 @@ int kept;
 #define SEND_STEP d_step { MAY_SEND -> \
   printf("voter %d sends\n", me); \
   sent[me] = sent[me] | (pending[me] & ~WRITTEN); pending[me] = 0; SETTLE }
-/* Memory is gone, what was not sent stays unsent. Sending a written vote again is the same as no crash. */
+/* A crash erases the memory, and unsent votes stay unsent. Resending a written vote is equivalent to no crash. */
 #define CRASH_STEP d_step { (mind[me] != disk[me] || pending[me] != 0) -> \
   printf("voter %d crashes and restarts from its journal\n", me); \
   mind[me] = disk[me]; pending[me] = 0; SETTLE }
 
-/* The disk is lost whole, the journal with it. */
+/* The whole disk is lost, including the journal. */
 #ifdef NO_AMNESIA
 #define AFTER_WIPE 0
 #else
@@ -344,7 +356,7 @@ int kept;
 
 /* ---- A new epoch: renounce the old one, then report. ---- */
 
-/* Renouncing is written first and reporting comes later, as with a vote. */
+/* As with a vote, the renunciation is written first and the report is sent later. */
 #ifdef RENOUNCE_NOT_WRITTEN
 #define RENOUNCE_BITS 0
 #else
@@ -411,7 +423,7 @@ end:
   od
 }
 
-/* An honest DSO proposes one justified block of its round, once. It may do so late: S2 of PROPOSALs is not used. */
+/* An honest DSO proposes one justified block in its round, once. It may be late, as S2 is not applied to PROPOSALs. */
 #define PROPOSE_STEP(r, v) d_step { \
   (!IS_LIARS(r) && ((proposed >> (2 * r)) & 3) == 0 && MAY_NAME(v) && JUSTIFIED(r, v)) -> \
   printf("the DSO of round %d proposes block %d\n", r, v); \

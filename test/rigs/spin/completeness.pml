@@ -1,17 +1,22 @@
 /*
- * Completeness of round 0: what a gateway holds, and the DSO's block lacks, recalls the DSO. When is that unjust?
+ * Models the completeness of round 0. A gateway recalls the DSO if the block lacks an item that the gateway holds. The
+ * model searches for cases in which that recall is unjust.
  *
- * One gateway, one DSO, one item of somebody who chooses when it reaches whom. Times are of the gateway's clock, with
- * 0 the end of the interval, in steps of no particular length. The gateway forwards the item at once; whatever is sent
- * takes from 0 to DELAY, a round trip so twice that at most. The DSO's clock is ahead or behind by up to SKEW. It
- * builds its block when by its clock the grace is over, or later. Two claims:
- *   staysInOffice  what an honest DSO cannot have had in its block does not recall it;
- *   isIncluded     an item that reached the gateway within DELAY of the interval's end is in the block of round 0,
- *                  or recalls the DSO, however early it proposes.
+ * There is one gateway, one DSO, and one item whose sender chooses when it reaches each of them. Times are on the
+ * gateway's clock in abstract steps, and 0 is the end of the interval. The gateway forwards the item at once. Each
+ * message takes from 0 to DELAY, so a round trip takes at most twice that. The DSO's clock is ahead or behind by up to
+ * SKEW. The DSO builds its block when the grace period is over by its own clock, or later.
  *
- * Switches (-D). The size: HALF_GRACE, DELAY, SKEW, and A, how long an item must have been held.
- * HONEST_DSO leaves the second claim out. One clause less: NO_CUT_OFF, NO_A, NO_QUOTA, NO_CONFLICT, NO_EVIDENCE. Wrong on
- * purpose: WITNESS_….
+ * Claims:
+ * - staysInOffice: an honest DSO is not recalled for an item that it could not have included.
+ * - isIncluded: an item that reached the gateway within DELAY of the interval's end is in the block of round 0, or
+ *   causes a recall, however early the DSO proposes.
+ *
+ * Switches (-D):
+ * - Size: HALF_GRACE, DELAY, SKEW, and A, the time for which an item must have been held.
+ * - HONEST_DSO omits the second claim.
+ * - Remove one clause: NO_CUT_OFF, NO_A, NO_QUOTA, NO_CONFLICT, NO_EVIDENCE.
+ * - Deliberately false claims: WITNESS_….
  */
 
 #ifndef HALF_GRACE
@@ -29,18 +34,18 @@
 #define GRACE (2 * HALF_GRACE)
 /* Nothing later changes an outcome. */
 #define LATEST (GRACE + 2 * DELAY + SKEW + A)
-/* What a block holds of one signer, and what counts: the same, which is the point. */
+/* A block's capacity for one signer must equal the number of that signer's items that count. */
 #define CAPACITY 1
 #define QUOTA 1
 
-/* When the item reached the gateway, and the DSO; when the DSO built its block, and that reached the gateway. */
+/* When the item reached the gateway and the DSO, when the DSO built its block, and when that reached the gateway. */
 byte heldAt;
 byte atDsoAt;
 byte builtAt;
 byte proposedAt;
-/* Items of the same signer before this one. */
+/* The number of items of the same signer before this one. */
 byte earlier;
-/* A second body in the place of this one, and when it reached the DSO: 0 there is none. */
+/* When a conflicting body for the same slot reached the DSO, or 0 if there is none. */
 byte otherAtDsoAt;
 
 #define LATER(i, j) ((i) > (j) -> (i) : (j))
@@ -64,7 +69,7 @@ byte otherAtDsoAt;
 
 #define HAS_ITEM (atDsoAt <= builtAt)
 #define HAS_OTHER (otherAtDsoAt > 0 && otherAtDsoAt <= builtAt)
-/* What the honest DSO does with it: in the block, or with two bodies the one that came first, or evidence of both. */
+/* An honest DSO includes the item. With two bodies, it includes the one that came first, or evidence of both. */
 #define IS_TAKEN (HAS_ITEM && !HAS_OTHER && earlier < CAPACITY)
 #define IS_OTHER_TAKEN (HAS_OTHER && !HAS_ITEM)
 #define IS_EVIDENT (HAS_ITEM && HAS_OTHER)
@@ -83,7 +88,7 @@ active proctype street() {
   byte choice;
   select(choice : 0 .. LATEST);
   heldAt = choice;
-  /* It comes by the gateway at the latest, and perhaps before. */
+  /* The item reaches the DSO through the gateway at the latest, and may arrive earlier. */
   select(choice : 0 .. LATEST + DELAY);
   if
   :: choice <= heldAt + DELAY -> atDsoAt = choice
@@ -106,7 +111,7 @@ active proctype street() {
 #endif
     assert(staysInOffice)
 #ifndef HONEST_DSO
-  :: /* A liar, that leaves the item out and has no excuse. */
+  :: /* A Byzantine DSO that omits the item without an excuse. */
     select(choice : 0 .. GRACE + DELAY);
     proposedAt = choice;
     choice = 0;

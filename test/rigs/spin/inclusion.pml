@@ -1,19 +1,27 @@
 /*
- * What the next block must hold: `held` lists of COMMITs, and names in ROUND_CHANGEs.
+ * Models what the next block must contain, according to the `held` lists of COMMITs and the names in ROUND_CHANGEs.
  *
- * N voters, FAULTY of them lie. Each honest one holds some of ITEMS items, each with its bytes; QUORUM voters sign, and
- * tell with it what they hold. Liars tell anything, serve nothing. Then some honest voters fall away with what they hold.
- * An item told of by THRESHOLD signers is forced into the next block, unless it is excused. Two claims:
- *   canBuild     an honest DSO that reaches those who are left always finds a valid block;
- *   isIncluded   no valid block, whoever built it, lacks what every honest voter held (of items that exclude each
- *                other: all of them).
+ * FAULTY of the N voters are Byzantine. Each honest voter holds some of the ITEMS items, with their bytes. QUORUM
+ * voters sign, and report what they hold. Byzantine voters report anything and serve nothing. Some honest voters then
+ * fail, and their items are lost with them. An item that THRESHOLD signers report is forced into the next block, unless
+ * it is excused.
  *
- * One choice after another is made, of every voter, and one state judged: there is no time in this model. Voters are
- * chosen in order of their fate, so that every order stands for all.
+ * Claims:
+ * - canBuild: an honest DSO that reaches the remaining voters always finds a valid block.
+ * - isIncluded: no valid block from any DSO lacks an item that every honest voter held. Of items that exclude each
+ *   other, it does not lack all.
  *
- * Switches (-D). The size: N, FAULTY, QUORUM, THRESHOLD, ITEMS. How items hang together: SAME_SLOT,
- * EXCLUSIVE, SEQUENCE, EVIDENCE. Signers chosen by the DSO: SIGNERS_LEFT. Fewer left: LIARS_VOTE. Bytes in the message:
- * CARRIED. Other excuses: NO_EXCUSE, SLOT_EXCUSE. Wrong on purpose: WITNESS_….
+ * The model has no time. It makes one choice for each voter, and then checks the resulting state. Voters are chosen in
+ * the order of their `fate`, so that one order stands for all.
+ *
+ * Switches (-D):
+ * - Size: N, FAULTY, QUORUM, THRESHOLD, ITEMS.
+ * - Relations between items: SAME_SLOT, EXCLUSIVE, SEQUENCE, EVIDENCE.
+ * - SIGNERS_LEFT lets the DSO choose the signers.
+ * - LIARS_VOTE leaves fewer honest voters.
+ * - CARRIED puts the bytes in the message.
+ * - Other excuses: NO_EXCUSE, SLOT_EXCUSE.
+ * - Deliberately false claims: WITNESS_….
  */
 
 #ifndef N
@@ -35,23 +43,26 @@
 #define ALL_ITEMS ((1 << ITEMS) - 1)
 #define IS_IN(i, items) (((items) >> (i)) & 1)
 
-/* How many honest voters may fall away. An honest quorum is left; with LIARS_VOTE a quorum that needs the liars. */
+/* How many honest voters may fail. An honest quorum remains, or with LIARS_VOTE one that needs the Byzantine voters. */
 #ifdef LIARS_VOTE
 #define MAX_FALLEN (N - QUORUM)
 #else
 #define MAX_FALLEN (N - QUORUM - FAULTY)
 #endif
 
-/* ---- How items hang together: which of them one block can hold, on the state after the last one. ---- */
+/* ---- Relations between items: which of them one block can contain, given the state after the last block. ---- */
 
 #if defined(SAME_SLOT) || defined(EXCLUSIVE)
-/* Two bodies for one interval or sequence; or of two signers, as two changes of the roster of which one may run. */
+/*
+ * Two bodies for one interval or sequence number, or two signers' items of which only one may apply, such as two
+ * changes of the roster.
+ */
 #define IS_VALID(items) (!(IS_IN(0, items) && IS_IN(1, items)))
 #elif defined(SEQUENCE)
-/* Of one signer, one after the other. */
+/* Two consecutive items of one signer. */
 #define IS_VALID(items) (!IS_IN(1, items) || IS_IN(0, items))
 #elif defined(EVIDENCE)
-/* Two bodies for one interval, and the evidence of them, which leaves neither to be traded. */
+/* Two bodies for one interval, and the evidence of them, after which neither is traded. */
 #define IS_VALID(items) (IS_IN(0, items) + IS_IN(1, items) + IS_IN(2, items) <= 1)
 #else
 #define IS_VALID(items) true
@@ -62,7 +73,7 @@
 #define IS_SLOT_TAKEN(i, items) false
 #endif
 
-/* Item 1 may need item 0, so claims are made of blocks that item 0 was to be in. */
+/* Item 1 may depend on item 0, so the claims concern blocks that should contain item 0. */
 #if defined(SAME_SLOT) || defined(EXCLUSIVE) || defined(EVIDENCE)
 #define COVERS(items) ((items) != 0)
 #else
@@ -78,26 +89,26 @@
 #define IS_EXCUSED(i, items) (!IS_VALID((items) | (1 << (i))))
 #endif
 
-/* ---- What was chosen. ---- */
+/* ---- The choices made. ---- */
 
-/* Signers that tell of an item. */
+/* The number of signers that report each item. */
 byte told[ITEMS];
-/* Items of which somebody left has the bytes. */
+/* The items whose bytes a remaining voter has. */
 byte served;
-/* Items that every honest voter held. */
+/* The items that every honest voter held. */
 byte everywhere = ALL_ITEMS;
 byte signers;
 byte fallen;
 
 #define IS_FORCED(i) (told[i] >= THRESHOLD)
 #ifdef CARRIED
-/* Whoever tells of an item sends it along, so a liar tells of no other. */
+/* A signer sends each item that it reports, so a Byzantine voter cannot report an item without its bytes. */
 #define HAS_BYTES(i) (IS_IN(i, served) || told[i] > 0)
 #else
 #define HAS_BYTES(i) IS_IN(i, served)
 #endif
 
-/* A block of these items follows the rules; an item that is not forced is of no matter, so none is taken in vain. */
+/* A block of these items follows the rules. An item that is not forced is irrelevant, so a block never needs it. */
 #define MET(i, items) (IS_IN(i, items) || !IS_FORCED(i) || IS_EXCUSED(i, items))
 #define IS_BUILT(i, items) (!IS_IN(i, items) || HAS_BYTES(i))
 #if ITEMS == 3
@@ -129,7 +140,7 @@ inline judge() {
   items = 0
 }
 
-/* An honest voter's fate: what it holds, twice that and whether it signs, twice that and whether it falls away. */
+/* An honest voter's `fate`: bit 0 says whether it fails, bit 1 whether it signs, and the higher bits what it holds. */
 #define HOLDS(fate) ((fate) >> 2)
 #define SIGNS(fate) (((fate) >> 1) & 1)
 #define FALLS(fate) ((fate) & 1)

@@ -1,15 +1,21 @@
 /*
- * The way back of a voter that lost its journal, over HEIGHTS heights of one chain.
+ * Models how a voter that lost its journal rejoins, over HEIGHTS heights of one chain.
  *
- * Voter 0 loses its journal up to LOSSES times; voters 1 to HONEST - 1 keep theirs; a liar adds one vote to every
- * quorum, for every block, and is the DSO of every height: two blocks compete at each, A and B. A block holds no
- * rejoin, or one that was published before the block was created; it is voted on after it was created. Each height
- * has one round: what rounds do to one height is the matter of agreement.pml, where a voter that lost its journal
- * abstains for good. A vote sent before the loss that arrives after it is covered: nothing sent is taken back.
+ * Voter 0 loses its journal up to LOSSES times, and voters 1 to HONEST - 1 keep theirs. A Byzantine voter adds one vote
+ * to every quorum for every block, and is the DSO of every height. Two blocks, A and B, compete at each height. A block
+ * contains either no rejoin or one that was published before the block was created, and votes on it come after its
+ * creation.
  *
- * Switches (-D). The size: HEIGHTS, HONEST, QUORUM, LOSSES, LIAR_SILENT. Other bounds of the first
- * vote: FROM_H, FROM_CLAIM=k for k above the head that whichever honest voter answers has. One clause less: ANY_NONCE,
- * NONCE_KEPT, UNCERTIFIED, EMPTY_IS_NEW, NO_S5. Another claim: NOBODY_RETURNS. Wrong on purpose: WITNESS_….
+ * Each height has one round. agreement.pml covers several rounds at one height, and there a voter that lost its journal
+ * abstains permanently. No message is ever withdrawn, so the model covers a vote that is sent before the loss and
+ * arrives after it.
+ *
+ * Switches (-D):
+ * - Size: HEIGHTS, HONEST, QUORUM, LOSSES, LIAR_SILENT.
+ * - Other bounds for the first vote: FROM_H, and FROM_CLAIM=k for k above the head of any honest voter that answers.
+ * - Remove one clause: ANY_NONCE, NONCE_KEPT, UNCERTIFIED, EMPTY_IS_NEW, NO_S5.
+ * - Another claim: NOBODY_RETURNS.
+ * - Deliberately false claims: WITNESS_….
  */
 
 #ifndef HONEST
@@ -33,32 +39,32 @@
 #define LIARS 1
 #endif
 
-/* The place of block v of height h, from 1. */
+/* The index of block v at height h. Heights start at 1. */
 #define AT(h, v) (2 * ((h) - 1) + (v))
 
-/* What has left a voter: bits 0 to 5 its PREPAREs, 6 to 11 its COMMITs. */
+/* The messages that a voter has sent. Bits 0 to 5 are its PREPAREs, and bits 6 to 11 its COMMITs. */
 #define PREPARE(h, v) (1 << AT(h, v))
 #define COMMIT(h, v) (1 << (6 + AT(h, v)))
 #define BOTH_PREPARES(h) (PREPARE(h, A) | PREPARE(h, B))
 #define BOTH_COMMITS(h) (COMMIT(h, A) | COMMIT(h, B))
 short sent[HONEST];
-/* What a voter's journal says it has sent. The others' is what they have sent. */
+/* What voter 0 has sent according to its journal. The journals of the others equal what they have sent. */
 short journal;
 #define KNOWN(i) (i == 0 -> journal : sent[i])
 
-/* The newest height a voter holds a certified block of; its chain is the only one as long as there is no fork. */
+/* The greatest height at which a voter has a certified block. Without a fork, all voters have the same chain. */
 byte head[HONEST];
 
-/* The rejoin a block holds, chosen before all else: 0 none, 1 the first loss's, 2 the second's. */
+/* The rejoin in each block, chosen at the start: 0 for none, 1 for that of the first loss, 2 for that of the second. */
 byte block[6];
 #define EXISTS(h, v) (block[AT(h, v)] <= losses)
 #define HAS_REJOIN(h, v, loss) (EXISTS(h, v) && block[AT(h, v)] == (loss))
 
-/* Losses so far; 0: voter 0 is as it began. */
+/* The number of losses so far. */
 byte losses;
 /* Voter 0 waits for its rejoin. */
 bool abstains;
-/* It votes at heights above this. */
+/* Voter 0 votes only at heights above this. */
 byte bound;
 
 #define HAS(i, bit) ((sent[i] & (bit)) != 0)
@@ -90,7 +96,7 @@ byte bound;
 #else
 #define IS_MINE(h, v) HAS_REJOIN(h, v, losses)
 #endif
-/* Voting at h itself, it cannot wait until h is certified: by then S5 has it at h + 1. */
+/* To vote at h itself, the voter cannot wait until h is certified, because S5 then puts it at h + 1. */
 #if defined(UNCERTIFIED) || defined(FROM_H)
 #define IS_HELD(h, v) EXISTS(h, v)
 #else
@@ -113,7 +119,7 @@ byte bound;
   !((DECIDED(1, A) && DECIDED(1, B)) || (DECIDED(2, A) && DECIDED(2, B)) || (DECIDED(3, A) && DECIDED(3, B)))
 #endif
 
-/* Voters 1 and up are interchangeable: keep them sorted. */
+/* Voters 1 and up are interchangeable, so they are kept sorted. */
 short kept;
 #define ORDER(i, j) \
   if \
@@ -172,7 +178,7 @@ end:
   :: d_step { abstains -> abstains = false; bound = head[i] + FROM_CLAIM - 1; \
        printf("voter 0 is back and votes above height %d\n", bound); SETTLE }
 
-/* Its journal is gone: nothing known, a new nonce; the ledger stays or goes too and is then fetched again. */
+/* Voter 0 loses its journal and draws a new nonce. It either keeps its ledger, or loses it and fetches it again. */
 proctype disk() {
 end:
   do

@@ -1,16 +1,21 @@
 /*
- * A change of the roster, active LAG heights after the block that holds it.
+ * Models a change of the roster that takes effect LAG heights after the block that contains it.
  *
- * Gateways 0 to 3 are the voters of height 1. Block A of height 1 changes the roster, block B does not; the heights
- * above continue one of them. Honest voters vote once a height, on their own head (S1, S5); a vote stands for all
- * phases, since what is asked here is which votes add up. Liars vote for everything; they are no more than either roster
- * bears. Three claims:
- *   isOneChain   A and B are not both decided;
- *   canJudge     whoever votes at a height knows the voters of that height and of the next;
- *   canBuild     a certificate that a gateway holds is one also for the block that embeds it.
+ * Gateways 0 to 3 are the voters of height 1. Block A of height 1 changes the roster, and block B does not. Later
+ * heights continue one of them. Honest voters vote once at each height, on their own head (S1, S5). One vote stands for
+ * all phases, because the question here is which votes add up. Byzantine voters vote for everything, and there are no
+ * more of them than either roster tolerates.
  *
- * Switches (-D). The change: REKEY, ADD, else gateway 3 is removed. LAG. The certificate read with the
- * voters of the block that embeds it: EMBEDDING_VOTERS. Wrong on purpose: WITNESS_….
+ * Claims:
+ * - isOneChain: A and B are not both decided.
+ * - canJudge: a gateway that votes at a height knows the voters of that height and of the next.
+ * - canBuild: a certificate that a gateway holds is also valid for the block that embeds it.
+ *
+ * Switches (-D):
+ * - The change: REKEY or ADD. By default gateway 3 is removed.
+ * - LAG.
+ * - EMBEDDING_VOTERS reads the certificate with the voters of the block that embeds it.
+ * - Deliberately false claims: WITNESS_….
  */
 
 #ifndef LAG
@@ -21,7 +26,7 @@
 #define A 0
 #define B 1
 
-/* Rosters are bits, one per gateway. */
+/* A roster is a set of bits, one for each gateway. */
 #define OLD 15
 #if defined(REKEY)
 #define NEW (7 | 16)
@@ -36,7 +41,7 @@
 #define QUORUM(set) ((COUNT(set) + FAULTY(set) + 2) / 2)
 
 byte liars;
-/* Who has voted at a height for the block that continues A, and B: the liars in all of them. */
+/* Who has voted at each height for the block that continues A, and for B. Byzantine voters are in every set. */
 byte votes[8];
 #define VOTES(h, v) votes[2 * ((h) - 1) + (v)]
 /* The newest height that a gateway holds, and which chain. */
@@ -48,7 +53,7 @@ byte chain[GATEWAYS];
 #define DECIDED(h, v) IS_CERTIFICATE(h, v, VOTERS(h, v))
 #define IS_IN(i, set) ((((set) >> (i)) & 1) == 1)
 
-/* What a gateway with this head takes for the voters of a height: a change that it has not got, it does not know. */
+/* The voters of a height as a gateway with this head sees them. It does not know a change that it has not received. */
 #define BELIEVED(i, h) (head[i] >= 1 -> VOTERS(h, chain[i]) : OLD)
 
 bool isOneChain = true;
@@ -72,7 +77,7 @@ bool canBuild = true;
        printf("gateway %d holds height %d, chain %d\n", me, h, v); \
        head[me] = h; chain[me] = v; canBuild = EMBEDS(h, v); assert(canBuild) }
 
-/* The certificate is of the votes that the gateway decided by. */
+/* The certificate consists of the votes by which the gateway decided. */
 #ifdef EMBEDDING_VOTERS
 #define EMBEDS(h, v) IS_CERTIFICATE(h, v, VOTERS((h) + 1, v))
 #else

@@ -61,7 +61,7 @@ async function firstStart(home: Home, { notes, directory }: Lab): Promise<void> 
 async function laterStart(home: Home, { notes }: Lab): Promise<void> {
   const startedS = Date.now() / 1000;
   const guest = await home.start();
-  await notes.test("it starts again by itself", async () => {
+  await notes.test("the agent starts automatically after a reboot", async () => {
     notes.figure("login prompts, s", await guest.console.says(/ login: /, LOGIN_LIMIT_MS));
     await home.opens();
     notes.figure("SSH login by key, s", Date.now() / 1000 - startedS);

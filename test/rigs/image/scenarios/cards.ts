@@ -15,7 +15,7 @@ const OWN = {
 /** Runs the scenario. */
 export async function cards(lab: Lab): Promise<void> {
   const { notes } = lab;
-  await notes.test("no key, password or token lies in the image", async () => {
+  await notes.test("the image contains no key, password or token", async () => {
     assert.equal(await secretsIn(lab.boot.disk, lab.directory), []);
   });
   const told = await Promise.all(["one", "two"].map((name, number) => ownThings(lab, name, number)));

@@ -18,24 +18,27 @@ export async function diskfull(lab: Lab): Promise<void> {
     await home.start();
     await home.opens();
     await nextReading(home, 0);
-    await notes.test("a disk that is nearly full is told", async () => {
+    await notes.test("a nearly full disk is reported", async () => {
       const free = "df --output=avail -m /var/lib/edso | tail -n 1";
       await shell.run(`sudo sh -c 'fallocate -l $(($(${free}) - ${LEFT_MIB}))M ${FILLER}'`);
       const fullS = Date.now() / 1000;
       await firstEvent(home, "disk.trouble", NOTICED_LIMIT_MS);
       notes.figure("nearly full to told, s", Date.now() / 1000 - fullS);
     });
-    await notes.test("without a free block it starts, lets the key in, and has its data", async () => {
-      const { stderr } = await shell.try(
-        `sudo sh -c 'cat /dev/zero >>${FILLER}; sync; cat /dev/zero >>${FILLER}; sync'`,
-      );
-      assert.match(stderr, "No space left");
-      await home.cut();
-      await home.start();
-      await home.opens();
-      await shell.run("sudo test -s /var/lib/edso/genesis.cbor");
-    });
-    await notes.test("with room again it settles, and its system can be written", async () => {
+    await notes.test(
+      "with a full disk the gateway starts, accepts the SSH key and keeps its data",
+      async () => {
+        const { stderr } = await shell.try(
+          `sudo sh -c 'cat /dev/zero >>${FILLER}; sync; cat /dev/zero >>${FILLER}; sync'`,
+        );
+        assert.match(stderr, "No space left");
+        await home.cut();
+        await home.start();
+        await home.opens();
+        await shell.run("sudo test -s /var/lib/edso/genesis.cbor");
+      },
+    );
+    await notes.test("with free space again the gateway settles, and its system can be written", async () => {
       await shell.run(`sudo rm ${FILLER}`);
       const freeS = Date.now() / 1000;
       notes.figure("room again to settled, s", (await nextReading(home)) - freeS);

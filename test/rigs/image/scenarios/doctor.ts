@@ -85,10 +85,10 @@ export async function doctor(lab: Lab): Promise<void> {
   };
   try {
     await arrive(visit, directory);
-    for (const [name, findAndMend] of Object.entries(FAULTS))
-      await notes.test(`${name}: found and mended`, async () => {
+    for (const [name, findAndFix] of Object.entries(FAULTS))
+      await notes.test(`${name}: found and fixed`, async () => {
         await enter(visit, `# ${name}`);
-        await findAndMend(visit);
+        await findAndFix(visit);
         await doctorSays(visit, /^[^✖!]*✔ ledger[^✖!]*$/);
       });
     await notes.test("every event has the priority of its level in the journal", () => priorities(home, lab));

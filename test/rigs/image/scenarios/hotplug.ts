@@ -20,7 +20,7 @@ export async function hotplug(lab: Lab): Promise<void> {
     await home.start();
     await home.opens();
     await nextReading(home, 0);
-    await notes.test("an adapter that was pulled is found again by itself", () => replug(home, lab));
+    await notes.test("an adapter that was unplugged is found again automatically", () => replug(home, lab));
     await notes.test("an agent whose event loop hangs is started again", () => hang(home, lab));
     await home.shutDown();
     await notes.test("an adapter whose driver comes after the agent is read", () => lateDriver(home, lab));

@@ -56,7 +56,7 @@ export async function installer(lab: Lab): Promise<void> {
   const phone = await Chromium.start("en-GB", hosts);
   try {
     await lab.notes.test(
-      "nine steps lead from two empty cards to an entry in the street's books",
+      "nine steps lead from two empty cards to an entry in the street's ledger",
       async () => {
         for (const { home } of houses) await answersByName(home);
         reached("both pages");

@@ -87,7 +87,7 @@ async function cutSettled(
     seen = next;
     notes.figure(`cut ${cut} to settled, s`, (performance.now() - startedMs) / 1000);
   }
-  await notes.test("the whole ledger is sound, and ends in what was seen of it", async () => {
+  await notes.test("the whole ledger is valid, and contains the last block that was reported", async () => {
     assert.is((await home.held()).blocks.get(seen.height), seen.head);
   });
 }

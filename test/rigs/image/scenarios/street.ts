@@ -52,7 +52,7 @@ export async function street(lab: Lab): Promise<void> {
     lab.notes.figure("first code to second common block, s", Date.now() / 1000 - begunS);
     if (settled === null) return;
     await updateDso(whole, lab);
-    await lab.notes.test("a new card with a dead one's backup abstains, then votes", () =>
+    await lab.notes.test("a new SD card with the backup of a failed one abstains, and then votes", () =>
       replaceCard(guests[1], lab),
     );
   } finally {
@@ -108,13 +108,13 @@ async function updateDso(whole: Street, lab: Lab): Promise<void> {
   if (dso === null) return;
   const startedS = Date.now() / 1000;
   const installing = notes.test("the DSO's gateway installs a signed update", () => install(dso, directory));
-  await notes.test("the office passes on meanwhile", async () => {
+  await notes.test("another gateway becomes the DSO during the update", async () => {
     await officeOf(hosts, (name) => name !== dso.parts.name);
     notes.figure("update begun to another DSO, s", Date.now() / 1000 - startedS);
   });
   await installing;
-  notes.figure("update begun to judged good, s", Date.now() / 1000 - startedS);
-  await notes.test("no interval of anybody is lost", async () => {
+  notes.figure("update begun to confirmed, s", Date.now() / 1000 - startedS);
+  await notes.test("no member loses an interval", async () => {
     // A gateway reports its missed intervals once its next reading is in a block, and the following block settles them.
     await settles(whole, 3, Date.now() / 1000 / INTERVAL_SECONDS);
     const after = heldIn(await ledgerOf(hosts));

@@ -15,7 +15,7 @@ export async function toml(lab: Lab): Promise<void> {
   const home = await newHome(lab, "toml", 0, NO_KEY);
   const faults = cardFaults(key.publicKey);
   try {
-    await notes.test("without any key that works its page answers", async () => {
+    await notes.test("the web UI answers even without a working SSH key", async () => {
       await home.start();
       await home.showsPage();
       await home.shutDown();
@@ -23,7 +23,7 @@ export async function toml(lab: Lab): Promise<void> {
     });
     const first = faults.find(({ name }) => name === "UTF-16");
     await home.parts.card.write("edso.toml", first?.file ?? "");
-    await notes.test("a card mended on a PC lets the installer in", async () => {
+    await notes.test("the installer can log in after fixing the SD card on a PC", async () => {
       await home.start();
       await home.opens();
     });

@@ -35,16 +35,19 @@ export async function update(lab: Lab): Promise<void> {
     await notes.test("the address in edso.toml starts the timer", () =>
       home.shell.run("systemctl is-active edso-update.timer"),
     );
-    await notes.test("what no trusted key has signed is refused", () =>
+    await notes.test("an update that no trusted key has signed is refused", () =>
       fails(home, /UPDATE_NO_KEYS|UPDATE_UNSIGNED/),
     );
     await trustRig(home, directory);
-    await notes.test("a version that does not start is taken back, and the gateway settles on", async () => {
-      const startedS = Date.now() / 1000;
-      await fails(home, /UPDATE_UNHEALTHY/);
-      assert.is((await home.edso("--version")).trim(), manifest.version);
-      notes.figure("broken update begun to settled again, s", (await nextReading(home)) - startedS);
-    });
+    await notes.test(
+      "a version that does not start is rolled back, and the gateway keeps settling",
+      async () => {
+        const startedS = Date.now() / 1000;
+        await fails(home, /UPDATE_UNHEALTHY/);
+        assert.is((await home.edso("--version")).trim(), manifest.version);
+        notes.figure("broken update begun to settled again, s", (await nextReading(home)) - startedS);
+      },
+    );
   } finally {
     server.close().closeAllConnections();
     await home.end();

@@ -35,7 +35,7 @@ import { INTERVAL_MS } from "../plan/calendar.ts";
 import type { GatewayRun } from "./gatewayRun.ts";
 import { SIGNATURE } from "./streetGenesis.ts";
 
-/** Validation computes a block a second time, so it is limited to a sample and to blocks with a GridAdmin's act. */
+/** Validation computes a block a second time, so it is limited to a sample and to blocks with a GridAdmin transaction. */
 const VALIDATE_EVERY = 13;
 
 /** A transaction that the GridAdmin wants in a block. Its content is composed when its turn comes. */
