@@ -1,4 +1,4 @@
-/** Pages and sources name what exists: whoever follows a path, a link or a citation finds what is said to be there. */
+/** Every path, link and citation in the pages and sources refers to something that exists. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, normalize, resolve } from "node:path";
 import { suite } from "uvu";
@@ -10,7 +10,7 @@ const ROOT = resolve(import.meta.dirname, "../..");
 const OF_REPOSITORY = /^(agent|drivers|test|docs)\/[\w./{},-]*$/;
 const OF_TESTS = /^(unit|contract|integration|e2e|support|rigs|bench|vectors)\/[\w./{},-]*$/;
 const ABOUT_TESTS = "docs/contributing/";
-/** Names that stand for any. */
+/** Placeholder names, which need not exist. */
 const PLACEHOLDERS = [
   "drivers/definitions/makerModel.ts",
   "agent/core/NAME/",
@@ -25,7 +25,7 @@ const SOURCE = /\.(ts|js|py|pml)$/;
 const HERE = "test/unit/docs.test.ts";
 /** `docs/page.md`, or `docs/page.md, "One heading", "another" and "a third"`. */
 const CITATION = /(?<![\w./-])(docs\/[\w/-]+\.md|[A-Z]+\.md)((?:(?:,| and|, and) "[^"]+")*)/g;
-/** A line of a comment goes on in the next. */
+/** Matches the line break inside a wrapped comment. */
 const WRAPPED = /\n[ \t]*(?:\*(?!\/)|\/\/|#)?[ \t]*/g;
 /** `[text](target)`, also of an image. */
 const LINK = /\]\(<?([^)\s>]+)>?(?: "[^"]*")?\)/g;
@@ -161,7 +161,7 @@ function brokenCitations(text: string): readonly string[] {
   });
 }
 
-/** As they are read: without the marks of code, emphasis and links. */
+/** Returns the headings without the markup of code, emphasis and links. */
 function headingsOf(text: string): readonly string[] {
   const prose = text.replace(/^(`{3,}).*?^\1/gms, "");
   return [...prose.matchAll(/^#{1,6} +(.+?)[ #]*$/gm)].map(([, heading = ""]) =>
@@ -169,7 +169,9 @@ function headingsOf(text: string): readonly string[] {
   );
 }
 
-/** As GitHub makes them: letters, digits, hyphens and underscores; a heading that comes again is counted. */
+/**
+ * Returns anchors as GitHub makes them: letters, digits, hyphens and underscores, with a counter for repeated headings.
+ */
 function anchorsOf(headings: readonly string[]): readonly string[] {
   const times = new Map<string, number>();
   return headings.map((heading) => {

@@ -1,4 +1,4 @@
-/** Every rule of the house, broken on purpose: in memory each alone, then all at once on disk under the real runner. */
+/** Breaks every import rule on purpose: first each alone in memory, then all at once on disk under the real runner. */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,7 +20,7 @@ for (const plant of PLANTS) {
   planted(`${plant.rules.join(" and ")}: ${plant.path}`, () => {
     const found = violations(new Map(Object.entries({ [plant.path]: plant.source, ...plant.also })));
     const rules = [...new Set(found.map(({ rule }) => rule))];
-    // A plant beside lone files of core is in no room either; that is not its point.
+    // A planted file beside the loose files of core also belongs to no layer, which this case does not test.
     const seen = plant.rules.includes("unknown-room")
       ? rules
       : rules.filter((rule) => rule !== "unknown-room");
@@ -144,7 +144,7 @@ reading("every form of import is seen, with its line and whether it is type-only
   ]);
 });
 
-reading("a circle is found once, a shared target is none", () => {
+reading("an import cycle is found once, and a shared target is not a cycle", () => {
   const circle = [
     ["a", "b"],
     ["b", "c"],

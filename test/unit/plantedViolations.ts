@@ -9,7 +9,7 @@ export type Plant = {
   readonly also?: Readonly<Record<string, string>>;
 };
 
-/** Imports of a room that its row refuses: rule, file, what it imports. */
+/** Imports that a layer's row forbids. Each entry has the rules, the file and what it imports. */
 const REFUSED: readonly (readonly [readonly Rule[], string, string])[] = [
   [["compat-imports"], "agent/compat.ts", "./core/units.ts"],
   [["codes-imports"], "agent/codes/plantedCore.ts", "../core/units.ts"],
@@ -55,7 +55,7 @@ const REFUSED: readonly (readonly [readonly Rule[], string, string])[] = [
   [["cli-imports"], "agent/cli/plantedCompat.ts", "../compat.ts"],
 ];
 
-/** Libraries away from home. */
+/** Libraries that are imported outside their allowed place. */
 const STRAYS: readonly (readonly [string, string])[] = [
   ["agent/cli/plantedLibp2p.ts", "libp2p"],
   ["agent/adapters/store/plantedLibp2p.ts", "@libp2p/tcp"],

@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** The runner judges files that uvu alone lets pass, and files that are good. */
+/** The runner fails bad files that uvu alone would pass, and passes good files. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -76,7 +76,7 @@ const slow = new Map(FILES.filter(({ file }) => SLOW.has(file)).map((row) => [ro
 const judging = suite("runner: files");
 for (const row of FILES) {
   const { file, passed, failed, problem } = row;
-  judging(`judges ${file}: ${passed} passed, ${failed} failed`, async () => {
+  judging(`counts ${file} as ${passed} passed, ${failed} failed`, async () => {
     const result = await (slow.get(file) ?? run(row));
     const seen = `${JSON.stringify(result.problems)}\n${result.output}`;
     assert.is(result.passed, passed, seen);
@@ -203,7 +203,7 @@ closing("npm's command splits the chosen files into those that wait and those th
   assert.equal(filesOf("--waiting"), ["test/contract/verifier.test.ts"]);
 });
 
-closing("npm's command tells each of its flags, and refuses others", () => {
+closing("npm's command lists each of its flags, and refuses others", () => {
   const help = npmTest("--help");
   assert.is(help.status, 0);
   for (const flag of [
@@ -315,7 +315,7 @@ parts("an empty group has no living processes and may be killed", () => {
   killGroup(pid);
 });
 
-parts("what a machine lacks is told and counted nowhere, and is a failure in CI", async () => {
+parts("a missing prerequisite is reported without being counted, and is a failure in CI", async () => {
   const { CI } = process.env;
   try {
     process.env.CI = "";

@@ -37,7 +37,7 @@ test("verifies each reading and each vote once, off the main thread", async () =
   assert.is(count, BLOCKS * (4 + 3));
 });
 
-test("ends at a forged reading in a certified block as one by one does, also the second time", async () => {
+test("stops at a forged reading in a certified block as sequential verification does, also on a second run", async () => {
   const forged = new ChainBuilder(context);
   forged.settle([DID]);
   const readings = forged.readings(forged.state.nextInterval, DID);
@@ -50,7 +50,7 @@ test("ends at a forged reading in a certified block as one by one does, also the
     assert.equal(await verdicts(verify, forged.entries), ["accept", "BAD_SIGNATURE"]);
 });
 
-test("tells the blocks before one that cannot be read", async () => {
+test("yields the blocks before one that cannot be read", async () => {
   function* entries() {
     yield* chain.entries.slice(0, 2);
     throw new Error("unreadable");
@@ -60,7 +60,7 @@ test("tells the blocks before one that cannot be read", async () => {
   assert.equal(said, ["accept", "accept", "unreadable"]);
 });
 
-test("what is remembered or hoped makes nothing else good", async () => {
+test("a cached or anticipated signature check validates nothing else", async () => {
   const [secret, other] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)];
   const [key, signature, verify] = [publicKeyOf(secret), signMessage(secret, secret), batchVerify()];
   assert.is(verify(key, secret, signature), true);

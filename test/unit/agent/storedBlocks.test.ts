@@ -6,7 +6,7 @@ import { firstBlockReaching } from "../../../agent/storedBlocks.ts";
 const test = suite("block search");
 const [LOW, FIRST_INTERVAL] = [10, 1_000];
 
-/** @param lengths how many intervals each block settles, from height LOW on */
+/** Returns a ledger whose blocks, from height LOW on, settle the given numbers of intervals. */
 function ledgerOf(lengths: readonly number[]) {
   let next = FIRST_INTERVAL;
   const ranges = lengths.map((length) => {

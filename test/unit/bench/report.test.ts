@@ -11,7 +11,7 @@ report("replaces its own part of the page and leaves the rest", () => {
   assert.is(withPart(page("old"), "new", MARKS), page("new"));
 });
 
-report("writes into no page that does not say where", () => {
+report("refuses to write into a page without markers", () => {
   assert.throws(() => withPart(`${MARKS.end} ${MARKS.begin}`, "new", MARKS), RangeError);
   assert.throws(() => withPart("no marks", "new", MARKS), RangeError);
 });

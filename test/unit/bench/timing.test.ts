@@ -16,7 +16,7 @@ for (const exponent of [0, 1, 1.5, 2])
     assert.ok(Math.abs(growthExponent(points) - exponent) < 1e-9);
   });
 
-timing("fits by least squares where the points are on no line", () => {
+timing("fits by least squares when the points are not on a line", () => {
   const points = [
     { size: 1, cost: 1 },
     { size: Math.E, cost: Math.E ** 2 },
@@ -25,7 +25,7 @@ timing("fits by least squares where the points are on no line", () => {
   assert.ok(Math.abs(growthExponent(points) - 1) < 1e-9);
 });
 
-timing("has no exponent of one size", () => {
+timing("has no exponent for a single size", () => {
   assert.throws(() => growthExponent([{ size: 5, cost: 1 }]), RangeError);
 });
 
@@ -61,14 +61,14 @@ timing("times each subject once a round, in turn", () => {
   assert.equal(ran.slice(-6), ["slow", "quick", "slow", "quick", "slow", "quick"]);
 });
 
-timing("repeats what is too quick for the clock and tells the time of one call", () => {
+timing("repeats calls that are too quick for the clock, and reports the time of one call", () => {
   const { ran, subject, nowMs } = world();
   const samples = timed([subject("quick", 0.25)], { rounds: 1, leastMs: 2, warmUpMs: 0, nowMs });
   assert.equal(samples.get("quick"), [0.25]);
   assert.ok(ran.length >= 8 + 8);
 });
 
-timing("warms up for as long as it is told before anything counts", () => {
+timing("warms up for the given time before it measures", () => {
   const { ran, subject, nowMs } = world();
   timed([subject("slow", 5)], { rounds: 1, leastMs: 1, warmUpMs: 50, nowMs });
   // Ten calls to warm up, one to see how long it takes, one that counts.

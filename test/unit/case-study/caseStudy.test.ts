@@ -15,7 +15,7 @@ import { caseStreet, memberNamed, NAMES } from "../../case-study/street.ts";
 import { limitOf } from "../../support/curtailmentProperties.ts";
 import { consumptionOrder, testMember } from "../../support/marketCases.ts";
 
-/** The run of the repository's files, and two that nobody chose. */
+/** The run that produces the repository's files, and two with arbitrary seeds. */
 const STUDIES = [DEFAULT_SEED, "a", "b"].map((seed) => caseStudy(seed, DEFAULT_HOURS));
 const [study] = STUDIES as [CaseStudy, ...CaseStudy[]];
 
@@ -120,8 +120,11 @@ run.run();
 
 const money = suite("coins of the case study");
 
-/** 1 581 Wh at 0.104500 coins per kWh are 165 214.5 micro-coins; a fee of 0.001250 makes 1 976.25. Worked by hand. */
-money("are rounded up for who pays and down for who is paid, at t = 3 of the committed run", () => {
+/**
+ * Worked out from the specification: 1 581 Wh at 0.104500 coins per kWh are 165 214.5 micro-coins, and a fee of
+ * 0.001250 makes 1 976.25.
+ */
+money("are rounded up for the payer and down for the payee, at t = 3 of the committed run", () => {
   const { outcome, settlement } = study.hours[2]!;
   const at = outcome.trades.findIndex(({ wh }) => wh === 1_581n);
   const { price, paid, received, fee } = settlement.trades[at]!;
@@ -171,7 +174,7 @@ money(
   },
 );
 
-money("follow the price of the hour, and nobody is left out for want of them", () => {
+money("follow the price of the hour, and no member runs out of them", () => {
   for (const { hours } of STUDIES) {
     for (const { t, settlement } of hours) {
       const price = t < 7 ? 104_500n : t < 18 ? 151_300n : t < 22 ? 203_900n : 118_700n;

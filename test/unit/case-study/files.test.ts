@@ -22,7 +22,7 @@ committed("is the same in every run", () => {
   assert.equal([...caseStudyFiles(caseStudy(DEFAULT_SEED, DEFAULT_HOURS))], [...files]);
 });
 
-committed("is another for another seed", () => {
+committed("differs for another seed", () => {
   const others = caseStudyFiles(caseStudy("43", DEFAULT_HOURS));
   for (const [name, content] of files) assert.is.not(others.get(name), content, name);
 });
@@ -34,7 +34,7 @@ committed("shows labels that were given, in tables and figures", () => {
   assert.is(labelled.get("dep1-energy.svg"), files.get("dep1-energy.svg"));
 });
 
-committed("differs when one byte is changed, one file is gone or one too many", () =>
+committed("differs when one byte is changed, or a file is missing or added", () =>
   withTemporaryDirectory(async (directory) => {
     writeFiles(directory, files);
     assert.equal(differences(directory, files), []);
@@ -62,7 +62,7 @@ figures("are two for each DEP", () => {
 });
 
 for (const [name, content] of svgs) {
-  figures(`${name} says what it shows to who does not see it, and its axes have units`, () => {
+  figures(`${name} has a text alternative, and its axes have units`, () => {
     assert.match(content, /role="img" aria-labelledby="title desc"/);
     assert.match(content, /<title id="title">DEP \d: /);
     assert.match(content, /<desc id="desc">.*kWh.*<\/desc>/);
@@ -71,7 +71,7 @@ for (const [name, content] of svgs) {
   });
 
   figures(
-    `${name} is readable on light and on dark, with nothing from elsewhere and nothing that runs`,
+    `${name} is readable on light and dark backgrounds, and has no external resources or scripts`,
     () => {
       assert.match(content, /@media \(prefers-color-scheme: dark\)/);
       const [outside] =
@@ -82,7 +82,7 @@ for (const [name, content] of svgs) {
     },
   );
 
-  figures(`${name} stays on its sheet`, () => {
+  figures(`${name} stays within its canvas`, () => {
     for (const [, x, y, width, height] of content.matchAll(
       /<rect class="\w+" x="([^"]+)" y="([^"]+)" width="([^"]+)" height="([^"]+)"/g,
     )) {

@@ -10,7 +10,7 @@ import { DEFAULT_HOURS, DEFAULT_SEED } from "../../case-study/options.ts";
 const FOLDER = fileURLToPath(new URL("../../../docs/concepts", import.meta.url));
 const PAGE = readFileSync(join(FOLDER, "case-study.md"), "utf8");
 
-/** @returns what a page cites and the repository does not have: files, and tests by their names */
+/** Returns the files and test titles that a page cites and the repository does not have. */
 function missing(page: string): readonly string[] {
   const files = [...page.matchAll(/\]\(((?!https?:|#)[^)#]+)/g)].map(([, path]) => path!);
   const tests = [...page.matchAll(/\]\(([^)]+\.test\.ts)\) "([^"]+)"/g)];
@@ -27,7 +27,7 @@ function hasTest(path: string, name: string): boolean {
 
 const page = suite("docs/concepts/case-study.md");
 
-page("cites files that are there and tests that have these names", () => {
+page("cites only files and test titles that exist", () => {
   assert.equal(missing(PAGE), []);
 });
 

@@ -29,7 +29,7 @@ for (const [value, written] of [
   svg(`writes ${value} as ${written}`, () => assert.is(coordinate(value), written));
 }
 
-svg("knows no coordinate that is not a number", () => {
+svg("refuses a coordinate that is not a number", () => {
   assert.throws(
     () => coordinate(Number.NaN),
     (error: unknown) => error instanceof RangeError,

@@ -1,4 +1,4 @@
-/** A configuration that moves to /etc leads to the same things, and is otherwise as it was written. */
+/** A configuration that moves to /etc refers to the same files, and is otherwise unchanged. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { parseConfig } from "../../../agent/config/settings/load.ts";

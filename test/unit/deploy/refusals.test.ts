@@ -32,11 +32,11 @@ const REFUSED: Readonly<Record<string, (directory: string) => Promise<unknown>>>
 };
 
 for (const [code, attempt] of Object.entries(REFUSED))
-  test(`what is wrong is told as ${code}`, async () => {
+  test(`a failed precondition is reported as ${code}`, async () => {
     assert.is(await withTemporaryDirectory(attempt).catch((error) => error.code), code);
   });
 
-test("no release is made without a key or of sources that no commit holds, no update without a file", () =>
+test("a release needs a key and committed sources, and an update needs a file", () =>
   withTemporaryDirectory(async (directory) => {
     const env = { ...process.env, GIT_DIR: join(directory, ".git"), GIT_WORK_TREE: directory };
     const run = (...args: string[]) =>

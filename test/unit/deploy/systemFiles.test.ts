@@ -21,7 +21,7 @@ const FILES: Readonly<Record<string, string>> = {
 
 const test = suite("files of the system");
 
-test("go to their places, and those of a Raspberry Pi's card stay away", () =>
+test("are installed at their paths, without those for a Raspberry Pi's SD card", () =>
   withTemporaryDirectory(async (root) => {
     assert.equal(systemFiles(root), []);
     for (const [path, text] of Object.entries(FILES)) {

@@ -1,4 +1,4 @@
-/** What may not be taken over is refused before anything is touched. */
+/** A gateway that may not be taken over is refused before anything is changed. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
@@ -36,7 +36,7 @@ async function withGateway(use: (places: Places) => Promise<void>): Promise<void
   });
 }
 
-/** @returns the code of the refusal, after which the gateway is where it was */
+/** Returns the code of the refusal, and checks that the gateway has not moved. */
 async function refusalOf({ folder, root }: Places): Promise<string> {
   const code = await takeOver(folder, root).then(
     () => "none",
@@ -101,7 +101,7 @@ else {
       assert.not.ok(existsSync(`${places.state}.taking-over`));
     }));
 
-  test("refuses what is no gateway, and a system without the package", () =>
+  test("refuses a folder that is not a gateway, and a system without the package", () =>
     withGateway(async (places) => {
       assert.is(await refusalOf({ ...places, folder: places.root }), "TAKE_OVER_NO_GATEWAY");
       writeFileSync(join(places.folder, "edso.yaml"), "name: [\n");

@@ -1,4 +1,4 @@
-/** A program without its symbols still runs, and is the same whoever takes them. */
+/** A stripped program still runs, and stripping is reproducible. */
 import { execFileSync } from "node:child_process";
 import { chmodSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const test = suite("without symbols");
 
-test("a program runs on, and loses nothing the second time", () =>
+test("a stripped program still runs, and a second strip changes nothing", () =>
   withTemporaryDirectory(async (directory) => {
     const program = readFileSync("/bin/true");
     const smaller = withoutSymbols(program);
@@ -21,7 +21,7 @@ test("a program runs on, and loses nothing the second time", () =>
     assert.ok(withoutSymbols(smaller).equals(smaller));
   }));
 
-test("what is no 64-bit program stays as it is", () => {
+test("a file that is not a 64-bit program stays unchanged", () => {
   for (const text of ["", "#!/bin/sh\n", `\x7fELF\x01\x01${"\0".repeat(100)}`])
     assert.is(withoutSymbols(Buffer.from(text, "latin1")).toString("latin1"), text);
 });

@@ -1,4 +1,4 @@
-/** The table of meters in the documents is the registry's. */
+/** The table of meters in the manual matches the registry. */
 import { readFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

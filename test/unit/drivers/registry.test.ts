@@ -214,7 +214,7 @@ test("trap: a DZG meter has no signed power: export is taken off import", () => 
   assert.equal(register.minus, [2]);
 });
 
-test("an unknown actuator is refused with those that there are", async () => {
+test("an unknown actuator is refused, and the known ones are listed", async () => {
   const { detail } = await failsWith(() => actuatorDefinition("toaster"), "DRIVER_UNKNOWN_ACTUATOR");
   assert.match(String(detail.known), "relay-coil");
 });

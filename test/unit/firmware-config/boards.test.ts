@@ -1,4 +1,4 @@
-/** The files for a Raspberry Pi and the page about them say of each board what the table of boards says. */
+/** The Raspberry Pi files and their page in the manual agree with the table of boards. */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { suite } from "uvu";

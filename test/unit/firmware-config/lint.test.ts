@@ -1,4 +1,4 @@
-/** Every fault of config.txt and cmdline.txt, planted; and what people write that is none. */
+/** Plants every fault of config.txt and cmdline.txt, and checks that valid variants pass. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { BOARDS } from "../../../firmware-config/boards.ts";
@@ -210,7 +210,7 @@ lint("a console on the header does not disturb a meter on USB, one on USB does",
   assert.equal(faultsOf("console=ttyUSB0"), [[1, "CMDLINE_CONSOLE"]]);
 });
 
-lint("what is meant is named", () => {
+lint("a misspelling gets a suggestion", () => {
   const [fault] = lintBoot(config("[all]\ndtoverlay=sc16is752-spi1,int_pni=24"));
   assert.is(
     fault && faultText(fault),

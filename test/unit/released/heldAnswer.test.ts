@@ -1,4 +1,6 @@
-/** An answer that a release stored is held against today's: what is gone or changed is named, what is new is not. */
+/**
+ * Compares an answer that a release stored with today's. Removed and changed fields are reported, and new ones are not.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { notHeld } from "../../released/heldAnswer.ts";
@@ -7,7 +9,7 @@ const BEFORE = { schema: "edso.trades/2", trades: [{ wh: 15, money: { fee: "30" 
 
 const held = suite("an answer held against a stored one");
 
-held("may say more", () => {
+held("may have additional fields", () => {
   const today = { ...BEFORE, orders: [], trades: [{ wh: 15, area: "a", money: { fee: "30", tax: "0" } }] };
   assert.equal(notHeld(BEFORE, today), []);
 });

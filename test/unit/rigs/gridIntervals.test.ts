@@ -6,7 +6,7 @@ import { withPlantedBug } from "../../support/plantedBug.ts";
 const test = suite("random intervals with a grid");
 const [INTERVALS, SEED] = [120, 1];
 
-test("keep every condition, and their energy and money add up", () => {
+test("keep every source restriction, and their energy and money add up", () => {
   const seen = checkRandomIntervals(INTERVALS, SEED);
   for (const what of [
     "trades under a condition, auction",
@@ -18,7 +18,7 @@ test("keep every condition, and their energy and money add up", () => {
     assert.ok(seen[what], what);
 });
 
-test("show a condition that looks at the area alone", () =>
+test("detect a source restriction that checks only the area", () =>
   withPlantedBug(
     "test/rigs/grid/randomIntervals.ts",
     [{ file: "agent/core/grid/restriction.ts", from: "return isOfFuel &&", to: "return" }],

@@ -66,7 +66,7 @@ oracle("allows a gap to be netted only if energy went both ways on either side o
   assert.equal(failed([both, off(500), off(-500), 0], bookings), ["gain-by-silence"]);
 });
 
-oracle("allows a reward up to the call's price, and none without a call", () => {
+oracle("allows a reward up to the price of the feed-in request, and none without a request", () => {
   const calls = [{ atHour: START_HOUR, hours: 1, wh: 300 }];
   const rewarded = (perWh: number) => [{ ...timely(0, 300), rewardedWh: 300, reward: 300 * perWh }];
   assert.equal(failed([300], rewarded(450 - SELLS), {}, { calls }), []);

@@ -1,4 +1,4 @@
-/** The door of the rigs: each of them reads its command line, its file and its end through it. */
+/** The common entry point through which each rig reads its command line and its results file, and exits. */
 import { appendFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -19,11 +19,11 @@ import {
 } from "../../rigs/rig.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
-const door = suite("door of the rigs");
+const door = suite("entry point of the rigs");
 
 const isUsageError = (error: unknown) => error instanceof UsageError;
 
-/** A rig that passes what it is told to. */
+/** Runs a rig that reports the given result, and returns its exit code. */
 function exitCode(args: readonly string[], ended: Totals | number = 0, usageExitCode?: number) {
   const read = () =>
     whole(
@@ -34,7 +34,7 @@ function exitCode(args: readonly string[], ended: Totals | number = 0, usageExit
   return runRig({ name: "toy", usage: "toy --count N", read, run: () => ended, ...own }, args);
 }
 
-door("ends with 0 only when something passed and nothing failed", async () => {
+door("exits with 0 only when something passed and nothing failed", async () => {
   assert.is(await exitCode([], { passed: 2, failed: 0 }), 0);
   assert.is(await exitCode([], { passed: 2, failed: 1 }), 1);
   assert.is(await exitCode([], { passed: 0, failed: 0 }), 1);

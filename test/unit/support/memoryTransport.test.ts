@@ -49,7 +49,7 @@ test("a partition keeps groups apart, lets each talk, and heals without what was
   assert.equal([...heard.values()], [[], ["1", "3"], ["3"], ["2", "3"]]);
 });
 
-test("who is in no group is alone", async () => {
+test("a gateway that is in no group is isolated", async () => {
   const { clock, hub, heard, say } = await street();
   hub.partition(["a", "b", "c"]);
   assert.is(await say("d", "1"), 0);
@@ -106,7 +106,7 @@ test("a dropped message counts as sent and does not arrive", async () => {
   assert.equal([...heard.values()], [[], [], ["1"], ["1"]]);
 });
 
-test("who joins again gets nothing that was on the way to who it was before", async () => {
+test("a gateway that rejoins gets nothing that was sent to its earlier connection", async () => {
   const { clock, heard, say, join } = await street();
   await say("a", "1");
   await join("b");

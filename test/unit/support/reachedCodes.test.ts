@@ -10,16 +10,18 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const reached = suite("reached codes");
 
-reached("one that is raised or comes out counts; one that is listed, compared or passed by does not", () =>
-  withTemporaryDirectory(async (directory) => {
-    const file = join(directory, "codes");
-    const noteCodes = codesTo(file);
-    const source = '["A_LISTED"][0] === "A_COMPARED" ? reject("A_PASSED") : reject("A_RAISED")';
-    runInNewContext(tellingCodes(source), { noteCodes, reject: String });
-    noteCodes([{ stderr: "code: A_PRINTED" }]);
-    noteCodes(Object.keys(CODES));
-    assert.is(readFileSync(file, "utf8"), "A_RAISED\nA_PRINTED\n");
-  }),
+reached(
+  "a code that is raised or printed counts, but one that is only listed, compared or passed on does not",
+  () =>
+    withTemporaryDirectory(async (directory) => {
+      const file = join(directory, "codes");
+      const noteCodes = codesTo(file);
+      const source = '["A_LISTED"][0] === "A_COMPARED" ? reject("A_PASSED") : reject("A_RAISED")';
+      runInNewContext(tellingCodes(source), { noteCodes, reject: String });
+      noteCodes([{ stderr: "code: A_PRINTED" }]);
+      noteCodes(Object.keys(CODES));
+      assert.is(readFileSync(file, "utf8"), "A_RAISED\nA_PRINTED\n");
+    }),
 );
 
 reached.run();

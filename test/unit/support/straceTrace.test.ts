@@ -1,4 +1,4 @@
-/** Lines of strace(1), written by hand after its manual, and what is read from them. */
+/** Parses synthetic strace(1) lines that follow its manual. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readTrace } from "../../support/straceTrace.ts";

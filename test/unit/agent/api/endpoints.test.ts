@@ -1,4 +1,4 @@
-/** The local API as it is declared: whole, describable, and true of what an agent tells. */
+/** The declaration of the local API is complete, has schemas, and matches what an agent returns. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import * as z from "zod";
@@ -30,7 +30,7 @@ test("every answer and every JSON request has a JSON Schema", () => {
   }
 });
 
-test("what an agent tells has the declared form", () => {
+test("an agent's answer has the declared form", () => {
   const told = {
     status: statusAt(3),
     dso: DSO,
@@ -45,7 +45,7 @@ test("what an agent tells has the declared form", () => {
   }
 });
 
-test("a body without one of its fields has not", () => {
+test("a body that lacks a field does not have the declared form", () => {
   const { meters, ...rest } = statusAt(3);
   assert.not.ok(ENDPOINTS.status.answer.schema.safeParse(rest).success);
   assert.ok(meters.length > 0);

@@ -1,4 +1,4 @@
-/** The program as a whole: usage, help, version, and the words and codes of failures. */
+/** The program as a whole: usage, help, version, and the messages and codes of failures. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { AgentError } from "../../../../agent/core/errors.ts";
@@ -20,7 +20,7 @@ test("prints its version and its help on stdout", async () => {
   assert.match(inner.out, "--config <file>");
 });
 
-test("ends with 64 on a command line that it does not understand", async () => {
+test("exits with 64 on an invalid command line", async () => {
   for (const args of [
     ["sttus"],
     ["status", "--jsn"],
@@ -59,7 +59,7 @@ test("takes `help` before any command, and -v", async () => {
   assert.is((await edso(["-v"])).out, "1.2.3\n");
 });
 
-test("says permission where the agent's socket may not be opened", async () => {
+test("reports a permission problem when the agent's socket cannot be opened", async () => {
   const agentClient = () => {
     const cause = Object.assign(new Error("connect EACCES"), { code: "EACCES" });
     throw new AgentError("API_UNREACHABLE", { fix: "start the agent" }, cause);
@@ -68,7 +68,7 @@ test("says permission where the agent's socket may not be opened", async () => {
   assert.match(run.error, /^edso: permission denied\n.*\n.*sudo -u edso/);
 });
 
-test("prints the help of a group on stderr and ends with 64 when its command is missing", async () => {
+test("prints the help of a group on stderr and exits with 64 when its command is missing", async () => {
   for (const args of [[], ["ledger"], ["meter"], ["admin"], ["config"]]) {
     const run = await edso(args);
     assert.equal([run.exit, run.out], [64, ""], args.join(" "));
@@ -76,7 +76,7 @@ test("prints the help of a group on stderr and ends with 64 when its command is 
   }
 });
 
-test("tells every failure as what, why, next and code, with the exit code of its kind", async () => {
+test("reports every failure with what happened, why, what to do and its code, and exits with the status of its kind", async () => {
   for (const [code, detail, exit] of [
     ["STORE_LOCKED", {}, 75],
     ["STORE_WRITE", {}, 74],

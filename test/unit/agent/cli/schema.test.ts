@@ -1,4 +1,4 @@
-/** `edso schema`, its table, and the guard that holds the outputs of all other tests to it. */
+/** `edso schema`, its table, and the guard that checks the outputs of all other tests against it. */
 import { resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -8,7 +8,7 @@ import { heldToSchemas } from "../../../support/heldToSchemas.ts";
 import { readRepository } from "../../../support/readRepository.ts";
 
 const PRINTING = /^(agent\/(billing|cli|services\/(records|views))|deploy|firmware-config)\/.*\.ts$/;
-/** Also one that is put together, which then is in no table. */
+/** Also matches a name that is built at run time, and is therefore in no table. */
 const NAME = /(?<=["`])edso\.[^\s"`/]+\/\d+/g;
 
 const test = suite("edso schema");
@@ -19,7 +19,7 @@ test("lists every name that the sources print, and no other", async () => {
   assert.equal((await edso(["schema"])).out.trimEnd().split("\n"), [...new Set(names)].sort());
 });
 
-test("prints each as JSON Schema that asks for its own name, and lets a newer release tell more", async () => {
+test("prints each as a JSON Schema that requires its own name and allows additional fields", async () => {
   const schemas = outputJsonSchemas();
   for (const name of schemas.keys()) {
     const { out } = await edso(["schema", name], { outputJsonSchemas: async () => schemas });

@@ -1,4 +1,4 @@
-/** The table of codes, the sources and the page of the manual say the same. */
+/** The table of codes, the sources and the reference page agree. */
 
 import { readFile } from "node:fs/promises";
 import { suite } from "uvu";
@@ -20,18 +20,18 @@ codes("every code of the sources has its row in agent/codes", () => {
   );
 });
 
-codes("every row is of a code that the sources name", () => {
+codes("every row has a code that the sources use", () => {
   assert.equal(
     Object.keys(CODES).filter((code) => !named.has(code) && !ERRNO.test(code)),
     [],
   );
 });
 
-codes("every code stands in exactly one area", () => {
+codes("every code belongs to exactly one area", () => {
   assert.equal(Object.values(CODE_AREAS).flatMap(Object.keys), Object.keys(CODES));
 });
 
-codes("what every object has is no code", () => {
+codes("a property of Object.prototype is not a code", () => {
   assert.is(codeText("constructor"), null);
 });
 
@@ -43,7 +43,7 @@ codes("docs/reference/error-codes.md is what `edso codes --markdown` prints", as
   );
 });
 
-codes("`edso codes` says of a code what a command says that fails with it", async () => {
+codes("`edso codes` gives the same explanation as a command that fails with the code", async () => {
   const { code, what, next, exit } = (await edso(["status", "--socket", "none", "--json"])).errorJson();
   const told = await edso(["codes", String(code).toLowerCase(), "--json"]);
   assert.equal(codesView.parse(told.json()).codes, [{ code, what, next, exit }]);

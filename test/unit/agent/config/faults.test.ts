@@ -1,4 +1,4 @@
-/** Every kind of fault of a configuration, with its line, column and key, and how to mend it. */
+/** Every kind of configuration fault, with its line, column, key and fix. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -62,7 +62,7 @@ const SINGLE: readonly (readonly [what: string, text: string, expected: string, 
   ],
   ["a map for a list", `${SOUND}listen: {}\n`, "10:9 listen CONFIG_TYPE", "a list of 1 to 8"],
   [
-    "a slip in a choice",
+    "a typing error in a choice",
     `${SOUND}clock: { trust: npt }\n`,
     "10:17 clock.trust CONFIG_CHOICE",
     "did you mean ntp?",
@@ -190,7 +190,7 @@ const SINGLE: readonly (readonly [what: string, text: string, expected: string, 
 ];
 
 for (const [what, text, expected, fix] of SINGLE) {
-  faults(`names ${what} with its line, column and key, and how to mend it`, () => {
+  faults(`names ${what} with its line, column, key and fix`, () => {
     const found = faultsOf(text);
     assert.equal(found.map(place), [expected]);
     assert.match(found[0]?.fix ?? "", fix);

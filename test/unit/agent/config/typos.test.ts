@@ -31,7 +31,7 @@ function assertOneFault(read: () => unknown, told: RegExp): void {
   assert.ok(faults.length === 1 && told.test(faults.join()), faults.join("\n"));
 }
 
-const test = suite("slips in files");
+const test = suite("typing errors in files");
 const PORT = "/dev/ttyUSB0";
 
 for (const [sound, written, told] of [
@@ -97,13 +97,13 @@ test("takes every digit of a long sum, and an hour without its zero", () => {
   assert.equal([creditLimit, tariff[1]?.from], ["123456789012.123456", "06:00"]);
 });
 
-test("tells the first faults of a wrong file, and counts all", () => {
+test("reports the first faults of an invalid file, and counts all", () => {
   const keys = Array.from({ length: 500 }, (_, index) => `key${index}: 1\n`).join("");
   const { faults, detail } = refusalOf(() => parse(SOUND + keys));
   assert.equal([faults.length, detail.faults], [20, 500]);
 });
 
-test("reads UTF-16, and says what a file is that it does not read", () =>
+test("reads UTF-16, and names the format of a file that it cannot read", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "edso.yaml");
     const text = SOUND.replace("/var/lib/edso", "/srv/zähler");

@@ -1,4 +1,4 @@
-/** A street founded by codes: data directories, keys and HTTP are real, mDNS is a board that all can read. */
+/** Founding a street with setup codes. Data directories, keys and HTTP are real, and mDNS is a shared fake. */
 
 import { once } from "node:events";
 import { readdir, readFile, writeFile } from "node:fs/promises";
@@ -41,7 +41,7 @@ const LINDENWEG = { microgridId: "lindenweg", mode: "islanded" } as const;
 
 const PUBLIC_KEY = publicKeyOf(new Uint8Array(32).fill(7));
 const STRANGER = { name: "haus9", publicKey: PUBLIC_KEY, microgridId: "lindenweg" };
-/** Of somebody who does not know the code. */
+/** The first message of a peer that does not know the code. */
 const STRANGERS_HELLO = {
   sessionId: new Uint8Array(16).fill(99),
   share: beginRun(shortCodeOf(new Uint8Array(5)), new Uint8Array(16), new Uint8Array(64)).share,
@@ -52,11 +52,11 @@ const HELLO = encodeHello(STRANGERS_HELLO);
 type Street = {
   readonly board: Board;
   readonly parent: string;
-  /** Starts the page of a new gateway, or of one that was off. */
+  /** Starts the web UI of a new or restarted gateway. */
   readonly add: (name: string, changed?: Parameters<typeof startPage>[2]) => Promise<WaitingGateway>;
 };
 
-/** Pages are stopped whatever happens. */
+/** Runs a test on a network, and always stops the web UIs afterwards. */
 async function onNetwork(use: (street: Street) => Promise<void>): Promise<void> {
   await withTemporaryDirectory(async (parent) => {
     const board = new Board();
@@ -86,7 +86,7 @@ async function kindOf({ running }: WaitingGateway): Promise<string> {
   return (await running.founding.own()).kind;
 }
 
-/** @returns why a gateway does not answer; null when it does */
+/** Returns why a gateway does not answer, or null when it does. */
 async function refusalOf(
   { running }: WaitingGateway,
   question: string,
@@ -103,7 +103,7 @@ async function refusalOf(
   return readRefusal(new Uint8Array(await answered.arrayBuffer()))?.refusal;
 }
 
-/** @returns files below the directory in which the secret stands, as bytes or as digits */
+/** Returns the files below the directory that contain the secret, as bytes or as digits. */
 async function filesWith(secret: Uint8Array, directory: string): Promise<readonly string[]> {
   const entries = await readdir(directory, { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
@@ -132,7 +132,7 @@ test("four gateways become a street by their codes alone", () =>
     assert.is(await founder.running.outstanding(), 0);
   }));
 
-test("the GridAdmin's key is on no gateway but sealed", () =>
+test("no gateway stores the GridAdmin's key unencrypted", () =>
   onNetwork(async ({ add, parent }) => {
     const founder = await add("haus1", SEALED_KEYS);
     await confirm(founder, await add("haus2"));
@@ -146,7 +146,7 @@ test("the GridAdmin's key is on no gateway but sealed", () =>
     assert.equal(await filesWith(ledger, parent), [planted]);
   }));
 
-test("a key that cannot be kept begins no street", () =>
+test("no street is founded when the key cannot be stored", () =>
   onNetwork(async ({ add }) => {
     const founder = await add("haus1", SEALED_KEYS);
     await confirm(founder, await add("haus2"));
@@ -163,7 +163,7 @@ test("a key that cannot be kept begins no street", () =>
     assert.is(await kindOf(founder), "waiting");
   }));
 
-test("a button that is pressed twice begins one street, and keeps its key", () =>
+test("pressing the button twice founds one street, and keeps its key", () =>
   onNetwork(async ({ add }) => {
     const founder = await add("haus1", SEALED_KEYS);
     const neighbour = await add("haus2");
@@ -176,7 +176,7 @@ test("a button that is pressed twice begins one street, and keeps its key", () =
     assert.ok((await genesisOf(founder)).equals(await genesisOf(neighbour)));
   }));
 
-test("a street does not begin by a clock that nobody has set", () =>
+test("no street is founded while the clock is not set", () =>
   onNetwork(async ({ add, board }) => {
     const neighbour = await add("haus2");
     const directory = await initGateway(neighbour.directory, "haus1");
@@ -193,7 +193,7 @@ test("a street does not begin by a clock that nobody has set", () =>
     }
   }));
 
-test("after five wrong codes a gateway looks at none for a minute", () =>
+test("after five wrong codes a gateway refuses all codes for a minute", () =>
   onNetwork(async ({ add }) => {
     const clock = systemClock({ trust: "assume" });
     let laterMs = 0;
@@ -208,7 +208,7 @@ test("after five wrong codes a gateway looks at none for a minute", () =>
     assert.is((await confirm(founder, neighbour)).name, "haus2");
   }));
 
-test("what is no code is told without asking the neighbour", () =>
+test("a malformed code is refused without asking the neighbour", () =>
   onNetwork(async ({ add }) => {
     const founder = await add("haus1");
     const neighbour = await add("haus2");
@@ -223,7 +223,7 @@ test("what is no code is told without asking the neighbour", () =>
     );
   }));
 
-test("a code that has served lets nobody in again", () =>
+test("a used code cannot be used again", () =>
   onNetwork(async ({ add }) => {
     const founder = await add("haus1");
     const neighbour = await add("haus2");
@@ -266,7 +266,7 @@ test("a founder is told of a neighbour that has gone with another one, before it
     assert.is(await kindOf(third), "confirmed");
   }));
 
-test("of two that found a street at once, neither takes the other until one forgets", () =>
+test("when two gateways found a street at once, neither accepts the other until one gives up", () =>
   onNetwork(async ({ add }) => {
     const [first, second] = [await add("haus1"), await add("haus2")];
     const [third, fourth] = [await add("haus3"), await add("haus4")];
@@ -326,7 +326,7 @@ test("two gateways of one name are told apart by address, and only one gets into
     }
   }));
 
-test("nobody but the founder brings a genesis, and none of another street", () =>
+test("only the founder can deliver a genesis, and only that of its street", () =>
   onNetwork(async ({ add }) => {
     const [founder, neighbour] = [await add("haus1"), await add("haus2")];
     const other = await add("haus3");
@@ -345,7 +345,7 @@ test("nobody but the founder brings a genesis, and none of another street", () =
     assert.is(await kindOf(neighbour), "confirmed");
   }));
 
-test("whatever is sent is answered, and changes nothing", () =>
+test("arbitrary requests are answered and change nothing", () =>
   onNetwork(async ({ add }) => {
     const gateway = await add("haus1");
     for (const question of ["hello", "code", "renew", "genesis"])
@@ -444,7 +444,7 @@ test("nothing is founded without a household, under two names or with no interva
     }
   }));
 
-test("another web server at a neighbour's address is no gateway", async () => {
+test("another web server at a neighbour's address is not taken for a gateway", async () => {
   const server = createServer((_, response) => response.writeHead(404).end()).listen(0, "127.0.0.1");
   await once(server, "listening");
   const door = { host: "127.0.0.1", port: (server.address() as { port: number }).port };

@@ -1,4 +1,4 @@
-/** Invitations into a street that was founded with a share. */
+/** Invitations into a street that was founded with member voting. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { councilInGenesis } from "../../../../agent/cli/options/councilOptions.ts";
@@ -33,7 +33,7 @@ test("leads to a proposal, and to a member once that is carried", () =>
     [2, 3],
   ));
 
-test("a share is typed as a fraction or in percent, and a time with its unit", async () => {
+test("the required majority is typed as a fraction or in percent, and a time with its unit", async () => {
   assert.equal(councilInGenesis({ share: "75%", openFor: "36h" }, 900_000), {
     constitution: { share: [75, 100], period: 144 },
   });

@@ -1,4 +1,4 @@
-/** Which addresses count as the own network. */
+/** Which addresses belong to the local network. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { isLocalAddress } from "../../../../agent/founding/localAddress.ts";
@@ -13,7 +13,7 @@ for (const address of [
   "169.254.7.7",
   "::ffff:192.168.1.20",
 ]) {
-  test(`${address} is on the own network`, () => {
+  test(`${address} is on the local network`, () => {
     assert.is(isLocalAddress(address), true);
   });
 }
@@ -32,7 +32,7 @@ for (const address of [
   "fe80::1",
   "",
 ]) {
-  test(`${JSON.stringify(address)} is not`, () => {
+  test(`${JSON.stringify(address)} is not on the local network`, () => {
     assert.is(isLocalAddress(address), false);
   });
 }

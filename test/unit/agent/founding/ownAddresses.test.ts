@@ -16,7 +16,7 @@ const interfaces = {
   docker0: at("172.17.0.1"),
 };
 
-test("those of its networks, and its name, with the port that it listens on", () => {
+test("are those of its networks and its host name, with the port that it listens on", () => {
   const listen = ["/ip4/0.0.0.0/tcp/4001"];
   assert.equal(ownAddresses({ listen, interfaces, hostname: "Haus1" }), [
     "/ip4/192.168.1.20/tcp/4001",
@@ -25,7 +25,7 @@ test("those of its networks, and its name, with the port that it listens on", ()
   ]);
 });
 
-test("what the configuration names stays as it is", () => {
+test("configured addresses stay unchanged", () => {
   const listen = ["/ip4/192.168.1.20/tcp/4002"];
   assert.equal(ownAddresses({ listen, interfaces, hostname: "haus1" }), listen);
 });
@@ -36,7 +36,7 @@ test("a host without a name of its own has none", () => {
     assert.equal(ownAddresses({ listen, interfaces: {}, hostname }), []);
 });
 
-test("never more than an enrolment has room for", () => {
+test("are never more than an enrolment can hold", () => {
   const many = Object.fromEntries(
     Array.from({ length: 20 }, (_, index) => [`eth${index}`, at(`10.0.0.${index}`)]),
   );

@@ -11,16 +11,16 @@ test("one that answers under every parity is one meter, under the parity that it
   assert.equal(told(distinctMeters(answers)), ["a 1 even", "a 2 even"]);
 });
 
-test("the first answer counts where nothing speaks for another", () => {
+test("the first answer counts when nothing favours another", () => {
   assert.equal(told(distinctMeters([answer(1, "none"), answer(1, "even")])), ["a 1 none"]);
 });
 
-test("meters of other lines, or with other serial numbers, are others", () => {
+test("meters on other lines or with other serial numbers are distinct", () => {
   const answers = [answer(1, "none", "b"), answer(1, "none", "a"), answer(1, "even", "a", "2")];
   assert.equal([...told(distinctMeters(answers))].sort(), ["a 1 even", "a 1 none", "b 1 none"]);
 });
 
-test("an inverter and the meter behind it are two, though unit and number are one", () => {
+test("an inverter and the meter behind it are distinct, although unit and serial number are the same", () => {
   const { port, device } = answer(1, "none");
   const both = ["solaredge-inverter", "solaredge-meter"].map((id) => ({
     port,

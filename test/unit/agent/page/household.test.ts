@@ -11,7 +11,7 @@ import { statusAt } from "../../../support/fakeAgentView.ts";
 process.env.TZ = "Europe/Vienna";
 const test = suite("the household's figures");
 
-test("power follows from each set of meters, and what none of them tells is unknown", () => {
+test("power follows from each set of meters, and is unknown when no meter reports it", () => {
   const cases: readonly [Record<string, number | null>, (number | null)[] | null][] = [
     [{ generation: -1_200, consumption: 400 }, [1_200, 400, 800]],
     [{ generation: -1_200, grid: 300 }, [1_200, 1_500, -300]],
@@ -60,7 +60,7 @@ test("a column adds up as printed, and coins that were paid in are not earned", 
   );
 });
 
-test("what was not used for the longest time makes room", () => {
+test("the least recently used entry is evicted", () => {
   const recent = new LruCache<string, number>(3);
   for (const key of "abc") recent.set(key, 0);
   recent.get("a");
@@ -71,7 +71,7 @@ test("what was not used for the longest time makes room", () => {
   );
 });
 
-test("only this computer and private networks are near", () => {
+test("only this computer and private networks count as local", () => {
   const near = ["127.0.0.1", "192.168.1.7", "172.31.0.1"];
   assert.equal([...near, "172.32.0.1", "203.0.113.9", ""].filter(isLanAddress), near);
 });

@@ -1,4 +1,4 @@
-/** Who may come in, for how long, and under which name the page is asked for. */
+/** Who may sign in to the web UI, for how long, and under which host names. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { ShortCode } from "../../../../agent/core/membership/shortCode.ts";
@@ -10,16 +10,16 @@ const OWN = "K7QM2X9F" as ShortCode;
 const NOW_MS = 1_800_000_000_000;
 const key = new Uint8Array(32).fill(7);
 
-const test = suite("the page's door");
+const test = suite("the web UI's login");
 
-test("a code opens in any case, with or without hyphen, with O for 0", () => {
+test("a code is accepted in any case, with or without a hyphen, and with O for 0", () => {
   const door = new Lockout(() => 0);
   for (const typed of ["K7QM2X9F", "k7qm-2x9f", " K7QM 2X9F "])
     assert.is(door.checkCode(typed, OWN).kind, "open");
   assert.is(door.checkCode("O1O1-O1O1", "01010101" as ShortCode).kind, "open");
 });
 
-test("five wrong codes close the door for a minute, to the right one, too", () => {
+test("five wrong codes lock out every code for a minute", () => {
   let nowMs = 0;
   const door = new Lockout(() => nowMs);
   for (let left = MAX_WRONG_CODES - 1; left > 0; left--)
@@ -31,7 +31,7 @@ test("five wrong codes close the door for a minute, to the right one, too", () =
   assert.is(door.checkCode(OWN, OWN).kind, "open");
 });
 
-test("the right code forgives the wrong ones before it", () => {
+test("the right code resets the count of wrong ones", () => {
   const door = new Lockout(() => 0);
   for (let round = 0; round < 3; round++) {
     for (let wrong = 1; wrong < MAX_WRONG_CODES; wrong++) assert.is(door.checkCode("x", OWN).kind, "wrong");
@@ -39,7 +39,7 @@ test("the right code forgives the wrong ones before it", () => {
   }
 });
 
-test("a session holds for a working day, with the key that signed it, and with no character changed", () => {
+test("a session is valid for a working day, only with the key that signed it, and only unchanged", () => {
   const token = newSession(key, NOW_MS);
   assert.ok(isSession(token, key, NOW_MS));
   assert.ok(isSession(token, key, NOW_MS + (SESSION_SECONDS - 1) * 1_000));
@@ -53,7 +53,7 @@ test("a session holds for a working day, with the key that signed it, and with n
   for (const none of ["", ".", "a.b.c", `${token}x`]) assert.not(isSession(none, key, NOW_MS));
 });
 
-test("it answers to addresses and to names that only its own network gives", () => {
+test("the web UI answers to IP addresses and local network names", () => {
   const own = [
     "192.168.1.7",
     "192.168.1.7:8080",
@@ -77,7 +77,7 @@ test("it answers to addresses and to names that only its own network gives", () 
   for (const host of [...foreign, ...malformed]) assert.not(isOwnHost(host, "edso"), host);
 });
 
-test("only a page of the same name and port is the own one", () => {
+test("only a page with the same host and port has the same origin", () => {
   assert.ok(isOwnOrigin("http://edso.local", "edso.local"));
   for (const origin of [
     undefined,

@@ -14,7 +14,7 @@ const STATUS = {
 } as StatusView;
 const LINE = "height 12, 3 of 4 voters online, clock synchronised, voting";
 
-/** A process whose runs end when the test says so, and everything its manager heard. */
+/** Returns a process whose runs end on request, and everything that its service manager received. */
 function manage(silenceMs: number | null) {
   const heard: ServiceNotification[] = [];
   const clock = new FakeClock();
@@ -27,9 +27,9 @@ function manage(silenceMs: number | null) {
   return { heard, clock, signs, end, accompany };
 }
 
-const test = suite("life signs");
+const test = suite("heartbeat");
 
-test("ready once, then alive three times in the time after which silence means death", async () => {
+test("reports ready once, and then sends three heartbeats per watchdog timeout", async () => {
   const { heard, clock, accompany } = manage(SILENCE_MS);
   assert.equal(heard, []);
   accompany();
@@ -38,7 +38,7 @@ test("ready once, then alive three times in the time after which silence means d
   assert.equal(heard.slice(2), [{ isAlive: true }, { isAlive: true }, { isAlive: true }]);
 });
 
-test("an agent that does not say how it is holds no sign up", async () => {
+test("an agent that does not answer a status request delays no heartbeat", async () => {
   const { heard, clock, signs, accompany } = manage(SILENCE_MS);
   signs.follow({ status: () => new Promise(() => {}) });
   accompany();
@@ -46,7 +46,7 @@ test("an agent that does not say how it is holds no sign up", async () => {
   assert.is(heard.filter(({ isAlive }) => isAlive).length, 4);
 });
 
-test("the status line is the running agent's; between two runs the signs go on without it", async () => {
+test("the status line comes from the running agent, and heartbeats continue without it between two runs", async () => {
   const { heard, clock, signs, accompany } = manage(SILENCE_MS);
   const unfollow = signs.follow({ status: async () => STATUS });
   accompany();
@@ -62,7 +62,7 @@ test("the status line is the running agent's; between two runs the signs go on w
   assert.equal(heard.at(-1), { isAlive: true });
 });
 
-test("why a gateway only observes stands in its status line", async () => {
+test("the status line says why a gateway only observes", async () => {
   const { heard, clock, signs, accompany } = manage(SILENCE_MS);
   signs.follow({ status: async () => ({ ...STATUS, observesBecause: "a guest of the street" }) });
   accompany();
@@ -70,7 +70,7 @@ test("why a gateway only observes stands in its status line", async () => {
   assert.match(heard.at(-1)?.status ?? "", /, not voting: a guest of the street$/);
 });
 
-test("stopping is told at once, and nothing wakes up afterwards", async () => {
+test("stopping is reported at once, and nothing wakes up afterwards", async () => {
   const { heard, clock, accompany } = manage(SILENCE_MS);
   const runs = accompany();
   const stopped = runs.stop();
@@ -81,7 +81,7 @@ test("stopping is told at once, and nothing wakes up afterwards", async () => {
   assert.is(clock.pendingCount(), 0);
 });
 
-test("a failure that ends the agent ends the signs, and is passed on", async () => {
+test("a failure that ends the agent stops the heartbeats, and is passed on", async () => {
   const { heard, clock, end, accompany } = manage(SILENCE_MS);
   const { done } = accompany();
   end(new Error("disk"));
@@ -90,7 +90,7 @@ test("a failure that ends the agent ends the signs, and is passed on", async () 
   assert.is(clock.pendingCount(), 0);
 });
 
-test("a manager that does not watch hears of the start and the end only", async () => {
+test("a manager without a watchdog is notified only of the start and the stop", async () => {
   const { heard, clock, accompany } = manage(null);
   const runs = accompany();
   await clock.advance(SILENCE_MS);

@@ -9,7 +9,7 @@ import { failsWith } from "../../../support/failure.ts";
 const test = suite("runs");
 const DAMAGED = new StoreError("STORE_DAMAGED", { reason: "planted" });
 
-/** Runs of which each fails to begin with what is listed, until the list is empty. */
+/** Returns runs that fail to start with the listed errors, until the list is empty. */
 function planned(failures: unknown[] = [], hasLedger = true) {
   const told: string[] = [];
   const starts: RunStart[] = [];
@@ -28,7 +28,7 @@ function planned(failures: unknown[] = [], hasLedger = true) {
   return { told, starts, logger, runs: () => superviseRuns({ begin, setAside, logger }) };
 }
 
-/** Everything that can happen without a timer has happened. */
+/** Waits until everything that needs no timer has happened. */
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
 test("one run is closed when it is stopped", async () => {
@@ -40,7 +40,7 @@ test("one run is closed when it is stopped", async () => {
   assert.equal(told, ["begin", "close"]);
 });
 
-test("a ledger that is damaged at the start is set aside, and the run begins", async () => {
+test("a ledger that is damaged at the start is moved aside, and the run begins", async () => {
   const { runs, told, logger } = planned([DAMAGED, new ServiceError("LEDGER_DAMAGED")]);
   const running = await runs();
   assert.equal(told, ["set aside", "set aside", "begin"]);
@@ -54,7 +54,7 @@ test("a ledger that is damaged at the start is set aside, and the run begins", a
   await running.stop();
 });
 
-test("one that turns out damaged later is set aside once it is closed", async () => {
+test("a ledger that turns out to be damaged later is moved aside once it is closed", async () => {
   const { runs, told, starts } = planned();
   const running = await runs();
   starts[0]?.onFault(DAMAGED);
@@ -80,7 +80,7 @@ test("a new run is told how many before it ended in a failed write", async () =>
   await running.stop();
 });
 
-test("any other failure ends it, everything closed", async () => {
+test("any other failure closes everything and ends the supervisor", async () => {
   const { runs, told, starts } = planned();
   const running = await runs();
   starts[0]?.onFault(new ServiceError("LEDGER_CONTRADICTS_OUTBOX"));
@@ -96,7 +96,7 @@ test("the fourth damaged ledger of a process ends it, and so does damage without
   await failsWith(planned([DAMAGED], false).runs, "STORE_DAMAGED");
 });
 
-test("a stop between two runs is heard", async () => {
+test("a stop between two runs takes effect", async () => {
   const { runs, told, starts } = planned();
   const running = await runs();
   starts[0]?.onRenew();

@@ -1,4 +1,4 @@
-/** One wrong line of edso.toml is named with its line and a remedy, and costs none of the others. */
+/** A wrong line of edso.toml is reported with its number and a fix, and does not affect the other lines. */
 import { readFileSync } from "node:fs";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -61,13 +61,13 @@ const ALL = {
   meters: ["generation 1 0012345 solar", "consumption 2 7 null"],
 };
 
-test("a sound file is applied whole", () => {
+test("a valid file is applied completely", () => {
   const wanted = readCardSettings(CARD);
   assert.equal(wanted.refusals, []);
   assert.equal(applied(wanted), ALL);
 });
 
-test("the file of the card asks for nothing, and names every setting there is", () => {
+test("the default file on the SD card changes nothing, and lists every setting", () => {
   const path = new URL("../../../../deploy/firstBoot/files/edso.toml", import.meta.url);
   const text = readCardText(readFileSync(path)).text;
   const wanted = readCardSettings(text);
@@ -92,7 +92,7 @@ test("the installer's page explains every setting there is", () => {
 
 const NO_WIFI = { ssid: undefined, password: undefined, country: undefined };
 
-/** What is changed in the file, the one refusal, and what is not applied because of it. */
+/** Each entry has a change to the file, the resulting refusal, and the settings that are not applied because of it. */
 const FAULTS: readonly {
   readonly name: string;
   readonly from: string;
@@ -211,7 +211,7 @@ const FAULTS: readonly {
 ];
 
 for (const { name, from, to, refusals, without } of FAULTS)
-  test(`${name} costs no other line`, () => {
+  test(`${name} affects no other line`, () => {
     assert.ok(CARD.includes(from));
     const wanted = readCardSettings(CARD.replace(from, to));
     assert.equal(
@@ -223,7 +223,7 @@ for (const { name, from, to, refusals, without } of FAULTS)
     assert.equal(applied(wanted), { ...ALL, ...without });
   });
 
-/** Files as people and their programs write them: all mean the same. */
+/** Equivalent forms of the file, as people and their editors write it. */
 const FORMS: Readonly<Record<string, (text: string) => string>> = {
   "Windows line ends": (text) => text.replaceAll("\n", "\r\n"),
   "bent quotes": (text) => text.replace(/"([^"\n]*)"/g, "“$1”"),
@@ -265,7 +265,7 @@ test("neither a password nor a private key is repeated in a refusal", () => {
   assert.match(told, "private key");
 });
 
-test("a file of noise is read in a moment", () => {
+test("a file of random bytes is parsed quickly", () => {
   const noise = "a = [\n".repeat(10_000);
   assert.is(readCardSettings(noise).refusals.length, 10_000);
 });

@@ -1,4 +1,4 @@
-/** Any PC's text is read, and a password is taken off the card without another byte changing. */
+/** Text from any PC is read, and a password is erased from the SD card without changing any other byte. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { suite } from "uvu";

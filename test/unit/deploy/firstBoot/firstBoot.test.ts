@@ -1,4 +1,4 @@
-/** edso.toml on a system in a folder: what is there after the first start, and after each later one. */
+/** Applies edso.toml to a system in a folder, and checks the result of the first start and of later ones. */
 import {
   cpSync,
   existsSync,
@@ -38,7 +38,7 @@ serial = "0012345"
 fuel = "solar"
 `;
 
-/** The program itself, on made-up keys. */
+/** Runs the real program with fake keys. */
 const runEdso: RunEdso = async (_owner, args) => {
   const { exit, out, error } = await edso(args);
   if (exit !== 0) throw Object.assign(new Error(`exit code ${exit}`), { stderr: error });
@@ -64,7 +64,7 @@ async function withSystem(use: (system: System) => Promise<void>): Promise<void>
       mkdirSync(join(root, folder), { recursive: true });
     writeFileSync(join(root, "usr/share/zoneinfo/Europe/Berlin"), "");
     writeFileSync(join(root, ADAPTER), "");
-    // The rights of whoever runs the test.
+    // Uses the user that runs the test.
     writeFileSync(
       join(root, "etc/passwd"),
       `edso:x:${process.getuid?.()}:${process.getgid?.()}::/:/bin/false\n`,
@@ -112,7 +112,7 @@ test("sets up the system and makes the household", () =>
     );
   }));
 
-test("the password stands nowhere any more, and all else of the file as it was", () =>
+test("the password is erased everywhere, and the rest of the file is unchanged", () =>
   withSystem(async ({ root, card, boot }) => {
     await boot(CARD);
     assert.is(readFileSync(card, "utf8"), CARD.replace('"correct horse"', '"****"         '));
@@ -127,11 +127,11 @@ test("a second start changes nothing, and reports the same", () =>
     assert.equal(snapshot(root), before);
   }));
 
-test("a start that ended anywhere is finished by the next one", () =>
+test("a start that was interrupted anywhere is finished by the next one", () =>
   withSystem(async ({ root, boot, read }) => {
     await boot(CARD);
     const whole = snapshot(root);
-    // As a power cut leaves them: the configuration comes last, files appear whole.
+    // This is what a power cut leaves: the configuration is written last, and files appear atomically.
     const lost = [
       "var/lib/edso/edso.toml.json",
       "var/lib/edso/edso.yaml",
@@ -219,7 +219,7 @@ test("a file that a PC renamed is found, and one of two is named", () =>
     assert.is((await boot()).file, "EDSO.TOML");
   }));
 
-test("no file, an empty one and one without end leave the gateway as it is", () =>
+test("a missing, empty or endless file leaves the gateway unchanged", () =>
   withSystem(async ({ root, boot }) => {
     const before = Object.keys(snapshot(root));
     assert.equal(await boot(), { file: null, applied: [], refusals: [] });
@@ -231,7 +231,7 @@ test("no file, an empty one and one without end leave the gateway as it is", () 
     assert.equal(Object.keys(snapshot(root)), ["boot/firmware/edso.toml", ...before].sort());
   }));
 
-test("a kind of meter that nobody knows is named with its line, and no key is made", () =>
+test("an unknown meter definition is reported with its line, and no key is made", () =>
   withSystem(async ({ root, boot }) => {
     const { refusals, applied } = await boot(CARD.replace("sdm120", "sdm121"));
     assert.equal(
@@ -252,7 +252,7 @@ test("a board gets its port, and a missing line of config.txt is named", () =>
     assert.is(loadConfig(join(root, "var/lib/edso/edso.yaml"), {}).lines[0]?.port, "/dev/ttySC0");
   }));
 
-test("a program that does not start costs the household alone", () =>
+test("a program that does not start affects only the household setup", () =>
   withSystem(async ({ root, card, read }) => {
     writeFileSync(card, CARD);
     const { refusals } = await applyCard(root, async () => Promise.reject(new Error("spawn edso ENOENT")));
@@ -263,14 +263,14 @@ test("a program that does not start costs the household alone", () =>
     assert.is(read("etc/hostname"), "dep1\n");
   }));
 
-test("the page's code is the one of the file, until another one is written there", () =>
+test("the setup code is the one in the file, until another one is written there", () =>
   withSystem(async ({ card, boot, read, root }) => {
     const text = `code = "k7qm 2x9f" # dice\n${CARD}`;
     const first = await boot(text);
     assert.equal(first.refusals, []);
     assert.is(read("var/lib/edso/claim-code"), "K7QM-2X9F\n");
     assert.match(readFileSync(card, "utf8"), /^code = "\*{4}" {5} # dice\nname/);
-    // A street that was joined draws another one.
+    // A gateway that joined a street generates a new code.
     writeFileSync(join(root, "var/lib/edso/claim-code"), "0000-1234\n");
     assert.equal(await boot(), first);
     assert.is(read("var/lib/edso/claim-code"), "0000-1234\n");
@@ -293,7 +293,7 @@ test("cards that nobody named get names of their own, which stay", () =>
     assert.is(read("etc/hostname"), names[1]);
   }));
 
-test("nothing is made where nothing lasts", () =>
+test("nothing is created on storage that is not persistent", () =>
   withSystem(async ({ root, boot }) => {
     mkdirSync(join(root, "run/edso-image"), { recursive: true });
     writeFileSync(join(root, "run/edso-image/no-data"), "no partition edso-data\n");
@@ -304,7 +304,7 @@ test("nothing is made where nothing lasts", () =>
     assert.equal(readdirSync(join(root, "var/lib/edso")), []);
   }));
 
-test("a folder that cannot be written costs that setting alone", () =>
+test("a folder that cannot be written affects only that setting", () =>
   withSystem(async ({ root, boot, read }) => {
     writeFileSync(join(root, "etc/ssh"), "a file where a folder belongs");
     const { refusals } = await boot(CARD);
@@ -315,7 +315,7 @@ test("a folder that cannot be written costs that setting alone", () =>
     assert.is(read("etc/hostname"), "dep1\n");
   }));
 
-test("an address of updates reaches their service and starts its timer; none ends it, a wrong one changes nothing", () =>
+test("an update address configures the service and starts its timer, removing it stops the timer, and a wrong one changes nothing", () =>
   withSystem(async ({ root, boot, read }) => {
     const timer = new URL("../../../../systemd/edso-update.timer", import.meta.url);
     cpSync(timer, join(root, "usr/lib/systemd/system/edso-update.timer"));

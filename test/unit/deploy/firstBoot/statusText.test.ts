@@ -1,4 +1,4 @@
-/** status.txt answers whoever has only a PC: plain characters, the most important first. */
+/** status.txt serves a user who has only a PC. It has plain characters and puts the most important facts first. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Report } from "../../../../deploy/firstBoot/firstBoot.ts";
@@ -45,7 +45,7 @@ test("has plain characters and Windows' line ends, however much is wrong", () =>
   assert.ok(text.length < 8000);
 });
 
-test("tells how an update ended", () => {
+test("reports how an update ended", () => {
   const told = { what: "version 0.2.0 is installed", why: "", next: "" };
   assert.match(statusText(WELL, { ...FACTS, update: { isWell: true, ...told } }), /Update +version 0\.2\.0/);
   const returned = {
@@ -60,7 +60,7 @@ test("tells how an update ended", () => {
   );
 });
 
-test("the page beside it shows users' text as text", () => {
+test("the HTML page beside it escapes user text", () => {
   const text = statusText({ ...WELL, applied: [{ line: 1, what: "<script>&amp;" }] }, FACTS);
   const page = statusPage(text, FACTS);
   assert.match(page, "&lt;script>&amp;amp;");

@@ -22,7 +22,7 @@ Group 1: (Blocks 16-31)
 
 const test = suite("partitions");
 
-test("follow each other, each on a border of 4 MiB, and the root has what it needs", () => {
+test("are consecutive and aligned to 4 MiB, and the root is large enough", () => {
   const { boot, root, data } = partitionsFor(500 * MEBIBYTE + 1);
   assert.is(root.start, boot.start + boot.bytes);
   assert.is(root.bytes, 504 * MEBIBYTE);
@@ -31,7 +31,7 @@ test("follow each other, each on a border of 4 MiB, and the root has what it nee
     assert.is((start % (4 * MEBIBYTE)) + (bytes % (4 * MEBIBYTE)), 0);
 });
 
-test("are in the table as the PC's BIOS has read it since 1983", () => {
+test("are written in the MBR format", () => {
   const partitions = partitionsFor(500 * MEBIBYTE);
   const sector = masterBootRecord(partitions);
   assert.is(sector.length, 512);
@@ -43,7 +43,7 @@ test("are in the table as the PC's BIOS has read it since 1983", () => {
   assert.is(imageBytes(partitions), partitions.data.start + partitions.data.bytes);
 });
 
-test("only blocks that hold nothing stay away from the map", () => {
+test("only empty blocks are left out of the block map", () => {
   const free = freeBlocks(REPORT, 100);
   assert.equal(free, [
     { first: 104, last: 104 },
@@ -57,7 +57,7 @@ test("only blocks that hold nothing stay away from the map", () => {
   assert.equal(mappedBlocks(116, free).at(-1), { first: 105, last: 111 });
 });
 
-test("the map's own checksum is that of its text with noughts", () =>
+test("the map's own checksum is computed over its text with zeros in that field", () =>
   withTemporaryDirectory(async (folder) => {
     const path = join(folder, "image");
     writeFileSync(path, Buffer.alloc(3 * 4096));

@@ -24,7 +24,7 @@ const SECRET: Readonly<Record<string, string>> = {
 
 const test = suite("secrets in the image");
 
-test("each is named, and what only looks like one is not", () =>
+test("each is reported, and lookalikes are not", () =>
   withTemporaryDirectory(async (root) => {
     put(root, HARMLESS);
     assert.equal(secretsIn(root), []);

@@ -1,4 +1,4 @@
-/** What a bundle begins with, against one that OpenSSL signed. */
+/** Checks the header of a bundle against one that OpenSSL signed. */
 import { createPublicKey, generateKeyPairSync } from "node:crypto";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -8,10 +8,13 @@ import type { UpdateError } from "../../../../deploy/update/updateError.ts";
 const KEY = createPublicKey(`-----BEGIN PUBLIC KEY-----
 MCowBQYDK2VwAyEAuXBFomCkCetemCkFNeO3LEKdTbLpFsVVE+k7c9n9Whk=
 -----END PUBLIC KEY-----`);
-/** Of "hello", by sha256sum. */
+/** The facts about the payload "hello", with its hash from sha256sum. */
 const FACTS =
   '{"package":"edso","version":"0.2.0","architecture":"arm64","size":5,"sha256":"2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824"}';
-/** Of the first two lines, by `openssl pkeyutl -sign -rawin`; the key's digits by `openssl pkey -outform der | sha256sum`. */
+/**
+ * The signature of the first two lines, from `openssl pkeyutl -sign -rawin`. The key's digits are from `openssl pkey
+ * -outform der | sha256sum`.
+ */
 const SIGNATURE =
   "dbdb1914bce7b579 QsLsRDq6HxkdL5XYodKGGKqrKgZvN/6fGZDefzw4C7ZDPv8gyKurabNVKaDEG8jGtwt40qRxEr0P2QbxsYogDg==";
 const HEAD = `edso-update 1\n${FACTS}\n${SIGNATURE}\n`;

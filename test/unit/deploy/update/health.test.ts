@@ -71,12 +71,12 @@ for (const [when, trial, kind] of CASES)
     assert.is(health.kind, kind, JSON.stringify(health));
   });
 
-test("the agent tells all that a version is judged by", () => {
+test("the agent reports everything that the health check needs", () => {
   const status: AgentStatus = statusAt(7);
   assert.equal(readStatus(JSON.stringify(status)), status);
 });
 
-test("an answer that is no status counts as none", () => {
+test("an answer that is not a status counts as no answer", () => {
   assert.equal(readStatus(JSON.stringify(NOW)), NOW);
   for (const text of ["", "null", "[]", "{}", JSON.stringify({ ...NOW, meters: 3 })])
     assert.is(readStatus(text), null, text);

@@ -39,7 +39,7 @@ test("a limit is written with its end first and its enabling last, and read back
   ]);
 });
 
-test("restoring puts back what was there before the first of several limits", async () => {
+test("restoring returns to the value from before the first of several limits", async () => {
   const { device, actuator } = inverter({ ...IDLE, 5: [800], 7: [30], 9: [1] });
   await actuator.limit({ limitPermille: 500, holdS: 60 });
   await actuator.limit({ limitPermille: 200, holdS: 60 });
@@ -54,7 +54,7 @@ test("restoring puts back what was there before the first of several limits", as
   assert.is(actuator.hold(), null);
 });
 
-test("a limit that was set for good is put back by the driver: the device would lift that one, too", async () => {
+test("the driver restores a permanent limit itself, because the device would lift that one too", async () => {
   const { device, actuator } = inverter({ ...IDLE, 5: [700], 7: [0], 9: [1] });
   assert.equal(await actuator.limit({ limitPermille: 200, holdS: 60 }), {
     limitPermille: 200,
@@ -67,7 +67,7 @@ test("a limit that was set for good is put back by the driver: the device would 
   assert.equal(await actuator.read(), { limitPermille: 700, liftAtMs: null });
 });
 
-test("after a restart what was held before is put back", async () => {
+test("after a restart the held value is restored", async () => {
   const { device, actuator } = inverter(
     { ...IDLE, 5: [200], 9: [1] },
     { before: [1000, 0, 0], endsAtMs: unixMs(60_000), liftsItself: true },
@@ -76,7 +76,7 @@ test("after a restart what was held before is put back", async () => {
   assert.equal(device.written.at(-1), [ENABLE, 0]);
 });
 
-test("what is held is kept before anything is written, and forgotten when it was put back", async () => {
+test("the hold is stored before anything is written, and dropped after the restore", async () => {
   const { device, actuator, holds } = relay(false);
   const writesWhenKept: number[] = [];
   const keep = holds.keep;
@@ -91,7 +91,7 @@ test("what is held is kept before anything is written, and forgotten when it was
   assert.equal(holds.kept, [unconfirmed, { ...unconfirmed, shownPermille: 0 }, unconfirmed, null]);
 });
 
-test("a limit that is told again until the same end leaves its hold as it is", async () => {
+test("repeating a limit with the same end leaves its hold unchanged", async () => {
   for (const { actuator, holds, clock } of [inverter(), relay(false)]) {
     await actuator.limit({ limitPermille: 405, holdS: 900 });
     const [hold, from] = [actuator.hold(), holds.kept.length];
@@ -106,7 +106,7 @@ test("a limit that is told again until the same end leaves its hold as it is", a
   }
 });
 
-test("another limit is unsure until the device shows it, and so is one that was told again in vain", async () => {
+test("a new limit is unconfirmed until the device shows it, and so is one that was repeated without success", async () => {
   const { device, actuator, holds } = inverter();
   const shown = () => holds.kept.splice(0).map((hold) => hold?.liftsItself && hold.shownPermille);
   await actuator.limit({ limitPermille: 405, holdS: 60 });
@@ -117,7 +117,7 @@ test("another limit is unsure until the device shows it, and so is one that was 
   assert.equal(shown(), [300, false]);
 });
 
-test("a limit whose hold cannot be kept is not written", async () => {
+test("a limit whose hold cannot be stored is not written", async () => {
   const { device, actuator, holds } = inverter();
   holds.keep = () => Promise.reject(new JournalError("JOURNAL_WRITE", {}));
   await failsWith(() => actuator.limit({ limitPermille: 405, holdS: 60 }), "JOURNAL_WRITE");
@@ -152,7 +152,7 @@ test("a limit whose scale factor is not implemented is not written at all", asyn
   }
 });
 
-test("a device that shows another limit than it was told has not taken it", async () => {
+test("a device that shows a different limit has not accepted the command", async () => {
   const { device, actuator } = inverter();
   device.deaf = true;
   const error = await failsWith(() => actuator.limit({ limitPermille: 405, holdS: 60 }), "DRIVER_NOT_TAKEN");
@@ -166,7 +166,7 @@ test("a device that shows a limit a moment later has taken it", async () => {
   assert.is((await actuator.limit({ limitPermille: 405, holdS: 60 })).limitPermille, 405);
 });
 
-test("without a revert time of the device the driver has to lift the limit, and does when told the time", async () => {
+test("without a revert time in the device, the driver lifts the limit when it is given the time", async () => {
   const { device, actuator, clock } = inverter({ ...IDLE, 7: [0xffff] });
   clock.nowMs = 5_000;
   const state = await actuator.limit({ limitPermille: 300, holdS: 60 });
@@ -178,7 +178,7 @@ test("without a revert time of the device the driver has to lift the limit, and 
   assert.equal(await actuator.read(), { limitPermille: 1000, liftAtMs: null });
 });
 
-test("a limit that the device lifts by itself is not lifted by the driver", async () => {
+test("the driver does not lift a limit that the device lifts automatically", async () => {
   const { device, actuator, space } = inverter();
   await actuator.limit({ limitPermille: 300, holdS: 60 });
   device.written.length = 0;
@@ -297,7 +297,7 @@ test("a relay stops the generator for anything less than all of its power", asyn
   assert.is((await actuator.limit({ limitPermille: 1000, holdS: 30 })).limitPermille, 1000);
 });
 
-test("a relay is put back as it was, by command or when its time is over", async () => {
+test("a relay is restored by command or when its time is over", async () => {
   const { device, actuator } = relay(false);
   await actuator.limit({ limitPermille: 0, holdS: 30 });
   await actuator.liftWhenDue(unixMs(29_999));
@@ -359,7 +359,7 @@ test("a restore that was interrupted is finished by the next start", async () =>
   assert.is((await restarted.restore()).limitPermille, 700);
 });
 
-test("a relay that runs the generator while it is on is told the other way round", async () => {
+test("a relay that runs the generator while it is on is driven inversely", async () => {
   const definition = defineActuator({ ...relayCoil, coil: 3, runsWhen: "on" });
   const { device, actuator } = actuatorOn(definition, writableDevice(oneDevice(0, [])));
   device.coils.set(3, true);

@@ -1,18 +1,18 @@
-/** A device in memory that takes writes, late or not at all where a test wants it so. */
+/** An in-memory device that accepts writes, and can delay or ignore them. */
 import type { RegisterAccess } from "../../../../drivers/reading/registerAccess.ts";
 import type { RegisterSpace } from "../../../support/registerSpace.ts";
 
 /** What was written, in order. */
 export type WritableDevice = RegisterAccess & {
   readonly written: (readonly [address: number, value: number | boolean])[];
-  /** Writes that the device acknowledges and does not take. */
+  /** Whether the device acknowledges writes without applying them. */
   deaf: boolean;
-  /** Reads until a write shows. */
+  /** The number of reads until a write becomes visible. */
   slowReads: number;
   coils: Map<number, boolean>;
 };
 
-/** @param space its registers @returns the device */
+/** Returns a writable device with the given registers. */
 export function writableDevice(space: RegisterSpace): WritableDevice {
   let pending: (() => void)[] = [];
   let readsSinceWrite = 0;

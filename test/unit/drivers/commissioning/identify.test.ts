@@ -53,7 +53,7 @@ test("an Eltako is not taken for an Eastron, nor an Eastron for an Eltako", asyn
   assert.not.ok(eastron.kind === "likely" && eastron.definitionIds.includes("eltako-dsz15"));
 });
 
-test("a meter of three phases is not first taken for one of one, nor the other way round", async () => {
+test("a three-phase meter is not first identified as single-phase, or the reverse", async () => {
   const three = { ...meterDefinition("eastron-sdm630"), identification: {} };
   const one = {
     ...meterDefinition("eastron-sdm120"),
@@ -89,7 +89,7 @@ test("Carlo Gavazzi's code is asked for alone; half a voltage of a block is not 
   assert.is(found.kind, "named", "this bank answers alone as it does in a block; a real one does not");
 });
 
-test("a meter that is read in pairs may give its code by itself only", async () => {
+test("a meter that is read in pairs may return its code only in a separate read", async () => {
   const sdm120 = simulated(meterDefinition("eastron-sdm120"), 1);
   const found = await identifyMeter(KNOWN_METERS, async (read) => {
     if (read.address !== 0xfc02) return sdm120(read);
@@ -98,7 +98,7 @@ test("a meter that is read in pairs may give its code by itself only", async () 
   assert.equal(found.kind === "named" && found.meters[0]?.model, "Eastron SDM120-Modbus");
 });
 
-test("a code whose meter shows no mains is only a number", async () => {
+test("a model code is ignored when the meter shows no mains voltage", async () => {
   const space = registerSpace();
   space.put(0xfc02, [112, 0], "holding");
   space.put(0, new Array<number>(80).fill(0), "input");
@@ -129,7 +129,7 @@ test("the bound on reads is kept", async () => {
   assert.is(space.asked.length, 3);
 });
 
-test("a failure of the line is told, not taken for a refusal", async () => {
+test("a failure of the line is reported, not mistaken for a refusal", async () => {
   const read: ReadRegisters = () => Promise.reject(new DriverError("DRIVER_PORT_GONE"));
   await failsWith(() => identifyMeter(KNOWN_METERS, read), "DRIVER_PORT_GONE");
 });

@@ -43,7 +43,7 @@ test("a definition is completed: name, status, serial settings, times", () => {
   assert.is(definition.timing.answerTimeoutMs, 1000);
 });
 
-test("what stands under defaults holds for every register that does not say otherwise", () => {
+test("defaults apply to every register that does not override them", () => {
   const { registers } = defineMeter({
     ...GOOD,
     defaults: { table: "holding", type: "u32", source: "manual", absent: { unsigned: ["all-ones"] } },
@@ -93,7 +93,7 @@ test("one scale factor may serve several values", () => {
   });
 });
 
-test("a code that is read alone may stand where a block has another value", () => {
+test("a code that is read alone may share its address with another value of a block", () => {
   const place = { table: "input", address: 11, type: "u16", readAlone: true, source: "manual" } as const;
   const model = { ...place, matches: [{ value: 7, name: "M7" }] };
   defineMeter({ ...GOOD, identification: { model } });
@@ -207,7 +207,7 @@ for (const [why, change, code] of REFUSED)
     await failsWith(() => defineMeter({ ...GOOD, ...change } as MeterDefinitionInput), code);
   });
 
-test("every fault is told, each at its place and with a way to mend it", () => {
+test("every fault is reported with its position and a fix", () => {
   const registers = [IMPORT, { ...EXPORT, address: 11 }, { ...POWER, toUnit: 2.5 }];
   const faults = definitionFaults(meterSchema.parse({ ...GOOD, registers }));
   assert.equal(
@@ -220,7 +220,7 @@ test("every fault is told, each at its place and with a way to mend it", () => {
   assert.ok(faults.every(({ message, fix }) => message !== "" && fix !== ""));
 });
 
-test("the JSON Schema names what has to be there and leaves the rest to its defaults", () => {
+test("the JSON Schema requires the mandatory keys and leaves the rest to their defaults", () => {
   const schema = definitionJsonSchema() as { required: string[]; additionalProperties: boolean };
   assert.equal(schema.required, ["id", "maker", "model", "wordOrder", "registers"]);
   assert.is(schema.additionalProperties, false);

@@ -40,7 +40,7 @@ test("import reversed is export, of the whole meter and of each phase", () => {
   assert.is(reversedQuantity("voltageL1"), "voltageL1");
 });
 
-test("a name outside the list is no quantity, not even one every object has", () => {
+test("a name outside the list is not a quantity, not even a property of Object.prototype", () => {
   assert.not.ok(isQuantity("energy"));
   assert.not.ok(isQuantity("toString"));
 });

@@ -22,7 +22,7 @@ test("a value takes as many registers as its type has 16-bit words", () => {
   assert.equal(counts, [1, 1, 2, 2, 2, 4, 4, 4]);
 });
 
-test("a text takes the registers it is said to", () => {
+test("a text takes its declared number of registers", () => {
   assert.is(placeCount({ table: "input", address: 0, type: "text", registers: 7, source: "test" }), 7);
 });
 

@@ -14,7 +14,7 @@ const AWAITED = awaitedAnswer(REQUEST);
 
 const test = suite("drivers/modbus/answerSearch");
 
-test("the awaited answer is read off the request", () => {
+test("the expected answer is derived from the request", () => {
   assert.equal(AWAITED, { request: REQUEST, unitId: 1, functionCode: 4, count: 2 });
 });
 
@@ -57,14 +57,14 @@ for (const [name, frame, shape] of [
     assert.equal(shapeOf(frame), shape);
   });
 
-test("an answer with a changed byte is spoiled", () => {
+test("an answer with a changed byte is corrupt", () => {
   for (let index = 0; index < ANSWER.length; index++) {
     const changed = ANSWER.map((byte, at) => (at === index ? byte ^ 0x01 : byte));
     assert.equal(search(changed), { kind: "spoiled" });
   }
 });
 
-test("as many bytes of noise as the answer has are spoiled", () => {
+test("noise as long as the answer counts as a corrupt answer", () => {
   assert.equal(search(new Uint8Array(9)), { kind: "spoiled" });
 });
 

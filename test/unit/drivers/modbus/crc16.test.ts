@@ -15,7 +15,7 @@ test("the check of 123456789 is 0x4B37, as catalogued for CRC-16/MODBUS", () => 
 });
 
 for (const hex of new Set(CAPTURED))
-  test(`captured frame ${hex} holds, and is what its body frames to`, () => {
+  test(`captured frame ${hex} has a valid CRC, which framing its body reproduces`, () => {
     const frame = Uint8Array.from(Buffer.from(hex, "hex"));
     assert.ok(hasValidCrc(frame));
     assert.equal(withCrc(frame.slice(0, -2)), frame);
@@ -29,7 +29,7 @@ test("any one changed bit breaks the check", () => {
   }
 });
 
-test("nothing but a check is no frame", () => {
+test("a CRC alone is not a frame", () => {
   assert.not.ok(hasValidCrc(Uint8Array.from([0xff, 0xff])));
   assert.not.ok(hasValidCrc(new Uint8Array()));
 });

@@ -1,4 +1,4 @@
-/** Every shape serialport and modbus-serial fail with, Errors and others, becomes a DriverError of a stable code. */
+/** Every value that serialport and modbus-serial fail with, Error or not, becomes a DriverError with a stable code. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { DriverError, type DriverErrorCode } from "../../../../drivers/driverError.ts";
@@ -62,7 +62,7 @@ test("a DriverError passes unchanged", () => {
   assert.is(translateRequestFailure(error, FACTS, NOTHING), error);
 });
 
-test("an exception tells its code and meaning", () => {
+test("an exception reports its code and meaning", () => {
   const { detail } = translateRequestFailure(EXCEPTION, FACTS, NOTHING);
   assert.is(detail.exceptionCode, 2);
   assert.is(detail.why, "address not supported");
@@ -87,7 +87,7 @@ for (const [why, hint] of [
     assert.match(String(error.detail.hint), hint);
   });
 
-test("a port that closes without a reason is gone all the same", () => {
+test("a port that closes without a reason still counts as gone", () => {
   for (const cause of [null, undefined, new Error("bad file descriptor")])
     assert.is(translatePortLoss(cause, "/dev/x").code, "DRIVER_PORT_GONE");
 });

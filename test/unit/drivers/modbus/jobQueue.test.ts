@@ -13,7 +13,7 @@ test("callers are served in the order they came", () => {
   );
 });
 
-test("whoever is patient is served after everybody else", () => {
+test("a low-priority caller is served after all others", () => {
   const queue = queued("slow", "a", "b");
   assert.equal(
     served(queue, (name) => name === "slow", 3),
@@ -21,7 +21,7 @@ test("whoever is patient is served after everybody else", () => {
   );
 });
 
-test("whoever was overtaken eight times is served, however many others keep coming", () => {
+test("a caller that was overtaken eight times is served, however many others arrive", () => {
   const queue = queued("slow");
   const order: (string | undefined)[] = [];
   for (let turn = 0; turn < 10; turn++) {
@@ -36,7 +36,7 @@ test("one more than the bound is refused", async () => {
   await failsWith(() => queue.push(job("e")), "DRIVER_QUEUE_FULL");
 });
 
-test("everybody who waits is told", () => {
+test("every waiting caller is notified", () => {
   const told: unknown[] = [];
   const queue = new JobQueue<string, void>(4);
   for (const request of ["a", "b"])

@@ -26,7 +26,7 @@ test("a read is ambiguous when an open one has its table and count, whatever its
   assert.not.ok(isAmbiguous([], NEXT));
 });
 
-test("the probe asks the same place for another count, a smaller one if there is", () => {
+test("the probe reads the same address with another count, a smaller one if possible", () => {
   assert.equal(probeBefore(NEXT, 60), { table: "input", address: 72, count: 2 });
   assert.equal(probeBefore({ ...NEXT, count: 2 }, 60), { table: "input", address: 72, count: 4 });
 });
@@ -55,7 +55,7 @@ test("a frame that answers no open read changes nothing", () => {
   assert.is(withAnswered(open, TWO), open);
 });
 
-test("repeated probes of a silent meter take no more room", () => {
+test("repeated probes of a silent meter use no more memory", () => {
   const shapes = [FOUR, ...new Array<AnswerShape>(1000).fill(TWO)];
   assert.is(sent(...shapes).length, 2);
 });

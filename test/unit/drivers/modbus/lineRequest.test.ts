@@ -97,7 +97,7 @@ test("the echo of a long write never passes for its answer, though its beginning
   assert.is(searchAnswer(request, awaitedAnswer(request)).kind, "echo");
 });
 
-test("what was written is shown by the same words at the same place, and by nothing else", () => {
+test("a write is confirmed only by the same register values at the same address", () => {
   assert.equal(readBackOf({ kind: "coil", address: 7, isOn: true }), { table: "coil", address: 7, count: 1 });
   assert.ok(matchesWrite({ kind: "coil", address: 7, isOn: false }, [0]));
   assert.not.ok(matchesWrite({ kind: "coil", address: 7, isOn: false }, [1]));

@@ -9,7 +9,7 @@ const FOUR = { table: "input", count: 4 } as const;
 const ANSWER_OF_TWO = withCrc(Uint8Array.from([1, 4, 4, 0, 0, 0, 0]));
 const EXCEPTION = withCrc(Uint8Array.from([1, 0x84, 2]));
 
-const test = suite("drivers/modbus/openReads");
+const test = suite("drivers/modbus/outstandingRequests");
 
 test("units do not answer for each other", () => {
   const open = new OutstandingRequests();
@@ -18,7 +18,7 @@ test("units do not answer for each other", () => {
   assert.not.ok(open.isAmbiguous(2, TWO, 0));
 });
 
-test("an answered read is open no more, and one without hope neither", () => {
+test("a read is closed when it is answered or can no longer be answered", () => {
   const open = new OutstandingRequests();
   open.noteSent(1, TWO, 100);
   open.noteAnswered(1, TWO);

@@ -12,7 +12,7 @@ const OPTIONS = {
 const HUAWEI = { unitId: 1, definition: meterDefinition("huawei-sun2000"), requests: [] };
 const READ = { table: "holding", address: 0, count: 2 } as const;
 
-const test = suite("drivers/pace");
+const test = suite("drivers/modbus/requestPacer");
 
 test("each connection that stays silent is given twice the requests of the last, until one is answered", () => {
   const pace = new RequestPacer(OPTIONS);

@@ -4,7 +4,7 @@ import { DriverError, type DriverErrorCode } from "../../../../drivers/driverErr
 import { writeSafely } from "../../../../drivers/modbus/safeWrite.ts";
 import { failsWith } from "../../../support/failure.ts";
 
-const test = suite("drivers/modbus/certainWrite");
+const test = suite("drivers/modbus/safeWrite");
 
 test("an acknowledged write is neither repeated nor read back", async () => {
   const { steps, acts } = device(["ok"], []);

@@ -4,14 +4,16 @@ import { awaitedAnswer } from "../../../../drivers/modbus/answerSearch.ts";
 import { withCrc } from "../../../../drivers/modbus/crc16.ts";
 import { tcpFraming } from "../../../../drivers/modbus/tcpFraming.ts";
 
-/** A read of two input registers of unit 1, as RTU; by hand as Modbus TCP from the guide's section 3.1.3. */
+/**
+ * A read of two input registers of unit 1, as RTU. The Modbus TCP form is worked out from section 3.1.3 of the guide.
+ */
 const REQUEST = bytes("01040000000271cb");
 const ANSWER = bytes("010404436633341b38");
 const AWAITED = awaitedAnswer(REQUEST);
 
 const test = suite("drivers/modbus/tcpFraming");
 
-test("requests are numbered and lose their check", () => {
+test("requests are numbered and lose their CRC", () => {
   const framing = tcpFraming();
   assert.is(hex(framing.wrap(REQUEST)), "000100000006010400000002");
   assert.is(hex(framing.wrap(REQUEST)), "000200000006010400000002");
@@ -63,7 +65,7 @@ for (const [what, header] of [
     assert.equal(asked().search(bytes(header), AWAITED), { kind: "broken" });
   });
 
-test("what comes unasked is taken message by message", () => {
+test("unsolicited data is consumed message by message", () => {
   const leading = asked().leading(bytes("00010000000701040443663334", "0009"));
   assert.equal(leading?.frame, ANSWER);
   assert.equal(leading?.rest, bytes("0009"));

@@ -9,7 +9,10 @@ import {
 
 const test = suite("drivers/modbus/timing");
 
-/** By hand: (8 + 5 + 120 + 8 + 5 + 40) characters of 10 bits, four silent intervals of 3.5 characters or 1.75 ms. */
+/**
+ * Worked out from the specification: (8 + 5 + 120 + 8 + 5 + 40) characters of 10 bits, and four silent intervals of 3.5
+ * characters or 1.75 ms.
+ */
 const TWO_READS: readonly (readonly [baudRate: number, bareMs: number, withThinkMs: number])[] = [
   [2400, 833, 933],
   [9600, 208, 308],
@@ -17,7 +20,7 @@ const TWO_READS: readonly (readonly [baudRate: number, bareMs: number, withThink
   [115_200, 23, 123],
 ];
 for (const [baudRate, bareMs, withThinkMs] of TWO_READS)
-  test(`60 + 20 registers at ${baudRate} baud take ${bareMs} ms, ${withThinkMs} ms with 50 ms of thinking each`, () => {
+  test(`60 + 20 registers at ${baudRate} baud take ${bareMs} ms, or ${withThinkMs} ms with a response delay of 50 ms each`, () => {
     const duration = (thinkMs: number): number =>
       readDurationMs(line(baudRate), 60, thinkMs) + readDurationMs(line(baudRate), 20, thinkMs);
     assert.is(Math.round(duration(0)), bareMs);

@@ -11,7 +11,7 @@ const TUNING = { restAfterFailures: 3, restFirstMs: 1_000, restMostMs: 10_000 };
 
 const test = suite("drivers/modbus/unitHealth");
 
-test("a meter rests from its third failure in a row, ever longer, up to the most", () => {
+test("a meter is paused from its third failure in a row, with a growing pause up to the maximum", () => {
   let health: UnitHealth = HEALTHY;
   const pausesMs = Array.from({ length: 8 }, () => {
     health = afterFailure(health, "DRIVER_TIMEOUT", 500, TUNING);
@@ -36,7 +36,7 @@ for (const code of ["DRIVER_TIMEOUT", "DRIVER_CRC", "DRIVER_WRONG_UNIT", "DRIVER
   });
 
 for (const code of ["DRIVER_EXCEPTION", "DRIVER_PORT_GONE", "DRIVER_PORT_LENT", "DRIVER_CLOSED"] as const)
-  test(`${code} does not`, () => {
+  test(`${code} does not count against the meter`, () => {
     assert.is(afterFailure(HEALTHY, code, 0, TUNING), HEALTHY);
   });
 

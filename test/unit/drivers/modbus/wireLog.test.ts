@@ -7,7 +7,7 @@ import { frameText, startWireLog } from "../../../../drivers/modbus/wireLog.ts";
 /** The maker's worked example: 230.2 V in two input registers of unit 1. */
 const REQUEST = "01040000000271cb";
 const ANSWER = "010404436633341b38";
-/** By hand, with the check of another implementation (pymodbus). */
+/** Worked out from the specification, with the CRC from another implementation (pymodbus). */
 const EXCEPTION = "018402c2c1";
 
 const test = suite("drivers/wireLog");
@@ -54,7 +54,7 @@ for (const [pdu, text] of [
     assert.is(frameText(withCrc(bytes(`11${pdu}`))), text);
   });
 
-test("whoever babbles is shown in pieces", () => {
+test("a continuous stream of bytes is shown in pieces", () => {
   const frames: WireFrame[] = [];
   const log = startWireLog((frame) => frames.push(frame), true);
   for (let count = 0; count < 30; count++) log.note({ direction: "received", bytes: new Uint8Array(100) });
@@ -67,7 +67,7 @@ test("whoever babbles is shown in pieces", () => {
   );
 });
 
-test("of frames with another header nothing is said", () => {
+test("frames with another header get no description", () => {
   const frames: WireFrame[] = [];
   const log = startWireLog((frame) => frames.push(frame), false);
   log.note({ direction: "sent", bytes: bytes(REQUEST) });

@@ -46,7 +46,7 @@ test("a captured marker of a value that is not available is absent, not 32.767",
   });
 });
 
-/** By hand from IEEE 754: 0x4640E6B6 is 12641974 · 2⁻¹⁰ = 12345.677734375; its step is 2⁻¹⁰ kWh. */
+/** Worked out from IEEE 754: 0x4640E6B6 is 12641974 · 2⁻¹⁰ = 12345.677734375. Its step is 2⁻¹⁰ kWh. */
 const ENERGIES: readonly (readonly [hex: string, wh: bigint, resolutionMilliWh: number, why: string])[] = [
   ["4640e6b6", 12_345_677n, 977, "12345.677734375 kWh is floored"],
   ["461c4000", 10_000_000n, 977, "10 MWh steps by 0.977 Wh"],
@@ -143,7 +143,7 @@ for (const [type, marker, words] of MARKERS)
     assert.is(decodeRegister(register, words, MSW).kind, "number");
   });
 
-/** By hand from IEEE 754: 0x4132D687E0000000 is 1234567.875; its step is 2⁻³². */
+/** Worked out from IEEE 754: 0x4132D687E0000000 is 1234567.875. Its step is 2⁻³². */
 test("a float64 is floored as exactly as a float32", () => {
   const register: MeterRegister = { ...ENERGY, type: "f64", toUnit: 1 };
   const decoded = decodeRegister(register, [0x4132, 0xd687, 0xe000, 0x0000], MSW);
@@ -154,7 +154,7 @@ test("a float64 is floored as exactly as a float32", () => {
   assert.equal(decodeRegister(register, [0x7ff0, 0, 0, 0], MSW), { kind: "absent", reason: "infinite" });
 });
 
-test("what is added is added before the floor: 0.6 + 0.6 Wh is 1 Wh", () => {
+test("terms are added before the floor, so 0.6 + 0.6 Wh is 1 Wh", () => {
   const register: MeterRegister = { ...ENERGY, type: "u16", toUnit: 0.1, plus: [0x60] };
   assert.equal(decodeRegister(register, [6, 6], MSW), {
     kind: "cumulative",
@@ -206,7 +206,7 @@ test("a text is read two characters a register, or one, up to its first zero", (
   assert.is(decodeIdentity({ ...TEXT, characters: "one-a-register" }, [0x42, 0x32, 0x33], MSW), "B23");
 });
 
-test("a text that is empty or not printable is none", () => {
+test("a text that is empty or not printable is absent", () => {
   assert.is(decodeIdentity(TEXT, [0, 0, 0], MSW), null);
   assert.is(
     decodeIdentity(TEXT, [0x1b5b, 0x324a, 0], MSW),

@@ -20,7 +20,7 @@ test("an EM24 with export has it", async () => {
   assert.is((await meterOn(space).sample()).activeEnergyExport, 1_000n);
 });
 
-test("a refusal other than of the address is a failure, not a lack", async () => {
+test("an exception other than an illegal address is a failure, not an absent register", async () => {
   const meter = deviceMeter(fakeDevice(em24(), 4), meterDefinition("carlo-gavazzi-em24"), false);
   await failsWith(() => meter.sample(), "DRIVER_EXCEPTION");
 });
@@ -55,7 +55,7 @@ test("a serial number of text is read with the rest", async () => {
   assert.equal(space.asked.slice(before), [{ table: "input", address: 0x5000, count: 7 }], "one read");
 });
 
-test("what is settled on an EM340 is one read, although its code stands alone", async () => {
+test("the settlement registers of an EM340 take one read, although its model code is read alone", async () => {
   const space = registerSpace();
   for (let address = 0; address < 0x66; address++) space.put(address, [0], "input");
   await meterOn(space, "carlo-gavazzi-em300").sample();
@@ -71,7 +71,10 @@ test("a sample is as old as its last energy register, and its duration counts wh
   assert.is(meter.sampleDurationMs, 6);
 });
 
-/** 50 Hz, 5000 kWh and 1 kWh as float32, by hand; a frequency stands beside the energies of an SDM630. */
+/**
+ * 50 Hz, 5000 kWh and 1 kWh as float32, worked out from IEEE 754. An SDM630 has a frequency register beside its
+ * energies.
+ */
 for (const [what, frequency, outcome] of [
   ["a frequency of 50 Hz", [0x4248, 0x0000], "sampled"],
   ["the same with its words swapped", [0x0000, 0x4248], "void"],

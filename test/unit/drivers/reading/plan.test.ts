@@ -26,13 +26,13 @@ test("a full read-out of an SDM630 is three reads, none above 60 registers", () 
   ]);
 });
 
-test("what is settled on an SDM630 is one read", () => {
+test("the settlement registers of an SDM630 take one read", () => {
   assert.equal(planReads(eastronSdm630, settled(eastronSdm630)), [
     { table: "input", address: 0x34, count: 24 },
   ]);
 });
 
-test("what is settled on an SDM120 lies 64 registers apart and takes two reads", () => {
+test("the settlement registers of an SDM120 are 64 registers apart and take two reads", () => {
   assert.equal(planReads(eastronSdm120, settled(eastronSdm120)), [
     { table: "input", address: 0x0c, count: 2 },
     { table: "input", address: 0x48, count: 4 },
@@ -88,7 +88,7 @@ test("any registers are all covered, within the limits, by as few reads as an ex
   fc.assert(property, { numRuns: 500 });
 });
 
-test("what is read alone is not merged, is read once, and no longer read stands for it", () => {
+test("a register that is read alone is read once, and is never merged or taken from a longer read", () => {
   const alone = { ...place("input", 11, "u16"), readAlone: true };
   const reads = planReads(OPEN, [place("input", 10, "u16"), alone, place("input", 12, "u16"), alone]);
   assert.equal(reads, [
@@ -127,7 +127,7 @@ test("a scale factor from another read than its value's is not taken", () => {
   assert.is(wordsOf(apart, register), null);
 });
 
-test("what is added may come in reads of its own", () => {
+test("the terms of a sum may come in separate reads", () => {
   const register = { ...place("holding", 0, "u32"), quantity: "activeEnergyImport", plus: [100] } as const;
   const reads = planReads(OPEN, [register]);
   assert.equal(
@@ -174,7 +174,10 @@ function isAllowed(definition: MeterDefinition, read: RegisterRead): boolean {
   return read.count <= definition.maxRegistersPerRead && (!definition.readsInPairs || isEven);
 }
 
-/** Over all ways to cut the sorted registers into runs: dynamic programming, independent of the planner's greed. */
+/**
+ * Returns the fewest reads over all ways to split the sorted registers. It uses dynamic programming, independently of
+ * the greedy planner.
+ */
 function fewestReads(definition: MeterDefinition, places: readonly RegisterPlace[]): number {
   const fewest = [0];
   for (let end = 1; end <= places.length; end++) {

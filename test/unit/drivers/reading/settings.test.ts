@@ -10,7 +10,7 @@ import { fakeDevice } from "../../../support/fakeDevice.ts";
 import { type RegisterSpace, spaceOf } from "../../../support/registerSpace.ts";
 
 const zeros = (registers: number) => "0000".repeat(registers);
-/** Floats by hand: 7000, 300, 50; 5001 and 2300. */
+/** The floats 7000, 300, 50, 5001 and 2300, worked out from IEEE 754. */
 const SDM630 = { 0: zeros(0x50), 72: "45dac00043960000" };
 const FINDER = {
   input: { 2500: `${"43660000".repeat(3)}${zeros(78)}42480000`, 2752: "45dac0004396000042480000" },
@@ -91,7 +91,7 @@ test("trap: the two words of a Sunsynk's import come in one read, so that no car
   assert.equal(space.asked[0], { table: "holding", address: 78, count: 5 });
 });
 
-test("a second word of what has not two is refused", async () => {
+test("a second word is refused for a type that does not have two", async () => {
   const registers = [
     {
       quantity: "activeEnergyImport",

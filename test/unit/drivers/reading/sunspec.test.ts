@@ -14,7 +14,7 @@ for (const base of SUNSPEC_BASES)
     assert.equal(chain?.devices[0]?.models, [{ id: 103, address: base + 2 + 68, length: 50 }]);
   });
 
-test("a device without the marker has no chain, and three reads tell", async () => {
+test("a device without the marker has no chain, which takes three reads to find out", async () => {
   const space = registerSpace();
   space.put(40_000, [0x5375, 0x6e54]);
   assert.is(await walkSunspec(space.read), null);
@@ -82,7 +82,7 @@ test("a length that leaves the address space, a zero length, and a common block 
   }
 });
 
-test("a chain without a common block is nobody's", async () => {
+test("a chain without a common block has no device", async () => {
   const space = registerSpace();
   space.put(40_000, [0x5375, 0x6e53]);
   putModels(space, 40_002, [[103, 50]]);
@@ -95,7 +95,7 @@ test(`a chain of more than ${MAX_SUNSPEC_MODELS} models is cut off`, async () =>
   assert.equal([chain?.end, chain?.devices[0]?.models.length], ["too-long", MAX_SUNSPEC_MODELS - 1]);
 });
 
-test("a maker's name with an escape sequence in it is no name", async () => {
+test("a maker's name with an escape sequence is discarded", async () => {
   const space = oneDevice(40_000, [[103, 50]], "\x1b[2Jowned");
   assert.is((await walkSunspec(space.read))?.devices[0]?.common.maker, null);
 });

@@ -140,7 +140,10 @@ test("a power that is not implemented is absent", async () => {
   assert.is((await meterOn(space, "sunspec-meter").sample()).activePower, null);
 });
 
-/** By hand: 230.0 V, -2500.5 W or 2500.5 W generated, 50.0 Hz, 1234567.875 Wh (its step is 0.125 Wh). */
+/**
+ * Worked out from IEEE 754: 230.0 V, -2500.5 W or 2500.5 W generated, 50.0 Hz, and 1234567.875 Wh (its step is 0.125
+ * Wh).
+ */
 const FLOAT_METER = {
   12: [0x4366, 0],
   26: [0x4248, 0],
@@ -163,7 +166,7 @@ const MODELS: readonly (readonly [
 ];
 for (const [definition, ids, length, body, expected] of MODELS)
   for (const id of ids)
-    test(`model ${id}, written by hand, is sampled to what it shows`, async () => {
+    test(`a synthetic model ${id} is sampled to the values that it holds`, async () => {
       const sample = await meterOn(oneDevice(40_000, [[id, length, body]]), definition).sample();
       const { activeEnergyImport, activeEnergyExport, activePower, resolutionMilliWh } = sample;
       assert.equal([activeEnergyImport, activeEnergyExport, activePower, resolutionMilliWh], expected);

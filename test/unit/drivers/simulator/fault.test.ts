@@ -7,7 +7,7 @@ const ANSWER = "010404436633341b38";
 
 const test = suite("drivers/simulator/fault");
 
-/** Written by hand; the checks of the changed frames by another implementation of the CRC (pymodbus). */
+/** Worked out from the specification. The CRCs of the changed frames come from another implementation (pymodbus). */
 const CASES: readonly (readonly [Fault, string])[] = [
   [{ kind: "none" }, ANSWER],
   [{ kind: "silent" }, ""],

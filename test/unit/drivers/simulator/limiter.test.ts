@@ -4,7 +4,7 @@ import { unixMs } from "../../../../agent/core/units.ts";
 import { constantCurve } from "../../../../drivers/simulator/curve.ts";
 import { CHAIN, simulatedLimiter } from "../../../../drivers/simulator/limiter.ts";
 
-/** Model 123 behind model 1 of 66 registers; by hand from the models. */
+/** Model 123 follows model 1 of 66 registers. The offsets are worked out from the models. */
 const CONTROLS = CHAIN + 70;
 const [LIMIT, REVERT, ENABLE] = [CONTROLS + 5, CONTROLS + 7, CONTROLS + 9];
 /** A virtual minute is a second. */
@@ -12,7 +12,7 @@ const TIME = { startedAtMs: unixMs(0), startMinute: 540, timeLapse: 60 };
 
 const test = suite("drivers/simulator/limiter");
 
-test("limits from the first whole minute after it was told, in either direction, until it is lifted", () => {
+test("limits in either direction from the first whole minute after the command, until it is lifted", () => {
   const { load, roof, write } = limited(true);
   write(1_500, [LIMIT, 100], [ENABLE, 1]);
   assert.equal([540, 541, 542, 543].map(load), [3000, 3000, 1000, 1000]);
@@ -21,7 +21,7 @@ test("limits from the first whole minute after it was told, in either direction,
   assert.equal([544, 545, 600].map(load), [1000, 3000, 3000]);
 });
 
-test("lifts a limit by itself after its time, unless it is told again", () => {
+test("lifts a limit automatically after its time, unless the command is repeated", () => {
   const { load, write } = limited(true);
   write(0, [REVERT, 4], [LIMIT, 50], [ENABLE, 1]);
   assert.equal([540, 543, 544].map(load), [500, 500, 3000]);

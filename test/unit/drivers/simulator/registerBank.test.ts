@@ -15,7 +15,7 @@ const STATE: CounterState = {
 };
 const test = suite("drivers/simulator/registerBank");
 
-test("registers stand where the meter has them", () => {
+test("registers are at the meter's addresses", () => {
   const answer = ask({ table: "input", address: 0x48, count: 4 });
   assert.equal(answer, { kind: "registers", words: [0x459c, 0x4000, 0x3f80, 0x0000] });
 });
@@ -30,7 +30,7 @@ test("half of a register at the edge of a read is its own half", () => {
   assert.equal(answer, { kind: "registers", words: [0x4000, 0x3f80] });
 });
 
-test("the serial number stands in the holding registers", () => {
+test("the serial number is in the holding registers", () => {
   const read: RegisterRead = { table: "holding", address: 0xfc00, count: 2 };
   assert.equal(answerRead(SDM630, 20_239_784, STATE, read), { kind: "registers", words: [0x0134, 0xd5a8] });
 });

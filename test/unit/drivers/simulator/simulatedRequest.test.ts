@@ -7,7 +7,7 @@ const REQUEST = bytes("01040000000271cb");
 const ANSWER = bytes("010404436633341b38");
 const PARSED = { unitId: 1, functionCode: 4, read: { table: "input", address: 0, count: 2 } } as const;
 
-const test = suite("drivers/simulator/readRequest");
+const test = suite("drivers/simulator/simulatedRequest");
 
 test("a whole request is taken", () => {
   assert.equal(takeRequests(REQUEST), { requests: [PARSED], rest: new Uint8Array() });
@@ -25,7 +25,7 @@ test("noise before a request is skipped and nothing grows without bound", () => 
   assert.ok(takeRequests(new Uint8Array(10_000)).rest.length < 8);
 });
 
-test("a request with a failed check is no request", () => {
+test("a request with a wrong CRC is ignored", () => {
   assert.equal(takeRequests(bytes("01040000000271cc")).requests, []);
 });
 

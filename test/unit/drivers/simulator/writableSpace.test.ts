@@ -29,7 +29,7 @@ test("what is written is read, and kept in order", () => {
   assert.equal(space.writes, writes);
 });
 
-test("a place that is not there is refused, half of one changes nothing, and what is elsewhere is not this space's", () => {
+test("a missing address is refused, a partial write changes nothing, and addresses outside this space are not handled", () => {
   const space = new WritableSpace({ registers: new Map([[10, 1]]) });
   assert.equal(space.write({ kind: "registers", address: 10, words: [7, 8] }, NOW), REFUSED);
   assert.equal(space.read({ table: "holding", address: 10, count: 1 }, NOW), {

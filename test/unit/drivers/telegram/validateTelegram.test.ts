@@ -50,7 +50,7 @@ test("an encrypted telegram says whether the key is missing or wrong", () => {
   assert.equal(faults, ["no-key", "wrong-key"]);
 });
 
-test("without a checksum only the telegram before vouches for one", () => {
+test("a telegram without a checksum is trusted only when the previous one supports it", () => {
   const vouched = (from: string, to: string) =>
     isTrustedTelegram(
       { ...(hearText(EASYMETER.replace(from, to)) as ReceivedTelegram), atMs: unixMs(2_000) },
@@ -63,7 +63,7 @@ test("without a checksum only the telegram before vouches for one", () => {
   assert.not.ok(isTrustedTelegram(hearText(EASYMETER) as ReceivedTelegram, null));
 });
 
-test("last month's counter is left out; one without its unit, or told twice, is not believed", () => {
+test("last month's counter is left out, and one that lacks its unit or appears twice is not trusted", () => {
   const telegram = (lines: string) => hearText(`/ABC5\r\n${lines}\r\n!\r\n`);
   assert.equal(shownBy(telegram("1.8.0*12(1.0*kWh)\r\n1.8.0(2.5*kWh)")), [2500, null, null, null]);
   for (const lines of [

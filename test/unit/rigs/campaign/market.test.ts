@@ -12,7 +12,7 @@ import { propertySeed } from "../../../support/propertySeed.ts";
 
 const seed = propertySeed("campaign market");
 const CASES = 200;
-/** One that finds every planted bug: whether another does within as many cases is a matter of luck. */
+/** This seed finds every planted bug. Another seed may need more cases. */
 const PLANTED_SEED = 2;
 const CASES_UNTIL_FOUND = 3_000;
 
@@ -164,10 +164,14 @@ counting("runs what the file does not have yet, the properties in turns", () => 
     left.map(({ property, place }) => `${property} ${place}`),
     ["cut 0", "coins 1", "coins 2", "cut 2"],
   );
-  assert.is(chunksLeft({ ...WANTED, seed: 6 }, [result("coins", 0)]).length, 6, "another seed begins anew");
+  assert.is(
+    chunksLeft({ ...WANTED, seed: 6 }, [result("coins", 0)]).length,
+    6,
+    "another seed starts from the beginning",
+  );
 });
 
-counting("reports the cases of each property, and each fault with what repeats it", () => {
+counting("reports the cases of each property, and each fault with how to reproduce it", () => {
   const report = reportLines([result("coins", 0), result("cut", 0, true)]).join("\n");
   assert.match(report, /coins +10000 cases, seed 5/);
   assert.match(report, "FAULT cut: coins-not-conserved (--seed 5, chunk 0");

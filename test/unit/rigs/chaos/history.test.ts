@@ -24,7 +24,7 @@ const GATEWAYS = 4;
 
 const history = suite("a street that has run before its processes start");
 
-/** Writes a short one and hands it out. */
+/** Writes a short history and passes it to `use`. */
 async function written(use: (street: Street, done: History) => Promise<void>): Promise<void> {
   await withTemporaryDirectory(async (directory) => {
     const wanted = {
@@ -42,7 +42,10 @@ async function written(use: (street: Street, done: History) => Promise<void>): P
   });
 }
 
-/** What the next start of a gateway makes of its directory: its height, what is left to check, why it must not vote. */
+/**
+ * Returns what a gateway's next start finds in its directory: its height, what is left to check, and why it must not
+ * vote.
+ */
 async function nextStart(directory: string) {
   const context = await streetAt(directory);
   const store = await openStore(join(directory, "ledger"));
@@ -61,7 +64,7 @@ async function nextStart(directory: string) {
   return { height: state.height, unaudited, abstention, votedAt };
 }
 
-history("is what its gateways go on from, each where it stopped, and with their right to vote", async () => {
+history("lets each gateway continue where it stopped, with its right to vote", async () => {
   await written(async ({ places }, { heights, nextInterval }) => {
     const away = places.at(-1)?.household.name ?? "";
     assert.is(heights.get(away), BLOCKS_BEFORE_AWAY);
@@ -76,7 +79,7 @@ history("is what its gateways go on from, each where it stopped, and with their 
   });
 });
 
-history("has one chain with every reading once, all measured but of whoever was away", async () => {
+history("has one chain with every reading once, all measured except those of offline members", async () => {
   await written(async ({ places }) => {
     const evidence = await Promise.all(
       places.map(({ household, directory }) => readEvidence(household.name, directory)),
@@ -92,7 +95,7 @@ history("has one chain with every reading once, all measured but of whoever was 
   });
 });
 
-history("lets nobody vote whose journal is gone", async () => {
+history("does not let a gateway without a journal vote", async () => {
   await written(async ({ places: [first] }) => {
     await rm(join(first!.directory, "votes.journal"));
     assert.is((await nextStart(first!.directory)).abstention?.code, "AMNESIA");

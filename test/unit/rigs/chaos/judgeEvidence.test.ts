@@ -37,7 +37,7 @@ judge("names a block that does not follow from the one below, or skips an interv
   assert.equal(chainFaults([skipping]), ["a: block 3 skips intervals"]);
 });
 
-judge("names a commit that was told and is not in the ledger of who told it", () => {
+judge("names a reported commit that is missing from the reporter's ledger", () => {
   const street = [gateway("a", 2), gateway("b", 1)];
   const told = (name: string, at: number, blockHash: Hash) => ({
     gateway: name,

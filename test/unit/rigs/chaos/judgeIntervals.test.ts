@@ -26,7 +26,7 @@ intervals("are those committed within three intervals of their end, of those tha
   });
 });
 
-intervals("that no block settled are judged and not in time", () => {
+intervals("that no block settled are counted as late", () => {
   assert.equal(intervalFigures({ ...FACTS, chain: [], heardAtMs: new Map() }), {
     judged: 10,
     inTime: 0,

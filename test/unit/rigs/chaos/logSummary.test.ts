@@ -1,4 +1,4 @@
-/** Which ledgers that were set aside count against a chaos run, by the lines that the product writes. */
+/** Which damaged ledgers count against a chaos run, according to the product's log lines. */
 import { appendFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { suite } from "uvu";

@@ -24,7 +24,7 @@ outages("leave no more down than allowed, and kill nobody who is down", () => {
   }
 });
 
-outages("start whoever is down when all are killed together with all", () => {
+outages("restart a gateway that is already down together with the others when all are killed", () => {
   for (const seed of SEEDS) {
     const planned = planOutages({ ...PLAN, seed });
     for (const all of planned.filter(isOfAll)) {

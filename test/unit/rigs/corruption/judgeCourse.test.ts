@@ -1,4 +1,4 @@
-/** Each kind of silent divergence is shown to the judge of the corruption rig, and each outcome that is none. */
+/** The checker of the corruption rig detects each kind of silent divergence, and accepts each harmless outcome. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { JournalError } from "../../../../agent/adapters/journal/journalError.ts";
@@ -14,7 +14,7 @@ import { parse, SOUND } from "../../../support/configText.ts";
 import { statusAt } from "../../../support/fakeAgentView.ts";
 import { storedBlock } from "../../../support/storedBlocks.ts";
 
-const judge = suite("judge of a corruption");
+const judge = suite("checker of the corruption rig");
 
 const HEIGHT = 4;
 const context = testContext(2);
@@ -109,7 +109,7 @@ judge("a gateway that does not vote and says why abstains", () => {
   assert.is(outcome({ status: statusWith({ observesCode: "AMNESIA" }), nextSequence: 1 }), "abstains");
 });
 
-judge("readings that are lost are told by the event that says so, and by no other", () => {
+judge("lost readings are reported by their own event, and by no other", () => {
   const lost = { pending: new Set<number>() };
   const said = (event: string) => [{ level: "warn", event, fields: {} }] as const;
   assert.is(outcome({ ...lost, events: said("outbox.forgot-readings") }), "told");

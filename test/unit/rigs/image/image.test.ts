@@ -35,7 +35,7 @@ image("files are found beside boot.json, and a missing one is named", () => {
   assert.throws(() => bootFilesOf("/built", JSON.stringify({ ...told, initrd: undefined })), /no initrd/);
 });
 
-image("a partition's place is told in bytes", () => {
+image("a partition's offset is given in bytes", () => {
   const told = '{"partitiontable":{"partitions":[{"start":8192,"size":2048,"type":"c"}]}}';
   assert.equal(partitionsOf(told), [{ startBytes: 4_194_304, sizeBytes: 1_048_576 }]);
 });
@@ -95,7 +95,7 @@ image("a test that throws counts as failed, and its reason is printed", async ()
   assert.match(printed.join("\n"), /FAIL {2}boot: it settles\n\s+no block/);
 });
 
-image("figures stand below each other", () => {
+image("figures are aligned in a column", () => {
   const figures = [
     { scenario: "boot", name: "READY, s", value: "41.5" },
     { scenario: "boot", name: "login, s", value: "9.0" },

@@ -1,4 +1,4 @@
-/** What the onlooker notes, and what it calls a contradiction. */
+/** What the observer records, and what it counts as a contradiction. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { hashOf } from "../../../../agent/core/hash.ts";
@@ -11,7 +11,7 @@ const block = (height: number, content: number): ToldBlock => {
 };
 const now = () => process.hrtime.bigint();
 
-acknowledged("a cut is judged by what was told before it", () => {
+acknowledged("a power cut is checked against what was acknowledged before it", () => {
   const told = new Acknowledged();
   told.note(block(1, 1));
   const atNs = now();
@@ -19,7 +19,7 @@ acknowledged("a cut is judged by what was told before it", () => {
   assert.equal(told.before(atNs), [block(1, 1)]);
 });
 
-acknowledged("the same again is nothing new; another block at that height contradicts", () => {
+acknowledged("a repeated block is ignored, and another block at that height is a contradiction", () => {
   const told = new Acknowledged();
   told.note(block(1, 1));
   told.note(block(1, 1));
@@ -28,7 +28,7 @@ acknowledged("the same again is nothing new; another block at that height contra
   assert.is(told.contradictions.length, 1);
 });
 
-acknowledged("what was told after the cut that the street goes on from may be told differently", () => {
+acknowledged("what was acknowledged after the power cut from which the street continues may change", () => {
   const told = new Acknowledged();
   told.note(block(1, 1));
   const atNs = now();

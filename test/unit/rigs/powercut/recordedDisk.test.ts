@@ -53,7 +53,7 @@ recorded("a cut may keep or lose all that was not flushed", () => {
   assert.ok(lost.equals(Buffer.concat([filled(PAGE_BYTES, 1), Buffer.alloc(PAGE_BYTES)])));
 });
 
-recorded("a torn sector is never torn in itself, and tears are met", () => {
+recorded("a write is torn only between sectors, and tears do occur", () => {
   let torn = 0;
   for (let seed = 0; seed < 50; seed += 1) {
     const page = on(cut(written(), "torn", seed).pages).read(PAGE_BYTES, PAGE_BYTES);

@@ -1,9 +1,9 @@
-/** The onlookers' book of absences counts by itself, and says where a state counts otherwise. */
+/** The simulator counts absences independently, and reports a state that counts differently. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { AbsenceBook } from "../../../rigs/sim/absenceBook.ts";
 
-const test = suite("book of absences");
+const test = suite("model of absences");
 
 const voters = ["a", "b", "c"].map((id) => ({ id }));
 
@@ -14,13 +14,13 @@ function missedBy(voter: string, certificates: number): AbsenceBook {
   return book;
 }
 
-test("has a voter away after 96 certificates on end, and not after 95", () => {
+test("counts a voter as absent after 96 consecutive certificates, and not after 95", () => {
   assert.is(missedBy("b", 95).isAway("b"), false);
   assert.is(missedBy("b", 96).isAway("b"), true);
   assert.is(missedBy("b", 96).isAway("a"), false);
 });
 
-test("begins anew after a certificate with it, a transaction of it, and where an epoch begins", () => {
+test("resets the count after the voter signs a certificate or a transaction, and at a new epoch", () => {
   const everybody = new Set(voters.map(({ id }) => id));
   for (const end of [
     (book: AbsenceBook) => book.sawCertificate(voters, everybody),
@@ -33,7 +33,7 @@ test("begins anew after a certificate with it, a transaction of it, and where an
   }
 });
 
-test("names a state that counts otherwise, which need not count beyond 96", () => {
+test("reports a state with a different count, which need not count beyond 96", () => {
   assert.equal(missedBy("b", 120).differences(new Map([["b", 96]])), []);
   assert.is(missedBy("b", 3).differences(new Map([["b", 4]])).length, 1);
   assert.is(missedBy("b", 3).differences(new Map()).length, 1);

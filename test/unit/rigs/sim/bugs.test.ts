@@ -1,4 +1,7 @@
-/** Every planted bug still fits the sources: its text stands there exactly once. Whether it is caught is `npm run rig -- sim --bugs`. */
+/**
+ * Every planted bug still applies, because its search text occurs exactly once in the sources. `npm run rig -- sim
+ * --bugs` checks that each is caught.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

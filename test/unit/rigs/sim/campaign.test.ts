@@ -21,7 +21,7 @@ const line = (from: number, to: number, sources = "now") => ({
 });
 const ranges = (chunks: readonly Chunk[]) => chunks.map(({ from, to }) => [from, to]);
 
-campaign("parts its seeds into chunks", () => {
+campaign("splits its seeds into chunks", () => {
   assert.equal(ranges(chunksLeft(WANTED, [], "now")), [
     [0, CHUNK_SEEDS - 1],
     [CHUNK_SEEDS, 2 * CHUNK_SEEDS - 1],
@@ -43,7 +43,7 @@ campaign("runs what is left of the same kind on the same sources", () => {
   ]);
 });
 
-campaign("adds up what its file holds, and passes over a torn last line", () =>
+campaign("adds up what its file holds, and skips a torn last line", () =>
   withTemporaryDirectory(async (directory) => {
     const file = join(directory, "deep", "campaign.jsonl");
     for (const from of [0, 2])

@@ -1,4 +1,7 @@
-/** Orders of both kinds are given, acknowledged and judged in simulated streets, and the onlookers' book sees a wrong word. */
+/**
+ * Simulated streets issue, acknowledge and check orders of both kinds, and the simulator's model detects a wrong
+ * result.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { SettledInterval } from "../../../../agent/core/ledger/settlement/settledInterval.ts";
@@ -8,11 +11,11 @@ import { ComplianceBook } from "../../../rigs/sim/complianceBook.ts";
 import { playSeed } from "../../../rigs/sim/runSeed.ts";
 import { ChainBuilder, memberNamed, signTransaction, testContext } from "../../../support/chainBuilder.ts";
 
-const test = suite("book of curtailment orders");
+const test = suite("model of curtailment orders");
 
 const SEEDS = 25;
 
-test("is not empty: orders of both kinds are judged, and some were acknowledged", () => {
+test("is not empty: orders of both kinds are checked, and some were acknowledged", () => {
   const sum = { judged: 0, ofGeneration: 0, acknowledged: 0 };
   for (let seed = 0; seed < SEEDS; seed += 1) {
     const { world, result } = playSeed(specOf({ mode: "censor", members: 4, byzantine: null }, seed));

@@ -1,4 +1,4 @@
-/** Hunting all planted bugs takes too long for a commit; that each can still be planted does not. */
+/** Checks that each bug can still be planted. Catching all of them takes too long to run for every commit. */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { suite } from "uvu";

@@ -1,4 +1,4 @@
-/** What campaigns came to is written down once, and the document says what is written down. */
+/** The results of campaigns are recorded in one file, and the manual matches that file. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -31,7 +31,7 @@ const RECORD: Recorded = {
   coreSeconds: 60,
 };
 
-recorded("stand in the document as they stand in the file", () => {
+recorded("appear in the manual as they are in the file", () => {
   const row = recordedRow(readRecords());
   assert.ok(readFileSync(DOCUMENT, "utf8").split("\n").includes(row), `BENCHMARKS.md must contain\n${row}`);
 });

@@ -1,4 +1,4 @@
-/** Rosters change in simulated streets, and the onlookers' book of them sees a wrong word. */
+/** Rosters change in simulated streets, and the simulator's model of the roster detects a wrong result. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { SettledTransaction } from "../../../../agent/core/ledger/settlement/settledTransaction.ts";
@@ -10,7 +10,7 @@ import { playSeed } from "../../../rigs/sim/runSeed.ts";
 import { scenarioOf } from "../../../rigs/sim/scenario.ts";
 import { memberNamed, signTransaction, testContext, testEnrolment } from "../../../support/chainBuilder.ts";
 
-const test = suite("book of the roster");
+const test = suite("model of the roster");
 
 const SEEDS = 40;
 const context = testContext(4);
@@ -46,7 +46,7 @@ test("is not empty: on some seeds changes take effect, and others have none", ()
   assert.ok(sum.changes > 0 && sum.withoutEffect > 0 && sum.rekeyed > 0, JSON.stringify(sum));
 });
 
-test("has a change from two heights after its block on, with its quorum and its liars", () => {
+test("applies a change from two heights after its block, with its quorum and its number of Byzantine voters", () => {
   const book = bookOf();
   assert.equal(book.enter(7, [settled(revoke("dep1"), null)]), []);
   const [before, after] = [book.at(8), book.at(9)];
@@ -71,7 +71,7 @@ test("takes one change at a time, and says so when a block takes another", () =>
   }
 });
 
-test("knows whose word counts, which keys come back, and who has a vote to be given", () => {
+test("knows who may sign a change, which keys may return, and who can be given a vote", () => {
   const { enrolment } = { enrolment: testEnrolment("dep5") };
   const forged: RosterChange = {
     kind: "admit",

@@ -1,4 +1,7 @@
-/** Each rule of editions, releases and successors is broken once, and a simulated street shows it. */
+/**
+ * Breaks each rule about protocol versions, releases and successors once, and checks that a simulated street detects
+ * it.
+ */
 // time limit: 600 s
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -12,12 +15,12 @@ import { RULES_BUGS } from "../../../rigs/sim/bugs/rulesBugs.ts";
 import { SITE_BUGS } from "../../../rigs/site/siteBugs.ts";
 import { withPlantedBug } from "../../../support/plantedBug.ts";
 
-const caught = suite("simulated changes of rules");
+const caught = suite("simulated changes of protocol version");
 
 /** The first seed shows it; the others are for when a change elsewhere has moved the draws. */
 const SEEDS = 100;
 
-caught("have a planted bug for each rule of a later edition", () => {
+caught("have a planted bug for each rule of a later protocol version", () => {
   const broken = [
     ...[...RULES_BUGS, ...GRID_BUGS].flatMap(({ patches }) => patches),
     ...SITE_BUGS,

@@ -41,7 +41,7 @@ for (const [name, isSo] of Object.entries(RARE))
     assert.ok(count > 0 && count < SEEDS / 4, `${count} of ${SEEDS}`);
   });
 
-scenarios("of modes with a sound network have none of the rare faults but lies", () => {
+scenarios("of modes with a reliable network have no rare faults except Byzantine behaviour", () => {
   for (const mode of ["liar", "straggler", "censor"] as const)
     for (let seed = 0; seed < SEEDS; seed += 1) {
       const { clockSteps, crashes, skewShare } = scenarioOf({ mode, seed, members: 4, byzantine: null });

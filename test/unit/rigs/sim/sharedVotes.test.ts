@@ -1,4 +1,4 @@
-/** Lists of votes that grow are the lists that the core makes anew. */
+/** The simulator's append-only vote lists equal the lists that the core rebuilds each time. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import * as original from "../../../../agent/core/consensus/voteKeeper.ts";

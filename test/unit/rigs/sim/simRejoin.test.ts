@@ -18,7 +18,7 @@ test("is asked for on about half of the seeds", () => {
   assert.ok(count > SEEDS / 4 && count < (3 * SEEDS) / 4, String(count));
 });
 
-test("happens, and whoever has returned votes above the block that gave its vote back", () => {
+test("happens, and a gateway that has rejoined votes only above the block that restored its vote", () => {
   const isLost = (spec: (typeof specs)[number]) => {
     const { hasReturns, crashes } = scenarioOf(spec);
     return hasReturns && crashes.some(({ disk }) => disk !== "cache-only");

@@ -7,7 +7,7 @@ const twins = suite("Twins");
 
 const ROUNDS = 1;
 
-twins("n = 4 + 1 ends in one block, and every equivocation leaves evidence with every sound voter", () => {
+twins("n = 4 + 1 ends in one block, and every equivocation leaves evidence with every honest voter", () => {
   const ground = new TwinsGround();
   const results = [...allScenarios(ROUNDS)].map((scenario) => ({ scenario, ...playTwins(ground, scenario) }));
   assert.equal(

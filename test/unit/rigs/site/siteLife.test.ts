@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** Simulated sites keep their books, and the books show what is planted. */
+/** The accounts of simulated sites stay correct, and the checks detect planted bugs. */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -9,7 +9,7 @@ import { withPlantedBug } from "../../../support/plantedBug.ts";
 
 const test = suite("a simulated site");
 
-test("keeps its books through a lost gateway", async () => {
+test("keeps its accounts correct through the loss of a gateway", async () => {
   const { faults, events } = await runSite(2);
   assert.equal([faults, events.includes("lost gateways")], [[], true]);
 });

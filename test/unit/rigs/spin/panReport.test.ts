@@ -31,7 +31,7 @@ reports("large counts come with an exponent", () => {
   assert.equal(outcome, { kind: "exhausted", states: 125_000_000, depth: 142 });
 });
 
-reports("a violated assertion is told with what it claims and the depth it was found at", () => {
+reports("a violated assertion is reported with its claim and its depth", () => {
   const claim = "!((((sent[0]&(1<<2))!=0)+1)>=3)";
   assert.equal(readPanReport(VIOLATED), { kind: "violated", states: 5_484, depth: 11, claim });
 });

@@ -60,7 +60,7 @@ test("calls back in order of time", async () => {
   assert.equal(order, [1, 10, 20]);
 });
 
-test("what is cancelled does not call back; cancelling late or twice is harmless", async () => {
+test("a cancelled timer does not fire, and cancelling late or twice is harmless", async () => {
   let calls = 0;
   const cancel = clock.after(1, () => {
     calls += 1;
@@ -94,7 +94,7 @@ test("a delay longer than a timer can hold waits instead of firing at once", asy
   assert.equal([calls, warnings], [0, []]);
 });
 
-test("a delay that is none is refused", () => {
+test("an invalid delay is refused", () => {
   for (const delayMs of [-1, Number.NaN])
     assert.throws(() => clock.after(delayMs, () => {}), /at least 0 ms/);
 });

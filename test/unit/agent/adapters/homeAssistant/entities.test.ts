@@ -11,22 +11,25 @@ const statesOf = (status = statusAt(3), maxAgeSeconds = 30) =>
     entitiesOf({ ...status, meters }, intervalAtHeight(3), maxAgeSeconds).map(({ id, state }) => [id, state]),
   );
 
-entities("generation is positive, unknown is no zero, and a serial number is no wildcard", () => {
-  assert.equal(statesOf(), {
-    "generation_a-2f-23_export": null,
-    "generation_a-2f-23_power": 1200,
-    consumption_7_import: null,
-    consumption_7_power: null,
-    sold: 30,
-    bought: 0,
-    price: null,
-    voters: 2,
-    height: 3,
-    problem: "ON",
-  });
-});
+entities(
+  "generation is positive, an unknown value is not zero, and a serial number cannot act as a wildcard",
+  () => {
+    assert.equal(statesOf(), {
+      "generation_a-2f-23_export": null,
+      "generation_a-2f-23_power": 1200,
+      consumption_7_import: null,
+      consumption_7_power: null,
+      sold: 30,
+      bought: 0,
+      price: null,
+      voters: 2,
+      height: 3,
+      problem: "ON",
+    });
+  },
+);
 
-entities("an old sample and the trades of a street that stands have no state", () => {
+entities("an old sample and the trades of a stalled street have no state", () => {
   const states = statesOf(
     { ...statusAt(3), settlement: { state: "no-quorum", since: "", unsettledIntervals: 5 } },
     1,

@@ -23,21 +23,22 @@ const damageOf = (file: Buffer) => decodeJournal(file, "test").damage;
 
 const test = suite("journalFormat");
 
-test("a record has the bytes that its description says", () => {
-  // CRC-32 of length, number and payload, computed apart: zlib.crc32 of Python 3 over the same 18 bytes.
+test("a record has the documented bytes", () => {
+  // The CRC-32 of length, number and payload was computed independently, with zlib.crc32 of Python 3 over the same 18
+  // bytes.
   const expected = "ed50a1c3" + "00000006" + "000000000000002a" + "eb6546b1" + "72656164696e" + "c3a150ed";
   const actual = encodeRecord({ number: 42, payload: text("readin") }).toString("hex");
   assert.is(actual, expected);
 });
 
-test("a header has the bytes that its description says", () => {
+test("a header has the documented bytes", () => {
   const header = encodeHeader("outbox", 4_096, 7);
   assert.is(header.length, HEADER_BYTES);
   assert.is(header.subarray(0, 24).toString("latin1"), `EDSOJRN1outbox${"\0".repeat(10)}`);
   assert.is(header.subarray(24, 40).toString("hex"), "00000000000010000000000000000007");
 });
 
-test("what was written is read, and the next record goes behind it", () => {
+test("written records are read back, and the next record is appended after them", () => {
   const { file, offsets } = journalBytes("test", CAPACITY_BYTES, payloads, 9);
   const content = decodeJournal(file, "test");
   assert.equal(
@@ -48,7 +49,7 @@ test("what was written is read, and the next record goes behind it", () => {
   assert.equal([content.endOffset, content.nextNumber, content.tornBytes], [offsets.at(-1), 13, 0]);
 });
 
-test("an empty journal is sound", () => {
+test("an empty journal is valid", () => {
   const { file } = journalBytes("test", CAPACITY_BYTES, [], 5);
   const { records, damage, endOffset, nextNumber } = decodeJournal(file, "test");
   assert.equal([records, damage, endOffset, nextNumber], [[], null, HEADER_BYTES, 5]);
@@ -98,7 +99,7 @@ test("a last record of which any sectors did not reach the disk is dropped, with
   }
 });
 
-test("one flipped bit anywhere in what was acknowledged is noticed", () => {
+test("one flipped bit anywhere in acknowledged data is detected", () => {
   const { file, offsets } = journalBytes("test", CAPACITY_BYTES, payloads);
   const end = offsets.at(-1)!;
   for (let position = 0; position < end; position += 1) {
@@ -121,7 +122,7 @@ test("one overwritten byte in any record but the last is noticed, whatever its v
   );
 });
 
-test("damage says where, and what lies behind it is still read", () => {
+test("damage is reported with its position, and the later records are still read", () => {
   const { file, offsets } = journalBytes("test", CAPACITY_BYTES, payloads);
   file[offsets[1]! + 21]! ^= 1;
   assert.equal(damageOf(file), { reason: "record", offset: offsets[1], afterRecord: 1 });
@@ -134,7 +135,7 @@ test("a zeroed record with others behind it is damage, not the end", () => {
   assert.equal(damageOf(file), { reason: "record", offset: offsets[1], afterRecord: 1 });
 });
 
-test("a record that stands where another was is damage", () => {
+test("a record in the position of another is damage", () => {
   const { file, offsets } = journalBytes("test", CAPACITY_BYTES, [text("aaa"), text("bbb"), text("ccc")]);
   file.copy(file, offsets[1], offsets[0], offsets[1]);
   assert.equal(damageOf(file), { reason: "record", offset: offsets[1], afterRecord: 1 });
@@ -155,7 +156,7 @@ test("a file that is too short, too long, empty or of another format is damage",
   assert.is(decodeJournal(file, "votes").damage?.reason, "header");
 });
 
-test("any bytes at all are judged without a throw", () => {
+test("parsing arbitrary bytes never throws", () => {
   const { file } = journalBytes("test", CAPACITY_BYTES, payloads.slice(0, 2));
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat({ max: 600 }), (noise, position) => {

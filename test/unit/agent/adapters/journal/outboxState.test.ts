@@ -42,7 +42,7 @@ test("boots, readings and releases add up", () => {
   assert.equal([...state.pending.keys()], [2, 3]);
 });
 
-test("a summary stands for all that was before it", () => {
+test("a summary replaces all earlier records", () => {
   const history = [boot(1), entry(1), entry(2), release(1), boot(2), entry(3)];
   const before = replayOutbox(history);
   assert.ok(before.kind === "state");
@@ -58,7 +58,7 @@ for (const [what, records, position] of [
   ["a kept reading whose sequence is still to come", [summary(3), kept(3)], 1],
   ["a kept reading twice", [summary(3), kept(2), kept(2)], 2],
 ] as const) {
-  test(`${what} is told, with its position`, () => {
+  test(`${what} is reported with its position`, () => {
     assert.equal(replayOutbox(records), { kind: "broken", position });
   });
 }
@@ -71,7 +71,7 @@ test("every record survives its encoding", () => {
   }
 });
 
-test("what is no record is refused", () => {
+test("bytes that are not a record are refused", () => {
   for (const value of [null, 1, [], ["other", 1], ["boot"], ["boot", -1], ["boot", 1, 2], ["entry", 1, "x"]])
     assert.is(decodeOutboxRecord(encode(value)).kind, "reject", JSON.stringify(value));
 });

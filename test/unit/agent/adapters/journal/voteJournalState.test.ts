@@ -1,4 +1,4 @@
-/** What a vote journal's records of epochs add up to: nothing of an epoch that was renounced or left is signed again. */
+/** The epoch records of a vote journal ensure that nothing is signed again in an epoch that was renounced or left. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -31,11 +31,11 @@ const amnesia: VoteRecord = { kind: "abstain", abstention: { code: "AMNESIA", re
 const cloned: VoteRecord = { kind: "abstain", abstention: { code: "KEY_CLONED", reason: "seen" } };
 const start = (starts: number): VoteRecord => ({ kind: "start", starts });
 
-/** @returns the state after the records, or the number of the first that cannot stand where it is */
+/** Returns the state after the records, or the number of the first record that is invalid in its position. */
 function after(...records: readonly VoteRecord[]): VoteJournalState | number {
   let state = EMPTY_VOTE_JOURNAL;
   for (const [index, record] of records.entries()) {
-    // As a file has it.
+    // Round-trips the record through its file encoding.
     const read = decodeVoteRecord(encodeVoteRecord(record, state.electors), state.electors);
     if (read.kind !== "accept") throw new Error(`${record.kind}: ${read.code}`);
     const next = followVoteRecord(state, read.value, index === 0);
@@ -51,7 +51,7 @@ const stateOf = (...records: readonly VoteRecord[]): VoteJournalState => {
 };
 const renounce = (starts: number): VoteRecord => ({ kind: "renounce", starts });
 
-test("a vote after the renunciation cannot stand, at whatever height", () => {
+test("a vote after the renunciation is invalid at any height", () => {
   const records = [start(1), epoch(0, 0), vote(5), renounce(3)];
   assert.is(stateOf(...records).isRenounced, true);
   assert.is(stateOf(...records).starts, 3);
@@ -63,19 +63,19 @@ test("an epoch that was never entered cannot be renounced", () => {
   assert.is(after(start(1), renounce(1)), 1);
 });
 
-test("in the next epoch nothing is signed at or below what it goes on from, and the same height is voted at again", () => {
+test("in the next epoch nothing is signed at or below its base height, and an earlier vote's height can be voted at again", () => {
   const records = [start(1), epoch(0, 0), vote(6), renounce(1), epoch(1, 5)];
   assert.equal(stateOf(...records).votes, []);
   assert.is(after(...records, vote(5)), 5);
   assert.is(stateOf(...records, vote(6)).votes.length, 1);
 });
 
-test("an epoch is entered once, and none before it again", () => {
+test("an epoch is entered only once, and earlier epochs cannot be entered again", () => {
   assert.is(after(start(1), epoch(1, 5), epoch(1, 5)), 2);
   assert.is(after(start(1), epoch(1, 5), epoch(0, 0)), 2);
 });
 
-test("what was forgotten is forgiven after a renunciation, and only then; a stolen key is not", () => {
+test("only a renunciation clears lost votes, and it does not clear a stolen key", () => {
   const forgiving = { ...epoch(1, 5), forgiven: 9 };
   const lost = [start(1), epoch(0, 0), amnesia];
   assert.is(after(...lost, forgiving), 3);
@@ -86,7 +86,7 @@ test("what was forgotten is forgiven after a renunciation, and only then; a stol
   assert.is(stateOf(start(1), epoch(0, 0), cloned, renounce(8), forgiving).abstention?.code, "KEY_CLONED");
 });
 
-test("a rewritten file adds up to the same", () => {
+test("a rewritten file gives the same state", () => {
   for (const records of [
     [start(1), epoch(0, 0), vote(5), renounce(3)],
     [start(1), epoch(0, 0), renounce(1), epoch(1, 5), vote(6)],

@@ -18,11 +18,11 @@ test("null, text and booleans stay", () => {
   assert.equal(lineFields({ a: null, b: "x", c: false }), { a: null, b: "x", c: false });
 });
 
-test("a field cannot take the place of time, level or event", () => {
+test("a field cannot overwrite time, level or event", () => {
   assert.equal(lineFields({ time: 1, level: 2, event: 3 }), { time_: 1, level_: 2, event_: 3 });
 });
 
-test("an error of ours gives its code, its detail and its causes, flat", () => {
+test("an edso error gives its code, its detail and its causes as flat fields", () => {
   const disk = Object.assign(new Error("ENOSPC: no space left on device, write"), { code: "ENOSPC" });
   const middle = new AgentError("JOURNAL_WRITE", { path: "/x" }, disk);
   const error = new AgentError("METERING_STOPPED", { interval: 7, energyWh: 5n }, middle);
@@ -45,18 +45,18 @@ test("a cause whose message does not name its code is given it", () => {
   assert.is(errorFields(new AgentError("STORE_LOCKED", {}, cause)).cause1, "Error LEVEL_LOCKED: lock held");
 });
 
-test("a bug is called unexpected and brings its stack", () => {
+test("a bug is logged as unexpected, with its stack", () => {
   const fields = errorFields(new TypeError("x is undefined"));
   assert.equal([fields.code, fields.message], ["UNEXPECTED", "x is undefined"]);
   assert.match(String(fields.stack), /logFields\.test/);
 });
 
-test("what is no Error at all is told too", () => {
+test("a thrown value that is not an Error is logged too", () => {
   assert.equal(errorFields("plain text"), { code: "UNEXPECTED", message: "plain text" });
   assert.equal(errorFields(undefined), { code: "UNEXPECTED", message: "undefined" });
 });
 
-test("an object that only looks like an error is told by what it says", () => {
+test("an object that only looks like an error is logged by its content", () => {
   const timeout = { name: "TransactionTimedOutError", message: "Timed out", errno: "ETIMEDOUT" };
   const told = "TransactionTimedOutError ETIMEDOUT: Timed out";
   assert.is(errorFields(new AgentError("DRIVER_TIMEOUT", {}, timeout)).cause1, told);
@@ -68,7 +68,7 @@ test("an object that only looks like an error is told by what it says", () => {
   assert.is(errorFields({ port: 3 }).message, "{ port: 3 }");
 });
 
-test("causes that loop come to an end", () => {
+test("circular causes do not loop forever", () => {
   const loop = new Error("round");
   loop.cause = loop;
   const causes = Object.keys(errorFields(loop)).filter((key) => key.startsWith("cause"));

@@ -6,7 +6,7 @@ import { openLogger } from "../../../../../agent/adapters/log/pinoLogger.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
 import type { Logger } from "../../../../../agent/ports/logger.ts";
 
-/** The lines that a use of the logger writes. */
+/** Returns the lines that the logger writes. */
 function linesOf(
   use: (logger: Logger) => void,
   format: LogFormat = { kind: "json" },
@@ -26,7 +26,7 @@ const all = (logger: Logger) => {
 
 const test = suite("pinoLogger");
 
-test("one JSON object per event and line: time, level, event and the fields", () => {
+test("each event is one line of JSON with time, level, event and the fields", () => {
   const [line, ...rest] = linesOf((logger) => logger.info("reading-signed", { sequence: 7, energyWh: 12n }));
   assert.equal(rest, []);
   assert.ok(line!.endsWith("}\n"));
@@ -36,7 +36,7 @@ test("one JSON object per event and line: time, level, event and the fields", ()
   assert.is(new Date(time).toISOString(), time);
 });
 
-test("an error brings code, detail and causes; the caller's fields win over its detail, never over its code", () => {
+test("an error adds code, detail and causes, and the caller's fields override its detail but never its code", () => {
   const error = new AgentError("STORE_WRITE", { directory: "/a", height: 1 }, new Error("disk"));
   const [line] = linesOf((logger) => logger.error("commit-failed", error, { height: 2, code: "x" }));
   const { time: _, ...fields } = JSON.parse(line!);
@@ -71,7 +71,7 @@ test("for journald each line begins with the priority of its level", () => {
   assert.equal(JSON.parse(lines[3]!.slice(3)).code, "SOME_CODE");
 });
 
-test("for a person one line without JSON", () => {
+test("the pretty format writes one line without JSON", () => {
   const [line] = linesOf((logger) => logger.warn("meter-silent", { unitId: 3, reason: "no answer" }), {
     kind: "pretty",
     hasColour: false,

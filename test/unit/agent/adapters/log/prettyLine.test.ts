@@ -8,7 +8,7 @@ const line = (fields: object, hasColour = false) =>
 
 const test = suite("prettyLine");
 
-test("time of day, level, event, facts", () => {
+test("shows time of day, level, event and fields", () => {
   assert.is(line({ height: 5, dso: null }), "10:20:30.456 info  block-committed height=5 dso=null\n");
 });
 
@@ -19,7 +19,7 @@ test("text is quoted when it would not be one word", () => {
   );
 });
 
-test("colour only when asked for", () => {
+test("uses colour only on request", () => {
   assert.not.ok(line({ a: 1 }).includes("\u001b"));
   assert.ok(line({ a: 1 }, true).includes("\u001b[36minfo \u001b[0m block-committed"));
   assert.ok(line({ level: "error" }, true).includes("\u001b[31merror"));

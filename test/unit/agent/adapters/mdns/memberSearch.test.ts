@@ -1,4 +1,4 @@
-/** Members that ask for each other on a network that is only a list of listeners. */
+/** Members search for each other on a fake network that is a list of listeners. */
 import { EventEmitter } from "node:events";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -34,7 +34,7 @@ function network() {
   return { clock, join, found, sent };
 }
 
-test("takes one answer to a question, from the member that is wanted, inside the home", async () => {
+test("accepts one answer per query, from the wanted member, on the local network", async () => {
   const { clock, join, found } = network();
   join("anna", "192.168.1.10", ["bert"]);
   join("cleo", "192.168.1.12");
@@ -54,7 +54,7 @@ test("answers once a second, however many ask", async () => {
   assert.equal(sent, ["query", "response", "query"]);
 });
 
-test("says nothing while nobody is wanted, and ever less for one that lives elsewhere", async () => {
+test("sends nothing while nobody is wanted, and backs off for a member on another network", async () => {
   const { clock, join, sent } = network();
   join("anna", "192.168.1.10");
   await clock.advance(60_000);
@@ -64,7 +64,7 @@ test("says nothing while nobody is wanted, and ever less for one that lives else
   assert.is(sent.length, 11);
 });
 
-test("asks at once on a new network, however long the router was away", async () => {
+test("queries at once on a new network, however long the router was offline", async () => {
   const { clock, join, found } = network();
   const moveAnna = join("anna", "192.168.1.10", ["bert"]);
   await clock.advance(3_600_000);

@@ -1,4 +1,4 @@
-/** What an mDNS answer may say, and what is made of an answer that nobody honest has written. */
+/** Parsing of mDNS answers, including malicious ones. */
 import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -34,12 +34,12 @@ function answerOf({ name = "haus1", member = MEMBER, port = 80, ttl = 120 }: Fac
   };
 }
 
-test("a gateway is where its answer came from", () => {
+test("a gateway's address is the source of its answer", () => {
   const gateway = { name: "haus1", member: MEMBER, host: HOST, port: 80 };
   assert.equal(gatewaysIn(answerOf({}), HOST), { present: [gateway], gone: [] });
 });
 
-test("one that says goodbye has gone", () => {
+test("a goodbye record removes the gateway", () => {
   assert.equal(gatewaysIn(answerOf({ ttl: 0 }), HOST), { present: [], gone: [MEMBER] });
 });
 
@@ -55,7 +55,7 @@ for (const [what, facts] of [
   });
 }
 
-test("no answer, whatever it holds, does harm", () => {
+test("arbitrary answers do no harm", () => {
   const data = fc.oneof(
     fc.constant(INSTANCE),
     fc.uint8Array(),

@@ -1,4 +1,4 @@
-/** What a scrape says, and that dashboard, alerts and manual speak of the same metrics. */
+/** The output of a scrape, and that the dashboard, the alerts and the manual use the same metrics. */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { suite } from "uvu";
@@ -11,7 +11,7 @@ const textOf = (path: string) => readFileSync(resolve(import.meta.dirname, "../.
 const namesIn = (text: string) =>
   [...new Set(text.replace(/_(bucket|sum|count)\b/g, "").match(/\b(edso|process)_\w+/g))].sort();
 
-metrics("what became unknown has no sample, and no household is named", async () => {
+metrics("a value that became unknown has no sample, and no household is named", async () => {
   const { expose } = gatewayMetrics();
   assert.match(
     (await expose({ ...statusAt(3), clockAheadMs: -250 }, "")).text,
@@ -45,7 +45,7 @@ metrics("both formats count alike, in whatever order they are asked for", async 
   }
 });
 
-metrics("the manual names every metric, dashboard and alerts no other", async () => {
+metrics("the manual lists every metric, and the dashboard and alerts use no others", async () => {
   const served = namesIn((await gatewayMetrics().expose(statusAt(3), "")).text);
   assert.equal(namesIn(textOf("docs/reference/metrics.md")), served);
   const used = namesIn(textOf("deploy/monitoring/alerts.yml") + textOf("deploy/monitoring/dashboard.json"));

@@ -15,7 +15,7 @@ async function after(additions: number) {
   return { disk, profile };
 }
 
-const test = suite("gatheredProfile");
+const test = suite("bufferedProfile");
 
 test("writes the first addition, then fifteen at a time, and shows all", async () => {
   const { disk, profile } = await after(20);
@@ -29,7 +29,7 @@ test("what is cleared is not written later", async () => {
   assert.equal(await profile.find(ALL), []);
 });
 
-test("after a failure each addition tells how the disk is", async () => {
+test("after a failure, each addition reports the state of the disk", async () => {
   const { disk, profile } = await after(15);
   disk.isFailing = true;
   await failsWith(() => profile.add([POINT]), "PROFILE_WRITE");

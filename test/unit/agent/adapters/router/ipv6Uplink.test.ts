@@ -1,9 +1,9 @@
-/** Which of a gateway's IPv6 addresses is the one to open the router for; rows in the kernel's form, written by hand. */
+/** Which of a gateway's IPv6 addresses the router is opened for. The rows are synthetic, in the kernel's format. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { ipv6UplinkIn } from "../../../../../agent/adapters/router/ipv6Uplink.ts";
 
-const test = suite("IPv6 line");
+const test = suite("IPv6 uplink address");
 const ANY = "0".repeat(32);
 const ROUTE = `${ANY} 00 ${ANY} 00 fe800000000000000000000000000001 00000400 00000001 00000000 00000003     eth0\n`;
 const UNFIT = `fd000000000000000000000000000010 02 40 00 00     eth0
@@ -13,7 +13,7 @@ const UNFIT = `fd000000000000000000000000000010 02 40 00 00     eth0
 `;
 const LASTING = "20010db8000100010000000000000010 02 40 00 00     eth0\n";
 
-test("is the public one that lasts, on the network of the default route", () => {
+test("is the stable public address on the network of the default route", () => {
   const line = ipv6UplinkIn(UNFIT + LASTING, ROUTE);
   assert.equal([line?.host, line?.router], ["2001:db8:1:1::10", { host: "fe80::1%eth0" }]);
 });

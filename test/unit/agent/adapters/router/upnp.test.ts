@@ -1,4 +1,4 @@
-/** What a device of the home says of itself, as far as it is believed. */
+/** Parsing of a UPnP device description, and which parts of it are trusted. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { controlPointIn, locationIn } from "../../../../../agent/adapters/router/upnp.ts";
@@ -16,7 +16,7 @@ function description(service: string, controlUrl: string): string {
   </serviceList></device></root>`;
 }
 
-test("finds where a router takes orders for ports, among its other services", () => {
+test("finds the router's port mapping service among its other services", () => {
   const found = controlPointIn(description("WANIPConnection:1", "/ctl/IPConn"), ROUTER);
   assert.is(found?.url.href, "http://192.168.1.1:5000/ctl/IPConn");
   assert.is(found?.service, "urn:schemas-upnp-org:service:WANIPConnection:1");
@@ -24,7 +24,7 @@ test("finds where a router takes orders for ports, among its other services", ()
   assert.is(controlPointIn("", ROUTER), null);
 });
 
-test("sends no order to another computer than the one that answered", () => {
+test("sends requests only to the host that answered", () => {
   const elsewhere = description("WANIPConnection:1", "http://192.168.1.20/ctl");
   assert.is(controlPointIn(elsewhere, ROUTER), null);
   const answer = (location: string) => `HTTP/1.1 200 OK\r\nLOCATION: ${location}\r\nST: x\r\n\r\n`;

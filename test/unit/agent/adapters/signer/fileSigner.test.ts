@@ -54,7 +54,7 @@ for (const [what, secret] of [
   ["n", N],
   ["31 bytes", SECRET.slice(2)],
 ] as const) {
-  test(`refuses a secret that is ${what}, and tells nothing of it`, () => {
+  test(`refuses a secret that is ${what}, and reveals nothing of it`, () => {
     try {
       openSigner(fromHex(secret));
     } catch (error) {

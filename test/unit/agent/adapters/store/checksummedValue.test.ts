@@ -4,14 +4,14 @@ import { verifiedValue, withChecksum } from "../../../../../agent/adapters/store
 
 const key = Uint8Array.of(1, 2, 3);
 const value = Uint8Array.of(10, 20, 30, 40);
-const test = suite("sealedValue");
+const test = suite("checksummedValue");
 
-test("what was sealed opens, the empty value too", () => {
+test("a value round-trips, even when it is empty", () => {
   assert.equal(verifiedValue(key, withChecksum(key, value)), value);
   assert.equal(verifiedValue(key, withChecksum(key, new Uint8Array())), new Uint8Array());
 });
 
-test("any changed bit, seal or value, is noticed", () => {
+test("any changed bit in the checksum or the value is detected", () => {
   const sealed = withChecksum(key, value);
   for (let bit = 0; bit < sealed.length * 8; bit += 1) {
     const altered = Uint8Array.from(sealed);
@@ -20,7 +20,7 @@ test("any changed bit, seal or value, is noticed", () => {
   }
 });
 
-test("a value under another key, cut short or prolonged is noticed", () => {
+test("a value under another key, or a truncated or extended one, is detected", () => {
   const sealed = withChecksum(key, value);
   assert.is(verifiedValue(Uint8Array.of(1, 2, 4), sealed), null);
   assert.is(verifiedValue(Uint8Array.of(1, 2), sealed), null);
@@ -29,7 +29,7 @@ test("a value under another key, cut short or prolonged is noticed", () => {
   assert.is(verifiedValue(key, Uint8Array.of(...sealed, 0)), null);
 });
 
-test("a byte cannot wander from the key into the value", () => {
+test("a byte cannot move from the key into the value", () => {
   const sealed = withChecksum(Uint8Array.of(1, 2), Uint8Array.of(3, 4));
   const wandered = Uint8Array.of(...sealed.subarray(0, 8), 2, 3, 4);
   assert.is(verifiedValue(Uint8Array.of(1), wandered), null);

@@ -32,7 +32,7 @@ test("keys are a prefix and a fixed width", () => {
   assert.is(toHex(heightOfHashKey(hash)), `20${hash}`);
 });
 
-test("entries of the trail above a height are those of higher ones only, up to the last", () => {
+test("the range of history entries above a height covers exactly the higher heights", () => {
   const isIn = (above: number, at: number) => {
     const [{ gte, lt }, key] = [changesAbove(height(above)), changeKey(height(at))];
     return Buffer.compare(gte, key) <= 0 && Buffer.compare(key, lt) < 0;
@@ -59,14 +59,14 @@ test("block keys sort by height, inside their range and out of any other", () =>
   );
 });
 
-test("a height survives its key", () => {
+test("a height round-trips through its key", () => {
   for (const at of [0, 1, 255, 256, 2 ** 32, Number.MAX_SAFE_INTEGER]) {
     assert.is(heightOfKey(blockKey(height(at))), at);
     assert.is(decodeHeight(encodeHeight(height(at))), at);
   }
 });
 
-test("what is no height is refused", () => {
+test("an invalid height is refused", () => {
   assert.throws(() => decodeHeight(new Uint8Array(7)), /8 bytes/);
   assert.throws(() => decodeHeight(new Uint8Array(8).fill(255)), /UNIT_OUT_OF_RANGE/);
   assert.throws(() => heightOfKey(new Uint8Array(8)), /9 bytes/);

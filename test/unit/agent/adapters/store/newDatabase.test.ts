@@ -12,7 +12,7 @@ const create = async (directory: string) => {
   await writeFile(join(directory, "CURRENT"), "made");
 };
 
-made("an empty directory gets a complete database, also over the remains of an attempt that was cut", () =>
+made("an empty directory gets a complete database, even after an interrupted attempt", () =>
   withTemporaryDirectory(async (parent) => {
     const directory = join(parent, "ledger");
     await mkdir(directory);
@@ -24,7 +24,7 @@ made("an empty directory gets a complete database, also over the remains of an a
   }),
 );
 
-made("one that failed leaves the directory empty, so that the next start makes it", () =>
+made("a failed attempt leaves the directory empty, so that the next start tries again", () =>
   withTemporaryDirectory(async (parent) => {
     const directory = join(parent, "ledger");
     await mkdir(directory);
@@ -35,7 +35,7 @@ made("one that failed leaves the directory empty, so that the next start makes i
   }),
 );
 
-made("a database that is there is left alone", () =>
+made("an existing database is left alone", () =>
   withTemporaryDirectory(async (parent) => {
     const directory = join(parent, "ledger");
     await mkdir(directory);

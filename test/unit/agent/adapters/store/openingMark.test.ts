@@ -1,4 +1,4 @@
-/** How often a ledger ended the process that opened it. */
+/** Counts how often opening a ledger crashed the process. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -16,7 +16,7 @@ const withLedger = (use: (directory: string) => Promise<void>) => () =>
   });
 
 mark(
-  "counts the openings that nothing came of",
+  "counts the openings that did not succeed",
   withLedger(async (directory) => {
     assert.equal(await markOpening(directory, "boot-1"), { early: 0, all: 0 });
     assert.equal(await markOpening(directory, "boot-1"), { early: 1, all: 1 });
@@ -25,7 +25,7 @@ mark(
 );
 
 mark(
-  "begins anew once the ledger has shown that it works, and after the machine started again",
+  "is reset once the ledger works, and after a reboot",
   withLedger(async (directory) => {
     await markOpening(directory, "boot-1");
     await clearOpening(directory);

@@ -17,13 +17,13 @@ const PASSED = {
 
 const test = suite("notify protocol");
 
-test("the passed descriptor is found by its name, wherever it stands", () => {
+test("the passed descriptor is found by its name, at any position", () => {
   assert.equal(notifyChannel(PASSED, SELF), { kind: "descriptor", fileDescriptor: 3 });
   const third = { ...PASSED, LISTEN_FDS: "3", LISTEN_FDNAMES: "api:connection:notify" };
   assert.equal(notifyChannel(third, SELF), { kind: "descriptor", fileDescriptor: 5 });
 });
 
-test("without one that is meant for this process a program sends", () => {
+test("without a descriptor for this process, a program sends the notification", () => {
   for (const env of [
     { NOTIFY_SOCKET: "/run/systemd/notify" },
     { ...PASSED, LISTEN_PID: "4712" },
@@ -34,7 +34,7 @@ test("without one that is meant for this process a program sends", () => {
     assert.equal(notifyChannel(env, SELF), { kind: "program" }, JSON.stringify(env));
 });
 
-test("outside systemd nobody is told", () => {
+test("outside systemd no notification is sent", () => {
   assert.equal(notifyChannel({}, SELF), { kind: "none" });
   assert.equal(notifyChannel({ NOTIFY_SOCKET: "" }, SELF), { kind: "none" });
 });

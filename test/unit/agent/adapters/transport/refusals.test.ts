@@ -34,7 +34,7 @@ test("logs the first of a code and each doubling, so that no neighbour fills the
   });
 });
 
-test("of gossipsub's invalid messages only the signed ones count here; a judge's verdicts do not", () => {
+test("counts invalid gossipsub messages only when they are signed, and not the validator's verdicts", () => {
   const ledger = refusalCounter(eventLog());
   const gauge = refusalRegister(ledger, () => {}).gauge<{ error: string }>({
     name: "gossipsub_msg_received_invalid_total",

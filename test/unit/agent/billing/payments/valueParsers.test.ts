@@ -1,4 +1,4 @@
-/** Sums and dates as they are written, each with the value that was meant. */
+/** Parsing of amounts and dates in the forms that people write. */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

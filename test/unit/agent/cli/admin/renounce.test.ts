@@ -1,4 +1,4 @@
-/** `edso recover renounce` and `edso admin recover`: what they write and tell, and what they refuse to sign. */
+/** `edso recover renounce` and `edso admin recover`: what they write and print, and what they refuse to sign. */
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -46,7 +46,7 @@ test("renounce tells a gateway that may have forgotten votes that its report doe
     assert.match(String(run.json().because), /^amnesia/);
   }));
 
-test("admin recover signs the next epoch, and tells what it adopted", () =>
+test("admin recover signs the next epoch, and reports what it adopted", () =>
   withTemporaryDirectory(async (directory) => {
     const reports = await reportsOf(agreed.street, ["dep1"]);
     const run = await adminRecover(agreed.street, directory, { reports, blocks: agreed.disk });
@@ -85,7 +85,7 @@ const recoverWith = (
     return run.exit === 0 ? run.json() : run.errorJson();
   });
 
-/** The report of dep1 as dep2 would like it to be. */
+/** Returns the report of dep1 as dep2 would forge it. */
 function forged(bytes: Uint8Array): Uint8Array {
   const read = readReport(bytes);
   if (read.kind !== "accept") throw new Error(read.code);
@@ -100,12 +100,12 @@ test("a forged report is refused by name, and nothing is signed", async () => {
   assert.match(String(told.why), /dep2\.report: BAD_SIGNATURE/);
 });
 
-test("a report that is none is refused", async () => {
+test("a file that is not a report is refused", async () => {
   const told = await recoverWith(() => ({ dep1: Uint8Array.of(1, 2, 3) }));
   assert.is(told.code, "RECOVERY_REPORT_REFUSED");
 });
 
-test("without the reporter's blocks its head is not believed", async () => {
+test("a reported head is not trusted without the reporter's blocks", async () => {
   const told = await recoverWith(
     (dep1) => ({ dep1 }),
     [],
@@ -114,7 +114,7 @@ test("without the reporter's blocks its head is not believed", async () => {
   assert.is(told.code, "RECOVERY_BLOCKS_SHORT");
 });
 
-test("blocks that are no sound chain are refused", async () => {
+test("blocks that are not a valid chain are refused", async () => {
   const spoilt = () => {
     const disk = copyOf(agreed);
     disk.blocks[1]?.certificate.fill(7, -64);
@@ -123,7 +123,7 @@ test("blocks that are no sound chain are refused", async () => {
   assert.is((await recoverWith((dep1) => ({ dep1 }), [], spoilt)).code, "RECOVERY_BLOCKS_DAMAGED");
 });
 
-test("one voter cannot report twice, nor be lost and report, and who is unknown is not lost", async () => {
+test("a voter cannot report twice or both report and be lost, and an unknown voter cannot be declared lost", async () => {
   const refusals = await Promise.all([
     recoverWith((dep1) => ({ dep1, again: dep1 })),
     recoverWith((dep1) => ({ dep1 }), ["--lost", "dep1"]),
@@ -139,7 +139,7 @@ test("one voter cannot report twice, nor be lost and report, and who is unknown 
   );
 });
 
-test("with too few sound reports only --force signs, and the genesis says so", async () => {
+test("with too few reliable reports only --force signs, and the genesis records that", async () => {
   const { street, disk } = await agreedStreet();
   loseVoteJournal(street.gateway("dep1"));
   await withTemporaryDirectory(async (directory) => {

@@ -1,4 +1,7 @@
-/** `edso backup` and `edso restore` with real files: what comes back, what is refused, and what is left behind then. */
+/**
+ * `edso backup` and `edso restore` with real files: what is restored, what is refused, and what a refusal leaves
+ * behind.
+ */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
@@ -21,7 +24,7 @@ const INIT = "init --name dep1 --microgrid street --line /dev/ttyUSB0 --meter co
 
 const backup = suite("edso backup");
 
-backup("gives back keys, configuration and enrolment, and no vote journal", async () => {
+backup("restores keys, configuration and enrolment, but no vote journal", async () => {
   await withTemporaryDirectory(async (root) => {
     const [data, file, back] = ["dep1", "dep1.backup", "back"].map((name) => join(root, name)) as Three;
     await edso([...INIT, "--data", data], REAL_DISK);
@@ -86,33 +89,36 @@ backup("a file of format 1 opens, whichever way the passphrase's accents are wri
   });
 });
 
-backup("a wrong passphrase, and a file that is damaged, cut, newer or another, restore nothing", async () => {
-  const sound = await readFile(FORMAT_1);
-  const changed = (at: number) => Buffer.from(sound.map((byte, index) => (index === at ? byte ^ 1 : byte)));
-  await withTemporaryDirectory(async (root) => {
-    const file = join(root, "given");
-    const data = join(root, "new", "dep1");
-    for (const [what, content, exit, code] of [
-      ["wrong passphrase", sound, 77, "BACKUP_PASSPHRASE_WRONG"],
-      ["a bit of the format", changed(12), 65, "BACKUP_DAMAGED"],
-      ["a bit of the content", changed(900), 65, "BACKUP_DAMAGED"],
-      ["a bit of the checksum", changed(sound.length - 1), 65, "BACKUP_DAMAGED"],
-      ["cut", sound.subarray(0, -1), 65, "BACKUP_DAMAGED"],
-      ["cut in its first word", sound.subarray(0, 5), 65, "BACKUP_DAMAGED"],
-      ["empty", Buffer.alloc(0), 65, "BACKUP_DAMAGED"],
-      ["longer", Buffer.concat([sound, Buffer.of(10)]), 65, "BACKUP_DAMAGED"],
-      ["newer", resealed(changed(12).fill(3, 12, 13)), 65, "BACKUP_NEWER"],
-      ["asks for all memory", resealed(Buffer.from(sound).fill(40, 13, 14)), 65, "BACKUP_DAMAGED"],
-      ["another file", Buffer.from("name: dep1\n"), 65, "BACKUP_FOREIGN"],
-    ] as const) {
-      await writeFile(file, content);
-      const run = await edso(["restore", file, "--data", data], { ...REAL_DISK, answers: PASSPHRASE });
-      assert.is(run.exit, exit, what);
-      assert.match(run.error, new RegExp(`why: .*\\n {2}next: .*\\n {2}code: ${code}\\n`), what);
-      assert.not(existsSync(join(root, "new")), what);
-    }
-  });
-});
+backup(
+  "nothing is restored with a wrong passphrase, or from a damaged, truncated, newer or unrelated file",
+  async () => {
+    const sound = await readFile(FORMAT_1);
+    const changed = (at: number) => Buffer.from(sound.map((byte, index) => (index === at ? byte ^ 1 : byte)));
+    await withTemporaryDirectory(async (root) => {
+      const file = join(root, "given");
+      const data = join(root, "new", "dep1");
+      for (const [what, content, exit, code] of [
+        ["wrong passphrase", sound, 77, "BACKUP_PASSPHRASE_WRONG"],
+        ["a bit of the format", changed(12), 65, "BACKUP_DAMAGED"],
+        ["a bit of the content", changed(900), 65, "BACKUP_DAMAGED"],
+        ["a bit of the checksum", changed(sound.length - 1), 65, "BACKUP_DAMAGED"],
+        ["cut", sound.subarray(0, -1), 65, "BACKUP_DAMAGED"],
+        ["cut in its first word", sound.subarray(0, 5), 65, "BACKUP_DAMAGED"],
+        ["empty", Buffer.alloc(0), 65, "BACKUP_DAMAGED"],
+        ["longer", Buffer.concat([sound, Buffer.of(10)]), 65, "BACKUP_DAMAGED"],
+        ["newer", resealed(changed(12).fill(3, 12, 13)), 65, "BACKUP_NEWER"],
+        ["asks for all memory", resealed(Buffer.from(sound).fill(40, 13, 14)), 65, "BACKUP_DAMAGED"],
+        ["another file", Buffer.from("name: dep1\n"), 65, "BACKUP_FOREIGN"],
+      ] as const) {
+        await writeFile(file, content);
+        const run = await edso(["restore", file, "--data", data], { ...REAL_DISK, answers: PASSPHRASE });
+        assert.is(run.exit, exit, what);
+        assert.match(run.error, new RegExp(`why: .*\\n {2}next: .*\\n {2}code: ${code}\\n`), what);
+        assert.not(existsSync(join(root, "new")), what);
+      }
+    });
+  },
+);
 
 backup("an interrupted restore leaves the directory empty, and a file is refused as the directory", () =>
   withTemporaryDirectory(async (root) => {
@@ -133,7 +139,7 @@ backup("an interrupted restore leaves the directory empty, and a file is refused
 );
 
 backup(
-  "restores into a new or empty directory only, and leaves it as it was when the disk refuses",
+  "restores only into a new or empty directory, and leaves it unchanged when a write fails",
   async () => {
     await withTemporaryDirectory(async (root) => {
       const args = ["restore", FORMAT_1, "--passphrase-file", FORMAT_1_PASSPHRASE, "--data"];
@@ -155,7 +161,7 @@ backup(
   },
 );
 
-backup("restores onto a new card, whose page keeps its code, also when the disk refuses", async () => {
+backup("restores onto a new SD card and keeps its setup code, even when a write fails", async () => {
   await withTemporaryDirectory(async (card) => {
     const own = ["claim-code", "page.json"];
     for (const name of own) await writeFile(join(card, name), name);
@@ -167,7 +173,7 @@ backup("restores onto a new card, whose page keeps its code, also when the disk 
   });
 });
 
-backup("writes nothing over a file, with a weak passphrase, with two, or of unsound keys", async () => {
+backup("refuses an existing file, a weak passphrase, mismatched passphrases and invalid keys", async () => {
   await withTemporaryDirectory(async (root) => {
     const data = join(root, "dep1");
     const out = join(root, "dep1.backup");
@@ -188,7 +194,7 @@ backup.run();
 
 type Three = [string, string, string];
 
-/** With the checksum that belongs to it, as a later release or a forger would write it. */
+/** Returns the file with a matching checksum, as a later release or a forger would write it. */
 function resealed(file: Buffer): Buffer {
   const body = file.subarray(0, -32);
   return Buffer.concat([body, createHash("sha256").update(body).digest()]);

@@ -1,4 +1,4 @@
-/** A backup writes where a gateway has its files, and nowhere else, whoever has sealed it. */
+/** A restore writes only to a gateway's own files, no matter who made the backup. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeContents, readContents, type StoredFile } from "../../../../../agent/cli/backup/contents.ts";
@@ -21,7 +21,7 @@ test("are what was sealed", () => {
   assert.equal(read(...paths), { name: "dep1", version: "1.2.3", files: paths.map(file) });
 });
 
-test("are refused with a file in another place, one that is there twice, or one that is missing", async () => {
+test("are refused when a file has a foreign path, appears twice, or is missing", async () => {
   for (const paths of [
     ["edso.yaml", "keys/ledger.key", "../outside"],
     ["edso.yaml", "keys/ledger.key", "/etc/passwd"],

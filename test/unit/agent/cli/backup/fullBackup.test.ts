@@ -1,4 +1,4 @@
-/** `edso backup --full` and `edso restore` with stored ledgers: what comes back, and what is refused. */
+/** `edso backup --full` and `edso restore` with stored ledgers: what is restored, and what is refused. */
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -110,7 +110,7 @@ test("a record may name no file outside the folders of a backup", async () => {
   assert.equal(readPiece(encode(["records/a", Uint8Array.of(1)]), "file"), ["records/a", Uint8Array.of(1)]);
 });
 
-test("records are found across pieces, and one that is cut or too long is refused", async () => {
+test("records are found across chunks, and a truncated or oversized one is refused", async () => {
   const read = async (...pieces: number[][]) => {
     const content = (async function* () {
       for (const piece of pieces) yield Uint8Array.from(piece);

@@ -1,11 +1,11 @@
-/** Which passphrases protect keys that anybody may copy. */
+/** Which passphrases are strong enough for a key file that anybody may copy. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { weaknessOf } from "../../../../../agent/cli/backup/passphrase.ts";
 
 const test = suite("a passphrase");
 
-test("of random words, digits or letters is taken", () => {
+test("of random words, digits or letters is accepted", () => {
   for (const passphrase of [
     "correct horse battery staple",
     "grüne Wiese hinter dem Umspannwerk",
@@ -15,7 +15,7 @@ test("of random words, digits or letters is taken", () => {
     assert.is(weaknessOf(passphrase, "dep1"), null, passphrase);
 });
 
-test("that is short or guessed first is refused with the reason", () => {
+test("that is short or easily guessed is refused with the reason", () => {
   assert.is(weaknessOf("Xk7#pQ2!vL9", "dep1"), "it has 11 characters and needs at least 12");
   assert.is(weaknessOf("🔑🔑🔑", "dep1"), "it has 3 characters and needs at least 12");
   for (const passphrase of [

@@ -12,7 +12,7 @@ import { AgentError } from "../../../../../agent/core/errors.ts";
 import { type CliOverrides, edso, writeConfig } from "../../../../support/cliWorld.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
-/** As a gateway has them after some months. */
+/** The files that a gateway has after some months. */
 const MADE = [
   "genesis.cbor",
   "votes.journal",
@@ -48,7 +48,7 @@ test("deletes all that edso made once the gateway's name is typed, and nothing e
   });
 });
 
-test("resets a gateway that never had a ledger, and begins none by looking for it", async () => {
+test("resets a gateway that never had a ledger, without creating one", async () => {
   await withTemporaryDirectory(async (data) => {
     await writeConfig(data);
     await mkdir(join(data, "keys"));
@@ -91,7 +91,7 @@ test("refuses while the agent runs, and keeps it from starting until the keys ar
   });
 });
 
-test("refuses while an agent answers, whatever its ledger is like", async () => {
+test("refuses while an agent answers, whatever the state of its ledger", async () => {
   await withGateway(async (data) => {
     for (const status of [async () => ({}), failing("API_MALFORMED")]) {
       const run = await edso(["reset", "--data", data, "--yes"], {
@@ -105,7 +105,7 @@ test("refuses while an agent answers, whatever its ledger is like", async () => 
   });
 });
 
-test("a damaged ledger does not keep a gateway from being deleted, a failing disk does", async () => {
+test("a damaged ledger does not prevent a reset, but a failing disk does", async () => {
   await withGateway(async (data) => {
     const failed = await edso(["reset", "--data", data, "--yes"], { openLedger: failing("STORE_READ") });
     assert.equal([failed.exit, existsSync(join(data, "keys"))], [74, true]);

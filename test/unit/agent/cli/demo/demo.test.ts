@@ -59,13 +59,13 @@ flags("refuse an interval that does not divide a quarter of an hour, with the li
   }
 });
 
-flags("refuse a defiant household that the street has not got, with the list", () => {
+flags("refuse a defiant household that is not in the street, and list the households", () => {
   const refusal = refusalOf({ gateways: "4", defiant: "dep4" });
   assert.is(refusal.code, "CLI_USAGE");
   assert.match(String(refusal.detail.fix), /one of these households: dep1, dep2, dep3, home4$/);
 });
 
-flags("refuse numbers out of range, and what is no number", () => {
+flags("refuse values that are out of range or not numbers", () => {
   for (const gateways of ["0", "41", "four", "1e1", " 4"])
     assert.is(refusalOf({ gateways }).code, "CLI_USAGE");
   for (const intervals of ["0", "-1", "1000001"]) assert.is(refusalOf({ intervals }).code, "CLI_USAGE");

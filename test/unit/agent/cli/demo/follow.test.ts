@@ -28,7 +28,7 @@ const view = (height: number, interval: number): IntervalView => ({
   settlement: null,
 });
 
-/** A gateway that commits when told to; a block settles one interval unless said otherwise. */
+/** A gateway that commits on request. By default a block settles one interval. */
 class FakeGateway implements FollowedGateway {
   readonly commitsSoFar: CommitEvent[] = [];
   intervalsPerBlock = 1;
@@ -93,7 +93,7 @@ async function take(follower: DemoFollower, count: number): Promise<readonly Fol
 const LONG_MS = 30_000;
 const follow = suite("demo follower");
 
-follow("tells a height once every gateway has it, with all heads in the order of the street", async () => {
+follow("reports a height once every gateway has it, with all heads in the order of the street", async () => {
   const { gateways, follower } = street(["dep10", "dep2"], LONG_MS);
   for (const gateway of gateways.values()) gateway.commit(1);
   const [first] = await take(follower, 1);
@@ -105,7 +105,7 @@ follow("tells a height once every gateway has it, with all heads in the order of
   follower.stop();
 });
 
-follow("tells heads that differ as they are", async () => {
+follow("reports differing heads unchanged", async () => {
   const { gateways, follower } = street(["dep1", "dep2"], LONG_MS);
   gateways.get("dep1")?.commit(1, "a");
   gateways.get("dep2")?.commit(1, "b");
@@ -114,7 +114,7 @@ follow("tells heads that differ as they are", async () => {
   follower.stop();
 });
 
-follow("tells what there is when one gateway lags beyond the wait", async () => {
+follow("reports what it has when one gateway lags beyond the timeout", async () => {
   const { gateways, follower } = street(["dep1", "dep2"], 20);
   gateways.get("dep1")?.commit(1);
   const [first] = await take(follower, 1);
@@ -122,7 +122,7 @@ follow("tells what there is when one gateway lags beyond the wait", async () => 
   follower.stop();
 });
 
-follow("waits no more for a gateway that has ended", async () => {
+follow("stops waiting for a gateway that has exited", async () => {
   const { gateways, follower } = street(["dep1", "dep2"], LONG_MS);
   gateways.get("dep1")?.commit(1);
   const taken = take(follower, 1);
@@ -131,7 +131,7 @@ follow("waits no more for a gateway that has ended", async () => {
   follower.stop();
 });
 
-follow("leaves the head of a gateway that has ended out", async () => {
+follow("omits the head of a gateway that has exited", async () => {
   const { gateways, follower } = street(["dep1", "dep2", "dep3"], LONG_MS);
   gateways.get("dep2")?.commit(1);
   await pause(20, new AbortController().signal);
@@ -142,7 +142,7 @@ follow("leaves the head of a gateway that has ended out", async () => {
   follower.stop();
 });
 
-follow("tells each interval of a block that settles several", async () => {
+follow("reports each interval of a block that settles several", async () => {
   const { gateways, follower } = street(["dep1"], LONG_MS);
   const gateway = gateways.get("dep1")!;
   gateway.intervalsPerBlock = 3;
@@ -192,7 +192,7 @@ follow("ends when it is stopped", async () => {
   assert.equal(await taken, []);
 });
 
-follow("tells of a standstill once, not again and again", async () => {
+follow("reports a stall only once", async () => {
   const stalls: number[] = [];
   const aborter = new AbortController();
   const onStall = (silentMs: number) => {
@@ -216,7 +216,7 @@ ready("are none once all answer", async () => {
   assert.equal(await silentGateways(gateways, LONG_MS, new AbortController().signal), []);
 });
 
-ready("are named when the limit is over", async () => {
+ready("are listed when the time limit has passed", async () => {
   const deaf = new FakeGateway();
   deaf.isAnswering = false;
   const gateways = new Map([

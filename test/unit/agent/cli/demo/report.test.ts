@@ -80,7 +80,7 @@ const agreed: ReportedInterval = {
   sinceFirst: 2,
 };
 
-/** Each key with the test of its value; the object has these keys and no other. */
+/** Maps each key to a check of its value. The object must have exactly these keys. */
 type Shape = Readonly<Record<string, (value: unknown) => boolean>>;
 
 const isInteger = (value: unknown) => Number.isSafeInteger(value);
@@ -174,7 +174,7 @@ json.run();
 
 const table = suite("demo report as a table");
 
-table("shows what members were ordered, whether they said that they would act, and what came of it", () => {
+table("shows members' orders, whether they acknowledged them, and the outcome", () => {
   const order = {
     kind: "consumption",
     maxWh: 20,

@@ -127,7 +127,7 @@ setup("puts sockets where their path is short when the data directory's is long"
   });
 });
 
-setup("refuses a directory that holds something", async () => {
+setup("refuses a directory that is not empty", async () => {
   await withTemporaryDirectory(async (root) => {
     await writeFile(join(root, "letter"), "");
     try {

@@ -109,7 +109,7 @@ for (const [wanted, given] of Object.entries(CASES))
     if (ran.exit !== 0) assert.is(ran.errorJson().code, "DOCTOR_FOUND_FAULTS");
   });
 
-doctor("of 200 that are away it calls eight, and what they say of themselves stays text", async () => {
+doctor("dials eight of 200 offline gateways, and treats what they report as plain text", async () => {
   const status = { neighbours: Array(200).fill({ ...AWAY, addresses: ["/dns4/a\u001b[2J/tcp/1"] }) };
   const { out } = await runOn({ status }, "doctor");
   assert.is(out.match(/is offline/g)?.length, 8);
@@ -117,7 +117,7 @@ doctor("of 200 that are away it calls eight, and what they say of themselves sta
   for (const text of [out, (await runOn({ status }, "peers")).out]) assert.match(text, "a\\u{1b}[2J");
 });
 
-doctor("peers names who is away first", async () => {
+doctor("peers lists offline gateways first", async () => {
   const there = { ...AWAY, name: "ash", state: "connected", way: "relay", clockAheadMs: 12 } as const;
   const { out } = await runOn({ status: { neighbours: [there, AWAY] } }, "peers");
   assert.match(out, /\nbirch +voter +offline +- +- .*\nash +voter +connected +relay +\+12 ms/);
@@ -125,28 +125,30 @@ doctor("peers names who is away first", async () => {
   assert.is(told.json().schema, "edso.peers/1");
 });
 
-doctor("a report is what was shown, is written after a yes only, and holds nothing of the household", () =>
-  withTemporaryDirectory(async (directory) => {
-    const out = join(directory, "report.json");
-    const event = { event: "meter.other", unitId: 2, serial: "secret", origin: "a /secret/path" };
-    const journal = async function* () {
-      for (const message of [JSON.stringify(event), "secret"])
-        yield { cursor: "", atMs: 0, priority: 3, message };
-    };
-    const given = {
-      status: { neighbours: [AWAY] },
-      machine: { journal },
-      yaml: `${YAML}mqtt: { url: "mqtt://secret" }`,
-    };
-    const refused = await runOn(given, "report", "--out", out);
-    assert.match(refused.error, "SUPPORT_UNCONFIRMED");
-    assert.not.ok(existsSync(out));
-    const shown = (await runOn({ ...given, more: { answers: ["y"] } }, "report", "--out", out)).out;
-    assert.is(await readFile(out, "utf8"), shown);
-    const { system: _, ...report } = reportView.parse(JSON.parse(shown));
-    assert.equal([report.config["lines.0.baudRate"], report.log[1]?.["facts.unitId"]], [9600, 2]);
-    assert.not.match(JSON.stringify(report), /secret|dep1|birch|192\.0|1200|meter1|\/dev|street/);
-  }),
+doctor(
+  "a report contains what was shown, is written only after confirmation, and holds no household data",
+  () =>
+    withTemporaryDirectory(async (directory) => {
+      const out = join(directory, "report.json");
+      const event = { event: "meter.other", unitId: 2, serial: "secret", origin: "a /secret/path" };
+      const journal = async function* () {
+        for (const message of [JSON.stringify(event), "secret"])
+          yield { cursor: "", atMs: 0, priority: 3, message };
+      };
+      const given = {
+        status: { neighbours: [AWAY] },
+        machine: { journal },
+        yaml: `${YAML}mqtt: { url: "mqtt://secret" }`,
+      };
+      const refused = await runOn(given, "report", "--out", out);
+      assert.match(refused.error, "SUPPORT_UNCONFIRMED");
+      assert.not.ok(existsSync(out));
+      const shown = (await runOn({ ...given, more: { answers: ["y"] } }, "report", "--out", out)).out;
+      assert.is(await readFile(out, "utf8"), shown);
+      const { system: _, ...report } = reportView.parse(JSON.parse(shown));
+      assert.equal([report.config["lines.0.baudRate"], report.log[1]?.["facts.unitId"]], [9600, 2]);
+      assert.not.match(JSON.stringify(report), /secret|dep1|birch|192\.0|1200|meter1|\/dev|street/);
+    }),
 );
 
 doctor.run();

@@ -41,7 +41,7 @@ test("stores the time for the agent, beside the agent's own note of a step", () 
     assert.is(await notes.steppedToMs(), null);
   }));
 
-test("tells it as JSON", () =>
+test("prints the result as JSON", () =>
   withTemporaryDirectory(async (directory) => {
     const args = ["--config", await writeConfig(directory), "--time", new Date().toISOString(), "--json"];
     const run = await edso(["clock", "vouch", ...args], { rememberClockSet: async () => {} });

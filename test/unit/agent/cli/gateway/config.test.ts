@@ -6,7 +6,7 @@ import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.t
 
 const test = suite("edso config");
 
-test("says that a sound configuration has no fault", async () => {
+test("says that a valid configuration has no fault", async () => {
   await withTemporaryDirectory(async (directory) => {
     const path = await writeConfig(directory);
     const run = await edso(["config", "check", "--config", path]);
@@ -20,7 +20,7 @@ test("says that a sound configuration has no fault", async () => {
   });
 });
 
-test("prints file, line, column, key, message and fix of every fault and ends with 78", async () => {
+test("prints file, line, column, key, message and fix of every fault, and exits with 78", async () => {
   await withTemporaryDirectory(async (directory) => {
     const yaml = SOUND_CONFIG.replace("sdm630", "sdm603").replace("lines:", "genesis: x\nlines:");
     const path = await writeConfig(directory, yaml);

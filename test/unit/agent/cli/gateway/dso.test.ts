@@ -91,7 +91,7 @@ async function ran(args: readonly string[], asked: unknown[] = []) {
   return { code: exit, out, error };
 }
 
-test("says who is DSO, since when, by which mandate, and who comes next and why", async () => {
+test("shows the DSO, since when and by which mandate, and who comes next and why", async () => {
   const { code, out } = await ran(["dso", "--socket", "x"]);
   assert.is(code, 0);
   assert.match(out, "DSO       dep2, term 2 since height 5, block 3 of 96");
@@ -109,7 +109,7 @@ test("prints the same as JSON", async () => {
   assert.equal(JSON.parse((await ran(["evidence", "--socket", "x", "--json"])).out), EVIDENCE);
 });
 
-test("casts a ballot by name, and takes it back", async () => {
+test("casts a ballot by name, and withdraws it", async () => {
   const asked: unknown[] = [];
   assert.match(
     (await ran(["dso", "vote", "dep3", "--socket", "x"], asked)).out,
@@ -148,7 +148,7 @@ test("signs an admission that the ledger takes, and hands it to an agent", () =>
     assert.is(revoked.code, 0, revoked.error);
   }));
 
-test("refuses a name that nobody has, other keys, and a file that is no transaction", () =>
+test("refuses an unknown name, wrong keys, and a file that is not a transaction", () =>
   withTemporaryDirectory(async (directory) => {
     const place = (name: string) => join(directory, name);
     const foreign = testGenesis([testEnrolment("dep1")], { gridAdminKey: publicKeyOf(secretKeyOf("dep1")) });

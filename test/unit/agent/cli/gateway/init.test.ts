@@ -48,7 +48,7 @@ init("makes an enrolment that its own key signs and a configuration that loads",
   });
 });
 
-init("refuses addresses that nobody can call, before anything is made", async () => {
+init("refuses addresses that cannot be dialled, before anything is created", async () => {
   const sound = "/ip4/192.0.2.7/tcp/4001";
   const hosts = ["ip4/192.0.2.311", "ip4/0.0.0.0", "ip6/::", `dns4/${"a".repeat(250)}`];
   const texts = [
@@ -65,7 +65,7 @@ init("refuses addresses that nobody can call, before anything is made", async ()
     });
 });
 
-init("an address that an older release has enrolled and nobody can call gets into no genesis", () =>
+init("an undiallable address that an older release enrolled is kept out of the genesis", () =>
   withTemporaryDirectory(async (root) => {
     const [data, file] = [join(root, "dep1"), join(root, "older.cbor")];
     await edso(initArgs("dep1", data));
@@ -107,7 +107,7 @@ init("without a microgrid leads to the neighbours' street, and warns of no addre
 });
 
 init(
-  "--finish goes on with the keys of an attempt that was cut short, and leaves a finished one alone",
+  "--finish continues with the keys of an interrupted attempt, and leaves a finished one alone",
   async () => {
     await withTemporaryDirectory(async (root) => {
       const data = join(root, "dep1");
@@ -123,7 +123,7 @@ init(
   },
 );
 
-init("enrols the address outside when the router opens its port, and only a public one", async () => {
+init("enrols the external address when the router opens its port, but only a public one", async () => {
   for (const [externalHost, addresses, told] of [
     ["44.128.1.2", ["/ip4/44.128.1.2/tcp/4711"], ""],
     ["100.64.1.2", [], "the router has no public address"],
@@ -144,28 +144,36 @@ init("enrols the address outside when the router opens its port, and only a publ
     });
 });
 
-init("asks a person once about the port, a script never, and the router only after a yes", async () => {
-  for (const [answers, flags, questions, isOpen] of [
-    [["y"], [], 1, true],
-    [[""], [], 1, false],
-    [["y"], ["--no-open-port"], 0, false],
-    [["y"], ["--json"], 0, false],
-    ["y", [], 0, false],
-  ] as const)
-    await withTemporaryDirectory(async (root) => {
-      const data = join(root, "dep1");
-      const asked = { person: 0, router: 0 };
-      const openPort = async () => {
-        asked.router += 1;
-        return { externalPort: 4001, externalHost: null, by: "pcp" as const, ipv6Host: "2001:db8::10" };
-      };
-      const onQuestion = () => void asked.person++;
-      await edso([...initArgs("dep1", data), ...flags], { isTerminal: true, answers, onQuestion, openPort });
-      assert.equal(asked, { person: questions, router: Number(isOpen) });
-      assert.is(loadConfig(join(data, "edso.yaml"), {}).openPort, isOpen);
-      assert.equal((await enrolled(data)).body.addresses, isOpen ? ["/ip6/2001:db8::10/tcp/4001"] : []);
-    });
-});
+init(
+  "asks a person once about the port, never asks a script, and contacts the router only after a yes",
+  async () => {
+    for (const [answers, flags, questions, isOpen] of [
+      [["y"], [], 1, true],
+      [[""], [], 1, false],
+      [["y"], ["--no-open-port"], 0, false],
+      [["y"], ["--json"], 0, false],
+      ["y", [], 0, false],
+    ] as const)
+      await withTemporaryDirectory(async (root) => {
+        const data = join(root, "dep1");
+        const asked = { person: 0, router: 0 };
+        const openPort = async () => {
+          asked.router += 1;
+          return { externalPort: 4001, externalHost: null, by: "pcp" as const, ipv6Host: "2001:db8::10" };
+        };
+        const onQuestion = () => void asked.person++;
+        await edso([...initArgs("dep1", data), ...flags], {
+          isTerminal: true,
+          answers,
+          onQuestion,
+          openPort,
+        });
+        assert.equal(asked, { person: questions, router: Number(isOpen) });
+        assert.is(loadConfig(join(data, "edso.yaml"), {}).openPort, isOpen);
+        assert.equal((await enrolled(data)).body.addresses, isOpen ? ["/ip6/2001:db8::10/tcp/4001"] : []);
+      });
+  },
+);
 
 init("never overwrites keys, configuration or enrolment", async () => {
   for (const name of ["keys/ledger.key", "edso.yaml", "enrolment.cbor", "edso.schema.json"]) {

@@ -1,4 +1,4 @@
-/** `edso relay`: which streets it serves, and whom it lets in later. */
+/** `edso relay`: which streets it serves, and which later members it admits. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -53,7 +53,7 @@ function admission(signer: typeof GRID_ADMIN | string): Uint8Array {
   return encodeTransaction(signTransaction(context, transaction));
 }
 
-test("serves the members of the genesis, and whom the GridAdmin admitted later", async () => {
+test("serves the members of the genesis, and those that the GridAdmin admitted later", async () => {
   const files = { "genesis.cbor": GENESIS, "dep3.tx": admission(GRID_ADMIN) };
   const { run, plans } = await relayWith(files, ["genesis.cbor", "--admitted", "dep3.tx"]);
   assert.equal([run.exit, run.error], [0, ""]);
@@ -62,7 +62,7 @@ test("serves the members of the genesis, and whom the GridAdmin admitted later",
   assert.match(run.out, "/ip4/44.128.9.9/tcp/4001/p2p/x");
 });
 
-test("takes a successor's admission with the charter that names it", async () => {
+test("accepts a successor's admission with the street info that names the successor", async () => {
   const context = testContext(2);
   const change = { kind: "admit", enrolment: testEnrolment("dep3"), isVoter: true } as const;
   const gridAdmin = { key: toHex(keyOf("next")), successor: null };
@@ -88,7 +88,7 @@ test("serves a home that the households admitted, by its enrolment for that stre
   assert.match((await enrolledIn("other")).run.error, "ENROLMENT_REFUSED");
 });
 
-test("refuses an admission that is none", async () => {
+test("refuses an invalid admission", async () => {
   const files = { "genesis.cbor": GENESIS, "dep3.tx": Uint8Array.of(1, 2) };
   const { run, plans } = await relayWith(files, ["genesis.cbor", "--admitted", "dep3.tx"]);
   assert.is.not(run.exit, 0);
@@ -108,7 +108,7 @@ test("takes a revoked home by its PeerId, and not by its name", async () => {
   assert.is((await without("dep2")).run.exit, 64);
 });
 
-test("tells its addresses as JSON", async () => {
+test("prints its addresses as JSON", async () => {
   const { schema, addresses } = (await relayWith({ genesis: GENESIS }, ["genesis", "--json"])).run.json();
   assert.equal([schema, addresses], ["edso.relay/1", ["/ip4/44.128.9.9/tcp/4001/p2p/x"]]);
 });

@@ -34,7 +34,7 @@ function deferred() {
   return { promise, resolve, reject };
 }
 
-test("stops the agent on the first signal and ends with 0", async () => {
+test("stops the agent on the first signal and exits with 0", async () => {
   for (const name of ["SIGINT", "SIGTERM"] as const) {
     await withTemporaryDirectory(async (directory) => {
       const agent = fakeAgent();
@@ -64,7 +64,7 @@ test("stops an agent that was still starting when the signal came", async () => 
   });
 });
 
-test("ends with 0 when a start gives up because of the signal", async () => {
+test("exits with 0 when the signal aborts a start", async () => {
   await withTemporaryDirectory(async (directory) => {
     const run = await edso(["start", "--config", await writeConfig(directory)], {
       startAgent: (_, stopping) => Promise.reject(stopping.reason),
@@ -74,7 +74,7 @@ test("ends with 0 when a start gives up because of the signal", async () => {
   });
 });
 
-test("ends at once on a second signal but a hang-up, whatever the agent still does", async () => {
+test("exits at once on a second signal other than a hang-up, whatever the agent is doing", async () => {
   await withTemporaryDirectory(async (directory) => {
     const exits: number[] = [];
     const agent = fakeAgent();
@@ -96,7 +96,7 @@ test("ends at once on a second signal but a hang-up, whatever the agent still do
   });
 });
 
-test("ends with the code of the failure that ended the agent", async () => {
+test("exits with the code of the failure that ended the agent", async () => {
   await withTemporaryDirectory(async (directory) => {
     const agent = fakeAgent();
     const running = edso(["start", "--config", await writeConfig(directory)], {
@@ -108,7 +108,7 @@ test("ends with the code of the failure that ended the agent", async () => {
   });
 });
 
-test("finds the configuration by --config, --data or EDSO_CONFIG, and takes the environment over it", async () => {
+test("finds the configuration by --config, --data or EDSO_CONFIG, and lets the environment override it", async () => {
   await withTemporaryDirectory(async (directory) => {
     const path = await writeConfig(directory);
     for (const [args, env] of [
@@ -129,7 +129,7 @@ test("finds the configuration by --config, --data or EDSO_CONFIG, and takes the 
   });
 });
 
-test("names every fault of the configuration with its line and ends with 78", async () => {
+test("names every fault of the configuration with its line, and exits with 78", async () => {
   await withTemporaryDirectory(async (directory) => {
     const path = await writeConfig(directory, "name: Dep\ndataDirectory: .\nlins: []\n");
     const run = await edso(["start", "--config", path]);
@@ -140,7 +140,7 @@ test("names every fault of the configuration with its line and ends with 78", as
   });
 });
 
-test("ends with 66 when there is no configuration", async () => {
+test("exits with 66 when there is no configuration", async () => {
   const run = await edso(["start", "--config", "/nowhere/edso.yaml"]);
   assert.is(run.exit, 66);
   assert.match(run.error, "code: CONFIG_MISSING");

@@ -1,4 +1,4 @@
-/** `edso status`: what a person needs to see, and the agent's own words for scripts. */
+/** `edso status`: the text for people, and the agent's unchanged JSON for scripts. */
 import { utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -65,7 +65,7 @@ test("says who is DSO, since when, and who signed the mandate", () => {
   assert.match(statusText({ ...statusAt(0), office: null }, false), "none yet");
 });
 
-test("says why the last update was not kept, and nothing of one that was", () => {
+test("says why the last update was rolled back, and does not mention a successful one", () => {
   const at = "2026-01-01T00:00:00.000Z";
   const update = { state: "returned", from: "0.1.0", to: "0.2.0", at, code: "UPDATE_UNHEALTHY" } as const;
   const told = { ...update, what: "edso 0.1.0 is back", why: "no meter was read", next: "try again" };
@@ -124,7 +124,7 @@ test("shows orders that are not settled, and actuators, only where there are any
   );
 });
 
-test("says since when no quorum settles, and who is missing, only then", () => {
+test("says since when there is no quorum and who is missing, but only while that is so", () => {
   assert.not.match(statusText(statusAt(7), false), "no quorum");
   const since = "2026-01-01T00:00:00.000Z";
   const settlement = { state: "no-quorum", since, unsettledIntervals: 4 } as const;
@@ -147,7 +147,7 @@ test("says how far behind it is, and who blocks come from, only while it is behi
   assert.match(behind(null), "no gateway has sent a block yet");
 });
 
-test("warns of a liar that is not survived, of a lost quorum, and of a clock that is not set", () => {
+test("warns when no malicious gateway can be tolerated, of a lost quorum, and of an unset clock", () => {
   assert.match(statusText(statusAt(7), false), "bft: false");
   assert.not.match(statusText({ ...statusAt(7), bft: true }, false), "bft");
   const voters = { total: 4, quorum: 3, connected: 2 };

@@ -22,22 +22,25 @@ const asked = (interval: number | string, surroundings: CliOverrides, ...more: r
   });
 const keeping = (found: FrameSet | null): FrameStore => ({ keep: async () => {}, find: async () => found });
 
-frames("prints the frames of an own reading from the agent as from a stopped one's disk", async () => {
-  for (const surroundings of [running(agreed), stopped(agreed.disk, null, store)]) {
-    const run = await asked(second.interval, surroundings);
-    assert.equal([run.exit, run.error], [0, ""]);
-    assert.match(run.out, `interval ${second.interval}, block `);
-    assert.match(run.out, "start · meter 0 · unit 1 · function 4 · ");
-    assert.match(run.out, "end · meter 1 · unit 1 · function 4 · ");
-    assert.match(run.out, "request   01 04 00 34 00 04");
-    // 1 MWh and the 500 Wh of each interval before.
-    assert.match(run.out, "response  01 04 08 00 00 00 00 00 0f 46 28");
-    assert.match(
-      run.out,
-      `SHA-256 of 4 responses: ${second.framesHash}\nmatches the hash in the signed reading`,
-    );
-  }
-});
+frames(
+  "prints the same frames of an own reading from the agent and from a stopped gateway's disk",
+  async () => {
+    for (const surroundings of [running(agreed), stopped(agreed.disk, null, store)]) {
+      const run = await asked(second.interval, surroundings);
+      assert.equal([run.exit, run.error], [0, ""]);
+      assert.match(run.out, `interval ${second.interval}, block `);
+      assert.match(run.out, "start · meter 0 · unit 1 · function 4 · ");
+      assert.match(run.out, "end · meter 1 · unit 1 · function 4 · ");
+      assert.match(run.out, "request   01 04 00 34 00 04");
+      // 1 MWh and the 500 Wh of each interval before.
+      assert.match(run.out, "response  01 04 08 00 00 00 00 00 0f 46 28");
+      assert.match(
+        run.out,
+        `SHA-256 of 4 responses: ${second.framesHash}\nmatches the hash in the signed reading`,
+      );
+    }
+  },
+);
 
 frames("prints them as JSON", async () => {
   const run = await asked(second.interval, stopped(agreed.disk, null, store), "--json");
@@ -46,7 +49,7 @@ frames("prints them as JSON", async () => {
   assert.equal([schema, equal, framesHash, signedFramesHash, (shown as unknown[]).length], expected);
 });
 
-frames("shows frames that somebody changed, and ends with 65", async () => {
+frames("shows frames that were altered, and exits with 65", async () => {
   const [first, ...others] = second.frames;
   if (first === undefined) throw new Error("no frames");
   const response = Uint8Array.from(first.response, (byte, index) => (index === 10 ? byte ^ 1 : byte));
@@ -58,7 +61,7 @@ frames("shows frames that somebody changed, and ends with 65", async () => {
   assert.match(run.out, `${computed}\ndoes NOT match the hash in the signed reading: ${second.framesHash}`);
 });
 
-frames("ends with 66 when they are not kept any more, and when no block has such a reading", async () => {
+frames("exits with 66 when the frames were deleted, or when no block has such a reading", async () => {
   const forgotten = await asked(second.interval, stopped(agreed.disk, null, keeping(null)));
   assert.equal([forgotten.exit, forgotten.out], [66, ""]);
   assert.match(forgotten.error, "code: FRAMES_NOT_KEPT");
@@ -69,7 +72,7 @@ frames("ends with 66 when they are not kept any more, and when no block has such
   }
 });
 
-frames("ends with 74 when the disk does not give them, with 64 for what is no interval", async () => {
+frames("exits with 74 when the disk cannot be read, and with 64 for an invalid interval", async () => {
   const failing: FrameStore = {
     keep: async () => {},
     find: () => Promise.reject(new FrameStoreError("FRAMES_READ", { directory: "x" })),

@@ -24,7 +24,7 @@ import { edso, writeConfig } from "../../../../support/cliWorld.ts";
 import type { StoreDisk } from "../../../../support/memoryStore.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
-/** A byte of a trail's entry in which a signature of its certificate stands. */
+/** The offset of a certificate signature within a membership history entry. */
 const SIGNATURE_AT = 400;
 const agreed = await agreedStreet();
 const top = agreed.disk.blocks.length;
@@ -32,7 +32,7 @@ const head = agreed.disk.blocks.at(-1)?.blockHash ?? "";
 
 const verify = suite("edso ledger verify");
 
-verify("prints head, height and signatures checked of a sound ledger", async () => {
+verify("prints the head, the height and the number of checked signatures of a valid ledger", async () => {
   await withStreet(async (data) => {
     const surroundings = stopped(agreed.disk, agreed.release);
     const run = await edso(["ledger", "verify", "--data", data], surroundings);
@@ -103,7 +103,7 @@ verify("names the height of a certified state that is not its block's: exit 65",
   });
 });
 
-/** A street whose members change, once wholly at hand and once from block 10 on. */
+/** A street whose members change, stored once in full and once from block 10 on. */
 const changing = new ChainBuilder(testContext(5));
 const changed = settleWith(changing, 12, [
   { at: 2, change: { kind: "revoke", member: memberNamed(changing.context, "dep5").id } },
@@ -129,44 +129,50 @@ function verifyChanging(disk: StoreDisk, ...args: string[]) {
   });
 }
 
-verify("follows the trail to the voters of the head, and says how many changes lead there", async () => {
-  for (const [disk, trail, said] of [
-    [whole, { changes: 3, changesToBase: 0 }, /roster changes in this epoch: 3, all certified$/m],
-    [fromTen, { changes: 3, changesToBase: 2 }, /epoch: 3, all certified \(2 up to block 10\)$/m],
-  ] as const) {
-    const run = await verifyChanging(disk, "--json");
-    assert.equal([run.exit, run.error, run.json().trail], [0, "", trail]);
-    assert.match((await verifyChanging(disk)).out, said);
-  }
-});
-
-verify("names height and reason when the trail lacks a change or a byte of it is another", async () => {
-  const { changes } = changed;
-  const [first, second, third] = changes as readonly [StoredChange, StoredChange, StoredChange];
-  const flipped = (change: StoredChange, at: number) => ({
-    ...change,
-    entry: change.entry.with(at, (change.entry.at(at) ?? 0) ^ 1),
-  });
-  for (const [left, at, reason] of [
-    [[second, third], 5, "TRAIL_GAP"],
-    [[first, third], 11, "TRAIL_GAP"],
-    [[first, second], 12, "TRAIL_INCOMPLETE"],
-    [[], 12, "TRAIL_INCOMPLETE"],
-    [[flipped(first, 0), second, third], 2, "NOT_CBOR"],
-    [[first, flipped(second, SIGNATURE_AT), third], 5, "BAD_SIGNATURE"],
-    [[first, flipped(second, second.entry.length - 1), third], 5, "TRAIL_UNPROVEN"],
-    [[{ ...first, height: height(1) }, second, third], 1, "TRAIL_ORDER"],
-  ] as const) {
-    for (const disk of [whole, fromTen]) {
-      const run = await verifyChanging({ ...disk, changes: left, isSound: true }, "--json");
-      const told = run.json();
-      assert.equal([run.exit, told.code, told.height, told.reason], [65, "LEDGER_DAMAGED", at, reason]);
-      assert.match(run.error, `height ${at}: ${reason}`);
+verify(
+  "follows the membership history to the voters of the head, and reports the number of changes",
+  async () => {
+    for (const [disk, trail, said] of [
+      [whole, { changes: 3, changesToBase: 0 }, /roster changes in this epoch: 3, all certified$/m],
+      [fromTen, { changes: 3, changesToBase: 2 }, /epoch: 3, all certified \(2 up to block 10\)$/m],
+    ] as const) {
+      const run = await verifyChanging(disk, "--json");
+      assert.equal([run.exit, run.error, run.json().trail], [0, "", trail]);
+      assert.match((await verifyChanging(disk)).out, said);
     }
-  }
-});
+  },
+);
 
-verify("finds an empty ledger sound at height 0", async () => {
+verify(
+  "names height and reason when the membership history lacks a change or has an altered byte",
+  async () => {
+    const { changes } = changed;
+    const [first, second, third] = changes as readonly [StoredChange, StoredChange, StoredChange];
+    const flipped = (change: StoredChange, at: number) => ({
+      ...change,
+      entry: change.entry.with(at, (change.entry.at(at) ?? 0) ^ 1),
+    });
+    for (const [left, at, reason] of [
+      [[second, third], 5, "TRAIL_GAP"],
+      [[first, third], 11, "TRAIL_GAP"],
+      [[first, second], 12, "TRAIL_INCOMPLETE"],
+      [[], 12, "TRAIL_INCOMPLETE"],
+      [[flipped(first, 0), second, third], 2, "NOT_CBOR"],
+      [[first, flipped(second, SIGNATURE_AT), third], 5, "BAD_SIGNATURE"],
+      [[first, flipped(second, second.entry.length - 1), third], 5, "TRAIL_UNPROVEN"],
+      [[{ ...first, height: height(1) }, second, third], 1, "TRAIL_ORDER"],
+    ] as const) {
+      for (const disk of [whole, fromTen]) {
+        const run = await verifyChanging({ ...disk, changes: left, isSound: true }, "--json");
+        const told = run.json();
+        assert.equal([run.exit, told.code, told.height, told.reason], [65, "LEDGER_DAMAGED", at, reason]);
+        assert.match(run.error, `height ${at}: ${reason}`);
+      }
+    }
+  },
+);
+
+verify("accepts an empty ledger at height 0", async () => {
   await withStreet(async (data) => {
     const run = await edso(
       ["ledger", "verify", "--data", data],
@@ -201,7 +207,7 @@ verify("names height and reason when any byte of a block or certificate is chang
   });
 });
 
-verify("tells a block that is missing, swapped, or above the head, and a state that is another", async () => {
+verify("reports a block that is missing, swapped or above the head, and a wrong state", async () => {
   await withStreet(async (data) => {
     const missing = copyOf(agreed);
     const above = copyOf(agreed);
@@ -239,7 +245,7 @@ verify("tells a block that is missing, swapped, or above the head, and a state t
   });
 });
 
-verify("tells a ledger that went back behind its outbox, and an outbox that saw another block", async () => {
+verify("reports a ledger that is behind its outbox, and an outbox that saw another block", async () => {
   await withStreet(async (data) => {
     const sequence = 1;
     const above = { sequence, height: height(top + 1), blockHash: hashOf(new Uint8Array()) };
@@ -283,19 +289,22 @@ verify("asks the running agent for the blocks, and says so", async () => {
   });
 });
 
-verify("ends with 75 when the store is held and nobody answers, with 66 when there is none", async () => {
-  await withStreet(async (data) => {
-    const { openLedger } = running(agreed);
-    if (openLedger === undefined) return assert.unreachable();
-    const held = await edso(["ledger", "verify", "--data", data], { openLedger });
-    assert.is(held.exit, 75);
-    assert.match(held.error, "code: STORE_LOCKED");
-    await rm(join(data, "ledger"), { recursive: true });
-    const absent = await edso(["ledger", "verify", "--data", data]);
-    assert.is(absent.exit, 66);
-    assert.match(absent.error, "code: LEDGER_ABSENT");
-  });
-});
+verify(
+  "exits with 75 when the store is locked and no agent answers, and with 66 when there is no store",
+  async () => {
+    await withStreet(async (data) => {
+      const { openLedger } = running(agreed);
+      if (openLedger === undefined) return assert.unreachable();
+      const held = await edso(["ledger", "verify", "--data", data], { openLedger });
+      assert.is(held.exit, 75);
+      assert.match(held.error, "code: STORE_LOCKED");
+      await rm(join(data, "ledger"), { recursive: true });
+      const absent = await edso(["ledger", "verify", "--data", data]);
+      assert.is(absent.exit, 66);
+      assert.match(absent.error, "code: LEDGER_ABSENT");
+    });
+  },
+);
 
 verify.run();
 
@@ -318,7 +327,7 @@ show("prints the newest block or the one asked for, with names and energies", as
   });
 });
 
-show("ends with 66 for a block that is not there", async () => {
+show("exits with 66 for a block that does not exist", async () => {
   await withStreet(async (data) => {
     for (const args of [
       ["ledger", "show", String(top + 1)],
@@ -402,7 +411,7 @@ show("says that nothing is committed yet", async () => {
   });
 });
 
-show("ends with 65 when the genesis is not the signed one, with 66 when it is missing", async () => {
+show("exits with 65 when the genesis is not the signed one, and with 66 when it is missing", async () => {
   await withStreet(async (data) => {
     await writeFile(join(data, "genesis.cbor"), "noise");
     assert.is((await edso(["trades", "--data", data], stopped(agreed.disk, null))).exit, 65);

@@ -1,4 +1,4 @@
-/** What lies before the first block that is kept. */
+/** The history before the first stored block. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { certifiedBase, readArchive } from "../../../../../agent/cli/ledger/prunedHistory.ts";
@@ -19,11 +19,11 @@ const agentWith = (volume: Uint8Array | null) =>
     history: { stateAfter: none, volume: async () => volume },
   }) as unknown as LedgerSource;
 
-test("a first block that the running agent has dropped meanwhile is no damage", async () => {
+test("a first block that the running agent has since pruned is not damage", async () => {
   await failsWith(() => certifiedBase(agentWith(null), height(256)), "LEDGER_BEGINS_LATER");
 });
 
-test("a volume that has gone is damage, one of a later format is not", async () => {
+test("a missing statement archive is damage, but one of a later format is not", async () => {
   const gone = await failsWith(
     () => readArchive(agentWith(null), testContext(1), SPAN),
     "STATEMENTS_DAMAGED",

@@ -39,13 +39,13 @@ test("asks the agent to buy up to a price, in some intervals, rather near and fr
   ]);
 });
 
-test("takes a bid back by its side", async () => {
+test("withdraws a bid by its side", async () => {
   const placed: BidRequest[] = [];
   await ran(["withdraw", "--side", "buy"], placed);
   assert.equal(placed, [{ side: "buy", limit: "0", capWh: 0, from: null, to: null, area: null, fuel: null }]);
 });
 
-test("lists the bids that stand, with the bounds of the price", async () => {
+test("lists the standing bids, with the price bounds", async () => {
   const { out } = await ran(["list"]);
   assert.match(out, "interval 1007: auction between 0.050000 and 0.400000 units/kWh");
   assert.match(out, /dep1 \(own\) +sell +0\.150000 +2000 +1000 +- +-/);
@@ -61,7 +61,7 @@ test("says when bids do not count, and when there are none", async () => {
   assert.match(none.out, "no active bids");
 });
 
-test("says what a bid is refused for, and what to do", async () => {
+test("says why a bid is refused, and what to do", async () => {
   const client: Partial<LocalApi> = {
     placeBid: async () => {
       throw new ApiError("API_REFUSED", { status: 409, apiCode: "BID_WINDOW", reason: "5 to 4" });

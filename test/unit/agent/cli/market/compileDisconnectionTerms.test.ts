@@ -1,4 +1,4 @@
-/** The terms of cuts, from a policy file to the hours that the ledger goes by. */
+/** Compiles the disconnection terms of a policy file to the hours that the ledger uses. */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

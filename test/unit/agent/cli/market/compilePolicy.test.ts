@@ -56,7 +56,7 @@ compiling("keeps the local hour when the clocks change, in spring and in autumn"
   assert.is(autumn.to - autumn.from, 25 * 4);
 });
 
-compiling("prices the hour that comes twice twice alike, and the one that is left out not at all", () => {
+compiling("prices the repeated hour the same both times, and does not price the skipped hour", () => {
   const tariff = `
   - { from: "00:00", trade: 0.10, supplierSells: 0.2, supplierBuys: 0.05 }
   - { from: "02:00", trade: 0.20, supplierSells: 0.2, supplierBuys: 0.05 }
@@ -124,17 +124,14 @@ compiling("takes lists by member in the order of addresses, and by fuel in that 
   assert.is(policy.feedInLimit, 9_000n);
 });
 
-compiling(
-  "refuses an end before the beginning, too many intervals, and an address that is none",
-  async () => {
-    for (const changes of [
-      { to: "2027-01-04" },
-      { to: "2027-01-01" },
-      { intervalSeconds: "1", to: "2027-03-01" },
-      { creditLimits: "{ meter1nobody: 5 }" },
-    ])
-      await failsWith(() => compiled(changes), "CLI_USAGE");
-  },
-);
+compiling("refuses an end before the beginning, too many intervals, and an invalid address", async () => {
+  for (const changes of [
+    { to: "2027-01-04" },
+    { to: "2027-01-01" },
+    { intervalSeconds: "1", to: "2027-03-01" },
+    { creditLimits: "{ meter1nobody: 5 }" },
+  ])
+    await failsWith(() => compiled(changes), "CLI_USAGE");
+});
 
 compiling.run();

@@ -67,7 +67,7 @@ async function contentOf(path: string) {
   return read.value.transaction;
 }
 
-test("checks a file and says what it comes to", () =>
+test("checks a file and summarises it", () =>
   inDirectory(async (place) => {
     const { code, out } = await ran(["policy", "check", place("policy.yaml")]);
     assert.is(code, 0);
@@ -79,7 +79,7 @@ test("checks a file and says what it comes to", () =>
     );
   }));
 
-test("ends with 65 and the place of the fault for a file that is wrong, with 66 for none", () =>
+test("exits with 65 and the position of the fault for an invalid file, and with 66 for a missing one", () =>
   inDirectory(async (place) => {
     await writeFile(place("wrong.yaml"), policyFileText({ fee: "free" }));
     const wrong = await ran(["policy", "check", place("wrong.yaml")]);
@@ -166,7 +166,7 @@ test("shows accounts, and who may buy", async () => {
   assert.equal(JSON.parse((await ran(["accounts", "--socket", "x", "--json"])).out), ACCOUNTS);
 });
 
-test("shows what it read, and doubts what is more often a slip than meant", async () => {
+test("shows what it read, and warns of values that are probably typing errors", async () => {
   await inDirectory(async (place) => {
     assert.not.match((await ran(["policy", "check", place("policy.yaml")])).out, "warning");
     const text = policyFileText({ creditLimit: "1.000", intervalSeconds: "15", mixTarget: "{ solar: 40 }" });
@@ -178,7 +178,7 @@ test("shows what it read, and doubts what is more often a slip than meant", asyn
   });
 });
 
-test("says with how many members a policy would reach the ledger, and is right", async () => {
+test("correctly predicts for how many members a policy fits the ledger", async () => {
   await inDirectory(async (place) => {
     const members = Array.from({ length: 170 }, (_, index) =>
       memberIdOf(publicKeyOf(secretKeyOf(`m${index}`))),

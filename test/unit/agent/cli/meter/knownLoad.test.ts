@@ -59,7 +59,7 @@ for (const [name, offW, onW, countedWh, stepWh, exit, told] of [
     assert.match(run.out, told);
   });
 
-test("tells its findings as JSON", async () => {
+test("prints its findings as JSON", async () => {
   const values = [{ quantity: "activePower", value: 400, unit: "W", obis: null }];
   const run = await edso([...ARGS, "--json"], {
     testLine: async () => ({ verdict: { kind: "works" }, tries: [], unasked: [], hasEcho: false }),

@@ -1,4 +1,4 @@
-/** `edso meter monitor` and `edso meter read --repeat`: what goes on until it is told to stop. */
+/** `edso meter monitor` and `edso meter read --repeat`, which run until they are stopped. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { CliDependencies, LineTarget, OpenLineOptions } from "../../../../../agent/cli/dependencies.ts";
@@ -24,14 +24,14 @@ const READ_OUT: MeterReadOut = {
 
 const test = suite("edso meter monitor");
 
-test("tells each read-out, with what became of the requests so far, until Ctrl-C", async () => {
+test("prints each read-out with the request statistics, until Ctrl-C", async () => {
   const interrupt = onRead(2);
   const run = await edso(["meter", "monitor", ...METER, "--every", "1"], interrupt.overrides);
   assert.is(run.exit, 0, run.error);
   assert.is(run.out.match(/unit 2 sdm630: 1 values in \d+ ms \(so far ok 7, late 1\)\n/g)?.length, 2);
 });
 
-test("a meter that fails is told by its code, and goes on being asked", async () => {
+test("reports a failing meter by its code, and keeps polling it", async () => {
   const failing = new DriverError("DRIVER_TIMEOUT");
   const run = await edso(["meter", "monitor", ...METER, "--every", "1"], onRead(2, failing).overrides);
   assert.is(run.exit, 0, run.error);
@@ -45,7 +45,7 @@ test("shows the frames only with --raw", async () => {
   assert.match(raw.out, "      1.234 s < 02 04  unit 2 answers\n");
 });
 
-test("tells frames and read-outs as lines of JSON", async () => {
+test("prints frames and read-outs as lines of JSON", async () => {
   const run = await edso(["meter", "monitor", ...METER, "--raw", "--json"], onRead(1).overrides);
   const [frame, readOut] = run.out
     .trim()
@@ -61,7 +61,7 @@ test("tells frames and read-outs as lines of JSON", async () => {
   assert.equal([readOut.schema, readOut.result, readOut.values], ["edso.meter-monitor/1", "ok", 1]);
 });
 
-test("listens without asking anybody", async () => {
+test("listens without sending requests", async () => {
   let interrupt = (): void => {};
   const opened: LineTarget[] = [];
   const run = await edso(["meter", "monitor", "--listen", "--port", "/dev/ttyUSB0", "--baud", "2400"], {
@@ -83,7 +83,7 @@ test("listens without asking anybody", async () => {
   assert.match(run.out, "02 04  unit 2 answers");
 });
 
-test("does not listen to nothing", async () => {
+test("refuses to listen without a line", async () => {
   assert.is((await edso(["meter", "monitor", "--listen"])).exit, 64);
 });
 
@@ -133,7 +133,7 @@ repeat("opens the line once and closes it", async () => {
 
 repeat.run();
 
-/** A line that is interrupted while it is read for the given time. */
+/** Returns a line that is interrupted at the given read. */
 function onRead(reads: number, failure?: Error) {
   let interrupt = (): void => {};
   let done = 0;

@@ -38,7 +38,7 @@ test("prints a line of JSON for each point", async () => {
   assert.is(lines[0].at, "2026-01-31T11:59:55.000Z");
 });
 
-test("asks on where an answer was full, and shows no point twice", async () => {
+test("requests the next page after a full answer, and shows no point twice", async () => {
   const all = Array.from(
     { length: 30_001 },
     (_, index): ProfileSample => ({
@@ -55,14 +55,14 @@ test("asks on where an answer was full, and shows no point twice", async () => {
   assert.equal([lines.length, new Set(lines).size], [all.length, all.length]);
 });
 
-test("says that there is none, and why", async () => {
+test("says when there is no load profile, and why", async () => {
   assert.match((await ran(ARGS, () => [])).run.out, "no samples are stored for that period");
   const { run } = await ran(ARGS, () => null);
   assert.is(run.exit, 66);
   assert.match(run.error, "code: PROFILE_NOT_KEPT");
 });
 
-test("is not understood with another time", async () => {
+test("refuses an invalid time", async () => {
   for (const more of [
     ["--until", "yesterday"],
     ["--minutes", "0"],

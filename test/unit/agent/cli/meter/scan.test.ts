@@ -1,4 +1,4 @@
-/** `edso meter scan`: what it asks for, what it tells on the way, and what it says at the end. */
+/** `edso meter scan`: its requests, its progress output and its summary. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unitIdsOf } from "../../../../../agent/cli/meter/scan.ts";
@@ -21,7 +21,7 @@ const NOTHING: ScanReport = { devices: [], garbled: [], asked: 4, toAsk: 4, hasE
 
 const test = suite("edso meter scan");
 
-test("sweeps every usual speed, parity and unit when nothing is said", async () => {
+test("sweeps every usual speed, parity and unit by default", async () => {
   const asked: ScanOptions[] = [];
   await edso(ON_PORT, { scanLine: scanning(NOTHING, asked) });
   const [options] = asked;
@@ -30,7 +30,7 @@ test("sweeps every usual speed, parity and unit when nothing is said", async () 
   assert.equal([options?.unitIds.length, options?.unitIds[0], options?.unitIds.at(-1)], [247, 1, 247]);
 });
 
-test("sweeps what it is told", async () => {
+test("sweeps the settings that it is given", async () => {
   const asked: ScanOptions[] = [];
   const wanted = ["--baud", "2400,9600", "--parity", "even", "--units", "1-3,9", "--timeout-ms", "300"];
   await edso([...ON_PORT, ...wanted], { scanLine: scanning(NOTHING, asked) });
@@ -42,13 +42,13 @@ test("sweeps what it is told", async () => {
   assert.is(asked[0]?.answerTimeoutMs, 300);
 });
 
-test("a server's line has settings that are out of reach, so one sweep is all", async () => {
+test("sweeps a server's line once, because its serial settings cannot be changed", async () => {
   const asked: ScanOptions[] = [];
   await edso(["meter", "scan", "--port", "tcp://em24.lan"], { scanLine: scanning(NOTHING, asked) });
   assert.equal([asked[0]?.port, asked[0]?.settings.length], ["tcp://em24.lan", 1]);
 });
 
-test("tells progress and time left on stderr, and each device as it is found", async () => {
+test("prints progress and time left on stderr, and each device as it is found", async () => {
   const run = await edso(ON_PORT, {
     scanLine: async (options) => {
       options.onProgress({ settings: AT_9600, unitId: 1, asked: 10, toAsk: 100, elapsedMs: 2_000 });
@@ -83,7 +83,7 @@ test("on a terminal progress is one line that is written over", async () => {
   assert.not.match(run.error, "to go");
 });
 
-test("a device of no known kind is told, and one that may be several", async () => {
+test("reports an unknown device, and one that matches several definitions", async () => {
   const unknown = { ...FOUND, definitions: [], model: null, meterSerial: null, by: null };
   const either = {
     ...FOUND,
@@ -109,7 +109,7 @@ test("a scan that was ended early does not blame the wiring", async () => {
   assert.match(run.error, "stopped early: 1 of 4 tried");
 });
 
-test("says where bytes came that were no frame, that the adapter echoes, and that speeds differ", async () => {
+test("reports bytes that were not a frame, an echoing adapter, and differing speeds", async () => {
   const other = { ...FOUND, settings: { ...AT_9600, baudRate: 2400 } };
   const garbled = [{ settings: AT_9600, unitId: 7 }];
   const report = { ...NOTHING, devices: [FOUND, other], garbled, hasEcho: true };
@@ -146,7 +146,7 @@ test("borrows the line from the agent and gives it back, also when the scan fail
   });
 });
 
-test("Ctrl-C ends it in order", async () => {
+test("Ctrl-C stops it cleanly", async () => {
   const run = await edso(ON_PORT, {
     onListen: (signal) => signal("SIGINT"),
     scanLine: async ({ signal }) => ({ ...NOTHING, asked: signal.aborted ? 0 : 4 }),
@@ -169,7 +169,7 @@ for (const wrong of [
     assert.is(run.exit, 64, run.error);
   });
 
-test("units are told once, rising", async () => {
+test("units are listed once, in ascending order", async () => {
   assert.equal(unitIdsOf("9,1-3,2"), [1, 2, 3, 9]);
   await failsWith(() => unitIdsOf(""), "CLI_USAGE");
 });

@@ -36,7 +36,7 @@ test("takes import and export at the grid, and prints JSON", async () => {
   assert.is(run.json().kind, "meter-swap");
 });
 
-test("is not understood with what is no register or serial number", async () => {
+test("refuses an invalid register value or serial number", async () => {
   const bad: readonly (readonly string[])[] = [
     [...ARGS, "--old-end", "12,3,4", "--new-start", "0"],
     [...ARGS, "--old-end", "-1", "--new-start", "0"],
@@ -58,7 +58,7 @@ for (const [code, hint] of [
   ["SWAP_BELOW_LAST", /check the old meter's closing reading/],
   ["SWAP_NOT_NOW", /trusted clock/],
 ] as const)
-  test(`${code} is told with what to do`, async () => {
+  test(`${code} is reported with what to do`, async () => {
     const { run } = await ran([...ARGS, ...REGISTERS], code);
     assert.is(run.exit, 65);
     assert.match(run.error, "code: METER_SWAP_REFUSED");
@@ -66,7 +66,7 @@ for (const [code, hint] of [
     assert.match(run.error, hint);
   });
 
-test("what is no refusal of the swap stays what it is", async () => {
+test("other failures are passed on unchanged", async () => {
   const { run } = await ran([...ARGS, ...REGISTERS], "TRANSACTIONS_WAITING");
   assert.match(run.error, "code: API_REFUSED");
 });

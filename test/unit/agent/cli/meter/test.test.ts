@@ -19,7 +19,7 @@ import {
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
 const ON_PORT = ["meter", "test", "--port", "/dev/ttyUSB0", "--unit", "3"];
-/** Leaves out which way the meters count. */
+/** Skips the direction check. */
 const WIRE_ONLY = ["--sign-seconds", "0"];
 const AT_9600 = { baudRate: 9600, parity: "none", stopBits: 1 } as const;
 const ANSWERED: WireTry = {
@@ -70,7 +70,7 @@ test("shows the bytes of the first requests, and that all is well", async () => 
 });
 
 for (const [verdict, hint] of HINTS)
-  test(`${JSON.stringify(verdict)} is no success and is told with what to do`, async () => {
+  test(`${JSON.stringify(verdict)} fails and is reported with what to do`, async () => {
     const run = await edso(ON_PORT, { testLine: async () => reportOf(verdict, [SILENT]) });
     assert.is(run.exit, 69);
     assert.match(run.out, hint);
@@ -113,7 +113,7 @@ test("tests every configured meter", async () => {
   });
 });
 
-test("shows what came unasked, and an echo", async () => {
+test("shows unsolicited bytes and an echo", async () => {
   const unasked = [{ direction: "received", bytes: Uint8Array.of(0xff), atMs: 3 } as const];
   const report = { ...reportOf({ kind: "works" }, [ANSWERED]), unasked, hasEcho: true };
   const run = await edso(ON_PORT, { testLine: async () => report });
@@ -121,7 +121,7 @@ test("shows what came unasked, and an echo", async () => {
   assert.match(run.out, "echoes what it sends");
 });
 
-test("a meter that counts the way its role needs is told so", async () => {
+test("confirms a meter that counts in the direction of its role", async () => {
   const run = await watch({ 1: [-900, 0, 1], 2: [700, 1, 0] });
   assert.is(run.exit, 0, run.error);
   assert.match(
@@ -134,7 +134,7 @@ test("a meter that counts the way its role needs is told so", async () => {
   );
 });
 
-test("a meter that is turned round ends the command with what to set", async () => {
+test("a reversed meter fails the command, which says what to set", async () => {
   const run = await watch({ 1: [-900, 0, 1], 2: [-700, 0, 1] });
   assert.is(run.exit, 78);
   assert.match(run.error, "code: METER_REVERSED");
@@ -142,7 +142,7 @@ test("a meter that is turned round ends the command with what to set", async () 
   assert.match(run.out, "a consumption meter must show import");
 });
 
-test("one that is set to be turned round, and should not, is told the opposite", async () => {
+test("a meter that is wrongly configured as inverted gets the opposite advice", async () => {
   const config = SOUND_CONFIG.replace("unitId: 2,", "unitId: 2, invert: true,");
   const run = await watch({ 1: [-900, 0, 1], 2: [-700, 0, 1] }, [], config);
   assert.match(run.error, "set `invert: false` for unit 2");
@@ -162,7 +162,7 @@ test("the utility's meter as consumption beside a plant is refused, unless the p
   assert.match(unknown?.error ?? "", "code: METER_GENERATION_BEHIND");
 });
 
-test("power against counter is not mended by turning both", async () => {
+test("inverting is not suggested when power and counter disagree", async () => {
   const run = await watch({ 1: [-900, 0, 1], 2: [-700, 1, 0] });
   assert.is(run.exit, 65);
   assert.match(run.error, "code: METER_SIGN_CONTRADICTS");
@@ -170,7 +170,7 @@ test("power against counter is not mended by turning both", async () => {
   assert.match(run.error, "`invert` cannot fix this");
 });
 
-test("where nothing flows it says that it cannot tell, which is no failure", async () => {
+test("without any flow the direction is reported as unknown, which is not a failure", async () => {
   const run = await watch({ 1: [0, 0, 0], 2: [0, 0, 0] });
   assert.is(run.exit, 0, run.error);
   assert.match(run.out, "the power is too low to determine the direction");
@@ -202,7 +202,7 @@ test("a meter that does not answer is not watched", async () => {
 
 test.run();
 
-/** By unit: power, and by how much import and export advance from look to look. */
+/** Maps each unit to its power, and to how much import and export advance between samples. */
 type Flows = Readonly<Record<number, readonly [powerW: number, importWh: number, exportWh: number]>>;
 
 function watch(flows: Flows, options: readonly string[] = [], config = SOUND_CONFIG) {

@@ -32,7 +32,7 @@ lines:
 
 const test = suite("edso meter validate");
 
-test("a sound definition is summed up", async () => {
+test("a valid definition is summarised", async () => {
   await withFiles({ "own.yaml": OWN }, async (directory) => {
     const file = join(directory, "own.yaml");
     const run = await edso(["meter", "validate", file]);
@@ -58,7 +58,7 @@ const FAULTS: readonly (readonly [what: string, text: string, expected: string, 
   ["a missing key", OWN.replace("maker: Acme\n", ""), "1:1 maker", "add maker, for example"],
   ["an unknown key", OWN.replace("model: M1", "modle: M1"), "3:1 modle", "did you mean model?"],
   [
-    "a slip in a quantity",
+    "a typing error in a quantity",
     OWN.replace("activePower", "activePowr"),
     "9:17 registers[1].quantity",
     "did you mean activePower?",
@@ -114,7 +114,7 @@ test("every fault of a file is named at once, as JSON too", async () => {
   });
 });
 
-test("a file that is missing, no file, or too long is told as such", async () => {
+test("a file that is missing, too long or not a regular file is reported as such", async () => {
   await withFiles({ "long.yaml": `# ${"x".repeat(262_144)}\n` }, async (directory) => {
     for (const [name, code, exit] of [
       ["none.yaml", "DEFINITION_MISSING", 66],
@@ -150,7 +150,7 @@ test("a meter is read by a file, and one warning says that nobody has confirmed 
   });
 });
 
-test("what whoever fits the meter has to know is said with its read-out", async () => {
+test("the installation cautions are printed with the read-out", async () => {
   const text = OWN.replace("model: M1", "model: M1\nstatus: confirmed\ncautions: [Export needs mode B.]");
   await withFiles({ "own.yaml": text }, async (directory) => {
     const file = join(directory, "own.yaml");
@@ -161,7 +161,7 @@ test("what whoever fits the meter has to know is said with its read-out", async 
   });
 });
 
-test("a file that holds no definition is told before the port is opened", async () => {
+test("a file without a definition is reported before the port is opened", async () => {
   await withFiles({ "own.yaml": OWN.replace("f32", "f31") }, async (directory) => {
     const file = join(directory, "own.yaml");
     const run = await edso(["meter", "read", "--port", "/dev/ttyUSB0", "--definition", file]);
@@ -170,7 +170,7 @@ test("a file that holds no definition is told before the port is opened", async 
   });
 });
 
-test("an experimental kind of ours warns once for several meters, a confirmed one does not", async () => {
+test("a shipped experimental definition warns once for several meters, and a confirmed one does not", async () => {
   const two = CONFIG.replace("own.yaml", "odd1").replace("role: consumption", "role: generation");
   const text = `${two}      - { role: consumption, definition: odd1, unitId: 2, serial: "2" }\n`;
   await withFiles({ "edso.yaml": text }, async (directory) => {

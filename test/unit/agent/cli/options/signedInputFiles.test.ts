@@ -33,7 +33,7 @@ for (const [what, words, given, told] of [
   ["a long login page", "given", `<!DOCTYPE html>${" ".repeat(9_000)}`, /is a web page/],
   ["a genesis", "given", GENESIS, /given is a genesis, not an enrolment/],
   ["a folder", ".", "", /is a folder/],
-  ["a slip in the street's name", "sound --microgrid Test-Street", "", /use --street test-street/],
+  ["a typing error in the street's name", "sound --microgrid Test-Street", "", /use --street test-street/],
   ["too many members", `${"sound ".repeat(200)}sound`, "", /at most 200 members/],
   [
     "an unsigned policy",

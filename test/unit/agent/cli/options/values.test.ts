@@ -16,14 +16,14 @@ values("read coins exactly", () => {
     assert.is(microCoinsOf(coins), microCoins);
 });
 
-values("take no sum of coins for what is none", () => {
+values("refuse an invalid amount of coins", () => {
   for (const text of ["", "-1", "1.", ".5", "1.0000001", "1e3", "1,5", "1234567890123"])
     assert.throws(() => coinsOption("--coins", text, { least: 0n }), /CLI_USAGE/, text);
   assert.is(coinsOption("--coins", "0.25", { least: 0n }), 250_000n);
   assert.is(coinsOption("--coins", "\u22120.25", { least: -250_000n }), -250_000n);
 });
 
-values("take a small rating only with its unit", () => {
+values("accept a small rating only with its unit", () => {
   assert.equal(
     ["17250", "17.25kW", "300 W"].map((text) => ratingOption("--rating", text)),
     [17_250, 17_250, 300],

@@ -58,7 +58,7 @@ const inSite = (use: (site: Awaited<ReturnType<typeof siteIn>>) => Promise<void>
   withTemporaryDirectory(async (data) => use(await siteIn(data)));
 
 test(
-  "signs after the question, with no name or serial number in it, and the same when run again",
+  "signs after confirmation, without names or serial numbers, and gives the same result when run again",
   inSite(async ({ data, enrol, configured, run }) => {
     assert.match((await enrol(LIST, "", { answers: "n" })).error, "SITE_UNCONFIRMED");
     assert.equal([configured(), await readStoredMeteringPoints(data)], [[], null]);

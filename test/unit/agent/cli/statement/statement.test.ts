@@ -99,19 +99,22 @@ statement("writes CSV with units in the header, a row a line", async () => {
   );
 });
 
-statement("refuses a stranger, a period without an end after its begin, and what is no instant", async () => {
-  const stranger = await asked(["statement", "--member", "dep9"]);
-  assert.equal([stranger.exit, stranger.out], [66, ""]);
-  assert.match(stranger.error, "code: MEMBER_UNKNOWN");
-  assert.match(stranger.error, "dep1, dep2");
-  for (const args of [
-    ["--from", "5", "--to", "5"],
-    ["--from", "last week"],
-    ["--from", "2026-13-77"],
-    ["--csv", "--json"],
-  ])
-    assert.is((await asked(["statement", ...args])).exit, 64, args.join(" "));
-});
+statement(
+  "refuses a non-member, a period that does not end after its start, and an invalid instant",
+  async () => {
+    const stranger = await asked(["statement", "--member", "dep9"]);
+    assert.equal([stranger.exit, stranger.out], [66, ""]);
+    assert.match(stranger.error, "code: MEMBER_UNKNOWN");
+    assert.match(stranger.error, "dep1, dep2");
+    for (const args of [
+      ["--from", "5", "--to", "5"],
+      ["--from", "last week"],
+      ["--from", "2026-13-77"],
+      ["--csv", "--json"],
+    ])
+      assert.is((await asked(["statement", ...args])).exit, 64, args.join(" "));
+  },
+);
 
 statement.run();
 
@@ -152,7 +155,7 @@ function forgedDisk(): StoreDisk {
   return { ...disk, blocks: [{ ...first, block }, ...disk.blocks.slice(1)] };
 }
 
-explain("shows a changed block and ends with 65; a changed frame, too", async () => {
+explain("shows an altered block or frame, and exits with 65", async () => {
   const [line] = await linesOf();
   const forged = await asked(["explain", line?.reference ?? ""], stopped(forgedDisk(), null, store));
   assert.is(forged.exit, 65);
@@ -173,7 +176,7 @@ explain("shows a changed block and ends with 65; a changed frame, too", async ()
   assert.match(run.error, "code: FRAMES_DIFFER");
 });
 
-explain("refuses what is no reference, a line and a block that are not there", async () => {
+explain("refuses an invalid reference, and a line or block that does not exist", async () => {
   assert.is((await asked(["explain", "12"])).exit, 64);
   const [line] = await linesOf();
   const other = await asked(["explain", (line?.reference ?? "").replace("t0", "t7")]);
@@ -184,7 +187,7 @@ explain("refuses what is no reference, a line and a block that are not there", a
   assert.match(above.error, "code: LEDGER_NO_BLOCK");
 });
 
-explain("tells of coins that were issued, and of no line where the issue had no effect", async () => {
+explain("explains issued coins, and has no line for an issue without effect", async () => {
   const genesis = testGenesis([testEnrolment("dep1"), testEnrolment("dep2")]);
   const context = ledgerContext(genesis, verify);
   const chain = new ChainBuilder(context);
@@ -222,14 +225,17 @@ trades("prints the paper's three columns of one interval", async () => {
   assert.is(run.out, "from  to     Wh\ndep1  dep2  300\n");
 });
 
-trades("ends with 66 for an interval that no block settled, with 64 for two places", async () => {
-  for (const interval of ["0", "999999999"]) {
-    const run = await asked(["trades", "--interval", interval]);
-    assert.is(run.exit, 66, interval);
-    assert.match(run.error, "code: LEDGER_NO_INTERVAL");
-  }
-  assert.is((await asked(["trades", "--interval", "1", "--height", "1"])).exit, 64);
-});
+trades(
+  "exits with 66 for an interval that no block settled, and with 64 when two positions are given",
+  async () => {
+    for (const interval of ["0", "999999999"]) {
+      const run = await asked(["trades", "--interval", interval]);
+      assert.is(run.exit, 66, interval);
+      assert.match(run.error, "code: LEDGER_NO_INTERVAL");
+    }
+    assert.is((await asked(["trades", "--interval", "1", "--height", "1"])).exit, 64);
+  },
+);
 
 trades.run();
 

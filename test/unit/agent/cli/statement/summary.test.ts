@@ -107,7 +107,7 @@ test("is of today without --from, and says so when nothing of it is settled", as
   assert.match((await spring.statement("--summary")).out, "Nothing in this period is settled");
 });
 
-test("keeps to days of UTC without --summary, and says how to get the own", async () => {
+test("uses UTC days without --summary, and says how to get local days", async () => {
   const plain = await autumn.statement(`--json ${AUTUMN_DAY}`);
   assert.is(plain.json().from, "2026-10-25T00:00:00.000Z");
   assert.match(plain.error, "add --time-zone local to use Europe/Vienna");

@@ -8,7 +8,7 @@ import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.t
 
 const test = suite("edso street join");
 
-test("reads an invitation in UTF-8, with its mark or without, and in UTF-16 of either order", () =>
+test("reads an invitation in UTF-8 with or without a byte order mark, and in UTF-16 of either order", () =>
   withTemporaryDirectory(async (root) => {
     const codes: string[] = [];
     const openInvitations = async () => ({
@@ -28,7 +28,7 @@ test("reads an invitation in UTF-8, with its mark or without, and in UTF-16 of e
     assert.equal(codes, ["A7", "A7", "A7", "A7"]);
   }));
 
-test("tells an invitation, and the joining by it, as JSON", () =>
+test("prints an invitation and the result of joining as JSON", () =>
   withTemporaryDirectory(async (root) => {
     const home = { name: "cora", microgridId: "ours" };
     const made = {

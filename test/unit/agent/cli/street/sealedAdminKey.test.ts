@@ -7,7 +7,7 @@ import { failsWith } from "../../../../support/failure.ts";
 
 const test = suite("sealed admin key");
 
-test("another file, a cut one and one of a later format are told apart", async () => {
+test("distinguishes an unrelated file, a truncated one and one of a later format", async () => {
   const later = Buffer.from("edso-backup\n\u0003");
   const whole = Buffer.concat([later, createHash("sha256").update(later).digest()]);
   await failsWith(() => openAdminKey(Buffer.from("a letter"), "any"), "ADMIN_KEY_FOREIGN");

@@ -22,7 +22,7 @@ const PASSPHRASE = "kettle orbit velvet sandal";
 type Scene = {
   readonly root: string;
   readonly neighbour: WaitingGateway;
-  /** `edso street …` on a gateway whose page is not up. */
+  /** Runs `edso street …` on a gateway whose web UI is not running. */
   readonly street: (args: readonly string[], overrides?: CliOverrides) => ReturnType<typeof edso>;
 };
 
@@ -87,7 +87,7 @@ test("signs nothing without a mode, with a weak passphrase, or over a file", () 
     assert.not(existsSync(join(neighbour.directory, "genesis.cbor")));
   }));
 
-test("tells a script in JSON", () =>
+test("prints JSON for a script", () =>
   withNeighbour(async ({ neighbour, street }) => {
     const own = (await street(["code", "--json"])).json();
     assert.equal([own.schema, own.kind, own.name], ["edso.street-code/1", "waiting", "haus1"]);
@@ -135,7 +135,7 @@ test("`edso admin seal` makes the sealed key of a keys directory, for its owner 
     assert.match((await seal(PASSPHRASE)).error, "CLI_FILE_EXISTS");
   }));
 
-test("tells the confirmed neighbour and the begun street as JSON", () =>
+test("prints the confirmed neighbour and the founded street as JSON", () =>
   withNeighbour(async ({ root, neighbour, street }) => {
     const ours = ["--street", "lindenweg", "--json"];
     const confirmed = await street(["confirm", "haus2", await neighbour.code(), ...ours]);

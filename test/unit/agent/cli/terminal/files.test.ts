@@ -1,4 +1,4 @@
-/** Files that commands make and take. */
+/** Files that commands write and read. */
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -11,14 +11,14 @@ import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.t
 
 const test = suite("files");
 
-test("a folder that is not there, and a file that is no transaction, have their codes", () =>
+test("a missing folder and a file that is not a transaction have their own codes", () =>
   withTemporaryDirectory(async (directory) => {
     await failsWith(() => writeNewFile(join(directory, "no/file"), ""), "CLI_FILE_UNWRITABLE");
     await writeNewFile(join(directory, "letter"), "dear neighbour");
     await failsWith(() => readTransactionFile(join(directory, "letter")), "TRANSACTION_REFUSED");
   }));
 
-test("a refusal of the system is told with its own code and exit", async () => {
+test("a system error is reported with its own code and exit status", async () => {
   const { code, exit } = explain(await writeFile("/dev/full", "x").catch((error) => error));
   assert.equal([code, exit], ["ENOSPC", 74]);
   for (const [errno, wanted] of Object.entries({ EEXIST: 73, EPERM: 77, EROFS: 74 })) {

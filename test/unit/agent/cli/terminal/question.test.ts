@@ -1,4 +1,4 @@
-/** Questions: what is typed is shown or not, a script's first line is taken, and an end of the input is an answer. */
+/** Questions on the terminal: echo of typed text, answers from a script, and the end of the input. */
 import { PassThrough } from "node:stream";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -24,7 +24,7 @@ test("a passphrase is not shown, a name is", async () => {
   assert.match(shown.seen, /name: .*dep1/s);
 });
 
-test("a script's first line is the answer, without its end", async () => {
+test("a script's first line is the answer, without its line ending", async () => {
   for (const [given, text] of [
     ["grün\r\nmore\n", "grün"],
     ["one", "one"],

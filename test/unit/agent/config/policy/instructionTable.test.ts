@@ -7,7 +7,7 @@ import { LocalTime } from "../../../../../agent/config/policy/localTime.ts";
 import type { ConfigError } from "../../../../../agent/config/text/configError.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
-const test = suite("a table of calls");
+const test = suite("a table of feed-in requests");
 const CLOCK = { time: new LocalTime("Europe/Vienna"), intervalMs: 900_000 };
 const EVENING = "2027-01-04 18:00;2027-01-04 19:00";
 

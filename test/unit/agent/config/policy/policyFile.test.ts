@@ -1,4 +1,4 @@
-/** The policy file: what it may say, every fault with its place, and a document that says the same. */
+/** The policy file: its keys, every fault with its position, and its reference page. */
 import { readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -86,7 +86,7 @@ file("is described key by key in docs/reference/policy-file.md, with each defaul
   assert.is(parsePolicyFile(example, "docs/reference/policy-file.md").microgrid, "oak-road");
 });
 
-file("a file that is missing, a folder, no YAML or too long has its code", () =>
+file("a file that is missing, a folder, invalid YAML or too long has its own code", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "policy.yaml");
     await failsWith(() => readPolicyFile(path), "POLICY_FILE_MISSING");

@@ -1,4 +1,4 @@
-/** Whatever stands in a definition file: it is refused by faults, or it can be read within its limits. */
+/** Any definition file is either refused with faults or can be read within its limits. */
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -91,7 +91,7 @@ test("a changed definition is refused with faults that have a place and a fix, o
   assert.ok(accepted > 10, `only ${accepted} were accepted: the property shows too little`);
 });
 
-test("whatever YAML stands in the file, it is refused by faults", () => {
+test("arbitrary YAML is refused with faults", () => {
   for (const text of [
     "",
     "- 1",
@@ -112,7 +112,7 @@ test("whatever YAML stands in the file, it is refused by faults", () => {
   }
 });
 
-test("a file that is no YAML has its code", () =>
+test("a file that is not YAML has its own code", () =>
   withTemporaryDirectory(async (directory) => {
     await writeFile(join(directory, "own.yaml"), "a: [");
     await failsWith(

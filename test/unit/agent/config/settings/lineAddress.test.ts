@@ -1,4 +1,4 @@
-/** Where a line may be: the configuration takes exactly what the drivers understand. */
+/** The configuration accepts exactly the line addresses that the drivers understand. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { isLineAddress } from "../../../../../agent/config/settings/lineAddress.ts";
@@ -7,7 +7,7 @@ import { LINE_ADDRESSES, NO_LINE_ADDRESSES } from "../../../../support/lineAddre
 
 const test = suite("config/lineAddress");
 
-test("takes what the drivers understand", () => {
+test("accepts what the drivers understand", () => {
   for (const [text] of LINE_ADDRESSES) assert.ok(isLineAddress(text), text);
 });
 
@@ -22,13 +22,13 @@ test("an address stays as it is, a path is resolved against the file", () => {
   assert.is(portOf("ttys/line1"), "/etc/edso/ttys/line1");
 });
 
-test("an unsound address is named with its place and what to write", () => {
+test("an invalid address is reported with its position and a fix", () => {
   const [fault] = faultsOf(HEAD + LINES.replace("/dev/ttyUSB0", "udp://meter:502"));
   assert.is(fault && place(fault), "4:11 lines[0].port CONFIG_FORM");
   assert.match(fault?.fix ?? "", "tcp://host:502");
 });
 
-test("who switches the transceiver is one of three", () => {
+test("the transceiver's direction control has one of three values", () => {
   const withRs485 = (by: string) => HEAD + LINES.replace("    meters:", `    rs485: ${by}\n    meters:`);
   assert.is(parse(withRs485("kernel-rts-low")).lines[0]?.rs485, "kernel-rts-low");
   assert.is(faultsOf(withRs485("kernel"))[0]?.code, "CONFIG_CHOICE");

@@ -24,14 +24,14 @@ test("a meter that sends telegrams shares no line", () => {
   assert.match(faultsOf("/dev/ttyUSB0", 1, "p1").join(), "CONFIG_LINE_SHARED");
 });
 
-test("a time limit that is set holds; else the definition's, but never less than a second", () => {
+test("a configured timeout applies, or else the definition's, but never less than a second", () => {
   assert.equal(
     [answerTimeoutMs(1000, 15_000), answerTimeoutMs(undefined, 15_000), answerTimeoutMs(undefined, 500)],
     [1000, 15_000, 1000],
   );
 });
 
-test("a key is read as a letter prints it; a short one is refused without being shown", () =>
+test("a key is accepted as printed in a letter, and a short one is refused without being shown", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "p1.key");
     await failsWith(() => readMeterKey(path), "METER_KEY");

@@ -1,4 +1,4 @@
-/** Loading a configuration: what holds, and a file that is none. */
+/** Loading valid and invalid configuration files. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -12,7 +12,7 @@ import { faultsOf, HEAD, LINES, linesWith, parse, place, SOUND } from "../../../
 import { failsWith } from "../../../../support/failure.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
-const sound = suite("loadConfig of a sound file");
+const sound = suite("loadConfig of a valid file");
 
 sound("fills in every default", () => {
   assert.equal(parse(SOUND), {
@@ -68,7 +68,7 @@ sound("resolves relative paths against the directory of the file", () => {
   assert.is(config.lines[0]?.port, "/etc/edso/tty");
 });
 
-sound("takes a number from every variable of a setting that is one", async () => {
+sound("parses the environment variable of every numeric setting as a number", async () => {
   await withTemporaryDirectory(async (directory) => {
     const path = join(directory, "edso.yaml");
     await writeFile(path, SOUND);
@@ -87,7 +87,7 @@ sound("takes a number from every variable of a setting that is one", async () =>
   });
 });
 
-sound("takes the environment over the file and the file over the default", async () => {
+sound("prefers the environment to the file, and the file to the default", async () => {
   await withTemporaryDirectory(async (directory) => {
     const path = join(directory, "edso.yaml");
     await writeFile(path, `${SOUND}log: { level: warn }\n`);
@@ -146,9 +146,9 @@ sound("places the fault of an alias where its anchor is", () => {
 
 sound.run();
 
-const unreadable = suite("a configuration that is none");
+const unreadable = suite("an invalid configuration");
 
-unreadable("tells YAML that does not parse, with its line", async () => {
+unreadable("reports YAML that does not parse, with its line", async () => {
   for (const [text, line] of [
     ["name: [dep1\n", 2],
     ["name: dep1\n\tlog: 1\n", 2],
@@ -170,7 +170,7 @@ unreadable("does not expand a bomb of aliases", async () => {
   await failsWith(() => parse(`${levels.join("\n")}\n`), "CONFIG_SYNTAX");
 });
 
-unreadable("tells a file that is missing, too long, or no file", async () => {
+unreadable("reports a file that is missing, too long, or not a regular file", async () => {
   await withTemporaryDirectory(async (directory) => {
     const path = join(directory, "edso.yaml");
     await failsWith(() => loadConfig(path, {}), "CONFIG_MISSING");

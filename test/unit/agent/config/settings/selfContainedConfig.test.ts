@@ -1,4 +1,4 @@
-/** A configuration that is to stand alone: its paths follow, its comments stay. */
+/** Making a configuration self-contained rewrites its paths and keeps its comments. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { suite } from "uvu";
@@ -9,7 +9,7 @@ import { ConfigError } from "../../../../../agent/config/text/configError.ts";
 import { failsWith } from "../../../../support/failure.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
-const test = suite("a gathered configuration");
+const test = suite("a self-contained configuration");
 
 const meter = (definition: string, unitId: number) =>
   `      - { role: ${unitId === 1 ? "generation" : "consumption"}, definition: ${definition}, unitId: ${unitId}, serial: "${unitId}" }\n`;
@@ -26,12 +26,12 @@ async function gather(yaml: string, env: Readonly<Record<string, string>> = {}) 
   });
 }
 
-test("that stands alone already is not changed by a byte", async () => {
+test("that is already self-contained stays unchanged", async () => {
   const yaml = withMeters("name: dep1 # ours\r\ndataDirectory: ./\n", "eastron-sdm120", "eastron-sdm630");
   assert.equal(await gather(yaml), { text: yaml, definitions: [] });
 });
 
-test("names data, genesis and definitions beside it, two of one name apart", async () => {
+test("refers to data, genesis and definitions beside it, and keeps two files of one name apart", async () => {
   const head = (data: string, genesis: string) =>
     `name: dep1\ndataDirectory: ${data} # big disk\ngenesisFile: ${genesis}\n`;
   const yaml = withMeters(head("/var/lib/edso", "'../street.cbor'"), "a/own.yaml", "b/own.yaml");

@@ -29,7 +29,7 @@ const INPUT: ConfigInput = {
 
 const test = suite("renderConfig");
 
-test("says what it was told to say, whatever characters a text has", () => {
+test("contains the given values, whatever characters they have", () => {
   const config = parseConfig(renderConfig(INPUT), "/x/edso.yaml");
   assert.is(config.log.level, "warn");
   assert.is(config.dataDirectory, "/x");
@@ -52,7 +52,7 @@ test("explains every setting once, with its default", () => {
   assert.match(text, "# timeoutMs: 1000");
 });
 
-test("is still a configuration when every commented setting is taken in", () => {
+test("is still valid when every commented setting is uncommented", () => {
   const taken = renderConfig(INPUT)
     .split("\n")
     .map((line) => line.replace(/^( *)# ( *)(\w+:(?: ["[\d]| (?:true|false)|$).*)/, "$1$2$3"))
@@ -102,7 +102,7 @@ test.run();
 
 const words = suite("nearest");
 
-words("finds the word that a slip was meant to be, and none for another word", () => {
+words("finds the intended word for a typing error, and none for an unrelated word", () => {
   const known = ["name", "listen", "dataDirectory", "log"];
   for (const [word, meant] of [
     ["nmae", "name"],

@@ -1,4 +1,4 @@
-/** What the page works out in the browser: names, advice on a meter's direction, and colours that can be read. */
+/** What the web UI computes in the browser: names, advice on a meter's direction, and readable colours. */
 import { readFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -10,7 +10,7 @@ import { en } from "../../../../../agent/page/client/texts/en.ts";
 
 const test = suite("the page in the browser");
 
-test("what people call their home becomes a name that the street takes", () => {
+test("a home's everyday name becomes a name that the street accepts", () => {
   const cases = [
     ["Haus 5 (Müller)", "haus-5-mueller"],
     ["Lindenstraße", "lindenstrasse"],
@@ -37,7 +37,7 @@ test("a consumption meter is right once a kettle raised it, and wrong as soon as
   assert.equal(checkDirection("consumption", watched(null, -430)), { kind: "reversed" });
 });
 
-test("a generation meter is right while it exports, and cannot be judged at night", () => {
+test("a generation meter is right while it exports, and cannot be checked at night", () => {
   assert.equal(checkDirection("generation", watched(null, -1_300)), { kind: "generates" });
   assert.equal(checkDirection("generation", watched(null, 1_300)), { kind: "reversed" });
   assert.equal(checkDirection("generation", watched(null, 4)), { kind: "dark" });
@@ -53,7 +53,7 @@ test("both languages know the same refusals", () => {
   assert.equal(Object.keys(de.refusals).sort(), Object.keys(en.refusals).sort());
 });
 
-test("every code that a step may end with is told in words", async () => {
+test("every code that a step may fail with has a message", async () => {
   const told = new Set([...Object.keys(en.refusals), "PAGE_CODE_WRONG", "PAGE_DOOR_CLOSED"]);
   const untold = await Promise.all(
     ["founding/foundingError.ts", "founding/invitations/invitationError.ts", "page/pageError.ts"].map(
@@ -65,12 +65,12 @@ test("every code that a step may end with is told in words", async () => {
       },
     ),
   );
-  // Told by the command that serves the page, before there is one.
+  // The command that serves the web UI reports these before there is a page.
   assert.equal(untold.flat(), ["PAGE_PORT_TAKEN", "PAGE_PORT_FORBIDDEN"]);
 });
 
 /** @source WCAG 2.2, 1.4.3: 4.5 to 1 for text */
-test("text stands out from what is behind it, light and dark", async () => {
+test("text has enough contrast in the light and the dark theme", async () => {
   const css = await readFile(new URL("../../../../../agent/page/client/style.css", import.meta.url), "utf8");
   const palettes = [...css.matchAll(/:root \{([^}]*)\}/g)].map(([, body = ""]) =>
     Object.fromEntries(

@@ -1,4 +1,4 @@
-/** Refusals are all counted; the log hears of each code at most once in ten seconds. */
+/** Every refusal is counted, and each code is logged at most once in ten seconds. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { refusalCounter } from "../../../../../agent/services/base/refusals.ts";
@@ -56,7 +56,7 @@ refusal(
   },
 );
 
-refusal("go by the monotonic clock: setting the wall clock neither opens nor shuts the log", async () => {
+refusal("are throttled by the monotonic clock, which a step of the wall clock does not affect", async () => {
   const { clock, log, refusals } = world();
   refusals.note("A", "reading");
   clock.stepWall(3_600_000);

@@ -36,7 +36,7 @@ test("performs one piece after another, in order", async () => {
   assert.equal(begun, ["a", "b", "c", "d"]);
 });
 
-test("nothing follows a stop", async () => {
+test("nothing runs after a stop", async () => {
   const { queue, begun, endOne } = heldQueue();
   queue.push("a");
   queue.push("b");
@@ -47,7 +47,7 @@ test("nothing follows a stop", async () => {
   assert.equal(begun, ["a"]);
 });
 
-test("nothing follows a failure, and it is told once", async () => {
+test("nothing runs after a failure, which is reported once", async () => {
   const { queue, begun, failures, endOne } = heldQueue();
   queue.push("fails");
   queue.push("a");

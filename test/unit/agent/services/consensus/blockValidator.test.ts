@@ -1,4 +1,4 @@
-/** What a gateway makes of a decided block. */
+/** How a gateway validates a decided block. */
 import { suite } from "uvu";
 import { ZERO_HASH } from "../../../../../agent/core/hash.ts";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
@@ -9,9 +9,9 @@ import {
 import { testContext } from "../../../../support/chainBuilder.ts";
 import { failsWith } from "../../../../support/failure.ts";
 
-const test = suite("block judge");
+const test = suite("block validator");
 
-test("a wrong block is not taken, though a quorum has certified it", async () => {
+test("an invalid block is refused even when a quorum has certified it", async () => {
   const context = testContext(4);
   const { decided } = blockValidator({
     context,

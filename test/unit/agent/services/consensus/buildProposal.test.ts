@@ -61,7 +61,7 @@ office("waits for the end of the interval and a tenth of it, at most 30 s", () =
   assert.is(cutOffMs(context, chain.state), cutOffOf(1));
 });
 
-office("proposes one interval at its cut-off, also without readings, and judges its own block right", () => {
+office("proposes one valid interval at its cut-off, even without readings", () => {
   const { context, chain, propose } = world();
   const proposal = propose(cutOffOf(1));
   assert.equal(intervalsOf(proposal), [1]);

@@ -1,10 +1,12 @@
-/** Round trips follow the roster: who left delays nobody, who came is measured, and guests do not count. */
+/**
+ * Round trip estimates follow the roster: departed members are dropped, new ones are measured, and guests do not count.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MAX_ROUND_TRIP_MS } from "../../../../../agent/core/consensus/roundTrip.ts";
 import { roundTrips } from "../../../../../agent/services/consensus/roundTrips.ts";
 
-/** Members by names; a guest's ends with a question mark. */
+/** Builds members from names. A guest's name ends with a question mark. */
 function membersOf(names: string) {
   return names.split(" ").map((name) => ({ peerId: name.replace("?", ""), isVoter: !name.endsWith("?") }));
 }
@@ -24,7 +26,7 @@ function measuring(names: string) {
 
 const test = suite("round trips");
 
-test("estimates the longest of late, but for the f longest", () => {
+test("estimates the longest recent round trip, ignoring the f longest", () => {
   const { trips, noteAll } = measuring("a b c d");
   noteAll("b c", 20);
   assert.is(trips.estimateMs(), 20);
@@ -45,7 +47,7 @@ test("waits for nobody who has left, and forgets what was measured there", () =>
   assert.is(trips.lastMs("b"), null);
 });
 
-test("measures who was admitted", () => {
+test("measures a newly admitted member", () => {
   const { trips, noteAll, change } = measuring("a b");
   noteAll("b c", 20);
   assert.is(trips.lastMs("c"), null);

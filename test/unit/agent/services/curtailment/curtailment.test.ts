@@ -1,4 +1,4 @@
-/** What one gateway does about its orders: says that it will act, acts before, during and after, or says why not. */
+/** How a gateway handles its curtailment orders: it acknowledges, limits and restores, or reports why it cannot. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
@@ -25,7 +25,7 @@ import { consumptionOrder, generationOrder } from "../../../../support/marketCas
 const context = testContext(2);
 const SELF = memberNamed(context, "dep1").id;
 const OTHER = memberNamed(context, "dep2").id;
-/** Four looks an interval. */
+/** The service checks four times per interval. */
 const INTERVAL_MS = 60_000;
 const RATED_W = 6_000;
 
@@ -70,7 +70,7 @@ test("does not acknowledge while the actuator is silent, and does once it answer
   await w.service.stop();
 });
 
-test("tries again when as many transactions wait as may, and not when the very same one waits", async () => {
+test("retries when too many transactions are pending, but not when the same one is pending", async () => {
   const w = world();
   w.refusal = "TRANSACTIONS_WAITING";
   await w.commit(consumptionOrder(SELF, w.now + 2, 10n, 50n));
@@ -85,7 +85,7 @@ test("tries again when as many transactions wait as may, and not when the very s
   await again.service.stop();
 });
 
-test("leaves alone what is over, and everything while others are further on", async () => {
+test("ignores past orders, and all orders while the gateway is behind", async () => {
   const w = world();
   await w.commit(consumptionOrder(SELF, w.now - 1, 10n, 50n));
   w.isBehind = true;
@@ -94,7 +94,7 @@ test("leaves alone what is over, and everything while others are further on", as
   await w.service.stop();
 });
 
-test("limits from the last look before the interval until its end, then puts back what was there", async () => {
+test("limits from the last check before the interval until its end, and then restores the previous setting", async () => {
   const w = world();
   await w.commit(consumptionOrder(SELF, w.now + 1, 10n, 50n));
   await w.clock.advance(INTERVAL_MS);
@@ -116,7 +116,7 @@ test("limits from the last look before the interval until its end, then puts bac
   await w.service.stop();
 });
 
-test("takes off what was drawn already, and counts on half of what is generated", async () => {
+test("deducts what was already drawn, and counts on half of what is generated", async () => {
   const w = world();
   await w.commit(consumptionOrder(SELF, w.now + 1, 10n, 50n));
   await w.clock.advance(INTERVAL_MS);
@@ -160,7 +160,7 @@ test("keeps the lower limit of two orders where one ends and the next begins, an
   await w.service.stop();
 });
 
-test("puts back at a stop what it has limited, and after a restart what an earlier run did", async () => {
+test("restores its limits at a stop, and those of an earlier run after a restart", async () => {
   const w = world();
   await w.commit(consumptionOrder(SELF, w.now, 10n, 50n));
   await w.clock.advance(INTERVAL_MS / 4);
@@ -176,7 +176,7 @@ test("puts back at a stop what it has limited, and after a restart what an earli
   await after.service.stop();
 });
 
-test("an actuator that fails is logged once, and ends nothing", async () => {
+test("a failing actuator is logged once, and does not stop the service", async () => {
   const w = world();
   await w.commit(consumptionOrder(SELF, w.now, 10n, 50n));
   w.actuator.isSilent = true;
@@ -215,7 +215,7 @@ test("an actuator that another controller has changed is left alone until the or
   await w.service.stop();
 });
 
-test("looks at least four times an interval, every 30 s, at most thirty times", () => {
+test("checks every 30 s, but between four and thirty times per interval", () => {
   assert.equal([2_000, 120_000, 300_000, 900_000, 86_400_000].map(checksPerInterval), [4, 4, 10, 30, 30]);
 });
 
@@ -247,7 +247,7 @@ function world({ limits = "consumption", waiting = [], held = false }: WorldOpti
     submitted: [] as TransactionContent[],
     refusal: null as "TRANSACTIONS_WAITING" | null,
     isBehind: false,
-    /** A block that leaves these orders standing. */
+    /** Commits a block that leaves these orders standing. */
     commit: async (...orders: readonly CurtailmentOrder[]) => {
       const standing = orders.map((order) => ({ ...order, acknowledged: false, givenAt: height(1) }));
       ledger.state = { ...ledger.state, nextInterval: intervalIndex(now), orders: standing };

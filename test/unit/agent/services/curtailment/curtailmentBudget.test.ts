@@ -11,7 +11,10 @@ import {
 
 const budget = suite("power budget of an order");
 
-/** [Wh left, ms left, time-lapse, W of the other side, rated W, thousandths], by hand. */
+/**
+ * Each row has Wh left, ms left, time-lapse, W of the other side, rated W, and the limit in thousandths, worked out
+ * from the specification.
+ */
 const LIMITS: readonly (readonly [number, number, number, number, number, number])[] = [
   [250, 900_000, 1, 0, 10_000, 100],
   [250, 450_000, 1, 0, 10_000, 200],
@@ -59,14 +62,14 @@ budget("counts what was drawn or given so far, by every set of meters", () => {
   assert.is(usedWh("consumption", sampled(GRID.slice(0, 1)), sampled(later.slice(0, 1))), 9);
 });
 
-budget("knows nothing of meters that were not read, have no such register, or have fallen", () => {
+budget("is unknown for meters that were not read, lack the register, or have fallen", () => {
   assert.is(usedWh("consumption", [], sampled(AFTER)), null);
   assert.is(usedWh("consumption", sampled(AFTER), sampled(BOTH)), null);
   assert.is(usedWh("consumption", sampled(BOTH), sampled([["generation", 0n, null, 0], AFTER[1]!])), null);
   assert.is(usedWh("consumption", [], []), null);
 });
 
-budget("counts on the side that is not limited, as far as a meter tells", () => {
+budget("counts on the side that is not limited, as far as a meter reports it", () => {
   assert.is(otherSideW("consumption", sampled(BOTH)), 900);
   assert.is(otherSideW("generation", sampled(BOTH)), 400);
   assert.is(otherSideW("generation", sampled(GRID)), 1_000);

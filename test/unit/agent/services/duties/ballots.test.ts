@@ -8,7 +8,7 @@ const test = suite("preferred candidate");
 const [a, b, c, d] = ["a", "b", "c", "d"] as unknown as [MemberId, MemberId, MemberId, MemberId];
 const nobody: ReadonlySet<MemberId> = new Set();
 
-test("is who did its part most often", () => {
+test("is the voter that took part most often", () => {
   assert.is(
     preferredCandidate(
       [a, b, c],
@@ -39,7 +39,7 @@ test("is the earlier in the order among equals, also when nothing was observed",
   assert.is(preferredCandidate([d, b], new Map(), nobody), d);
 });
 
-test("is neither the caster nor the DSO in office, and nobody where nobody else is", () => {
+test("is neither the voter itself nor the current DSO, and is nobody when there is no other", () => {
   assert.is(
     preferredCandidate(
       [a, b, c],

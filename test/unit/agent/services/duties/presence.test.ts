@@ -23,13 +23,13 @@ const dueOf = (name: string, changes: Partial<LedgerState>, context = five) => {
 };
 const away = { absences: new Map([[id("dep5"), ABSENT_CERTIFICATES]]) };
 
-test("says that it is there at half of what it may be suspended for", () => {
+test("announces its presence after half the absence that allows a suspension", () => {
   const absent = (certificates: number) => ({ absences: new Map([[id("dep2"), certificates]]) });
   assert.is(dueOf("dep2", absent(ABSENT_CERTIFICATES / 2 - 1)), null);
   assert.equal(dueOf("dep2", absent(ABSENT_CERTIFICATES / 2)), { kind: "present" });
 });
 
-test("as DSO suspends who was away long enough, one at a time, and nobody else does", () => {
+test("only the DSO suspends a voter that was offline long enough, one at a time", () => {
   const change = { kind: "roster", change: { kind: "suspend", member: id("dep5") } };
   assert.equal(dueOf("dep1", away), change);
   assert.is(dueOf("dep2", away), null);

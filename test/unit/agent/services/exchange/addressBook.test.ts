@@ -1,4 +1,4 @@
-/** Records of where members can be called: whose are taken, how often, and what outlives a restart. */
+/** The records of members' public addresses: which are accepted, how often, and what survives a restart. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -46,7 +46,7 @@ function codeOf(verdict: ReturnType<AddressBook["take"]>): string {
   return verdict.kind === "accept" ? "accept" : verdict.code;
 }
 
-test("takes what a member signed, and only what is newer", () => {
+test("accepts only signed records that are newer", () => {
   const book = scene().open();
   assert.is(codeOf(book.take(recordOf("dep1", 5))), "accept");
   assert.is(codeOf(book.take(recordOf("dep1", 5))), "DOOR_RECORD_OLD");
@@ -54,14 +54,14 @@ test("takes what a member signed, and only what is newer", () => {
   assert.equal(book.addressesOf(memberNamed(testContext(3), "dep1").id), [HERE]);
 });
 
-test("refuses an address announced for another's key, or inside somebody's home", () => {
+test("refuses an address for another member's key, and a private address", () => {
   const book = scene().open();
   assert.is(codeOf(book.take(recordOf("dep1", 5, HERE, "dep2"))), "DOOR_RECORD_FORGED");
   assert.is(codeOf(book.take(recordOf("dep1", 5, "/ip4/192.168.1.1/tcp/80"))), "DOOR_ADDRESS_PRIVATE");
   assert.equal(book.all(), []);
 });
 
-test("takes three at once from a member and then one in ten minutes", async () => {
+test("accepts a burst of three from a member, and then one in ten minutes", async () => {
   const { clock, open } = scene();
   const book = open();
   const take = (counter: number) => codeOf(book.take(recordOf("dep1", counter)));
@@ -71,7 +71,7 @@ test("takes three at once from a member and then one in ten minutes", async () =
   assert.equal([4, 5].map(take), ["accept", "DOOR_RECORD_TOO_OFTEN"]);
 });
 
-test("knows after a restart what it knew, and begins anew where the file is damaged", async () => {
+test("keeps its records across a restart, and starts empty when the file is damaged", async () => {
   const { open, corrupt } = scene();
   open().take(recordOf("dep1", 5));
   const again = open();

@@ -15,7 +15,7 @@ import { secretKeyOf } from "../../../../support/memoryStreet.ts";
 const test = suite("the directory's keeper");
 const ledgerOf = (next: LedgerContext) => ({ next, state: genesisState(next) });
 
-/** `dep2` has lost its directory, and asks `dep1`, which knows a word too many. */
+/** `dep2` has lost its directory, and asks `dep1`, which knows one name too many. */
 async function asking(isAnswered: boolean) {
   const file = await aliasedGenesis();
   const [knowing, own] = [readBy(file, "dep1"), readBy(file, "nobody")];
@@ -49,7 +49,7 @@ async function asking(isAnswered: boolean) {
   return { ...seen, names: own.roster.members.map(({ name }) => name).sort(), timers: clock.pendingCount() };
 }
 
-test("gets key and words with one question, and takes none that the ledger does not name", async () => {
+test("gets the key and the names with one request, and accepts no name that the ledger does not use", async () => {
   const { asked, kept, names } = await asking(true);
   assert.equal(
     [asked, names, kept.includes("own"), kept.includes("unasked")],
@@ -57,12 +57,12 @@ test("gets key and words with one question, and takes none that the ledger does 
   );
 });
 
-test("gets nothing as a stranger, and asks ever more rarely", async () => {
+test("gets nothing as a non-member, and backs off", async () => {
   const { asked, kept, timers } = await asking(false);
   assert.equal([asked, kept, timers], [10, [], 0]);
 });
 
-test("a home is told when the ledger has it otherwise than it enrolled", async () => {
+test("a home is warned when the ledger's entry differs from its enrolment", async () => {
   const context = readBy(await aliasedGenesis(), "dep1");
   const told = (changes: Partial<EnrolmentBody>) => {
     const own = testEnrolment("dep1", undefined, changes);

@@ -1,4 +1,4 @@
-/** Who counts as in reach though nobody is connected with it. */
+/** Which members count as reachable without a direct connection. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../../../agent/core/units.ts";
@@ -19,7 +19,7 @@ test("hears a member until an interval and its block are over", async () => {
   assert.is(heard.isHeard("anna"), false);
 });
 
-test("counts when a thing was said, not when it was fetched", () => {
+test("uses the time when a message was made, not when it was fetched", () => {
   const clock = new FakeClock(unixMs(5_000_000));
   const heard = heardMembers(clock, INTERVAL_MS);
   heard.note("bert", clock.nowMs());

@@ -34,7 +34,7 @@ import { nothingHeard } from "../../../../support/nothingHeard.ts";
 const INTERVAL_MS = 900_000;
 const SKEW_MS = 2_000;
 
-/** The inbox of dep1, which takes every vote under its key for a foreign one. */
+/** Returns the inbox of dep1, which treats every vote under its own key as foreign. */
 function judgeOf(context: LedgerContext, clock: FakeClock, onForeign = () => {}, inProgress = 1) {
   const logger = eventLog();
   const ledger = new LedgerService({
@@ -62,7 +62,7 @@ function judgeOf(context: LedgerContext, clock: FakeClock, onForeign = () => {},
   });
 }
 
-/** A gateway whose clock stands that long after the end of interval k. */
+/** Returns a gateway whose clock is that long after the end of interval k. */
 function world(afterEndMs: number) {
   const k = intervalIndex(1_900_000);
   const context = testContext(2, { firstInterval: k });
@@ -102,15 +102,12 @@ edges("rejects what lies before the first interval", () => {
 
 edges.run();
 
-/** Voters of the chain's height when a vote was signed that the gateway knows those before of. */
+/** The voters at the height of a vote. The gateway knows only the earlier voters. */
 type Electors = LedgerContext["voters"]["voters"];
 
 /**
- * What becomes of a vote at a height, and whether the gateway, that has no block yet, takes its key for cloned.
- *
- * @param signer of the vote
- * @param voterKeysOf the height, given those that the gateway knows
- * @param inProgress at the gateway
+ * Returns the verdict on a vote at a height, and whether the gateway, which has no block yet, considers its key cloned.
+ * @param voterKeysOf returns the voters of that height, given those that the gateway knows
  */
 function voteAt(
   at: number,
@@ -134,7 +131,7 @@ function voteAt(
   return [verdict.kind === "accept" ? "accept" : `${verdict.kind} ${verdict.code}`, clones];
 }
 
-/** @param known voters @returns them behind two that were admitted since */
+/** Returns the known voters, preceded by two that were admitted since. */
 function withNewcomers(known: Electors): Electors {
   const isNew = ({ id }: Electors[number]) => !known.some((one) => one.id === id);
   return [...testContext(4).voters.voters.filter(isNew), ...known];
@@ -142,14 +139,17 @@ function withNewcomers(known: Electors): Electors {
 
 const far = suite("inbox, votes far ahead");
 
-far("blames nobody for a vote of voters that are not known yet, though its place is the own one here", () => {
-  assert.equal(
-    voteAt(99, "dep2", (known) => known.toReversed()),
-    ["ignore VOTE_TOO_FAR", 0],
-  );
-});
+far(
+  "blames nobody for a vote under a voter list that is not known yet, even at this gateway's position",
+  () => {
+    assert.equal(
+      voteAt(99, "dep2", (known) => known.toReversed()),
+      ["ignore VOTE_TOO_FAR", 0],
+    );
+  },
+);
 
-far("sees that somebody else has the own key", () => {
+far("detects that another gateway uses its key", () => {
   assert.equal(
     voteAt(99, "dep1", (known) => known),
     ["ignore VOTE_TOO_FAR", 1],
@@ -161,7 +161,7 @@ far("blames nobody for a vote of more voters than it knows yet, or than there ar
   assert.equal(voteAt(3, "dep2", withNewcomers, 5), ["ignore UNKNOWN_HEIGHT", 0]);
 });
 
-far("rejects a place that nobody has at a height of which it knows every voter", () => {
+far("rejects an unused position at a height whose voters it knows", () => {
   for (const at of [4, 5, 6]) assert.equal(voteAt(at, "dep2", withNewcomers, 5), ["reject BAD_SHAPE", 0]);
 });
 
@@ -172,13 +172,16 @@ const FIRST = testContext(4, { contracts: contractsOf(1) });
 const judged = (received: Omit<Received, "peerId">) =>
   outcomeOf(judgeOf(FIRST, new FakeClock(0))({ ...received, peerId: "peer" }));
 
-older("passes a change of rules on only where the first release does not listen", () => {
-  const bytes = encodeTransactionMessage(byAdmin(FIRST, 1, rulesFrom(2, 1)), FIRST.roster.chainId);
-  const plain = { channel: "transactions", bytes } as const;
-  assert.is(judged(plain), "ignore WRONG_TOPIC");
-  assert.is(judged({ channel: "newer", bytes: encodeNewer(1, plain) }), "accept");
-  assert.is(judged({ ...plain, isFetched: true }), "accept");
-});
+older(
+  "forwards a change of protocol version only on a topic that the first release does not subscribe to",
+  () => {
+    const bytes = encodeTransactionMessage(byAdmin(FIRST, 1, rulesFrom(2, 1)), FIRST.roster.chainId);
+    const plain = { channel: "transactions", bytes } as const;
+    assert.is(judged(plain), "ignore WRONG_TOPIC");
+    assert.is(judged({ channel: "newer", bytes: encodeNewer(1, plain) }), "accept");
+    assert.is(judged({ ...plain, isFetched: true }), "accept");
+  },
+);
 
 older(
   "does not pass on a proposal with totals to those who cannot read them, whatever its header says",
@@ -211,7 +214,7 @@ older(
 );
 
 older(
-  "blames nobody for what a successor signs of whom it has not heard, and the first release is spared it",
+  "blames nobody for the signature of an unknown successor, and does not forward it to the first release",
   () => {
     const seen: string[] = [];
     const publish: Transport["publish"] = (channel, bytes) => {

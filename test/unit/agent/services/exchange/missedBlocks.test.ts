@@ -1,4 +1,4 @@
-/** When blocks without the own readings make a gateway take another way. */
+/** When blocks without a gateway's readings make it try another route. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../../../agent/core/units.ts";
@@ -9,7 +9,10 @@ import { eventLog } from "../../../../support/eventLog.ts";
 const test = suite("missed blocks");
 const self = memberNamed(testContext(3), "dep1").id;
 
-/** @param blocks "+" with the own reading, "-" without @returns other ways taken, and whether status says so */
+/**
+ * Returns how many other routes were tried, and whether the status reports it.
+ * @param blocks "+" for a block with the gateway's reading, "-" for one without
+ */
 function after(blocks: string, { interval = 99, pending = [{ sequence: 1, bytes: new Uint8Array() }] } = {}) {
   let ways = 0;
   const transport = { addRoute: () => void ways++ };
@@ -23,13 +26,13 @@ function after(blocks: string, { interval = 99, pending = [{ sequence: 1, bytes:
   return [ways, late.areLate()];
 }
 
-test("takes another way after every second block in a row without them", () => {
+test("tries another route after every second consecutive block without its readings", () => {
   assert.equal(after("-+-"), [0, false]);
   assert.equal(after("---"), [1, true]);
   assert.equal(after("----+"), [2, false]);
 });
 
-test("blames no way for old blocks, or for readings that were never made", () => {
+test("does not blame a route for old blocks, or for readings that were never made", () => {
   assert.equal(after("--", { interval: 98 }), [0, false]);
   assert.equal(after("--", { pending: [] }), [0, false]);
 });

@@ -25,7 +25,7 @@ function scene() {
   return { clock, orders, router, refuse, modules: { clock, logger: eventLog(), port: 4001 } };
 }
 
-test("is asked for again each minute, and given back", async () => {
+test("is renewed each minute, and released at the end", async () => {
   const { clock, orders, router, modules } = scene();
   const port = new OpenPort({ ...modules, router });
   port.start();
@@ -47,7 +47,7 @@ test("is tried again each minute while the router refuses", async () => {
   await port.stop();
 });
 
-test("asks nobody without the owner's yes", async () => {
+test("is not requested without the owner's consent", async () => {
   const { clock, orders, modules } = scene();
   new OpenPort(modules).start();
   await clock.advance(180_000);

@@ -1,4 +1,4 @@
-/** Gateways that tell each other where they can be called, on lines whose addresses the test changes. */
+/** Gateways announce their public addresses to each other, while the test changes those addresses. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { publicPeerSignBytes } from "../../../../../agent/core/membership/publicPeerRecord.ts";
@@ -20,7 +20,7 @@ import { FakeClock } from "../../../../support/fakeClock.ts";
 import { signMessage } from "../../../../support/fixtureSignatures.ts";
 import { secretKeyOf } from "../../../../support/memoryStreet.ts";
 
-const test = suite("doors");
+const test = suite("publicly reachable gateways");
 const context = testContext(3);
 
 type Line = { host: string; isOpen: boolean; isRelayed?: boolean };
@@ -34,7 +34,10 @@ type Gateway = {
   service?: PublicPeerService;
 };
 
-/** @param calls who has called whom, by name */
+/**
+ * Builds a street of gateways on the given lines.
+ * @param calls which gateway has dialled which, by name
+ */
 function street(lines: Readonly<Record<string, Line>>, calls: readonly (readonly [string, string])[]) {
   const clock = new FakeClock();
   const gateways = new Map<string, Gateway>();
@@ -104,7 +107,7 @@ const behindRouters = () => ({
   dep3: { host: "44.128.3.2", isOpen: false },
 });
 
-test("whoever was called says where, and all hear of it", async () => {
+test("a gateway that was dialled announces its address to all", async () => {
   const { clock, seenFrom } = street(behindRouters(), [
     ["dep2", "dep1"],
     ["dep3", "dep1"],
@@ -115,7 +118,7 @@ test("whoever was called says where, and all hear of it", async () => {
   assert.equal(seenFrom("dep1", "dep2"), []);
 });
 
-test("a gateway that called is called back before it counts as a door", async () => {
+test("a gateway that dialled out is dialled back before it counts as publicly reachable", async () => {
   const lines = { ...behindRouters(), dep2: { host: "44.128.2.2", isOpen: true } };
   const { clock, seenFrom, tried } = street(lines, [
     ["dep2", "dep1"],
@@ -139,14 +142,14 @@ test("a new address is known to all after the next exchange", async () => {
   assert.equal(seenFrom("dep3", "dep2"), ["/ip4/44.128.2.3/tcp/4001"]);
 });
 
-test("calls nobody inside a home", async () => {
+test("never dials a private address", async () => {
   const lines = { ...behindRouters(), dep2: { host: "192.168.1.10", isOpen: true } };
   const { clock, tried, seenFrom } = street(lines, [["dep2", "dep1"]]);
   await clock.advance(10_000);
   assert.equal([tried, seenFrom("dep1", "dep2")], [[], []]);
 });
 
-test("tells who is connected, so that a home behind a door knows its neighbours to be there", async () => {
+test("reports its connections, so that a home behind NAT knows that its neighbours are online", async () => {
   const { clock, at } = street(behindRouters(), [
     ["dep2", "dep1"],
     ["dep3", "dep1"],
@@ -156,14 +159,14 @@ test("tells who is connected, so that a home behind a door knows its neighbours 
   at("dep2").presence.note("nobody", unixMs(0));
 });
 
-test("refuses what is no news, by code", async () => {
+test("refuses an invalid message with its code", async () => {
   const { clock, at } = street(behindRouters(), []);
   await clock.advance(0);
   assert.is(await at("dep1").handler?.({ peerId: "peer-dep2", bytes: Uint8Array.of(0xff) }), null);
   assert.equal(at("dep1").refused, ["NOT_CBOR"]);
 });
 
-test("a door that is linked through a relay alone is found, and found again when it moves", async () => {
+test("a publicly reachable gateway that is linked only through a relay is found, and found again when it moves", async () => {
   const lines = { ...behindRouters(), dep1: { host: "44.128.1.2", isOpen: true, isRelayed: true } };
   const { clock, seenFrom } = street(lines, [["dep1", "dep2"]]);
   for (const host of ["44.128.1.2", "44.128.1.3"]) {
@@ -173,7 +176,7 @@ test("a door that is linked through a relay alone is found, and found again when
   }
 });
 
-test("a door stays one while it is open, and no longer", async () => {
+test("a gateway counts as publicly reachable only while its port is open", async () => {
   const lines = behindRouters();
   const { clock, at } = street(lines, [["dep1", "dep2"]]);
   for (const isOpen of [true, false]) {
@@ -183,7 +186,7 @@ test("a door stays one while it is open, and no longer", async () => {
   }
 });
 
-test("calls back a few times, and never into a home", async () => {
+test("dials back a few times, and never a private address", async () => {
   const { at, tried } = street(behindRouters(), []);
   await tell(at("dep1"), { dialBackAddress: "/ip4/192.168.1.1/tcp/80" });
   assert.equal([tried, at("dep1").refused], [[], ["DOOR_ADDRESS_PRIVATE"]]);
@@ -192,7 +195,7 @@ test("calls back a few times, and never into a home", async () => {
   assert.is(tried.length, 6);
 });
 
-test("counts a record for another's key, inside a home, or one too many, for status to name", async () => {
+test("counts records with another member's key, a private address or an excessive rate for the status", async () => {
   const { at } = street(behindRouters(), []);
   const signed = (counter: number, host = "44.128.2.2", signer = "dep2") => {
     const record = { member: memberNamed(context, "dep2").id, counter, addresses: [`/ip4/${host}/tcp/4001`] };

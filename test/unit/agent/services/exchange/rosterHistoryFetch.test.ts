@@ -1,5 +1,5 @@
 // time limit: 300 s
-/** A snapshot across changes of the voters, from gateways that tell the truth about the trail and from others. */
+/** Fetching a snapshot across changes of the voters, from honest and from malicious gateways. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
@@ -26,10 +26,10 @@ const context = testContext(5);
 const { chainId } = context.roster;
 const id = (name: string) => memberNamed(context, name).id;
 const MAX_ANSWER_BYTES = 262_144;
-/** Room for some ten entries: a street of years has more than one answer holds. */
+/** Holds about ten entries. A street that has run for years has more than fit one answer. */
 const SHORT_ANSWER_BYTES = 8_192;
 
-/** In and out again: each leaves voters that the one before did not have. */
+/** Members join and leave, so that each change gives a new set of voters. */
 const PLANS: readonly PlannedChange[] = Array.from({ length: 30 }, (_, index) => {
   const name = `dep${6 + (index >> 1)}`;
   const enrolment = testEnrolment(name);
@@ -107,7 +107,7 @@ test("is proven at the height of a change, and one and two above it, with the ch
   }
 });
 
-test("begins with what the asker knows by itself: only later changes are given", async () => {
+test("sends only the changes that the requester does not know yet", async () => {
   for (const from of [1, 2, 3, 4, 31, 62, 63]) {
     const { fetched, pages } = await fetch(64, from);
     if (fetched.kind !== "accept") return assert.unreachable(`${from}: ${fetched.code}`);
@@ -120,7 +120,7 @@ test("begins with what the asker knows by itself: only later changes are given",
   }
 });
 
-test("is followed page by page when one answer does not hold its trail", async () => {
+test("is fetched page by page when its history does not fit one answer", async () => {
   const { fetched, pages } = await fetch(64, 0, (page) => page, SHORT_ANSWER_BYTES);
   if (fetched.kind !== "accept") return assert.unreachable(fetched.code);
   assert.equal(fetched.value.changes, changes);
@@ -160,24 +160,24 @@ const REFUSALS: readonly (readonly [what: string, code: string, at: number, lie:
   ["that is not given", "ignore SNAPSHOT_UNANSWERED", 64, () => null],
 ];
 for (const [what, code, at, lie] of REFUSALS) {
-  test(`a trail ${what}: ${code}`, async () => {
+  test(`a history ${what}: ${code}`, async () => {
     assert.is(codeOf(await fetch(at, 0, lie)), code);
   });
 }
 
-test("nothing is asked for behind an entry that does not hold", async () => {
+test("nothing is requested after an invalid entry", async () => {
   const lie = entriesWith((entries) => entries.slice(1));
   const { pages } = await fetch(64, 0, lie, SHORT_ANSWER_BYTES);
   assert.is(pages.length, 1);
 });
 
-test("no entry fits an answer: none is given", async () => {
+test("no entry is sent when none fits an answer", async () => {
   const store = gatewayWith(64);
   const request = { kind: "trail", above: height(0), until: height(64) } as const;
   assert.is(await answerRosterHistory({ context, store, maxAnswerBytes: 400 }, request), null);
 });
 
-test("a trail that would not fit the memory is refused", async () => {
+test("a history that would not fit in memory is refused", async () => {
   const asker = askerOf(context, gatewayWith(64));
   const fetched = await fetchSnapshot(
     { ...asker, state: stateAt(0), maxRosterHistoryBytes: SHORT_ANSWER_BYTES },

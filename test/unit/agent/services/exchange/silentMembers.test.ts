@@ -24,7 +24,7 @@ test("nobody is asked before half the grace has passed", () => {
   assert.equal([peerIds, inMs], [[], 40]);
 });
 
-test("then everybody is whose reading has not come", () => {
+test("after that, every member whose reading is missing is asked", () => {
   const pool = readingPool(() => 0);
   const content = { kind: "missing", reason: "port-gone" } as const;
   pool.add(testReading(context, "dep2", content, { interval: state.nextInterval }));
@@ -33,7 +33,7 @@ test("then everybody is whose reading has not come", () => {
   assert.equal([interval, [...peerIds].sort(), inMs], [state.nextInterval, others.sort(), 0]);
 });
 
-test("once the interval may be settled it is over", () => {
+test("asking stops once the interval may be settled", () => {
   const { peerIds, inMs } = silentMembers(
     context,
     state,

@@ -1,4 +1,4 @@
-/** A certified state in pieces, from gateways that tell the truth and from others. */
+/** Fetching a certified state in pieces, from honest and from malicious gateways. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
@@ -19,7 +19,7 @@ import { memoryStore } from "../../../../support/memoryStore.ts";
 
 const test = suite("fetching a snapshot");
 
-/** So many that the state takes several pieces. */
+/** There are enough members for the state to need several pieces. */
 const MEMBERS = 160;
 const MAX_ANSWER_BYTES = 45_000;
 const context = testContext(MEMBERS);
@@ -33,7 +33,7 @@ const store = memoryStore({
   state,
   snapshots: [{ height: entry.height, blockHash: entry.blockHash, state }],
 });
-/** The block with its readings is long; a frame of its own size for the first piece. */
+/** The block with its readings is long, so the first piece gets a frame of its own size. */
 const FIRST_BYTES = entry.block.length + entry.certificate.length + MAX_ANSWER_BYTES;
 
 type Lie = (piece: SnapshotPiece, request: PieceRequest) => SnapshotPiece | null;
@@ -120,7 +120,7 @@ test("silence blames nobody, at the first piece or a later one", async () => {
   }
 });
 
-test("right answers that take too long altogether end it, and blame nobody", async () => {
+test("valid answers that take too long in total end the fetch without blame", async () => {
   const slowly = await fetch(short, 0, 1_000);
   assert.is(slowly.fetched.kind, "accept");
   assert.is((await fetch(short, 0, MAX_WAIT_MS / 3)).fetched.kind, "accept", "its bytes earn time");
@@ -134,7 +134,7 @@ test("right answers that take too long altogether end it, and blame nobody", asy
   assert.ok(slowly.requests.length > besideTheTrail);
 });
 
-test("nothing is given of a height without a snapshot, beyond the end, or that does not fit a frame", async () => {
+test("sends nothing for a height without a snapshot, beyond the end, or when a piece does not fit a frame", async () => {
   const sources = { context, store, maxAnswerBytes: FIRST_BYTES };
   assert.is(await answerSnapshot(sources, { kind: "piece", height: height(7), offset: 0 }), null);
   assert.is(

@@ -1,4 +1,4 @@
-/** How often a gateway asks that lacks nothing. */
+/** How often a gateway that is up to date sends sync requests. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
@@ -38,7 +38,7 @@ test("ends with the wait for an interval, and is short until that is settled", (
   assert.is(pauseAt(-600_000), 3_000);
 });
 
-test("stays short for a gateway that does not know the time, or that somebody has told nothing", () => {
+test("stays short for a gateway that does not know the time, or that a peer has not answered", () => {
   assert.is(pauseAt(600_000, { trust: "unsynchronised" }), 3_000);
   assert.is(pauseAt(600_000, { unheard: "12D3" }), 3_000);
 });

@@ -9,7 +9,7 @@ const test = suite("syncPeers");
 const STREET = ["a", "b", "c"];
 const NOBODY: ReadonlySet<string> = new Set();
 
-/** Peers that are all known already; chance always takes the `place`-th of equals. */
+/** Returns peers that are all known already. A random choice among equals always takes index `place`. */
 function knownPeers(place = 0) {
   const clock = new FakeClock();
   const peers = syncPeers(clock, () => place / 3);
@@ -17,7 +17,7 @@ function knownPeers(place = 0) {
   return { clock, peers };
 }
 
-test("picks among the connected by chance", () => {
+test("picks a random connected peer", () => {
   assert.equal(
     [0, 1, 2].map((place) => knownPeers(place).peers.choose(STREET, height(5), NOBODY)),
     STREET,
@@ -25,7 +25,7 @@ test("picks among the connected by chance", () => {
   assert.is(knownPeers().peers.choose([], height(5), NOBODY), null);
 });
 
-test("asks first who claims to be ahead, then whose reading is awaited, then who has come back", () => {
+test("prefers a peer that claims to be ahead, then one whose reading is awaited, then one that has reconnected", () => {
   const { peers } = knownPeers();
   const back = [...STREET, "d"];
   peers.claim("c", height(6));
@@ -38,7 +38,7 @@ test("asks first who claims to be ahead, then whose reading is awaited, then who
   assert.is(peers.choose(back, height(6), NOBODY), "a");
 });
 
-test("asks anybody else after a turn that took long, whoever claims, is awaited or has come back", () => {
+test("asks a different peer after a slow turn, regardless of those preferences", () => {
   const { peers } = knownPeers();
   peers.claim("c", height(6));
   peers.noteTurn(10_000);
@@ -49,7 +49,7 @@ test("asks anybody else after a turn that took long, whoever claims, is awaited 
   assert.is(peers.choose(["c"], height(5), NOBODY), "c", "there is nobody else");
 });
 
-test("asks nobody who is avoided, believes none of their claims, and asks them again later", async () => {
+test("skips an avoided peer and ignores its claims, but asks it again later", async () => {
   const { clock, peers } = knownPeers();
   peers.claim("a", height(900));
   peers.avoid("a", 1_000);
@@ -63,7 +63,7 @@ test("asks nobody who is avoided, believes none of their claims, and asks them a
   assert.is(peers.choose(STREET, height(5), NOBODY), "a");
 });
 
-test("tells by how much the highest claim is ahead", () => {
+test("reports by how much the highest claim is ahead", () => {
   const { peers } = knownPeers();
   assert.is(peers.aheadBy(height(5)), 0);
   peers.claim("a", height(7));

@@ -164,7 +164,7 @@ test("a generator rests after another controller's run, and ends the rest on its
   assert.equal([await look(IDLE, 300_000), await look(IDLE), control.isBusy], ["endRest", "", false]);
 });
 
-test("a running generator rides through four and a half looks, while it is needed or in its minimum run", async () => {
+test("a running generator rides through four and a half check periods, while it is needed or in its minimum run", async () => {
   const { look, control, clock, driver } = controlled(scriptedGenerator());
   const asked = demand("run", 999);
   await control.abort();
@@ -242,7 +242,7 @@ const storing = (spareWh: number, runningWh = 0): Ability => ({
   store: { spareWh, runningWh, slackWh: 500 },
 });
 
-test("a first offer holds for 96 intervals, and names a least amount where the street's version allows it", () => {
+test("a first offer lasts 96 intervals, and states a minimum amount where the protocol version allows it", () => {
   assert.equal(dueOffer(ENGINE, undefined, FROM), {
     action: "run",
     fuel: "diesel",

@@ -26,7 +26,7 @@ const TIMEOUT = new AgentError("DRIVER_TIMEOUT", {});
 function running(device: Dispatchable & { readonly driver: ScriptedDriver } = scriptedBattery()) {
   const home = new ScriptedHome();
   const run = new DeviceRun(device, home);
-  /** Waits, looks, and returns the driver's last call. */
+  /** Waits, runs one check, and returns the driver's last call. */
   const look = async (afterMs = 0) => {
     await home.clock.advance(afterMs);
     await run.poll();
@@ -172,7 +172,7 @@ test("a generator can give its rated power, and a battery what it was last read 
   ]);
 });
 
-test("the view shows the device's settings, its last look and its dispatch", async () => {
+test("the view shows the device's settings, its last check and its dispatch", async () => {
   const { home, run, look } = running(scriptedBattery({ prices: { discharge: perKwh(150), charge: null } }));
   const settings = {
     kind: "battery",
@@ -215,7 +215,7 @@ test("a device without a meter of its fuel is not offered, and says why", async 
   );
 });
 
-test("a battery that cannot stop by itself may still charge, and one without a grid meter may do nothing", async () => {
+test("a battery without an automatic stop may still charge, and one without a grid meter may do nothing", async () => {
   const { home, run, look, driver } = running();
   const prices = () => run.abilities().map(({ price }) => price);
   home.meters.pop();

@@ -30,7 +30,7 @@ test("half of the power is written as in the manual's sixth example, after rever
   );
 });
 
-test("a dispatch is kept by the meter though the inverter loses some, and then nothing runs or is held", async () => {
+test("a dispatch is fulfilled at the meter despite inverter losses, and then nothing runs or is held", async () => {
   const home = new BatteryHome();
   home.efficiency = 0.85;
   const service = await home.start(selling);
@@ -64,7 +64,7 @@ for (const [lacks, offset] of [
     assert.ok(least >= 3_000 && least < 3_200, `${least / 100} %`);
   });
 
-test("a battery that could not stop by itself is neither offered nor discharged", async () => {
+test("a battery without an automatic stop is neither offered nor discharged", async () => {
   const home = new BatteryHome();
   home.shows.set(RESERVE, 0xffff).set(REVERT, 0xffff);
   const service = await home.start(selling);
@@ -79,7 +79,7 @@ test("a battery that could not stop by itself is neither offered nor discharged"
   );
 });
 
-test("a restart puts back what a crash left, also when the device answers only later", async () => {
+test("a restart restores what a crash left, even when the device answers only later", async () => {
   const home = new BatteryHome();
   await home.start(selling);
   await home.ask("discharge", 500);
@@ -102,7 +102,7 @@ const DOUBTS: Record<string, (home: BatteryHome, service: DispatchService) => un
   "its charge is above 100 %": (home) => home.shows.set(CHARGE, 10_001),
 };
 for (const [when, doubt] of Object.entries(DOUBTS))
-  test(`a battery is let go of when ${when}`, async () => {
+  test(`a battery is released when ${when}`, async () => {
     const home = new BatteryHome();
     const service = await home.start(selling);
     await home.ask("discharge", 500);
@@ -112,7 +112,7 @@ for (const [when, doubt] of Object.entries(DOUBTS))
     assert.equal(controls(home), UNTOUCHED);
   });
 
-test("no power is asked of a battery that did not take its reserve", async () => {
+test("no power is requested from a battery that did not accept its reserve", async () => {
   const home = new BatteryHome();
   home.shows.set(RESERVE, 0);
   const service = await home.start(selling);
@@ -121,7 +121,7 @@ test("no power is asked of a battery that did not take its reserve", async () =>
   assert.not.ok(home.battery.space.writes.some(({ address }) => address === MODEL + MODE));
 });
 
-test("a limit and a reserve that somebody else has set are kept, and put back", async () => {
+test("a limit and a reserve that another controller has set are kept and restored", async () => {
   const home = new BatteryHome();
   for (const [offset, word] of [
     [MODE, 2],

@@ -82,7 +82,7 @@ test("it rides through one lost sample in three, and still stops when the dispat
   assert.equal(home.switchMinutes, [0, 12]);
 });
 
-test("it stops at the fifth failed look in a row, and rests before it starts again", async () => {
+test("it stops at the fifth failed check in a row, and rests before it starts again", async () => {
   const { home, meter, reason } = await generatorHome();
   await home.ask("run", 1_500, 1_500);
   await home.minutes(6);
@@ -110,7 +110,7 @@ test("a start whose answer is lost counts as a start", async () => {
   assert.equal([home.switchMinutes, reason()], [[0, 5], null]);
 });
 
-test("a stop that the board did not hear is repeated", async () => {
+test("a stop that the board did not receive is repeated", async () => {
   const { home } = await generatorHome();
   await home.ask("run", 600);
   home.isSilent = true;

@@ -1,4 +1,6 @@
-/** When the dispatch service looks at its devices, when it signs offers, and what its start and end release. */
+/**
+ * When the dispatch service checks its devices, when it signs offers, and what it releases when it starts and stops.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { DeviceOffer } from "../../../../../agent/core/grid/deviceOffer.ts";
@@ -15,7 +17,7 @@ import { underVersion } from "../../../../support/paperSettlement.ts";
 import { A } from "../../../../support/plainFigures.ts";
 import { ScriptedHome, scriptedBattery, scriptedGenerator } from "../../../../support/scriptedDevices.ts";
 
-const test = suite("the looks and offers of the dispatch service");
+const test = suite("the checks and offers of the dispatch service");
 const GRID: TransactionContent = {
   kind: "grid",
   request: { kind: "condition", condition: { fuels: [], area: null } },
@@ -78,7 +80,7 @@ async function offersWith(
   return parts.offered.map(({ wh }) => wh);
 }
 
-test("an idle device is looked at once for each block, and once for blocks that come together", async () => {
+test("an idle device is checked once for each block, and once for blocks that arrive together", async () => {
   const { home, start, commit, lookedAtMs } = serving();
   await start();
   await home.clock.advance(100_000);
@@ -87,7 +89,7 @@ test("an idle device is looked at once for each block, and once for blocks that 
   assert.equal(lookedAtMs, [0, 100_000]);
 });
 
-test("a busy device is looked at on every half minute of the clock, also after a block in between", async () => {
+test("a busy device is checked on every half minute of the clock, also after a block in between", async () => {
   const { home, start, commit, lookedAtMs } = serving();
   home.ask("run", 600, 1);
   await start();
@@ -99,7 +101,7 @@ test("a busy device is looked at on every half minute of the clock, also after a
   assert.equal(lookedAtMs, [0, 30_000, 40_000, 60_000, 90_000]);
 });
 
-test("the end releases the devices, and leaves no timer and no listener", async () => {
+test("stopping releases the devices, and leaves no timer and no listener", async () => {
   const { home, service, start, driver } = serving();
   home.ask("run", 600);
   await start();
@@ -107,7 +109,7 @@ test("the end releases the devices, and leaves no timer and no listener", async 
   assert.equal([driver.taken(), home.clock.pendingCount(), home.listeners.size], ["start, release", 0, 0]);
 });
 
-test("a look that still waits at the end reads, offers and schedules nothing", async () => {
+test("a check that is still waiting at the stop reads, offers and schedules nothing", async () => {
   const { home, service, lookedAtMs, offered } = serving();
   home.ask("run", 600);
   service.start();
@@ -115,7 +117,7 @@ test("a look that still waits at the end reads, offers and schedules nothing", a
   assert.equal([lookedAtMs, offered, home.clock.pendingCount()], [[], [], 0]);
 });
 
-test("the end waits for a look that is starting the generator, and then stops it", async () => {
+test("stopping waits for a check that is starting the generator, and then stops the generator", async () => {
   const { home, service, start, driver } = serving();
   driver.isOn = () => new Promise((resolve) => home.clock.after(50, () => resolve(false)));
   home.ask("run", 600);

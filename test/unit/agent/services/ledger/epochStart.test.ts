@@ -1,4 +1,4 @@
-/** A start with the genesis of a later epoch: a chain that was given up is refused, the adopted block is committed. */
+/** A start with the genesis of a later epoch refuses an abandoned chain and commits the adopted block. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { AssembledBlock } from "../../../../../agent/core/ledger/blocks/assemble.ts";
@@ -42,7 +42,9 @@ function chainOf(blocks: number): ChainBuilder {
   return chain;
 }
 
-/** The chain after a recovery at height 2; with a block that was prepared above, or another in its place. */
+/**
+ * Returns the chain after a recovery at height 2, with the block that was prepared above it or with a different one.
+ */
 function recovered(
   isPrepared: boolean,
   change: (adopted: AdoptedBlock) => AdoptedBlock = (same) => same,
@@ -58,7 +60,7 @@ function recovered(
   return chainContext({ genesis, recoveries: [signRecovery(recovery)], adopted: carried }, verify);
 }
 
-/** Opens a gateway that has so many blocks of the first epoch. @returns its height and head then */
+/** Opens a gateway that has the given number of blocks of the first epoch, and returns its height and head. */
 async function opened(next: LedgerContext, blocks: number | ChainBuilder, knows = NEWEST_PROTOCOL_VERSION) {
   const chain = typeof blocks === "number" ? chainOf(blocks) : blocks;
   const store = memoryStore();
@@ -79,7 +81,7 @@ async function opened(next: LedgerContext, blocks: number | ChainBuilder, knows 
   return { height: Number(reached), head, certificate: ledger.headCertificate };
 }
 
-test("a chain that ends where the new epoch goes on is opened; no certificate stands below the next block", async () => {
+test("a chain that ends at the base of the new epoch is opened, and the next block has no parent certificate", async () => {
   const { height, certificate } = await opened(recovered(false), 2);
   assert.is(height, 2);
   assert.is(certificate, null);
@@ -92,11 +94,11 @@ test("the adopted block is committed at once", async () => {
   assert.is(head, next.epoch.recovery?.prepared?.hash);
 });
 
-test("but not by a release that may not store it: that one starts, and waits below", async () => {
+test("a release that may not store the adopted block starts and waits below it", async () => {
   assert.is((await opened(recovered(true), 2, 1)).height, 2);
 });
 
-test("a recovery by a key that its successor has followed is the wrong file, and no damage", async () => {
+test("a recovery signed by a replaced key is reported as a wrong file, not as damage", async () => {
   const chain = chainOf(0);
   nextWith(chain, [byAdmin(context, 1, deedOf(context, 1, "grid-admin", "grid-admin", "heir"))]);
   const byFirstKey = (next: AssembledBlock) => {
@@ -129,11 +131,11 @@ test("a gateway that had decided it goes on, and one that is behind waits for th
   assert.is((await opened(recovered(true), 1)).height, 1);
 });
 
-test("blocks above where the new epoch goes on were given up", async () => {
+test("blocks above the base of the new epoch are reported as abandoned", async () => {
   await failsWith(() => opened(recovered(false), 3), "LEDGER_GIVEN_UP");
 });
 
-test("so were those above an earlier recovery that this gateway has missed: they are no damage", async () => {
+test("blocks above an earlier recovery that this gateway missed are abandoned too, and are not damage", async () => {
   const first = recovered(false).epoch.recovery;
   if (first === null) throw new Error("a recovery");
   const head = { ...first.head, height: height(9) };
@@ -145,7 +147,7 @@ test("so were those above an earlier recovery that this gateway has missed: they
   );
 });
 
-test("blocks of another chain are no damage either", async () => {
+test("blocks of another chain are not damage", async () => {
   const other = testGenesis(
     ["dep1", "dep2"].map((name) => testEnrolment(name)),
     { mode: "grid-tied" },

@@ -1,4 +1,4 @@
-/** An outbox that lost its end must not give a number twice. */
+/** An outbox that lost its last records must not reuse a sequence number. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { NEW_MEMBER } from "../../../../../agent/core/ledger/state/memberState.ts";
@@ -23,12 +23,12 @@ async function numberAfter(nextSequence: number, settled: number) {
   return { next: outbox.nextSequence(), events: log.events.map(({ event }) => event) };
 }
 
-forgotten("an outbox that knows more than the blocks goes on as it is", async () => {
+forgotten("an outbox that is ahead of the blocks continues unchanged", async () => {
   assert.equal(await numberAfter(8, 7), { next: 8, events: [] });
 });
 
 forgotten(
-  "one that has lost a settled reading skips every number it may have given, and says so",
+  "an outbox that lost a settled reading skips every number that it may have used, and logs that",
   async () => {
     assert.equal(await numberAfter(7, 7), { next: 7 + 4_096 + 1, events: ["outbox.forgot-readings"] });
     assert.equal(await numberAfter(1, 40), { next: 40 + 4_096 + 1, events: ["outbox.forgot-readings"] });
@@ -36,7 +36,7 @@ forgotten(
 );
 
 forgotten(
-  "a new key does not go on from the highest number there is, which a thief of the former one signed",
+  "a new key does not continue from the maximum sequence number that a thief of the former key signed",
   async () => {
     assert.equal(await numberAfter(1, Number.MAX_SAFE_INTEGER), { next: 1, events: [] });
   },

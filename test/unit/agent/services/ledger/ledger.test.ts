@@ -1,4 +1,4 @@
-/** The ledger opens only what recomputes, and makes durable before visible. */
+/** The ledger opens only a chain that recomputes, and makes a block durable before it is visible. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { StoreError } from "../../../../../agent/adapters/store/storeError.ts";
@@ -49,14 +49,14 @@ function service(
 
 const opening = suite("ledger, opened");
 
-opening("empty stands on the genesis, without a certificate", async () => {
+opening("an empty store starts at the genesis, without a certificate", async () => {
   const { ledger } = service({ blocks: [], state: new Uint8Array() });
   await ledger.start();
   assert.is(ledger.state.height, 0);
   assert.is(ledger.headCertificate, null);
 });
 
-opening("on a sound store stands where the chain stood", async () => {
+opening("a valid store continues at the head of its chain", async () => {
   const { chain, disk } = builtChain();
   const { ledger, log } = service(disk);
   await ledger.start();
@@ -165,7 +165,7 @@ for (const [name, at, reason, damage] of DAMAGES) {
 }
 
 opening(
-  "lets go of own readings that the chain holds, when the stop came before the outbox heard of it",
+  "releases own readings that the chain holds, when the agent stopped before the outbox was updated",
   async () => {
     const { chain, disk } = builtChain();
     const outboxDisk = emptyOutboxDisk();
@@ -206,7 +206,7 @@ opening("refuses a store of another microgrid", async () => {
   assert.is(detail.reason, "BLOCK_WRONG_CHAIN");
 });
 
-opening("says when it has lost blocks that the outbox knows of, and stands on what is left", async () => {
+opening("reports lost blocks that the outbox knows of, and continues from the remaining ones", async () => {
   const { chain, disk } = builtChain();
   const released = (at: number): OutboxDisk => ({
     ...emptyOutboxDisk(),
@@ -222,7 +222,7 @@ opening("says when it has lost blocks that the outbox knows of, and stands on wh
   assert.equal(behind?.fields, { height: 3, released: 4 });
 });
 
-opening("hands on what the store itself fails with", async () => {
+opening("passes on a failure of the store", async () => {
   const { disk } = builtChain();
   const store = { ...memoryStore(disk), blocks: () => Promise.reject(new StoreError("STORE_DAMAGED")) };
   await failsWith(() => service(disk, undefined, store).ledger.start(), "STORE_DAMAGED");
@@ -243,28 +243,31 @@ function judgedNext(chain: ChainBuilder) {
   };
 }
 
-committing("stores block, certificate and state, then shows them and tells its listeners", async () => {
-  const { chain, disk } = builtChain();
-  const { ledger } = service(disk, { ...emptyOutboxDisk(), nextSequence: 99 });
-  await ledger.start();
-  const { judged, certificate, entry } = judgedNext(chain);
-  const heard: number[] = [];
-  const stop = ledger.onCommit(({ block }) => {
-    assert.is(disk.blocks.length, 4, "durable by then");
-    assert.is(ledger.state.height, 4);
-    heard.push(block.header.height);
-  });
-  await ledger.commit(judged, certificate);
-  assert.is(disk.changes, undefined, "the block holds no change of the roster");
-  assert.equal(disk.blocks[3], entry);
-  assert.equal(disk.state, encodeState(ledger.state));
-  assert.equal(ledger.headCertificate, entry.certificate);
-  stop();
-  const next = judgedNext(chain);
-  await ledger.commit(next.judged, next.certificate);
-  assert.equal(heard, [4]);
-  await service(disk).ledger.start();
-});
+committing(
+  "stores block, certificate and state, and then shows them and notifies its listeners",
+  async () => {
+    const { chain, disk } = builtChain();
+    const { ledger } = service(disk, { ...emptyOutboxDisk(), nextSequence: 99 });
+    await ledger.start();
+    const { judged, certificate, entry } = judgedNext(chain);
+    const heard: number[] = [];
+    const stop = ledger.onCommit(({ block }) => {
+      assert.is(disk.blocks.length, 4, "durable by then");
+      assert.is(ledger.state.height, 4);
+      heard.push(block.header.height);
+    });
+    await ledger.commit(judged, certificate);
+    assert.is(disk.changes, undefined, "the block holds no change of the roster");
+    assert.equal(disk.blocks[3], entry);
+    assert.equal(disk.state, encodeState(ledger.state));
+    assert.equal(ledger.headCertificate, entry.certificate);
+    stop();
+    const next = judgedNext(chain);
+    await ledger.commit(next.judged, next.certificate);
+    assert.equal(heard, [4]);
+    await service(disk).ledger.start();
+  },
+);
 
 committing(
   "releases what is settled or can no longer be settled, and keeps what may be settled late",
@@ -298,7 +301,7 @@ committing(
   },
 );
 
-committing("takes no other block in the place of one that the outbox saw committed", async () => {
+committing("accepts no other block in place of one that the outbox saw committed", async () => {
   const { chain, disk } = builtChain();
   const outboxDisk = { ...emptyOutboxDisk(), nextSequence: 99 };
   outboxDisk.lastRelease = { sequence: 9, height: height(4), blockHash: hashOf(new Uint8Array()) };

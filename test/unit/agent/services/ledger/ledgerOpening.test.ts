@@ -1,4 +1,4 @@
-/** How much of a stored chain is believed, how much recomputed, and what the walk beside the agent still finds. */
+/** How much of a stored chain is trusted at a start, how much is recomputed, and what the background audit finds. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { isSnapshotHeight } from "../../../../../agent/core/ledger/chain/snapshotPlan.ts";
@@ -204,7 +204,7 @@ const LATER: readonly (readonly [what: string, on: () => StoreDisk, at: number, 
   ["an old snapshot", () => disk({ isSound: true, snapshots: alteredSnapshot(256) }), 256, "STATE_DIFFERS"],
 ];
 for (const [what, made, at, reason] of LATER)
-  audit(`finds damage to ${what}, and so does the check of that ledger once it is set aside`, async () => {
+  audit(`finds damage to ${what}, and so does the check of that ledger once it is moved aside`, async () => {
     const on = made();
     const { clock, damages } = await audited(on);
     await clock.advance(on.isSound ? PASS_STEP_MS + WORK_MS : WORK_MS);

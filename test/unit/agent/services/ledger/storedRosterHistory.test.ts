@@ -1,4 +1,4 @@
-/** What is found wrong with a stored trail when a ledger is opened, and what is believed. */
+/** Which faults of a stored membership history are found when a ledger is opened, and what is trusted. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
@@ -27,10 +27,10 @@ const altered = (index: number, at: number) =>
   changes.map((change, place) =>
     place === index ? { ...change, entry: flipped(change.entry, at) } : change,
   );
-/** A byte of an entry in which a signature of its certificate stands. */
+/** The offset of a certificate signature within an entry. */
 const SIGNATURE_AT = 400;
 
-/** The chain as a gateway has it that began at height 10. */
+/** Returns the chain as stored by a gateway that began at height 10. */
 function adopted(changed: Partial<StoreDisk> = {}): StoreDisk {
   const blocks = chain.entries.map((entry) => (entry.height < 10 ? undefined : entry));
   const at = chain.blocks[9]!;
@@ -38,9 +38,9 @@ function adopted(changed: Partial<StoreDisk> = {}): StoreDisk {
   return disk({ blocks: blocks as never, base: height(10), snapshots: [snapshot], ...changed });
 }
 
-const test = suite("a stored trail");
+const test = suite("a stored membership history");
 
-test("that is whole is found so, from the genesis and where the ledger begins later, noted as sound or not", async () => {
+test("that is complete is accepted, from the genesis or a later base, with or without a verification mark", async () => {
   for (const whole of [disk(), adopted(), disk({ isSound: true }), adopted({ isSound: true })]) {
     const store = memoryStore(whole);
     assert.is(await faultOfRosterHistory({ context, store }, chain.state), null);
@@ -65,7 +65,7 @@ const DAMAGES: readonly (readonly [what: string, changed: Partial<StoreDisk>, at
     ],
   ];
 for (const [what, changed, at, reason] of DAMAGES) {
-  test(`with ${what} is damage of height ${at}: ${reason}, also of a ledger that was found sound`, async () => {
+  test(`with ${what} is damage at height ${at}: ${reason}, even in a verified ledger`, async () => {
     for (const damaged of [disk(changed), disk({ ...changed, isSound: true }), adopted(changed)]) {
       const store = memoryStore(damaged);
       const { detail } = await failsWith(() => openChain({ context, store }), "LEDGER_DAMAGED");
@@ -74,7 +74,7 @@ for (const [what, changed, at, reason] of DAMAGES) {
   });
 }
 
-test("with an altered signature is damage, unless the ledger was found sound", async () => {
+test("with an altered signature is damage, unless the ledger was already verified", async () => {
   const damaged = { changes: altered(1, SIGNATURE_AT) };
   for (const one of [disk(damaged), adopted(damaged)]) {
     const { detail } = await failsWith(

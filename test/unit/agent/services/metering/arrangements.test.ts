@@ -84,7 +84,7 @@ const ACCEPTED = SUBSETS.filter(isAccepted);
 
 const every = suite("meter arrangements");
 
-every("that are accepted are these", () => {
+every("that are accepted match the expected list", () => {
   const withoutGrid = ACCEPTED.filter((places) => !places.includes("grid")).map((places) => places.join("+"));
   assert.equal(withoutGrid, [
     "roof",

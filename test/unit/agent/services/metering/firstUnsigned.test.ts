@@ -32,14 +32,14 @@ unstated("follows the last one in the outbox, in whatever order they were stated
   assert.is(firstOf([2], 5), FIRST_INTERVAL + 5);
 });
 
-unstated("follows what others know a statement of, though the outbox has lost it", () => {
+unstated("follows an interval whose reading other gateways know, although the outbox has lost it", () => {
   const heard = intervalIndex(FIRST_INTERVAL + 6);
   assert.is(firstOf([], 5, heard), FIRST_INTERVAL + 7);
   assert.is(firstOf([9], 5, heard), FIRST_INTERVAL + 10);
   assert.is(firstOf([], 8, heard), FIRST_INTERVAL + 8);
 });
 
-unstated("passes over what is no reading: the journal has judged it already", () => {
+unstated("skips bytes that are not a reading, which the journal has already checked", () => {
   const outbox = { pending: () => [{ sequence: 1, bytes: Uint8Array.of(0xff) }] };
   assert.is(firstUnsigned(outbox, { nextInterval: FIRST_INTERVAL }, null), FIRST_INTERVAL);
 });

@@ -1,4 +1,4 @@
-/** The frames of each measured reading are kept under what it signs, and a disk that refuses them costs only them. */
+/** The frames of each measured reading are stored under its signed hash, and a disk failure loses only the frames. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { hashOf } from "../../../../../agent/core/hash.ts";
@@ -16,7 +16,7 @@ const named = (log: MeteringWorld["log"], event: string) =>
 
 const kept = suite("frames of a metering");
 
-kept("stand under the hash that the signed reading carries, both ends of both meters in order", async () => {
+kept("are stored under the hash in the signed reading, with both ends of both meters in order", async () => {
   const world = new MeteringWorld();
   world.service.start();
   await world.pass(4, 500, 300);
@@ -34,7 +34,7 @@ kept("stand under the hash that the signed reading carries, both ends of both me
   world.service.stop();
 });
 
-kept("are not kept for an interval of which nothing is stated but why", async () => {
+kept("are not stored for a missing interval", async () => {
   const world = new MeteringWorld();
   world.service.start();
   await world.pass(2);
@@ -51,26 +51,23 @@ kept("are not kept for an interval of which nothing is stated but why", async ()
   world.service.stop();
 });
 
-kept(
-  "are told once when the disk refuses them, and once when it takes them again; readings go on",
-  async () => {
-    const world = new MeteringWorld();
-    world.frames.isFailing = true;
-    world.service.start();
-    await world.pass(5, 500, 300);
-    assert.equal(world.stated(), ["500/300", "500/300", "500/300", "500/300"]);
-    assert.is(world.delivered.length, 4);
-    assert.equal(world.faults, []);
-    assert.is(named(world.log, "frames.not-kept").length, 1);
-    world.frames.isFailing = false;
-    await world.pass(2, 500, 300);
-    assert.is(named(world.log, "frames.kept-again").length, 1);
-    assert.is(world.frames.sets.length, 2);
-    world.service.stop();
-  },
-);
+kept("a disk failure and its recovery are each logged once, and readings continue", async () => {
+  const world = new MeteringWorld();
+  world.frames.isFailing = true;
+  world.service.start();
+  await world.pass(5, 500, 300);
+  assert.equal(world.stated(), ["500/300", "500/300", "500/300", "500/300"]);
+  assert.is(world.delivered.length, 4);
+  assert.equal(world.faults, []);
+  assert.is(named(world.log, "frames.not-kept").length, 1);
+  world.frames.isFailing = false;
+  await world.pass(2, 500, 300);
+  assert.is(named(world.log, "frames.kept-again").length, 1);
+  assert.is(world.frames.sets.length, 2);
+  world.service.stop();
+});
 
-kept("do not pile up before a disk that hangs", async () => {
+kept("do not pile up while the disk hangs", async () => {
   const log = eventLog();
   const released: (() => void)[] = [];
   const store: FrameStore = {
@@ -89,7 +86,7 @@ kept("do not pile up before a disk that hangs", async () => {
   assert.is(released.length, 1);
 });
 
-kept("do not pile up before a disk that hangs, which is told once", () => {
+kept("do not pile up while the disk hangs, which is logged once", () => {
   const log = eventLog();
   const keep = frameKeeper({ ...memoryFrames(), keep: () => new Promise(() => {}) }, log);
   for (let at = 0; at < 9; at++) keep({ framesHash: framesHashOf([]), interval: intervalIndex(at) }, [], []);

@@ -1,4 +1,7 @@
-/** After each block a gateway offers what the block lacks of its own, and spans what nothing of its own fills. */
+/**
+ * After each block a gateway offers its readings that the block lacks, and sends catch-up readings for the remaining
+ * gaps.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { JournalError } from "../../../../../agent/adapters/journal/journalError.ts";
@@ -35,7 +38,7 @@ const self = memberNamed(context, "dep1");
 const START = 500n;
 const at = (steps: number) => intervalIndex(FIRST_INTERVAL + steps);
 
-/** dep1 as it runs, and a chain of which it commits one block after another. */
+/** Returns a running dep1, and a chain whose blocks it commits one by one. */
 async function world(wrapOutbox: (outbox: Outbox) => Outbox = (outbox) => outbox, disk = emptyOutboxDisk()) {
   const log = eventLog();
   const clock = new FakeClock();
@@ -95,7 +98,7 @@ const stated = (steps: number, since: number, advance = 1): SignedReading =>
 const contentOf = (since: number, advance = 1): Reading["content"] =>
   measuredFrom([START + BigInt(since), START + BigInt(since)], [advance, advance]);
 
-test("spans an outage once it is over, and once only", async () => {
+test("sends one catch-up reading once an outage is over", async () => {
   const { chain, commit, disk, pool, service, told } = await world();
   service.start();
   await commit([[stated(0, 0)]]);
@@ -115,7 +118,7 @@ test("spans an outage once it is over, and once only", async () => {
   assert.equal(pool.late(), []);
 });
 
-test("spans no settled outage again while it fetches a lost ledger, and the next one as ever", async () => {
+test("does not repeat a settled catch-up reading while it fetches a lost ledger, and covers the next outage as usual", async () => {
   const outage = [[[stated(0, 0)]], [[], [], []], [[stated(4, 50)]]];
   const before = await world();
   before.service.start();
@@ -134,7 +137,7 @@ test("spans no settled outage again while it fetches a lost ledger, and the next
   );
 });
 
-test("offers a reading that missed its block, and spans around it what is left", async () => {
+test("offers a reading that missed its block, and covers the rest with catch-up readings", async () => {
   const { chain, commit, readings, pool, service, told } = await world();
   service.start();
   await commit([[stated(0, 0)]]);
@@ -156,7 +159,7 @@ test("offers a reading that missed its block, and spans around it what is left",
   assert.equal(chain.state.members.get(self.id)?.totals.corrected, { generated: 49n, consumed: 49n });
 });
 
-test("spans past a reading of its own whose registers no block can take, and is rid of it then", async () => {
+test("covers an own reading whose registers no block can accept, and then drops it", async () => {
   const { chain, commit, disk, readings, pool, service, told } = await world();
   service.start();
   await commit([[stated(0, 0)]]);
@@ -176,7 +179,7 @@ test("spans past a reading of its own whose registers no block can take, and is 
   assert.equal(chain.state.members.get(self.id)?.totals.corrected, { generated: 49n, consumed: 49n });
 });
 
-test("spans past a reading of its own that another of its own voids", async () => {
+test("covers an own reading that a conflicting own reading voids", async () => {
   const { chain, commit, disk, readings, pool, service, told } = await world();
   service.start();
   await commit([[stated(0, 0)]]);
@@ -195,7 +198,7 @@ test("spans past a reading of its own that another of its own voids", async () =
   assert.equal(chain.state.members.get(self.id)?.totals.corrected, { generated: 49n, consumed: 49n });
 });
 
-test("spans after a restart what an earlier run left open", async () => {
+test("covers after a restart what an earlier run left open", async () => {
   const { commit, service, told } = await world();
   await commit([[stated(0, 0)], [], [stated(2, 50)]]);
   service.start();
@@ -203,7 +206,7 @@ test("spans after a restart what an earlier run left open", async () => {
   assert.is(told.length, 1);
 });
 
-test("spans nothing where registers were reset, while the clock is not trusted, or when stopped", async () => {
+test("sends no catch-up reading where registers were reset, while the clock is not trusted, or when stopped", async () => {
   const reset = await world();
   reset.service.start();
   await reset.commit([[stated(0, 0)], [], [stated(2, -400)]]);

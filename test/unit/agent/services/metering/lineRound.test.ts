@@ -30,7 +30,7 @@ function lineOf() {
       unitId === 0,
     );
   });
-  /** @returns for each meter how far from the boundary it was read, or its code */
+  /** Returns for each meter how far from the boundary it was read, or its error code. */
   const boundary = async (failing: readonly number[] = [], times = Infinity) => {
     failures = new Map(failing.map((unit) => [unit, times]));
     const boundaryMs = clock.nowMs() + 9_000;
@@ -61,12 +61,12 @@ test("reads all others in time, however many fall silent or come back at once", 
     assert.equal(missed(await boundary(silent)), silent);
 });
 
-test("tries three times, and then tells why not", async () => {
+test("tries three times, and then reports the failure", async () => {
   assert.equal(missed(await lineOf().boundary([7], 2)), []);
   assert.is((await lineOf().boundary([7], 3))[7], "DRIVER_TIMEOUT");
 });
 
-test("lets a question for a serial number wait for its end", async () => {
+test("delays a serial number request until its end", async () => {
   const { seats, boundary } = lineOf();
   const [offsets, askedAtMs] = await Promise.all([boundary(), seats[1]?.meterSerial()]);
   assert.is(Number(askedAtMs) - QUARTER_MS, Math.max(...offsets));

@@ -38,7 +38,7 @@ function world({ pending = [], nextSequence = 2, hasOthers = true }: Options = {
   return { clock, heard, withheld, events: () => log.events.map(({ event }) => event) };
 }
 
-test("forbid their intervals and those before, and take their numbers", () => {
+test("block their intervals and all earlier ones, and use up their sequence numbers", () => {
   const { heard, withheld, events } = world();
   assert.equal([withheld(4, 5), heard.firstFree, heard.lastInterval], [[false, false], 1, null]);
   heard.hear(said(4, 70), authentic);
@@ -47,14 +47,14 @@ test("forbid their intervals and those before, and take their numbers", () => {
   assert.is(events().filter((event) => event === "outbox.own-reading-from-others").length, 1);
 });
 
-test("once taken are told once, and older ones change nothing", () => {
+test("are logged once, and older ones change nothing", () => {
   const { heard, events } = world();
   for (const signed of [said(4, 70), said(4, 70), said(3, 69)]) heard.hear(signed, authentic);
   assert.equal([heard.firstFree, heard.lastInterval], [70 + 4_096 + 1, at(4)]);
   assert.equal(events(), ["outbox.own-reading-from-others"]);
 });
 
-test("that the outbox or a block holds are known: not even their signature is looked at", () => {
+test("that the outbox or a block already holds are skipped without a signature check", () => {
   const { heard } = world({ pending: [said(4, 7), said(5, 8)], nextSequence: 9 });
   const unasked = () => {
     throw new Error("it is known");
@@ -69,7 +69,7 @@ test("that are not authentic change nothing", () => {
   assert.equal([withheld(4), heard.firstFree, events()], [[false], 1, []]);
 });
 
-test("that span closed intervals take a number only, and a span may be said again", () => {
+test("that are catch-up readings use up only a sequence number, and may be signed again", () => {
   const { heard, withheld } = world();
   const spanning = { kind: "spanning", from: at(0), meters: content.meters } as const;
   heard.hear(testReading(context, "dep1", spanning, { interval: at(4), sequence: 70 }), authentic);
@@ -78,7 +78,7 @@ test("that span closed intervals take a number only, and a span may be said agai
   assert.is(heard.withholds({ interval: at(4), content: spanning }), false);
 });
 
-test("are asked for before the first statement of an outbox that never gave a number", () => {
+test("are requested before the first reading of an outbox that never issued a sequence number", () => {
   const { heard, withheld, events } = world({ nextSequence: 1 });
   assert.equal(withheld(3, 4), [true, true]);
   heard.noteLevel();

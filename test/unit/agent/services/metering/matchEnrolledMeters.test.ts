@@ -1,4 +1,4 @@
-/** Which configured meter takes which place of the enrolment, before and after a swap. */
+/** Matching configured meters to the enrolled ones, before and after a swap. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
@@ -36,13 +36,13 @@ const swapped = (() => {
 const placesOf = async (head: () => Promise<StoredHead | null>, lines: readonly Line[]) =>
   (await matchEnrolledMeters(self, { head }, lines)).map(({ meter, line }) => `${line} ${meter.serial}`);
 
-const test = suite("places of the enrolment");
+const test = suite("enrolled meters");
 
-test("are taken by role and enrolled serial number, whatever the order of the lines", async () => {
+test("are matched by role and enrolled serial number, whatever the order of the lines", async () => {
   assert.equal(await placesOf(async () => null, configured("dep1-1", "dep1-2")), ["A dep1-1", "B dep1-2"]);
 });
 
-test("that no configured meter fits are named", async () => {
+test("that no configured meter matches are reported", async () => {
   const failure = await failsWith(
     () => placesOf(async () => null, configured("dep1-1", "777")),
     "METER_NOT_CONFIGURED",
@@ -50,7 +50,7 @@ test("that no configured meter fits are named", async () => {
   assert.equal([failure.detail.serial, failure.detail.role], ["dep1-2", "consumption"]);
 });
 
-test("that a swap has changed are taken by the old serial number or the new, and no third", async () => {
+test("that a swap has changed match the old or the new serial number, and no other", async () => {
   const head = async () => swapped;
   assert.equal(await placesOf(head, configured("dep1-1", "777")), ["A dep1-1", "B 777"]);
   assert.equal(await placesOf(head, configured("dep1-1", "dep1-2")), ["A dep1-1", "B dep1-2"]);
@@ -58,7 +58,7 @@ test("that a swap has changed are taken by the old serial number or the new, and
   await failsWith(() => placesOf(head, configured("777", "777")), "METER_NOT_CONFIGURED");
 });
 
-test("are taken by role alone while the ledger cannot be read: it is about to be fetched again", async () => {
+test("are matched by role alone while the ledger cannot be read and is about to be fetched again", async () => {
   const broken = [async () => headWith(Uint8Array.of(1)), () => Promise.reject(new Error("damaged"))];
   for (const head of broken) assert.equal(await placesOf(head, configured("x", "777")), ["A x", "B 777"]);
 });

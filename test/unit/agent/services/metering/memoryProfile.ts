@@ -1,11 +1,11 @@
-/** A profile in memory, for agents whose points nobody looks for, and for those a test does. */
+/** An in-memory load profile store for tests. */
 import { ProfileStoreError } from "../../../../../agent/adapters/rings/profileStoreError.ts";
 import type { ProfileSample, ProfileStore } from "../../../../../agent/ports/profileStore.ts";
 
-/** The fake: what it keeps and how it fails are a test's. */
+/** A fake store whose content and failures the test controls. */
 export type MemoryProfile = ProfileStore & { readonly points: ProfileSample[]; isFailing: boolean };
 
-/** @returns an empty store without a bound */
+/** Returns an empty store without a size limit. */
 export function memoryProfile(): MemoryProfile {
   const store: MemoryProfile = {
     points: [],

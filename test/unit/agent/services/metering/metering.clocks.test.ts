@@ -104,18 +104,21 @@ clocks("a trusted clock that jumps ahead states nothing of what it passed over",
   world.service.stop();
 });
 
-clocks("a process that stood still states a block's worth of missing intervals, not all", async () => {
-  const world = new MeteringWorld();
-  world.service.start();
-  await world.pass(2, 5, 5);
-  world.clock.leapTo(world.clock.nowMs() + 1_000 * INTERVAL_MS);
-  await world.pass(3, 5, 5);
-  const gap = world.stated().filter((word) => word === "no-start-sample");
-  assert.ok(gap.length > 0 && gap.length <= 96, `${gap.length} stated`);
-  assert.is(world.stated().at(-1), "5/5");
-  assert.equal(world.faults, []);
-  world.service.stop();
-});
+clocks(
+  "a process that was paused states one block's worth of missing intervals, not all of them",
+  async () => {
+    const world = new MeteringWorld();
+    world.service.start();
+    await world.pass(2, 5, 5);
+    world.clock.leapTo(world.clock.nowMs() + 1_000 * INTERVAL_MS);
+    await world.pass(3, 5, 5);
+    const gap = world.stated().filter((word) => word === "no-start-sample");
+    assert.ok(gap.length > 0 && gap.length <= 96, `${gap.length} stated`);
+    assert.is(world.stated().at(-1), "5/5");
+    assert.equal(world.faults, []);
+    world.service.stop();
+  },
+);
 
 clocks("a trusted clock set back states no interval twice", async () => {
   const world = new MeteringWorld();

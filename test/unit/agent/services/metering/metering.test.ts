@@ -1,4 +1,4 @@
-/** Boundaries, statements, and that nothing is told before it is durable. */
+/** Boundary samples and readings, and that nothing is published before it is durable. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { JournalError } from "../../../../../agent/adapters/journal/journalError.ts";
@@ -115,7 +115,7 @@ stating(
   },
 );
 
-stating("reads nothing more once stopped, nor states a read-out that was under way", async () => {
+stating("reads nothing once stopped, and discards a read-out that was in progress", async () => {
   const world = new MeteringWorld();
   world.service.start();
   await world.pass(2, 1, 1);
@@ -191,7 +191,7 @@ missing("a meter that answers again is reported once, whatever it was silent for
 });
 
 for (const code of ["DRIVER_PORT_GONE", "DRIVER_PORT_LENT"] as const)
-  missing(`${code} is the line's to report, not the meter's`, async () => {
+  missing(`${code} is reported for the line, not for the meter`, async () => {
     const world = new MeteringWorld();
     world.service.start();
     await world.pass(2);
@@ -235,7 +235,7 @@ missing("a register that fell and counts on begins a new base", async () => {
   world.service.stop();
 });
 
-missing("a fault of ours while reading a meter ends the metering and is handed on", async () => {
+missing("a bug while reading a meter stops the metering and is passed on", async () => {
   const world = new MeteringWorld();
   world.service.start();
   await world.pass(1);
@@ -249,7 +249,7 @@ missing("a fault of ours while reading a meter ends the metering and is handed o
 
 const order = suite("metering, order");
 
-order("a reading is told once its interval has ended, and lies in the outbox by then", async () => {
+order("a reading is published once its interval has ended, and is in the outbox by then", async () => {
   const world = new MeteringWorld();
   world.service.start();
   await world.pass(4, 5, 5);
@@ -265,7 +265,7 @@ order("a reading is told once its interval has ended, and lies in the outbox by 
   world.service.stop();
 });
 
-order("nothing is told before the outbox has said that it is durable", async () => {
+order("nothing is published before the outbox confirms that it is durable", async () => {
   let finish: () => void = () => {};
   const world = new MeteringWorld({
     wrapOutbox: (outbox) => ({
@@ -287,7 +287,7 @@ order("nothing is told before the outbox has said that it is durable", async () 
   world.service.stop();
 });
 
-order("an outbox that fails ends the metering: nothing is told, the failure is handed on", async () => {
+order("a failing outbox stops the metering, publishes nothing, and passes the failure on", async () => {
   const broken = new JournalError("JOURNAL_WRITE", { path: "outbox.journal" });
   const world = new MeteringWorld({
     wrapOutbox: (outbox) => ({ ...outbox, append: () => Promise.reject(broken) }),
@@ -299,35 +299,32 @@ order("an outbox that fails ends the metering: nothing is told, the failure is h
   assert.is(world.clock.pendingCount(), 0);
 });
 
-order(
-  "a full outbox takes no more statements, the metering goes on, and states again when there is room",
-  async () => {
-    let isFull = true;
-    const full = new JournalError("JOURNAL_FULL", { pendingReadings: 1 });
-    const world = new MeteringWorld({
-      wrapOutbox: (outbox) => ({
-        ...outbox,
-        nextSequence: () => outbox.nextSequence(),
-        append: (entry) => (isFull ? Promise.reject(full) : outbox.append(entry)),
-      }),
-    });
-    world.service.start();
-    await world.pass(4, 5, 5);
-    assert.equal([world.delivered, world.faults], [[], []]);
-    assert.is(world.log.events.filter(({ event }) => event === "reading.not-kept").length, 3);
-    isFull = false;
-    await world.pass(2, 5, 5);
-    assert.equal(world.stated(), ["5/5", "5/5"]);
-    assert.equal(
-      world.kept().map(({ reading }) => reading.sequence),
-      [1, 2],
-      "no sequence number was lost",
-    );
-    world.service.stop();
-  },
-);
+order("a full outbox takes no more readings, and the metering resumes them when there is space", async () => {
+  let isFull = true;
+  const full = new JournalError("JOURNAL_FULL", { pendingReadings: 1 });
+  const world = new MeteringWorld({
+    wrapOutbox: (outbox) => ({
+      ...outbox,
+      nextSequence: () => outbox.nextSequence(),
+      append: (entry) => (isFull ? Promise.reject(full) : outbox.append(entry)),
+    }),
+  });
+  world.service.start();
+  await world.pass(4, 5, 5);
+  assert.equal([world.delivered, world.faults], [[], []]);
+  assert.is(world.log.events.filter(({ event }) => event === "reading.not-kept").length, 3);
+  isFull = false;
+  await world.pass(2, 5, 5);
+  assert.equal(world.stated(), ["5/5", "5/5"]);
+  assert.equal(
+    world.kept().map(({ reading }) => reading.sequence),
+    [1, 2],
+    "no sequence number was lost",
+  );
+  world.service.stop();
+});
 
-order("a reading that is durable but not yet told stays untold after a stop", async () => {
+order("a reading that is durable but not yet published stays unpublished after a stop", async () => {
   const world = new MeteringWorld();
   world.service.start();
   await world.clock.advance(2 * INTERVAL_MS - 100);
@@ -339,7 +336,7 @@ order("a reading that is durable but not yet told stays untold after a stop", as
 
 const other = suite("metering, another meter");
 
-other("is asked once after the start who it is, and not again while it answers", async () => {
+other("is asked for its serial number once after the start, and not again while it answers", async () => {
   const world = new MeteringWorld();
   world.consumption.serial = "DEP1-2 ";
   world.service.start();
@@ -350,7 +347,7 @@ other("is asked once after the start who it is, and not again while it answers",
 });
 
 other(
-  "in place of the enrolled one is never signed, and is told once with its number and the cure",
+  "in place of the enrolled one is never signed, and is reported once with its serial number and the fix",
   async () => {
     const world = new MeteringWorld();
     world.consumption.serial = "20239784";
@@ -413,7 +410,7 @@ for (const [name, trace] of TRACES)
     world.service.stop();
   });
 
-other("is the expected one once a swap is told, and not when the swap was not stated", async () => {
+other("is the expected one once a swap is announced, but not when the swap was not stated", async () => {
   const world = new MeteringWorld();
   world.consumption.serial = "020239784";
   world.service.start();
@@ -426,7 +423,7 @@ other("is the expected one once a swap is told, and not when the swap was not st
   world.service.stop();
 });
 
-other("cannot be told where a meter has no number to say, or does not answer that question", async () => {
+other("cannot be detected when a meter has no serial number, or does not answer that request", async () => {
   const world = new MeteringWorld();
   world.consumption.serial = new DriverError("DRIVER_TIMEOUT", { unitId: 2 });
   world.service.start();

@@ -17,7 +17,7 @@ const home = (roles: readonly MeterRole[], changes: Partial<GenesisBody> = {}) =
 const DIPS = { "by 2 kWh": (at: number) => at - 2_000, "to 0": () => 0, "up to all ones": () => 2 ** 32 - 1 };
 for (const [how, shows] of Object.entries(DIPS))
   for (const edition of [1, 3])
-    test(`a counter that goes ${how} and back adds nothing and loses nothing, in edition ${edition}`, async () => {
+    test(`a counter that goes ${how} and back adds nothing and loses nothing, in version ${edition}`, async () => {
       for (const place of [0, 1]) {
         const street = await home(SOLAR, { contracts: contractsOf(edition) });
         await street.pass(1, { a: [100, 100] });
@@ -65,7 +65,7 @@ test("a first rise counts, though no power flows at either boundary", async () =
   assert.equal([street.traded("generator"), street.traded("battery")], [["367/25"], ["0/40"]]);
 });
 
-test("without a grid meter, no span crosses the leap of a generator that works", async () => {
+test("without a grid meter, no catch-up reading crosses the leap of a working generator", async () => {
   const street = await home(SOLAR);
   await street.pass(1, { a: [100, 100] });
   Object.assign(street.meter("a"), { shows: (at: number) => at + 60_000, powerW: -400 });
@@ -95,7 +95,7 @@ test("the home of a sleeping inverter buys from its neighbour in time, and what 
   assert.is(street.standing("wind").coins, 400 * 200);
 });
 
-test("a gateway that starts at night knows where its inverter stood", async () => {
+test("a gateway that starts at night knows its inverter's last value", async () => {
   const street = await home(SOLAR);
   await street.pass(1, { a: [100, 100] });
   street.switchOff("a");
@@ -150,7 +150,7 @@ for (const isSilent of [true, false])
     assert.is(street.standing("a").generated, isSilent ? 0 : 100);
   });
 
-test("nothing stands in before edition 3, nor where no meter answers", async () => {
+test("no value is substituted before version 3, or when no meter answers", async () => {
   for (const street of [await home(SOLAR, { contracts: contractsOf(2) }), await home(["generation"])]) {
     street.meter("a").isSilent = true;
     await street.pass(1);

@@ -1,4 +1,6 @@
-/** A clock that goes by the other gateways: whom it hears, when it takes the time, and what it does with NTP. */
+/**
+ * A clock that follows the other gateways: which peers it trusts, when it adopts their time, and how it yields to NTP.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { type UnixMs, unixMs } from "../../../../../agent/core/units.ts";
@@ -8,7 +10,7 @@ import { eventLog } from "../../../../support/eventLog.ts";
 import { FakeClock } from "../../../../support/fakeClock.ts";
 
 const VOTERS = ["self", "b", "c", "d"];
-/** An hour: what a clock may have lost that was off over night. */
+/** A clock that was off overnight may be an hour behind. */
 const BEHIND_MS = 3_600_000;
 
 function world() {
@@ -48,7 +50,7 @@ test("takes the time when a quorum of voters agrees, and not before", () => {
   );
 });
 
-test("hears no stranger, no clock that is not trusted itself, no answer that took too long", () => {
+test("ignores non-members, untrusted clocks and slow answers", () => {
   for (const third of [
     (say: ReturnType<typeof world>["say"]) => say("stranger", 0),
     (say: ReturnType<typeof world>["say"]) => say("d", null),
@@ -64,7 +66,7 @@ test("hears no stranger, no clock that is not trusted itself, no answer that too
   }
 });
 
-test("forgets what was said long ago, by whom has left, and by whom takes it back", async () => {
+test("forgets old reports, those of departed members, and withdrawn ones", async () => {
   const { clock, say, own } = world();
   say("b", 0);
   await own.advance(600_001);
@@ -104,7 +106,7 @@ test("is never before the end of the last closed interval", () => {
   assert.is(clock.trust(), "peers");
 });
 
-test("stands once it is taken, moves only by what matters, and yields to NTP", async () => {
+test("stays fixed once adopted, moves only by significant amounts, and yields to NTP", async () => {
   const { clock, say, own, trueMs } = world();
   for (const peerId of ["b", "c", "d"]) say(peerId, 0);
   for (const peerId of ["b", "c", "d"]) say(peerId, 150);

@@ -1,4 +1,4 @@
-/** The profile: when meters are looked at, what is kept, and that neither a boundary nor a reading depends on it. */
+/** The load profile: when meters are sampled, what is stored, and that no boundary or reading depends on it. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { type UnixMs, unixMs } from "../../../../../agent/core/units.ts";
@@ -45,7 +45,7 @@ function world(everyMs = EVERY_MS, intervalMs = INTERVAL_MS) {
   return { clock, store, events, faults, purposes, consumption, profile };
 }
 
-/** @returns how far each point is from the nearest boundary, in ms */
+/** Returns how far each point is from the nearest boundary, in ms. */
 function toBoundary(points: readonly { readonly atMs: UnixMs }[], intervalMs: number): readonly number[] {
   return points.map(({ atMs }) => Math.min(atMs % intervalMs, intervalMs - (atMs % intervalMs)));
 }
@@ -101,7 +101,7 @@ test("shows what is not written yet, and writes it when it ends", async () => {
   assert.is(clock.pendingCount(), 0);
 });
 
-test("keeps no point of a silent meter, of a time that nobody can tell, and goes on after both", async () => {
+test("stores no point for a silent meter or an untrusted time, and continues afterwards", async () => {
   const { clock, profile, consumption, faults } = world();
   profile.start();
   consumption.fail("DRIVER_TIMEOUT");
@@ -118,7 +118,7 @@ test("keeps no point of a silent meter, of a time that nobody can tell, and goes
   await profile.stop();
 });
 
-test("a profile that gives its room away keeps no point until it may again, and shows power all the while", async () => {
+test("stores no point while it has given up its disk space, and still shows power", async () => {
   const { clock, store, profile, consumption } = world();
   const boundary: LastSample = { kind: "measured", sample: await consumption.sample() };
   profile.start();
@@ -136,7 +136,7 @@ test("a profile that gives its room away keeps no point until it may again, and 
   await profile.stop();
 });
 
-test("a disk that refuses is told once, and once when it takes points again", async () => {
+test("a disk failure and its recovery are each logged once", async () => {
   const { clock, store, profile, events } = world();
   profile.start();
   store.isFailing = true;
@@ -174,7 +174,7 @@ test("shows a newer sample than the boundary's, never an old one for a meter tha
   await profile.stop();
 });
 
-test("a bug in a driver is a fault, and ends the looking", async () => {
+test("a bug in a driver is a fault, and stops the sampling", async () => {
   const { clock, profile, faults, consumption } = world();
   const bug = new TypeError("x");
   consumption.sample = () => Promise.reject(bug);

@@ -15,7 +15,7 @@ async function home(edition = 5): Promise<MeteredStreet> {
   return street;
 }
 
-const swapped = suite("a swap that is told late");
+const swapped = suite("a swap that is announced late");
 
 for (const edition of [4, 5])
   for (const newStart of [0, 7_000_000])

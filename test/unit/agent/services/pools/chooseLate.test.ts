@@ -1,4 +1,7 @@
-/** Which late readings a DSO proposes: of everybody, oldest first, within bounds, and only what settles together. */
+/**
+ * Which late readings a DSO proposes: those of all members, oldest first, within bounds, and only those that settle
+ * together.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -32,7 +35,7 @@ const inOrder = (readings: readonly SignedReading[]) =>
         : 1,
   );
 
-/** Everybody was silent for that long. */
+/** Returns a chain in which every member was silent for that many intervals. */
 function silence(intervals: number): ChainBuilder {
   const chain = new ChainBuilder(context);
   for (let left = intervals; left > 0; left -= 96)
@@ -45,7 +48,7 @@ const statedBy = (name: string, steps: number) =>
     interval: intervalIndex(FIRST_INTERVAL + steps),
   });
 
-test("takes all when there is room, in the order of a block", () => {
+test("takes all when they fit, in block order", () => {
   const chain = silence(4);
   const pooled = inOrder(["dep3", "dep1"].flatMap((name) => [2, 0].map((steps) => statedBy(name, steps))));
   const { late, after } = chooseLate(context, chain.state, pooled);
@@ -53,7 +56,7 @@ test("takes all when there is room, in the order of a block", () => {
   assert.equal(validateLateSection(context, chain.state, late), { kind: "accept", value: after });
 });
 
-test("shares the room out, so that whoever has little waits for nobody", () => {
+test("shares the capacity, so that a member with few readings does not wait for the others", () => {
   const chain = silence(300);
   const many = Array.from({ length: 150 }, (_, index) => statedBy("dep1", 2 * index));
   const { late } = chooseLate(

@@ -1,4 +1,4 @@
-/** What waits for a block when an epoch ends is signed again in the next one, and stays what it is. */
+/** Entries that are pending when an epoch ends are signed again in the next epoch, with unchanged content. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { decode } from "../../../../../agent/core/codec.ts";
@@ -45,7 +45,7 @@ async function outboxWith(bytes: Uint8Array) {
   return { disk, outbox };
 }
 
-test("a reading says the same under a signature of the epoch; the disk is not touched", async () => {
+test("a reading gets a signature of the new epoch, without a write to disk", async () => {
   const old = encodeReading(reading);
   const { disk, outbox } = await outboxWith(old);
   const [entry] = (await readingsInEpoch(outbox, modules)).pending();
@@ -60,7 +60,7 @@ test("a reading says the same under a signature of the epoch; the disk is not to
   assert.equal(disk.pending.get(1)?.bytes, old);
 });
 
-test("so does a transaction", async () => {
+test("a transaction gets a signature of the new epoch", async () => {
   const { outbox } = await outboxWith(encodeTransaction(transaction));
   const [entry] = (await transactionsInEpoch(outbox, modules)).pending();
   const read = decode(entry?.bytes ?? new Uint8Array(), signedTransaction, 8_192);
@@ -70,7 +70,7 @@ test("so does a transaction", async () => {
   assert.is(verify(signer.publicKey, message, read.value.signature), true);
 });
 
-test("what the epoch signed already, and what it adds, goes out as it is; what a block took is gone", async () => {
+test("entries that are already signed for the epoch are sent unchanged, and those in a block are dropped", async () => {
   const { outbox } = await outboxWith(encodeReading(reading));
   const again = await readingsInEpoch(outbox, modules);
   const bytes = again.pending()[0]?.bytes ?? new Uint8Array();

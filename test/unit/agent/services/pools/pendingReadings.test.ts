@@ -44,7 +44,7 @@ test("offers what no block contains yet: of open intervals, and late what states
   );
 });
 
-test("has a gap wait for what a block may still settle late, and not for what joins nothing or is voided", () => {
+test("keeps a gap waiting for readings that can still be settled late, but not for unjoinable or voided ones", () => {
   const chain = new ChainBuilder(context);
   chain.settle([{ dep1: [5, 5] }, {}, {}, {}]);
   const pool = readingPool(() => 0);

@@ -1,4 +1,4 @@
-/** The pool holds one statement per member and interval, or none, and never without bound. */
+/** The pool holds at most one reading per member and interval, and is bounded. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { SignedReading } from "../../../../../agent/core/metering/reading.ts";
@@ -98,7 +98,7 @@ pools(
   },
 );
 
-pools("takes a span for late at once, beside a reading of its last interval", () => {
+pools("treats a catch-up reading as late at once, beside a reading of its last interval", () => {
   const pool = readingPool(() => 0);
   const meters = measured([1, 0]).meters;
   const span = testReading(context, "dep1", { kind: "spanning", from: at(0), meters }, { interval: at(2) });
@@ -111,7 +111,7 @@ pools("takes a span for late at once, beside a reading of its last interval", ()
   ]);
 });
 
-pools("gives way at the fullest shelf when there is no more room, so that nobody is crowded out", () => {
+pools("evicts from the member with the most readings when it is full, so that nobody is crowded out", () => {
   const pool = readingPool(() => 0);
   pool.closeBefore(at(5_000), () => true);
   for (let steps = 0; steps < MAX_LATE_REPORTED; steps += 1)
@@ -123,7 +123,7 @@ pools("gives way at the fullest shelf when there is no more room, so that nobody
   const steps = late.map(({ reading: { interval } }) => interval - FIRST_INTERVAL);
   assert.ok(
     steps.includes(4_000) && !steps.includes(MAX_LATE_REPORTED - 1),
-    "the newest of whoever has most is gone",
+    "the newest reading of the member with the most is gone",
   );
   assert.is(codeOf(pool.add(reading("dep1", MAX_LATE_REPORTED - 1))), "ignore READING_TOO_MANY_LATE");
 });

@@ -5,7 +5,7 @@ import { expiredUntil, type RecordsContext } from "../../../../../agent/services
 const test = suite("the expiry of records");
 const DAY_MS = 86_400_000;
 
-/** @returns the day before which records have expired, when ledger and clock are at those days since 1970 */
+/** Returns the day before which records have expired. All days count from 1970. */
 function expiredBefore(ledgerDay: number, clockDay: number): number {
   const ground = {
     ledger: { next: { genesis: { intervalMs: DAY_MS } }, state: { nextInterval: ledgerDay } },

@@ -1,4 +1,4 @@
-/** The cut service alone, on the ledger of a site whose first flat is being cut. */
+/** The disconnection service alone, on the ledger of a site whose first flat is being disconnected. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { DisconnectionService } from "../../../../../agent/services/site/disconnections.ts";
@@ -8,13 +8,13 @@ import { eventLog } from "../../../../support/eventLog.ts";
 import { FakeClock } from "../../../../support/fakeClock.ts";
 import { prepaidSite } from "../../../../support/prepaidSite.ts";
 
-const test = suite("cut service");
+const test = suite("disconnection service");
 
-test("a cut ends within 10 s when the ledger falls behind, and returns when it has caught up", async () => {
+test("a disconnection ends within 10 s when the ledger falls behind, and resumes when it has caught up", async () => {
   const { site, pass } = await prepaidSite();
   await pass(10);
   const { state, next } = site.agent!.ledger;
-  // It starts an interval earlier, because it cuts nobody in the interval of its start.
+  // The service starts an interval earlier, because it disconnects nobody in its first interval.
   const clock = new FakeClock(site.clock.nowMs() - QUARTER_MS);
   const relay = new MemoryRelay("flat-1");
   let isBehind = false;

@@ -42,7 +42,7 @@ function world() {
   return { own, facts, start, jumpAfter };
 }
 
-test("trusts a step of 16 hours, and no longer one until the clock comes back", async () => {
+test("trusts a step of 16 hours, but not a longer one until the clock comes back", async () => {
   const { own, start, jumpAfter } = world();
   await start();
   assert.equal([16 * HOUR_MS, 16 * HOUR_MS + 1].map(jumpAfter), [null, "step"]);
@@ -87,7 +87,7 @@ test("remembers a step of days across a restart, and forgets it once the clock i
   assert.equal([jumpAfter(0), facts.steppedToMs], [null, null]);
 });
 
-test("follows a jump within 10 s after a person vouches for it, and also after a restart", async () => {
+test("follows a jump within 10 s after a person confirms it, and also after a restart", async () => {
   const { own, facts, start, jumpAfter } = world();
   await start();
   jumpAfter(700 * DAY_MS);
@@ -100,7 +100,7 @@ test("follows a jump within 10 s after a person vouches for it, and also after a
   assert.is(jumpAfter(0), "step", "the earlier vouch does not cover the next step");
 });
 
-test("a vouch for a later time confirms nothing", async () => {
+test("a confirmation of a later time has no effect", async () => {
   const { own, facts, start, jumpAfter } = world();
   facts.vouchedAtMs = own.nowMs() + 900 * DAY_MS;
   await start();

@@ -1,4 +1,4 @@
-/** What a gateway tells of bids, and how it places its own. */
+/** How a gateway lists bids and places its own. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BidRequest } from "../../../../../agent/api/bids.ts";
@@ -55,7 +55,7 @@ function apiWith(bids: readonly StandingBid[], submitted: TransactionContent[] =
   });
 }
 
-test("tells the bids that stand and what the policy says of prices", () => {
+test("returns the standing bids and the policy's price bounds", () => {
   assert.equal(apiWith([standing]).bids(), {
     schema: "edso.bids/1",
     own: "dep1",

@@ -1,4 +1,4 @@
-/** Policies and accounts of the committed state, as the local API tells them. */
+/** Policies and accounts of the committed state, as the local API returns them. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { intervalIndex, microCoins } from "../../../../../agent/core/units.ts";

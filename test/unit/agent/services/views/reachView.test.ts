@@ -1,4 +1,4 @@
-/** What a gateway says of how it and its neighbours reach each other. */
+/** What a gateway reports about the connectivity of its street. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { PeerLink, PeerStatus } from "../../../../../agent/ports/transport.ts";
@@ -11,7 +11,7 @@ const CALLS: PeerLink = { direction: "outbound", isOnLan: false, isRelayed: fals
 const NEAR: PeerLink = { direction: "inbound", isOnLan: true, isRelayed: false };
 const RELAYED: PeerLink = { direction: "inbound", isOnLan: false, isRelayed: true };
 
-test("says which neighbour a home behind a router talks through, and that the street hangs on it", () => {
+test("names the neighbour through which a home behind NAT communicates, and warns that the street depends on it", () => {
   assert.equal(codesOf([CALLS, null, null]), ["REACH_THROUGH", "REACH_ONE_DOOR"]);
   const [through, only] = viewOf([CALLS, null, null]);
   assert.is(
@@ -22,19 +22,19 @@ test("says which neighbour a home behind a router talks through, and that the st
   assert.match(only?.next ?? "", "open TCP port 4001 on the router of a second home");
 });
 
-test("warns of nothing with two ways", () => {
+test("gives no warning with two routes", () => {
   assert.equal(codesOf([CALLS, CALLS, null]), ["REACH_THROUGH"]);
   assert.match(viewOf([CALLS, CALLS, null])[0]?.says ?? "", "through anna and bert.");
   assert.match(viewOf([CALLS, RELAYED, null])[0]?.says ?? "", "through anna and the relay.");
 });
 
-test("tells a door by a neighbour that has called, not by one that was called, relayed or next to it", () => {
+test("counts as publicly reachable only after an inbound connection that is neither relayed nor local", () => {
   assert.equal(codesOf([CALLED, CALLS, null]), ["REACH_OPEN"]);
   assert.equal(codesOf([NEAR, NEAR, null]), ["REACH_NEAR"]);
   assert.equal(codesOf([RELAYED, null, null]), ["REACH_THROUGH", "REACH_ONE_DOOR"]);
 });
 
-test("needs no door where all are connected", () => {
+test("needs no publicly reachable gateway when all are connected", () => {
   assert.equal(codesOf([NEAR, NEAR]), ["REACH_ALL"]);
   assert.equal(codesOf([]), []);
 });
@@ -54,12 +54,12 @@ test("says so when the router opened a port and nobody came through, and not onc
   assert.equal(codes(true, "44.128.1.2"), ["REACH_OPEN"]);
 });
 
-test("tells the only door that the street hangs on it", () => {
+test("warns the only publicly reachable gateway that the street depends on it", () => {
   const codes = viewOf([CALLED, CALLED], undefined, 0).map(({ code }) => code);
   assert.equal(codes, ["REACH_OPEN", "REACH_ONE_DOOR"]);
 });
 
-test("names a relay that is away, and one that passes nothing on", () => {
+test("names a relay that is offline, and one that forwards nothing", () => {
   const codes = (links: readonly (PeerLink | null)[], hasPlace: boolean, isSilent = false) =>
     viewOf(links, undefined, 1, [{ address: "/ip4/44.128.9.9/tcp/4001", hasPlace, isSilent }]).map(
       ({ code }) => code,
@@ -71,7 +71,7 @@ test("names a relay that is away, and one that passes nothing on", () => {
   assert.equal(codes([RELAYED, CALLS, null], true), ["REACH_THROUGH"]);
 });
 
-test("does not tell a door beside a relay that the street hangs on it", () => {
+test("does not warn a publicly reachable gateway that the street depends on it when there is also a relay", () => {
   const relay = { address: "/ip4/44.128.9.9/tcp/4001", hasPlace: true, isSilent: false };
   assert.is(viewOf([CALLED, CALLED], undefined, 0, [relay]).length, 1);
 });

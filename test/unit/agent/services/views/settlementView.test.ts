@@ -24,7 +24,7 @@ test("goes well until an interval is overdue by three rounds of a minute", () =>
   assert.is(viewAt(3_600_000).unsettledIntervals, 5);
 });
 
-test("is not judged before a gateway that has just started has had the same time", () => {
+test("is not overdue until a gateway that has just started has had the same time", () => {
   assert.is(viewAt(7_200_000, { heightSinceMs: at(7_100_000) }).state, "settling");
   assert.is(viewAt(7_200_000, { heightSinceMs: at(7_000_000) }).state, "no-quorum");
 });

@@ -1,4 +1,4 @@
-/** Which combinations of journal, outbox and ledger may vote: every one that agrees, and no other. */
+/** A gateway may vote only when its journal, outbox and ledger agree. */
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -14,7 +14,10 @@ import {
 import { ownPrepare } from "../../../../support/journalVotes.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
-/** A data directory: starts that journal and outbox counted, height voted at and height of the ledger. */
+/**
+ * Describes a data directory: the starts that journal and outbox counted, the last vote's height and the ledger's
+ * height.
+ */
 type Directory = {
   readonly starts: number;
   readonly boot: number;

@@ -25,7 +25,7 @@ function guarded(failedRuns = 0) {
     roomMade: 0,
     setAsideBytes: 1_000,
     isLedgerComplete: true,
-    /** Bytes that the profile takes, and what is done to it. */
+    /** The size of the load profile, and the calls that it receives. */
     profileBytes: 0,
     spared: [] as string[],
   };
@@ -65,7 +65,7 @@ function guarded(failedRuns = 0) {
   return { clock, logger, disk, right, guard, code, renewals: () => renewals };
 }
 
-test("a roomy, writable disk hinders nothing", async () => {
+test("a writable disk with free space does not block voting", async () => {
   const { guard, clock, code, disk } = guarded();
   await guard.start();
   await clock.advance(5 * LOOK_MS);
@@ -75,7 +75,7 @@ test("a roomy, writable disk hinders nothing", async () => {
   assert.is(clock.pendingCount(), 0);
 });
 
-test("below 64 MiB no vote is cast, from the first look on; what is not needed is dropped once", async () => {
+test("below 64 MiB no vote is cast from the first check on, and expendable data is dropped once", async () => {
   const { guard, clock, disk, code, right, logger } = guarded();
   disk.freeBytes = MIN_FREE_BYTES - 1;
   await guard.start();
@@ -88,7 +88,7 @@ test("below 64 MiB no vote is cast, from the first look on; what is not needed i
   guard.stop();
 });
 
-test("a ledger that was set aside is given up for room only after the ledger in use has replaced it", async () => {
+test("a damaged ledger is deleted for space only after the current ledger has replaced it", async () => {
   const { guard, clock, disk } = guarded();
   Object.assign(disk, { freeBytes: 0, isLedgerComplete: false });
   await guard.start();
@@ -100,7 +100,7 @@ test("a ledger that was set aside is given up for room only after the ledger in 
   guard.stop();
 });
 
-test("the profile goes first: votes are cast on when that is enough, and it is kept again at 80 MiB", async () => {
+test("the load profile is dropped first, voting continues if that is enough, and the profile resumes at 80 MiB", async () => {
   const { guard, clock, disk, code, logger } = guarded();
   await guard.start();
   disk.profileBytes = 10 * 1_048_576;
@@ -109,7 +109,7 @@ test("the profile goes first: votes are cast on when that is enough, and it is k
   assert.equal([code(), disk.roomMade, disk.spared], [null, 0, ["dropped"]]);
   disk.freeBytes = RESUME_FREE_BYTES - 1;
   await clock.advance(LOOK_MS);
-  assert.equal(disk.spared, ["dropped"], "no room for it yet");
+  assert.equal(disk.spared, ["dropped"], "there is no space for it yet");
   disk.freeBytes = RESUME_FREE_BYTES;
   await clock.advance(LOOK_MS);
   assert.equal(disk.spared, ["dropped", "kept again"]);
@@ -118,7 +118,7 @@ test("the profile goes first: votes are cast on when that is enough, and it is k
   guard.stop();
 });
 
-test("a profile that does not take enough is dropped once, and voting stops all the same", async () => {
+test("a load profile that frees too little is dropped once, and voting still stops", async () => {
   const { guard, clock, disk, code } = guarded();
   disk.profileBytes = 1_000;
   disk.freeBytes = MIN_FREE_BYTES - 2_000;
@@ -128,7 +128,7 @@ test("a profile that does not take enough is dropped once, and voting stops all 
   guard.stop();
 });
 
-test("votes come back by themselves, at 80 MiB and not before", async () => {
+test("voting resumes automatically at 80 MiB, and not before", async () => {
   const { guard, clock, disk, code } = guarded();
   await guard.start();
   disk.freeBytes = MIN_FREE_BYTES - 1;
@@ -146,7 +146,7 @@ test("votes come back by themselves, at 80 MiB and not before", async () => {
   guard.stop();
 });
 
-test("a read-only disk, and one that cannot be looked at, hinder by their own codes", async () => {
+test("a read-only disk and one that cannot be checked block voting with their own codes", async () => {
   const { guard, clock, disk, code } = guarded();
   disk.isWritable = false;
   await guard.start();
@@ -161,7 +161,7 @@ test("a read-only disk, and one that cannot be looked at, hinder by their own co
   guard.stop();
 });
 
-test("after a failed write nothing is voted on in this run, and a new one is asked for when the disk is well", async () => {
+test("after a failed write this run casts no vote, and a new run is requested when the disk has recovered", async () => {
   const { guard, clock, disk, code, renewals } = guarded();
   await guard.start();
   guard.noteFailure(new StoreError("STORE_WRITE", { directory: "ledger" }));
@@ -194,7 +194,7 @@ for (const [failedRuns, waitMs] of [
   });
 }
 
-test("tells a disk that refuses from damage and from faults of edso", () => {
+test("distinguishes a failing disk from damage and from bugs in edso", () => {
   for (const error of [
     new StoreError("STORE_WRITE"),
     new StoreError("STORE_READ"),

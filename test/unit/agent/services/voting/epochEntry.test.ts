@@ -1,4 +1,7 @@
-/** Which epoch a gateway is in: it enters one of each number, goes back to none, and forgives only what it may. */
+/**
+ * A gateway enters one epoch of each number, never returns to an earlier one, and clears lost votes only when that is
+ * safe.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { ZERO_HASH } from "../../../../../agent/core/hash.ts";
@@ -45,7 +48,7 @@ test("the first start enters the first epoch; the same again changes nothing", a
   assert.is(disk.epoch?.number, 0);
 });
 
-test("a later epoch is entered with what it goes on from", async () => {
+test("a later epoch is entered with its base height", async () => {
   const { disk, enter } = await gateway();
   await enter(next);
   assert.equal(disk.epoch, { number: 1, chainId: next.chainId, base: 7 });
@@ -62,7 +65,7 @@ test("another genesis of the epoch it is in is refused, and so is an epoch that 
 
 const AMNESIA = { code: "AMNESIA", reason: "lost" } as const;
 
-test("forgotten votes are forgiven to whoever renounced their epoch", async () => {
+test("lost votes are cleared for a gateway that renounced their epoch", async () => {
   const { disk, enter } = await gateway({ abstention: AMNESIA });
   await memoryVoteJournal(disk).renounce(5);
   assert.is(renunciation(memoryVoteJournal(disk))?.code, "EPOCH_RENOUNCED");
@@ -71,13 +74,13 @@ test("forgotten votes are forgiven to whoever renounced their epoch", async () =
   assert.is(renunciation(memoryVoteJournal(disk)), null);
 });
 
-test("without a renunciation they are not: the way back is the ledger's", async () => {
+test("without a renunciation lost votes are not cleared, and the gateway must rejoin through the ledger", async () => {
   const { disk, enter } = await gateway({ abstention: AMNESIA });
   await enter(next);
   assert.equal(disk.abstention, AMNESIA);
 });
 
-test("nor in a journal that lacks starts: it may lack this very epoch, and votes in it", async () => {
+test("lost votes are not cleared when the journal lacks starts, because it may also lack votes of this epoch", async () => {
   const { disk, enter } = await gateway({ abstention: AMNESIA });
   await memoryVoteJournal(disk).renounce(5);
   await enter(next, 9);

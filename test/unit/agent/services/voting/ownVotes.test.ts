@@ -1,4 +1,4 @@
-/** Signing each vote once: stored, refused or durable before it is given out. */
+/** Each vote is signed once, and is durable before it is returned. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Message, UnsignedMessage } from "../../../../../agent/core/consensus/message.ts";
@@ -15,7 +15,7 @@ const test = suite("signing own votes");
 
 const unsigned = ({ signature: _signature, ...vote }: Message): UnsignedMessage => vote as UnsignedMessage;
 
-/** Own votes of v1 with every step written down. */
+/** Returns the own votes of v1, with a log of every step. */
 function voting(wrap: (journal: VoteJournal) => VoteJournal = (journal) => journal) {
   const steps: string[] = [];
   const failures: ServiceError[] = [];
@@ -44,7 +44,7 @@ function voting(wrap: (journal: VoteJournal) => VoteJournal = (journal) => journ
   return { votes, steps, failures };
 }
 
-test("gives a vote out only when it is durable, with what it rests on", async () => {
+test("returns a vote only when it is durable, together with its proof", async () => {
   const { votes, steps, failures } = voting();
   const { message, basis } = ownCommit(1, 0);
   const signed = await votes.once(unsigned(message), basis);
@@ -65,7 +65,7 @@ test("S1: answers the same vote with the stored one, without signing or writing"
   assert.equal(steps, []);
 });
 
-test("S1: refuses another vote for the same place with a code, and never signs it", async () => {
+test("S1: refuses a different vote for the same height and round with a code, and never signs it", async () => {
   const { votes, steps, failures } = voting();
   await votes.once(unsigned(ownPrepare(1, 0).message), null);
   steps.length = 0;
@@ -88,7 +88,7 @@ test("S2, S4: refuses a vote of a round that was left, and a COMMIT without proo
   );
 });
 
-test("gives nothing out that could not be made durable", async () => {
+test("returns no vote that could not be made durable", async () => {
   const { votes, failures } = voting((journal) => ({
     ...journal,
     append: () => Promise.reject(new Error("the disk is gone")),
@@ -100,7 +100,7 @@ test("gives nothing out that could not be made durable", async () => {
   );
 });
 
-test("tells a vote of its key that it has not signed", async () => {
+test("detects a vote under its key that it has not signed", async () => {
   const { votes } = voting();
   const own = await votes.once(unsigned(ownPrepare(1, 0).message), null);
   assert.is(own !== null && votes.isForeign(own), false);

@@ -1,4 +1,4 @@
-/** When own votes go out again. */
+/** When a gateway publishes its votes again. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Message } from "../../../../../agent/core/consensus/message.ts";
@@ -7,7 +7,7 @@ import { FakeClock } from "../../../../support/fakeClock.ts";
 
 const test = suite("publishing own votes again");
 
-/** A watch over neighbours that the test connects and cuts. */
+/** Returns a watcher of neighbours that the test connects and disconnects. */
 function watching() {
   const clock = new FakeClock();
   const connected = new Set<string>();
@@ -24,7 +24,7 @@ function watching() {
   return { clock, connected, heard, open, watch };
 }
 
-test("comes once after neighbours came within reach and no more are coming", async () => {
+test("happens once after neighbours have connected and no more are arriving", async () => {
   const { clock, connected, heard, watch } = watching();
   watch.watch();
   await clock.advance(2_000);
@@ -39,7 +39,7 @@ test("comes once after neighbours came within reach and no more are coming", asy
   watch.stop();
 });
 
-test("comes again for a neighbour that was away, not for one that goes", async () => {
+test("happens again for a neighbour that reconnects, but not for one that disconnects", async () => {
   const { clock, connected, heard, watch } = watching();
   connected.add("a").add("b");
   watch.watch();
@@ -54,7 +54,7 @@ test("comes again for a neighbour that was away, not for one that goes", async (
   assert.is(clock.pendingCount(), 0);
 });
 
-test("rests while there is no own vote, and with the next one sees who has come meanwhile", async () => {
+test("pauses while there is no own vote, and with the next vote notices who has connected meanwhile", async () => {
   const { clock, connected, heard, open, watch } = watching();
   const votes = open.splice(0);
   watch.watch();
@@ -72,7 +72,7 @@ test("rests while there is no own vote, and with the next one sees who has come 
   assert.is(clock.pendingCount(), 0);
 });
 
-test("comes for a neighbour that went during the rest, and is back just after the vote", async () => {
+test("happens for a neighbour that disconnected during the pause, and is back just after the vote", async () => {
   const { clock, connected, heard, open, watch } = watching();
   const votes = open.splice(0);
   connected.add("a");

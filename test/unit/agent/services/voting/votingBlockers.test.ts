@@ -3,7 +3,7 @@ import * as assert from "uvu/assert";
 import { votingBlockers } from "../../../../../agent/services/voting/votingBlockers.ts";
 import { FakeClock } from "../../../../support/fakeClock.ts";
 
-const test = suite("votingHindrances");
+const test = suite("votingBlockers");
 
 const hindrance = (code: string) => ({ code, because: () => `${code} text`, next: "do" });
 
@@ -13,7 +13,7 @@ function voter() {
   return { clock, changes, right: votingBlockers(clock, (isVoter) => changes.push(isVoter)) };
 }
 
-test("a gateway votes while nothing hinders it", () => {
+test("a gateway votes while nothing blocks it", () => {
   const { right, changes } = voter();
   assert.is(right.isVoter(), true);
   right.block("ledger", hindrance("A"));
@@ -27,7 +27,7 @@ test("a gateway votes while nothing hinders it", () => {
   assert.equal(changes, [false, true], "told once each way");
 });
 
-test("tells the worst first: doubt, then the disk, then the ledger", () => {
+test("reports the worst blocker first: doubt, then the disk, then the ledger", () => {
   const { right } = voter();
   for (const [cause, code] of [
     ["ledger", "C"],
@@ -41,7 +41,7 @@ test("tells the worst first: doubt, then the disk, then the ledger", () => {
   );
 });
 
-test("the first doubt stays; another hindrance takes the place of the one before, and keeps its time while it is the same", async () => {
+test("the first doubt stays, while any other blocker replaces the previous one and keeps its time while it is unchanged", async () => {
   const { right, clock, changes } = voter();
   assert.is(right.block("doubt", hindrance("A")), true);
   assert.is(right.block("doubt", hindrance("B")), false);

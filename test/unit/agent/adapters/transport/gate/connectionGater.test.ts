@@ -48,7 +48,7 @@ test("sets every hook, and no other", () => {
   assert.equal(Object.keys(gaterFor()).sort(), [...HOOKS].sort());
 });
 
-test("lets members through and nobody else, whichever way", () => {
+test("admits only members, in both directions", () => {
   const gater = gaterFor();
   const connection = from("192.0.2.7");
   for (const [peer, denies] of [
@@ -66,11 +66,11 @@ test("lets members through and nobody else, whichever way", () => {
   }
 });
 
-test("dials no address that does not say whom it expects there", () => {
+test("dials no address without an expected peer id", () => {
   assert.is(gaterFor().denyDialMultiaddr(ADDRESS), true);
 });
 
-test("relays nothing, for members neither", () => {
+test("relays nothing, even for members", () => {
   const gater = gaterFor();
   assert.is(gater.denyInboundRelayReservation(MEMBER), true);
   assert.is(gater.denyOutboundRelayedConnection(MEMBER, MEMBER), true);
@@ -106,7 +106,7 @@ test("an unknown host may try five times a second; the roster's hosts and loopba
   assert.ok(!denied("127.0.0.1").includes(true));
 });
 
-test("the count of an unknown host starts anew each second", async () => {
+test("the count for an unknown host is reset each second", async () => {
   const clock = new FakeClock();
   const gater = gaterFor(0, clock);
   const refusals = () =>

@@ -1,4 +1,4 @@
-/** Who has to go when more callers wait than there is room for. */
+/** Which pending connection is dropped when the limit is reached. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -7,7 +7,7 @@ import {
   pendingHandshakes,
 } from "../../../../../../agent/adapters/transport/gate/pendingHandshakes.ts";
 
-const test = suite("waiting room");
+const test = suite("pending handshakes");
 
 function caller(name: string, gone: string[]) {
   let close = () => {};
@@ -20,7 +20,7 @@ function caller(name: string, gone: string[]) {
   return { caller: made as unknown as InboundConnection, close: () => close() };
 }
 
-test("whoever has waited longest makes place for the next", () => {
+test("the connection that has waited longest is dropped for the next", () => {
   const gone: string[] = [];
   const room = pendingHandshakes();
   const callers = Array.from({ length: MAX_PENDING_HANDSHAKES + 2 }, (_, index) =>
@@ -30,7 +30,7 @@ test("whoever has waited longest makes place for the next", () => {
   assert.equal(gone, ["0", "1"]);
 });
 
-test("whoever has shown a key, or hung up, takes no place", () => {
+test("an authenticated or closed connection does not count", () => {
   const gone: string[] = [];
   const room = pendingHandshakes();
   const [shown, closed, ...others] = Array.from({ length: MAX_PENDING_HANDSHAKES + 2 }, (_, index) =>

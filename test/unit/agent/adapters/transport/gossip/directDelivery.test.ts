@@ -14,7 +14,7 @@ const OTHERS = [..."abdexy"];
 const MESH = [..."abx"];
 const NOTES = recipientsNotes([..."abcdexy"]);
 
-/** gossipsub with one message; `sent` has what left, and for whom. */
+/** Returns a fake gossipsub with one message. `sent` records what was sent to each peer. */
 function scene(bytes = 100) {
   const message: RPC.Message = { topic: "t", data: new Uint8Array(bytes) };
   const sent: string[] = [];
@@ -51,22 +51,22 @@ function scene(bytes = 100) {
   };
 }
 
-const test = suite("DirectTalk");
+const test = suite("direct delivery");
 
-test("an own message goes to everybody near with a note, and to the mesh beyond without", () => {
+test("an own message goes to every direct peer with a recipients note, and to the rest of the mesh without one", () => {
   const { sent, publish } = scene(MAX_DIRECT_BYTES / 4);
   publish();
   assert.equal(sent, ["published x", "told deab"]);
 });
 
-test("one whose copies are too much for one sender takes the mesh", () => {
+test("a message whose copies are too large for one sender uses the mesh", () => {
   const { sent, publish, beat } = scene(MAX_DIRECT_BYTES / 4 + 1);
   publish();
   beat();
   assert.equal(sent, ["published abx", "gossiped dey"]);
 });
 
-test("a note spares those near that it names; one from afar, of another roster or misshapen spares nobody", async () => {
+test("a note skips the direct peers that it lists, unless it is remote, malformed or for another roster", async () => {
   const all = NOTES.write(new Set(OTHERS));
   for (const [from, note, passed] of [
     ["d", all, "x"],
@@ -82,7 +82,7 @@ test("a note spares those near that it names; one from afar, of another roster o
   }
 });
 
-test("what was told is offered to the next three once, and gossiped to the untold as ever", async () => {
+test("a directly sent message is offered once to the next three peers, and gossiped as usual to those that did not get it", async () => {
   const { sent, hear, beat } = scene();
   await hear("d", NOTES.write(new Set(OTHERS)));
   beat();
@@ -90,7 +90,7 @@ test("what was told is offered to the next three once, and gossiped to the untol
   assert.equal(sent.slice(1), ["gossiped y", "offered d", "offered e", "offered a", "gossiped y"]);
 });
 
-test("a note has a bit for each gateway, the lowest PeerId in the lowest", () => {
+test("a note has one bit per gateway, with the lowest PeerId in the lowest bit", () => {
   // The mark: printf 'a b c d e f g h i' | openssl sha256 -binary | head -c 6 | basenc --base64url
   assert.is(recipientsNotes([..."ihgfedcba"]).write(new Set("aci")), "told/RiEM2B1v/BQE");
 });

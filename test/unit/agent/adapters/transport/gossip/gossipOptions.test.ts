@@ -41,7 +41,7 @@ test("messages are unsigned at gossip level, kept from their sender, and nobody 
 });
 
 test("every bound on what a neighbour may send is set and finite", () => {
-  // One answer to many wishes holds several messages of full length.
+  // One answer to many IWANT requests holds several messages of full length.
   assert.is(options.maxInboundDataLength, 4 * 1024 * 1024);
   assert.equal(options.allowedTopics, TOPICS);
   for (const [name, limit] of Object.entries(options.decodeRpcLimits ?? {})) {
@@ -57,7 +57,7 @@ test("every bound on what a neighbour may send is set and finite", () => {
   }
 });
 
-test("only invalid messages cost a neighbour its score, not its address, nor that it is slow", () => {
+test("only invalid messages lower a neighbour's score, not its address or its speed", () => {
   const { scoreParams } = options;
   assert.is(scoreParams?.IPColocationFactorWeight, 0);
   for (const topic of TOPICS) {

@@ -1,12 +1,12 @@
-/** How many neighbours a door keeps in its mesh. */
+/** How many neighbours a publicly reachable gateway keeps in its mesh. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { meshCapacity } from "../../../../../../agent/adapters/transport/gossip/meshCapacity.ts";
 
-const test = suite("mesh room");
+const test = suite("mesh capacity");
 const CALLER = { direction: "inbound", isOnLan: false, isRelayed: false } as const;
 
-test("has a place more for each caller from outside, and for nobody else", () => {
+test("grows by one for each inbound peer from outside, and for no other peer", () => {
   assert.is(meshCapacity([CALLER, { ...CALLER, isRelayed: true }]).Dhi, 14);
   assert.is(meshCapacity([null, { ...CALLER, isOnLan: true }, { ...CALLER, direction: "outbound" }]).Dhi, 12);
 });

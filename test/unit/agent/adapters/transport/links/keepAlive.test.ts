@@ -1,4 +1,4 @@
-/** A connection whose other end is gone without a word. */
+/** Detection of a connection whose peer has disappeared silently. */
 import { Duplex } from "node:stream";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -6,7 +6,7 @@ import { keepAlive } from "../../../../../../agent/adapters/transport/links/keep
 import { silenceOf } from "../../../../../../agent/adapters/transport/links/maintainConnections.ts";
 import { FakeClock } from "../../../../../support/fakeClock.ts";
 
-const test = suite("link pulse");
+const test = suite("keep-alive");
 
 function scene(direction: "inbound" | "outbound", socket?: Duplex, links = 3) {
   const clock = new FakeClock();
@@ -41,7 +41,7 @@ function scene(direction: "inbound" | "outbound", socket?: Duplex, links = 3) {
   return { clock, pings, aborted, leave, close: () => close() };
 }
 
-test("whoever called looks three times a minute, whoever was called once", async () => {
+test("the dialling side checks three times a minute, and the other side once", async () => {
   for (const [direction, expected] of [
     ["outbound", 6],
     ["inbound", 2],
@@ -72,7 +72,7 @@ test("ends the connection ten seconds after a ping that nobody answers", async (
   assert.equal(aborted, ["no response to ping"]);
 });
 
-test("whoever is heard is pinged only after its last word, unless it does not take what is sent", async () => {
+test("an active peer is pinged only after its last message, unless it stops reading", async () => {
   for (const [waitingBytes, firstPingAtMs] of [
     [0, 80_000],
     [100_000, 20_000],

@@ -7,7 +7,7 @@ import { FakeClock } from "../../../../../support/fakeClock.ts";
 
 const SOMEWHERE = [multiaddr("/ip4/192.0.2.1/tcp/4001")];
 
-/** libp2p with its wires in the test's hands. */
+/** Returns a fake libp2p whose connections the test controls. */
 function scene(names: readonly string[], self = "m", addresses = SOMEWHERE) {
   const clock = new FakeClock();
   const log = eventLog();
@@ -37,7 +37,7 @@ function scene(names: readonly string[], self = "m", addresses = SOMEWHERE) {
 
 const test = suite("LinkKeeper");
 
-test("the lower PeerId dials at once, the higher one leaves it five seconds", async () => {
+test("the lower PeerId dials at once, and the higher one waits five seconds", async () => {
   const { keeper, dials, clock, answer } = scene(["a", "z"]);
   answer("connects");
   keeper.start();
@@ -50,7 +50,7 @@ test("the lower PeerId dials at once, the higher one leaves it five seconds", as
   keeper.stop();
 });
 
-test("who has connected by then is not dialled", async () => {
+test("a peer that has connected by then is not dialled", async () => {
   const { keeper, dials, clock, open, gossiping } = scene(["a"]);
   keeper.start();
   open.add("a");
@@ -60,7 +60,7 @@ test("who has connected by then is not dialled", async () => {
   keeper.stop();
 });
 
-test("failed dials are repeated for ever, at growing distances up to half a minute", async () => {
+test("failed dials are retried indefinitely, backing off to half a minute", async () => {
   const { keeper, dials, clock } = scene(["z"]);
   keeper.start();
   await clock.advance(600_000);
@@ -93,7 +93,7 @@ test("at most four are dialled at once, those that were tried least first", asyn
   keeper.stop();
 });
 
-test("each begins with the PeerIds after its own, so that a street that starts does not call on one", () => {
+test("each gateway begins with the PeerIds after its own, so that a starting street does not all dial one gateway", () => {
   const { keeper, dials } = scene([..."zyaqpon"]);
   keeper.start();
   assert.is(dials.map(({ peerId }) => peerId).join(""), "nopq");
@@ -108,7 +108,7 @@ test("a gateway without an address is waited for, not dialled", async () => {
   keeper.stop();
 });
 
-test("a connection that does not gossip for fifteen seconds is hung up and dialled anew", async () => {
+test("a connection that does not gossip for fifteen seconds is closed and dialled again", async () => {
   const { keeper, dials, clock, open, answer } = scene(["z"]);
   answer("connects");
   keeper.start();
@@ -122,7 +122,7 @@ test("a connection that does not gossip for fifteen seconds is hung up and diall
   keeper.stop();
 });
 
-test("a dial that connects and is cut off at once counts as tried: the distances grow all the same", async () => {
+test("a dial that connects and is closed at once still increases the backoff", async () => {
   const { keeper, dials, clock, open, answer } = scene(["z"]);
   answer("connects");
   keeper.start();
@@ -134,7 +134,7 @@ test("a dial that connects and is cut off at once counts as tried: the distances
   keeper.stop();
 });
 
-test("says once when a gateway comes and once when it goes", async () => {
+test("reports once when a gateway connects and once when it disconnects", async () => {
   const { keeper, clock, open, gossiping, eventNames } = scene(["a"]);
   keeper.start();
   open.add("a");
@@ -148,7 +148,7 @@ test("says once when a gateway comes and once when it goes", async () => {
   keeper.stop();
 });
 
-test("looks seldom while all gossip, and soon when told of a change", async () => {
+test("checks rarely while all peers gossip, and soon after a change", async () => {
   const { keeper, clock, open, gossiping, eventNames } = scene(["a"]);
   open.add("a");
   gossiping.add("a");
@@ -164,7 +164,7 @@ test("looks seldom while all gossip, and soon when told of a change", async () =
   assert.is(clock.pendingCount(), 0);
 });
 
-test("stopping ends looking and gives up dials under way", async () => {
+test("stopping ends the checks and aborts pending dials", async () => {
   const { keeper, dials, clock, answer } = scene(["z"]);
   answer("never");
   keeper.start();

@@ -6,7 +6,7 @@ import { coalesceWrites } from "../../../../../../agent/adapters/transport/links
 
 const test = suite("writeTogether");
 
-test("what is written in one turn leaves as one, in its order, and an end loses nothing", async () => {
+test("writes of one event loop turn are sent together and in order, and ending the stream loses nothing", async () => {
   const packets: string[] = [];
   const socket = new Writable({
     writev: (pieces, done) => {

@@ -5,7 +5,7 @@ import { FakeClock } from "../../../../../support/fakeClock.ts";
 
 const test = suite("peerTable");
 
-test("is kept until a change is told or five seconds have passed, and not at all while a link is half made", async () => {
+test("is cached until a change or for five seconds, and not at all while a link is being set up", async () => {
   const clock = new FakeClock();
   const gossiping = new Set<string>();
   const link = { direction: "inbound", isOnLan: true, isRelayed: false } as const;

@@ -1,4 +1,4 @@
-/** Which neighbours a gateway links with through a relay, and what it does when the relay is away. */
+/** Which neighbours a gateway links with through a relay, and what it does when the relay is offline. */
 import { multiaddr } from "@multiformats/multiaddr";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -53,7 +53,7 @@ test("links with the same two neighbours as everybody, not with all", async () =
   keeper.stop();
 });
 
-test("takes the next one for a neighbour that is off", async () => {
+test("uses the next neighbour in place of one that is offline", async () => {
   const { clock, calls, away, keeper, links } = scene(["a", "b", "c"]);
   away.add("a");
   keeper.start();
@@ -63,7 +63,7 @@ test("takes the next one for a neighbour that is off", async () => {
   keeper.stop();
 });
 
-test("needs one link beside one door, and none beside two", async () => {
+test("needs one link with one publicly reachable gateway, and none with two", async () => {
   const one = scene(["a", "b", "c"], ["c"]);
   one.keeper.start();
   await one.clock.advance(50_000);
@@ -76,7 +76,7 @@ test("needs one link beside one door, and none beside two", async () => {
   two.keeper.stop();
 });
 
-test("finds a relay that starts last, or again", async () => {
+test("finds a relay that starts last or restarts", async () => {
   const { clock, calls, away, keeper, restart, links } = scene(["a", "b"]);
   away.add("relay");
   keeper.start();
@@ -91,7 +91,7 @@ test("finds a relay that starts last, or again", async () => {
   keeper.stop();
 });
 
-test("makes one more link each time that the others do not bring its readings", async () => {
+test("adds a link each time that the existing ones do not deliver its readings", async () => {
   const { clock, keeper, links } = scene(["a", "b", "c", "d"]);
   keeper.start();
   await clock.advance(10_000);
@@ -101,7 +101,7 @@ test("makes one more link each time that the others do not bring its readings", 
   keeper.stop();
 });
 
-test("passes a relay by that forwards nothing, names it, and links through it once it does", async () => {
+test("skips and reports a relay that forwards nothing, and uses it once it does", async () => {
   const { clock, keeper, away, through } = scene(["a", "b", "c"], [], [{ ...RELAY, peerId: "mute" }, RELAY]);
   const silent = () => keeper.statuses().map(({ isSilent }) => isSilent);
   away.add("mute");

@@ -4,7 +4,7 @@ import { workingLinks } from "../../../../../../agent/adapters/transport/links/r
 
 const test = suite("soundLinks");
 
-test("a link is not sound without its topics, nor on a relay beside a direct connection", () => {
+test("a link is not usable without its topics, or on a relay beside a direct connection", () => {
   const peers = ["direct", "relayed", "relayed and direct", "direct and deaf"].map((peerId) => ({
     peerId,
     addresses: [],

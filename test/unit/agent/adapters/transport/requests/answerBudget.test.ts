@@ -8,9 +8,9 @@ import {
 import { answerBudget } from "../../../../../../agent/adapters/transport/requests/answerBudget.ts";
 import { MAX_REQUEST_STREAMS } from "../../../../../../agent/adapters/transport/requests/requestStreams.ts";
 
-const test = suite("answerRoom");
+const test = suite("answerBudget");
 
-test("is taken to the last byte, and no further", () => {
+test("can be used up to the last byte, and no further", () => {
   const room = answerBudget(10);
   assert.ok(room.take(4) !== null);
   assert.is(room.take(7), null);
@@ -18,7 +18,7 @@ test("is taken to the last byte, and no further", () => {
   assert.is(room.take(1), null);
 });
 
-test("gets back what an answer is shorter, and once the answer is taken all of it", () => {
+test("is refunded the unused part of an answer, and all of it once the answer is delivered", () => {
   const room = answerBudget(10);
   const place = room.take(10);
   place?.shrinkTo(4);

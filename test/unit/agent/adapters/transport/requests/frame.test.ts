@@ -8,7 +8,7 @@ const test = suite("a frame");
 const MAX_BYTES = 1_048_576;
 const MESSAGE = Uint8Array.from({ length: 300 }, (_, index) => index);
 
-test("comes together from pieces of any size, also when its length is in two of them", () => {
+test("is assembled from pieces of any size, even when its length is split across two", () => {
   const bytes = framed(MESSAGE);
   assert.equal(bytes.subarray(0, 4), Uint8Array.of(0, 0, 1, 44));
   for (const size of [1, 2, 3, 5, 100, 303, 304]) {

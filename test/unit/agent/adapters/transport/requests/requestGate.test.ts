@@ -13,7 +13,7 @@ function admitted(gate: ReturnType<typeof requestGate>, peerId: string, asked: n
   return Array.from({ length: asked }, () => gate.admits(peerId)).filter(Boolean).length;
 }
 
-test("lets a burst pass and then a steady pace, each gateway by itself", async () => {
+test("allows each gateway a burst and then a steady rate", async () => {
   const clock = new FakeClock();
   const gate = requestGate(clock);
   assert.is(admitted(gate, "a", 1_000), REQUEST_BURST);
