@@ -1,14 +1,13 @@
-/** One question to the local API as any program asks it: plain HTTP on the agent's socket. */
+/** Sends one request to the local API as any client does, with plain HTTP on the agent's socket. */
 import { request } from "node:http";
 
-/** What came back; of a stream of events only the first. */
+/** A response. For an event stream, it contains only the first event. */
 export type Answer = { readonly status: number; readonly body: string };
 
 /**
- * @param socketPath of the agent
- * @param path of the route, with its query
- * @param body sent by POST, as JSON or as bytes; a GET when absent
- * @returns the answer; status 0 when nobody answers
+ * Sends a request, and returns status 0 if the agent does not answer.
+ * @param path the route with its query
+ * @param body JSON or bytes to POST; without it, the request is a GET
  */
 export function askSocket(socketPath: string, path: string, body?: unknown): Promise<Answer> {
   const method = body === undefined ? "GET" : "POST";

@@ -16,8 +16,7 @@ export type Refusal = (path: string) => Promise<string>;
 
 /**
  * Returns the headings of the tables whose readers can be called without a gateway.
- *
- * @param directory takes a scratch file
+ * @param directory a directory for a scratch file
  */
 export async function columnPhrases(directory: string): Promise<Surface> {
   const clock = {} as TableClock;

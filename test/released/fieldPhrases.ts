@@ -1,10 +1,10 @@
-/** The fields of JSON answers, each with the kinds of value it was seen with. */
+/** Lists the fields of JSON responses, each with the types of value that were observed. */
 import type { Surface } from "./surface.ts";
 
 /**
- * @param of whose answers they are: `edso trades --json`, `GET /api/v1/status`
- * @param answers several of the same question, parsed
- * @returns a phrase for each field: `field trades[].wh of edso trades --json`, "number"
+ * Returns a phrase for each field, such as `field trades[].wh of edso trades --json` with the value "number".
+ * @param of the source of the responses, such as `edso trades --json` or `GET /api/v1/status`
+ * @param answers several parsed responses to the same request
  */
 export function fieldPhrases(of: string, answers: readonly unknown[]): Surface {
   const kinds = new Map<string, Set<string>>();

@@ -26,8 +26,7 @@ const CARD_CHOICES = [
 
 /**
  * Returns the phrases of every such file, and the identifiers of the built-in definitions that the files may name.
- *
- * @param directory takes a scratch file
+ * @param directory a directory for a scratch file
  */
 export async function filePhrases(directory: string): Promise<Surface> {
   return {

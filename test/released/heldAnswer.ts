@@ -1,10 +1,8 @@
-/** What of a stored answer today's does not say any more. New fields are no difference. */
+/** Compares a release's stored output with the current output. New fields do not count as differences. */
 
 /**
- * @param before as the release answered
- * @param today the answer to the same question
- * @param path of both in their answer; empty for the answer itself
- * @returns a line for each field that is gone or says something else
+ * Returns a line for each field of `before` that is missing or different in `today`.
+ * @param path the path of both values, which is empty at the root
  */
 export function notHeld(before: unknown, today: unknown, path = ""): readonly string[] {
   if (Array.isArray(before) && Array.isArray(today)) {

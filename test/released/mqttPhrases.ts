@@ -8,19 +8,21 @@ import type { MeterView } from "../../agent/api/status.ts";
 import { intervalAtHeight, statusAt } from "../support/fakeAgentView.ts";
 import type { Phrase, Surface } from "./surface.ts";
 
-/** @source MQTT 5.0, sections 2.1.2, 3.2, 3.3 and 3.8 */
+/**
+ * The packet types that the minimal broker handles.
+ * @source MQTT 5.0, sections 2.1.2, 3.2, 3.3 and 3.8
+ */
 const PACKET = { connect: 1, publish: 3, subscribe: 8 } as const;
 const CONNECTION_ACCEPTED = Uint8Array.of(0x20, 3, 0, 0, 0);
 const RETAIN_FLAG = 1;
-/** Fields of the discovery message that are wording or the version. */
+/** These fields of the discovery message contain display text or the version, and may change. */
 const NOT_PROMISED = ["name", "sw_version"];
 
 type Packet = { readonly type: number; readonly flags: number; readonly body: Buffer };
 
 /**
  * Connects the real adapter to a minimal broker and returns the phrases of its first round of messages.
- *
- * @param directory takes the broker's Unix socket
+ * @param directory a directory for the broker's Unix socket
  */
 export async function mqttPhrases(directory: string): Promise<Surface> {
   const path = join(directory, "broker.sock");

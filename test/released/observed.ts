@@ -1,4 +1,4 @@
-/** The part of the surface that is taken from real answers of commands and routes, without a running street. */
+/** The part of the surface that comes from real responses of commands and routes, without a running street. */
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Hash } from "../../agent/core/hash.ts";
@@ -13,15 +13,14 @@ import { storedAnswers } from "./storedAnswers.ts";
 import { unpackStreet } from "./storedStreet.ts";
 import type { Surface } from "./surface.ts";
 
-/** Whose stored street is asked; every release answers on the same one. */
+/** The release whose stored street is queried. Every release is measured on this same street. */
 const STREET = "a8c1630";
 const HEIGHT = 3;
 const PORT = "/dev/ttyUSB0";
 
 /**
- * Returns the `route` and `field` phrases of today's product.
- *
- * @param program a bundle; the sources when absent
+ * Returns the `route` and `field` phrases of the current product.
+ * @param program a bundle to run instead of the sources
  */
 export function observed(program?: string): Promise<Surface> {
   return withTemporaryDirectory(async (directory) => {
@@ -39,7 +38,7 @@ export function observed(program?: string): Promise<Surface> {
   });
 }
 
-/** An agent that has something to tell of everything and takes everything. */
+/** Starts a fake agent that has data for every query and accepts every request. */
 async function madeUpAgent(run: Run, directory: string, transaction: string): Promise<Surface> {
   const view = new FakeAgentView(HEIGHT);
   const atMs = unixMs(Date.UTC(2026, 0, 1) - 1_000);

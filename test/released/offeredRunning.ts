@@ -1,4 +1,4 @@
-/** What a running gateway offers: its routes and views, its line, its files, and what it speaks with the others. */
+/** The interfaces of a running gateway: its routes, commands, bus, files and network protocols. */
 import "../../agent/compat.ts";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -16,16 +16,15 @@ import { type StoredStreet, unpackStreet } from "./storedStreet.ts";
 import type { Surface } from "./surface.ts";
 
 const STREET = "a8c1630";
-/** The gateway that runs, and the member as which its neighbour asks it. */
+/** The gateway that runs, and the member that queries it as a neighbour. */
 const [RUNNING, NEIGHBOUR] = ["dep1", "dep2"] as const;
-/** Of a stored reading whose frames the gateway keeps. */
+/** The frames hash of a stored reading whose frames the gateway keeps. */
 const FRAMES = "61dd12a6e2e2e73c5fd663bf0f43e2d5a48e6ed99e008a47d502f0e52eed9800";
 
 /**
  * Returns the phrases of one gateway of the stored street, whose neighbours are offline, and of the built program.
- *
- * @param program a bundle
- * @param onLogLine takes each line of the gateway's log
+ * @param program the path of a bundle
+ * @param onLogLine receives each line of the gateway's log
  */
 export function offeredRunning(program: string, onLogLine?: (line: string) => void): Promise<Surface> {
   return withTemporaryDirectory(async (directory) => {
@@ -54,7 +53,7 @@ async function ask(run: Run, street: StoredStreet, gateway: StoredGateway): Prom
   }
   const asked = { socket, height: street.height, framesHash: FRAMES, port: line.path };
   const routes = await routeAnswers(asked);
-  // By the configuration its line is found, and borrowed.
+  // The meter commands find the bus in the configuration, and borrow it from the agent.
   const at = ["--data", directory];
   return {
     ...routes,
@@ -78,13 +77,13 @@ async function ask(run: Run, street: StoredStreet, gateway: StoredGateway): Prom
 }
 
 async function filesOf(directory: string): Promise<Surface> {
-  // The mark of an opening comes and goes.
+  // The `.opening` marker files are temporary.
   const names = (await readdir(directory)).filter((name) => !name.endsWith(".opening"));
   const keys = (await readdir(join(directory, "keys"))).map((name) => `keys/${name}`);
   return Object.fromEntries([...names, ...keys].map((name) => [`file ${name} of a data directory`, ""]));
 }
 
-/** Protocols and topics, as a neighbour hears of them. */
+/** Returns the protocols and topics that the gateway announces to a neighbour. */
 async function spoken(street: StoredStreet): Promise<Surface> {
   const file = join(street.directoryOf(NEIGHBOUR), "keys", "transport.key");
   const key = (await readFile(file, "utf8")).trim();

@@ -6,7 +6,7 @@ import type { Surface } from "./surface.ts";
 
 /** The addresses that people open or copy. The other files have names that change with each build. */
 const FILES = ["/", "/site", "/verify.js"];
-/** One path below each prefix that the server hands on to other routes. */
+/** One path below each prefix that the server forwards to other routes. */
 const MOUNTED = ["/api/v1/status", "/api/v1/openapi.json", "/page/v1/site/visitor"];
 const STATES = ["/page/v1/state", "/page/v1/owner"];
 

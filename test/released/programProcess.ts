@@ -1,28 +1,27 @@
-/** One process in which the program runs command after command: its own composition, its own output. */
+/** Runs many commands in one process, with the program's real composition and output. */
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { resolve } from "node:path";
 
 const DRIVER = resolve(import.meta.dirname, "everyCommand.mjs");
-/** The program as it stands in the sources. */
+/** The entry point of the sources. */
 const SOURCES = resolve(import.meta.dirname, "../../agent/main.ts");
 
-/** How a command ended. */
+/** The result of a command. */
 export type Ended = {
   readonly exit: number;
   readonly stdout: string;
-  /** The same in base64, for what is no text. */
+  /** The same output in base64, for binary data. */
   readonly bytes: string;
   readonly stderr: string;
 };
 
-/** What runs a command line; one that goes on until Ctrl-C is interrupted when it has printed `until`. */
+/** Runs a command line. A command that runs until Ctrl-C is interrupted once it has printed `until`. */
 export type Run = (args: readonly string[], until?: string) => Promise<Ended>;
 
 /**
- * @param use what to do with the program
- * @param program a bundle; the sources when absent
- * @returns its result; the process has ended by then
+ * Calls `use` with the running program, and returns its result after the process has exited.
+ * @param program a bundle to run instead of the sources
  */
 export async function withProgram<T>(use: (run: Run) => Promise<T>, program: string = SOURCES): Promise<T> {
   // A bundle needs no loader.
@@ -45,7 +44,7 @@ export async function withProgram<T>(use: (run: Run) => Promise<T>, program: str
   }
 }
 
-/** Settings of the environment would stand above those of the files. */
+/** Removes the environment's settings, which would override those in the files. */
 function environment(): NodeJS.ProcessEnv {
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("EDSO_")));
 }

@@ -34,7 +34,7 @@ const SITE_PATH = "/page/v1/site";
 const FOUNDING_PATHS = ["hello", "code", "renew", "genesis"].map((name) => `/street/v1/${name}`);
 const NOT_FOUND = 404;
 
-/** Stands for every module that a route uses: each property and each call returns the stub itself. */
+/** A stub for every module that a route uses. Each property and each call returns the stub itself. */
 const STUB: unknown = new Proxy(() => {}, {
   get: (_target, key) => (typeof key === "symbol" || key === "then" ? undefined : STUB),
   apply: () => STUB,
@@ -124,7 +124,10 @@ async function requestPhrases(route: Route): Promise<Surface> {
   };
 }
 
-/** The web UI's server hands these routes on to functions that have no list. A route exists unless they answer 404. */
+/**
+ * The web UI's server forwards these routes to functions that have no route list. A route exists unless they answer
+ * 404.
+ */
 async function handedOnPhrases(): Promise<Surface> {
   const socketPath = () => {
     throw new Error("no agent runs");
@@ -143,7 +146,7 @@ async function handedOnPhrases(): Promise<Surface> {
   return Object.fromEntries(names.map((name) => [`endpoint ${name} of the web UI`, ""]));
 }
 
-/** Middleware and wildcards are how the server is built, and promise nothing. */
+/** Middleware and wildcards are implementation details, and are omitted. */
 function endpointsOf({ routes }: Hono): readonly Route[] {
   return routes.filter(({ method }) => method !== "ALL");
 }

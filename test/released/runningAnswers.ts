@@ -1,29 +1,29 @@
-/** Every route of the local API, and every command that asks a running agent. */
+/** Calls every route of the local API, and every command that queries a running agent. */
 import { type Answer, askSocket } from "./askSocket.ts";
 import { fieldPhrases } from "./fieldPhrases.ts";
 import type { Run } from "./programProcess.ts";
 import type { Surface } from "./surface.ts";
 
-/** What the agent has that can be asked for. */
+/** The agent's socket, and the data that it can be asked for. */
 export type Asked = {
   readonly socket: string;
   readonly height: number;
-  /** Of a reading whose frames it keeps. */
+  /** The frames hash of a reading whose frames the agent keeps. */
   readonly framesHash: string;
-  /** Name of one of its lines. */
+  /** The name of one of its buses. */
   readonly port: string;
 };
 
-/** A question to a route: what it is called here, how it is asked, and what is sent. */
+/** A request: the route's name in the phrases, the actual path, and the body. */
 type Question = readonly [route: string, path: string, body?: unknown];
 
 const LAST_INSTANT = 9_999_999_999_999;
 const SWAP = { role: "consumption", oldSerial: "1", newSerial: "2", oldEndWh: [1], newStartWh: [0] };
 const BID = { side: "buy", limit: "1", capWh: 1, from: null, to: null, area: null, fuel: null };
-/** Commands that only ask. */
+/** The read-only commands. */
 const VIEWS = ["status", "dso", "evidence", "accounts", "policy show", "bid list"];
 
-/** @param asked a running agent @returns its routes that only ask, each with the fields of its answer */
+/** Returns the read-only routes of a running agent, each with the fields of its response. */
 export function routeAnswers(asked: Asked): Promise<Surface> {
   const { height, framesHash, port } = asked;
   return answersOf(asked.socket, [
@@ -42,7 +42,11 @@ export function routeAnswers(asked: Asked): Promise<Surface> {
   ]);
 }
 
-/** @param socket of an agent that takes everything @param transaction signed, encoded @returns the routes that change something */
+/**
+ * Returns the routes that change something.
+ * @param socket the socket of an agent that accepts every request
+ * @param transaction a signed, encoded transaction
+ */
 export function postAnswers(socket: string, transaction: Uint8Array): Promise<Surface> {
   return answersOf(socket, [
     ["POST /api/v1/ballot", "/api/v1/ballot", { candidate: "dep2" }],
@@ -52,14 +56,18 @@ export function postAnswers(socket: string, transaction: Uint8Array): Promise<Su
   ]);
 }
 
-/** @param run the program @param socket of a running agent @returns the fields of what the commands that only ask print */
+/** Returns the fields that the read-only commands print for a running agent. */
 export async function viewAnswers(run: Run, socket: string): Promise<Surface> {
   const found: Surface[] = [];
   for (const words of VIEWS) found.push(await commandAnswer(run, words, ["--socket", socket]));
   return Object.assign({}, ...found);
 }
 
-/** @param run the program @param socket of an agent that takes everything @param transaction a file @returns the fields of the commands that change something */
+/**
+ * Returns the fields that the commands which change something print.
+ * @param socket the socket of an agent that accepts every request
+ * @param transaction the path of a transaction file
+ */
 export async function changeAnswers(run: Run, socket: string, transaction: string): Promise<Surface> {
   const at = ["--socket", socket];
   const registers = ["--old", "1", "--new", "2", "--old-end", "1", "--new-start", "0"];
@@ -74,7 +82,12 @@ export async function changeAnswers(run: Run, socket: string, transaction: strin
   return Object.assign({}, ...found);
 }
 
-/** @param run the program @param words of the command @param rest of the line @param until as {@link Run} has it @returns the fields of what it prints with --json */
+/**
+ * Returns the fields that a command prints with `--json`.
+ * @param words the command's name
+ * @param rest its arguments
+ * @param until see {@link Run}
+ */
 export async function commandAnswer(
   run: Run,
   words: string,
@@ -99,7 +112,7 @@ async function answersOf(socket: string, questions: readonly Question[]): Promis
   return Object.assign({}, ...found);
 }
 
-/** A stream of events has its values after `data:`. */
+/** The values of an event stream follow `data:`. */
 function valuesOf({ body }: Answer): readonly unknown[] {
   const data = [...body.matchAll(/^data: ?(.*)$/gm)].map(([, text = ""]) => text);
   return (data.length > 0 ? data : [body]).map((text) => JSON.parse(text));

@@ -1,4 +1,4 @@
-/** Every command that needs no running agent, asked for JSON on the street that a release left. */
+/** Runs every command that needs no agent with `--json`, on the street that a release stored. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { policyFileText } from "../support/policyText.ts";
@@ -17,18 +17,17 @@ registers:
   - { quantity: activeEnergyImport, address: 30073, toUnit: 1000, source: "30073" }
   - { quantity: activePower, address: 30053, source: "30053" }
 `;
-/** Line of the stored ledger whose households still have their frames. */
+/** A trade in the stored ledger whose households still have their frames. */
 const REFERENCE = "8-359524380-t1";
 const INTERVAL = "359524380";
 
-/** Answers by command, each the parsed lines of its stdout. */
+/** Runs a command, and records the parsed lines of its stdout under the command's name. */
 type Ask = (words: string, ...rest: readonly string[]) => Promise<void>;
 
 /**
- * @param run the program
- * @param street as the release of `REFERENCE` left it; new files are written beside its data
- * @param directory of those files
- * @returns the fields of every answer
+ * Returns the fields of every command's output.
+ * @param street the stored street that contains `REFERENCE`
+ * @param directory a directory for the files that the commands write
  */
 export async function storedAnswers(run: Run, street: StoredStreet, directory: string): Promise<Surface> {
   const answers = new Map<string, unknown[]>();
@@ -74,7 +73,7 @@ async function askOfFiles(ask: Ask, run: Run, place: (name: string) => string, d
   await ask("policy sign", place("policy.yaml"), "--keys", place("regulator"), "--out", place("policy"));
 }
 
-/** A street from its first key to its first change. */
+/** Takes a new street from its first key to its first change. */
 async function askOfAdmin(ask: Ask, place: (name: string) => string): Promise<void> {
   for (const [index, name] of ["dep1", "dep2", "dep3", "dep4", "dep5"].entries()) {
     const meters = ["generation:eastron-sdm120:1:1:solar", "consumption:eastron-sdm630:2:2"];
@@ -104,7 +103,10 @@ async function askOfAdmin(ask: Ask, place: (name: string) => string): Promise<vo
   await change("admin issue", "--to", "dep1", "--coins", "5");
 }
 
-/** @throws Error when nothing was told: what is not seen cannot be held */
+/**
+ * Parses a command's output.
+ * @throws Error if there is none, because fields that were not observed cannot be compared
+ */
 function parsed(words: string, { exit, stdout, stderr }: Ended): unknown[] {
   const lines = (stdout || stderr).trim().split("\n");
   try {

@@ -1,4 +1,4 @@
-/** A gateway of a stored street as a process, on a clock that goes on soon after the newest stored block. */
+/** Runs a gateway of a stored street as a process, with a clock that resumes shortly after the newest stored block. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:net";
@@ -8,26 +8,24 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { SimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import type { StoredStreet } from "./storedStreet.ts";
 
-/** For how long the street stood still, by its own clock. */
+/** How long the street was stopped, according to its own clock. */
 const STOOD_STILL_MS = 30_000;
 
-/** One that runs. */
+/** A running gateway. */
 export type StoredGateway = {
   readonly name: string;
   readonly directory: string;
   readonly socket: string;
   readonly process: ChildProcess;
   readonly line: SimulatedLine;
-  /** Another process of it, on the same clock. */
+  /** Starts another process of this gateway on the same clock. */
   readonly startWith: (program: string) => ChildProcess;
 };
 
 /**
- * @param street unpacked
- * @param names of its members
- * @param program a bundle, or that of each
- * @param onLogLine takes each line of their logs, down to the level `debug`; without it the logs are dropped
- * @returns their gateways, started together, each with its meters
+ * Starts the gateways of the named members together, each with its meters.
+ * @param program one bundle for all gateways, or the bundle of each
+ * @param onLogLine receives each log line down to the level `debug`; without it, the logs are dropped
  */
 export async function startGateways(
   street: StoredStreet,
@@ -51,7 +49,7 @@ export async function startGateways(
   });
 }
 
-/** Stops each; then its meters stop too. */
+/** Stops each gateway and then its meters. */
 export async function stopGateways(gateways: readonly StoredGateway[]): Promise<void> {
   for (const gateway of gateways) {
     await stopAgent(gateway);
@@ -59,7 +57,7 @@ export async function stopGateways(gateways: readonly StoredGateway[]): Promise<
   }
 }
 
-/** Asks it to stop, and waits until it has. */
+/** Asks an agent to stop, and waits until it has exited. */
 export async function stopAgent({ process: child }: StoredGateway): Promise<void> {
   if (child.exitCode === null && child.kill("SIGTERM")) await once(child, "exit");
 }
@@ -73,7 +71,7 @@ function startProcess(args: readonly string[], onLogLine?: (line: string) => voi
   return child;
 }
 
-/** The genesis names the ports; whoever has one, such as another run of this test, is waited for. */
+/** Waits until the ports in the genesis are free. Another run of this test may be using them. */
 async function portsAreFree({ ports }: StoredStreet): Promise<void> {
   for (const port of ports) while (!(await isFree(port))) await sleep(200);
 }

@@ -1,6 +1,6 @@
 /**
- * The street that a release left on disk: its data directories, what that release answered of them, and the
- * registers at which its meters stood.
+ * The street that a release stored: its data directories, that release's output for them, and the final registers of
+ * its meters.
  */
 import { execFile } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -16,17 +16,17 @@ const run = promisify(execFile);
 /** Metered seconds per second, as in the genesis of the stored street. */
 const TIME_LAPSE = 180;
 const NOON = 12 * 60;
-/** By unit id: what the meters of every household are. */
+/** The kinds of meter in every household, by unit id. */
 const KINDS = {
   1: { role: "generation", definition: "eastron-sdm120", curve: { kind: "steady", ratedW: 1_000 } },
   2: { role: "consumption", definition: "eastron-sdm630", curve: { kind: "household", seed: 7 } },
 } as const;
-/** Of the connection, and so of the limiter that obeys curtailment orders. */
+/** The rating of the connection, and therefore of the limiter that obeys curtailment orders. */
 const RATED_W = 17_250;
 
 const FACTS_FILE = "street.json";
 
-/** The commands whose answers are stored with a street. */
+/** The commands whose output is stored with a street. */
 export const QUESTIONS = {
   verify: ["ledger", "verify"],
   statement: ["statement"],
@@ -48,24 +48,24 @@ type Facts = {
   readonly meters: readonly StoredMeter[];
 };
 
-/** A stored street, unpacked. */
+/** An unpacked stored street. */
 export type StoredStreet = {
-  /** Of its newest block. */
+  /** The height of its newest block. */
   readonly height: number;
-  /** End of the newest stored interval, Unix ms. */
+  /** The end of the newest stored interval, in Unix ms. */
   readonly untilMs: number;
   readonly members: readonly string[];
-  /** On 127.0.0.1, as the genesis names them. */
+  /** The ports on 127.0.0.1 that the genesis names. */
   readonly ports: readonly number[];
-  /** @param member of the street @returns its data directory */
+  /** Returns a member's data directory. */
   directoryOf(member: string): string;
-  /** @param member of the street @param question `verify`, `statement` or `trades` @returns what the release printed */
+  /** Returns what the release printed for a member's `verify`, `statement` or `trades`. */
   expected(member: string, question: string): Promise<string>;
-  /** Starts the meters of a household and names their line in its configuration. */
+  /** Starts a household's meters, and writes their bus into its configuration. */
   startMeters(member: string): Promise<SimulatedLine>;
 };
 
-/** @returns the releases that left a street */
+/** Lists the releases that have a stored street. */
 export function streetVersions(): readonly string[] {
   return readdirSync(import.meta.dirname).filter((name) =>
     existsSync(join(import.meta.dirname, name, FACTS_FILE)),
@@ -73,11 +73,8 @@ export function streetVersions(): readonly string[] {
 }
 
 /**
- * Modes come from the archive: keys that others may read would be refused.
- *
- * @param version that left the street
- * @param directory empty, for its data
- * @returns the street
+ * Unpacks a release's street into an empty directory. It keeps the archive's file modes, because the agent refuses keys
+ * that other users can read.
  */
 export async function unpackStreet(version: string, directory: string): Promise<StoredStreet> {
   const kept = join(import.meta.dirname, version);

@@ -1,17 +1,18 @@
 /**
- * What a release offers, as phrases that each say one thing: `flag --seed of edso demo` with what is true of it. Held
- * against today's product, a phrase that is gone or says something else is a promise broken. New phrases are none.
+ * The surface of a release is its public interface, listed as phrases such as `flag --seed of edso demo`, each with a
+ * value. If the current product lacks a phrase or has changed its value, compatibility is broken. New phrases are
+ * allowed.
  */
 
-/** Phrase → what is true of it; empty when its being there is all. */
+/** Maps each phrase to its value, which is empty if only its presence matters. */
 export type Surface = Readonly<Record<string, string>>;
 
 /** One entry of a surface. */
 export type Phrase = readonly [phrase: string, value: string];
 
-/** How a surface was looked at. */
+/** How a surface was observed. */
 export type Looked = {
-  /** True where what is seen depends on the moment, as on a running street: lists may be empty, values unknown. */
+  /** True if the observation depends on timing, as on a running street, where lists may be empty and values unknown. */
   readonly mayVary: boolean;
 };
 
@@ -20,15 +21,10 @@ const BOUND = /^(least|most) /;
 /** These phrases list alternatives or requirements. The list may lose entries, but it may not gain any. */
 const SHRINKING_LIST = /^(output field|required) /;
 const LIST_SEPARATOR = " | ";
-/** What is said of a flag beside its being there. */
+/** The phrases that describe a flag's properties. */
 const OF_FLAG = /^(?:leaving out|default of|choice \S+ for) (-\S+ of .+)$/;
 
-/**
- * @param before of a release
- * @param today of the product as it is
- * @param looked how both were looked at
- * @returns a line for each phrase that does not hold any more
- */
+/** Returns a line for each phrase of a release that the current product no longer satisfies. */
 export function broken(
   before: Surface,
   today: Surface,
@@ -44,7 +40,7 @@ export function broken(
   });
 }
 
-/** @param surface of any kind @returns how many phrases begin with each word */
+/** Counts the phrases by their first word. */
 export function countKinds(surface: Surface): Readonly<Record<string, number>> {
   const counts: Record<string, number> = {};
   for (const phrase of Object.keys(surface)) {
@@ -72,7 +68,7 @@ function isHeld(phrase: string, was: string, is: string): boolean {
   return bound === "least" ? Number(is) <= Number(was) : Number(is) >= Number(was);
 }
 
-/** Of a branch that is gone only the lowest part is told. */
+/** If a whole subtree is missing, only the field at its root is reported. */
 function brokenField(phrase: string, was: string, today: Surface, { mayVary }: Looked): readonly string[] {
   const [, path = "", of = ""] = FIELD.exec(phrase) ?? [];
   const is = today[phrase];

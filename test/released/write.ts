@@ -1,4 +1,4 @@
-/** `npx tsx test/released/write.ts VERSION`: writes the lists of what this release offers. */
+/** `npx tsx test/released/write.ts VERSION` writes the lists of this release's interfaces. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
@@ -18,7 +18,7 @@ await write("surface.json", { ...(await declared()), ...(await observed()) });
 await buildProgram();
 await write("running.json", await offeredRunning(PROGRAM));
 
-/** One phrase a line, in order, so that a difference can be read. */
+/** Writes one phrase per line in sorted order, so that diffs are readable. */
 async function write(file: string, surface: Surface): Promise<void> {
   const phrases = Object.entries(surface).sort(([one], [other]) => (one < other ? -1 : 1));
   await writeFile(join(directory, file), `${JSON.stringify(Object.fromEntries(phrases), null, 2)}\n`);

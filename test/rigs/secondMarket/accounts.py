@@ -1,4 +1,7 @@
-"""Who pays whom, and what the accounts hold after it. docs/reference/protocol/settlement.md, "Money" and "Amounts"."""
+"""Computes the postings and the resulting balances.
+
+See docs/reference/protocol/settlement.md, "Money" and "Amounts".
+"""
 
 from address import member_text
 
@@ -6,7 +9,7 @@ MOST_COINS = 2**63 - 1
 
 
 class Money:
-    """µcoin issued, and by account (members as bytes, names as text); who is not in it holds 0."""
+    """The issued µcoin and the balance of each account. Members are bytes, names are text, and the default is 0."""
 
     def __init__(self, given):
         self.issued = int(given["issued"])
@@ -16,7 +19,7 @@ class Money:
         return self.accounts.get(account, 0)
 
     def after(self, changes):
-        """Money with the changes; None when an account would hold more than 64 bits do."""
+        """Returns the money after the changes, or None if a balance would not fit in 64 bits."""
         accounts = {account: self.of(account) + changes.get(account, 0) for account in {*self.accounts, *changes}}
         if any(abs(amount) > MOST_COINS for amount in accounts.values()):
             return None
@@ -25,12 +28,12 @@ class Money:
         return money
 
     def layout(self):
-        """Its place in a state: accounts by the text of their address or name."""
+        """Returns the money as a state encodes it, with the accounts sorted by the text of their address or name."""
         return [self.issued, [[account, self.accounts[account]] for account in sorted(self.accounts, key=account_text)]]
 
 
 def account_of(text):
-    """A member is written in hexadecimal, and no name is."""
+    """Parses an account. A member is written in hexadecimal, which a name never is."""
     return text if text in ("supplier", "imbalance", "fees", "rounding", "carbon") else bytes.fromhex(text)
 
 
@@ -39,13 +42,13 @@ def account_text(account):
 
 
 def is_within_bounds(trades, residuals):
-    """Whether each amount of the entries fits 64 bits with a sign."""
+    """Returns whether every amount of the entries fits in a signed 64-bit integer."""
     amounts = [amount for _, *amounts, _ in trades for amount in amounts]
     return all(abs(amount) <= MOST_COINS for amount in amounts + [amount for _, *rest in residuals for amount in rest])
 
 
 def postings(trades, trade_entries, residuals, residual_entries):
-    """Account → µcoin that it changes by; accounts are members (bytes) or names."""
+    """Maps each account to its change in µcoin. An account is a member (bytes) or a name."""
     changes = {}
 
     def post(account, amount):

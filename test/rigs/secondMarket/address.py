@@ -1,4 +1,4 @@
-"""The text of a member's address: bech32m over 20 bytes. Lists ascend by this text, not by the bytes. BIP-350."""
+"""Formats a member's 20-byte address as bech32m (BIP-350). Lists are sorted by this text, not by the bytes."""
 
 import functools
 
@@ -11,7 +11,7 @@ CHECKSUM_WORDS = 6
 
 @functools.cache
 def member_text(address):
-    """`meter1…` of 20 address bytes."""
+    """Returns the `meter1…` text of 20 address bytes."""
     words = words_of(address)
     expanded = [ord(char) >> 5 for char in PREFIX] + [0] + [ord(char) & 31 for char in PREFIX]
     checked = polymod(expanded + words + [0] * CHECKSUM_WORDS) ^ BECH32M
@@ -20,7 +20,7 @@ def member_text(address):
 
 
 def words_of(address):
-    """Groups of 5 bits, the last one filled with zeros."""
+    """Splits bytes into groups of 5 bits, and pads the last group with zeros."""
     bits = "".join(format(byte, "08b") for byte in address)
     bits += "0" * (-len(bits) % 5)
     return [int(bits[at : at + 5], 2) for at in range(0, len(bits), 5)]

@@ -1,11 +1,14 @@
-"""The auction: one price for the interval, and who trades how much at it. docs/reference/protocol/market.md, "Auction"."""
+"""Computes an auction's single price and the amount that each member trades.
+
+See docs/reference/protocol/market.md, "Auction".
+"""
 
 from plants import is_planted
 from split import split
 
 
 def clear(sells, buys, floor, cap, order):
-    """(price or None, sold, bought) of offers (member → (limit, Wh)); limits in µcoin per kWh."""
+    """Returns (price or None, sold, bought). Offers map a member to (limit in µcoin per kWh, Wh)."""
     sells = {member: (max(limit, floor), wh) for member, (limit, wh) in sells.items() if limit <= cap}
     buys = {member: (min(limit, cap), wh) for member, (limit, wh) in buys.items() if limit >= floor}
     price = price_of(sells, buys, floor, cap)
@@ -18,9 +21,9 @@ def clear(sells, buys, floor, cap, order):
 
 
 def price_of(sells, buys, floor, cap):
-    """Highest volume, then lowest imbalance, then the middle of the prices that are left, rounded down.
+    """Chooses by highest volume, then by lowest imbalance, then the middle of the remaining prices, rounded down.
 
-    Supply rises at the limit of a sell, demand falls one above that of a buy: between these places nothing changes.
+    Supply rises at a sell limit, and demand falls one µcoin above a buy limit. Nothing changes between these prices.
     """
     limits = [limit for limit, _ in sells.values()] + [limit for limit, _ in buys.values()]
     places = {floor, cap} | {limit + step for limit in limits for step in (-1, 0, 1)}
@@ -52,7 +55,7 @@ def imbalance_at(sells, buys, price):
 
 
 def fill(volume, offers, order):
-    """Member → Wh of the offers (rank, Wh), lower ranks first; those of the last rank share what is left."""
+    """Maps each member to its Wh. Offers are (rank, Wh). Lower ranks are served first, and the last shares the rest."""
     filled, left = {}, volume
     for rank in sorted({rank for rank, _ in offers.values()}):
         alike = {member: wh for member, (of, wh) in offers.items() if of == rank}

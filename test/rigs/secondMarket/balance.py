@@ -1,23 +1,26 @@
-"""Steps 2 and 5 to 7: positions, split, trades, signal, stop, residuals. docs/reference/protocol/market.md."""
+"""Steps 2 and 5 to 7 of the market: positions, split, trades, signal, stop and residuals.
+
+See docs/reference/protocol/market.md.
+"""
 
 from split import split
 
 
 def excess_and_deficit(positions):
-    """Two maps, member → Wh above 0, of positions (member → Wh)."""
+    """Splits the positions (member → Wh) into excesses and deficits, both positive."""
     excess = {member: wh for member, wh in positions.items() if wh > 0}
     deficit = {member: -wh for member, wh in positions.items() if wh < 0}
     return excess, deficit
 
 
 def allocate(excess, deficit, order):
-    """What each sells and buys: both sides share the smaller total."""
+    """Returns what each member sells and buys. Both sides share the smaller total."""
     traded = min(sum(excess.values()), sum(deficit.values()))
     return split(traded, excess, order), split(traded, deficit, order)
 
 
 def walk(sold, bought, order):
-    """Trades (from, to, Wh) of the walk along both lists in tie order."""
+    """Returns the trades (from, to, Wh) from walking along both lists in tie order."""
     sellers = [[member, sold[member]] for member in order if sold.get(member, 0) > 0]
     buyers = [[member, bought[member]] for member in order if bought.get(member, 0) > 0]
     trades = []
@@ -35,14 +38,14 @@ def walk(sold, bought, order):
 
 
 def signal_of(excess, deficit, sold):
-    """(excess, deficit, unmet, unsold), totals in Wh."""
+    """Returns the totals (excess, deficit, unmet, unsold) in Wh."""
     traded = sum(sold.values())
     total_excess, total_deficit = sum(excess.values()), sum(deficit.values())
     return total_excess, total_deficit, total_deficit - traded, total_excess - traded
 
 
 def stop_of(signal):
-    """Why matching ended."""
+    """Returns the reason why matching ended."""
     _, _, unmet, unsold = signal
     if unmet > 0 and unsold > 0:
         return "limits"
@@ -52,6 +55,6 @@ def stop_of(signal):
 
 
 def residuals_of(excess, deficit, sold, bought):
-    """(member, kind, Wh) against the base-load supplier of a grid-tied street."""
+    """Returns each (member, kind, Wh) that is exchanged with the base-load supplier of a grid-tied street."""
     residuals = [(member, "fed-in", wh - sold[member]) for member, wh in excess.items() if wh > sold[member]]
     return residuals + [(member, "bought", wh - bought[member]) for member, wh in deficit.items() if wh > bought[member]]

@@ -1,4 +1,6 @@
-"""Canonical dag-cbor of None, booleans, integers, bytes, text and lists, written from RFC 8949 and the dag-cbor spec."""
+"""Encodes None, booleans, integers, bytes, text and lists as canonical dag-cbor, following RFC 8949 and the dag-cbor
+specification.
+"""
 
 import struct
 
@@ -7,14 +9,14 @@ WIDTHS = ((1 << 8, 24, ">B"), (1 << 16, 25, ">H"), (1 << 32, 26, ">I"), (1 << 64
 
 
 class Encoded:
-    """Bytes that are canonical dag-cbor already and stand in a list as they are."""
+    """Bytes that are already canonical dag-cbor, and are inserted into a list unchanged."""
 
     def __init__(self, encoded):
         self.encoded = encoded
 
 
 def encode(value):
-    """The one encoding of `value`."""
+    """Returns the canonical encoding of `value`."""
     if isinstance(value, Encoded):
         return value.encoded
     if value is None:

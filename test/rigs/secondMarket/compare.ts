@@ -1,4 +1,4 @@
-/** Both markets beside each other: where their bytes differ, the case and how each of them read it. */
+/** Compares the two markets, and reports each case for which their encoded results differ. */
 
 import * as dagCbor from "@ipld/dag-cbor";
 import fc from "fast-check";
@@ -12,39 +12,42 @@ import { settleFirst } from "./settleFirst.ts";
 import { settleLateFirst } from "./settleLateFirst.ts";
 import { type PlantedFault, settleSecond } from "./settleSecond.ts";
 
-/** An interval, a late reading or a seller's fuels: as the second market reads it, and what the product makes of it. */
+/** An interval, a late reading or a seller's fuels: the second market's input line, and the production result. */
 export type Case = { readonly line: string; readonly first: Uint8Array };
 
 const NOTHING = new Uint8Array();
 
-/** @param count of intervals @param seed of the draw @returns the same intervals for the same two */
+/** Draws `count` intervals, which are the same for the same count and seed. */
 export function drawIntervals(count: number, seed: number): readonly DrawnInterval[] {
   return inEditions(drawnInterval, count, seed);
 }
 
-/** @param count of late readings @param seed of the draw @returns the same readings for the same two */
+/** Draws `count` late readings, which are the same for the same count and seed. */
 export function drawLate(count: number, seed: number): readonly DrawnLate[] {
   return inEditions(drawnLate, count, seed);
 }
 
-/** @param drawn an interval @returns its case */
+/** Returns the case of an interval. */
 export function caseOf(drawn: DrawnInterval): Case {
   return { line: lineOf(drawn), first: settleFirst(drawn) };
 }
 
-/** @param drawn a late reading @returns its case */
+/** Returns the case of a late reading. */
 export function caseOfLate(drawn: DrawnLate): Case {
   return { line: lineOfLate(drawn), first: settleLateFirst(drawn) };
 }
 
-/** @param count of sellers @param seed of the draw @returns their cases, the same for the same two */
+/** Draws the cases of `count` sellers, which are the same for the same count and seed. */
 export function claimCases(count: number, seed: number): readonly Case[] {
   return fc
     .sample(drawnClaims(), { numRuns: count, seed })
     .map((drawn) => ({ line: lineOfClaims(drawn), first: claimsOfFirst(drawn) }));
 }
 
-/** @param cases any @param fault to plant in the second market @returns of each whose bytes differ: the case and both readings of it, a line each */
+/**
+ * Runs both markets. For each disagreement, it returns the case and both results, one line each.
+ * @param fault a fault to plant in the second market
+ */
 export function compare(cases: readonly Case[], fault?: PlantedFault): readonly string[] {
   const second = settleSecond(
     cases.map(({ line }) => line),
@@ -57,7 +60,10 @@ export function compare(cases: readonly Case[], fault?: PlantedFault): readonly 
   });
 }
 
-/** @param encoded what a block has, the money and the edges after it @returns all as text, without readings and with bytes in hexadecimal */
+/**
+ * Formats an encoded result as text, with bytes in hexadecimal and without the readings. A result consists of the
+ * block's entry, and the money and boundary registers after it.
+ */
 export function readable(encoded: Uint8Array): string {
   const [[head, second, ...rest], ...after] = dagCbor.decode<[unknown[], ...unknown[]]>(encoded);
   return JSON.stringify(
@@ -69,7 +75,7 @@ export function readable(encoded: Uint8Array): string {
   );
 }
 
-/** Half of the cases are of the newest edition; the others take the earlier ones in turn. */
+/** Half of the cases use the newest protocol version. The others use the earlier versions in turn. */
 function inEditions<Drawn>(
   drawnIn: (edition: number) => fc.Arbitrary<Drawn>,
   count: number,

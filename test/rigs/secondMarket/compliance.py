@@ -1,4 +1,4 @@
-"""Whether a curtailment order was obeyed. docs/reference/protocol/curtailment.md, "Compliance"."""
+"""Decides whether a curtailment order was obeyed. See docs/reference/protocol/curtailment.md, "Compliance"."""
 
 from plants import is_planted
 from policy import ceil_div
@@ -8,7 +8,7 @@ TOLERANCE_PERCENT = 2
 
 
 def entry_of(member, order, measured):
-    """(member, kind, limit, measured Wh or None, whether acknowledged, result) of a standing order."""
+    """Returns (member, kind, limit, measured Wh or None, whether acknowledged, result) for an active order."""
     limit = int(order["max"])
     if measured is None:
         return member, order["kind"], limit, None, order["acknowledged"], "unknown"

@@ -1,4 +1,4 @@
-"""A late reading: the energy that it settles, against what, and the coins for it. docs/reference/protocol/late-energy.md."""
+"""Computes the energy, counterparty and amount of a late reading. See docs/reference/protocol/late-energy.md."""
 
 from accounts import MOST_COINS, Money
 from cbor import encode
@@ -13,7 +13,7 @@ NOTHING = (None, [0, 0], 0)
 
 
 def settled_late(given):
-    """Canonical bytes of the correction that follows from one line of input, the money and the edge after it."""
+    """Returns the canonical encoding of one input line's correction, and of the money and boundary after it."""
     member, gap, money = given["member"], given["gap"], Money(given["money"])
     stated = member["stated"]
     first, last = stated.get("from", given["interval"]), given["interval"]
@@ -35,7 +35,7 @@ def settled_late(given):
 
 
 def adjustment_of(given, counted, money):
-    """(entry, money after it) of what is unusual in a timely reading."""
+    """Returns (entry, money after it) for the adjustment of a timely reading."""
     energy = [counted.arrears, 0]
     priced = priced_from(given, (counted.priced_from, counted.first), energy)
     entry, money = booked(given, counted.member, energy, priced, money)
@@ -43,7 +43,7 @@ def adjustment_of(given, counted, money):
 
 
 def booked(given, member, energy, priced, money):
-    """(correction without its basis, money after it); no coin moves beyond 64 bits."""
+    """Returns (correction without its basis, money after it). No money moves if an amount exceeds 64 bits."""
     owner, against = bytes.fromhex(member["id"]), "imbalance" if given["mode"] == "islanded" else "supplier"
     amount = priced[-1]
     after = money.after({owner: amount, against: -amount}) if abs(amount) <= MOST_COINS else None
@@ -51,7 +51,7 @@ def booked(given, member, energy, priced, money):
 
 
 def late_energy(given, member, stated, first, last):
-    """(E_G, E_C, whether the connection can have carried it)."""
+    """Returns (E_G, E_C, whether the connection could have carried them)."""
     if "missing" in stated:
         return 0, 0, True
     advance = advances([meter["role"] for meter in member["meters"]], stated["meters"])
@@ -69,13 +69,13 @@ def late_energy(given, member, stated, first, last):
 
 
 def held_from(given, first):
-    """(policy, step) of each interval that has prices, up to the reading's last."""
+    """Returns (policy, step) for each interval that has prices, up to the reading's last interval."""
     intervals = range(first, given["interval"] + 1)
     return [(policy, step_at(given, policy, at)) for at in intervals if (policy := policy_at(given, at))]
 
 
 def priced_from(given, firsts, energy):
-    """(version, [price of consumed, price of generated], µcoin) of what was generated and consumed and did not meet."""
+    """Returns (version, [consumption price, generation price], µcoin) for the energy that was not netted."""
     versions = [policy["version"] for policy, _ in held_from(given, min(firsts))]
     if not versions:
         return NOTHING
@@ -91,7 +91,7 @@ def prices_from(given, first, price_of):
 
 
 def priced_before_third(given, first, last, generated, consumed):
-    """The same three by editions 1 and 2."""
+    """Returns the same three values as `priced_from`, under protocol versions 1 and 2."""
     held = held_from(given, first)
     if not held:
         return NOTHING
@@ -104,7 +104,7 @@ def priced_before_third(given, first, last, generated, consumed):
 
 
 def consumed_price(policy, step):
-    """The highest that a kWh can have cost, fee and carbon in it."""
+    """Returns the most that a kWh could have cost, including the fee and the carbon premium."""
     traded = int(policy["cap"]) if policy["pricing"] == "auction" else step["trade"]
     premiums = [premium(policy, grams) for _, grams in policy["carbon"]["grams"]]
     if is_planted("late-without-fee"):
@@ -117,21 +117,22 @@ def consumed_price(policy, step):
 
 
 def generated_price(policy, step):
-    """The lowest that a kWh can have earned."""
+    """Returns the least that a kWh could have earned."""
     return min(step["supplierBuys"], int(policy["floor"]) if policy["pricing"] == "auction" else step["trade"])
 
 
 def earned_or_saved(policy, step):
-    """The lowest that a kWh can have been worth, also where its home used it."""
+    """Returns the least that a kWh could have been worth, even if its own home consumed it."""
     return min(generated_price(policy, step), step["supplierSells"])
 
 
 def premium(policy, grams):
-    """µcoin per kWh, rounded up."""
+    """Returns the carbon premium in µcoin per kWh, rounded up."""
     return ceil_div(int(grams) * int(policy["carbon"]["rate"]), GRAMS_PER_KG)
 
 
 def earned(wh, prices):
-    """What the account changes by: above 0 was generated and is rounded down, below 0 consumed and rounded up."""
+    """Returns the change of the balance. Positive Wh earn an amount rounded down, and negative Wh cost one rounded up.
+    """
     for_consumed, for_generated = prices
     return wh * for_generated // WH_PER_KWH if wh >= 0 else -ceil_div(-wh * for_consumed, WH_PER_KWH)

@@ -1,4 +1,7 @@
-"""What counts of a reading from edition 3 on, and what of it met. docs/reference/protocol/late-energy.md, "Plausibility limits" and "Netting"."""
+"""Computes a reading's counted and netted energy from protocol version 3 on.
+
+See docs/reference/protocol/late-energy.md, "Plausibility limits" and "Netting".
+"""
 
 from energy import MS_PER_HOUR, advances, carried_at_most
 from plants import is_planted
@@ -14,13 +17,13 @@ def is_unread(enrolled, stated):
 
 
 def is_in_arrears(member, enrolled, stated):
-    """Whether a meter's advance in a measured reading is paid late."""
+    """Returns whether a meter's advance in a measured reading is paid as arrears."""
     has_grid = any(meter["role"] == "grid" for meter in member["meters"])
     return is_unread(enrolled, stated) and not has_grid and not is_planted("arrears-traded")
 
 
 class Counted:
-    """A, G and C of a member's reading, whose `energy` is (E_G, E_C); `gap` is the one that it lies in or follows."""
+    """A, G and C of a member's reading. `energy` is (E_G, E_C), and `gap` contains or precedes the reading."""
 
     def __init__(self, given, member, energy, gap):
         self.given, self.member, self.gap = given, member, gap
@@ -54,11 +57,11 @@ class Counted:
         return self.first if self.gap is None else self.gap["from"]
 
     def owing(self):
-        """The meters whose advance is arrears."""
+        """Returns the meters whose advance is arrears."""
         return [] if self.is_span else [own for of, own in self.meters if is_in_arrears(self.member, of, own)]
 
     def bounded(self, generated, consumed):
-        """(A, G, C) after the five steps."""
+        """Returns (A, G, C) after the five steps of the specification."""
         rated, believed, length = self.rated, self.believed, self.length
         unread_for = length if self.since is None else self.last - self.since + 1
         made_in = unread_for if self.is_span or self.is_derived else 1
@@ -75,7 +78,7 @@ class Counted:
         return arrears, min(generated, consumed + rated * (length if self.is_derived else made_in)), consumed
 
     def met(self):
-        """Wh of generation and consumption that have no price."""
+        """Returns the Wh of generation and consumption that are netted, and therefore have no price."""
         both = min(self.generated, self.consumed)
         if not self.is_span or self.priced_from == self.last:
             return both
@@ -85,7 +88,7 @@ class Counted:
         return min(both, kept + self.length * self.netted())
 
     def netted(self):
-        """m of a span."""
+        """Returns m for a catch-up reading."""
         hours = (self.policy or {}).get("nettingHours", USUAL_NETTING_HOURS)
         is_short = self.length * self.given["intervalMs"] <= hours * MS_PER_HOUR or is_planted("netted-for-ever")
         if not is_short or (self.first, self.last) != (self.gap["from"], self.gap["to"]):
@@ -93,7 +96,7 @@ class Counted:
         return min(0 if edge is None else int(edge["bothWays"]) for edge in (self.gap["before"], self.gap["after"]))
 
     def remembered(self):
-        """[what went both ways, since] of the reading's last edge."""
+        """Returns [two-way energy, unread-since interval] for the reading's last boundary."""
         if self.is_span:
             return [0, self.since]
         return [min(self.advance["grid"]) if "grid" in self.advance else self.met(), self.since]

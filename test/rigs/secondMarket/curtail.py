@@ -1,4 +1,7 @@
-"""Orders to draw or give less, and when they are eased. docs/reference/protocol/curtailment.md, "Curtailment orders"."""
+"""Issues and relaxes the orders to consume or generate less.
+
+See docs/reference/protocol/curtailment.md, "Curtailment orders".
+"""
 
 from split import split
 
@@ -6,28 +9,29 @@ FIRST_BOUND = 2
 
 
 def consumption_limits(deficit, bought):
-    """Member → (what it may draw, whether that is less than its deficit)."""
+    """Maps each member to (the Wh that it may draw, whether that is less than its deficit)."""
     return {member: (bought[member], wh > bought[member]) for member, wh in deficit.items()}
 
 
 def generation_limits(excess, sold, feed_in_limit, order):
-    """Member → (what it may give, whether that is less than its excess): what it sold and its share of the limit."""
+    """Maps each member to (its sales plus its share of the limit, whether that is less than its excess)."""
     unsold = {member: wh - sold[member] for member, wh in excess.items()}
     shares = split(min(feed_in_limit, sum(unsold.values())), unsold, order)
     return {member: (sold[member] + shares[member], unsold[member] > shares[member]) for member in excess}
 
 
 def spare_feed_in(signal, feed_in_limit):
-    """What the limit left free and what was unmet; 0 when more than the limit was unsold."""
+    """Returns the unused part of the limit plus the unmet energy, or 0 if more than the limit was unsold."""
     _, _, unmet, unsold = signal
     return feed_in_limit - unsold + unmet if unsold <= feed_in_limit else 0
 
 
 def orders_after(interval, amounts, limits, spare, standing, missing, share):
-    """Orders (member, interval, limit, wanted) that follow from `interval`.
+    """Returns the orders (member, interval, limit, wanted) that follow from `interval`.
 
-    `amounts` are the deficits or excesses, `limits` what was served of them, `standing` maps a member to the
-    (limit, wanted) that bound `interval`, `missing` holds who was not measured, `share` splits a total over amounts.
+    `amounts` are the deficits or excesses, and `limits` are the parts of them that were served. `standing` maps a
+    member to the (limit, wanted) that applied to `interval`. `missing` contains the members that were not measured.
+    `share` splits a total over amounts.
     """
     binds = interval + FIRST_BOUND
     orders = []

@@ -1,4 +1,7 @@
-"""What devices delivered, and what they are asked next. docs/reference/protocol/dispatch.md, "Delivery" and "Plan"."""
+"""Computes what devices delivered, and what they are asked to do next.
+
+See docs/reference/protocol/dispatch.md, "Delivery" and "Plan".
+"""
 
 from collections import Counter, namedtuple
 
@@ -48,7 +51,7 @@ def device_of(entry):
 
 
 class Devices:
-    """Deliveries of an interval, offers and misses after it, and the plan for the next but one."""
+    """The deliveries of an interval, the offers and misses after it, and the plan for two intervals later."""
 
     def __init__(self, interval):
         self.of = interval

@@ -1,4 +1,7 @@
-/** Random excesses of more fuels than a gateway has meters, and what each trade and the feed-in claim of them, by the product. */
+/**
+ * Draws excesses with more fuels than a gateway has meters, and lets the production code assign those fuels to the
+ * trades and the feed-in.
+ */
 import fc from "fast-check";
 import { type Cbor, encode } from "../../../agent/core/codec.ts";
 import {
@@ -11,7 +14,7 @@ import { memberIdFromBytes } from "../../../agent/core/membership/address.ts";
 import { type Wh, wh } from "../../../agent/core/units.ts";
 import { amountUpTo } from "./drawPolicy.ts";
 
-/** What one seller generated, its excess, and what of it each trade and the feed-in take. */
+/** One seller's generation and excess, and the amounts that each trade and the feed-in take. */
 export type DrawnClaims = {
   readonly generated: FuelAmounts;
   readonly excess: Wh;
@@ -23,7 +26,7 @@ const MOST_TRADES = 6;
 const SELLER = memberIdFromBytes(new Uint8Array(20).fill(1));
 const BUYER = memberIdFromBytes(new Uint8Array(20).fill(2));
 
-/** @returns arbitrary of one seller */
+/** Returns an arbitrary for one seller. */
 export function drawnClaims(): fc.Arbitrary<DrawnClaims> {
   const amount = amountUpTo(2n, 5n, 40n, 3_000n, 2n ** 57n);
   return fc
@@ -52,7 +55,10 @@ export function drawnClaims(): fc.Arbitrary<DrawnClaims> {
     });
 }
 
-/** @param drawn one seller @returns canonical bytes: its excess by fuel, and what each trade and the feed-in claimed */
+/**
+ * Returns the production code's canonical encoding of a seller's excess by fuel, and of the claims of each trade and
+ * the feed-in.
+ */
 export function claimsOfFirst({ generated, excess, trades, fedIn }: DrawnClaims): Uint8Array {
   const byFuel = excessByFuel(excess, generated);
   const residuals = fedIn > 0n ? [{ member: SELLER, kind: "fed-in", wh: fedIn } as const] : [];
@@ -64,7 +70,7 @@ export function claimsOfFirst({ generated, excess, trades, fedIn }: DrawnClaims)
   return encode([[cbor(byFuel), claims.trades.map(cbor)], claims.residuals.map(cbor)]);
 }
 
-/** @param drawn one seller @returns its line */
+/** Returns the second market's input line for a seller. */
 export function lineOfClaims({ generated, excess, trades, fedIn }: DrawnClaims): string {
   return JSON.stringify({
     generated: generated.map(([fuel, amount]) => [fuel, String(amount)]),

@@ -1,4 +1,7 @@
-/** Random intervals of a street with calls, offers, conditions, critical members, a split and a mix. */
+/**
+ * Draws intervals with feed-in requests, offers, source restrictions, critical members, a split method and a target
+ * mix.
+ */
 import fc from "fast-check";
 import {
   byDevice,
@@ -20,10 +23,10 @@ import { AREAS } from "./drawTerms.ts";
 import { byId } from "./paperStreet.ts";
 import { EARLIER, HEIGHT } from "./settleFirst.ts";
 
-/** Draws amounts and prices of the size that the interval has. */
+/** Draws amounts and prices on the scale of the interval. */
 type Sized = Draw & { readonly energy: () => Wh; readonly price: () => PricePerKwh };
 
-/** @param count of intervals @param seed of the draw @returns the same intervals for the same two; every third is of protocol version 4 */
+/** Draws `count` intervals, which are the same for the same count and seed. Every third uses protocol version 4. */
 export function drawGridIntervals(count: number, seed: number): readonly DrawnInterval[] {
   return fc
     .sample(drawnInterval(SINCE.grid), { numRuns: count, seed })

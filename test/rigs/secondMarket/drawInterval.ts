@@ -1,4 +1,7 @@
-/** Random intervals for both markets: every mode, ties, nothing at all, amounts beyond 2^53 Wh, silence, standing orders. */
+/**
+ * Draws intervals for both markets. They cover every mode, ties, zero energy, amounts beyond 2^53 Wh, silent members
+ * and active orders.
+ */
 import fc from "fast-check";
 import type { GridState } from "../../../agent/core/grid/gridState.ts";
 import { hashOf } from "../../../agent/core/hash.ts";
@@ -20,14 +23,17 @@ import { type DrawnMemory, type DrawnMeter, drawnMemory, drawnMeters, remembered
 import { AREAS, type DrawnTerms, drawnTerms } from "./drawTerms.ts";
 import type { PaperMember, PaperStreet } from "./paperStreet.ts";
 
-/** A member, how its connection is rated, and what it states: its reading, or nothing. */
+/** A member with its connection rating and its reading, if it has one. */
 export type DrawnMember = PaperMember & {
   readonly content: Reading["content"] | null;
-  /** Before the interval; nothing is closed without it. */
+  /** The member's coverage before the interval. If it is absent, no interval is closed. */
   readonly coverage?: Coverage;
 };
 
-/** An order that binds the interval: of consumption in an islanded street, of generation in a grid-tied one. */
+/**
+ * An order that applies to the interval. It limits consumption in an islanded street, and generation in a grid-tied
+ * one.
+ */
 export type DrawnOrder = {
   readonly member: MemberId;
   readonly kind: OrderKind;
@@ -35,25 +41,25 @@ export type DrawnOrder = {
   readonly max: Wh;
   readonly wanted: Wh;
   readonly acknowledged: boolean;
-  /** True when the block that gave it settles its interval too. */
+  /** True if the block that issued the order also settles its interval. */
   readonly isOfSameBlock: boolean;
 };
 
-/** Everything one interval is settled from. Members and orders come in any sequence. */
+/** All inputs of one interval's settlement. Members and orders may be in any order. */
 export type DrawnInterval = DrawnTerms &
   Omit<PaperStreet, "members"> & {
     readonly interval: IntervalIndex;
     readonly members: readonly DrawnMember[];
-    /** Those that bind the interval. */
+    /** The orders that apply to the interval. */
     readonly orders: readonly DrawnOrder[];
-    /** Before the interval; absent in a street that uses none of it. */
+    /** The grid state before the interval. It is absent if the street uses no grid services. */
     readonly grid?: GridState;
     readonly critical?: readonly MemberId[];
   };
 
 type DrawnStreet = Omit<DrawnInterval, keyof DrawnTerms>;
 
-/** What a street is drawn from. */
+/** The random values of a street. */
 type StreetDraw = {
   readonly draws: readonly MemberDraw[];
   readonly scale: bigint;
@@ -64,20 +70,23 @@ type StreetDraw = {
   readonly seed: Uint8Array;
 };
 
-/** What one member is drawn from. */
+/** The random values of a member. */
 type MemberDraw = {
   readonly address: Uint8Array;
   readonly meters: readonly DrawnMeter[];
-  /** Of its last edge, and the open intervals since. */
+  /** What its last boundary registers record, and the number of open intervals since then. */
   readonly memory: DrawnMemory;
   readonly openFor: number;
   readonly area: string;
-  /** One member in eight is silent, one says why it has no energy. */
+  /** One member in eight is silent, and another reports why it has no energy. */
   readonly voice: number;
   readonly reason: MissingReason;
   readonly generated: bigint;
   readonly consumed: bigint;
-  /** What the grid meter saw beyond the others: above 0 exported, below 0 imported and carried in. */
+  /**
+   * The grid meter's difference from the other meters. A positive value is exported, and a negative one is imported and
+   * carried in.
+   */
   readonly skew: bigint;
   readonly first: bigint;
   readonly isOrdered: boolean;
@@ -88,17 +97,20 @@ type MemberDraw = {
 };
 
 const MOST_MEMBERS = 24;
-/** Nothing; single Wh with many ties; households; overloads; a feeder; beyond 2^53; as much as 24 members add up to within 62 bits. */
+/**
+ * Energy scales: zero, single Wh with many ties, households, overloads, a feeder, beyond 2^53, and the most for which
+ * the sum of 24 members fits in 62 bits.
+ */
 const SCALES = [0n, 1n, 2n, 5n, 40n, 3_000n, 40_000n, 1_000_000n, 2n ** 53n + 1n, 2n ** 57n] as const;
-/** Carries every scale: 2.4 · 10^19 Wh an interval. */
+/** A connection that carries every scale, at 2.4 · 10^19 Wh per interval. */
 const WIDE = { ratingW: 1_000_000_000, intervalMs: 86_400_000, timeLapse: 1_000_000_000 } as const;
-/** Carries 2 999.75 Wh, taken as 3 000: what a scale above reaches is set apart. */
+/** A connection that carries 2,999.75 Wh, rounded up to 3,000. The energy of larger scales is excluded. */
 const NARROW = { ratingW: 11_999, intervalMs: 900_000, timeLapse: 1 } as const;
 const VOICES = { silent: 0, missing: 1, last: 7 } as const;
 const FRAMES = hashOf(new TextEncoder().encode("frames"));
 const HUGE = 2n ** 57n;
 
-/** @param edition of the rules @returns arbitrary of one interval */
+/** Returns an arbitrary for one interval under a protocol version. */
 export function drawnInterval(edition: number): fc.Arbitrary<DrawnInterval> {
   return fc
     .record({
@@ -171,7 +183,7 @@ function memberDraw(edition: number): fc.Arbitrary<MemberDraw> {
   });
 }
 
-/** @param roles of a gateway's meters @param fuel of its generation @returns the meters as enrolled */
+/** Returns enrolled meters with these roles, whose generators use `fuel`. */
 export function metersOf(roles: readonly MeterRole[], fuel: Fuel): readonly EnrolledMeter[] {
   return roles.map((role) => ({ role, serial: role, fuel: role === "generation" ? fuel : null }));
 }
@@ -184,7 +196,7 @@ function memberOf(draw: MemberDraw, scale: bigint, ratingW: number, edition: num
   return { ...enrolled, content: measuredOf(draw, scale, edition) };
 }
 
-/** Settling does not compare registers: that is the judge's. */
+/** Settlement does not compare registers, because validation has already done that. */
 function coverageOf({ memory, openFor }: MemberDraw, interval: IntervalIndex): Coverage {
   const from = intervalIndex(Math.max(0, interval - openFor));
   const edge = { registers: [], carry: wh(0n), ...remembered(memory, from) };
@@ -222,7 +234,7 @@ function measuredOf(draw: MemberDraw, scale: bigint, edition: number): Reading["
   };
 }
 
-/** Near what was measured where that is drawn alike, so that orders are kept, just kept, and broken. */
+/** Sometimes draws a limit near the measured energy, so that orders are obeyed, barely obeyed and violated. */
 function orderOf(draw: MemberDraw, scale: bigint, mode: GridMode): DrawnOrder {
   const bounded = (amount: bigint): Wh => wh(amount % (scale + 1n));
   const measured = mode === "islanded" ? draw.consumed - draw.generated : draw.generated - draw.consumed;

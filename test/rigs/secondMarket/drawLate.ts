@@ -1,4 +1,7 @@
-/** Random late readings: one interval, a span or a reset, in a gap with and without edges, under policies that come and go. */
+/**
+ * Draws late readings of one interval, catch-up readings and resets. Their gaps may lack boundary registers, and the
+ * policies change during them.
+ */
 import fc from "fast-check";
 import type { Money } from "../../../agent/core/market/accounts.ts";
 import { type MemberId, memberIdFromBytes } from "../../../agent/core/membership/address.ts";
@@ -13,10 +16,10 @@ import { amountUpTo, drawnPolicy, drawnPriceTerms } from "./drawPolicy.ts";
 import { drawnMoney } from "./drawTerms.ts";
 import type { PaperStreet } from "./paperStreet.ts";
 
-/** A member's late reading, and what it is settled on. The street has this member alone. */
+/** A late reading and the inputs of its settlement. Its member is the only one in the street. */
 export type DrawnLate = PaperStreet & {
   readonly member: MemberId;
-  /** The last of its intervals. */
+  /** The reading's last interval. */
   readonly interval: IntervalIndex;
   readonly content: Reading["content"];
   readonly gap: Gap;
@@ -24,7 +27,7 @@ export type DrawnLate = PaperStreet & {
   readonly money: Money;
 };
 
-/** What one is drawn from. */
+/** The random values of a late reading. */
 type LateDraw = {
   readonly address: Uint8Array;
   readonly meters: readonly DrawnMeter[];
@@ -33,7 +36,7 @@ type LateDraw = {
   readonly mode: PaperStreet["mode"];
   readonly advances: readonly bigint[];
   readonly carries: readonly [before: bigint, after: bigint];
-  /** How far the reading is away from the ends of the gap, and how many intervals it has. */
+  /** The reading's distance from the ends of the gap, and its number of intervals. */
   readonly away: readonly [before: number, after: number];
   readonly length: number;
   readonly hasEdges: readonly [before: boolean, after: boolean];
@@ -43,10 +46,13 @@ type LateDraw = {
 const FIRST = 1_000;
 const FIRST_REGISTER = 500n;
 const MOST_REGISTERS = 8;
-/** Lengths of policies and of the pauses between them. */
+/** The longest policy, and the longest pause between policies. */
 const MOST_WINDOW = 8;
 const WINDOWS = 3;
-/** One that carries everything, in a week of seven intervals; one that carries 7 Wh, in a day of four; homes; a farm. */
+/**
+ * An unlimited connection with seven intervals a week, a 7 Wh connection with four intervals a day, two homes and a
+ * farm.
+ */
 const CONNECTIONS = [
   { ratingW: 1_000_000_000, intervalMs: 86_400_000, timeLapse: 1_000_000_000 },
   { ratingW: 1, intervalMs: 25_200_000, timeLapse: 1 },
@@ -55,7 +61,7 @@ const CONNECTIONS = [
   { ratingW: 30_000, intervalMs: 900_000, timeLapse: 1 },
 ] as const;
 
-/** @param edition of the rules @returns arbitrary of one late reading */
+/** Returns an arbitrary for one late reading under a protocol version. */
 export function drawnLate(edition: number): fc.Arbitrary<DrawnLate> {
   const carry = amountUpTo(0n, 3n).map((amount) => -amount);
   const isKnown = fc.constantFrom(true, false, true, true, true);

@@ -1,4 +1,6 @@
-/** Random meters of a household, and what an edge of its coverage remembers; both by the edition. */
+/**
+ * Draws a household's meters and the values that its boundary registers record. Both depend on the protocol version.
+ */
 import fc from "fast-check";
 import {
   type EnrolledMeter,
@@ -10,13 +12,13 @@ import type { BoundaryRegisters } from "../../../agent/core/metering/boundaryReg
 import { intervalIndex, wh } from "../../../agent/core/units.ts";
 import { amountUpTo } from "./drawPolicy.ts";
 
-/** A meter and the step that a reading states of it: with 0 a generator is unread. */
+/** A meter and its resolution in a reading. A resolution of 0 marks an unread generator. */
 export type DrawnMeter = EnrolledMeter & { readonly resolutionMilliWh: number };
 
-/** What went both ways beside an edge, and for how many intervals a generator has been unread there. */
+/** The two-way energy at a boundary, and the number of intervals for which a generator has been unread there. */
 export type DrawnMemory = { readonly met: bigint; readonly unreadFor: number };
 
-/** @param edition of the rules @returns arbitrary of one gateway's meters; from the third on several may have one role */
+/** Returns an arbitrary for one gateway's meters. From protocol version 3 on, several may have the same role. */
 export function drawnMeters(edition: number): fc.Arbitrary<readonly DrawnMeter[]> {
   const meter = fc.record({
     fuel: fc.constantFrom(...FUELS),
@@ -37,13 +39,13 @@ export function drawnMeters(edition: number): fc.Arbitrary<readonly DrawnMeter[]
     );
 }
 
-/** @param edition of the rules @returns arbitrary of what an edge remembers: nothing before the third */
+/** Returns an arbitrary for what boundary registers record, which is nothing before protocol version 3. */
 export function drawnMemory(edition: number): fc.Arbitrary<DrawnMemory> {
   if (edition < 3) return fc.constant({ met: 0n, unreadFor: 0 });
   return fc.record({ met: amountUpTo(3n, 40n, 3_000n), unreadFor: fc.constantFrom(0, 0, 1, 3, 40) });
 }
 
-/** @param memory as drawn @param boundary of the edge @returns it as the edge has it */
+/** Converts the drawn values to the fields of the boundary registers at `boundary`. */
 export function remembered(
   { met, unreadFor }: DrawnMemory,
   boundary: number,

@@ -1,4 +1,7 @@
-/** A random policy for a window of intervals: every pricing, free of charge, with ties, and at the most that one may say. */
+/**
+ * Draws a policy for a window of intervals. It covers every pricing method, zero prices, ties and the largest allowed
+ * values.
+ */
 import fc from "fast-check";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import { FUELS } from "../../../agent/core/membership/enrolment.ts";
@@ -12,15 +15,18 @@ import {
   wh,
 } from "../../../agent/core/units.ts";
 
-/** Where a policy holds: [from, to). */
+/** The intervals [from, to) to which a policy applies. */
 export type Window = { readonly from: IntervalIndex; readonly to: IntervalIndex; readonly version: number };
 
-/** The range of prices, and the edition of the rules. */
+/** The range of prices, and the protocol version. */
 export type PriceTerms = { readonly min: bigint; readonly max: bigint; readonly edition: number };
 
-/** Upper bounds of prices in µcoin per kWh: free, many ties, a few, coins, and the most that a policy may say. */
+/**
+ * Upper bounds of prices in µcoin per kWh: zero, many ties, a few ties, realistic prices, and the largest allowed
+ * price.
+ */
 const PRICE_SCALES = [0n, 4n, 40n, 400_000n, 10n ** 12n] as const;
-/** Upper bounds of accounts in µcoin: nothing, around a credit limit, and near what 64 bits hold. */
+/** Upper bounds of balances in µcoin: zero, around a credit limit, and near the limit of 64 bits. */
 export const COIN_SCALES = [0n, 5n, 10n ** 9n, 2n ** 63n - 1n] as const;
 const MOST_STEPS = 4;
 const MOST_GRAMS = 1_200;
@@ -33,7 +39,7 @@ const ADDED = fc.record(
 
 type PriceDraw = readonly [trade: PricePerKwh, sells: PricePerKwh, buys: PricePerKwh, gap: number];
 
-/** @param window of the policy @param members some of which it names @param terms of its prices @returns arbitrary of it */
+/** Returns an arbitrary for a policy, which may name some of the members. */
 export function drawnPolicy(
   { from, to, version }: Window,
   members: readonly MemberId[],
@@ -76,19 +82,19 @@ export function drawnPolicy(
     });
 }
 
-/** @param terms of it @returns arbitrary of a price */
+/** Returns an arbitrary for a price in the given range. */
 export function drawnPrice({ min, max }: PriceTerms): fc.Arbitrary<PricePerKwh> {
   return fc.bigInt({ min, max }).map(pricePerKwh);
 }
 
-/** @param edition of the rules @returns arbitrary of terms: from the third on half of them reach below 0 */
+/** Returns an arbitrary for a price range. From protocol version 3 on, half of the ranges include negative prices. */
 export function drawnPriceTerms(edition: number): fc.Arbitrary<PriceTerms> {
   return fc
     .tuple(fc.constantFrom(...PRICE_SCALES), fc.boolean())
     .map(([max, isSigned]) => ({ min: isSigned && edition >= 3 ? -max : 0n, max, edition }));
 }
 
-/** @param scales of which one is drawn too @returns arbitrary of an amount from 0 up to that one */
+/** Returns an arbitrary for an amount from 0 up to a randomly chosen one of the scales. */
 export function amountUpTo(...scales: readonly bigint[]): fc.Arbitrary<bigint> {
   return fc
     .tuple(fc.bigInt({ min: 0n, max: HUGE }), fc.constantFrom(...scales))

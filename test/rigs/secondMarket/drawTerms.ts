@@ -1,4 +1,4 @@
-/** Random terms of an interval: the policy that holds in it, what the accounts hold before it, and the bids that stand. */
+/** Draws the terms of an interval: its policy, the balances before it, and the active bids. */
 import fc from "fast-check";
 import { type AccountId, type Money, NAMED_ACCOUNTS } from "../../../agent/core/market/accounts.ts";
 import { BID_SIDES, NO_PREFERENCE, type StandingBid } from "../../../agent/core/market/bid.ts";
@@ -22,22 +22,22 @@ import {
   type PriceTerms,
 } from "./drawPolicy.ts";
 
-/** What an interval is settled on beside its readings. */
+/** The inputs of an interval's settlement other than its readings. */
 export type DrawnTerms = {
-  /** At most one, which holds in the interval or has ended. */
+  /** At most one policy, which either applies to the interval or has expired. */
   readonly policies: readonly Policy[];
-  /** Before the block. */
+  /** The money before the block. */
   readonly money: Money;
-  /** In the state before the block. */
+  /** The bids in the state before the block. */
   readonly bids: readonly StandingBid[];
 };
 
-/** What 64 bits with a sign hold. */
+/** The largest signed 64-bit integer. */
 const MOST_ISSUED = 2n ** 63n - 1n;
-/** Areas of a street. */
+/** The areas of a street. */
 export const AREAS = ["north", "south", "old-mill"] as const;
 
-/** @param interval that is settled @param members of the street @param edition of its rules @returns arbitrary of its terms */
+/** Returns an arbitrary for the terms of an interval. */
 export function drawnTerms(
   interval: IntervalIndex,
   members: readonly MemberId[],
@@ -70,14 +70,14 @@ function policyAround(
   });
 }
 
-/** @param members of the street @returns arbitrary of what the accounts hold */
+/** Returns an arbitrary for the balances of the accounts. */
 export function drawnMoney(members: readonly MemberId[]): fc.Arbitrary<Money> {
   const accounts: readonly AccountId[] = [...members, ...NAMED_ACCOUNTS];
   const signed = fc
     .tuple(amountUpTo(...COIN_SCALES), fc.boolean())
     .map(([amount, isDebt]) => microCoins(isDebt ? -amount : amount));
   const all = fc.tuple(...accounts.map(() => fc.option(signed)));
-  // What was issued takes no part in an interval: it is only carried on.
+  // The issued total does not affect an interval, and is only carried forward.
   return fc.tuple(amountUpTo(MOST_ISSUED), all).map(([issued, drawn]) => ({
     issued: microCoins(issued),
     accounts: new Map(

@@ -1,4 +1,7 @@
-"""E_G and E_C of a household from the registers of its meters. docs/reference/protocol/market.md, "Quantities"."""
+"""Computes a household's E_G and E_C from the registers of its meters.
+
+See docs/reference/protocol/market.md, "Quantities".
+"""
 
 from plants import is_planted
 
@@ -6,7 +9,7 @@ MS_PER_HOUR = 3_600_000
 
 
 def advances(roles, meters):
-    """Role → what each register advanced by, in Wh, over all meters of that role."""
+    """Maps each role to the advance of each register in Wh, summed over the meters with that role."""
     by_role = {}
     for role, meter in zip(roles, meters):
         own = [int(end) - int(start) for start, end in zip(meter["start"], meter["end"])]
@@ -16,7 +19,7 @@ def advances(roles, meters):
 
 
 def energy_of(advance, carry, follows_grid=False):
-    """(E_G, E_C, carry for the next reading); a grid meter has import first, then export."""
+    """Returns (E_G, E_C, carry for the next reading). A grid meter's registers are import and then export."""
     generated = advance["generation"][0] if "generation" in advance else 0
     if "grid" not in advance:
         return generated, advance["consumption"][0] if "consumption" in advance else 0, carry
@@ -30,17 +33,17 @@ def energy_of(advance, carry, follows_grid=False):
 
 
 def measured_energy(given, advance, stated):
-    """(E_G, E_C) of a measured reading. Its stated E_G only tells whether it has the form of version 5."""
+    """Returns (E_G, E_C) of a measured reading. Its stated E_G only shows whether it has the form of version 5."""
     follows_grid = given["edition"] >= 5 and int(stated["generated"]) != advance.get("generation", [0])[0]
     return energy_of(advance, int(stated["carryIn"]), follows_grid)[:2]
 
 
 def carried_at_most(rating_w, interval_ms, time_lapse):
-    """Wh that can have passed a connection in one interval, rounded up."""
+    """Returns the Wh that a connection can carry in one interval, rounded up."""
     return -(-rating_w * interval_ms * time_lapse // MS_PER_HOUR)
 
 
 def is_plausible(advance, generated, consumed, most_wh):
-    """False when an energy or a register's advance is more than the connection carries."""
+    """Returns False if an energy or a register's advance exceeds the connection capacity."""
     registers = [wh for of_meter in advance.values() for wh in of_meter]
     return all(wh <= most_wh for wh in [generated, consumed, *registers])

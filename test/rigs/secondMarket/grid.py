@@ -1,4 +1,7 @@
-"""An interval with all that edition 4 adds to the market. docs/reference/protocol/allocation.md, docs/reference/protocol/dispatch.md."""
+"""Settles an interval with everything that protocol version 4 adds to the market.
+
+See docs/reference/protocol/allocation.md, docs/reference/protocol/dispatch.md.
+"""
 
 from collections import Counter
 
@@ -21,14 +24,14 @@ UNUSED_GRID = dict.fromkeys(("supply", "calls", "offers", "conditions", "plans",
 
 
 def settled_without_grid(given):
-    """As `settled_interval`; from protocol version 5 on even such a street may have to trade by lots."""
+    """Like `settled_interval`. From protocol version 5 on, even a street without grid services may trade by lots."""
     if given["edition"] < 5:
         return settled_interval(given)
     return settled_interval(given | {"grid": UNUSED_GRID, "critical": [], "height": 0}, GridInterval)
 
 
 def settled_with_grid(given):
-    """As `settled_interval`, and the grid of the state after it."""
+    """Like `settled_interval`, but also encodes the grid state after the interval."""
     interval = GridInterval(given)
     edges = [counted.remembered() for _, counted in interval.counted()]
     return encode([interval.layout(), interval.money.layout(), *edges, interval.grid_after()])
@@ -39,8 +42,8 @@ def listed(by_fuel):
 
 
 class GridInterval(Interval):
-    def judge_members(self):
-        super().judge_members()
+    def measure_members(self):
+        super().measure_members()
         self.grid = self.given["grid"]
         self.critical = {bytes.fromhex(member) for member in self.given["critical"]}
         self.ineligible = [member for member in self.ineligible if member not in self.critical]

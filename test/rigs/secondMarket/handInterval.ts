@@ -1,4 +1,6 @@
-/** The intervals of test/vectors/marketIntervals.ts as both markets take them, and their outcome as both should encode it. */
+/**
+ * Converts the intervals of test/vectors/marketIntervals.ts to the input of both markets, and to their expected output.
+ */
 import { type Cbor, encode } from "../../../agent/core/codec.ts";
 import { hashOf } from "../../../agent/core/hash.ts";
 import type { OrderKind } from "../../../agent/core/market/curtail.ts";
@@ -13,13 +15,13 @@ import { type DrawnInterval, metersOf } from "./drawInterval.ts";
 import { cborAccountsByHand, cborSettlementByHand, idOf, termsByHand } from "./handTerms.ts";
 import { readingsOf } from "./settleFirst.ts";
 
-/** Of every street that is worked by hand. */
+/** The connection and timing of every worked example. */
 export const USUAL = { ratingW: 11_000, intervalMs: 900_000, timeLapse: 1 } as const;
 const SEED_BYTES = 32;
-/** On every register at the interval's start. */
+/** The value of every register at the start of the interval. */
 const FIRST_REGISTER = 1_000n;
 
-/** @param hand one interval @returns it as it is settled */
+/** Converts a worked example to the input of a settlement. */
 export function drawnByHand(hand: HandInterval): DrawnInterval {
   const interval = intervalIndex(hand.interval);
   return {
@@ -50,7 +52,7 @@ export function drawnByHand(hand: HandInterval): DrawnInterval {
   };
 }
 
-/** @param hand one interval @returns the bytes that both markets have to come to */
+/** Returns the bytes that both markets must produce for a worked example. */
 export function encodedByHand(hand: HandInterval): Uint8Array {
   const { missing, trades, signal, stop, orders, residuals, compliance, settlement, accounts } =
     hand.expected;
@@ -78,7 +80,7 @@ function kindIn(mode: GridMode): OrderKind {
   return mode === "islanded" ? "consumption" : "generation";
 }
 
-/** @param member of a street @returns what it states; null when it is silent */
+/** Returns the content of a member's reading, or null if the member is silent. */
 export function contentByHand({ did }: HandMember): Reading["content"] | null {
   if (typeof did === "string") {
     const reason = MISSING_REASONS.find((known) => known === did);

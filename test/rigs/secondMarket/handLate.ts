@@ -1,4 +1,7 @@
-/** The late readings of test/vectors/lateReadings.ts as both markets take them, and what both should encode. */
+/**
+ * Converts the late readings of test/vectors/lateReadings.ts to the input of both markets, and to their expected
+ * output.
+ */
 import { encode } from "../../../agent/core/codec.ts";
 import { memberIdBytes } from "../../../agent/core/membership/address.ts";
 import type { MeterRole } from "../../../agent/core/membership/enrolment.ts";
@@ -9,10 +12,10 @@ import type { DrawnLate } from "./drawLate.ts";
 import { contentByHand, USUAL } from "./handInterval.ts";
 import { cborAccountsByHand, idOf, POLICY_VERSION, termsByHand } from "./handTerms.ts";
 
-/** Any within the policy. */
+/** An arbitrary interval within the policy. */
 const FIRST = 10;
 
-/** @param hand a late reading @returns it as it is settled */
+/** Converts a worked example to the input of a late settlement. */
 export function lateByHand({ mode, did, intervals, carries = [0n, 0n], policy }: HandLate): DrawnLate {
   const from = intervalIndex(FIRST);
   const to = intervalIndex(FIRST + intervals - 1);
@@ -46,7 +49,7 @@ export function lateByHand({ mode, did, intervals, carries = [0n, 0n], policy }:
   };
 }
 
-/** @param hand a late reading @returns the bytes that both markets have to come to */
+/** Returns the bytes that both markets must produce for a worked example. */
 export function encodedLateByHand({ expected }: HandLate): Uint8Array {
   const { against, generated, consumed, prices, amount } = expected;
   const version = against === "quarantined" ? null : POLICY_VERSION;

@@ -1,4 +1,6 @@
-/** Policy, accounts and bids of the intervals worked by hand, and the money that has to come out, as a block and a state have them. */
+/**
+ * Converts the policy, accounts, bids and expected money of the worked examples to their form in a block and a state.
+ */
 import type { Cbor } from "../../../agent/core/codec.ts";
 import type { AccountId, Money } from "../../../agent/core/market/accounts.ts";
 import { type MemberId, memberIdBytes, memberIdFromBytes } from "../../../agent/core/membership/address.ts";
@@ -15,17 +17,17 @@ import type { DrawnTerms } from "./drawTerms.ts";
 
 const ADDRESS_BYTES = 20;
 const NOT_CAPITAL = 64;
-/** Of every policy that is worked by hand. */
+/** The version of every policy in the worked examples. */
 export const POLICY_VERSION = 1;
-/** Long enough for every interval that is worked by hand. */
+/** This is later than every interval in the worked examples. */
 const POLICY_END = 1_000;
 
-/** @param letter of the street @returns the member */
+/** Returns the id of the member with this letter. */
 export function idOf(letter: Letter): MemberId {
   return memberIdFromBytes(new Uint8Array(ADDRESS_BYTES).fill(letter.charCodeAt(0) - NOT_CAPITAL));
 }
 
-/** @param hand one interval @returns its terms */
+/** Returns the terms of a worked example. */
 export function termsByHand({ interval, terms }: Pick<HandInterval, "interval" | "terms">): DrawnTerms {
   return {
     policies: terms === undefined ? [] : [policyOf(terms)],
@@ -44,7 +46,7 @@ export function termsByHand({ interval, terms }: Pick<HandInterval, "interval" |
   };
 }
 
-/** @param expected money of the interval; nothing without a policy @returns its place in a block */
+/** Returns an interval's expected settlement as a block encodes it. An interval without a policy has none. */
 export function cborSettlementByHand(expected: HandSettlement | undefined): Cbor {
   if (expected === undefined) return null;
   return [
@@ -59,7 +61,7 @@ export function cborSettlementByHand(expected: HandSettlement | undefined): Cbor
   ];
 }
 
-/** @param accounts in their order, all that was issued being 0 @returns their place in a state */
+/** Returns the sorted accounts as a state encodes them, with an issued total of 0. */
 export function cborAccountsByHand(accounts: readonly (readonly [HandAccount, bigint])[]): Cbor {
   return [
     0,
@@ -79,7 +81,7 @@ function moneyOf(accounts: HandTerms["accounts"]): Money {
   };
 }
 
-/** The prices that marketTerms.ts names. */
+/** Builds a policy with the prices that marketTerms.ts describes. */
 function policyOf({ policy }: HandTerms): Policy {
   const from = intervalIndex(0);
   const price = pricePerKwh;

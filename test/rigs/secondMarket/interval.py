@@ -1,4 +1,7 @@
-"""One interval as a block carries it, from what its readings state. docs/reference/protocol/settlement.md, "Encoding"."""
+"""Settles one interval from its readings, and encodes it as a block does.
+
+See docs/reference/protocol/settlement.md, "Encoding".
+"""
 
 from functools import partial
 
@@ -9,7 +12,7 @@ from cbor import Encoded, encode
 from compliance import entry_of
 from corrections import adjustment_of
 from curtail import consumption_limits, generation_limits, orders_after, spare_feed_in
-from judge import judge
+from measure import measure
 from offers import auctioned, counting, island_bids, wished_pairs
 from plants import is_planted
 from policy import is_eligible, policy_at, step_at
@@ -20,14 +23,14 @@ from totals import street_totals
 
 
 def settled_interval(given, rules=None):
-    """Canonical bytes of the settled interval that follows from one line of input, the money and the edges after it."""
+    """Returns the canonical encoding of one input line's settled interval, and of the money and boundaries after it."""
     interval = (rules or Interval)(given)
     edges = [counted.remembered() for _, counted in interval.counted()]
     return encode([interval.layout(), interval.money.layout(), *edges])
 
 
 class Interval:
-    """One interval, step by step."""
+    """Settles one interval step by step."""
 
     def __init__(self, given):
         self.given = given
@@ -40,16 +43,16 @@ class Interval:
         self.policy = policy_at(given, self.at)
         self.step = None if self.policy is None else step_at(given, self.policy, self.at)
         self.bids = island_bids(given["bids"], self.policy) if self.charges_all and self.policy else given["bids"]
-        self.judge_members()
+        self.measure_members()
         self.allocate()
         self.pair()
         self.settle()
         self.adjust()
 
-    def judge_members(self):
-        judged = {member: judge(self.given, self.policy, enrolled) for member, enrolled in self.members.items()}
-        self.missing = {member: found for member, found in judged.items() if isinstance(found, str)}
-        self.measured = {member: found for member, found in judged.items() if member not in self.missing}
+    def measure_members(self):
+        results = {member: measure(self.given, self.policy, enrolled) for member, enrolled in self.members.items()}
+        self.missing = {member: found for member, found in results.items() if isinstance(found, str)}
+        self.measured = {member: found for member, found in results.items() if member not in self.missing}
         self.money = Money(self.given["money"])
         self.ineligible = [
             member
@@ -87,7 +90,7 @@ class Interval:
         return fuels_of_trades(self.trades, {member: dict(left) for member, left in self.by_fuel.items()})
 
     def standing(self, kind):
-        """Member → (limit, wanted) of the orders that bind the interval."""
+        """Maps each member to the (limit, wanted) of the order that applies to the interval."""
         return {
             bytes.fromhex(order["member"]): (int(order["max"]), int(order["wanted"]))
             for order in self.given["orders"]
@@ -109,7 +112,7 @@ class Interval:
         return by_text((member, kind, *rest) for member, *rest in found)
 
     def allowance(self, limit):
-        """How much may stay unsold under a feed-in limit, and the spare."""
+        """Returns how much may stay unsold under a feed-in limit, and how much of that is unused."""
         if not self.follows_flows:
             return limit, spare_feed_in(self.signal, limit)
         drawn = sum(wh for _, kind, wh in self.residuals() if kind == "bought")
@@ -136,7 +139,7 @@ class Interval:
         return by_text(entries)
 
     def settle(self):
-        """The settlement, and the money after it; no coin moves without a policy or beyond 64 bits."""
+        """Returns the settlement and the money after it. No money moves without a policy or beyond 64 bits."""
         self.settlement = None
         if self.policy is None:
             return
@@ -158,7 +161,7 @@ class Interval:
         self.settlement = [self.policy["version"], self.price, ineligible, trades, residuals]
 
     def counted(self):
-        """(member, what counts of its reading) by member; none before edition 3."""
+        """Returns each (member, counted energy), sorted by member. The list is empty before protocol version 3."""
         return by_text((member, found.counted) for member, found in self.measured.items() if found.counted)
 
     def adjust(self):
@@ -169,7 +172,7 @@ class Interval:
                 self.adjustments.append(adjustment)
 
     def layout(self):
-        """The interval's place in a block."""
+        """Returns the interval as a block encodes it."""
         readings = by_text(
             (bytes.fromhex(entry["member"]), Encoded(bytes.fromhex(entry["encoded"]))) for entry in self.given["readings"]
         )
@@ -190,5 +193,5 @@ class Interval:
 
 
 def by_text(entries):
-    """Entries that begin with a member, ascending by the text of its address."""
+    """Sorts entries that begin with a member by the text of that member's address."""
     return sorted(entries, key=lambda entry: member_text(entry[0]))

@@ -1,4 +1,7 @@
-/** What the second market reads: JSON, integers of any size as text, bytes in hexadecimal, nothing that is computed from the rest. */
+/**
+ * The second market's input format. It is JSON with large integers as strings and bytes in hexadecimal, and contains no
+ * derived values.
+ */
 import { toHex } from "../../../agent/core/bytes.ts";
 import type { AccountId, Money } from "../../../agent/core/market/accounts.ts";
 import { isMemberId, type MemberId, memberIdBytes } from "../../../agent/core/membership/address.ts";
@@ -11,7 +14,7 @@ import type { DrawnLate } from "./drawLate.ts";
 import type { PaperMember } from "./paperStreet.ts";
 import { HEIGHT, readingsOf } from "./settleFirst.ts";
 
-/** @param drawn one interval @returns its line */
+/** Returns the input line of an interval. */
 export function lineOf(drawn: DrawnInterval): string {
   return JSON.stringify({
     interval: drawn.interval,
@@ -42,7 +45,7 @@ export function lineOf(drawn: DrawnInterval): string {
   });
 }
 
-/** @param drawn a late reading @returns its line */
+/** Returns the input line of a late reading. */
 export function lineOfLate(drawn: DrawnLate): string {
   const { gap, content } = drawn;
   const [member] = drawn.members;
@@ -81,7 +84,7 @@ function enrolledOf({ id, area, meters, ratingW }: PaperMember): object {
   return { id: hexOf(id), area, meters: meters.map(({ role, fuel }) => ({ role, fuel })), ratingW };
 }
 
-/** What a reading says, without the figures that follow from it. E_G tells which form it has. */
+/** Returns a reading's content without its derived figures. E_G is included only to identify the reading's form. */
 function statedOf(content: Reading["content"]): object {
   switch (content.kind) {
     case "missing":
@@ -125,7 +128,7 @@ function moneyOf({ issued, accounts }: Money): object {
   };
 }
 
-/** Integers of any size as text; everything else as it is. */
+/** Converts big integers to strings, and leaves other values unchanged. */
 function texts(fields: object): object {
   return Object.fromEntries(
     Object.entries(fields).map(([name, value]) => [name, typeof value === "bigint" ? String(value) : value]),

@@ -1,4 +1,4 @@
-"""The ten steps of docs/reference/protocol/allocation.md, "Trading by lots"."""
+"""Implements the ten steps of trading by lots. See docs/reference/protocol/allocation.md, "Trading by lots"."""
 
 from collections import Counter
 
@@ -11,7 +11,7 @@ from split import split
 
 
 class Lots:
-    """`taken` maps (seller, buyer) to Wh by fuel, in the order of first takings; `price` is an auction's."""
+    """`taken` maps (seller, buyer) to Wh by fuel, in order of first allocation. `price` is the auction price."""
 
     def __init__(self, interval):
         self.of = interval

@@ -1,8 +1,8 @@
-"""The second market: an interval, a late reading or a seller's fuels a line from stdin as JSON, canonical bytes a line in
-hexadecimal on stdout: what a block has of it, and the money after it.
+"""The second market. Each line of stdin is an interval, a late reading or a seller's fuels, as JSON. For each, the
+program prints the canonical encoding of the block's entry and of the money after it, in hexadecimal.
 
-Written from the manual, with Python's standard library; it shares no code with the product. With
-`--plant FAULT` it does one thing wrong, so that a comparison is seen to fail.
+It is written from the manual with Python's standard library, and shares no code with edso. `--plant FAULT` introduces
+one fault, to show that the comparison detects it.
 """
 
 import json
@@ -22,7 +22,7 @@ def main(options):
 
 
 def rule_for(given):
-    """By what only the one kind of line has."""
+    """Chooses the rule by a field that only one kind of line has."""
     if "generated" in given:
         return claims
     if "gap" in given:

@@ -1,6 +1,6 @@
 /**
- * `npm run rig -- second-market`: both markets settle the same random intervals, and as many late readings and sellers' fuels;
- * each disagreement is printed with the interval and both readings of it.
+ * `npm run rig -- second-market` lets both markets settle the same random intervals, and as many late readings and
+ * sellers' fuels. It prints each disagreement with its input and both results.
  */
 import { drawnSeed, leftOut, oneOf, parseFlags, runRig, type Totals, whole } from "../rig.ts";
 import { caseOf, caseOfLate, claimCases, compare, drawIntervals, drawLate } from "./compare.ts";
@@ -11,11 +11,11 @@ import { whatWasSeen, whatWasSeenLate } from "./whatWasSeen.ts";
 type Options = { readonly count: number; readonly seed: number; readonly plant: PlantedFault | undefined };
 
 const USAGE = `npm run rig -- second-market [--intervals 10000] [--seed N] [--plant ${PLANTED_FAULTS.join("|")}]`;
-/** Intervals of one process of the second market. */
+/** The number of intervals for one process of the second market. */
 const BATCH = 500;
-/** Intervals, intervals with a grid, late readings and sellers. */
+/** The kinds of case: intervals, intervals with grid services, late readings and sellers. */
 const KINDS = 4;
-/** Disagreements that are printed; the others are counted. */
+/** This many disagreements are printed. The others are only counted. */
 const MOST_PRINTED = 5;
 
 process.exitCode = await runRig({ name: "second-market", usage: USAGE, read, run });

@@ -1,10 +1,13 @@
-"""From standing bids to what each sells and buys, and to pairs. docs/reference/protocol/market.md, "Bids", "Auction" and "Preferences"."""
+"""Derives each member's sales and purchases, and the trading pairs, from the active bids.
+
+See docs/reference/protocol/market.md, "Bids", "Auction" and "Preferences".
+"""
 
 from auction import clear
 
 
 def counting(bids, side, interval):
-    """Member → its bid of that side, of those that hold for the interval."""
+    """Maps each member to its bid on one side that applies to the interval."""
     return {
         bytes.fromhex(bid["member"]): bid
         for bid in bids
@@ -13,13 +16,16 @@ def counting(bids, side, interval):
 
 
 def island_bids(bids, policy):
-    """The bids as they count on an island. docs/reference/protocol/market.md, "Islanded streets"."""
+    """Returns the bids as they apply in an islanded street.
+
+    See docs/reference/protocol/market.md, "Islanded streets".
+    """
     cap = int(policy["cap"])
     return [bid | {"cap": None, "limit": min(int(bid["limit"]), cap) if bid["side"] == "sell" else cap} for bid in bids]
 
 
 def offers_of(amounts, bids, limit):
-    """Member → (limit, Wh): by its bid, or all it has at `limit`."""
+    """Maps each member to (limit, Wh). A member without a bid offers all of its energy at `limit`."""
     offers = {}
     for member, wh in amounts.items():
         bid = bids.get(member)
@@ -29,7 +35,7 @@ def offers_of(amounts, bids, limit):
 
 
 def auctioned(excess, deficit, bids, interval, policy, order):
-    """(price or None, sold, bought) of everybody with an excess or a deficit."""
+    """Returns (price or None, sold, bought) for all members with an excess or a deficit."""
     floor, cap = int(policy["floor"]), int(policy["cap"])
     sells = offers_of(excess, counting(bids, "sell", interval), floor)
     buys = offers_of(deficit, counting(bids, "buy", interval), cap)
@@ -38,7 +44,7 @@ def auctioned(excess, deficit, bids, interval, policy, order):
 
 
 def wished_pairs(sold, bought, bids, areas, fuels, order):
-    """Trades that wishes lead to, and what is left to sell and to buy; `fuels` maps a seller to its excess by fuel."""
+    """Returns the trades that follow from preferences, and the rest. `fuels` maps a seller to its excess by fuel."""
     sold, bought = dict(sold), dict(bought)
     trades = []
     for buyer in (member for member in order if bought.get(member, 0) > 0):
@@ -55,6 +61,6 @@ def wished_pairs(sold, bought, bids, areas, fuels, order):
 
 
 def meets(bid, seller, areas, fuels):
-    """Whether a seller is of the area and has some of the fuel that are wished."""
+    """Returns whether a seller is in the preferred area and has some of the preferred fuel."""
     is_near = bid["area"] is None or areas[seller] == bid["area"]
     return is_near and (bid["fuel"] is None or fuels.get(seller, {}).get(bid["fuel"], 0) > 0)

@@ -1,4 +1,4 @@
-/** The product's side of a comparison: contexts and states that were never signed, and parts of blocks as they are encoded. */
+/** The production side of a comparison: unsigned contexts and states, and the encoded parts of blocks. */
 
 import * as dagCbor from "@ipld/dag-cbor";
 import { equalBytes } from "../../../agent/core/bytes.ts";
@@ -15,9 +15,9 @@ import type { BoundaryRegisters } from "../../../agent/core/metering/boundaryReg
 import { SIGNATURE_BYTES } from "../../../agent/core/signature.ts";
 import { height, intervalIndex, term } from "../../../agent/core/units.ts";
 
-/** What a street and its genesis say. */
+/** The settings of a street and its genesis. */
 export type PaperStreet = {
-  /** Of the rules; the first when absent. */
+  /** The protocol version. The default is 1. */
   readonly edition?: number;
   readonly mode: GridMode;
   readonly seed: Uint8Array;
@@ -26,7 +26,7 @@ export type PaperStreet = {
   readonly members: readonly PaperMember[];
 };
 
-/** What a member enrolled with. */
+/** A member's enrolment. */
 export type PaperMember = {
   readonly id: MemberId;
   readonly area: string;
@@ -34,7 +34,7 @@ export type PaperMember = {
   readonly ratingW: number;
 };
 
-/** Parts of a body, and their places in an encoded one. */
+/** The indexes of these parts in an encoded block body. */
 const PLACES = { late: 2, intervals: 3 } as const;
 
 const HEADER = {
@@ -59,10 +59,13 @@ const EMPTY: BlockBody = {
   transactions: [],
 };
 
-/** Settling looks at no signature. */
+/** A placeholder, because settlement does not verify signatures. */
 export const NO_SIGNATURE = new Uint8Array(SIGNATURE_BYTES);
 
-/** @param street any @returns only what settling looks at: nothing here was signed, so no whole genesis could be */
+/**
+ * Returns a context with only the fields that settlement reads. Nothing is signed, so a complete genesis is not
+ * possible.
+ */
 export function paperContext(street: PaperStreet): LedgerContext {
   const { mode, seed, intervalMs, timeLapse, members, edition = 1 } = street;
   const roster = byId(members).map(({ ratingW, ...member }) => ({ ...member, connectionRatingW: ratingW }));
@@ -77,7 +80,7 @@ export function paperContext(street: PaperStreet): LedgerContext {
   return context as unknown as LedgerContext;
 }
 
-/** @param street any @param edges that readings left @returns what each remembers; nothing before edition 3 */
+/** Returns what each of the boundary registers records, which is nothing before protocol version 3. */
 export function memoriesOf(
   { edition = 1 }: PaperStreet,
   edges: readonly (BoundaryRegisters | null | undefined)[],
@@ -85,15 +88,14 @@ export function memoriesOf(
   return edges.flatMap((edge) => (edge && edition >= 3 ? [[edge.met ?? 0n, edge.unreadSince ?? null]] : []));
 }
 
-/** @param members in any sequence @returns them as a roster has them */
+/** Sorts members into roster order. */
 export function byId<T extends { readonly id: MemberId }>(members: readonly T[]): readonly T[] {
   return [...members].sort((one, other) => (one.id < other.id ? -1 : 1));
 }
 
 /**
- * @param part of a body with one entry
- * @returns the entry as a block has it
- * @throws RangeError when the block does not read back to itself
+ * Returns the only entry of a body part, as a block encodes it.
+ * @throws RangeError if the block does not decode to the same value
  */
 export function encodedEntry(part: Pick<BlockBody, "late"> | Pick<BlockBody, "intervals">): Cbor {
   const block = encodeBlock({ header: HEADER, body: { ...EMPTY, ...part } });

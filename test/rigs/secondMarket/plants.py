@@ -1,4 +1,4 @@
-"""Faults that main.py was asked to plant, so that a comparison is seen to find them."""
+"""The faults that main.py was asked to plant, to show that a comparison detects them."""
 
 planted = set()
 

@@ -1,4 +1,4 @@
-"""Which policy holds, and what it says of an interval. docs/reference/protocol/settlement.md, "Policy"."""
+"""Finds the policy of an interval and its terms. See docs/reference/protocol/settlement.md, "Policy"."""
 
 from plants import is_planted
 
@@ -6,7 +6,7 @@ MS_PER_DAY = 86_400_000
 
 
 def policy_at(given, interval):
-    """The policy whose window [from, to) holds the interval, or that runs on in it; None without one."""
+    """Returns the policy whose window [from, to) contains the interval, an expired one that continues, or None."""
     begun = [policy for policy in given["policies"] if policy["from"] <= interval]
     last = max(begun, key=lambda policy: policy["from"], default=None)
     if last is None or interval < last["to"]:
@@ -15,7 +15,7 @@ def policy_at(given, interval):
 
 
 def cycle_of(policy, interval_ms):
-    """How many of its last intervals a policy repeats after its end."""
+    """Returns how many of its last intervals a policy repeats after its end."""
     if policy.get("afterEnd") == "last-price" or is_planted("last-price-always"):
         return 1
     length = policy["to"] - policy["from"]
@@ -24,7 +24,7 @@ def cycle_of(policy, interval_ms):
 
 
 def step_at(given, policy, interval):
-    """The prices of an interval in µcoin per kWh: of the last step that has begun."""
+    """Returns an interval's prices in µcoin per kWh, from the last step that has begun."""
     if interval >= policy["to"]:
         cycle = cycle_of(policy, given["intervalMs"])
         interval = policy["to"] - cycle + (interval - policy["to"]) % cycle
@@ -33,24 +33,24 @@ def step_at(given, policy, interval):
 
 
 def credit_limit(policy, member):
-    """How far below 0 the account of a member may be and still buy, in µcoin."""
+    """Returns how far below 0 a member's balance may be while it can still buy, in µcoin."""
     own = {bytes.fromhex(entry): int(limit) for entry, limit in policy["creditLimits"]}
     return own.get(member, int(policy["creditLimit"]))
 
 
 def is_eligible(policy, member, balance):
-    """Whether the member may buy on credit, by its account before the block."""
+    """Returns whether the member may buy on credit, given its balance before the block."""
     return policy is None or balance > -credit_limit(policy, member)
 
 
 def rating_at(policy, member):
-    """W that the connection of a member carries: by the policy, else as it enrolled."""
+    """Returns a member's connection rating in W, from the policy or else from its enrolment."""
     ratings = dict(policy["connectionRatings"]) if policy is not None else {}
     return ratings.get(member["id"], member["ratingW"])
 
 
 def carbon_premium(policy, fuels):
-    """µcoin for Wh by fuel, rounded up once; nothing for what the policy names no grams of."""
+    """Returns the carbon premium in µcoin for Wh by fuel, rounded up once. A fuel that the policy omits is free."""
     grams = dict(policy["carbon"]["grams"])
     scaled = sum(wh * int(grams.get(fuel, 0)) for fuel, wh in fuels)
     return ceil_div(scaled * int(policy["carbon"]["rate"]), 10**6)

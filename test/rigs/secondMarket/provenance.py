@@ -1,4 +1,7 @@
-"""What a member's excess was made from, each Wh claimed once. docs/reference/protocol/market.md, "Provenance"."""
+"""Tracks the fuels of each member's excess, so that every Wh is claimed once.
+
+See docs/reference/protocol/market.md, "Provenance".
+"""
 
 from cbor import encode
 from split import split
@@ -8,7 +11,7 @@ FUELS = ("solar", "wind", "hydro", "biogas", "diesel", "battery", "grid-mix", UN
 
 
 def generated_by_fuel(meters, generated):
-    """Fuel → Wh of a household, whose `meters` are (fuel, advance) of its generation meters."""
+    """Maps each fuel to a household's Wh. `meters` lists (fuel, advance) for its generation meters."""
     if not meters:
         return {UNDECLARED: generated}
     by_fuel = {}
@@ -18,7 +21,7 @@ def generated_by_fuel(meters, generated):
 
 
 def claims(given):
-    """Canonical bytes of what one seller's excess is made from, and of what its trades and its feed-in claim."""
+    """Returns the canonical encoding of one seller's excess by fuel, and of the claims of its trades and feed-in."""
     left = excess_by_fuel(int(given["excess"]), {fuel: int(wh) for fuel, wh in given["generated"]})
     excess = [(fuel, left[fuel]) for fuel in FUELS if left.get(fuel, 0) > 0]
     trades = [take(left, int(wh)) for wh in given["trades"]]
@@ -26,17 +29,17 @@ def claims(given):
 
 
 def excess_by_fuel(excess, by_fuel):
-    """Excess of a member in Wh, split over fuels by what it generated of each."""
+    """Splits a member's excess in Wh over the fuels, in proportion to its generation from each."""
     return split(excess, by_fuel, FUELS)
 
 
 def fuels_of_trades(trades, by_seller):
-    """Fuels of each trade, in the sequence of the trades; `by_seller` (member → fuel → Wh) is used up."""
+    """Returns the fuels of each trade in order, and deducts them from `by_seller` (member → fuel → Wh)."""
     return [take(by_seller[seller], wh) for seller, _, wh in trades]
 
 
 def take(left, wh):
-    """Takes `wh` out of what is left of an excess, in proportion to it."""
+    """Takes `wh` from the remaining excess, in proportion to its fuels."""
     taken = split(wh, left, FUELS)
     for fuel, amount in taken.items():
         left[fuel] -= amount

@@ -1,4 +1,7 @@
-/** The first market: the product settles a drawn interval; what a block has of it, and the money after it. */
+/**
+ * The first market, which is the production code. It settles a drawn interval, and returns the block's entry and the
+ * money after it.
+ */
 import { encode } from "../../../agent/core/codec.ts";
 import { newCouncil } from "../../../agent/core/council/council.ts";
 import { cborGridState, gridOf } from "../../../agent/core/grid/gridState.ts";
@@ -13,10 +16,10 @@ import { height, type IntervalIndex } from "../../../agent/core/units.ts";
 import type { DrawnInterval, DrawnOrder } from "./drawInterval.ts";
 import { byId, encodedEntry, memoriesOf, NO_SIGNATURE, paperContext } from "./paperStreet.ts";
 
-/** Of the block that settles the interval, and of one before it. */
+/** The heights of an earlier block and of the block that settles the interval. */
 export const [EARLIER, HEIGHT] = [height(7), height(8)];
 
-/** @param drawn one interval @returns canonical bytes: what a block has of it, the money and the edges after it */
+/** Returns the canonical encoding of the block's entry, and of the money and boundary registers after it. */
 export function settleFirst(drawn: DrawnInterval): Uint8Array {
   const { settled, state } = settledOf(drawn);
   const edges = byId(drawn.members).map(({ id }) => state.members.get(id)?.coverage.edge);
@@ -28,12 +31,12 @@ export function settleFirst(drawn: DrawnInterval): Uint8Array {
   ]);
 }
 
-/** @param drawn one interval @returns what the market makes of it */
+/** Returns the settled interval. */
 export function settledByFirst(drawn: DrawnInterval): SettledInterval {
   return settledOf(drawn).settled;
 }
 
-/** @param drawn one interval @returns what its members state, by member, as a block lists it */
+/** Returns an interval's readings, sorted by member as in a block. */
 export function readingsOf({ interval, members }: DrawnInterval): readonly SignedReading[] {
   return byId(members).flatMap(({ id, content }, index) =>
     content === null
@@ -47,7 +50,7 @@ export function readingsOf({ interval, members }: DrawnInterval): readonly Signe
   );
 }
 
-/** @param drawn one interval @returns it as settled, and the state after it */
+/** Returns the settled interval and the state after it. */
 export function settledOf(drawn: DrawnInterval): {
   readonly settled: SettledInterval;
   readonly state: LedgerState;

@@ -1,4 +1,4 @@
-/** The product settles a late reading; the correction as a block has it, and the money after it. */
+/** Settles a late reading with the production code, and returns the block's correction and the money after it. */
 import { type Cbor, encode } from "../../../agent/core/codec.ts";
 import type { Correction } from "../../../agent/core/ledger/settlement/correction.ts";
 import { settleLate } from "../../../agent/core/ledger/settlement/lateSection.ts";
@@ -9,7 +9,7 @@ import { intervalIndex } from "../../../agent/core/units.ts";
 import type { DrawnLate } from "./drawLate.ts";
 import { encodedEntry, memoriesOf, NO_SIGNATURE, paperContext } from "./paperStreet.ts";
 
-/** @param drawn a late reading @returns canonical bytes: its correction, the money and the edge after it */
+/** Returns the canonical encoding of the correction, and of the money and boundary registers after it. */
 export function settleLateFirst(drawn: DrawnLate): Uint8Array {
   const { entry, state } = settledOf(drawn);
   const [, correction] = encodedEntry({ late: [entry] }) as readonly [Cbor, Cbor];
@@ -17,7 +17,7 @@ export function settleLateFirst(drawn: DrawnLate): Uint8Array {
   return encode([correction, cborMoney(state.money), ...memoriesOf(drawn, [rest?.before])]);
 }
 
-/** @param drawn a late reading @returns its correction */
+/** Returns the correction of a late reading. */
 export function correctedByFirst(drawn: DrawnLate): Correction {
   return settledOf(drawn).entry.correction;
 }

@@ -1,4 +1,4 @@
-/** The second market: a process of Python that takes a line for each interval or late reading and gives a line back. */
+/** Runs the second market, a Python process that answers each interval or late reading with one line. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { fromHex } from "../../../agent/core/bytes.ts";
@@ -6,10 +6,10 @@ import { fromHex } from "../../../agent/core/bytes.ts";
 /** Debian's own interpreter. */
 const PYTHON = "/usr/bin/python3";
 const PROGRAM = join(import.meta.dirname, "main.py");
-/** More than 10,000 intervals take. */
+/** This is more than the output of 10,000 intervals. */
 const MOST_OUTPUT_BYTES = 2 ** 30;
 
-/** Those of {@link PLANTED_FAULTS} that only an interval with a grid shows. */
+/** The {@link PLANTED_FAULTS} that only an interval with grid services can detect. */
 export const GRID_FAULTS = [
   "fossil-like-any",
   "area-ignored",
@@ -20,7 +20,7 @@ export const GRID_FAULTS = [
   "least-ignored",
 ] as const;
 
-/** Faults that the program plants when it is asked to, so that the comparison is seen to find them. */
+/** The faults that the program can plant on request, to show that the comparison detects them. */
 export const PLANTED_FAULTS = [
   "unrotated-ties",
   "price-rounded-up",
@@ -40,7 +40,7 @@ export const PLANTED_FAULTS = [
 ] as const;
 export type PlantedFault = (typeof PLANTED_FAULTS)[number];
 
-/** @returns what this machine lacks, with the line that installs it; null when nothing */
+/** Names what this machine lacks and the command that installs it, or returns null if nothing is missing. */
 export function lackingForSecond(): string | null {
   const { error, status } = spawnSync(PYTHON, ["-c", "import hashlib, json"]);
   const isThere = error === undefined && status === 0;
@@ -48,10 +48,9 @@ export function lackingForSecond(): string | null {
 }
 
 /**
- * @param lines one for each interval or late reading
- * @param fault to plant; none without it
- * @returns the bytes for each, in the same sequence
- * @throws Error when the program fails, with what it printed
+ * Returns the second market's bytes for each input line, in order.
+ * @param fault an optional fault to plant
+ * @throws Error with the program's output if it fails
  */
 export function settleSecond(lines: readonly string[], fault?: PlantedFault): readonly Uint8Array[] {
   const options = fault === undefined ? [] : ["--plant", fault];

@@ -1,4 +1,4 @@
-"""From trades and residuals to coins. docs/reference/protocol/settlement.md, "Amounts"."""
+"""Prices trades and residuals. See docs/reference/protocol/settlement.md, "Amounts"."""
 
 from plants import is_planted
 from policy import carbon_premium, ceil_div
@@ -8,18 +8,18 @@ HIGHEST_PRICE = 10**12
 
 
 def fee_of(policy, step, price, is_ineligible):
-    """A buyer's fee for a kWh."""
+    """Returns a buyer's fee for one kWh."""
     return max(int(policy["fee"]), step["supplierSells"] - price) if is_ineligible else int(policy["fee"])
 
 
 def imbalance_entry(price_with_fee, wh):
-    """[price, amount, carbon premium] of an imbalance from protocol version 5 on."""
+    """Returns [price, amount, carbon premium] of an imbalance from protocol version 5 on."""
     price = min(price_with_fee, HIGHEST_PRICE)
     return [price, ceil_div(wh * price, WH_PER_KWH), 0]
 
 
 def trade_entry(policy, price, fee_per_kwh, wh, fuels):
-    """[price, what the buyer pays, what the seller receives, fee, carbon premium, fuels] of one trade, in µcoin."""
+    """Returns [price, buyer's payment, seller's receipt, fee, carbon premium, fuels] of one trade, in µcoin."""
     carbon = carbon_premium(policy, fuels)
     paid = ceil_div(wh * price, WH_PER_KWH) if not is_planted("paid-rounded-down") else wh * price // WH_PER_KWH
     fee = ceil_div(wh * fee_per_kwh, WH_PER_KWH)
@@ -27,7 +27,7 @@ def trade_entry(policy, price, fee_per_kwh, wh, fuels):
 
 
 def residual_entry(policy, step, kind, wh):
-    """[price, amount, carbon premium] of what a member exchanges with the supplier or the imbalance."""
+    """Returns [price, amount, carbon premium] of a member's exchange with the supplier or the imbalance account."""
     if kind == "fed-in":
         return [step["supplierBuys"], wh * step["supplierBuys"] // WH_PER_KWH, 0]
     carbon = carbon_premium(policy, [(policy["supplierFuel"], wh)]) if kind == "bought" else 0

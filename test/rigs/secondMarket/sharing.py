@@ -1,4 +1,7 @@
-"""Ways to split, tiers, and the order of a mix. docs/reference/protocol/allocation.md, "Split methods" and "Target mix"."""
+"""Implements the split methods, the tiers, and the order of fuels under a target mix.
+
+See docs/reference/protocol/allocation.md, "Split methods" and "Target mix".
+"""
 
 from plants import is_planted
 from provenance import FUELS
@@ -8,7 +11,7 @@ FOSSIL = ("diesel", "grid-mix")
 
 
 def equal(total, amounts, order):
-    """Everybody up to one level, found by bisection; the Wh left go to the first who could take more."""
+    """Fills all members to one level, found by bisection. The remaining Wh go to the first that can take more."""
     low, high = 0, max(amounts.values(), default=0)
     while low < high:
         level = (low + high + 1) // 2
@@ -24,7 +27,7 @@ def way_of(name):
 
 
 def serve(total, amounts, way, order, tier_of=lambda _: 0):
-    """Member → Wh; lower tiers first."""
+    """Maps each member to its Wh, serving lower tiers first."""
     shares = {}
     for tier in sorted({tier_of(member) for member in amounts}):
         alike = {member: wh for member, wh in amounts.items() if tier_of(member) == tier}
@@ -33,7 +36,7 @@ def serve(total, amounts, way, order, tier_of=lambda _: 0):
 
 
 class Mix:
-    """Where each fuel stands in an interval."""
+    """Returns the rank of each fuel in an interval."""
 
     def __init__(self, policy, kept):
         self.holds = bool(policy and policy.get("reachMix"))

@@ -1,4 +1,7 @@
-"""Who comes first when fractions are equal, and how a whole is shared. docs/reference/protocol/market.md, "Ties" and "Split"."""
+"""Splits a total into shares, and breaks ties between equal fractions.
+
+See docs/reference/protocol/market.md, "Ties" and "Split".
+"""
 
 import hashlib
 
@@ -6,16 +9,16 @@ from plants import is_planted
 
 
 def tie_order(seed, members, interval):
-    """Members (20 bytes each) by the genesis' draw, begun at place `interval` mod their number."""
+    """Sorts 20-byte members by the genesis seed, and rotates the list by `interval` modulo its length."""
     drawn = sorted(members, key=lambda member: hashlib.sha256(seed + member).digest())
     first = interval % len(drawn) if drawn and not is_planted("unrotated-ties") else 0
     return drawn[first:] + drawn[:first]
 
 
 def split(total, amounts, order):
-    """Shares of `total` in proportion to `amounts` (member → amount, Σ ≥ total), by largest remainder.
+    """Splits `total` in proportion to `amounts` (member → amount, Σ ≥ total), by largest remainder.
 
-    `order` settles equal fractions: who stands in front gets the unit that is left.
+    `order` breaks ties between equal fractions: the earlier member gets the remaining unit.
     """
     whole = sum(amounts.values())
     if whole == 0:

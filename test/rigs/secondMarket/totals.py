@@ -1,4 +1,7 @@
-"""What the whole street did in an interval, from edition 2 on. docs/reference/protocol/settlement.md, "Street totals"."""
+"""Computes the street's totals of an interval, from protocol version 2 on.
+
+See docs/reference/protocol/settlement.md, "Street totals".
+"""
 
 from collections import Counter
 
@@ -7,7 +10,7 @@ from provenance import FUELS, fuels_of_trades
 
 
 def street_totals(interval):
-    """[policy version, price, energies, counts, fuels] of a settled interval."""
+    """Returns [policy version, price, energies, counts, fuels] of a settled interval."""
     version, price = (None, None) if interval.settlement is None else interval.settlement[:2]
     measured, orders = interval.measured.values(), interval.orders()
     results = Counter(entry[-1] for entry in interval.compliance())
@@ -26,7 +29,7 @@ def street_totals(interval):
 
 
 def mix_of(interval, base_load):
-    """(fuel, Wh) of what was sold, fed in and delivered: with a grid, every excess goes somewhere."""
+    """Returns each (fuel, Wh) that was sold, fed in or delivered. In a grid-tied street, all excess is used."""
     mix = Counter()
     left = {member: dict(by_fuel) for member, by_fuel in interval.by_fuel.items()}
     is_sold_only = interval.is_islanded or is_planted("totals-without-feed-in")

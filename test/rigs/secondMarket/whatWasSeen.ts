@@ -1,4 +1,4 @@
-/** What a set of drawn intervals brings about, so that a comparison over streets in which nothing happens is noticed. */
+/** Counts the situations that occur in the drawn cases, so that a comparison of trivial streets is noticed. */
 
 import type { Correction } from "../../../agent/core/ledger/settlement/correction.ts";
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
@@ -9,11 +9,11 @@ import type { DrawnInterval } from "./drawInterval.ts";
 import type { DrawnLate } from "./drawLate.ts";
 import { settledByFirst } from "./settleFirst.ts";
 import { correctedByFirst } from "./settleLateFirst.ts";
-import { OF_THIRD, OF_THIRD_LATE } from "./thirdEditionCases.ts";
+import { OF_THIRD, OF_THIRD_LATE } from "./version3Cases.ts";
 
 const BEYOND_FLOATS = 2n ** 53n;
 
-/** Each occurrence in the energy of an interval, by name. */
+/** The situations in an interval's energy, by name. */
 const OF_ENERGY = {
   "an empty side": ({ trades }) => trades.length === 0,
   "trades of several sellers and buyers": ({ trades }) =>
@@ -43,7 +43,7 @@ const OF_ENERGY = {
     orders.some(({ member }) => missing.some((absent) => absent.member === member)),
 } satisfies Record<string, (outcome: IntervalOutcome) => boolean>;
 
-/** Each occurrence in what became of its orders. */
+/** The situations in its compliance with orders. */
 const OF_COMPLIANCE = {
   "an order kept": ({ result }) => result === "complied",
   "an order kept within the tolerance": ({ result, measured, max }) =>
@@ -54,7 +54,7 @@ const OF_COMPLIANCE = {
   "an order that came too late": ({ result, measured }) => result === "unknown" && measured !== null,
 } satisfies Record<string, (entry: ComplianceEntry) => boolean>;
 
-/** Each occurrence in its money. */
+/** The situations in its money. */
 const OF_MONEY = {
   "no policy, or more than 64 bits": (settlement) => settlement === null,
   "an auction's price": (_, drawn, outcome) =>
@@ -81,7 +81,7 @@ const OF_MONEY = {
   (settlement: Settlement | null, drawn: DrawnInterval, outcome: IntervalOutcome) => boolean
 >;
 
-/** Each occurrence in a late reading. */
+/** The situations in a late reading. */
 const OF_LATE = {
   "late: one interval": (_, { content }) => content.kind === "measured",
   "late: a span from edge to edge": (_, { content, gap, interval }) =>
@@ -96,7 +96,7 @@ const OF_LATE = {
   "late: no policy, or more than 64 bits": ({ policyVersion }) => policyVersion === null,
 } satisfies Record<string, (correction: Correction, drawn: DrawnLate) => boolean>;
 
-/** @param intervals as drawn @returns how often each occurrence was in one of them */
+/** Counts how often each situation occurs in the intervals. */
 export function whatWasSeen(intervals: readonly DrawnInterval[]): ReadonlyMap<string, number> {
   const all = intervals.map((drawn) => ({ drawn, settled: settledByFirst(drawn) }));
   const timesOf = (occurs: (settled: SettledInterval, drawn: DrawnInterval) => boolean) =>
@@ -118,7 +118,7 @@ export function whatWasSeen(intervals: readonly DrawnInterval[]): ReadonlyMap<st
   ]);
 }
 
-/** @param late readings as drawn @returns how often each occurrence was in one of them */
+/** Counts how often each situation occurs in the late readings. */
 export function whatWasSeenLate(late: readonly DrawnLate[]): ReadonlyMap<string, number> {
   const all = late.map((drawn) => ({ drawn, correction: correctedByFirst(drawn) }));
   const timesOf = (occurs: (correction: Correction, drawn: DrawnLate) => boolean) =>

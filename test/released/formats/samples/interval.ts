@@ -1,6 +1,6 @@
 /**
- * Samples of a settled interval: minimal, with each part alone, and with all parts. Most lists hold an entry of
- * another member before Anna's, so that her excerpt shows what is left out and which places remain.
+ * Samples of a settled interval: minimal, with each part alone, and with all parts. Most lists have another member's
+ * entry before Anna's, so that her inclusion proof shows what is omitted and which indexes remain.
  */
 
 import type { Correction } from "../../../../agent/core/ledger/settlement/correction.ts";

@@ -1,4 +1,4 @@
-/** Vectors of the ledger state, intervals, blocks and a household's excerpts. */
+/** Vectors of the ledger state, intervals, blocks and a household's inclusion proofs. */
 
 import { encode } from "../../../../agent/core/codec.ts";
 import {

@@ -59,7 +59,7 @@ function verdictsOn(content: TransactionContent): Readonly<Record<string, string
   };
 }
 
-/** Judges a transaction whose signature is valid under `signingKey` alone. Real signatures would only cost time. */
+/** Validates a transaction whose signature is valid only under `signingKey`. Real signatures would only cost time. */
 function verdictOn(
   transaction: Transaction,
   signingKey: Uint8Array,
@@ -75,7 +75,7 @@ function verdictOn(
   return verdict.kind === "accept" ? "accept" : `${verdict.kind} ${verdict.code}`;
 }
 
-/** Returns the names of the members whose excerpt of a block keeps this transaction. */
+/** Returns the names of the members whose part of a block keeps this transaction. */
 function readersOf(signed: SignedTransaction): string {
   const block = { header: HEADER, body: { ...EMPTY_BODY, transactions: [{ signed, refusal: null }] } };
   return Object.entries({ anna: ANNA, ben: BEN, cara: CARA, david: DAVID })

@@ -1,4 +1,7 @@
-"""What a member's reading comes to: its figures, or why it is missing. docs/reference/protocol/market.md, "Quantities" and "Position"."""
+"""Derives a member's figures from its reading, or the reason why they are missing.
+
+See docs/reference/protocol/market.md, "Quantities" and "Position".
+"""
 
 from counts import Counted, is_in_arrears
 from energy import advances, carried_at_most, is_plausible, measured_energy
@@ -7,7 +10,7 @@ from provenance import UNDECLARED, generated_by_fuel
 
 
 class Measured:
-    """Figures of one measured member."""
+    """The figures of one measured member."""
 
     def __init__(self, generated, consumed, by_fuel, resolution_milli_wh, counted):
         self.counted = counted
@@ -18,8 +21,8 @@ class Measured:
         self.resolution_milli_wh = resolution_milli_wh
 
 
-def judge(given, policy, member):
-    """Measured, or the reason as text."""
+def measure(given, policy, member):
+    """Returns a `Measured`, or the reason why the member is missing as text."""
     stated = member["stated"]
     if stated is None:
         return "silent"

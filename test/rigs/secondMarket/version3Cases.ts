@@ -1,4 +1,7 @@
-/** What edition 3 brings about in drawn cases, by name: a rule that no case reaches was not compared. */
+/**
+ * Names the situations that are specific to protocol version 3. A rule that no drawn case reaches has not been
+ * compared.
+ */
 import type { Correction, CorrectionBasis } from "../../../agent/core/ledger/settlement/correction.ts";
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import type { DrawnInterval } from "./drawInterval.ts";
@@ -6,7 +9,7 @@ import type { DrawnLate } from "./drawLate.ts";
 
 type Entry = Correction & CorrectionBasis;
 
-/** In an interval. */
+/** The situations in an interval. */
 export const OF_THIRD = {
   "drawn over the rating": adjusted(({ overRating }) => overRating > 0n),
   "generation set apart": adjusted(({ apart }) => apart.generated > 0n),
@@ -26,7 +29,7 @@ export const OF_THIRD = {
   "a policy that does not run on": endedWith("free"),
 } satisfies Record<string, (settled: SettledInterval, drawn: DrawnInterval) => boolean>;
 
-/** In a late reading. */
+/** The situations in a late reading. */
 export const OF_THIRD_LATE = {
   "late: drawn over the rating": ({ overRating }) => overRating > 0n,
   "late: generation set apart": ({ apart }) => apart.generated > 0n,
