@@ -8,8 +8,8 @@ import type { DisconnectionTerms } from "../../agent/core/membership/disconnecti
 import { type ListedMeteringPoint, meteringPointIdOf } from "../../agent/core/membership/meteringPoints.ts";
 import type { AccountStep } from "../../agent/core/site/accountSteps.ts";
 import { intervalIndex, microCoins } from "../../agent/core/units.ts";
+import { MemoryRelay, STRICT_TERMS } from "../rigs/site/disconnectionChecks.ts";
 import { MemorySite, type Place, QUARTER_MS, signedByRegulator } from "../rigs/site/memorySite.ts";
-import { MemoryRelay, STRICT_TERMS } from "../rigs/site/siteCuts.ts";
 import { FIRST_INTERVAL } from "./chainBuilder.ts";
 import { testPolicy } from "./testPolicy.ts";
 

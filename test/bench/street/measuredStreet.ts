@@ -15,7 +15,7 @@ import { renderConfig } from "../../../agent/config/settings/template.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { GatewayProcess, type UnaskedEnd } from "../../rigs/chaos/gatewayProcess.ts";
 import { DEPENDENCIES, startHouseholdLine } from "../../rigs/chaos/simulatedMeters.ts";
-import { editionOfProgram } from "../../rigs/releases/steps.ts";
+import { protocolVersionOfProgram } from "../../rigs/releases/steps.ts";
 import { OwnNetwork } from "../../support/ownNetwork.ts";
 import type { Run } from "../targets/figure.ts";
 import { onSmallMachine, SMALL_MACHINE_ENV } from "../targets/smallMachine.ts";
@@ -111,7 +111,7 @@ export function untilQuiet({ intervalMs }: MeasuredStreet): Promise<void> {
 }
 
 async function layOut(program: string, plan: StreetPlan): Promise<Street> {
-  const edition = Math.max(1, await editionOfProgram(program));
+  const edition = Math.max(1, await protocolVersionOfProgram(program));
   const startMs = plan.gateways * (START_MS.gateway + plan.gateways * START_MS.link);
   const street = {
     ...plan,

@@ -1,6 +1,6 @@
 /** Checks of the chaos rig on the gateways' status, commit times and resource use. */
 import type { StatusView } from "../../../agent/api/status.ts";
-import { IN_TIME_INTERVALS, type IntervalFigures } from "./judgeIntervals.ts";
+import { IN_TIME_INTERVALS, type IntervalFigures } from "./intervalFigures.ts";
 import type { ProcessFigures } from "./processFigures.ts";
 import { type Check, faultCheck, type GatewayFigures } from "./report.ts";
 

@@ -1,7 +1,7 @@
 /** Formats the outcome of a run as text and as JSON. */
 import { closingLine } from "../rig.ts";
-import type { UnsettledReadings } from "./judgeEvidence.ts";
-import type { IntervalFigures } from "./judgeIntervals.ts";
+import type { UnsettledReadings } from "./evidenceChecks.ts";
+import type { IntervalFigures } from "./intervalFigures.ts";
 import type { Complaint } from "./logSummary.ts";
 import type { ProcessFigures } from "./processFigures.ts";
 

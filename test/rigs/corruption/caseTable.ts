@@ -1,10 +1,11 @@
 /** Accumulates the cases in a result file, one line each, and tabulates their outcomes. */
+
+import { type Classified, OUTCOMES } from "./classifyOutcome.ts";
 import type { Done } from "./damage.ts";
 import { DAMAGES, KINDS } from "./damage.ts";
-import { type Judged, OUTCOMES } from "./judgeCourse.ts";
 
 /** One corruption and its outcome. */
-export type Case = Done & Judged & { readonly seed: number; readonly sources: string };
+export type Case = Done & Classified & { readonly seed: number; readonly sources: string };
 
 /** Returns a table by file and kind of damage, the totals, and the cases with an unacceptable outcome. */
 export function caseLines(cases: readonly Case[]): readonly string[] {

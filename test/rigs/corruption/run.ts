@@ -8,8 +8,8 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { addResult, readResults, runRig, sourcesDigest, type Totals } from "../rig.ts";
 import { type Case, caseLines } from "./caseTable.ts";
+import type { Classified } from "./classifyOutcome.ts";
 import type { Done } from "./damage.ts";
-import type { Judged } from "./judgeCourse.ts";
 import { type CorruptOptions, readCorruptOptions, USAGE } from "./options.ts";
 import type { WorkOrder, WorkReport } from "./worker.ts";
 
@@ -29,7 +29,7 @@ async function run(options: CorruptOptions): Promise<Totals> {
 async function runCases(options: CorruptOptions): Promise<readonly Case[]> {
   const sources = sourcesDigest(["agent", "drivers", "test/rigs/corruption"]);
   const cases: Case[] = [];
-  const take = (seed: number, done: Done, judged: Judged) => {
+  const take = (seed: number, done: Done, judged: Classified) => {
     const one = { seed, sources, ...done, ...judged };
     cases.push(one);
     if (options.file !== null) addResult(options.file, one);
@@ -50,7 +50,7 @@ async function runCases(options: CorruptOptions): Promise<readonly Case[]> {
  */
 async function runWorker(
   order: WorkOrder,
-  take: (seed: number, done: Done, judged: Judged) => void,
+  take: (seed: number, done: Done, judged: Classified) => void,
 ): Promise<number> {
   const worker = spawn(process.execPath, ["--import", "tsx", WORKER_MODULE, JSON.stringify(order)], {
     stdio: ["ignore", "inherit", "pipe", "ipc"],

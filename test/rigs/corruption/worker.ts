@@ -12,9 +12,9 @@ import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import { openGatewayDisk } from "../../support/gatewayDisk.ts";
 import { cheapDirectory } from "../rig.ts";
 import { BuiltStreet } from "./builtStreet.ts";
+import { type Classified, classifyOutcome, type Sound, votesWritten } from "./classifyOutcome.ts";
 import { DAMAGES, type Damage, type Done, damageFile, type FileKind, KINDS } from "./damage.ts";
-import { type Judged, judgeCourse, type Sound, votesWritten } from "./judgeCourse.ts";
-import { observe } from "./patient.ts";
+import { observe } from "./damagedGateway.ts";
 
 /** The cases to run, passed as one JSON argument. */
 export type WorkOrder = {
@@ -31,7 +31,7 @@ export type WorkReport =
   | { readonly kind: "built"; readonly text: string; readonly directory: string }
   | { readonly kind: "none"; readonly seed: number }
   | { readonly kind: "damaged"; readonly seed: number; readonly done: Done }
-  | { readonly kind: "judged"; readonly judged: Judged };
+  | { readonly kind: "judged"; readonly judged: Classified };
 
 const PROBE_MODULE = join(import.meta.dirname, "probe.ts");
 /** The number of starts that a supervisor is expected to try. */
@@ -65,7 +65,7 @@ function report(message: WorkReport): void {
 /** A gateway that is refused even without damage would make every case pass. */
 async function refuseUnlessUnaffected(street: BuiltStreet, sound: Sound, copy: string): Promise<void> {
   await cp(street.directory, copy, { recursive: true });
-  const { outcome, why } = judgeCourse(sound, await observe(street, copy));
+  const { outcome, why } = classifyOutcome(sound, await observe(street, copy));
   if (outcome !== "unaffected") throw new Error(`without damage the outcome is "${outcome}": ${why}`);
 }
 
@@ -115,7 +115,7 @@ async function runCase(
   }
   report({ kind: "damaged", seed, done });
   const ended = done.kind === "LevelDB table" ? await endedStarts(join(directory, "ledger")) : 0;
-  const judged = judgeCourse(sound, await observe(street, directory));
+  const judged = classifyOutcome(sound, await observe(street, directory));
   report({
     kind: "judged",
     judged: ended === 0 ? judged : { ...judged, why: `${judged.why}, after ${ended} processes that ended` },

@@ -76,7 +76,7 @@ export class Lab {
   }
 
   /** Returns the address at which others can dial a home (numbered from 1), or null if it is unreachable. */
-  doorOf(home: number): string | null {
+  dialAddressOf(home: number): string | null {
     const kind = this.kindOf(home);
     if (kind === "open") return `/ip4/${NETWORK}.${home}.2/tcp/${PORT}`;
     if (kind === "ipv6open") return `/ip6/2001:db8:1:${home}::10/tcp/${PORT}`;

@@ -152,7 +152,7 @@ function homeOf(place: GatewayPlace, number: number, lab: Lab, program: string):
 
 /** Returns the addresses that an installer would enter, or that `edso init --open-port` discovers in the home. */
 async function addressesOf(home: number, lab: Lab, program: string): Promise<readonly string[]> {
-  const door = lab.doorOf(home);
+  const door = lab.dialAddressOf(home);
   if (door !== null || !isAsked(lab.kindOf(home))) return door === null ? [] : [door];
   const directory = await mkdtemp(join(tmpdir(), "edso-init-"));
   const [command = "", ...before] = [...lab.inside(home), process.execPath, program, "init", "--json"];

@@ -33,7 +33,7 @@ export class Card {
   }
 
   /** Overwrites the whole card with an image. */
-  flashAnew(image: string): Promise<void> {
+  reflash(image: string): Promise<void> {
     return copyImage(image, this.path);
   }
 

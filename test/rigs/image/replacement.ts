@@ -16,7 +16,7 @@ export async function replaceCard(home: Home, { boot, key }: Lab): Promise<void>
   await shell.run(`${AS_EDSO} backup --out ${FILE}`, LIMIT_MS);
   const backup = Buffer.from(await shell.run(`sudo base64 -w0 ${FILE}`), "base64");
   await home.cut();
-  await parts.card.flashAnew(boot.disk);
+  await parts.card.reflash(boot.disk);
   await parts.card.write(
     "edso.toml",
     cardSettings({ name: parts.name, sshKeys: [key.publicKey], meters: [] }),

@@ -18,7 +18,7 @@ const SERVICES = [
 ];
 
 /** Checks the units of a running home, and records the results in `notes`. */
-export async function judgeUnits({ shell }: Home, notes: Notes): Promise<void> {
+export async function checkUnits({ shell }: Home, notes: Notes): Promise<void> {
   notes.figure("systemd", (await shell.run("systemctl show -P Version")).trim());
   await notes.test("no unit has failed", async () => {
     const failed = await shell.run("systemctl --failed --no-legend --plain");

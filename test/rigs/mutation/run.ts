@@ -15,8 +15,8 @@ import {
 } from "../rig.ts";
 import { AREAS, areaOf, quickTestFiles, REPO, sourceFiles } from "./areas.ts";
 import { bundleMutants } from "./bundleMutants.ts";
-import { type Baseline, baselineOf, judgeMutant, type Outcome, selectionsFor } from "./judgeMutant.ts";
 import { describeMutation, drawMutations, type Mutation, mutationsOf } from "./mutations.ts";
+import { type Baseline, baselineOf, type Outcome, runMutant, selectionsFor } from "./runMutant.ts";
 import { TestProcess } from "./TestProcess.ts";
 
 type Options = {
@@ -88,7 +88,7 @@ async function judgeAll(
   console.log(`${tests.length} tests in ${testFiles.length} files pass without a mutation`);
   const judged: Judged[] = [];
   for (const [number, mutation] of mutations.entries()) {
-    const outcome = await judgeMutant(runner, number, selectionsFor(number, mutation, baselines));
+    const outcome = await runMutant(runner, number, selectionsFor(number, mutation, baselines));
     if (outcome !== "failed") console.log(`${outcome.padEnd(9)} ${describeMutation(mutation)}`);
     judged.push({ mutation, outcome });
   }

@@ -10,7 +10,7 @@ import "../../../agent/compat.ts";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import { rememberedVerify } from "../../support/rememberedVerify.ts";
 import type { Told } from "./acknowledged.ts";
-import { judgeCut } from "./judgeCut.ts";
+import { cutFaults } from "./cutFaults.ts";
 import { contextOf } from "./powercutStreet.ts";
 
 const run = promisify(execFile);
@@ -51,7 +51,7 @@ async function check({ imagePath, mountPoint, gateways }: CheckOrder): Promise<r
     const found = await Promise.all(
       gateways.map(async ({ name, member, told }) => {
         const directory = join(mountPoint, "street", name);
-        return judgeCut(await contextOf({ directory }, verify), { name, member, directory, told });
+        return cutFaults(await contextOf({ directory }, verify), { name, member, directory, told });
       }),
     );
     faults.push(...found.flat());

@@ -9,7 +9,7 @@ import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import { Acknowledged, type Told } from "./acknowledged.ts";
 import type { CheckOrder, CheckReport } from "./checker.ts";
 import type { Checker, Checkers } from "./checkerProcess.ts";
-import { Onlooker, type OnlookerKeys, onlookerKeys } from "./onlooker.ts";
+import { Listener, type ListenerKeys, listenerKeys } from "./listener.ts";
 import { PowercutStreet } from "./powercutStreet.ts";
 import { type MadeCut, RecordedDevice } from "./recordedDevice.ts";
 import { CUT_MODELS, type CutModel } from "./recordedDisk.ts";
@@ -84,8 +84,8 @@ class StreetRun {
   #counts = { cuts: 0, cutsInFlight: 0, restarts: 0, checkMs: 0 };
   #device: RecordedDevice | null = null;
   #street: PowercutStreet | null = null;
-  #onlooker: Onlooker | null = null;
-  #keys: OnlookerKeys | null = null;
+  #listener: Listener | null = null;
+  #keys: ListenerKeys | null = null;
   readonly #checking = new Set<Promise<void>>();
   #heightsAtStart: ReadonlyMap<string, number> = new Map();
   #startedMs = 0;
@@ -106,7 +106,7 @@ class StreetRun {
       seed: String(seed),
       command: () => [process.execPath, program],
     });
-    this.#keys = await onlookerKeys(this.#street.onlooker);
+    this.#keys = await listenerKeys(this.#street.listener);
   }
 
   async cutAll(): Promise<void> {
@@ -128,7 +128,7 @@ class StreetRun {
 
   async close(): Promise<void> {
     await Promise.allSettled(this.#checking);
-    await this.#onlooker?.stop();
+    await this.#listener?.stop();
     await this.#street?.close();
     await this.#device?.stop();
     if (this.#faults.length === 0) await rm(this.#spec.directory, { recursive: true, force: true });
@@ -141,8 +141,8 @@ class StreetRun {
     );
     this.#startedMs = performance.now();
     this.#street.start();
-    this.#onlooker = new Onlooker(this.#street, this.#keys, this.#told);
-    await this.#onlooker.start();
+    this.#listener = new Listener(this.#street, this.#keys, this.#told);
+    await this.#listener.start();
   }
 
   /** Makes one cut while earlier cuts are still being checked. */
@@ -195,8 +195,8 @@ class StreetRun {
 
   async #stopStreet(): Promise<void> {
     await this.#street?.kill();
-    await this.#onlooker?.stop();
-    this.#onlooker = null;
+    await this.#listener?.stop();
+    this.#listener = null;
   }
 
   /** Restarts the street from the image, and forgets what it announced after the cut. */

@@ -39,7 +39,7 @@ export type Seat = { readonly place: GatewayPlace; readonly member: string };
 export class PowercutStreet {
   readonly context: LedgerContext;
   readonly gateways: readonly Seat[];
-  readonly onlooker: Seat;
+  readonly listener: Seat;
   readonly #lines: readonly SimulatedLine[];
   readonly #plan: StreetPlan;
   #lives: readonly GatewayLife[] = [];
@@ -52,7 +52,7 @@ export class PowercutStreet {
   ) {
     this.context = context;
     this.gateways = seats.slice(0, -1);
-    this.onlooker = seats.at(-1) as Seat;
+    this.listener = seats.at(-1) as Seat;
     this.#lines = lines;
     this.#plan = plan;
   }

@@ -14,8 +14,8 @@ import {
   agree,
   begins,
   changeRules,
-  editionOfProgram,
   LAST,
+  protocolVersionOfProgram,
   rollBack,
   staysBehind,
   updateTo,
@@ -36,7 +36,7 @@ PROGRAM is the dist/edso.js of a built release whose protocol version is at most
   },
 });
 await buildProgram();
-const knows = await editionOfProgram(earlier);
+const knows = await protocolVersionOfProgram(earlier);
 if (knows > NEWEST_PROTOCOL_VERSION) {
   console.error(`releases: ${earlier} has protocol version ${knows}, which is newer than this build's`);
   process.exit(EXIT_USAGE);

@@ -69,7 +69,7 @@ export async function agree(street: MixedStreet, blocks: number, names = ALL): P
 }
 
 /** Returns the newest protocol version of a built program, or 0 for the first release, which does not state one. */
-export async function editionOfProgram(program: string): Promise<number> {
+export async function protocolVersionOfProgram(program: string): Promise<number> {
   const text = await readFile(`${program}.parts`, "utf8").catch(() => readFile(program, "utf8"));
   // Earlier releases call the constant `NEWEST_RULES`.
   return Number(/NEWEST_(?:PROTOCOL_VERSION|RULES) ?= ?(\d+)/.exec(text)?.[1] ?? 0);

@@ -5,7 +5,7 @@
 
 import { buildProgram } from "../../support/demoProcess.ts";
 import { IGNORE_TIMING, optionsOrExit, parseFlags, valueFlag, whole } from "../rig.ts";
-import { killDuringCuts } from "./killedCuts.ts";
+import { killDuringCuts } from "./killedDisconnections.ts";
 
 const LIMIT_MS = 60_000;
 /** The houses run in parallel, because each mostly waits for its next disconnection. */

@@ -22,9 +22,9 @@ import type { AccountStep } from "../../../agent/core/site/accountSteps.ts";
 import { height, type IntervalIndex, microCoins, pricePerKwh } from "../../../agent/core/units.ts";
 import { testPolicy } from "../../support/testPolicy.ts";
 import { type Draw, drawFor } from "../sim/draw.ts";
+import { DisconnectionChecks, STRICT_TERMS } from "./disconnectionChecks.ts";
 import { MemorySite, type Place, QUARTER_MS, roleOf, signedByRegulator } from "./memorySite.ts";
-import { RATING_W, SiteQueries, TARIFF, type Truth } from "./siteBooks.ts";
-import { SiteCuts, STRICT_TERMS } from "./siteCuts.ts";
+import { RATING_W, SiteAccounts, TARIFF, type Truth } from "./siteAccounts.ts";
 
 /** The number of intervals with incidents, and the number of calm intervals before and after them. */
 const INTERVALS = { eventful: 24, calm: 4 } as const;
@@ -45,8 +45,8 @@ class SiteLife {
   readonly #draw: Draw;
   readonly #site: MemorySite;
   readonly #truth: Truth;
-  readonly #books: SiteQueries;
-  readonly #cuts: SiteCuts;
+  readonly #accounts: SiteAccounts;
+  readonly #cuts: DisconnectionChecks;
   readonly #isIsland: boolean;
   readonly #rules: number;
   readonly #gap: MeterDifferenceRule;
@@ -67,12 +67,12 @@ class SiteLife {
     });
     this.#truth = new Map(all.map(({ name, kind }) => [meteringPointIdOf(name), { kind, flows: new Map() }]));
     this.#gap = draw.one(METER_DIFFERENCE_RULES);
-    this.#books = new SiteQueries(this.#truth, this.#gap);
+    this.#accounts = new SiteAccounts(this.#truth, this.#gap);
     this.#site = new MemorySite(all.slice(this.#isIsland ? 1 : 0), {
       mode: this.#isIsland ? "islanded" : "grid-tied",
       contracts: contractsOf(this.#rules),
     });
-    this.#cuts = new SiteCuts(this.#site, this);
+    this.#cuts = new DisconnectionChecks(this.#site, this);
   }
 
   async live(): Promise<readonly string[]> {
@@ -91,13 +91,13 @@ class SiteLife {
     for (let at = 1; at <= ledger.state.height; at += 1) {
       const read = readBlock((await view.block(height(at)))!.block);
       if (read.kind !== "accept") return [`block ${at}: ${read.code}`];
-      this.#books.enter(read.value);
+      this.#accounts.enter(read.value);
     }
-    this.#books.close(ledger.state, this.#isIsland);
+    this.#accounts.close(ledger.state, this.#isIsland);
     if (ledger.state.nextInterval !== this.#now) this.faults.push("the ledger stands still");
     if (site.gateways.witness.run?.ledger.state.head !== ledger.state.head)
       this.faults.push("the witness has another head");
-    return [...site.faults.map(String), ...this.#books.faults];
+    return [...site.faults.map(String), ...this.#accounts.faults];
   }
 
   get #now(): IntervalIndex {
@@ -284,7 +284,11 @@ function listedAs(place: Place): ListedMeteringPoint {
  * Draws the flows of an interval. The battery charges occasionally. The main meter also counts skew, losses, and
  * sometimes a load that no sub-meter sees.
  */
-function flowsOf(places: readonly Place[], draw: Draw, cuts: SiteCuts): ReadonlyMap<Place, number> {
+function flowsOf(
+  places: readonly Place[],
+  draw: Draw,
+  cuts: DisconnectionChecks,
+): ReadonlyMap<Place, number> {
   const behind = places.filter(({ kind }) => kind !== "main");
   const flows = new Map(
     behind.map((place) => [

@@ -12,7 +12,7 @@ import { ownerOnCard } from "../ownerOnCard.ts";
 import { openPorts, portsTold } from "../portScan.ts";
 import { keepSettled } from "../settledCard.ts";
 import { foundByFiles, runs } from "../streetByFiles.ts";
-import { judgeUnits } from "../units.ts";
+import { checkUnits } from "../units.ts";
 
 const run = promisify(execFile);
 const LOGIN_LIMIT_MS = 600_000;
@@ -26,7 +26,7 @@ export async function boot(lab: Lab): Promise<void> {
     await home.shutDown();
     await keepSettled(home, lab.directory);
     await laterStart(home, lab);
-    await judgeUnits(home, lab.notes);
+    await checkUnits(home, lab.notes);
     await whoGetsIn(home, lab);
     await ownerOnCard(home, lab);
   } finally {

@@ -12,8 +12,8 @@ import {
 import type { AccountStep } from "../../../../agent/core/site/accountSteps.ts";
 import { intervalIndex, microCoins, pricePerKwh } from "../../../../agent/core/units.ts";
 import { energyWh, testPolicy } from "../../../support/testPolicy.ts";
+import { STRICT_TERMS } from "../../site/disconnectionChecks.ts";
 import { type MemorySite, roleOf, signedByRegulator } from "../../site/memorySite.ts";
-import { STRICT_TERMS } from "../../site/siteCuts.ts";
 import { KEEP_DAYS, RATING_W } from "./bounds.ts";
 import type { InstalledMeter } from "./installedMeter.ts";
 import { type Move, type Payment, type Plan, SETUP_MS } from "./plan.ts";

@@ -1,8 +1,8 @@
 /** Runs the real agent in a simulated building through the incidents of a plan, and records what it does. */
 
 import { memoryStatements } from "../../../support/memoryStatements.ts";
+import { MemoryRelay } from "../../site/disconnectionChecks.ts";
 import { MemorySite } from "../../site/memorySite.ts";
-import { MemoryRelay } from "../../site/siteCuts.ts";
 import { FOLLOWED_STEP_MS, KEEP_DAYS } from "./bounds.ts";
 import { Building } from "./building.ts";
 import type { Incident } from "./incidents.ts";

@@ -1,8 +1,8 @@
 /** The mutation rig changes what it says it changes, and counts a mutant as caught only for a real failure. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { type Baseline, baselineOf, judgeMutant, selectionsFor } from "../../../rigs/mutation/judgeMutant.ts";
 import { describeMutation, drawMutations, mutationsOf } from "../../../rigs/mutation/mutations.ts";
+import { type Baseline, baselineOf, runMutant, selectionsFor } from "../../../rigs/mutation/runMutant.ts";
 import { SWITCH, withSwitches } from "../../../rigs/mutation/switches.ts";
 import type { JobEnd } from "../../../rigs/mutation/TestProcess.ts";
 import type { Job } from "../../../rigs/mutation/worker.ts";
@@ -23,7 +23,7 @@ const baseline = (name: string, cpuMs: number): Baseline => ({
   passesAlone: new Map(),
 });
 const judged = (answer: (job: Job) => JobEnd, number = 0) =>
-  judgeMutant(
+  runMutant(
     { run: async (job) => answer(job) },
     number,
     selectionsFor(number, MUTATIONS[0]!, [baseline("core/market/sum", 1)]),

@@ -2,8 +2,8 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { DisconnectionService } from "../../../../../agent/services/site/disconnections.ts";
+import { MemoryRelay } from "../../../../rigs/site/disconnectionChecks.ts";
 import { QUARTER_MS } from "../../../../rigs/site/memorySite.ts";
-import { MemoryRelay } from "../../../../rigs/site/siteCuts.ts";
 import { eventLog } from "../../../../support/eventLog.ts";
 import { FakeClock } from "../../../../support/fakeClock.ts";
 import { prepaidSite } from "../../../../support/prepaidSite.ts";

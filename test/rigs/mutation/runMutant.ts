@@ -61,7 +61,7 @@ export function selectionsFor(
 }
 
 /** Runs the selections in order with the mutation active, and stops at the first failure. */
-export async function judgeMutant(
+export async function runMutant(
   runner: Runner,
   mutation: number,
   selections: readonly Selection[],

@@ -13,7 +13,7 @@ import { isAgentError } from "../../../agent/core/errors.ts";
 import type { LedgerContext } from "../../../agent/core/ledger/state/context.ts";
 import { readWire } from "../../../agent/core/wire/envelope.ts";
 import type { StoredBlock } from "../../../agent/ports/ledgerStore.ts";
-import { type Course, TOTALS_FILES } from "./patient.ts";
+import { type Course, TOTALS_FILES } from "./damagedGateway.ts";
 
 /**
  * The possible outcomes:
@@ -52,7 +52,7 @@ export type Sound = {
 };
 
 /** An outcome with its reason. */
-export type Judged = { readonly outcome: Outcome; readonly why: string };
+export type Classified = { readonly outcome: Outcome; readonly why: string };
 
 /** The exit code of an unexpected failure. @source sysexits(3), EX_SOFTWARE */
 const EXIT_SOFTWARE = 70;
@@ -64,7 +64,7 @@ const READINGS_EVENT = "outbox.forgot-readings";
 const TELLING = new Set(["warn", "error"]);
 
 /** Compares the gateway's behaviour after the damage with its state before, and returns the outcome. */
-export function judgeCourse(sound: Sound, course: Course): Judged {
+export function classifyOutcome(sound: Sound, course: Course): Classified {
   const contradictions = contradictedVotes(sound, course);
   if (contradictions.length > 0) return { outcome: "silent", why: contradictions.join("; ") };
   const failure = course.refusal ?? course.faults[0] ?? null;
@@ -112,7 +112,7 @@ function textOf(lost: readonly Lost[]): string {
   return lost.map(({ text }) => text).join("; ");
 }
 
-function failed(failure: unknown): Judged {
+function failed(failure: unknown): Classified {
   const { code, exit } = explain(failure);
   return exit === EXIT_SOFTWARE
     ? { outcome: "unclear", why: `${code}: ${failure}` }

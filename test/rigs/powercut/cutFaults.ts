@@ -51,7 +51,7 @@ export type CutCase = {
 type Disk = GatewayDisk & { readonly signer: Signer };
 
 /** Returns everything that was lost, was contradicted or failed to start. The list must be empty. */
-export async function judgeCut(context: LedgerContext, cut: CutCase): Promise<readonly string[]> {
+export async function cutFaults(context: LedgerContext, cut: CutCase): Promise<readonly string[]> {
   const closers: (() => Promise<void>)[] = [];
   try {
     const marks = await markFaults(context, join(cut.directory, "ledger"));

@@ -35,7 +35,7 @@ type Run = { from: number; to: number } & Record<"bought" | "sold", { wh: number
 
 const sum = (amounts: readonly number[]) => amounts.reduce((all, one) => all + one, 0);
 
-export class SiteQueries {
+export class SiteAccounts {
   readonly faults: string[] = [];
   readonly #truth: Truth;
   readonly #rule: MeterDifferenceRule;

@@ -49,7 +49,7 @@ export class MemoryRelay implements MeteringPointSwitch {
 }
 
 /** Checks the disconnections of a site under {@link STRICT_TERMS} without credit. */
-export class SiteCuts {
+export class DisconnectionChecks {
   /** The transaction that was signed since the last check. */
   waiting: TransactionContent | null = null;
   readonly #notes: Notes;

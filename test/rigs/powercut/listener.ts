@@ -20,30 +20,30 @@ import type { PowercutStreet, Seat } from "./powercutStreet.ts";
 const RECONNECT_MS = 100;
 
 /** The listener's keys. They are read once, so that the listener does not depend on the disk that is cut. */
-export type OnlookerKeys = { readonly transport: Uint8Array };
+export type ListenerKeys = { readonly transport: Uint8Array };
 
 /** Loads the keys of a member. */
-export async function onlookerKeys(seat: Seat): Promise<OnlookerKeys> {
+export async function listenerKeys(seat: Seat): Promise<ListenerKeys> {
   return { transport: (await loadKeys(join(seat.place.directory, "keys"))).transport };
 }
 
 /** Owns one transport, and one stream of commits for each gateway. */
-export class Onlooker {
+export class Listener {
   readonly #street: PowercutStreet;
   readonly #told: Acknowledged;
   readonly #aborter = new AbortController();
   readonly #transport: Libp2pTransport;
 
   /** Announcements are recorded in `told`. */
-  constructor(street: PowercutStreet, keys: OnlookerKeys, told: Acknowledged) {
+  constructor(street: PowercutStreet, keys: ListenerKeys, told: Acknowledged) {
     this.#street = street;
     this.#told = told;
     const { roster } = street.context;
     this.#transport = createTransport({
       secretKey: keys.transport,
-      listen: [`/ip4/127.0.0.1/tcp/${street.onlooker.place.port}`],
+      listen: [`/ip4/127.0.0.1/tcp/${street.listener.place.port}`],
       roster: roster.members
-        .filter(({ id }) => id !== street.onlooker.member)
+        .filter(({ id }) => id !== street.listener.member)
         .map(({ peerId, addresses }) => ({ peerId, addresses })),
       topicPrefix: `edso/1/${roster.chainId}`,
       logger: eventLog(),

@@ -3,7 +3,7 @@ import * as assert from "uvu/assert";
 import type { Hash } from "../../../../agent/core/hash.ts";
 import { height } from "../../../../agent/core/units.ts";
 import type { FoundBlock } from "../../../rigs/chaos/evidence.ts";
-import { intervalFigures } from "../../../rigs/chaos/judgeIntervals.ts";
+import { intervalFigures } from "../../../rigs/chaos/intervalFigures.ts";
 
 const INTERVAL_MS = 1_000;
 const FACTS = { intervalMs: INTERVAL_MS, firstInterval: 100, untilMs: 113_000 } as const;

@@ -7,8 +7,8 @@ import { digestOf, type Message } from "../../../../agent/core/consensus/message
 import { hashOf } from "../../../../agent/core/hash.ts";
 import { height, round } from "../../../../agent/core/units.ts";
 import { encodeVoteMessage } from "../../../../agent/core/wire/envelope.ts";
-import { judgeCourse, type Sound } from "../../../rigs/corruption/judgeCourse.ts";
-import type { Course } from "../../../rigs/corruption/patient.ts";
+import { classifyOutcome, type Sound } from "../../../rigs/corruption/classifyOutcome.ts";
+import type { Course } from "../../../rigs/corruption/damagedGateway.ts";
 import { testContext } from "../../../support/chainBuilder.ts";
 import { parse, SOUND } from "../../../support/configText.ts";
 import { statusAt } from "../../../support/fakeAgentView.ts";
@@ -69,7 +69,7 @@ const statusWith = (changes: {
   const { observesCode = null, height: at = HEIGHT } = changes;
   return { ...status, observesCode, ledger: { ...status.ledger, height: at } };
 };
-const outcome = (changes: Partial<Course>) => judgeCourse(sound, course(changes)).outcome;
+const outcome = (changes: Partial<Course>) => classifyOutcome(sound, course(changes)).outcome;
 
 judge("a gateway that has all that it had is unaffected", () => {
   assert.is(outcome({}), "unaffected");
@@ -97,7 +97,7 @@ judge("a vote that contradicts is silent whatever else is said", () => {
 });
 
 judge("a code that is explained refuses; a failure without one is unclear", () => {
-  assert.equal(judgeCourse(sound, course({ refusal: new StoreError("STORE_DAMAGED") })), {
+  assert.equal(classifyOutcome(sound, course({ refusal: new StoreError("STORE_DAMAGED") })), {
     outcome: "refused",
     why: "STORE_DAMAGED",
   });

@@ -8,7 +8,7 @@ import {
   readingFaults,
   takenBack,
   unsettledReadings,
-} from "../../../rigs/chaos/judgeEvidence.ts";
+} from "../../../rigs/chaos/evidenceChecks.ts";
 
 const MEMBERS = new Map([
   ["a", "meter-a"],
