@@ -99,7 +99,7 @@ const CONFIG: readonly Plant[] = [
   ["a file system for the start", "initramfs initrd.img followkernel", []],
   ["an overlay that nobody has", "dtoverlay=disable-tb", [[1, "CONFIG_OVERLAY_UNKNOWN"]], README],
   ["an overlay without the list", "dtoverlay=vc4-kms-v3d", [[1, "CONFIG_OVERLAY_UNCHECKED"]]],
-  ["a list that is none", "dtoverlay=vc4-kms-v3d", [[1, "CONFIG_OVERLAY_UNCHECKED"]], "see the web page"],
+  ["a malformed list", "dtoverlay=vc4-kms-v3d", [[1, "CONFIG_OVERLAY_UNCHECKED"]], "see the web page"],
   [
     "a parameter that the overlay lacks",
     "dtoverlay=sc16is752-spi1,int=24",

@@ -250,7 +250,7 @@ test("a founder that vanishes is replaced by another one", () =>
     assert.equal([await kindOf(second), await kindOf(third)], ["member", "member"]);
   }));
 
-test("a founder is told of a neighbour that has gone with another one, before it signs", () =>
+test("a founder learns before it signs that a neighbour has joined another founder", () =>
   onNetwork(async ({ add }) => {
     const [first, second, third] = [await add("haus1"), await add("haus2"), await add("haus3")];
     const fourth = await add("haus4");

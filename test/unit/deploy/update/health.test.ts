@@ -53,7 +53,7 @@ const CASES: readonly Case[] = [
     "failed",
   ],
   [
-    "intervals ended, and the others are away",
+    "intervals ended, and the others are offline",
     {
       now: { ...NOW, settlement: { unsettledIntervals: 1 }, voters: { connected: 2, quorum: 3 } },
       elapsedMs: VOTE_WITHIN_MS,

@@ -338,7 +338,7 @@ for (const [kind, open] of Object.entries({
     assert.equal([device.written, actuator.hold(), restarted.hold()], [[], null, null]);
   });
 
-test("a limit that the device has lifted at its end is no override", async () => {
+test("a limit that the device has lifted at its end is not an override", async () => {
   const { actuator, space, clock } = inverter();
   await actuator.limit({ limitPermille: 300, holdS: 60 });
   space.put(ENABLE, [0]);

@@ -30,7 +30,7 @@ voted("is nobody where one of them was suspended, whomever the places seem to na
   assert.ok(suspended !== undefined);
 });
 
-voted("is nobody for bytes that are no certificate", () => {
+voted("is nobody for bytes that are not a certificate", () => {
   assert.equal(signersOf(Uint8Array.of(1, 2, 3), AT, roster), []);
 });
 

@@ -46,7 +46,7 @@ test("a goodbye record removes the gateway", () => {
 for (const [what, facts] of [
   ["a name with escape codes", { name: "haus\u001b[2J" }],
   ["a name that is too long", { name: "h".repeat(33) }],
-  ["an address that is none", { member: "meter1xyz" }],
+  ["a malformed address", { member: "meter1xyz" }],
   ["port 0", { port: 0 }],
   ["a port that is no number", { port: "80" }],
 ] as const) {

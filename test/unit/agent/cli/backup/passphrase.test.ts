@@ -5,7 +5,7 @@ import { weaknessOf } from "../../../../../agent/cli/backup/passphrase.ts";
 
 const test = suite("a passphrase");
 
-test("of random words, digits or letters is accepted", () => {
+test("a passphrase of random words, digits or letters is accepted", () => {
   for (const passphrase of [
     "correct horse battery staple",
     "grüne Wiese hinter dem Umspannwerk",

@@ -101,7 +101,7 @@ const CASES: Readonly<Record<string, Case>> = {
 const doctor = suite("edso doctor");
 
 for (const [wanted, given] of Object.entries(CASES))
-  doctor(`finds ${wanted || "nothing on a sound gateway, and leaves the line to the agent"}`, async () => {
+  doctor(`finds ${wanted || "nothing on a healthy gateway, and leaves the line to the agent"}`, async () => {
     const ran = await runOn(given, "doctor", "--json");
     const found = doctorView.parse(ran.json()).findings.filter(({ next }) => next !== null);
     assert.is(found.map(({ state, check, code }) => `${state} ${check} ${code}`).join(", "), wanted);

@@ -11,7 +11,7 @@ const REGISTERS = ["--old-end", "12345.6789", "--new-start", "0.5"];
 
 const test = suite("edso meter swap");
 
-test("tells the agent whole watt-hours, as a register is floored, and says what comes next", async () => {
+test("sends the agent whole watt-hours, floored like a register, and says what comes next", async () => {
   const { asked, run } = await ran([...ARGS, ...REGISTERS]);
   assert.is(run.exit, 0, run.error);
   assert.equal(asked, [

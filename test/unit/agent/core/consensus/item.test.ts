@@ -36,13 +36,16 @@ items("form the same list in any input order", () => {
   assert.equal([...encodeItemList(list)], [0x82, 0x83, 0, 1, 0x41, 0b1001, 0x83, 1, 1, 0x42, 0, 0b10]);
 });
 
-items("of all that 200 members and the GridAdmin may have waiting fit a list within its bound", () => {
-  const list = itemListOf(all);
-  assert.is(itemsOf(list).length, all.length);
-  const encoded = encodeItemList(list);
-  assert.ok(encoded.length <= 1 + 5 * 31, `${encoded.length} bytes`);
-  assert.equal(decodeItemList(encoded), { kind: "accept", value: list });
-});
+items(
+  "the items of all that 200 members and the GridAdmin may have waiting fit a list within its bound",
+  () => {
+    const list = itemListOf(all);
+    assert.is(itemsOf(list).length, all.length);
+    const encoded = encodeItemList(list);
+    assert.ok(encoded.length <= 1 + 5 * 31, `${encoded.length} bytes`);
+    assert.equal(decodeItemList(encoded), { kind: "accept", value: list });
+  },
+);
 
 items("are left out when their position is out of range", () => {
   const far = [transaction(0, 0), transaction(0, MAX_ITEM_POSITION + 1), reading(208)];

@@ -67,7 +67,7 @@ const TABLE = [
 ] as const;
 
 for (const [name, facts, at, kind, terms, place] of TABLE) {
-  mandate(`of ${name} is ${kind} with term ${terms}`, () => {
+  mandate(`the mandate of ${name} is ${kind} with term ${terms}`, () => {
     assert.equal(expectedMandate(facts, round(at)), { dso: nth(facts, place), term: term(terms), kind });
     const proof = at === 0 ? null : certificate(at, nth(facts, place));
     const claim = mandateFor(facts, round(at), proof);
@@ -76,7 +76,7 @@ for (const [name, facts, at, kind, terms, place] of TABLE) {
   });
 }
 
-mandate("of a recall cannot be made without the certificate of its round", async () => {
+mandate("the mandate of a recall cannot be made without the certificate of its round", async () => {
   const facts = seating(held("b", 4));
   await failsWith(() => mandateFor(facts, round(1), null), "CONSENSUS_NO_CERTIFICATE");
   await failsWith(() => mandateFor(facts, round(2), certificate(1, "c")), "CONSENSUS_NO_CERTIFICATE");

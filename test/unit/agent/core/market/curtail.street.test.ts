@@ -75,7 +75,7 @@ street("keeps the order of a member whose meter was silent", () => {
   assert.equal(new Set(unmetOf(run.slice(2))), new Set([0n]));
 });
 
-street("curtails again when demand rose while an order hid it", () => {
+street("becomes steady again when demand rose while an order hid it", () => {
   const run = runStreet({
     intervals: 40,
     supply: (k) => (k < 10 ? 50n : 100n),

@@ -18,7 +18,7 @@ const POSITIONS = [
 ];
 
 for (const { generated, consumed, expected, is } of POSITIONS) {
-  position(`of ${generated} generated and ${consumed} consumed is ${is}`, () => {
+  position(`the position of ${generated} generated and ${consumed} consumed is ${is}`, () => {
     const energy = { member, generated: wh(generated), consumed: wh(consumed) };
     assert.equal(positionOf(energy), { ...energy, position: expected });
   });

@@ -20,7 +20,7 @@ const DRAWS = [
 const drawn = suite("tie order");
 
 for (const { seed, places } of DRAWS) {
-  drawn(`of seed "${seed}" ascends by SHA-256(seed ‖ member)`, () => {
+  drawn(`the order of seed "${seed}" ascends by SHA-256(seed ‖ member)`, () => {
     assert.equal(tieOrder(seedOf(seed), members), places.map(testMember));
   });
 }
@@ -53,12 +53,12 @@ for (const { interval, is } of [
   { interval: 3, is: [A, B, C] },
   { interval: Number.MAX_SAFE_INTEGER, is: [B, C, A] },
 ]) {
-  turning(`of three begins at place ${interval} mod 3 in interval ${interval}`, () => {
+  turning(`the order of three begins at place ${interval} mod 3 in interval ${interval}`, () => {
     assert.equal(rotated([A, B, C], intervalIndex(interval)), is);
   });
 }
 
-turning("of an empty roster is empty", () => {
+turning("the order of an empty roster is empty", () => {
   assert.equal(rotated([], intervalIndex(5)), []);
 });
 

@@ -173,7 +173,7 @@ genesis("is refused when it is longer than a megabyte, or is not a genesis", () 
   assert.is(codeOf(encode(null)), "BAD_SHAPE");
 });
 
-genesis("of another version is refused", () => {
+genesis("a genesis of another version is refused", () => {
   const decoded = decode(encoded, (value) => value as [unknown[], Uint8Array], MAX_GENESIS_BYTES);
   assert.ok(decoded.kind === "accept");
   const [[, ...fields], signature] = decoded.value;

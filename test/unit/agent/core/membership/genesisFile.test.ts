@@ -55,7 +55,7 @@ const adopted = { certificate: Uint8Array.of(1), block: Uint8Array.of(2) };
 
 const test = suite("genesis file");
 
-test("of a street that was never recovered is the genesis itself", () => {
+test("the file of a street that was never recovered is the genesis itself", () => {
   const bytes = encodeGenesis(genesis);
   assert.equal(openGenesisFile(bytes, verify), { kind: "accept", value: fileWith() });
   assert.equal(encodeGenesisFile(fileWith()), bytes);
@@ -67,7 +67,7 @@ test("round-trips through its encoding, with the block that it adopts", () => {
   assert.equal(openGenesisFile(encodeGenesisFile(file), verify), { kind: "accept", value: file });
 });
 
-test("of a second recovery holds the first one, without the block that it adopted", () => {
+test("the file of a second recovery holds the first one, without the block that it adopted", () => {
   const one = recoveryOf({ prepared: { round: round(0), hash } });
   const two = recoveryOf({
     epoch: 2,

@@ -59,37 +59,43 @@ rosters("is bound to the genesis, in epoch 0", () => {
   assert.is(roster.epoch, 0);
 });
 
-rosters("of a height includes admitted members, omits departed ones, and marks those without a vote", () => {
-  const [first, second, third] = roster.members.map(({ id }) => id) as [MemberId, MemberId, MemberId];
-  const newcomer = testEnrolment("newcomer");
-  const added = enrolledMember(newcomer.body);
-  let delta = withChange(NO_DELTA, { kind: "admit", enrolment: newcomer, isVoter: false });
-  delta = withChange(delta, { kind: "revoke", member: first });
-  delta = withChange(delta, { kind: "suspend", member: second });
-  const later = rosterOf(genesis.body, delta);
-  assert.equal([later.byId.has(first), later.byId.has(added)], [false, true]);
-  const votes = (ids: readonly MemberId[]) => ids.map((id) => later.byId.get(id)?.isVoter);
-  assert.equal(votes([added, second, third]), [false, false, true]);
-  const voting = later.members.filter(({ isVoter }) => isVoter);
-  assert.equal(
-    voterKeysOf(genesis.body, delta),
-    voting.map(({ id, publicKey }) => ({ id, publicKey })),
-  );
-  const back = withChange(withChange(delta, { kind: "reinstate", member: second }), {
-    kind: "reinstate",
-    member: added,
-  });
-  assert.ok(rosterOf(genesis.body, back).members.every(({ isVoter }) => isVoter));
-});
+rosters(
+  "the roster of a height includes admitted members, omits departed ones, and marks those without a vote",
+  () => {
+    const [first, second, third] = roster.members.map(({ id }) => id) as [MemberId, MemberId, MemberId];
+    const newcomer = testEnrolment("newcomer");
+    const added = enrolledMember(newcomer.body);
+    let delta = withChange(NO_DELTA, { kind: "admit", enrolment: newcomer, isVoter: false });
+    delta = withChange(delta, { kind: "revoke", member: first });
+    delta = withChange(delta, { kind: "suspend", member: second });
+    const later = rosterOf(genesis.body, delta);
+    assert.equal([later.byId.has(first), later.byId.has(added)], [false, true]);
+    const votes = (ids: readonly MemberId[]) => ids.map((id) => later.byId.get(id)?.isVoter);
+    assert.equal(votes([added, second, third]), [false, false, true]);
+    const voting = later.members.filter(({ isVoter }) => isVoter);
+    assert.equal(
+      voterKeysOf(genesis.body, delta),
+      voting.map(({ id, publicKey }) => ({ id, publicKey })),
+    );
+    const back = withChange(withChange(delta, { kind: "reinstate", member: second }), {
+      kind: "reinstate",
+      member: added,
+    });
+    assert.ok(rosterOf(genesis.body, back).members.every(({ isVoter }) => isVoter));
+  },
+);
 
-rosters("of a household with a new key keeps whether it votes, and never takes the old key back", () => {
-  const [first] = roster.members.map(({ id }) => id) as [MemberId];
-  const suspended = withChange(NO_DELTA, { kind: "suspend", member: first });
-  const renewed = testEnrolment("renewed");
-  const delta = withChange(suspended, { kind: "rekey", member: first, enrolment: renewed });
-  assert.equal(delta.removed, [first]);
-  assert.equal(delta.suspended, [enrolledMember(renewed.body)]);
-  assert.is(rosterOf(genesis.body, delta).byId.get(enrolledMember(renewed.body))?.isVoter, false);
-});
+rosters(
+  "the roster of a household with a new key keeps whether it votes, and never takes the old key back",
+  () => {
+    const [first] = roster.members.map(({ id }) => id) as [MemberId];
+    const suspended = withChange(NO_DELTA, { kind: "suspend", member: first });
+    const renewed = testEnrolment("renewed");
+    const delta = withChange(suspended, { kind: "rekey", member: first, enrolment: renewed });
+    assert.equal(delta.removed, [first]);
+    assert.equal(delta.suspended, [enrolledMember(renewed.body)]);
+    assert.is(rosterOf(genesis.body, delta).byId.get(enrolledMember(renewed.body))?.isVoter, false);
+  },
+);
 
 rosters.run();

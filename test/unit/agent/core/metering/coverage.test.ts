@@ -48,11 +48,11 @@ const closed = (...pieces: readonly (Piece | null)[]): Coverage =>
 
 const table = suite("coverage");
 
-table("of consecutive intervals has one boundary and no gap", () => {
+table("the coverage of consecutive intervals has one boundary and no gap", () => {
   assert.equal(closed(piece(0, 0, 10, 12), piece(1, 1, 12, 15)), { edge: edge(15), gaps: [], swaps: [] });
 });
 
-table("of silence is one gap, whose registers are known once it ends", () => {
+table("the coverage of silence is one gap, whose registers are known once it ends", () => {
   const open = closed(piece(0, 0, 10, 12), null, null);
   assert.equal(open, {
     edge: null,
@@ -66,13 +66,13 @@ table("of silence is one gap, whose registers are known once it ends", () => {
   });
 });
 
-table("of silence from the beginning has no registers before it", () => {
+table("the coverage of silence from the beginning has no registers before it", () => {
   assert.equal(closed(null, piece(1, 1, 5, 6)).gaps, [
     { from: 0, to: 0, before: null, after: edge(5), swaps: [] },
   ]);
 });
 
-table("of a reset joins nothing, before or after", () => {
+table("the coverage of a reset joins nothing, before or after", () => {
   const covered = closed(piece(0, 0, 10, 12), null, reset(2));
   assert.equal(covered, {
     edge: null,

@@ -31,7 +31,7 @@ intervals("begin at whole quarters of an hour of UTC", () => {
   assert.is(intervalStartMs(intervalAt(at, QUARTER_MS), QUARTER_MS), Date.UTC(2026, 6, 1, 12, 30));
 });
 
-intervals("of the epoch's first instant is 0", () => assert.is(intervalAt(unixMs(0), 1_000), 0));
+intervals("the interval of the epoch's first instant is 0", () => assert.is(intervalAt(unixMs(0), 1_000), 0));
 
 intervals("beyond the range of an instant are refused, not rounded", async () => {
   await failsWith(() => intervalEndMs(intervalIndex(2 ** 53 - 1), QUARTER_MS), "UNIT_OUT_OF_RANGE");

@@ -187,12 +187,12 @@ const one = (index: number, ...registers: readonly bigint[]) => ({
   resolutionMilliWh: 63,
 });
 
-size("of generation and consumption with signature and frames hash is at most 192 bytes", () => {
+size("a reading of generation and consumption with signature and frames hash is at most 192 bytes", () => {
   const bytes = grown([one(0, 41_234_567n), one(1, 38_765_432n)]);
   assert.ok(bytes <= 192, `${bytes} bytes`);
 });
 
-size("of grid and generation, three registers, is at most 192 bytes", () => {
+size("a reading of grid and generation, three registers, is at most 192 bytes", () => {
   const bytes = grown([one(0, 21_234_567n, 18_765_432n), one(1, 41_234_567n)]);
   assert.ok(bytes <= 192, `${bytes} bytes`);
 });

@@ -43,13 +43,13 @@ function codeOf(content: Reading["content"], changes: Partial<Reading> = {}, nam
 
 const alone = suite("reading, validated alone");
 
-alone("of an enrolled gateway is accepted, measured or missing", () => {
+alone("a reading of an enrolled gateway is accepted, measured or missing", () => {
   assert.is(codeOf(measured([500, 300])), "accept");
   assert.is(codeOf(measured([0, 0])), "accept");
   assert.is(codeOf(MISSING), "accept");
 });
 
-alone("of a key that is not enrolled is rejected", () => {
+alone("a reading of a key that is not enrolled is rejected", () => {
   assert.is(codeOf(MISSING, { member: memberIdFromBytes(new Uint8Array(20)) }), "ignore NOT_IN_ROSTER");
 });
 
@@ -75,7 +75,7 @@ alone("with any field changed after signing is rejected", () => {
   }
 });
 
-alone("of another microgrid or another epoch is rejected", () => {
+alone("a reading of another microgrid or another epoch is rejected", () => {
   const elsewhere = ledgerContext(testGenesis(members, { seed: new Uint8Array(32) }), verify);
   const signed = testReading(elsewhere, "dep1", measured([500, 300]));
   const later = { ...context.roster, epoch: 1 };
@@ -88,7 +88,7 @@ alone("of another microgrid or another epoch is rejected", () => {
   }
 });
 
-alone("of an interval before the first is rejected", () => {
+alone("a reading of an interval before the first is rejected", () => {
   assert.is(codeOf(MISSING, { interval: intervalIndex(FIRST_INTERVAL - 1) }), "reject READING_BEFORE_FIRST");
 });
 
@@ -257,7 +257,7 @@ after("may begin anywhere after an open interval, after a reset, and as the firs
     assert.is(successionOf(shiftedReading, 5, { nextInterval: at(5), coverage }), "accept");
 });
 
-after("of a later interval is accepted as it is: what lies before it is not settled yet", () => {
+after("a reading of a later interval is accepted as it is: what lies before it is not settled yet", () => {
   assert.is(successionOf(shiftedReading, 6, SETTLED), "accept");
 });
 

@@ -90,7 +90,7 @@ test("is the version, the mark of the chain, the epoch, and then what is held", 
   assert.equal(votes, fieldsWith({ 6: [[0, ...bitmaps]] }));
 });
 
-test("to a peer with another head states only the sender's position, not what it holds", () => {
+test("from a peer with another head is read as its position only, without what it holds", () => {
   const read = readSyncRequest(encodeSyncRequest(SUMMARY, roster), roster, height(40));
   const { head, round: atRound, nextInterval } = SUMMARY;
   const nothing = { votes: [], bodies: [], wanted: [], readings: [], transactions: new Map(), late: [] };

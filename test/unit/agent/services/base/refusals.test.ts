@@ -40,7 +40,7 @@ refusal("are logged with code, origin, count, and detail when there is one", () 
 });
 
 refusal(
-  "of one code are logged at once and then after ten quiet seconds, with what came meanwhile",
+  "refusals of one code are logged at once and then after ten quiet seconds, with what came meanwhile",
   async () => {
     const { clock, log, refusals } = world();
     for (let count = 0; count < 1_000; count += 1) refusals.note("A", "reading");

@@ -29,7 +29,7 @@ const LIMITS: readonly (readonly [number, number, number, number, number, number
 
 for (const [leftWh, leftMs, timeLapse, otherW, ratedW, permille] of LIMITS)
   budget(
-    `of ${leftWh} Wh for ${leftMs} ms at pace ${timeLapse} with ${otherW} W beside is ${permille} ‰`,
+    `the budget of ${leftWh} Wh for ${leftMs} ms at pace ${timeLapse} with ${otherW} W beside is ${permille} ‰`,
     () => {
       assert.is(limitPermille({ leftWh, leftMs, timeLapse, otherSideW: otherW, ratedW }), permille);
     },

@@ -155,7 +155,7 @@ const REFUSALS: readonly (readonly [what: string, code: string, at: number, lie:
     6,
     entriesWith((entries) => [...entries, changes.find((change) => change.height > 6)!.entry]),
   ],
-  ["with an entry that is none", "reject NOT_CBOR", 64, entriesWith(() => [new Uint8Array()])],
+  ["with a malformed entry", "reject NOT_CBOR", 64, entriesWith(() => [new Uint8Array()])],
   ["that is said to go on and does not", "reject TRAIL_STALLED", 64, () => ({ entries: [], hasMore: true })],
   ["that is not given", "ignore SNAPSHOT_UNANSWERED", 64, () => null],
 ];

@@ -87,7 +87,7 @@ const REFUSALS: readonly (readonly [what: string, code: string, lie: Lie, above?
   ["a snapshot that leads nowhere", "SNAPSHOT_TOO_LOW", (piece) => piece, 1],
   ["an altered certificate", "BAD_SIGNATURE", proofWith({ certificate })],
   ["another height", "BLOCK_WRONG_HEIGHT", (piece) => ({ ...piece, height: height(9) })],
-  ["a block that is none", "NOT_CBOR", proofWith({ block: new Uint8Array() })],
+  ["a malformed block", "NOT_CBOR", proofWith({ block: new Uint8Array() })],
   ["an altered state", "STATE_DIFFERS", (piece) => ({ ...piece, bytes: piece.bytes.with(-9, 77) })],
   [
     "pieces without an end",

@@ -180,7 +180,7 @@ test("a running generator rides through four and a half check periods, while it 
   assert.equal([control.ridesThrough(asked, 0), driver.taken()], [false, "release"]);
 });
 
-test("a start that failed is no run, unless the relay then shows that it happened", async () => {
+test("a failed start does not count as a run, unless the relay then shows that it happened", async () => {
   const afterFailedStart = async (shown: Partial<ScriptedDriver>) => {
     const { look, driver, control, writes } = controlled(scriptedGenerator());
     driver.start = async () => Promise.reject(Object.assign(driver, shown) && REFUSED);

@@ -145,7 +145,7 @@ audit("recomputes at most 255 blocks after a power cut, and then marks the head"
 });
 
 audit(
-  "of a ledger without a mark continues after a power cut at the last snapshot that it reached",
+  "the audit of a ledger without a mark continues after a power cut at the last snapshot that it reached",
   async () => {
     const on = disk();
     const cut = await audited(on);

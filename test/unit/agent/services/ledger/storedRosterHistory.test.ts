@@ -56,7 +56,7 @@ const DAMAGES: readonly (readonly [what: string, changed: Partial<StoreDisk>, at
     ["one gone between", { changes: without(1) }, 8, "TRAIL_GAP"],
     ["the newest gone", { changes: without(2) }, 12, "TRAIL_INCOMPLETE"],
     ["all gone", { changes: [] }, 12, "TRAIL_INCOMPLETE"],
-    ["an entry that is none", { changes: altered(1, 0) }, 5, "NOT_CBOR"],
+    ["a malformed entry", { changes: altered(1, 0) }, 5, "NOT_CBOR"],
     [
       "an entry under the height of another",
       { changes: [{ ...changes[0]!, height: height(1) }, changes[1]!, changes[2]!] },
@@ -99,7 +99,7 @@ test("lacks nothing in an empty ledger, nor where the first release stopped keep
   assert.is((await faultAfter(2_047))?.code, "TRAIL_INCOMPLETE");
 });
 
-test("of years is left to the audit, also after a clean stop", async () => {
+test("a history of years is left to the audit, also after a clean stop", async () => {
   const old = new ChainBuilder(context);
   old.state = { ...old.state, rosterChanges: 257 };
   const first = old.settle([{}]);

@@ -73,7 +73,7 @@ test("without a grid meter, no catch-up reading crosses the leap of a working ge
   assert.equal(street.traded("a"), ["100/100", "meter-error", "register-reset", "100/100", "100/100"]);
 });
 
-test("a counter that stays away for a day is a new base", async () => {
+test("a counter that does not return for a day becomes a new base", async () => {
   const street = await home(["grid"]);
   await street.pass(1, { a: [[5, 5]] });
   street.meter("a").registers[1] -= 50;

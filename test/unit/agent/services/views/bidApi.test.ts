@@ -105,7 +105,7 @@ test("submits nothing that the ledger would give no effect", async () => {
   assert.equal(submitted, []);
 });
 
-test("places none for a gateway that is no member yet", async () => {
+test("places no bid for a gateway that is not a member yet", async () => {
   const chain = new ChainBuilder(context);
   const stranger = memberNamed(testContext(3), "dep3").id;
   const api = bidApi({

@@ -49,8 +49,8 @@ const voters: readonly (readonly [string, Directory])[] = [
   ["after a restart right after a commit", { starts: 5, boot: 5, votedAt: 8, ledger: 8 }],
   ["when the ledger has gone on without it", { starts: 5, boot: 5, votedAt: 8, ledger: 40 }],
   ["after a crash between opening journal and outbox", { starts: 6, boot: 5, votedAt: 8, ledger: 8 }],
-  ["with a sound journal and a ledger that was lost", { starts: 5, boot: 5, votedAt: 8, ledger: 0 }],
-  ["with a sound journal and a ledger that went back", { starts: 5, boot: 5, votedAt: 8, ledger: 6 }],
+  ["with a valid journal and a ledger that was lost", { starts: 5, boot: 5, votedAt: 8, ledger: 0 }],
+  ["with a valid journal and a ledger that went back", { starts: 5, boot: 5, votedAt: 8, ledger: 6 }],
   ["with a damaged ledger", { starts: 5, boot: 5, votedAt: 8, ledger: 0, setAside: 1, released: 7 }],
   [
     "in the middle of fetching a ledger again, beyond its own votes",

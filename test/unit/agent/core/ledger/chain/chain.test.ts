@@ -63,7 +63,7 @@ function street(count: number): ChainBuilder {
 const verified = suite("chain, verified");
 
 for (const count of [1, 4]) {
-  verified(`of ${count} members recomputes to the state it was built with`, () => {
+  verified(`a chain of ${count} members recomputes to the state it was built with`, () => {
     const chain = street(count);
     const { states } = walk(chain);
     assert.equal(encodeState(states.at(-1)!), encodeState(chain.state));
@@ -73,7 +73,7 @@ for (const count of [1, 4]) {
     }
   });
 
-  verified(`of ${count} members counts readings, mandate, own and parent's certificate`, () => {
+  verified(`a chain of ${count} members counts readings, mandate, own and parent's certificate`, () => {
     const chain = street(count);
     const q = quorum(count);
     const readings = chain.blocks.map(({ block }) =>
@@ -133,7 +133,7 @@ const day = fc.array(
   { minLength: 1, maxLength: 4 },
 );
 
-verified("of random streets recomputes, sells what is bought, and forgets no energy", () => {
+verified("a chain of random streets recomputes, sells what is bought, and forgets no energy", () => {
   const holds = (
     heights: readonly { intervals: readonly Record<string, Did>[]; round: number }[],
     isTied: boolean,

@@ -183,7 +183,7 @@ report.run();
 
 const plan = suite("recovery plan");
 
-plan("three of four sound reports prove it; with one declared lost two others do, and one does not", () => {
+plan("three reliable reports of four prove it, or two when one voter is declared lost, but not one", () => {
   const all = ["dep1", "dep2", "dep3"].map((name) => reportBy(chain, name));
   assert.is(planned(all).recovery.isProven, true);
   assert.is(planned(all.slice(1)).recovery.isProven, false);

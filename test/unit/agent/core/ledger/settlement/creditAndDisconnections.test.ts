@@ -170,7 +170,7 @@ test("earnings do not reduce what was spent, and the sum stays within 64 bits", 
   assert.equal([9n, -1n, -MAX_COINS].map(spentAfter), [7n, 8n, MAX_COINS]);
 });
 
-test("credit is low when it lasts fewer than three days, and sound again from four days", () => {
+test("credit is low when it lasts fewer than three days, and sufficient again from four days", () => {
   const stage = (left: number, before: CreditStage, intervals: number) =>
     watched(site(left, watching({ stage: before, spent: inMicroCoins(480), intervals })))?.stage;
   // 480 in 48 hours are 240 a day.

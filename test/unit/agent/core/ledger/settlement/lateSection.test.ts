@@ -131,21 +131,24 @@ settling("are quarantined above the connection's rating, and corrected up to it"
   }
 });
 
-settling("of a reset close their interval without energy, and no catch-up reading crosses it", () => {
-  const { chain } = gapped();
-  chain.append(chain.assembleOf([[]], 0, [], [late(2, { kind: "missing", reason: "register-reset" })]));
-  assert.equal(memberState(chain).totals.corrected, { generated: wh(0n), consumed: wh(0n) });
-  assert.equal(
-    memberState(chain)
-      .coverage.gaps.slice(0, 2)
-      .map(({ from, to, after }) => [from, to, after === null]),
-    [
-      [at(1), at(1), true],
-      [at(3), at(3), false],
-    ],
-  );
-  assert.is(codeOf(chain, [late(3, span(1, 0n, 60n))]), "ignore READING_SETTLED");
-});
+settling(
+  "late readings of a reset close their interval without energy, and no catch-up reading crosses it",
+  () => {
+    const { chain } = gapped();
+    chain.append(chain.assembleOf([[]], 0, [], [late(2, { kind: "missing", reason: "register-reset" })]));
+    assert.equal(memberState(chain).totals.corrected, { generated: wh(0n), consumed: wh(0n) });
+    assert.equal(
+      memberState(chain)
+        .coverage.gaps.slice(0, 2)
+        .map(({ from, to, after }) => [from, to, after === null]),
+      [
+        [at(1), at(1), true],
+        [at(3), at(3), false],
+      ],
+    );
+    assert.is(codeOf(chain, [late(3, span(1, 0n, 60n))]), "ignore READING_SETTLED");
+  },
+);
 
 settling("take up the carry before a gap and leave the one after it", () => {
   const street = ledgerContext(testGenesis([testEnrolment("dep1", ["grid", "generation"])]), verify);
@@ -188,7 +191,7 @@ judging("settle once in a block and once in the chain", () => {
   assert.is(codeOf(chain, [one]), "ignore READING_SETTLED");
 });
 
-judging("of one gateway must not overlap, whichever comes first", () => {
+judging("late readings of one gateway must not overlap, whichever comes first", () => {
   const { chain } = gapped();
   const inside = late(2, measuredFrom([START + 20n, START + 30n], [10, 10]));
   const over = late(3, span(1, 0n, 60n));

@@ -275,7 +275,7 @@ money(
   },
 );
 
-money("of late energy reads back at the highest prices that a policy may name", () => {
+money("the money of late energy reads back at the highest prices that a policy may name", () => {
   const most = 10n ** 12n;
   const chain = chainWith({
     prices: [testStep(at(0), { trade: most, supplierSells: most })],

@@ -154,7 +154,7 @@ test("is weighted by time across recorded runs and a tariff that repeats", () =>
   });
 });
 
-test("of a generator that was not read is the house's meanwhile, and is paid as the house was", () => {
+test("the energy of a generator that was not read is the house's meanwhile, and is paid as the house was", () => {
   const home: ListedMeteringPoint = {
     ...flat("a"),
     meters: [meterOf("a", "consumption"), meterOf("roof", "generation")],

@@ -89,7 +89,7 @@ function outcome(evidence: Evidence, state: LedgerState = later) {
 
 for (const evidence of ALL) {
   const of = evidence.kind === "votes" ? evidence.first.kind : "reading";
-  test(`of two contradicting ${of}s is the same in either order, round-trips, and takes effect`, () => {
+  test(`evidence of two contradicting ${of}s is the same in either order, round-trips, and takes effect`, () => {
     const other =
       evidence.kind === "votes"
         ? evidenceOfVotes(evidence.second, evidence.first)

@@ -462,7 +462,7 @@ states("round-trips through its encoding", () => {
   fc.assert(fc.property(anyState, holds), { seed, numRuns: 1_000 });
 });
 
-states("of 200 members with every gap open is less than half the limit", () => {
+states("the state of 200 members with every gap open is less than half the limit", () => {
   const far = intervalIndex(Number.MAX_SAFE_INTEGER);
   const most: BoundaryRegisters = {
     registers: [[wh(2n ** 62n), wh(2n ** 62n)], [wh(2n ** 62n)]],
