@@ -244,12 +244,14 @@ export class Gateway {
       ledger,
       transactions,
       isBehind: () => isBehind(this),
-      onReturn: () =>
-        void clock.after(fsyncMs, () => {
+      onReturn: (height) => {
+        this.#world.onRejoin(this, height);
+        clock.after(fsyncMs, () => {
           this.disk.standing.sync();
           this.isObserver = false;
           this.life.consensus.regainVote();
-        }),
+        });
+      },
     });
   }
 

@@ -8,6 +8,7 @@ import type { CommitCertificate, Message } from "../../../agent/core/consensus/m
 import type { ChainEntry } from "../../../agent/core/ledger/chain/chain.ts";
 import type { SignedTransaction } from "../../../agent/core/ledger/state/transaction.ts";
 import type { SignedReading } from "../../../agent/core/metering/reading.ts";
+import type { Height } from "../../../agent/core/units.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Household } from "./household.ts";
 import type { SimMember, SimStreet } from "./street.ts";
@@ -46,6 +47,8 @@ export type GatewayWorld = {
   readonly onMissing: (at: Gateway) => void;
   /** Called when this gateway has two different readings of one member for one interval. */
   readonly onContradiction: (at: Gateway, signed: SignedReading) => void;
+  /** Called when a gateway that lost its votes decides to vote again above `height`. */
+  readonly onRejoin: (at: Gateway, height: Height) => void;
   readonly onFault: (fault: string) => void;
 };
 

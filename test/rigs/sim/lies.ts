@@ -87,7 +87,7 @@ export type Liar = { readonly member: number; readonly lies: readonly Lie[]; rea
 export const GENERAL_LIES = LIES.filter((lie) => !ONLY_CENSOR.has(lie) && !ONLY_APART.has(lie));
 
 /** The modes that have no Byzantine members, or that choose them in their own plan. */
-const WITHOUT_LIARS: ReadonlySet<Mode> = new Set(["straggler", "recovery", "suspension"]);
+const WITHOUT_LIARS: ReadonlySet<Mode> = new Set(["straggler", "recovery", "suspension", "restart"]);
 
 /** Draws up to f Byzantine members for a seed, each with a few behaviours. */
 export function liarsOf(spec: SeedSpec, draw: Draw): readonly Liar[] {

@@ -26,6 +26,7 @@ const CI_SEEDS = {
   suspension: 2,
   rules: 60,
   votes: 10,
+  restart: 5,
 } as const satisfies Record<Mode, number>;
 const FAILURES_SHOWN = 3;
 const LINES_SHOWN = 60;

@@ -25,6 +25,7 @@ import { EpochWatch } from "./epochWatch.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Said } from "./gatewayWorld.ts";
 import type { Forgotten } from "./readingBook.ts";
+import { RejoinWatch } from "./rejoinWatch.ts";
 import type { RosterBook } from "./rosterBook.ts";
 import { ReleaseWatch } from "./rules/releaseWatch.ts";
 import type { Scenario } from "./scenario.ts";
@@ -58,6 +59,7 @@ export class Onlookers {
   readonly chain: ChainWatch;
   readonly epochs: EpochWatch;
   readonly releases = new ReleaseWatch();
+  readonly #rejoins = new RejoinWatch();
   readonly #epochBooks: EpochBooks;
   /** Set only in mode "censor". */
   readonly #censors: CensorWatch | null;
@@ -96,8 +98,8 @@ export class Onlookers {
 
   get #books(): readonly (readonly string[])[] {
     const censored = this.#censors?.faults ?? [];
-    const { chain, epochs, releases } = this;
-    return [this.#faults, ...this.#epochBooks.faults, chain.faults, epochs.faults, releases.faults, censored];
+    const watched = [this.chain.faults, this.epochs.faults, this.releases.faults, this.#rejoins.faults];
+    return [this.#faults, ...this.#epochBooks.faults, ...watched, censored];
   }
 
   fault(what: string): void {
@@ -114,6 +116,10 @@ export class Onlookers {
     this.#epochBooks.begin(context);
   }
 
+  sawRejoin(at: Gateway, height: Height): void {
+    if (at.options.isSound) this.#rejoins.sawRejoin(at, height);
+  }
+
   sawBoot(at: Gateway): void {
     if (at.options.isSound) this.epochs.sawEntered(at);
   }
@@ -124,6 +130,7 @@ export class Onlookers {
     if (!at.options.isSound) return;
     if (said.channel === "votes") {
       this.#siteAccountsOf(at).votes.sawVote(at.options.member.id, said.message);
+      this.#rejoins.sawVote(at, said.message.height);
       this.#checkEnded(at, said.message);
     } else if (said.channel === "readings") this.chain.sawReading(said.signed, this.#forgottenBy(at));
   }

@@ -4,6 +4,7 @@
  * it requests suspensions.
  */
 import type { SignedTransaction, TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
+import type { Height } from "../../../agent/core/units.ts";
 import { presenceDue } from "../../../agent/services/duties/presence.ts";
 import type { TransactionPool } from "../../../agent/services/pools/transactionPool.ts";
 import { simTransaction } from "./censorship.ts";
@@ -20,7 +21,7 @@ export type OwnRequestsModules = {
   readonly transactions: TransactionPool;
   readonly isBehind: () => boolean;
   /** Called when the gateway may vote again above a block. This takes effect once it is durable. */
-  readonly onReturn: () => void;
+  readonly onReturn: (height: Height) => void;
 };
 
 /** Starts the automatic requests when a gateway starts. */
@@ -47,7 +48,7 @@ export function startOwnRequests(modules: OwnRequestsModules): void {
     submit,
     onReturn: (height) => {
       gateway.disk.resume(height);
-      onReturn();
+      onReturn(height);
     },
   }).start();
 }

@@ -166,6 +166,7 @@ export class ScaleStreet {
       isBehind: () => false,
       onMissing: () => {},
       onContradiction: () => {},
+      onRejoin: () => {},
       onBoot: () => {},
       onFault: (fault) => this.#faults.push(fault),
     };

@@ -9,6 +9,7 @@ import { withGrid } from "./grid/gridPlan.ts";
 import { USUAL_MANNERS } from "./household.ts";
 import { type Liar, liarsOf } from "./lies.ts";
 import { type RecoveryPlan, withRecovery } from "./recoveryPlan.ts";
+import { withRestarts } from "./restartPlan.ts";
 import { type RosterPlan, withRosterChanges } from "./rosterPlan.ts";
 import { type RulesPlan, withRules } from "./rules/rulesPlan.ts";
 import { hasReturns, homesOf, withRareFaults } from "./scenarioApart.ts";
@@ -30,6 +31,7 @@ import { type VotesPlan, withVotes } from "./votes/votesPlan.ts";
  * - rules: a liveness or recovery seed with mixed releases, in which the protocol version and the keys change.
  * - votes: a liveness or recovery seed with member voting.
  * - grid: a liveness seed with grid instructions, offers and source restrictions.
+ * - restart: one gateway loses its votes twice, and another restarts with its clock set back.
  */
 export const MODES = [
   "safety",
@@ -42,6 +44,7 @@ export const MODES = [
   "suspension",
   "rules",
   "votes",
+  "restart",
 ] as const;
 export type Mode = (typeof MODES)[number];
 
@@ -195,6 +198,7 @@ function planOf(spec: SeedSpec, moreIntervals = 0, rosterShare?: number): Scenar
     votes: null,
   };
   if (spec.mode === "suspension") return withSuspension(plan);
+  if (spec.mode === "restart") return withRestarts(plan);
   if (spec.mode === "recovery") return withRecovery(plan);
   return isPlain ? withRosterChanges(withRareFaults(plan), rosterShare) : plan;
 }

@@ -182,6 +182,7 @@ export class World {
       isBehind: (at) => this.#isBehind(at),
       onMissing: (at) => this.#sync.pull(at),
       onContradiction: (at, signed) => this.onlookers.sawContradiction(at, signed),
+      onRejoin: (at, height) => this.onlookers.sawRejoin(at, height),
       onFault: (fault) => this.onlookers.fault(fault),
     };
     const name = simMember.name + (isTwin ? "'" : "");

@@ -75,6 +75,6 @@ export const RESTART_BUGS: readonly PlantedBug[] = [
         to: 'return content.kind === "rejoin" && equalBytes(nonce, nonce);',
       },
     ],
-    hunts: RETURN_HUNTS,
+    hunts: [{ mode: "restart", members: 4 }],
   },
 ];

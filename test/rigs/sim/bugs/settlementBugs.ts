@@ -150,7 +150,7 @@ export const SETTLEMENT_BUGS: readonly PlantedBug[] = [
         to: "  return (0 * first) as IntervalIndex;",
       },
     ],
-    hunts: FOUR,
+    hunts: [{ mode: "restart", members: 4 }],
   },
   {
     name: "standing orders are forgotten",

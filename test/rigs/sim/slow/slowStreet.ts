@@ -186,6 +186,7 @@ class SlowStreet {
       onTimer: ignore,
       onMissing: ignore,
       onContradiction: ignore,
+      onRejoin: ignore,
       onBoot: ignore,
     };
   }

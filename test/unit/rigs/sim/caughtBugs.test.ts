@@ -19,6 +19,8 @@ for (const name of [
   "a COMMIT of a round that was left does not count",
   "a prepared block is not adopted",
   "a vote after the epoch was given up",
+  "the nonce of an earlier life gives the vote back",
+  "a restarted gateway states an interval again",
 ]) {
   caught(`"${name}" within ${SEEDS} seeds`, async () => {
     const bug = BUGS.find((one) => one.name === name);

@@ -4,13 +4,14 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { runChunk, specOf } from "../../../rigs/sim/chunk.ts";
 import { runSeed } from "../../../rigs/sim/runSeed.ts";
-import { MODES } from "../../../rigs/sim/scenario.ts";
+import { MODES, type Mode } from "../../../rigs/sim/scenario.ts";
 
 const seeds = suite("simulated seeds");
 
 const SEEDS = 20;
-/** A hundred blocks a seed take too long for many: `suspension.test.ts`. Votes are in `sim:ci`. Those of "grid" are long too, and left to `sim:ci`. */
-const SHORT_MODES = MODES.filter((mode) => mode !== "suspension" && mode !== "grid" && mode !== "votes");
+/** The seeds of these modes are long, so `sim:ci` runs them. `suspension.test.ts` also runs a few of its mode. */
+const LONG_MODES: readonly Mode[] = ["suspension", "grid", "votes", "restart"];
+const SHORT_MODES = MODES.filter((mode) => !LONG_MODES.includes(mode));
 
 for (const mode of SHORT_MODES) {
   seeds(`of mode ${mode} pass, and their faults were real`, () => {
