@@ -3,13 +3,15 @@
  * program generates from its own commands.
  */
 import { readdir, readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { runTool } from "../runTool.ts";
 import type { PackageTree } from "./packageTree.ts";
 
 export const DOCUMENTS = "usr/share/doc/edso";
 /** The files outside `docs/` that the manual links to. */
-const TOP_PAGES = ["README.md", "SECURITY.md", "BENCHMARKS.md", "CONTRIBUTING.md"];
+const TOP_PAGES = ["README.md", "SECURITY.md", "BENCHMARKS.md", "CONTRIBUTING.md", "CHANGELOG.md", "LICENSE"];
+/** Matches a Markdown link with a relative target, and captures its text and its path without the anchor. */
+const RELATIVE_LINK = /\[([^[\]]+)\]\(([\w./-]+)(?:#[^)\s]*)?\)/g;
 
 /** The paths where Debian's shells look for completions. */
 const COMPLETIONS = {
@@ -38,6 +40,18 @@ export async function putManuals(tree: PackageTree, program: string, scratch: st
 export async function putPages(tree: PackageTree, root: string): Promise<void> {
   const below = await readdir(join(root, "docs"), { recursive: true });
   const pages = below.filter((name) => /\.(md|png|svg)$/.test(name)).map((name) => `docs/${name}`);
-  for (const page of [...TOP_PAGES, ...pages.sort()])
-    await tree.put(`${DOCUMENTS}/${page}`, await readFile(join(root, page)));
+  for (const page of [...TOP_PAGES, ...pages.sort()]) {
+    const bytes = await readFile(join(root, page));
+    const contents = page.endsWith(".md") ? withoutSourceLinks(page, bytes.toString("utf8")) : bytes;
+    await tree.put(`${DOCUMENTS}/${page}`, contents);
+  }
+}
+
+/** Replaces each link into a source folder with the file's path, because the package contains no sources. */
+function withoutSourceLinks(page: string, markdown: string): string {
+  return markdown.replace(RELATIVE_LINK, (link, text: string, target: string) => {
+    const path = join(dirname(page), target);
+    if (!path.includes("/") || path.startsWith("docs/")) return link;
+    return text === basename(path) ? `\`${path}\`` : `${text} (\`${path}\` in the sources)`;
+  });
 }

@@ -38,11 +38,11 @@ test("has the same bytes when somebody else builds it, elsewhere and in another 
   assert.match(stdout, new RegExp(`^sha256 ${deb.sha256}$`, "m"));
 });
 
-test("contains every page of the manual that a message refers to", async () => {
+test("contains every page of the manual that a message refers to, the changelog and the licence", async () => {
   const { stdout } = await run("dpkg-deb", ["--contents", deb.path]);
   const cited = JSON.stringify(CODES).match(/docs\/[\w/-]+\.md/g) ?? [];
   assert.ok(cited.length > 0);
-  for (const page of ["docs/README.md", "SECURITY.md", ...cited])
+  for (const page of ["docs/README.md", "SECURITY.md", "CHANGELOG.md", "LICENSE", ...cited])
     assert.ok(stdout.includes(`./usr/share/doc/edso/${page}\n`), page);
 });
 
