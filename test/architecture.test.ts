@@ -1,4 +1,4 @@
-/** The house keeps its rules: docs/contributing/architecture.md, "Layers". */
+/** Checks the sources against the rules of docs/contributing/architecture.md, "Layers". */
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -9,7 +9,7 @@ const files = readRepository(fileURLToPath(new URL("..", import.meta.url)));
 
 const architecture = suite("architecture");
 
-architecture("the walk sees the product", () => {
+architecture("the directory walk finds the product's sources", () => {
   for (const path of [
     "agent/core/errors.ts",
     "drivers/definition/definition.ts",

@@ -1,4 +1,4 @@
-/** `npm test`: runs test files, each in a process of its own, and closes with `N passed, N failed`. */
+/** `npm test` runs each test file in its own process, and ends with `N passed, N failed`. */
 import { readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";

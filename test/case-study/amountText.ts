@@ -1,7 +1,7 @@
-/** Energies and coins as people read them, from whole Wh and micro-coins and without a float. */
+/** Formats whole Wh and micro-coins for the reader, without floating-point arithmetic. */
 import { WH_PER_KWH } from "./demand.ts";
 
-/** @param energy in Wh, any sign @returns it in kWh with three digits where it is no whole number, and a real minus */
+/** Formats Wh as kWh, with three decimals unless the number is whole, and with a Unicode minus sign. */
 export function kwhText(energy: bigint): string {
   const size = energy < 0n ? -energy : energy;
   const [whole, rest] = [size / WH_PER_KWH, size % WH_PER_KWH];
@@ -10,17 +10,17 @@ export function kwhText(energy: bigint): string {
 }
 
 const MICRO_PER_COIN = 1_000_000n;
-/** Between groups of three digits; a line is never broken at it. @source Unicode, U+202F NARROW NO-BREAK SPACE */
+/** Separates groups of three digits without allowing a line break. @source Unicode, U+202F NARROW NO-BREAK SPACE */
 const GROUP_SPACE = "\u202f";
 
-/** @param energy in Wh, any sign @returns whole Wh in groups of three digits, with a real minus */
+/** Formats Wh in groups of three digits, with a Unicode minus sign. */
 export function whText(energy: bigint): string {
   const size = energy < 0n ? -energy : energy;
   const text = size.toString().replaceAll(/\B(?=(\d{3})+$)/g, GROUP_SPACE);
   return energy < 0n ? `−${text}` : text;
 }
 
-/** @param amount in micro-coins, any sign @returns it in coins with all six digits, and a real minus */
+/** Formats micro-coins as ledger units, with all six decimals and a Unicode minus sign. */
 export function coinText(amount: bigint): string {
   const size = amount < 0n ? -amount : amount;
   const rest = (size % MICRO_PER_COIN).toString().padStart(6, "0");

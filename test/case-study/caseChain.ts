@@ -1,6 +1,7 @@
 /**
- * The chain of the case study: every hour is read, signed, assembled by the DSO, judged as every other gateway judges
- * it, decided by a quorum; the first block also issues coins. This is the one place that makes blocks; what the study shows is taken from the blocks.
+ * Builds the chain of the case study. For every hour, the gateways sign readings and the DSO assembles a block. The
+ * block is validated as every other gateway would validate it, and a quorum decides it. The first block also issues
+ * ledger units. Only this file makes blocks, and the study takes all its results from them.
  */
 import { encodeCommitCertificate } from "../../agent/core/consensus/certificateCodec.ts";
 import { NO_ITEMS } from "../../agent/core/consensus/item.ts";
@@ -26,15 +27,10 @@ import { Household, NOTHING, obeyed } from "./household.ts";
 import { ISSUED } from "./policy.ts";
 import { type CaseStreet, memberNamed } from "./street.ts";
 
-/** Every block is decided in its first round: nobody is late or lies here. */
+/** Every block is decided in its first round, because no gateway is late or faulty here. */
 const ROUND = round(0);
 
-/**
- * @param street of the seed
- * @param seed of the draws
- * @param hours one block each
- * @returns the chain as a gateway stores it
- */
+/** Returns a chain with one block for each hour, as a gateway stores it. */
 export function caseChain(street: CaseStreet, seed: string, hours: number): readonly ChainEntry[] {
   const { members } = street.context.roster;
   const households = new Map(members.map((member) => [member.id, new Household(street, member)]));
@@ -89,7 +85,7 @@ function nextBlock(
   return judged.value;
 }
 
-/** @returns the GridAdmin's coins for each DEP */
+/** Returns the GridAdmin's transactions that issue ledger units to each DEP. */
 function issuesOf({ context, sign }: CaseStreet): readonly SignedTransaction[] {
   const { chainId, epoch } = context.roster;
   return DEPS.map((dep, index) => {
@@ -99,7 +95,7 @@ function issuesOf({ context, sign }: CaseStreet): readonly SignedTransaction[] {
   });
 }
 
-/** @returns the COMMITs of a quorum, in the order of the roster */
+/** Returns the COMMITs of a quorum, in the order of the roster. */
 function certificateOf({ context, sign }: CaseStreet, { state, blockHash }: ValidatedBlock): Uint8Array {
   const { voters } = context.voters;
   const { byId, chainId, epoch } = context.roster;

@@ -1,4 +1,4 @@
-/** One run of the case study, as its verified chain tells it. */
+/** Reads the results of one run of the case study from its verified chain. */
 import type { BlockBody } from "../../agent/core/ledger/blocks/block.ts";
 import { type ChainEntry, verifyNext } from "../../agent/core/ledger/chain/chain.ts";
 import type { SettledInterval } from "../../agent/core/ledger/settlement/settledInterval.ts";
@@ -16,16 +16,16 @@ import { caseStreet, memberNamed } from "./street.ts";
 /** One DEP in one hour, in Wh. */
 export type DepHour = {
   readonly generated: Wh;
-  /** What it would have consumed without an order. */
+  /** What the DEP would have consumed without a curtailment order. */
   readonly need: Wh;
   readonly consumed: Wh;
-  /** Generated − consumed. */
+  /** Generation minus consumption. */
   readonly before: Wh;
   readonly sold: Wh;
   readonly bought: Wh;
-  /** What sharing left of the position: unsold excess above 0, unmet deficit below. */
+  /** The position after sharing. Unsold excess is positive, and an unmet deficit is negative. */
   readonly after: Wh;
-  /** That binds this hour. */
+  /** The curtailment order that applies in this hour. */
   readonly order: CurtailmentOrder | null;
 };
 
@@ -36,7 +36,7 @@ export type CaseHour = {
   /** Name of the DSO that proposed the block. */
   readonly dso: string;
   readonly outcome: IntervalOutcome;
-  /** What it cost. */
+  /** The amounts that were paid. */
   readonly settlement: Settlement;
   readonly deps: Readonly<Record<Dep, DepHour>>;
 };
@@ -48,17 +48,16 @@ export type CaseStudy = {
   readonly hours: readonly CaseHour[];
   /** Micro-coins issued to each member, by the transactions that took effect. */
   readonly issued: ReadonlyMap<MemberId, bigint>;
-  /** After the last block. */
+  /** The state after the last block. */
   readonly state: LedgerState;
-  /** Signatures that were verified from the genesis on. */
+  /** The number of signatures that were verified, starting from the genesis. */
   readonly signatures: number;
 };
 
 /**
- * @param seed of keys and draws
- * @param hours how many to settle
- * @param termMax blocks of a DSO's term; without it, so many that the first DSO stays
- * @returns the run, read from its chain after that was verified from the genesis on
+ * Runs the case study, verifies its chain from the genesis and returns the results.
+ * @param seed determines the keys and the random draws
+ * @param termMax the blocks in a DSO's term. By default, the first DSO stays for the whole run.
  */
 export function caseStudy(seed: string, hours: number, termMax?: number): CaseStudy {
   const street = caseStreet(seed, termMax);
@@ -66,11 +65,8 @@ export function caseStudy(seed: string, hours: number, termMax?: number): CaseSt
 }
 
 /**
- * @param seed of the draws
- * @param context of the street
- * @param entries its chain
- * @returns what the chain tells
- * @throws Error on the first block that is refused, with its code
+ * Verifies a chain and returns the results that it contains.
+ * @throws Error with the code of the first block that is refused
  */
 export function verifiedStudy(
   seed: string,
@@ -140,7 +136,7 @@ function settledOf(
   };
 }
 
-/** @param amounts any @returns their sum in Wh */
+/** Returns the sum of the amounts in Wh. */
 export function sumOf(amounts: readonly { readonly wh: Wh }[]): Wh {
   return wh(amounts.reduce((total, amount) => total + amount.wh, 0n));
 }

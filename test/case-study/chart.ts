@@ -1,43 +1,49 @@
-/** A chart over the hours of the case study: frame, axes with units, legend; light and dark as the reader's screen is. */
+/**
+ * Draws a chart over the hours of the case study, with frame, axes and legend. It follows the reader's light or dark
+ * theme.
+ */
 import { type Attributes, coordinate, element, type Svg, svgFile, textElement } from "./svg.ts";
 
-/** What a chart shows beside its marks. */
+/** The texts of a chart. */
 export type ChartText = {
   readonly title: string;
-  /** Below the title: whose chart it is. */
+  /** Appears below the title and names the DEP. */
   readonly subtitle: string;
-  /** For who does not see it. */
+  /** The text for screen readers. */
   readonly description: string;
 };
 
 /** The vertical axis, in kWh. */
 export type EnergyAxis = { readonly min: number; readonly max: number; readonly step: number };
 
-/** A kind of mark: how it looks and what it means. */
+/** The appearance and meaning of one kind of mark. */
 export type LegendEntry = {
   readonly className: string;
   readonly shape: "bar" | "line";
   readonly text: string;
 };
 
-/** Where an hour and an energy are on the sheet. */
+/** Maps hours and energies to positions in the image. */
 export type Scale = {
   /** Width of an hour. */
   readonly bandWidth: number;
-  /** @param t an hour, from 1 @returns its left edge */
+  /** Returns the left edge of hour `t`, counted from 1. */
   readonly x: (t: number) => number;
-  /** @param kwh energy @returns its height on the sheet, downwards */
+  /** Returns the vertical position of an energy, measured downwards. */
   readonly y: (kwh: number) => number;
 };
 
 const WIDTH = 800;
 const HEIGHT = 340;
 const PLOT = { left: 62, right: WIDTH - 16, top: 92, bottom: HEIGHT - 50 } as const;
-/** Every hour is labelled when there is room for two digits. */
+/** Every hour is labelled if it is wide enough for two digits. */
 const LEAST_LABEL_WIDTH = 22;
 const LEGEND = { y: 72, markWidth: 22, gap: 6, between: 22, letterWidth: 6.4 } as const;
 
-/** Colours that stay apart for colour-blind eyes; meaning is never carried by colour alone. @source after Okabe and Ito, 2008 */
+/**
+ * Colour-blind readers can tell these colours apart, and no meaning depends on colour alone. @source after Okabe and
+ * Ito, 2008
+ */
 const STYLE = `
 svg { color-scheme: light dark; font-family: system-ui, sans-serif; font-size: 12px; }
 .paper { fill: #ffffff; }
@@ -68,7 +74,7 @@ text { fill: #e6edf3; }
 }
 `;
 
-/** @param hours how many @param axis of the energy @returns where they are */
+/** Returns the scale for a number of hours and an energy axis. */
 export function scaleOf(hours: number, axis: EnergyAxis): Scale {
   const bandWidth = (PLOT.right - PLOT.left) / hours;
   const perKwh = (PLOT.bottom - PLOT.top) / (axis.max - axis.min);
@@ -79,14 +85,7 @@ export function scaleOf(hours: number, axis: EnergyAxis): Scale {
   };
 }
 
-/**
- * @param words title, subtitle, description
- * @param hours how many
- * @param axis of the energy
- * @param legend kinds of marks
- * @param marks painted over the grid
- * @returns the SVG file
- */
+/** Returns the SVG file of a chart, with `marks` painted over the grid. */
 export function chartFile(
   words: ChartText,
   hours: number,
@@ -114,7 +113,7 @@ export function chartFile(
   );
 }
 
-/** @param className of its look @param box left, width, and the two energies it reaches between, already on the sheet @returns a bar */
+/** Returns a bar. The values of `box` are image coordinates. */
 export function bar(
   className: string,
   box: { readonly x: number; readonly width: number; readonly from: number; readonly to: number },
@@ -124,18 +123,18 @@ export function bar(
   return element("rect", { class: className, ...place });
 }
 
-/** @param className of its look @param from left @param to right @param y height on the sheet @returns a level line */
+/** Returns a horizontal line, given in image coordinates. */
 export function line(className: string, from: number, to: number, y: number): Svg {
   return element("line", { class: className, x1: from, y1: y, x2: to, y2: y });
 }
 
-/** @param className of its look @param points on the sheet, in order @returns a line through them */
+/** Returns a line through the points, which are given in image coordinates. */
 export function polyline(className: string, points: readonly (readonly [number, number])[]): Svg {
   const text = points.map(([x, y]) => `${coordinate(x)},${coordinate(y)}`).join(" ");
   return element("polyline", { class: className, points: text });
 }
 
-/** @param words of the note @param at its middle and its base line @returns text over a mark */
+/** Returns a text to show above a mark. `at` gives its centre and its baseline. */
 export function note(words: string, at: { readonly x: number; readonly y: number }): Svg {
   return label(words, { class: "note", ...at }, "middle");
 }
@@ -152,7 +151,7 @@ function energyAxis(axis: EnergyAxis, scale: Scale): readonly Svg[] {
   return [...ticks, label("energy per hour, kWh", turned, "middle")];
 }
 
-/** An axis that goes below zero shows on which side a number is. */
+/** On an axis that goes below zero, the numbers carry their sign. */
 function signed(kwh: number, { min }: EnergyAxis): string {
   if (kwh < 0) return `−${-kwh}`;
   return min < 0 && kwh > 0 ? `+${kwh}` : `${kwh}`;

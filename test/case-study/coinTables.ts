@@ -1,4 +1,4 @@
-/** The tables of the case study that are about coins: what was asked for a kWh, and what everybody has in the end. */
+/** The case study's tables about money: the prices for a kWh, and the final balances. */
 import { balanceOf, NAMED_ACCOUNTS } from "../../agent/core/market/accounts.ts";
 import type { MemberId } from "../../agent/core/membership/address.ts";
 import { coinText } from "./amountText.ts";
@@ -7,7 +7,7 @@ import { paperName } from "./labels.ts";
 import { NONE, number, table, text } from "./markdown.ts";
 import { memberNamed, NAMES } from "./street.ts";
 
-/** What one member got and gave, in micro-coins ≥ 0. */
+/** What one member received and paid, in micro-coins. No amount is negative. */
 type Flows = {
   readonly issued: bigint;
   readonly received: bigint;
@@ -15,7 +15,7 @@ type Flows = {
   readonly fees: bigint;
 };
 
-/** @param study a finished run @returns the prices of its policies, as far as the run goes */
+/** Returns the table of the prices that applied during the run. */
 export function policyTable({ state, hours }: CaseStudy): string {
   const rows = state.policies.flatMap(({ policy }) =>
     policy.prices
@@ -25,7 +25,7 @@ export function policyTable({ state, hours }: CaseStudy): string {
   return table([number("Policy"), number("From t"), number("Units per kWh"), number("Fee per kWh")], rows);
 }
 
-/** @param study a finished run @returns every account: what was issued, received and paid, and what the state holds */
+/** Returns the table of accounts, with what was issued, received and paid, and the balance in the state. */
 export function accountsTable(study: CaseStudy): string {
   const { money } = study.state;
   const members = NAMES.map((name) => {
@@ -44,7 +44,7 @@ export function accountsTable(study: CaseStudy): string {
   return table([text("Account"), ...heads.map(number)], [...members, ...named, last]);
 }
 
-/** Added up from the blocks: the balance beside it is the state's. */
+/** Adds up a member's payments from the blocks. The balance shown beside them comes from the state. */
 function flowsOf({ hours, issued }: CaseStudy, id: MemberId): Flows {
   const trades = hours.flatMap(({ outcome, settlement }) =>
     outcome.trades.map((trade, index) => ({ ...trade, ...settlement.trades[index] })),

@@ -1,7 +1,6 @@
 /**
- * What each DEP generates and needs in each hour: drawn from the seed, but for the one hour whose figures stand in the
- * paper's text. Mean power in kW over an hour is the same number as energy in kWh.
- *
+ * What each DEP generates and needs in each hour. The values are drawn from the seed, except in the one hour for which
+ * the paper's text gives figures. The mean power in kW over an hour equals the energy in kWh.
  * @source Dzobo, Malila, Sithole 2021, case study; docs/concepts/case-study.md, "Inputs and assumptions"
  */
 import { hashBytes, hashOf } from "../../agent/core/hash.ts";
@@ -15,29 +14,25 @@ export const WH_PER_KWH = 1_000n;
 
 /** Generation and need of one DEP in one hour, in whole kWh. */
 export type Demand = { readonly generationKwh: number; readonly needKwh: number };
-/** Of all three. */
+/** The demand of all three DEPs in one hour. */
 export type HourDemand = Readonly<Record<Dep, Demand>>;
 
 /** The golden case: hour, DEP and its figures. @source the paper's text, t = 7 */
 export const GOLDEN = { at: 7, dep: "dep2", generationKwh: 20, needKwh: 60 } as const;
-/** The paper's range of the generation in kW; the need is drawn from the same, which is a choice of ours. */
+/** The paper's range of generation in kW. We chose to draw the need from the same range. */
 export const RANGE_KW = { min: 10, max: 100 } as const;
 
-/** Bytes of a digest that a draw is made from: 2^48 values over 91 leave no bias that shows. */
+/** The bytes of a digest that make one draw. Reducing 2^48 values to 91 leaves no visible bias. */
 const DRAW_BYTES = 6;
-/** Draws of one hour before giving up; one in two is taken. */
+/** The maximum number of draws for one hour. About half of all draws are accepted. */
 const MAX_ATTEMPTS = 200;
 
-/** @param name of a gateway @returns true for one of the three */
+/** Returns whether a gateway is one of the three DEPs. */
 export function isDep(name: string): name is Dep {
   return DEPS.some((dep) => dep === name);
 }
 
-/**
- * @param seed of the run
- * @param t the hour, from 1
- * @returns what the DEPs generate and need in it
- */
+/** Returns what the DEPs generate and need in hour `t`, counted from 1. */
 export function demandOf(seed: string, t: number): HourDemand {
   if (t === GOLDEN.at) return goldenHour(seed);
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt += 1) {
@@ -47,7 +42,10 @@ export function demandOf(seed: string, t: number): HourDemand {
   throw new Error(`no draw of hour ${t} leaves enough energy`);
 }
 
-/** An order of these hours would bind, or be renewed until it binds, the golden hour: it knows of none. */
+/**
+ * Returns whether an order from this hour could reach the golden hour, directly or by renewal. The golden hour must be
+ * free of orders.
+ */
 function bindsGolden(t: number): boolean {
   return t < GOLDEN.at && (GOLDEN.at - t) % 2 === 0;
 }
@@ -57,7 +55,7 @@ function isEnough(hour: HourDemand): boolean {
   return surplus.reduce((total, one) => total + one, 0) >= 0;
 }
 
-/** Nobody has excess and only the one DEP has a deficit: the others need exactly what they generate. */
+/** In this hour only one DEP has a deficit. The others need exactly what they generate, so there is no excess. */
 function goldenHour(seed: string): HourDemand {
   const { generationKwh, needKwh } = GOLDEN;
   const drawn = drawnHour(seed, GOLDEN.at, 1);

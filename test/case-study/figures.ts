@@ -1,7 +1,6 @@
 /**
- * The figures of the case study: of each DEP its generation and consumption, and its position before and after sharing.
- *
- * @source Dzobo, Malila, Sithole 2021, Figs 6a–8b: what they show, not how they look
+ * Draws each DEP's generation and consumption, and its position before and after sharing.
+ * @source Dzobo, Malila, Sithole 2021, Figs 6a–8b, for the content but not the appearance
  */
 
 import { kwhText } from "./amountText.ts";
@@ -20,10 +19,10 @@ import { DEPS, type Dep, GOLDEN, WH_PER_KWH } from "./demand.ts";
 import { type Labels, paperName } from "./labels.ts";
 import type { Svg } from "./svg.ts";
 
-/** Nothing that is drawn exceeds 100 kWh in an hour, nor a position 90 to either side. */
+/** No energy exceeds 100 kWh in an hour, and no position exceeds 90 kWh in either direction. */
 const ENERGY_AXIS: EnergyAxis = { min: 0, max: 100, step: 20 };
 const POSITION_AXIS: EnergyAxis = { min: -100, max: 100, step: 50 };
-/** Shares of an hour's width that are left free beside a bar. */
+/** The fractions of an hour's width that are left free beside a bar. */
 const MARGIN = { wide: 0.12, narrow: 0.28 } as const;
 
 const ENERGY_LEGEND: readonly LegendEntry[] = [
@@ -37,7 +36,7 @@ const POSITION_LEGEND: readonly LegendEntry[] = [
   { className: "lack", shape: "bar", text: "after: unmet deficit" },
 ];
 
-/** @param study a finished run @param labels of its gateways @returns every figure by its file name */
+/** Returns every figure of a run, by file name. */
 export function figureFiles(study: CaseStudy, labels: Labels): ReadonlyMap<string, string> {
   return new Map(
     DEPS.flatMap((dep) => [
@@ -121,7 +120,7 @@ function consumptionLine(scale: Scale, hours: readonly CaseHour[], dep: Dep): Sv
   return polyline("consumption", steps);
 }
 
-/** The one deficit whose figures the paper's text gives. */
+/** Labels the one deficit for which the paper's text gives figures. */
 function goldenNote(scale: Scale): Svg {
   const deficit = GOLDEN.needKwh - GOLDEN.generationKwh;
   const x = scale.x(GOLDEN.at) + scale.bandWidth / 2;
@@ -136,7 +135,7 @@ function positive(amount: bigint): bigint {
   return amount > 0n ? amount : 0n;
 }
 
-/** A number that is only painted. */
+/** Converts to a floating-point number, which is used only for drawing. */
 function kwhOf(energy: bigint): number {
   return Number(energy) / Number(WH_PER_KWH);
 }

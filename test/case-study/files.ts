@@ -1,4 +1,4 @@
-/** The files of the case study: made, written, or compared with what is there. */
+/** Builds the files of the case study, and writes them or compares them with the files on disk. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { CaseStudy } from "./caseStudy.ts";
@@ -6,10 +6,10 @@ import { figureFiles } from "./figures.ts";
 import { labelsOf } from "./labels.ts";
 import { tablesPage } from "./tables.ts";
 
-/** A file that is not what the command would write. */
+/** A file that differs from what the command would write. */
 export type Difference = { readonly name: string; readonly kind: "missing" | "other" | "stray" };
 
-/** @param study a finished run @param given labels by gateway name @returns every file by its name */
+/** Returns the content of every file by its name. `given` holds labels by gateway name. */
 export function caseStudyFiles(
   study: CaseStudy,
   given: ReadonlyMap<string, string> = new Map(),
@@ -18,13 +18,13 @@ export function caseStudyFiles(
   return new Map([["tables.md", tablesPage(study, labels)], ...figureFiles(study, labels)]);
 }
 
-/** @param directory made when there is none @param files by name */
+/** Writes the files, and creates the directory if necessary. */
 export function writeFiles(directory: string, files: ReadonlyMap<string, string>): void {
   mkdirSync(directory, { recursive: true });
   for (const [name, content] of files) writeFileSync(join(directory, name), content);
 }
 
-/** @param directory where they should be @param files by name @returns what differs, by name */
+/** Returns the files that differ from those in the directory. */
 export function differences(directory: string, files: ReadonlyMap<string, string>): readonly Difference[] {
   const present = new Set(readdirSync(directory));
   const wanted = [...files].flatMap(([name, content]): readonly Difference[] => {

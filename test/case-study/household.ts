@@ -1,4 +1,4 @@
-/** One household of the case study: it obeys its orders, its meters count, its gateway signs what they counted. */
+/** One household of the case study. It obeys curtailment orders, and its gateway signs what its meters count. */
 import { type CurtailmentOrder, maxOf } from "../../agent/core/market/curtail.ts";
 import type { MeterRole } from "../../agent/core/membership/enrolment.ts";
 import type { RosterMember } from "../../agent/core/membership/roster.ts";
@@ -16,15 +16,11 @@ export type Metered = { readonly generated: Wh; readonly consumed: Wh };
 /** A household that neither generates nor needs anything. */
 export const NOTHING: Demand = { generationKwh: 0, needKwh: 0 };
 
-/** Registers start here, so that a difference cannot be mistaken for a register. */
+/** The registers do not start at zero, so that a difference cannot be mistaken for a register value. */
 const FIRST_REGISTER: Metered = { generated: wh(1_000_000n), consumed: wh(2_000_000n) };
 const RESOLUTION_MILLI_WH = 1_000;
 
-/**
- * @param demand of the hour
- * @param order that binds it; undefined for none
- * @returns what an obedient household meters: it leaves unserved what would draw more than the order allows
- */
+/** Returns the energy that an obedient household meters. It does not serve demand beyond what the order allows. */
 export function obeyed(demand: Demand, order: CurtailmentOrder | undefined): Metered {
   const generated = whOf(demand.generationKwh);
   const need = whOf(demand.needKwh);
@@ -46,7 +42,7 @@ export class Household {
     this.#member = member;
   }
 
-  /** @param interval that passed @param energy of it @returns the gateway's signed reading */
+  /** Returns the gateway's signed reading for an interval with this energy. */
   read(interval: IntervalIndex, energy: Metered): SignedReading {
     const start = this.#sample(intervalStartMs(interval, INTERVAL_MS));
     this.#registers = {

@@ -1,24 +1,24 @@
 /** Tables and sections as Markdown. */
 
-/** A column: what stands above it, and whether it holds numbers. */
+/** A column's heading, and whether the column holds numbers. */
 export type Column = { readonly head: string; readonly isNumber: boolean };
 /** Cells, one for each column. */
 export type Row = readonly string[];
 
-/** Stands where there is nothing to say. */
+/** Marks an empty cell. */
 export const NONE = "–";
 
-/** @param head above it @returns a column that is aligned to the left */
+/** Returns a left-aligned column. */
 export function text(head: string): Column {
   return { head, isNumber: false };
 }
 
-/** @param head above it @returns a column that is aligned to the right */
+/** Returns a right-aligned column. */
 export function number(head: string): Column {
   return { head, isNumber: true };
 }
 
-/** @param columns of the table @param rows in order @returns the table */
+/** Returns a Markdown table. */
 export function table(columns: readonly Column[], rows: readonly Row[]): string {
   const line = (cells: Row) => `| ${cells.join(" | ")} |`;
   return [
@@ -28,7 +28,7 @@ export function table(columns: readonly Column[], rows: readonly Row[]): string 
   ].join("\n");
 }
 
-/** @param title of the section @param content below it @returns the section */
+/** Returns a Markdown section with a heading. */
 export function section(title: string, content: string): string {
   return `## ${title}\n\n${content}`;
 }

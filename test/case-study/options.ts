@@ -1,23 +1,23 @@
-/** What `npm run case-study` is asked for. */
+/** The options of `npm run case-study`. */
 import { parseFlags, UsageError, whole } from "../rigs/rig.ts";
 import { GOLDEN } from "./demand.ts";
 import { NAMES } from "./street.ts";
 
 /** Settings of one run. */
 export type CaseStudyOptions = {
-  /** Keys, draws and genesis follow from it. */
+  /** Determines the keys, the random draws and the genesis. */
   readonly seed: string;
   /** How many intervals of one hour are settled. */
   readonly hours: number;
-  /** A gateway's label by its name, where it shall not be the paper's address. */
+  /** Labels by gateway name, which replace the paper's addresses. */
   readonly labels: ReadonlyMap<string, string>;
   /** Where the files are written; null for docs/concepts/case-study. */
   readonly outDir: string | null;
-  /** Nothing is written: what is there is compared. */
+  /** Compares the existing files instead of writing them. */
   readonly isCheck: boolean;
 };
 
-/** How it is called. */
+/** The usage text of the command. */
 export const USAGE =
   "npm run case-study -- [--seed TEXT] [--hours N] [--label NAME=TEXT]… [--out DIR] [--check]";
 
@@ -25,12 +25,15 @@ export const USAGE =
 export const DEFAULT_SEED = "42";
 /** One day. */
 export const DEFAULT_HOURS = 24;
-/** The order of the golden case must have bound something; a figure has room for four days. */
+/** A run must last until the order of the golden case has applied. At most four days fit into a figure. */
 export const HOURS = { min: GOLDEN.at + 2, max: 96 } as const;
-/** What a table and a figure can hold as it is: no space, and nothing that is Markdown. */
+/** A label has no spaces and no Markdown syntax, so that tables and figures can show it unescaped. */
 const LABEL = /^[A-Za-z0-9.:_-]{1,64}$/;
 
-/** @param argv the arguments alone @returns the settings @throws UsageError */
+/**
+ * Parses the command's arguments.
+ * @throws UsageError
+ */
 export function readCaseStudyOptions(argv: readonly string[]): CaseStudyOptions {
   const { seed, hours, label, out, check } = parseFlags({
     args: [...argv],

@@ -1,4 +1,6 @@
-/** Who pays what in the case study. The paper names no price: prices, fee, credit and what is issued are ours. */
+/**
+ * The policy of the case study. The paper names no price, so we chose the prices, fee, credit limit and issued amount.
+ */
 import type { Policy, PriceStep } from "../../agent/core/membership/policy.ts";
 import {
   type IntervalIndex,
@@ -10,12 +12,15 @@ import {
 
 /** What the GridAdmin issues to each DEP in block 1. */
 export const ISSUED: MicroCoins = microCoins(100_000_000n);
-/** More than anybody buys for in a run: nobody is left out for want of coins. */
+/** This is more than any member spends in a run, so the limit never excludes a buyer. */
 const CREDIT_LIMIT = 1_000_000_000n;
 const HOURS_PER_DAY = 24;
-/** As many as a run may have. */
+/** The length of the longest run. */
 const DAYS = 4;
-/** Price between members from an hour of the day on, micro-coins per kWh: odd ones, so that rounding shows. */
+/**
+ * The price between members from an hour of the day onwards, in micro-coins per kWh. The prices are odd, so that
+ * rounding is visible.
+ */
 const TARIFF = [
   { t: 1, trade: 104_500n },
   { t: 7, trade: 151_300n },
@@ -24,11 +29,7 @@ const TARIFF = [
 ] as const;
 const SUPPLIER = { supplierSells: pricePerKwh(300_000n), supplierBuys: pricePerKwh(50_000n) } as const;
 
-/**
- * @param microgridId of the street
- * @param from its first interval
- * @returns the policy that the genesis holds, not yet signed
- */
+/** Returns the unsigned policy for the genesis, which applies from the interval `from`. */
 export function casePolicy(microgridId: string, from: IntervalIndex): Policy {
   return {
     microgridId,

@@ -1,4 +1,4 @@
-/** The street of the case study for one seed: keys, enrolments and genesis of three DEPs and the gateway that is DSO. */
+/** Builds the case study's street from a seed: the keys, enrolments and genesis of three DEPs and the DSO. */
 import { nodeVerifier } from "../../agent/adapters/signer/nodeVerifier.ts";
 import { candidates } from "../../agent/core/consensus/candidates.ts";
 import { hashBytes, hashOf } from "../../agent/core/hash.ts";
@@ -30,34 +30,33 @@ import { intervalIndex } from "../../agent/core/units.ts";
 import { DEPS, RANGE_KW } from "./demand.ts";
 import { casePolicy } from "./policy.ts";
 
-/** The gateway that only manages: a member whose household draws nothing, elected from block 1 on. */
+/** The gateway that only manages the street. It is a member that consumes nothing, and it is the DSO from block 1. */
 export const DSO_NAME = "dso";
-/** The four of the paper's case study, in its order. */
+/** The four nodes of the paper's case study, in the paper's order. */
 export const NAMES = [...DEPS, DSO_NAME] as const;
-/** Energy in kWh of an hour is the number of the mean power in kW. */
+/** With intervals of one hour, the energy in kWh equals the mean power in kW. */
 export const INTERVAL_MS = 3_600_000;
 /** Interval t of the ledger is hour t of the paper. */
 export const FIRST_INTERVAL = intervalIndex(1);
 
 const MICROGRID_ID = "case-study";
-/** Beyond what may be generated at once, so that no reading is set apart. */
+/** This exceeds the highest generation, so that no reading is excluded. */
 const CONNECTION_RATING_W = (RANGE_KW.max + 10) * 1_000;
-/** As many as a street has by default. */
+/** The default length of a term, in blocks. */
 const TERM_MAX = 96;
-/** One of four seeds seats the DSO first. */
+/** One seed in four makes the intended gateway the first DSO. */
 const MAX_ATTEMPTS = 1_000;
 
 /** A street that has a genesis. */
 export type CaseStreet = {
   readonly context: LedgerContext;
-  /** @param name of a gateway or of the GridAdmin @param message to sign @returns the signature of its key */
+  /** Signs a message with the key of a gateway or of the GridAdmin. */
   readonly sign: (name: string, message: Uint8Array) => Uint8Array;
 };
 
 /**
- * @param seed of the run
- * @param termMax blocks after which a DSO's term ends
- * @returns the street; its first DSO is the gateway of that name
+ * Returns a street whose first DSO is the gateway named `dso`.
+ * @param termMax the number of blocks after which a DSO's term ends
  */
 export function caseStreet(seed: string, termMax: number = TERM_MAX): CaseStreet {
   const members = NAMES.map((name) => enrolmentOf(seed, name));
@@ -71,14 +70,14 @@ export function caseStreet(seed: string, termMax: number = TERM_MAX): CaseStreet
   throw new Error("no seed of a genesis seats the DSO first");
 }
 
-/** @param context of the street @param name of a gateway @returns its place in the roster */
+/** Returns a gateway's entry in the roster. */
 export function memberNamed(context: LedgerContext, name: string): RosterMember {
   const found = context.roster.members.find((member) => member.name === name);
   if (found === undefined) throw new Error(`no gateway ${name}`);
   return found;
 }
 
-/** As a gateway reads its `genesis.cbor`. */
+/** Derives the context as a gateway does when it reads its `genesis.cbor`. */
 function contextOf(genesis: Genesis): LedgerContext {
   const { verify } = nodeVerifier();
   const read = readGenesis(encodeGenesis(genesis), verify);

@@ -1,18 +1,16 @@
-/** Writes SVG: elements with attributes and children, everything escaped, the same text for the same input. */
+/** Writes SVG elements with attributes and children. All text is escaped, and the output is deterministic. */
 
 /** An element as text that is already escaped. */
 export type Svg = string & { readonly __svg: true };
 /** Attributes in the order in which they are written; numbers in user units. */
 export type Attributes = Readonly<Record<string, string | number>>;
 
-/** A tenth of a pixel is below what a screen shows. */
+/** A screen cannot show less than a tenth of a pixel. */
 const DECIMALS = 1;
 
 /**
- * @param name of the element
- * @param attributes of it
- * @param children in the order in which they are painted
- * @returns one line for an element without elements in it, otherwise one line for each
+ * Returns an element. It takes one line if it has no children, and otherwise one line for each child. Children are
+ * painted in order.
  */
 export function element(name: string, attributes: Attributes = {}, children: readonly Svg[] = []): Svg {
   const open = [name, ...Object.entries(attributes).map(([key, value]) => `${key}="${attributeOf(value)}"`)];
@@ -20,18 +18,18 @@ export function element(name: string, attributes: Attributes = {}, children: rea
   return `<${open.join(" ")}>\n${children.join("\n")}\n</${name}>` as Svg;
 }
 
-/** @param name of the element @param attributes of it @param content any text @returns the element around it, in one line */
+/** Returns an element that contains text, on one line. */
 export function textElement(name: string, attributes: Attributes, content: string): Svg {
   const open = [name, ...Object.entries(attributes).map(([key, value]) => `${key}="${attributeOf(value)}"`)];
   return `<${open.join(" ")}>${escaped(content)}</${name}>` as Svg;
 }
 
-/** @param root the outermost element @returns the file */
+/** Returns the content of an SVG file with this root element. */
 export function svgFile(root: Svg): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n${root}\n`;
 }
 
-/** @param value in user units @returns it as it is written, without needless digits */
+/** Formats a value in user units without needless digits. */
 export function coordinate(value: number): string {
   if (!Number.isFinite(value)) throw new RangeError(`no coordinate: ${value}`);
   return String(Number(value.toFixed(DECIMALS)));

@@ -1,4 +1,6 @@
-/** The tables of the case study in one page: every figure that is drawn, and what the chain says beside it. */
+/**
+ * Builds the case study's page of tables, with every value that the figures show and further results from the chain.
+ */
 import { curtailedWh, maxOf } from "../../agent/core/market/curtail.ts";
 import type { MemberId } from "../../agent/core/membership/address.ts";
 import { coinText, whText } from "./amountText.ts";
@@ -32,7 +34,7 @@ export function tablesPage(study: CaseStudy, labels: Labels): string {
   return `${sections.join("\n\n")}\n`;
 }
 
-/** Without hashes: the tables change when an outcome does, not with every format of a block. */
+/** The table has no hashes, so it changes only with the outcome and not with the block format. */
 function runTable({ seed, context, hours }: CaseStudy): string {
   return table(
     [text("Setting"), text("Value")],

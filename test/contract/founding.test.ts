@@ -1,4 +1,4 @@
-/** What every founding does: the fake that the page is tested with, and the real one between two gateways. */
+/** The contract of `Founding`, tested on the fake that the web UI's tests use and on two real gateways. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ import { failsWith } from "../support/failure.ts";
 import { FakeFounding, fakeHome } from "../support/fakeFounding.ts";
 import { Board, initGateway, startPage } from "../support/foundingStreet.ts";
 
-/** A gateway that waits, and its neighbour `haus-7` with the code that it shows. */
+/** A waiting gateway, and its neighbour `haus-7` with its setup code. */
 type Subject = { readonly founding: Founding; readonly code: string };
 
 const TERMS = { microgridId: "lindenweg", mode: "grid-tied" } as const;
@@ -52,12 +52,15 @@ for (const [name, withSubject] of subjects) {
   const check = (what: string, act: (subject: Subject) => Promise<void>) =>
     test(what, () => withSubject(act));
 
-  check("sees a neighbour, which is nobody's before its code is given", async ({ founding }) => {
-    assert.is((await founding.own()).kind, "waiting");
-    assert.equal(await neighbours(founding), [["haus-7", false, null]]);
-  });
+  check(
+    "sees a neighbour, which belongs to no street until its setup code is given",
+    async ({ founding }) => {
+      assert.is((await founding.own()).kind, "waiting");
+      assert.equal(await neighbours(founding), [["haus-7", false, null]]);
+    },
+  );
 
-  check("takes a neighbour in by its code, in any case, and by no other", async ({ founding, code }) => {
+  check("adds a neighbour only by its setup code, in upper or lower case", async ({ founding, code }) => {
     const { microgridId } = TERMS;
     await failsWith(() => founding.confirm("haus-9", code, microgridId), "FOUNDING_NOT_FOUND");
     await failsWith(() => founding.confirm("haus-7", "AAAA-AAAA", microgridId), "FOUNDING_CODE_WRONG");
@@ -71,7 +74,7 @@ for (const [name, withSubject] of subjects) {
   });
 
   check(
-    "begins with somebody else only, and hands the key over before there is a street",
+    "starts only with at least one neighbour, and hands over the key before the street exists",
     async ({ founding, code }) => {
       await failsWith(() => founding.createStreet(TERMS, PASSPHRASE), "FOUNDING_ALONE");
       await founding.confirm("haus-7", code, TERMS.microgridId);

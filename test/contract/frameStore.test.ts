@@ -1,4 +1,4 @@
-/** What every store of raw frames does: the fake that services are tested with, and the ring on disk. */
+/** The contract of a store of raw frames, tested on the fake and on the ring buffer on disk. */
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -10,7 +10,7 @@ import { failsWith } from "../support/failure.ts";
 import { memoryFrames } from "../support/memoryFrames.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
-/** Room for a few sets only. */
+/** Each store holds only a few sets of frames. */
 const subjects: readonly (readonly [
   name: string,
   use: (body: (store: FrameStore) => Promise<void>) => Promise<void>,
@@ -64,14 +64,14 @@ for (const [name, use] of subjects) {
       assert.is((await store.find(setOf(1).framesHash))?.interval, 101);
     }));
 
-  test("keeps all of what is asked at once", () =>
+  test("stores all sets that are submitted concurrently", () =>
     use(async (store) => {
       await Promise.all([1, 2, 3, 4].map((value) => store.keep(setOf(value))));
       for (const value of [1, 2, 3, 4])
         assert.is((await store.find(setOf(value).framesHash))?.interval, value);
     }));
 
-  test("forgets the oldest for the newest", () =>
+  test("drops the oldest set to store the newest", () =>
     use(async (store) => {
       for (let value = 0; value < 40; value += 1) await store.keep(setOf(value));
       assert.is(await store.find(setOf(0).framesHash), null);
@@ -79,7 +79,7 @@ for (const [name, use] of subjects) {
         assert.is((await store.find(setOf(value).framesHash))?.interval, value);
     }));
 
-  test("refuses more frames than a reading rests on, and keeps what it has", () =>
+  test("refuses more frames than a reading can be based on, and keeps its content", () =>
     use(async (store) => {
       await store.keep(setOf(1));
       const frames = Array.from({ length: 257 }, () => frame("start", 1));

@@ -1,4 +1,4 @@
-/** What every ledger store does: the fake that services are tested with, and LevelDB. */
+/** The contract of a ledger store, tested on the fake and on LevelDB. */
 import { randomBytes } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -13,7 +13,7 @@ import { failsWith } from "../support/failure.ts";
 import { emptyStoreDisk, memoryStore } from "../support/memoryStore.ts";
 import { stateAfter, storedBlock } from "../support/storedBlocks.ts";
 
-/** Opens the store of one test; again after a close, on the same disk. */
+/** Opens the store of one test. After a close, it reopens the same storage. */
 type Open = () => Promise<LedgerStore>;
 
 const subjects: readonly (readonly [
@@ -157,7 +157,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "takes empty bytes and large ones",
+    "stores empty and large values",
     withStore(async (store, reopen) => {
       const empty = new Uint8Array();
       const large = new Uint8Array(1_000_000).fill(7);
@@ -188,7 +188,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "begins with an adopted block, and keeps its state for as long as it begins with it",
+    "begins with an adopted block, and keeps its state while that block is the first",
     withStore(async (store, reopen) => {
       await commitUpTo(store, 3);
       await failsWith(() => store.adopt(storedBlock(3, 9), stateAfter(3), []), "STORE_NOT_NEXT");
@@ -207,7 +207,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "keeps the trail's entry of a block with the block, and finds the next above any height",
+    "stores a membership history entry with its block, and finds the next entry above any height",
     withStore(async (store, reopen) => {
       const entryOf = (at: number) => new TextEncoder().encode(`entry ${at}`);
       const found = async (from: LedgerStore, above: number) => await from.changeAbove(height(above));
@@ -232,7 +232,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "keeps the trail that comes with an adopted block behind its own, and goes on with it",
+    "appends the membership history of an adopted block to its own, and continues it",
     withStore(async (store, reopen) => {
       const change = (at: number) => ({ height: height(at), entry: new TextEncoder().encode(`entry ${at}`) });
       await store.commit(storedBlock(1), stateAfter(1), change(1).entry);
@@ -253,7 +253,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "keeps the verified height through later commits, and closing alone says nothing",
+    "keeps the verified height through later commits, and does not record one on closing",
     withStore(async (store, reopen) => {
       await store.markVerified();
       const filled = await reopen();
@@ -271,7 +271,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "notes a verified chain with each snapshot, but never above blocks that are unverified",
+    "records the verified height with each snapshot, but never above unverified blocks",
     withStore(async (store, reopen) => {
       await commitUpTo(store, 258);
       const cut = await reopen();
@@ -303,7 +303,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "remembers the highest edition of the rules that was required, also while it is empty",
+    "remembers the highest protocol version that was required, even while it is empty",
     withStore(async (store, reopen) => {
       assert.is(store.rules, 0);
       await Promise.all([2, 1, 0].map((rules) => store.requireProtocolVersion(rules)));
@@ -314,7 +314,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "drops what is below a block, begins with that one, and keeps the trail",
+    "drops the blocks below a height, and keeps the membership history",
     withStore(async (store, reopen) => {
       await store.adopt(storedBlock(2), stateAfter(2), [{ height: height(1), entry: Uint8Array.of(1) }]);
       for (const at of [3, 4, 5]) await store.commit(storedBlock(at), stateAfter(at));
@@ -351,7 +351,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "gives the space of dropped blocks back",
+    "frees the space of dropped blocks",
     withStore(async (store) => {
       for (let at = 1; at <= 20; at += 1)
         await store.commit({ ...storedBlock(at), block: randomBytes(500_000) }, stateAfter(at));
@@ -365,7 +365,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "begins earlier by blocks that lead up to its base, and by no others",
+    "prepends only blocks that lead up to its base",
     withStore(async (store, reopen) => {
       const blocksOf = (...heights: number[]) => heights.map((at) => storedBlock(at));
       const first = { blocks: blocksOf(1, 2), snapshot: null, changes: [] };
@@ -400,7 +400,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "closed, it answers nothing; closing twice is harmless",
+    "refuses calls after it is closed, and can be closed twice",
     withStore(async (store) => {
       await store.close();
       await store.close();

@@ -1,4 +1,4 @@
-/** What every meter behind the port promises: run on our simulated SDM630 and on an independent one on libmodbus. */
+/** The contract of the meter port, tested on our simulated SDM630 and on an independent one that uses libmodbus. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Meter } from "../../agent/ports/meter.ts";
@@ -45,7 +45,7 @@ function contract(name: string, start: () => Promise<Device>): void {
     await device?.stop();
   });
 
-  test("a sample holds the settled registers, never before the request, with the frames they came in", async ({
+  test("a sample holds the settled registers and their frames, and is never older than the request", async ({
     meter,
   }) => {
     const askedAtMs = Date.now();
@@ -98,7 +98,7 @@ function contract(name: string, start: () => Promise<Device>): void {
     assert.is(samples[1].values.length, eastronSdm630.registers.length);
   });
 
-  test("a unit that is not there times out, is counted, and spoils nothing for the next", async ({
+  test("a request to a missing unit times out, is counted, and does not affect the next request", async ({
     line,
     meter,
   }) => {

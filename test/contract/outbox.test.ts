@@ -1,4 +1,4 @@
-/** What every outbox does: the fake that services are tested with, and the one on disk. */
+/** The contract of an outbox, tested on the fake and on the file. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ import type { Outbox, Release } from "../../agent/ports/outbox.ts";
 import { failsWith } from "../support/failure.ts";
 import { emptyOutboxDisk, memoryOutbox } from "../support/memoryOutbox.ts";
 
-/** Opens the outbox of one test; again after a close, on the same disk. */
+/** Opens the outbox of one test. After a close, it reopens the same storage. */
 type Open = () => Promise<Outbox>;
 
 const MAX_PENDING = 8;
@@ -96,7 +96,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "lets go of a released reading for good and remembers the block",
+    "drops a released reading permanently and remembers the block",
     withOutbox(async (outbox, reopen) => {
       for (const sequence of [1, 2, 3]) await outbox.append(reading(sequence));
       await outbox.release(taken(2, 7));
@@ -178,7 +178,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "is full at its limit, says so, and takes on after a release",
+    "reports that it is full at its limit, and accepts readings again after a release",
     withOutbox(async (outbox) => {
       for (let sequence = 1; sequence <= MAX_PENDING; sequence += 1) await outbox.append(reading(sequence));
       const next = MAX_PENDING + 1;
@@ -202,7 +202,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "closed, it takes nothing more; closing twice is harmless",
+    "refuses writes after it is closed, and can be closed twice",
     withOutbox(async (outbox) => {
       await outbox.close();
       await outbox.close();
@@ -211,7 +211,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "goes on with a higher number when told to, after another start too; never with a lower one",
+    "can skip to a higher sequence number, also across a restart, but never to a lower one",
     withOutbox(async (outbox, reopen) => {
       await outbox.append(reading(1));
       await outbox.skipTo(9);

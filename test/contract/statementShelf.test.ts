@@ -1,4 +1,4 @@
-/** What every shelf of statements does: the fake, and the files. */
+/** The contract of a store of statement archives, tested on the fake and on files. */
 
 import { truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -12,13 +12,13 @@ import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const spanOf = (first: number, last: number) => ({ first, last, from: 1_000 + first, to: 1_001 + last });
 
-const test = suite("statement shelf");
+const test = suite("statement archive store");
 
 for (const [name, shelfIn] of [
   ["in memory", memoryStatements],
   ["in files", statementFiles],
 ] as const)
-  test(`${name}: lists by first block, gives the longest, and takes the same span twice`, () =>
+  test(`${name}: lists archives by first block, returns the longest, and accepts the same range twice`, () =>
     withTemporaryDirectory(async (directory) => {
       const shelf = shelfIn(join(directory, "statements"));
       assert.equal([await shelf.ranges(), await shelf.archive(1), await shelf.sizeBytes()], [[], null, 0]);
@@ -29,7 +29,7 @@ for (const [name, shelfIn] of [
       assert.ok((await shelf.sizeBytes()) > 0);
     }));
 
-test("a file that a power cut left unfinished is none; a damaged one and a disk that refuses are told", () =>
+test("ignores a file that a power cut left unfinished, and reports a damaged file and a disk error", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "1-2.1001-1003.cbor.gz");
     await writeFile(`${path}.new`, "half");
@@ -40,7 +40,7 @@ test("a file that a power cut left unfinished is none; a damaged one and a disk 
     await failsWith(() => statementFiles(path).ranges(), "STATEMENTS_READ");
   }));
 
-test("a file that is longer than any volume is damaged, however well it begins", () =>
+test("a file that is longer than any archive is damaged, even if its beginning is valid", () =>
   withTemporaryDirectory(async (directory) => {
     const shelf = statementFiles(directory);
     await shelf.keep(spanOf(1, 2), Uint8Array.of(7));

@@ -1,6 +1,6 @@
 /**
- * What every transport promises. A message's text says how its receivers judge it: `accept …`, `ignore …`,
- * `reject …`, `throw …`. That something does not arrive is shown by a later message that does, on the same way.
+ * The contract of a transport. A message's text gives the verdict of its receivers: `accept …`, `ignore …`, `reject …`
+ * or `throw …`. To show that a message does not arrive, a test waits for a later message on the same path.
  */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -17,12 +17,7 @@ const LINE: StreetPlan = {
   ],
 };
 
-/**
- * Registers and runs the suite.
- *
- * @param name what is tested
- * @param openStreet makes a street of that transport, nothing started
- */
+/** Registers and runs the suite. `openStreet` creates a street with the transport under test, but does not start it. */
 export function transportContract(
   name: string,
   openStreet: (plan: StreetPlan) => Promise<TransportStreet>,
@@ -81,7 +76,7 @@ function registerDelivery(promise: Promised): void {
   });
 
   promise(
-    "the same bytes again go to nobody; on the other channel they are another message",
+    "repeated bytes are not delivered again, but count as a new message on the other channel",
     { gateways: ["a", "b"] },
     async (party) => {
       await party.start("a", "b");
@@ -110,7 +105,7 @@ function registerDelivery(promise: Promised): void {
 
 function registerVerdicts(promise: Promised): void {
   for (const kind of ["ignore", "reject"] as const) {
-    promise(`what is judged ${kind} is not forwarded, and counted`, LINE, async (party) => {
+    promise(`a message with the verdict ${kind} is counted and not forwarded`, LINE, async (party) => {
       await party.start("a", "b", "c");
       await party.connected(["a", "b"], ["b", "c"]);
       await party.publish("a", `${kind} 1`, "votes");
@@ -134,26 +129,30 @@ function registerVerdicts(promise: Promised): void {
     });
   }
 
-  promise("a judge that throws is a fault, no verdict; what comes after is judged", LINE, async (party) => {
-    await party.start("a", "b", "c");
-    await party.connected(["a", "b"], ["b", "c"]);
-    await party.publish("a", "throw 1");
-    await party.publish("a", "accept fence");
-    await party.heard("c", "accept fence");
-    const { faults, transport } = party.street.gateway("b");
-    assert.equal(faults.map(String), ["Error: throw 1"]);
-    assert.equal(transport.counters().readings, { accept: 1, ignore: 0, reject: 0 });
-    assert.equal(
-      party.arrived("c").map(({ text }) => text),
-      ["accept fence"],
-    );
-    assert.is(party.street.gateway("a").faults.length, 0);
-  });
+  promise(
+    "a validator that throws causes a fault and no verdict, and later messages are still validated",
+    LINE,
+    async (party) => {
+      await party.start("a", "b", "c");
+      await party.connected(["a", "b"], ["b", "c"]);
+      await party.publish("a", "throw 1");
+      await party.publish("a", "accept fence");
+      await party.heard("c", "accept fence");
+      const { faults, transport } = party.street.gateway("b");
+      assert.equal(faults.map(String), ["Error: throw 1"]);
+      assert.equal(transport.counters().readings, { accept: 1, ignore: 0, reject: 0 });
+      assert.equal(
+        party.arrived("c").map(({ text }) => text),
+        ["accept fence"],
+      );
+      assert.is(party.street.gateway("a").faults.length, 0);
+    },
+  );
 }
 
 function registerEdges(promise: Promised): void {
   promise(
-    "published to nobody, a message can be published again when somebody is there",
+    "a message that reached no peer can be published again when there is one",
     { gateways: ["a", "b"] },
     async (party) => {
       await party.start("a");
@@ -213,7 +212,7 @@ function registerEdges(promise: Promised): void {
   );
 
   promise(
-    "a stopped gateway hears nothing, sends nothing, and is seen to be away",
+    "a stopped gateway receives nothing, sends nothing, and is seen to be offline",
     { gateways: ["a", "b", "c"] },
     async (party) => {
       await party.start("a", "b", "c");
@@ -255,7 +254,7 @@ function registerEdges(promise: Promised): void {
     },
   );
 
-  promise("starting what runs is refused", { gateways: ["a", "b"] }, async (party) => {
+  promise("starting a running transport is refused", { gateways: ["a", "b"] }, async (party) => {
     await party.start("a");
     assert.is(
       await codeOf(party.street.gateway("a").transport.start(() => accept(null))),

@@ -1,4 +1,4 @@
-/** What every transport promises of requests: one gateway asks another, and both are bounded. */
+/** The contract of a transport's requests between two gateways, including the limits on both sides. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { REQUEST_BURST } from "../../agent/adapters/transport/requests/requestGate.ts";
@@ -11,12 +11,7 @@ const MAX_REQUEST_BYTES = 16 * 1024;
 const MAX_ANSWER_BYTES = 256 * 1024;
 const PLAN: StreetPlan = { gateways: ["a", "b"], strangers: ["x"] };
 
-/**
- * Registers and runs the suite.
- *
- * @param name what is tested
- * @param openStreet makes a street of that transport, nothing started
- */
+/** Registers and runs the suite. `openStreet` creates a street with the transport under test, but does not start it. */
 export function requestsContract(
   name: string,
   openStreet: (plan: StreetPlan) => Promise<TransportStreet>,
@@ -42,7 +37,7 @@ export function requestsContract(
 type Asked = {
   /** Sets how b answers. */
   readonly serve: (handler: RequestHandler) => void;
-  /** a asks b. @returns the answer, or the code it failed with */
+  /** Sends a request from a to b, and returns the answer or the error code. */
   readonly ask: (bytes: Uint8Array, limits?: Limits) => Promise<Uint8Array | string>;
 };
 type Limits = { readonly timeoutMs?: number; readonly maxAnswerBytes?: number };
@@ -55,7 +50,7 @@ function askedIn({ street }: Party): Asked {
   };
 }
 
-/** Asks, and lets the street's time pass until there is an answer. */
+/** Sends a request, and advances the street's time until there is an answer. */
 async function answerOf(
   street: TransportStreet,
   from: string,
@@ -80,17 +75,20 @@ async function answerOf(
 }
 
 function registerAnswers(promise: Promised): void {
-  promise("a request reaches its gateway, tells who asks, and is answered", async ({ serve, ask }, party) => {
-    const seen: string[] = [];
-    serve(async ({ peerId, bytes }) => {
-      seen.push(peerId);
-      return bytes.toReversed();
-    });
-    assert.equal(await ask(Uint8Array.of(1, 2, 3)), Uint8Array.of(3, 2, 1));
-    assert.equal(await ask(new Uint8Array()), new Uint8Array());
-    const { peerId } = party.street.gateway("a");
-    assert.equal(seen, [peerId, peerId]);
-  });
+  promise(
+    "a request reaches its gateway, names its sender, and is answered",
+    async ({ serve, ask }, party) => {
+      const seen: string[] = [];
+      serve(async ({ peerId, bytes }) => {
+        seen.push(peerId);
+        return bytes.toReversed();
+      });
+      assert.equal(await ask(Uint8Array.of(1, 2, 3)), Uint8Array.of(3, 2, 1));
+      assert.equal(await ask(new Uint8Array()), new Uint8Array());
+      const { peerId } = party.street.gateway("a");
+      assert.equal(seen, [peerId, peerId]);
+    },
+  );
 
   promise("request and answer may be as long as allowed, and no longer", async ({ serve, ask }, party) => {
     assert.is(party.street.gateway("a").transport.maxAnswerBytes, MAX_ANSWER_BYTES);
@@ -126,7 +124,7 @@ function registerRefusals(promise: Promised): void {
   });
 
   promise(
-    "a handler that throws, or answers too long, is a fault of its own",
+    "a handler that throws or returns too long an answer is reported as a local fault",
     async ({ serve, ask }, party) => {
       serve(async () => {
         throw new Error("broken");
@@ -156,7 +154,7 @@ function registerRefusals(promise: Promised): void {
     assert.equal(await ask(Uint8Array.of(2)), Uint8Array.of(2));
   });
 
-  promise("who asks too often is refused and counted", async ({ serve, ask }, party) => {
+  promise("a peer that asks too often is refused and counted", async ({ serve, ask }, party) => {
     serve(async ({ bytes }) => bytes);
     party.street.holdTime();
     const outcomes = new Set<string>();
@@ -168,17 +166,20 @@ function registerRefusals(promise: Promised): void {
     assert.is(party.street.gateway("b").transport.refusals().TRANSPORT_REQUEST_FLOODED, 1);
   });
 
-  promise("a stranger is not answered, and who is away cannot be asked", async ({ serve, ask }, party) => {
-    serve(async ({ bytes }) => bytes);
-    await party.start("x");
-    assert.is(await answerOf(party.street, "x", "a", Uint8Array.of(1)), "TRANSPORT_NOT_CONNECTED");
-    await party.street.gateway("b").transport.stop();
-    await party.street.until("a misses b", () =>
-      party.street
-        .gateway("a")
-        .transport.peers()
-        .every((peer) => !peer.connected),
-    );
-    assert.is(await ask(Uint8Array.of(1)), "TRANSPORT_NOT_CONNECTED");
-  });
+  promise(
+    "a stranger is not answered, and an offline gateway cannot be asked",
+    async ({ serve, ask }, party) => {
+      serve(async ({ bytes }) => bytes);
+      await party.start("x");
+      assert.is(await answerOf(party.street, "x", "a", Uint8Array.of(1)), "TRANSPORT_NOT_CONNECTED");
+      await party.street.gateway("b").transport.stop();
+      await party.street.until("a misses b", () =>
+        party.street
+          .gateway("a")
+          .transport.peers()
+          .every((peer) => !peer.connected),
+      );
+      assert.is(await ask(Uint8Array.of(1)), "TRANSPORT_NOT_CONNECTED");
+    },
+  );
 }

@@ -1,4 +1,4 @@
-/** What every verifier of the product does: noble in core, OpenSSL behind the port. */
+/** The contract of a signature verifier, tested on noble in core and on OpenSSL behind the port. */
 import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -69,7 +69,7 @@ for (const [name, verify] of VERIFIERS) {
   });
 
   for (const [what, key, signature] of REFUSED) {
-    test(`refuses ${what}, without a throw`, () => {
+    test(`refuses ${what} without throwing`, () => {
       assert.is(verify(key, MESSAGE, signature), false);
     });
   }
@@ -84,7 +84,7 @@ for (const [name, verify] of VERIFIERS) {
 
 const property = suite("verifiers together");
 
-property("what a key signed holds in all of them, and one flipped bit holds in none", () => {
+property("all verifiers accept a valid signature, and none accepts it with one flipped bit", () => {
   const secrets = [SECRET, ...[1, 2, 3].map((byte) => new Uint8Array(32).fill(byte))];
   fc.assert(
     fc.property(
@@ -106,7 +106,7 @@ property("what a key signed holds in all of them, and one flipped bit holds in n
   );
 });
 
-property("random bytes get one verdict", () => {
+property("all verifiers agree on random bytes", () => {
   const key = fc.uint8Array({ minLength: 32, maxLength: 32 }).map((x) => Uint8Array.of(2, ...x));
   const signature = fc.uint8Array({ minLength: 64, maxLength: 64 });
   fc.assert(

@@ -1,4 +1,4 @@
-/** What every vote journal does: the fake that services are tested with, and the one on disk. */
+/** The contract of a vote journal, tested on the fake and on the file. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -18,7 +18,7 @@ import {
 } from "../support/journalVotes.ts";
 import { emptyVoteJournalDisk, memoryVoteJournal } from "../support/memoryVoteJournal.ts";
 
-/** Opens the journal of one test; again after a close, on the same disk. */
+/** Opens the journal of one test. After a close, it reopens the same storage. */
 type Open = () => Promise<VoteJournal>;
 
 const subjects: readonly (readonly [
@@ -64,7 +64,7 @@ for (const [name, withDisk] of subjects) {
     });
 
   test(
-    "begins with its first start, sound, without a vote and without a reason not to vote",
+    "is intact at its first start, with no vote and no reason to abstain",
     withJournal(async (journal) => {
       assert.is(journal.starts, 1);
       assert.is(journal.damage, null);
@@ -82,7 +82,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "keeps every kind of vote, with all that a COMMIT rests on, also when opened again",
+    "keeps every kind of vote and the justification of a COMMIT, also when opened again",
     withJournal(async (journal, reopen) => {
       const votes = [
         ownProposal(1),
@@ -100,7 +100,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "gives back a vote byte for byte",
+    "returns a vote byte for byte",
     withJournal(async (journal, reopen) => {
       const vote = ownCommit(7, 2);
       await journal.append(vote, JOURNAL_VOTERS);
@@ -111,7 +111,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "lets go of a height once a higher one is voted at",
+    "drops the votes of a height after a vote at a higher one",
     withJournal(async (journal, reopen) => {
       await journal.append(ownPrepare(1, 0), JOURNAL_VOTERS);
       await journal.append(ownPrepare(2, 0), JOURNAL_VOTERS);
@@ -121,7 +121,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "S1: takes no second vote for one place, neither another nor the same, in this life or the next",
+    "S1: refuses a second vote for one slot, whether equal or different, also after a restart",
     withJournal(async (journal, reopen) => {
       await journal.append(ownPrepare(1, 0), JOURNAL_VOTERS);
       await failsWith(() => journal.append(ownPrepare(1, 0, "b"), JOURNAL_VOTERS), "JOURNAL_SEQUENCE");
@@ -133,7 +133,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "S2: takes no vote of a round that was left, or of a lower height",
+    "S2: refuses a vote for an earlier round or a lower height",
     withJournal(async (journal) => {
       await journal.append(ownRoundChange(5, 3), JOURNAL_VOTERS);
       await failsWith(() => journal.append(ownPrepare(5, 2), JOURNAL_VOTERS), "JOURNAL_SEQUENCE");
@@ -142,7 +142,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "S4: takes no COMMIT without what it rests on",
+    "S4: refuses a COMMIT without its justification",
     withJournal(async (journal) => {
       const { message } = ownCommit(1, 0);
       await failsWith(() => journal.append({ message, basis: null }, JOURNAL_VOTERS), "JOURNAL_SEQUENCE");
@@ -150,7 +150,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "of two votes appended at once for one place, exactly one is taken",
+    "accepts exactly one of two concurrent votes for one slot",
     withJournal(async (journal) => {
       const results = await Promise.allSettled([
         journal.append(ownPrepare(1, 0), JOURNAL_VOTERS),
@@ -173,7 +173,7 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
-    "closed, it takes nothing more; closing twice is harmless",
+    "refuses writes after it is closed, and can be closed twice",
     withJournal(async (journal) => {
       await journal.close();
       await journal.close();

@@ -54,7 +54,7 @@ test("the file holds the 262 published vectors", () => {
   assert.equal(cases.length, 262);
 });
 
-test("noble and OpenSSL give one verdict on every vector", () => {
+test("noble and OpenSSL agree on every vector", () => {
   assert.equal(
     cases.filter((one) => one.coreVerdict !== one.nodeVerdict).map((one) => one.tcId),
     [],
@@ -78,7 +78,7 @@ test("a valid signature is accepted exactly when its s is low", () => {
   assert.equal([valid.length, valid.filter((one) => one.isHighS).length], [173, 70]);
 });
 
-test("the valid signatures that are refused are refused by the rule, before any library", () => {
+test("valid signatures with a high s are refused by our own check, before any library runs", () => {
   const refused = cases.filter((one) => one.isValid && !one.nodeVerdict);
   assert.ok(refused.every((one) => !isAcceptable(one.key, one.signature)));
 });

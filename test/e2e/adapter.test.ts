@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** The adapter of a running agent: pulled and put back under another name, and lent to a scan. */
+/** The USB adapter of a running agent is unplugged and reconnected under another name, or lent to a scan. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { eastronSdm120 } from "../../drivers/definitions/eastronSdm120.ts";
@@ -16,7 +16,7 @@ const test = suite("the adapter of a running agent");
 
 test.before(buildProgram);
 
-test("pulled and put back under another name: two log lines, the same process, and the interval is measured", () =>
+test("after the adapter returns under another name, the same process logs two lines and measures the interval", () =>
   withTemporaryDirectory(async (directory) => {
     const seen = await pullAndReplug({ directory, outageMs: 5_000, intervalSeconds: 30 });
     assert.equal(
@@ -28,7 +28,7 @@ test("pulled and put back under another name: two log lines, the same process, a
     assert.is(seen.interval, "measured");
   }));
 
-test("a scan borrows the line, names the meters on it, gives it back, and the agent goes on reading", () =>
+test("a scan borrows the bus, lists its meters and returns it, and the agent continues to read", () =>
   withTemporaryDirectory(async (directory) => {
     const none = { importWh: 1_000n, exportWh: 0n };
     const common = { curve: constantCurve(500), initial: none };
@@ -51,7 +51,7 @@ test("a scan borrows the line, names the meters on it, gives it back, and the ag
     try {
       await agent.logged("block.committed", 1);
       const sweep = ["--baud", "9600", "--parity", "none", "--units", "1-5", "--timeout-ms", "400"];
-      // By the kernel's name: the agent knows the adapter by another.
+      // The scan uses the kernel's name for the adapter, while the agent uses another name.
       const scan = await edso(
         "meter",
         "scan",

@@ -1,4 +1,4 @@
-/** What an installer brings, through the built program: a P1 port, and no meter at all. */
+/** Runs the built program with a P1 port and a simulated source in place of Modbus meters. */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";

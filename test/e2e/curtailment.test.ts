@@ -1,5 +1,8 @@
 // time limit: 600 s
-/** A street that is short of energy, as shipped: ordered, acknowledged, obeyed by those whose loads follow, and not by one. */
+/**
+ * The built program runs a street that is short of energy. All homes acknowledge their curtailment orders, and all but
+ * one obey them.
+ */
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -9,14 +12,14 @@ import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 import { until } from "../support/until.ts";
 
 const DEFIANT = "dep2";
-/** Orders of each household that end as they should. A busy machine may be late with others. */
+/** The number of orders for each household that must end as expected. A busy machine may be late with other orders. */
 const ENOUGH = 2;
 
 const curtailment = suite("curtailment in the demo");
 
 curtailment.before(buildProgram);
 
-curtailment("orders are acknowledged and obeyed, but for the loads of one, and every ledger says so", () =>
+curtailment("orders are acknowledged and all homes but one obey them, and every ledger records this", () =>
   withTemporaryDirectory(async (directory) => {
     const dataDir = join(directory, "street");
     const options = ["--interval-seconds", "10", "--seed", "42", "--scarce"];
@@ -45,14 +48,14 @@ curtailment.run();
 
 type StoredOrder = { readonly height: number; readonly member: string; readonly result: string };
 
-/** Orders whose intervals are settled, as the demo tells them. */
+/** Returns the orders whose intervals are settled, as the demo prints them. */
 function judgedIn({ lines }: DemoProcess) {
   return lines.flatMap(({ members }) =>
     members.flatMap(({ name, order }) => (order === null ? [] : [{ name, ...order }])),
   );
 }
 
-/** The loads of three households follow their orders; those of one ignore what its gateway acknowledged in good faith. */
+/** Three households obey their orders. The loads of the fourth ignore the orders that its gateway acknowledged. */
 function isSeen(judged: ReturnType<typeof judgedIn>): boolean {
   return ["dep1", "dep2", "dep3", "home4"].every((household) => {
     const wanted = household === DEFIANT ? "exceeded" : "complied";

@@ -1,5 +1,7 @@
 // time limit: 600 s
-/** The main job, as shipped: seven gateways trade for ten intervals, every ledger verifies, one altered byte is found. */
+/**
+ * Seven gateways of the built program trade for ten intervals. Every ledger verifies, and one altered byte is detected.
+ */
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Level } from "level";
@@ -14,7 +16,7 @@ import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const GATEWAYS = ["dep1", "dep2", "dep3", "dep5", "dep6", "dep7", "home4"] as const;
 
-/** Long enough to stand in a file once. */
+/** A piece of this length occurs only once in a file. */
 const PIECE_BYTES = 24;
 
 const demo = suite("edso demo");
@@ -46,7 +48,7 @@ demo(
     }),
 );
 
-demo("grid-tied, the street orders no curtailment", () =>
+demo("a grid-tied street orders no curtailment", () =>
   withTemporaryDirectory(async (directory) => {
     const dataDir = join(directory, "street");
     const street = new DemoProcess(
@@ -80,7 +82,9 @@ demo("Ctrl-C ends an endless demo with exit 0 and leaves no process", () =>
 
 demo.run();
 
-/** The store's own seal finds a careless change; the recomputation finds one that is sealed again. */
+/**
+ * The store's checksum detects a simple change. Recomputing the block detects a change that comes with a new checksum.
+ */
 async function assertEveryAlterationIsFound(dataDir: string): Promise<void> {
   await alterStoredBlock(join(dataDir, "dep1", "ledger"), (_key, sealed) =>
     flipped(sealed, sealed.length >> 1),
@@ -118,8 +122,8 @@ async function alterStoredBlock(
 }
 
 /**
- * LevelDB drops what its checksums refuse, and says nothing. The byte is one of a block: between the blocks lie states
- * that later ones have replaced, which nobody reads.
+ * LevelDB silently drops data that fails its checksums. The flipped byte must belong to a block, because the files also
+ * hold outdated states that are never read.
  */
 async function flipInFile(ledgerDir: string): Promise<void> {
   const sealed = await storedBlock(ledgerDir);
@@ -133,7 +137,7 @@ async function flipInFile(ledgerDir: string): Promise<void> {
   assert.unreachable("no file of the ledger holds block 5");
 }
 
-/** What is compressed stands there in pieces; signatures do not compress. */
+/** Compression splits the data into pieces in the file, but signatures do not compress. */
 function placeOf(sealed: Uint8Array, bytes: Buffer): number | null {
   for (let from = 0; from + PIECE_BYTES <= sealed.length; from += 1) {
     const at = bytes.indexOf(sealed.subarray(from, from + PIECE_BYTES));

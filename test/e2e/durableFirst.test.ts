@@ -1,7 +1,7 @@
 // time limit: 600 s
 /**
- * Nothing of its own leaves a gateway before it is durable, as the kernel sees it: the system calls of real gateways
- * are traced. Their transport is what it always is, but for its cipher, which is taken out so that frames can be read.
+ * Traces the system calls of real gateways to show that a gateway sends none of its own messages before they are
+ * durable. The transport is unchanged except that its cipher is removed, so that the test can read the frames.
  */
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
@@ -18,11 +18,11 @@ import { readTrace, TRACED_CALLS } from "../support/straceTrace.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 import { type DurableFirst, durableFirst } from "./durableFirst.ts";
 
-/** Longest string that strace prints: any frame. */
+/** The longest string that strace prints. It is long enough for any frame. */
 const STRING_BYTES = 1_048_576;
 const BLOCKS = 4;
 const MOST_BLOCKS = 40;
-/** Encrypting and decrypting of Noise, which keep the room of their tag. */
+/** Replacements for Noise's encryption and decryption, which keep the space for the authentication tag. */
 const NO_CIPHER: readonly Replacement[] = [
   [
     /(chaCha20Poly1305Encrypt\((plaintext\w*), \w+, \w+, \w+\) \{\s+)(?=const cipher)/g,
@@ -54,7 +54,7 @@ if (canTrace()) {
     },
   );
 
-  traced("a vote that is published while its record is still being written is seen", async () => {
+  traced("a vote that is published while its record is still being written is detected", async () => {
     const seen = await traceStreet(
       "vote-before-durable",
       (statuses) => haveHeight(statuses, 1) || statuses.some(takesItselfForCloned),
@@ -78,13 +78,13 @@ function canTrace(): boolean {
   }
 }
 
-/** What every gateway says of itself; null when it is silent. */
+/** The status of every gateway, or null for one that does not answer. */
 type Statuses = readonly (StatusView | null)[];
 
 type Seen = readonly (DurableFirst & { readonly name: string })[];
 type IsEnough = (statuses: Statuses, soFar: () => Promise<Seen>) => boolean | Promise<boolean>;
 
-/** @returns the kinds of message of which the gateway has sent too few for the test to mean something */
+/** Returns the kinds of message of which the gateway has sent too few for a meaningful test. */
 function lackedBy({ frames }: DurableFirst): readonly string[] {
   return ["prepare", "commit", "reading"].filter((kind) => (frames[kind] ?? 0) < BLOCKS);
 }

@@ -1,7 +1,7 @@
 /**
- * Whether a gateway wrote each of its votes and readings durably before it wrote them to a socket, from a trace of its
- * system calls: the journal's write ended, an fdatasync of that file that began later ended well, and only then did a
- * write that carries the message begin. The transport must not encrypt, or there is nothing to see.
+ * Checks in a trace of system calls that a gateway made each of its votes and readings durable before it sent them. The
+ * write to the journal must end first. An fdatasync of that file must then begin and succeed, before a socket write
+ * with the message begins. The transport must not encrypt, or the messages cannot be recognised.
  */
 import { encode } from "../../agent/core/codec.ts";
 import { senderOf } from "../../agent/core/consensus/message.ts";
@@ -10,11 +10,11 @@ import { chainMark } from "../../agent/core/wire/chainMark.ts";
 import { readWire, type WireMessage } from "../../agent/core/wire/envelope.ts";
 import type { TracedEvent } from "../support/straceTrace.ts";
 
-/** What was seen of one gateway. */
+/** The result for one gateway. */
 export type DurableFirst = {
-  /** Frames of own messages on sockets, by kind of vote, or `reading`, `transaction`. */
+  /** The number of frames with the gateway's own messages, by kind of vote, `reading` or `transaction`. */
   readonly frames: Readonly<Record<string, number>>;
-  /** Frames that came before their record was durable, or without one. */
+  /** The frames that were sent before their record was durable, or without a record. */
   readonly early: readonly string[];
 };
 
@@ -30,10 +30,13 @@ const JOURNALS = {
   reading: "outbox.journal",
   transaction: "transactions.journal",
 } as const;
-/** Head of a byte string in CBOR by its second nibble: how many bytes of length follow. @source RFC 8949 §3 */
+/**
+ * The number of length bytes that follow the head of a CBOR byte string, by the head's second nibble. @source RFC 8949
+ * §3
+ */
 const LENGTH_BYTES: Readonly<Record<number, number>> = { 88: 1, 89: 2, 90: 4 };
 
-/** @param events of one gateway @param context of its street @param self its member id @returns what was seen */
+/** Checks the traced events of the gateway whose member id is `self`. */
 export function durableFirst(
   events: readonly TracedEvent[],
   context: LedgerContext,
@@ -118,7 +121,7 @@ function signerOf(message: WireMessage): string {
   }
 }
 
-/** Writes to each socket; a descriptor that is given again goes to another socket. */
+/** Groups the writes by socket. A reused descriptor counts as a new socket. */
 function streams(events: readonly TracedEvent[]): ReadonlyMap<string, readonly TracedEvent[]> {
   const byTarget = new Map<string, TracedEvent[]>();
   for (const event of events) {

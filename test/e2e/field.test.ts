@@ -1,4 +1,4 @@
-/** What a field engineer and a Prometheus see of a running gateway. */
+/** Tests what a field engineer and Prometheus see of a running gateway. */
 import { spawnSync } from "node:child_process";
 import { chown, readFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -31,7 +31,7 @@ const SCHEMAS = {
   "policy show": policiesView,
   "bid list": bidsView,
 };
-/** What makes each alert fire; one gateway has it all. */
+/** The conditions that fire each alert, all on one gateway. */
 const TROUBLE = {
   'up{job="edso"}': "0x60",
   edso_meter_up: "0x60",
@@ -49,30 +49,32 @@ const TROUBLE = {
 if (hasPrograms("the field engineer's commands", "promtool", "tmux")) {
   const field = suite("in the field");
 
-  field("--json holds to its schemas, /metrics to promtool, and top and doctor see the agent go", () =>
-    withMeteredSolo(async (solo) => {
-      const agent = solo.start();
-      await agent.logged("block.committed", 2);
-      for (const [words, schema] of Object.entries(SCHEMAS)) {
-        const { stdout, stderr } = await edso(...words.split(" "), "--data", solo.data, "--json");
-        assert.ok(stdout, stderr);
-        // Parsing drops what the schema does not know.
-        assert.equal(schema.parse(JSON.parse(stdout)), JSON.parse(stdout), words);
-      }
-      const { body } = await fetchBare(join(solo.data, "agent.sock"), "GET", "/metrics");
-      assert.equal(promtool(["check", "metrics"], body), "");
-      assert.match(promtool(["check", "metrics"], body.replaceAll("recalls_total", "recalls")), "_total");
-      for (const name of [
-        "import_watthours_total{.*}",
-        'result="ok"}',
-        "duration_seconds_count",
-        "latency_seconds_count",
-        "free_bytes",
-      ])
-        assert.match(body, new RegExp(`${name} [1-9]`));
-      await watches(solo, agent);
-      await examinesStopped(solo);
-    }),
+  field(
+    "--json matches its schemas, /metrics passes promtool, and top and doctor notice when the agent stops",
+    () =>
+      withMeteredSolo(async (solo) => {
+        const agent = solo.start();
+        await agent.logged("block.committed", 2);
+        for (const [words, schema] of Object.entries(SCHEMAS)) {
+          const { stdout, stderr } = await edso(...words.split(" "), "--data", solo.data, "--json");
+          assert.ok(stdout, stderr);
+          // Parsing drops what the schema does not know.
+          assert.equal(schema.parse(JSON.parse(stdout)), JSON.parse(stdout), words);
+        }
+        const { body } = await fetchBare(join(solo.data, "agent.sock"), "GET", "/metrics");
+        assert.equal(promtool(["check", "metrics"], body), "");
+        assert.match(promtool(["check", "metrics"], body.replaceAll("recalls_total", "recalls")), "_total");
+        for (const name of [
+          "import_watthours_total{.*}",
+          'result="ok"}',
+          "duration_seconds_count",
+          "latency_seconds_count",
+          "free_bytes",
+        ])
+          assert.match(body, new RegExp(`${name} [1-9]`));
+        await watches(solo, agent);
+        await examinesStopped(solo);
+      }),
   );
 
   field("every alert fires, and every query of the dashboard is PromQL", () =>
@@ -135,7 +137,7 @@ async function examinesStopped({ data }: MeteredSolo): Promise<void> {
   assert.match(stdout, /ledger\/CURRENT.*DATA_OTHER_OWNER.*✔ keys.*AGENT_SILENT.*✔ meter.*- ledger/s);
 }
 
-/** @returns its complaint; nothing when it is content */
+/** Runs promtool and returns its error output, which is empty on success. */
 function promtool(args: readonly string[], input = ""): string {
   const { status, stdout, stderr } = spawnSync("promtool", args, { input, encoding: "utf8" });
   return status === 0 ? "" : `${status}: ${stdout}${stderr}`;

@@ -1,5 +1,8 @@
 // time limit: 600 s
-/** Four households as `edso init` leaves them, made a street by their codes alone, and running: they elect, agree and settle. */
+/**
+ * Four households from `edso init` found a street with only their setup codes. They then elect a DSO, agree on blocks
+ * and settle.
+ */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

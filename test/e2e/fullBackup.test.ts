@@ -1,5 +1,5 @@
 // time limit: 300 s
-/** A lone site loses its card, and goes on from the full backup that was made while its agent ran. */
+/** A site with one gateway loses its SD card, and continues from a full backup that was made while its agent ran. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -16,7 +16,7 @@ const test = suite("a full backup");
 
 test.before(buildProgram);
 
-test("brings a lone site back, and every meter's counter settles the time since the backup", () =>
+test("restores a site with one gateway, and settles the time since the backup from the meters' counters", () =>
   withTemporaryDirectory((root) => {
     const [data, restored, file] = [join(root, "site"), join(root, "new-card"), join(root, "site.backup")];
     const passphrase = ["--passphrase-file", join(root, "passphrase")];

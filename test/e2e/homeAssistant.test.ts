@@ -21,47 +21,49 @@ const HEIGHT = "edso/lab_solo/height";
 if (hasPrograms("Home Assistant", MOSQUITTO, "mosquitto_sub", "openssl")) {
   const mqtt = suite("Home Assistant");
 
-  mqtt("discovery is retained, old values expire, birth and a new broker are answered, death is told", () =>
-    withMeteredSolo((solo) =>
-      withBroker(solo.directory, async (broker, url) => {
-        await writeFile(join(solo.data, "password"), `\ufeff${LOGIN.password}\r\n`);
-        const settings = {
-          url,
-          username: LOGIN.user,
-          passwordFile: "password",
-          caFile: "../ca.pem",
-          everySeconds: 1,
-        };
-        await appendFile(
-          join(solo.data, "edso.yaml"),
-          `profile: { everySeconds: 1 }\nmqtt: ${JSON.stringify(settings)}\n`,
-        );
-        const agent = solo.start();
-        const heard = broker.subscribe();
-        await isRetained(broker, heard);
-        await expires(solo, heard);
-        assert.is(heard.filter(({ topic }) => topic === DISCOVERY).length, 1);
-        broker.publish("homeassistant/status", "online");
-        await next(heard, DISCOVERY);
+  mqtt(
+    "discovery is retained, old values expire, a birth message and a new broker are answered, and the last will is sent",
+    () =>
+      withMeteredSolo((solo) =>
+        withBroker(solo.directory, async (broker, url) => {
+          await writeFile(join(solo.data, "password"), `\ufeff${LOGIN.password}\r\n`);
+          const settings = {
+            url,
+            username: LOGIN.user,
+            passwordFile: "password",
+            caFile: "../ca.pem",
+            everySeconds: 1,
+          };
+          await appendFile(
+            join(solo.data, "edso.yaml"),
+            `profile: { everySeconds: 1 }\nmqtt: ${JSON.stringify(settings)}\n`,
+          );
+          const agent = solo.start();
+          const heard = broker.subscribe();
+          await isRetained(broker, heard);
+          await expires(solo, heard);
+          assert.is(heard.filter(({ topic }) => topic === DISCOVERY).length, 1);
+          broker.publish("homeassistant/status", "online");
+          await next(heard, DISCOVERY);
 
-        await broker.stop();
-        await agent.logged("block.committed", agent.named("block.committed").length + 1);
-        await broker.start();
-        const anew = broker.subscribe();
-        await Promise.all([next(anew, DISCOVERY), next(anew, AVAILABILITY)]);
-        assert.equal(
-          agent.named("mqtt.failed").map(({ code }) => code),
-          ["MQTT_UNREACHABLE"],
-        );
+          await broker.stop();
+          await agent.logged("block.committed", agent.named("block.committed").length + 1);
+          await broker.start();
+          const anew = broker.subscribe();
+          await Promise.all([next(anew, DISCOVERY), next(anew, AVAILABILITY)]);
+          assert.equal(
+            agent.named("mqtt.failed").map(({ code }) => code),
+            ["MQTT_UNREACHABLE"],
+          );
 
-        await Promise.all([next(anew, AVAILABILITY), agent.stop("SIGKILL")]);
-        const { payload, retain } = await next(broker.subscribe(), AVAILABILITY);
-        assert.equal([payload, retain], ["offline", 1]);
-      }),
-    ),
+          await Promise.all([next(anew, AVAILABILITY), agent.stop("SIGKILL")]);
+          const { payload, retain } = await next(broker.subscribe(), AVAILABILITY);
+          assert.equal([payload, retain], ["offline", 1]);
+        }),
+      ),
   );
 
-  mqtt("a wrong login, an unknown certificate and a file that is none have their codes", () =>
+  mqtt("a wrong login, an unknown certificate and an invalid file each have their error code", () =>
     withTemporaryDirectory((directory) =>
       withBroker(directory, async (_, url) => {
         assert.match(await firstLine({ url, caFile: join(directory, "ca.pem") }), "MQTT_REFUSED");

@@ -1,4 +1,4 @@
-/** The household's page in Chromium, against the program as it ships. */
+/** Tests the household dashboard in Chromium, against the built program. */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -11,14 +11,17 @@ const FIRST_SCREEN_BYTES = 30_000;
 const EVERYTHING_BYTES = 120_000;
 const LOADED_BYTES = `performance.getEntries().filter(({ name, encodedBodySize }) => encodedBodySize > 0 && !name.includes("/v1/"))
   .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)`;
-/** What a young street has not got, or what would change it. Their refusals are held against the document all the same. */
+/**
+ * Calls for data that a new street lacks, and calls that would change the street. Their refusals are still checked
+ * against the API document.
+ */
 const NOT_IN_A_DEMO =
   /\/(states|trail|volumes)\/|\/(profile|bid|offer|condition|swap|votes?|proposal|access)$|\/(transactions|records)/;
 
-const test = suite("the household's page");
+const test = suite("the dashboard");
 test.before(buildProgram);
 
-test("of the demo: first run, live figures, the API as described, a line checked, a gateway killed, a lock-out and its reset", () =>
+test("works in the demo: first run, live figures, the API, a verified line, a killed gateway, a lockout and its reset", () =>
   withDemoPage((street) =>
     householdTour(street, {
       intervals: 2,

@@ -1,4 +1,4 @@
-/** The household's page in its hard states, on the narrowest phone: the agent and the street's figures are made up. */
+/** Tests the household dashboard in difficult states on the narrowest phone, with a fake agent and invented figures. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { networkApi } from "../../agent/adapters/http/networkApi.ts";
@@ -72,14 +72,14 @@ const FIGURES: Pick<HouseholdApi, "sums" | "street" | "lines"> = {
   }),
 };
 
-const test = suite("the household's page in hard states");
+const test = suite("the dashboard in difficult states");
 let browser: Chromium;
 test.before(async () => {
   browser = await Chromium.start();
 });
 test.after(() => browser.close());
 
-test("it says what is missing, keeps the last figure with its age, and never takes the phone's clock", async () => {
+test("it says what is missing, keeps the last figure with its age, and never uses the phone's clock", async () => {
   const neverRead = { ledger: statusAt(0).ledger, meters: [{ ...SILENT, state: "never-read" as const }] };
   const tab = await withHome(neverRead, "en-GB", async (tab, tell) => {
     await shows(tab, "Waiting for meter data", "first interval is settled, at about");
@@ -119,7 +119,7 @@ test("it says what is missing, keeps the last figure with its age, and never tak
   await tab.close();
 });
 
-test("200 homes with names of markup, of the other direction and of 60 letters stay text that fits, in German", async () => {
+test("200 homes whose names have markup, right-to-left text or 60 letters appear as text that fits, in German", async () => {
   await withHome({ name: NAMES[2]! }, "de-AT", async (tab) => {
     await shows(tab, "1,20", "96 weitere");
     for (const text of ["Nachbarn", "Alle 200 anzeigen"]) await tab.press(text);
@@ -143,7 +143,7 @@ async function shows(tab: Tab, ...texts: readonly string[]): Promise<void> {
   assert.equal(await pageFlaws(tab), [], texts[0]);
 }
 
-/** @returns the tab, once its gateway is gone */
+/** Returns the tab after its gateway has stopped. */
 async function withHome(
   first: Partial<StatusView>,
   language: string,

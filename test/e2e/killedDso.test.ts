@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** The DSO's process is killed without warning: another takes office, and no interval is lost. */
+/** The DSO's process is killed without warning. Another gateway takes office, and no interval is lost. */
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,5 +1,8 @@
 // time limit: 600 s
-/** A gateway set up as an installer would, on a meter that shares no code with it: what it reads and signs is what mbpoll reads. */
+/**
+ * Sets up a gateway as an installer would, on a meter that shares no code with edso. The gateway must read and sign the
+ * same values as mbpoll reads.
+ */
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -82,7 +85,7 @@ async function readByAgent(): Promise<void> {
   }
 }
 
-/** @returns the import register as mbpoll reads it: a float32 in kWh whose words are taken exactly, in Wh rounded down */
+/** Reads the import register with mbpoll, and converts its float32 in kWh exactly to Wh, rounded down. */
 async function importWh(path: string): Promise<bigint> {
   const words = [...(await mbpoll(path, { address: 0x48, count: 2, format: "hex" })).values()];
   const view = new DataView(new ArrayBuffer(4));
@@ -105,7 +108,7 @@ async function runUntilMeasured(data: string): Promise<void> {
   }
 }
 
-/** @returns registers of the newest interval that was measured: import, export */
+/** Returns the import and export registers of the newest measured interval. */
 async function settledRegisters(data: string): Promise<{ start: readonly bigint[]; end: readonly bigint[] }> {
   const exported = await edso("ledger", "export", "--data", data, "--format", "json");
   assert.is(exported.code, 0, exported.stderr);

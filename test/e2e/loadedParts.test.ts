@@ -13,7 +13,7 @@ import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const TRACE = join(import.meta.dirname, "../support/traceParts.cjs");
-/** What only the agent, the web UI or a meter's line needs. A command may load it only by calling a dependency. */
+/** Code that only the agent, the web UI or a meter bus needs. A command may load it only by calling a dependency. */
 const HEAVY =
   /^node_modules\/.*(libp2p|modbus|serialport|hono|pino|bonjour|mqtt|prom-client)|^(drivers|agent\/page|agent\/services)\//;
 const COMMAND_FILE = /^agent\/cli\/\w+\//;

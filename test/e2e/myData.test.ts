@@ -1,4 +1,4 @@
-/** An owner answers requests for its records on a phone; the agents behind the page are real. */
+/** An owner answers requests for records on a phone. The agents behind the dashboard are real. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { Chromium, type Tab } from "../support/chromium.ts";

@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** Planted names, serial numbers and areas: members read them, and they are in nothing that outsiders get. */
+/** Members can read the planted names, serial numbers and areas, but these occur in nothing that outsiders receive. */
 import { copyFile, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -17,7 +17,7 @@ const PLANTED = /planted/i;
 
 test.before(buildProgram);
 
-test("are read by founders and by who comes later, and stand in no genesis, transaction or block", () =>
+test("are readable by founders and later members, and occur in no genesis, transaction or block", () =>
   withTemporaryDirectory((root) =>
     inNetwork(async (network, running) => {
       const [first, second, later] = NAMES;

@@ -1,4 +1,4 @@
-/** Two gateways that are no longer where they enrolled, and a copy of one of them. */
+/** Tests two gateways that are no longer at their enrolled addresses, and a clone of one of them. */
 import { appendFile, copyFile, cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -18,7 +18,7 @@ const at = (host: number, port = 0) => `/ip4/127.0.0.${host}/tcp/${port}`;
 
 test.before(buildProgram);
 
-/** Each enrols an address at which nobody listens. */
+/** Each gateway enrols with an address at which nothing listens. */
 async function layOut(root: string, ports: readonly number[]): Promise<void> {
   for (const [index, name] of NAMES.entries()) {
     const meter = ["--line", join(root, "no-line"), "--meter", `grid:eastron-sdm630:1:7${index}`];
@@ -33,7 +33,7 @@ async function layOut(root: string, ports: readonly number[]): Promise<void> {
   for (const name of NAMES) await copyFile(join(root, "genesis"), join(root, name, "genesis.cbor"));
 }
 
-/** On port 0 it searches nowhere: only its configuration can lead it to anna. */
+/** With port 0 the clone does no discovery, so it can find anna only through its configuration. */
 async function copyBert(root: string, [anna, bert]: readonly number[]): Promise<void> {
   await cp(join(root, "bert"), join(root, "copy"), { recursive: true });
   const file = join(root, "copy", "edso.yaml");
@@ -42,7 +42,7 @@ async function copyBert(root: string, [anna, bert]: readonly number[]): Promise<
   await appendFile(file, `neighbours: ${JSON.stringify(neighbours)}\n`);
 }
 
-test("find each other on their network or by the configuration, and a copied key is named on every side", () =>
+test("find each other on their network or by the configuration, and all sides report a copied key", () =>
   withTemporaryDirectory(async (root) => {
     const ports = await freePorts(2);
     await layOut(root, ports);

@@ -1,6 +1,6 @@
 /**
- * An installer puts a second genesis into a gateway, and the first one back: the ledger is where it was, and the start that
- * was refused has not hidden that the outbox is lost.
+ * An installer puts a second genesis into a gateway, and then restores the first. The ledger must be unchanged, and the
+ * refused start must not hide that the outbox is lost.
  */
 import { copyFile, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** Two installers with a phone each set up two gateways in a real browser: simulated meters, real keys, real founding. */
+/** Two installers set up two gateways in a real browser, with simulated meters, real keys and a real founding. */
 
 import { randomBytes } from "node:crypto";
 import { mkdir, readFile } from "node:fs/promises";
@@ -27,7 +27,7 @@ const { verify } = nodeVerifier();
 const PASSPHRASE = "teapot violin harbour moss";
 const PHONE = { width: 390, height: 844 };
 
-/** One home while its page is up. */
+/** One home while its setup wizard is running. */
 type Home = {
   readonly url: string;
   readonly directory: string;
@@ -35,9 +35,9 @@ type Home = {
   readonly line: HouseholdLine;
 };
 
-const test = suite("the page in a browser");
+const test = suite("the setup wizard in a browser");
 
-test("from two lines of meters to one street, with no fault in the browser and nobody else asked", () =>
+test("two homes with meters found a street, with no browser error and no request to another host", () =>
   withTemporaryDirectory(async (root) => {
     const board = new Board();
     const browser = await Chromium.start();
@@ -86,7 +86,7 @@ test("an inverter and the meter behind it become generation and grid at one addr
 
 test.run();
 
-/** The code comes with the link, as from the QR code; nothing of it stays in the address. */
+/** The setup code is part of the link, as in the QR code, and must not remain in the address bar. */
 async function setUp(browser: Chromium, { url, code, line }: Home, name: string): Promise<Tab> {
   const tab = await browser.open(`${url}/#code=${code}`, PHONE);
   await tab.sees("2 meters found");
@@ -117,7 +117,7 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.fill("Confirm passphrase", PASSPHRASE);
   await founder.press("Create the street");
   await founder.sees("Save the admin key now");
-  // Whoever reloads the page, or loses the phone, still gets the key.
+  // A user who reloads the page or loses the phone still gets the key.
   await founder.send("Page.reload");
   await founder.press("I have saved the key file and the passphrase");
   await founder.press("Delete key from gateway");

@@ -1,5 +1,8 @@
 // time limit: 600 s
-/** The page as people meet it: small phones, gloves, a keyboard, two phones at once, no JavaScript, a gateway that goes. */
+/**
+ * Tests the usability of the setup wizard: small phones, gloves, a keyboard, two phones at once, no JavaScript and a
+ * gateway that goes offline.
+ */
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -17,14 +20,14 @@ const PASSPHRASE = "teapot violin harbour moss";
 
 const INVITATION = Array(14).fill("K7QM2").join("-");
 
-const test = suite("the page in use");
+const test = suite("the setup wizard in use");
 let browser: Chromium;
 test.before(async () => {
   browser = await Chromium.start();
 });
 test.after(() => browser.close());
 
-test("on each screen everything can be hit, is named, and fits the narrowest phone", () =>
+test("on each screen every control is large enough, has a name, and fits the narrowest phone", () =>
   withPage({ bench: fakeBench() }, async ({ url, founding }) => {
     founding.homes = [
       fakeHome("haus-7", "H7CD-4MNP"),
@@ -71,7 +74,7 @@ test("on each screen everything can be hit, is named, and fits the narrowest pho
     assert.ok((await flawsOf(tab)).length > 0, "a planted flaw is found");
   }));
 
-test("a home allows a port, begins alone and invites; the code passes sealed", () => {
+test("a home allows a port, founds a street alone and invites another, and the code is sent encrypted", () => {
   const asked: unknown[] = [];
   const invite: PageModules["invitations"]["invite"] = async ({ name, addresses }, key, passphrase) => {
     asked.push(name, ...addresses, new TextDecoder().decode(key), passphrase);
@@ -102,7 +105,7 @@ test("a home allows a port, begins alone and invites; the code passes sealed", (
   });
 });
 
-test("an invitation is read from its file and its refusal told in words; no port is opened unasked", () => {
+test("an invitation is read from its file, its refusal is explained, and no port is opened without consent", () => {
   const codes: string[] = [];
   const refuse = async (code: unknown) => {
     codes.push(String(code));
@@ -124,7 +127,7 @@ test("an invitation is read from its file and its refusal told in words; no port
   });
 });
 
-test("the keyboard alone gets through a step, and the next one is read out", () =>
+test("a step can be completed by keyboard, and the next step is announced to screen readers", () =>
   withPage({ bench: fakeBench() }, async ({ url }) => {
     const tab = await browser.open(url, SMALL_PHONE);
     await tab.sees("Enter the gateway’s setup code");
@@ -133,7 +136,7 @@ test("the keyboard alone gets through a step, and the next one is read out", () 
     assert.is(await tab.evaluate("document.activeElement.textContent"), "Set up the meters");
   }));
 
-test("what one phone does, the other shows; what somebody types there stays", () =>
+test("a second phone shows what the first one does, and keeps what its user has typed", () =>
   withPage({ bench: fakeBench() }, async ({ url }) => {
     const phones = [await browser.open(`${url}/#code=${OWN_CODE}`, SMALL_PHONE)];
     phones.push(await browser.open(`${url}/#${OWN_CODE}`, SMALL_PHONE));
@@ -155,7 +158,7 @@ test("without JavaScript it says so, in both languages", () =>
     await tab.sees("Diese Seite braucht JavaScript");
   }));
 
-test("a gateway that is gone is told of, and what was there stays to be seen", async () => {
+test("the wizard reports an unreachable gateway and keeps its content visible", async () => {
   let tab: Tab | undefined;
   await withPage({ bench: fakeBench() }, async ({ url }) => {
     tab = await browser.open(`${url}/#${OWN_CODE}`, SMALL_PHONE);
@@ -175,7 +178,10 @@ function chooseFile(tab: Tab, id: string, content: string): Promise<unknown> {
 
 test.run();
 
-/** @returns what is too small to be hit, has no name, or reaches out of the screen @source WCAG 2.2, 2.5.5 (44 by 44), 4.1.2 and 1.4.10 */
+/**
+ * Returns the elements that are too small to tap, have no name, or overflow the screen.
+ * @source WCAG 2.2, 2.5.5 (44 by 44), 4.1.2 and 1.4.10
+ */
 function flawsOf(tab: Tab): Promise<readonly string[]> {
   return tab.evaluate(`(() => {
     const seen = [...document.querySelectorAll("button, a, input, select, summary")].filter((each) => each.checkVisibility());

@@ -1,4 +1,4 @@
-/** A light node follows the running demo; a proof of it is checked in an empty directory, and in Chromium. */
+/** A light node follows the running demo. A proof from the demo is checked in an empty directory and in Chromium. */
 
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";

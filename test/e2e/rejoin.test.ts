@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** A gateway that is killed and started again fetches the blocks it missed, over the network, and follows. */
+/** A gateway that is killed and restarted fetches the missed blocks over the network, and then keeps up. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -44,7 +44,7 @@ rejoin("has every block that was decided without it, and those that follow", () 
 
 rejoin.run();
 
-/** Waits until both gateways say the same head at or above a height; the runner's time limit bounds the wait. */
+/** Waits until both gateways report the same head at or above a height. The runner's time limit bounds the wait. */
 async function caughtUp(
   behind: string,
   ahead: string,
@@ -53,7 +53,7 @@ async function caughtUp(
 ): Promise<StatusView> {
   for (;;) {
     assert.is(process.exitCode, null, "the gateway that came back still runs");
-    // Side by side: on a busy machine a status takes so long that the next block comes between two.
+    // Both are asked at once, because on a busy machine the next block can arrive between two status calls.
     const [mine, theirs] = await Promise.all([statusOf(behind), statusOf(ahead)]);
     const isSame = mine !== null && mine.ledger.head === theirs?.ledger.head;
     if (isSame && mine.ledger.height >= height) return mine;

@@ -115,7 +115,7 @@ async function failedStart({ dataDirectory }: Config): Promise<void> {
   assert.match((await edso("start", "--no-page", "--data", dataDirectory)).stderr, "KEY_FILE_MISSING");
 }
 
-test("a second start releases nothing, and a start that is alone releases everything", () =>
+test("a second agent releases nothing, and an agent that starts alone releases everything", () =>
   afterCrash(async ({ config, held }) => {
     const first = await claimGateway(config.dataDirectory, config.api.socket);
     await failedStart(config);
@@ -130,7 +130,7 @@ test("a second start releases nothing, and a start that is alone releases everyt
     assert.equal(held(), []);
   }));
 
-test("neither a line that is down nor a disk that refuses writes keeps another device held", () =>
+test("neither a bus that is down nor a disk that refuses writes keeps another device held", () =>
   afterCrash(async ({ config, held, holdsFile }, stopLine) => {
     await stopLine(1);
     // A directory in the place of the temporary file makes every write fail, even for root.

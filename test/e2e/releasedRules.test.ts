@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** The street of the first release takes the newest rules, beside a gateway that lacks them. */
+/** The street of the first release adopts the newest protocol version while one gateway does not support it. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { withMixedStreet } from "../rigs/releases/mixedStreet.ts";
@@ -18,7 +18,7 @@ const released = suite("the street that a release left");
 released.before(buildProgram);
 
 released(
-  "takes the newest rules; a gateway without them says so, catches up once updated, and cannot go back",
+  "adopts the newest protocol version, and a gateway without it says so, catches up once updated, and cannot go back",
   () =>
     withoutNewerRules(PROGRAM, (older) =>
       withMixedStreet(

@@ -1,7 +1,7 @@
 // time limit: 600 s
 /**
- * A street that an earlier release left on disk opens whole, answers as it did then, and goes on agreeing. Its
- * gateways run on a clock that goes on soon after the newest stored block, however long ago that was.
+ * A street that an earlier release stored opens intact, gives the same answers as before, and continues to agree on
+ * blocks. The gateways' clock starts soon after the newest stored block, however old that is.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
@@ -30,7 +30,7 @@ for (const version of streetVersions()) {
     }),
   );
 
-  released(`goes on agreeing, and new blocks hold readings of all its members: ${version}`, () =>
+  released(`keeps agreeing, and new blocks hold readings of all its members: ${version}`, () =>
     withTemporaryDirectory(async (directory) => {
       const street = await unpackStreet(version, directory);
       console.log(`${version}: ${street.height} blocks before, ${await goOn(street)} after`);
@@ -40,7 +40,7 @@ for (const version of streetVersions()) {
 
 released.run();
 
-/** @returns the height at which a new block holds a measured reading of every member */
+/** Runs the street, and returns the height at which new blocks hold a measured reading of every member. */
 async function goOn(street: StoredStreet): Promise<number> {
   const before = await withProgram((run) => storedBlocks(street, run), PROGRAM);
   const gateways = await startGateways(street, street.members, PROGRAM);
@@ -78,7 +78,7 @@ async function answerAsBefore(street: StoredStreet, run: Run): Promise<void> {
   }
 }
 
-/** @returns of each member the blocks that the release stored, byte for byte */
+/** Returns each member's blocks exactly as the release stored them. */
 async function storedBlocks(street: StoredStreet, run: Run): Promise<readonly string[]> {
   const range = ["--from", "1", "--to", String(street.height), "--format", "cbor"];
   const found: string[] = [];

@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** The street that b4f8edfa stored goes on under its rules, is told to upgrade, and does so while it runs. */
+/** The street that b4f8edfa stored continues under its protocol version, and then upgrades while it runs. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { WITNESS, withMixedStreet } from "../rigs/releases/mixedStreet.ts";

@@ -1,5 +1,7 @@
 // time limit: 600 s
-/** A site by the commands of its manual: meters on terminal devices, a witness, a burnt gateway, and its successor. */
+/**
+ * Runs a site with the manual's commands: meters on terminal devices, a witness, a destroyed gateway and its successor.
+ */
 
 import { once } from "node:events";
 import { copyFile, writeFile } from "node:fs/promises";
@@ -17,7 +19,7 @@ const test = suite("a site");
 
 test.before(buildProgram);
 
-test("settles what its main meter counts, and goes on with a successor from the witness's blocks", () =>
+test("settles what its main meter counts, and continues on a successor from the witness's blocks", () =>
   withTemporaryDirectory(async (root) => {
     const house = await startHouse({ flats: 2, lines: 2, timeLapse: 10, isInstant: true });
     await inNetwork(async (network, running) => {

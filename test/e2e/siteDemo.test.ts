@@ -1,4 +1,7 @@
-/** `edso site demo` as a process: its past, then a real gateway on that ledger and on simulated meters. */
+/**
+ * Runs `edso site demo` as a process. It generates a history, and then runs a real gateway on that ledger with
+ * simulated meters.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -11,7 +14,7 @@ import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const test = suite("edso site demo");
 
-test("its gateway opens the past, takes a payment from the command line, and ends with Ctrl-C", () =>
+test("its gateway opens the generated ledger, accepts a payment from the command line, and stops on Ctrl-C", () =>
   withTemporaryDirectory(async (data) => {
     await buildProgram();
     const words = ["site", "demo", "--points", "2", "--days", "2", "--hourly", "--data", data];

@@ -1,5 +1,8 @@
 // time limit: 600 s
-/** What an installer types over SSH: four gateways whose pages are up find each other by mDNS and become a street. */
+/**
+ * Runs the commands that an installer types over SSH. Four gateways in setup mode find each other by mDNS and found a
+ * street.
+ */
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -14,7 +17,7 @@ const NAMES = ["haus1", "haus2", "haus3", "haus4"];
 
 test.before(buildProgram);
 
-test("is found, confirmed, begun, and commits; its gateways serve their pages on one computer", () =>
+test("is found, confirmed and started, commits blocks, and serves each gateway's web UI on one computer", () =>
   withTemporaryDirectory((root) =>
     inNetwork(async (network, running) => {
       const data = (name: string) => ["--data", join(root, name)];

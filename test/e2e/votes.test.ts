@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** A running street is handed to its two households, who decide by page and by command. */
+/** A running street enables member voting, and its two households vote on the dashboard and by command. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { votesView } from "../../agent/api/votes.ts";
@@ -15,7 +15,7 @@ const PASSWORD = "kettle orbit velvet sandal";
 
 test.before(buildProgram);
 
-test("the GridAdmin only proposes, a stop is undone by phone, and a price from the page is the street's", () =>
+test("the GridAdmin only proposes, a stop is undone by phone, and a price from the dashboard takes effect", () =>
   withCommandStreet(5, async (street) => {
     for (const name of HOMES) await street.enrol(name);
     await street.found(HOMES);

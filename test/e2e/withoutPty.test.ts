@@ -1,4 +1,7 @@
-/** A system that node-pty has no binary for, as 32-bit ARM: gateways run there, only meters cannot be simulated. */
+/**
+ * Tests a system for which node-pty has no binary, such as 32-bit ARM. Gateways run there, but meters cannot be
+ * simulated.
+ */
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -10,7 +13,7 @@ import manifest from "../../package.json" with { type: "json" };
 import { buildProgram, type CommandResult, PROGRAM } from "../support/demoProcess.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
-/** Makes node-pty, and nothing else, believe that the processor is another one. */
+/** Reports another processor architecture to node-pty only. */
 const FAKED_ARM = `
 const Module = require("node:module");
 const load = Module._load;
@@ -55,7 +58,7 @@ test("says what the demo lacks", () =>
     assert.match(stderr, /^ {2}code: DRIVER_NO_TTY$/m);
   }));
 
-test("is asked for it by the bundle only then", async () => {
+test("the bundle loads node-pty only when it simulates meters", async () => {
   const { outputs }: Metafile = JSON.parse(await readFile(join(PROGRAM, "../metafile.json"), "utf8"));
   const imports = Object.values(outputs).flatMap((output) => output.imports);
   assert.equal(

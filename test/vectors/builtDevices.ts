@@ -1,6 +1,9 @@
-/** Registers of whole devices, each with a trap: encoded from the definitions' sources with Python's struct. */
+/**
+ * The registers of whole devices, each with a quirk. They were encoded from the definitions' sources with Python's
+ * struct.
+ */
 
-/** Words in hex by the address of the first. */
+/** Hexadecimal words, by the address of the first word. */
 export type Words = Readonly<Record<number, string>>;
 
 /** A device that refuses every register but these. */
@@ -17,7 +20,7 @@ export type BuiltDevice = {
   ];
 };
 
-/** In order of definition. */
+/** Sorted by meter definition. */
 export const BUILT_DEVICES: readonly BuiltDevice[] = [
   {
     definitionId: "carlo-gavazzi-em112-fine",

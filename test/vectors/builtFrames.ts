@@ -1,9 +1,9 @@
 /**
- * Modbus RTU exchanges written from the manuals: one value each, encoded by hand as the manual says the meter does
- * (Python's struct and a CRC of its own), never by the code under test. Registers and their sources: the definition.
+ * Modbus RTU exchanges of one value each, worked out from the manuals. They were encoded with Python's struct and a
+ * separate CRC, never by the code under test. Each meter definition gives the registers and their sources.
  */
 
-/** One value asked for and answered. */
+/** The request and the answer for one value. */
 export type BuiltFrame = {
   readonly definitionId: string;
   readonly quantity: string;
@@ -16,7 +16,7 @@ export type BuiltFrame = {
     | { readonly value: number; readonly digits: number };
 };
 
-/** In order of definition. */
+/** Sorted by meter definition. */
 export const BUILT_FRAMES: readonly BuiltFrame[] = [
   {
     definitionId: "abb-b2x",

@@ -1,20 +1,21 @@
 /**
- * Late readings worked by hand from docs/reference/protocol/late-energy.md. Prices are those of marketTerms.ts. Premiums per kWh:
- * grid-mix 450 · 1,001 / 1,000 = 450.45, so 451; diesel 700.7, so 701, the highest. What is consumed costs the higher of
- * 400,001 + 451 = 400,452 and trade + 1,500 + 701; what is generated earns the lower of 100,499 and trade. With the
- * trade price 333,333 that is 400,452 and 100,499.
+ * Late readings, worked out from docs/reference/protocol/late-energy.md with the prices of marketTerms.ts.
+ *
+ * The premium per kWh for grid-mix is 450 · 1,001 / 1,000 = 450.45, so 451. For diesel it is 700.7, so 701, which is
+ * the highest. Consumption costs the higher of 400,001 + 451 = 400,452 and the trade price + 1,500 + 701. Generation
+ * earns the lower of 100,499 and the trade price. With the trade price 333,333, the two prices are 400,452 and 100,499.
  */
 import type { MeterRole } from "../../agent/core/membership/enrolment.ts";
 import type { GridMode } from "../../agent/core/membership/genesis.ts";
 import type { HandTerms } from "./marketIntervals.ts";
 
-/** A late reading of the member A, and what has to come out. */
+/** A late reading of the member A, and the expected result. */
 export type HandLate = {
   readonly name: string;
   readonly mode: GridMode;
-  /** One number a register, import before export, in Wh. */
+  /** One number for each register, import before export, in Wh. */
   readonly did: Readonly<Partial<Record<MeterRole, readonly bigint[]>>>;
-  /** Intervals that it spans, from edge to edge of a gap; 1 is a measured one. */
+  /** The number of intervals in the gap that it covers. A value of 1 means a measured reading. */
   readonly intervals: number;
   /** Carries of the readings before and after it. */
   readonly carries?: readonly [before: bigint, after: bigint];
@@ -24,14 +25,14 @@ export type HandLate = {
     readonly generated: bigint;
     readonly consumed: bigint;
     readonly prices: readonly [consumed: bigint, generated: bigint];
-    /** Of A; the account it is set against has the contrary. */
+    /** A's amount. The opposite account gets the same amount with the other sign. */
     readonly amount: bigint;
   };
 };
 
 export const HAND_LATE: readonly HandLate[] = [
   {
-    // 3 of the 10 are its own: 7 Wh at 400,452 are 2,803.164, so 2,804.
+    // A generated 3 of the 10 Wh itself. The other 7 Wh at 400,452 cost 2,803.164, so 2,804.
     name: "one interval late: its position",
     mode: "grid-tied",
     did: { generation: [3n], consumption: [10n] },
@@ -46,7 +47,8 @@ export const HAND_LATE: readonly HandLate[] = [
     },
   },
   {
-    // Nobody knows what of it met: 3 earn 301.497, so 301; 10 cost 4,004.52, so 4,005.
+    // It is unknown how much generation and consumption coincided. 3 Wh earn 301.497, so 301. 10 Wh cost 4,004.52, so
+    // 4,005.
     name: "two intervals late: both as a whole",
     mode: "grid-tied",
     did: { generation: [3n], consumption: [10n] },
@@ -61,7 +63,8 @@ export const HAND_LATE: readonly HandLate[] = [
     },
   },
   {
-    // Consumed at the cap, 1,000,000 + 1,500 + 701; generated at the floor. 3 earn 30, 10 cost 10,022.01, so 10,023.
+    // Consumption is priced at the cap, 1,000,000 + 1,500 + 701, and generation at the floor. 3 Wh earn 30. 10 Wh cost
+    // 10,022.01, so 10,023.
     name: "islanded, where an auction was held",
     mode: "islanded",
     did: { generation: [3n], consumption: [10n] },
@@ -76,8 +79,8 @@ export const HAND_LATE: readonly HandLate[] = [
     },
   },
   {
-    // E_C = 5 − 4 exported − 3 carried before + 1 left to the reading after = −1: earned at the price of what is
-    // generated, 100.499, so 100; the 5 earn 502.495, so 502.
+    // E_C = 5 − 4 exported − 3 carried before + 1 carried to the next reading = −1. This Wh earns the price of
+    // generation, 100.499, so 100. The 5 Wh earn 502.495, so 502.
     name: "consumed comes out below 0",
     mode: "grid-tied",
     did: { generation: [5n], grid: [0n, 4n] },

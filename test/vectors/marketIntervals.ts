@@ -1,13 +1,14 @@
 /**
- * Ten intervals worked by hand from docs/reference/protocol/market.md. Each number is reasoned out beside it; none was taken from a program,
- * but for the draws of the tie order, which are what `sha256sum` prints.
+ * Ten intervals, worked out from docs/reference/protocol/market.md with the calculation beside each. No number comes
+ * from a program, except the hashes of the tie order, which `sha256sum` printed.
  *
- * The street has the members A, B, C and D with the address bytes 01…01, 02…02, 03…03 and 04…04.
- * Written lists ascend by the text of the address, `meter1…`. Its first letter after the 1 stands for the bits 00000, a q,
- * for each of them; the second for the next three bits and the first two of the next byte, 00: A 00100 y, B 01000 g,
- * C 01100 v, D 10000 s. So the sequence is B, D, C, A.
- * Ties: SHA-256 of 32 zero bytes and the address begins A e97af054, B 6aa919f4, C e3b4b8a3, D afd4ff8c: B, D, C, A,
- * and of A, B and C alone B, C, A.
+ * The street has the members A, B, C and D with the address bytes 01…01, 02…02, 03…03 and 04…04. Lists in a block are
+ * sorted by the text of the address, `meter1…`. The first letter after the 1 encodes the bits 00000 and is q for every
+ * member. The second encodes the next three bits and the first two bits of the next byte, 00: A has 00100 (y), B 01000
+ * (g), C 01100 (v) and D 10000 (s). The list order is therefore B, D, C, A.
+ *
+ * For ties, the SHA-256 of 32 zero bytes and the address begins with e97af054 for A, 6aa919f4 for B, e3b4b8a3 for C and
+ * afd4ff8c for D. The tie order is therefore B, D, C, A, or B, C, A without D.
  */
 import type { Fuel, MeterRole } from "../../agent/core/membership/enrolment.ts";
 import type { GridMode } from "../../agent/core/membership/genesis.ts";
@@ -15,13 +16,16 @@ import type { GridMode } from "../../agent/core/membership/genesis.ts";
 /** A member of the street. */
 export type Letter = "A" | "B" | "C" | "D";
 
-/** What one member's meters did, in Wh: one number a register, import before export; or why nothing is known. */
+/**
+ * What one member's meters counted in Wh, with one number for each register and import before export, or the reason why
+ * nothing is known.
+ */
 export type HandMember = {
   readonly member: Letter;
   readonly did: Readonly<Partial<Record<MeterRole, readonly bigint[]>>> | string;
   /** 11 kW unless said otherwise. */
   readonly ratingW?: number;
-  /** Of its generation; solar unless said otherwise. */
+  /** The fuel of its generation. The default is solar. */
   readonly fuel?: Fuel;
 };
 
@@ -49,7 +53,7 @@ export type HandTerms = {
   }[];
 };
 
-/** Member, limit, what was measured, whether it was acknowledged, and the result. */
+/** The member, its limit, the measured energy, whether the order was acknowledged, and the result. */
 export type HandCompliance = readonly [
   Letter,
   limit: bigint,
@@ -58,7 +62,7 @@ export type HandCompliance = readonly [
   result: string,
 ];
 
-/** Money that has to come out. */
+/** The expected amounts of money. */
 export type HandSettlement = {
   readonly price: bigint | null;
   readonly ineligible: readonly Letter[];
@@ -73,7 +77,7 @@ export type HandSettlement = {
   readonly residuals: readonly { readonly price: bigint; readonly amount: bigint; readonly carbon: bigint }[];
 };
 
-/** One interval: what happened, and what has to come out, each list in the sequence that a block has. */
+/** The input and the expected result of one interval. Each list is in the order that a block uses. */
 export type HandInterval = {
   readonly name: string;
   readonly interval: number;
@@ -81,35 +85,37 @@ export type HandInterval = {
   /** 1 unless said otherwise; the interval is a quarter of an hour. */
   readonly timeLapse?: number;
   readonly members: readonly HandMember[];
-  /** Member, limit, wanted, and whether it was acknowledged: what binds this interval. */
+  /** The orders that apply in this interval: member, limit, wanted energy, and whether the order was acknowledged. */
   readonly standing: readonly (readonly [Letter, bigint, bigint, boolean?])[];
-  /** Without them no policy holds, and no coin moves. */
+  /** Without terms no policy applies, and no money moves. */
   readonly terms?: HandTerms;
   readonly expected: {
     readonly missing: readonly (readonly [Letter, string])[];
     readonly trades: readonly (readonly [from: Letter, to: Letter, wh: bigint])[];
     readonly signal: readonly [excess: bigint, deficit: bigint, unmet: bigint, unsold: bigint];
     readonly stop: string;
-    /** Of consumption in an islanded street, of generation in a grid-tied one. */
+    /** The orders limit consumption in an islanded street, and generation in a grid-tied one. */
     readonly orders: readonly (readonly [Letter, interval: number, limit: bigint, wanted: bigint])[];
     readonly residuals: readonly (readonly [Letter, kind: string, wh: bigint])[];
-    /** What became of the orders that bound this interval. */
+    /** The results of the orders that applied in this interval. */
     readonly compliance?: readonly HandCompliance[];
     readonly settlement?: HandSettlement;
     /** After the interval. */
     readonly accounts?: readonly (readonly [HandAccount, bigint])[];
   };
-  /** What follows the readings in the encoded interval, where it was worked out by hand too. */
+  /**
+   * The bytes that follow the readings in the encoded interval, where they were also worked out from the specification.
+   */
   readonly encodedAfterReadings?: string;
 };
 
-/** @param member who @param generated Wh @param consumed Wh @returns it with a meter for each */
+/** Returns a member with a generation meter and a consumption meter that counted these Wh. */
 export const does = (member: Letter, generated: bigint, consumed: bigint): HandMember => ({
   member,
   did: { generation: [generated], consumption: [consumed] },
 });
 
-/** @param member who @param generated Wh @param fuel of it @returns it, consuming nothing */
+/** Returns a member that generates these Wh from a fuel and consumes nothing. */
 export const seller = (member: Letter, generated: bigint, fuel: Fuel): HandMember => ({
   ...does(member, generated, 0n),
   fuel,
@@ -117,7 +123,7 @@ export const seller = (member: Letter, generated: bigint, fuel: Fuel): HandMembe
 
 export const HAND_INTERVALS: readonly HandInterval[] = [
   {
-    // The figures of the paper: generates 20, needs 60, nobody has excess.
+    // These are the paper's figures: the member generates 20 and needs 60, and no member has excess.
     name: "golden case of the paper",
     interval: 7,
     mode: "islanded",
@@ -131,12 +137,13 @@ export const HAND_INTERVALS: readonly HandInterval[] = [
       orders: [["B", 9, 0n, 40n]],
       residuals: [],
     },
-    // Missing 80, trades 80; signal: 84, 00, 40 as 18 28 twice, 00; nine letters 69 "no-excess"; one order 81: 85,
-    // twenty bytes 54 02…02, eleven letters 6b "consumption", 09, 00, 18 28; residuals, compliance and settlement 80, 80, f6.
+    // Missing is 80 and trades is 80. The signal is 84, 00, twice 18 28 for 40, and 00. "no-excess" has nine letters,
+    // 69. One order is 81 and 85, with twenty bytes 54 02…02, the eleven letters 6b of "consumption", 09, 00 and 18 28.
+    // Residuals, compliance and settlement are 80, 80 and f6.
     encodedAfterReadings: `80808400182818280069${"6e6f2d657863657373"}818554${"02".repeat(20)}6b${"636f6e73756d7074696f6e"}09001828${"8080f6"}`,
   },
   {
-    // 400 to sell, 300 wanted: all wanted is met, 100 are left for the supplier.
+    // 400 Wh are offered and 300 are wanted. All demand is met, and 100 are left for the supplier.
     name: "one seller, one buyer, a rest for the grid",
     interval: 0,
     mode: "grid-tied",
@@ -152,8 +159,8 @@ export const HAND_INTERVALS: readonly HandInterval[] = [
     },
   },
   {
-    // T = 10 of 15. Quotas: A 70/15 = 4, 10 over; B 50/15 = 3, 5 over; C 30/15 = 2. One Wh is left, for A.
-    // 8 mod 4 = 0, so buyers stand B, C, A.
+    // T = 10 of 15. The quotas are A 70/15 = 4 remainder 10, B 50/15 = 3 remainder 5, and C 30/15 = 2. A gets the last
+    // Wh. 8 mod 4 = 0, so the order of buyers is B, C, A.
     name: "largest remainder without a tie",
     interval: 8,
     mode: "islanded",
@@ -177,7 +184,8 @@ export const HAND_INTERVALS: readonly HandInterval[] = [
     },
   },
   {
-    // T = 4 of 6. Each quota is 8/6 = 1, 2 over: a tie. 8 mod 4 = 0: B, D, C, A, so B has the odd Wh.
+    // T = 4 of 6. Each quota is 8/6 = 1 remainder 2, which is a tie. 8 mod 4 = 0 gives the order B, D, C, A, so B gets
+    // the odd Wh.
     name: "three alike, the order not turned",
     interval: 8,
     mode: "grid-tied",
@@ -200,7 +208,7 @@ export const HAND_INTERVALS: readonly HandInterval[] = [
     },
   },
   {
-    // The same, two intervals later: 10 mod 4 = 2: C, A, B, D, so C has the odd Wh and is served first.
+    // The same, two intervals later. 10 mod 4 = 2 gives the order C, A, B, D, so C gets the odd Wh and is served first.
     name: "three alike, the order turned by two",
     interval: 10,
     mode: "grid-tied",
@@ -223,8 +231,9 @@ export const HAND_INTERVALS: readonly HandInterval[] = [
     },
   },
   {
-    // 9 mod 4 = 1: D, C, A, B. Sellers D 5 and A 7, buyers C 6 and B 6: D gives C its 5, A the missing one, then B 6.
-    // D's connection, 19 W, carries 4.75 Wh in a quarter of an hour: up to 5 are taken.
+    // 9 mod 4 = 1 gives the order D, C, A, B. The sellers are D with 5 and A with 7, and the buyers are C and B with 6
+    // each. D sells its 5 to C. A sells the missing 1 to C and then 6 to B. D's connection of 19 W carries 4.75 Wh in a
+    // quarter of an hour, so up to 5 are accepted.
     name: "two sellers, two buyers, everything goes",
     interval: 9,
     mode: "grid-tied",
@@ -244,8 +253,9 @@ export const HAND_INTERVALS: readonly HandInterval[] = [
     },
   },
   {
-    // T = 6, 4 unsold. B's order takes 4 away, C's 2: of the 4, B's quota is 16/6 = 2, 4 over, C's 8/6 = 1, 2 over. The
-    // Wh left is B's: 2 + 3 of 6, and 3 + 1 of 5. 12 mod 4 = 0: buyers stand B, C, A.
+    // T = 6, and 4 are unsold. B's order withholds 4 and C's 2. Of the 4 unsold, B's quota is 16/6 = 2 remainder 4, and
+    // C's is 8/6 = 1 remainder 2. B gets the last Wh. The new limits are 2 + 3 of 6 for B, and 3 + 1 of 5 for C. 12 mod
+    // 4 = 0, so the order of buyers is B, C, A.
     name: "orders raised by what was left over",
     interval: 12,
     mode: "islanded",
@@ -275,8 +285,8 @@ export const HAND_INTERVALS: readonly HandInterval[] = [
     },
   },
   {
-    // 18 of 20 unsold cover the 4 that B's order takes away: released. C is not measured: renewed as it stands, with no
-    // share. A says why it has no reading.
+    // 18 of 20 are unsold, which covers the 4 that B's order withholds, so B is released. C is not measured, so its
+    // order is renewed unchanged and it gets no share. A reports why it has no reading.
     name: "an order released, one renewed in silence",
     interval: 13,
     mode: "islanded",
@@ -307,9 +317,8 @@ export const HAND_INTERVALS: readonly HandInterval[] = [
     },
   },
   {
-    // T = 3 of 6: B 12/6 = 2, A 6/6 = 1, nothing over. B wanted 9 before it obeyed: that is what it goes on wanting.
-    // 20 mod 4 = 0: B before A. C, with nothing to buy, loses nothing and gains nothing: nothing was unsold, so its order
-    // stays.
+    // T = 3 of 6. B gets 12/6 = 2 and A 6/6 = 1, without remainder. B wanted 9 before it obeyed, and keeps that as its
+    // wanted energy. 20 mod 4 = 0 puts B before A. C has nothing to buy and nothing was unsold, so its order stays.
     name: "a shortage under standing orders",
     interval: 20,
     mode: "islanded",
@@ -339,10 +348,11 @@ export const HAND_INTERVALS: readonly HandInterval[] = [
     },
   },
   {
-    // Every set of roles. A generates 5 and exports 6: E_C = 5 − 6 = −1 counts as 0, so its position is 5. B draws 10^7 and
-    // exports nothing. C draws one Wh more than 1 W carries in a quarter of an hour lived 40,000,000 times as fast: 10^7.
-    // D generates 2^53 + 1. T = 10^7 of 2^53 + 6: A's quota 5 · 10^7 / (2^53 + 6) is 0, 5 · 10^7 over; D's is T less the
-    // same: T − 1, far more over. So D sells all of it, and feeds in 9007199254740993 − 10000000.
+    // This covers every set of meter roles. A generates 5 and exports 6. E_C = 5 − 6 = −1 counts as 0, so its position
+    // is 5. B draws 10^7 and exports nothing. At a time lapse of 40,000,000, 1 W carries 10^7 Wh in a quarter of an
+    // hour, and C draws one Wh more. D generates 2^53 + 1. T = 10^7 of 2^53 + 6. A's quota 5 · 10^7 / (2^53 + 6) is 0
+    // remainder 5 · 10^7. D's quota is T − 1 with a far larger remainder. So D sells all of T, and feeds in
+    // 9007199254740993 − 10000000.
     name: "every set of meters, and more than a float can hold",
     interval: 16,
     mode: "grid-tied",

@@ -1,18 +1,21 @@
 /**
- * Intervals with money, worked by hand from docs/reference/protocol/market.md: settlement, credit, auction, wishes. The street, its lists and
- * its ties are those of marketIntervals.ts: written lists run B, D, C, A, and so do ties, from place `interval` mod 4 on.
- * Accounts are written by name and address together: carbon, fees, imbalance, the members, rounding, supplier.
+ * Intervals with money, worked out from docs/reference/protocol/market.md. They cover settlement, credit, auctions and
+ * preferences. The street is that of marketIntervals.ts. Lists are in the order B, D, C, A, and ties use the same order
+ * starting at position `interval` mod 4. Accounts are sorted by name and address together: carbon, fees, imbalance, the
+ * members, rounding, supplier.
  *
- * The prices, in micro-coins (µ) per kWh, unless an interval says otherwise: trade 333,333, supplier sells at 400,001 and
- * buys at 100,499, fee 1,500. Carbon: diesel 700 g/kWh, grid-mix, which is the supplier's, 450, at 1,001 µ/kg.
+ * Unless an interval says otherwise, the prices in micro-coins (µ) per kWh are as follows. The trade price is 333,333
+ * and the fee 1,500. The supplier sells at 400,001 and buys at 100,499. Carbon costs 1,001 µ/kg. Diesel emits 700
+ * g/kWh, and the supplier's grid-mix 450.
  */
 import { does, type HandInterval, seller } from "./marketIntervals.ts";
 
 export const HAND_TERMS: readonly HandInterval[] = [
   {
-    // 8 mod 4 = 0: B before A. 2 Wh: 666.666 paid as 667, received as 666, fee 3, carbon 2 · 700 · 1,001 / 10^6 = 1.4014, so
-    // 2. 3 Wh: 999.999 paid as 1,000, received as 999, fee 4.5, so 5, carbon 2.1021, so 3. D feeds in the other 2:
-    // 200.998, so 200. B 10,000 − 667 − 3 − 2; A −1,000 − 5 − 3; D 666 + 999 + 200; 1 + 1 rounded off.
+    // 8 mod 4 = 0 puts B before A. B's 2 Wh cost 666.666, paid as 667 and received as 666, with a fee of 3 and carbon
+    // of 2 · 700 · 1,001 / 10^6 = 1.4014, so 2. A's 3 Wh cost 999.999, paid as 1,000 and received as 999, with a fee of
+    // 4.5, so 5, and carbon of 2.1021, so 3. D feeds in the other 2 Wh for 200.998, so 200. The balances are B 10,000 −
+    // 667 − 3 − 2, A −1,000 − 5 − 3, and D 666 + 999 + 200. The rounding account gets 1 + 1.
     name: "what a trade costs",
     interval: 8,
     mode: "grid-tied",
@@ -50,9 +53,10 @@ export const HAND_TERMS: readonly HandInterval[] = [
     },
   },
   {
-    // The limit is 2,000, C's own is 0. A at −2,000 and C at 0 are not above it and buy from the supplier; B at −1,999 is.
-    // So the deficit is B's 2 alone: 2 of D's 4 are unsold. B pays 672 as above. Supplier: D gets 200; C 1 Wh 400.001, so
-    // 401, carbon 450 · 1,001 / 10^6 = 0.45, so 1; A 3 Wh 1,200.003, so 1,201, carbon 1.35, so 2.
+    // The credit limit is 2,000, and C's own is 0. A at −2,000 and C at 0 are not above their limits, so they buy from
+    // the supplier. B at −1,999 is above its limit. The deficit is therefore only B's 2, and 2 of D's 4 are unsold. B
+    // pays 672 as above. The supplier pays D 200. C's 1 Wh costs 400.001, so 401, with carbon of 450 · 1,001 / 10^6 =
+    // 0.45, so 1. A's 3 Wh cost 1,200.003, so 1,201, with carbon of 1.35, so 2.
     name: "who is out of credit buys from the supplier",
     interval: 12,
     mode: "grid-tied",
@@ -102,8 +106,9 @@ export const HAND_TERMS: readonly HandInterval[] = [
     },
   },
   {
-    // As before, islanded: A pays the imbalance, without carbon. Its order is renewed as it stands, as if A were missing; but
-    // it was measured: 3 are as much as 1 and two meters that step by 1 Wh allow.
+    // As before, but islanded. A pays the imbalance account, without carbon. Its order is renewed unchanged, as if A
+    // were missing. But A was measured, and its 3 Wh are within the limit of 1 plus the tolerance of two meters with
+    // steps of 1 Wh.
     name: "who is out of credit in an islanded street",
     interval: 12,
     mode: "islanded",
@@ -145,11 +150,13 @@ export const HAND_TERMS: readonly HandInterval[] = [
     },
   },
   {
-    // S: D's 5 from 10,000 on, C's 4 more from 30,000 on. D(p): A's 6 up to 40,001, B's 4 up to 25,000. Volumes: up to
-    // 25,000 min(5, 10) = 5, up to 29,999 min(5, 6) = 5, from 30,000 to 40,001 min(9, 6) = 6, above 0. The imbalance is 3 all
-    // the way, the middle 70,001 / 2 = 35,000. A buys 6; D, cheaper, sells 5, C the sixth. 8 mod 4 = 0: D before C. C's cap
-    // of 4 and its limit leave 4 unsold, B's limit 4 unmet. 5 Wh are 175, fee 7.5, so 8; 1 Wh is 35, fee 1.5, so 2. B: 4 Wh
-    // at 400,001 are 1,600.004, so 1,601, carbon 4 · 450 · 1,001 / 10^6 = 1.8, so 2. C: 4 at 100,499 are 401.996, so 401.
+    // The supply S is D's 5 from 10,000 upwards, and C's 4 more from 30,000 upwards. The demand D(p) is A's 6 up to
+    // 40,001, and B's 4 up to 25,000. The volume is min(5, 10) = 5 up to 25,000, min(5, 6) = 5 up to 29,999, min(9, 6)
+    // = 6 from 30,000 to 40,001, and 0 above. The imbalance is 3 throughout the best range, so the price is its middle,
+    // 70,001 / 2 = 35,000. A buys 6. D is cheaper and sells 5, and C sells the sixth. 8 mod 4 = 0 puts D before C. C's
+    // cap of 4 and its limit leave 4 unsold, and B's limit leaves 4 unmet. 5 Wh cost 175 with a fee of 7.5, so 8. 1 Wh
+    // costs 35 with a fee of 1.5, so 2. B's 4 Wh at 400,001 cost 1,600.004, so 1,601, with carbon of 4 · 450 · 1,001 /
+    // 10^6 = 1.8, so 2. C's 4 Wh at 100,499 earn 401.996, so 401.
     name: "an auction that limits end",
     interval: 8,
     mode: "grid-tied",
@@ -201,8 +208,9 @@ export const HAND_TERMS: readonly HandInterval[] = [
     },
   },
   {
-    // Floor and cap are 20,000, so that is the price. 9 mod 4 = 1: D, C, A, B. A wishes for wind: it takes C's 3 first; then
-    // the walk: D gives A the one it lacks and B 2. 3 Wh are 60, fee 4.5, so 5; 1 Wh 20, fee 1.5, so 2; 2 Wh 40, fee 3.
+    // Floor and cap are both 20,000, so that is the price. 9 mod 4 = 1 gives the order D, C, A, B. A prefers wind, so
+    // it first takes C's 3. D then sells A the 1 that it lacks, and sells B 2. 3 Wh cost 60 with a fee of 4.5, so 5. 1
+    // Wh costs 20 with a fee of 1.5, so 2. 2 Wh cost 40 with a fee of 3.
     name: "a wish moves pairs and nothing else",
     interval: 9,
     mode: "grid-tied",
@@ -244,10 +252,11 @@ export const HAND_TERMS: readonly HandInterval[] = [
     },
   },
   {
-    // T = 2 of 12: D 16/12 = 1, 4 over; C 8/12 = 0, 8 over and the Wh left. Unsold: D 7, C 3. Of the 3 that may be fed in D's
-    // quota is 21/10 = 2, 1 over, C's 9/10 = 0, 9 over, so C has the third. D may give 1 + 2, C 1 + 1. D wanted 9 before.
-    // D gave 8 where 7 and two meters of 1 Wh allow 9; C gave 4 where 1 and 2 allow 3. All 10 are fed in all the same:
-    // 703.493 and 301.497. 1 Wh is 333.333, fee 1.5.
+    // T = 2 of 12. D's quota is 16/12 = 1 remainder 4. C's is 8/12 = 0 remainder 8, so C gets the last Wh. D has 7
+    // unsold and C 3. Of the 3 that may be fed in, D's quota is 21/10 = 2 remainder 1, and C's is 9/10 = 0 remainder 9,
+    // so C gets the third. D may deliver 1 + 2, and C 1 + 1. D wanted 9 before. D delivered 8, and its limit of 7 with
+    // two meters of 1 Wh allows 9. C delivered 4, and its limit of 1 with the same tolerance allows 3. All 10 are still
+    // fed in, for 703.493 and 301.497. 1 Wh costs 333.333 with a fee of 1.5.
     name: "more than the street may feed in",
     interval: 8,
     mode: "grid-tied",
@@ -300,8 +309,9 @@ export const HAND_TERMS: readonly HandInterval[] = [
     },
   },
   {
-    // T = 1: D's quota 4/6, C's 2/6: D. Unsold: 3 and 2, 5 less than may be fed in. The 5 are split over the 6 and 3 that
-    // the orders take away: D 30/9 = 3, 3 over; C 15/9 = 1, 6 over, and the Wh left. D 4 + 3 of 10, C 2 + 2 of 5.
+    // T = 1. D's quota is 4/6 and C's 2/6, so D sells it. 3 and 2 are unsold, which is 5 less than may be fed in. These
+    // 5 are split over the 6 and 3 that the orders withhold. D gets 30/9 = 3 remainder 3. C gets 15/9 = 1 remainder 6,
+    // and the last Wh. The new limits are 4 + 3 of 10 for D, and 2 + 2 of 5 for C.
     name: "orders of generation raised by the room that is left",
     interval: 12,
     mode: "grid-tied",

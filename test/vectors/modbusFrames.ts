@@ -1,10 +1,10 @@
-/** Modbus RTU answers captured from meters or worked out by their makers; each with where it was published. */
+/** Modbus RTU answers that were captured from meters or worked out by their makers. Each names its source. */
 
 /** One captured answer: a single value, and what the source says it means. */
 export type CapturedFrame = {
   readonly name: string;
   readonly source: string;
-  /** Definition and quantity it is decoded with. */
+  /** The meter definition and the quantity with which it is decoded. */
   readonly definitionId: string;
   readonly quantity: string;
   readonly requestHex: string | null;
@@ -14,7 +14,7 @@ export type CapturedFrame = {
   readonly digits: number;
 };
 
-/** Frames whose check holds. */
+/** Frames with a valid CRC. */
 export const CAPTURED_FRAMES: readonly CapturedFrame[] = [
   {
     name: "SDM120 voltage, the maker's worked example",
@@ -88,16 +88,17 @@ export const CAPTURED_FRAMES: readonly CapturedFrame[] = [
   },
 ];
 
-/** The mark of an absent value. */
+/** An answer with the marker for an absent value. */
 export const ABB_ABSENT_POWER_FACTOR = {
   source: "https://github.com/gonium/gosdm630/pull/122",
   requestHex: "01035b3b0001e6e3",
   responseHex: "0103027fffd834",
-  /** int16 in thousandths; the greatest value marks "not available". */
+  /** The value is an int16 in thousandths, and the greatest value means "not available". */
 } as const;
 
 /**
- * 80 input registers from 0 of an SDM230, captured on a line and cut off before its end; its log printed the values.
+ * A capture of 80 input registers from address 0 of an SDM230, truncated before its end. The source's log printed the
+ * values.
  */
 export const SDM230_TRUNCATED_CAPTURE = {
   source: "https://github.com/esphome/issues/issues/3912",

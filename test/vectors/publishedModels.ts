@@ -1,13 +1,18 @@
-/** Bodies of SunSpec models that others captured, up to their active energies and the scale factor of those. */
+/**
+ * Bodies of SunSpec models that other people captured. Each reaches up to the active energies and their scale factor.
+ */
 
 type PublishedModel = {
   readonly definitionId: string;
   readonly source: string;
-  /** For the chain that a test builds around the model. */
+  /** The maker's name, for the model chain that a test builds around this model. */
   readonly maker: string;
   readonly model: readonly [id: number, length: number];
   readonly body: string;
-  /** In our sign; read off the words, unless the entry says that the source prints it. */
+  /**
+   * The values in our sign convention. They are decoded from the words, unless the entry says that the source prints
+   * them.
+   */
   readonly shows: readonly [importWh: bigint | null, exportWh: bigint, powerW: number | null];
 };
 
@@ -35,7 +40,7 @@ export const PUBLISHED_MODELS: readonly PublishedModel[] = [
     shows: [0x002e_108fn, 4_793_859n, 3070],
   },
   {
-    // A Sunny Boy 3.6 that sleeps; its model 122 says 29 479 142 Wh.
+    // A sleeping Sunny Boy 3.6. Its model 122 reports 29 479 142 Wh.
     definitionId: "sma-inverter",
     source: `${BASJES}/DeviceSMASunnyBoy36_20250410.kt`,
     maker: "SMA",
@@ -60,7 +65,7 @@ export const PUBLISHED_MODELS: readonly PublishedModel[] = [
     shows: [0x016f_e348n, 0x00f7_cef4n, -5],
   },
   {
-    // A FIMER by its common model, though a comment there says SMA.
+    // Its common model names FIMER, although a comment in the source says SMA.
     definitionId: "sunspec-inverter",
     source: `${BASJES}/DeviceOther.kt`,
     maker: "FIMER",

@@ -6,21 +6,28 @@ type PublishedRegisters = {
   readonly source: string;
   readonly table: "input" | "holding";
   readonly words: Readonly<Record<number, string>>;
-  /** In our units and sign, to whole numbers; null where the source says that there is no value. */
+  /**
+   * The source's values in our units and sign, rounded to whole numbers, or null where the source says that there is no
+   * value.
+   */
   readonly printed?: Partial<Record<Quantity, number | null>>;
-  /** Not printed, but worked out from the words by the register map: evidence of address and word order, not of scale. */
+  /**
+   * Values that the source does not print, decoded from the words with the register map. They confirm the address and
+   * word order, but not the scale.
+   */
   readonly readOff?: Partial<Record<Quantity, number>>;
 };
 
 const DEYE_1P = "https://github.com/davidrapan/ha-solarman/pull/488, first dump of 2025-03-28";
-/** A scan that lists no register of 0: those it leaves out are taken for 0. */
+/** This scan omits registers that are 0, so missing registers count as 0. */
 const GROWATT =
   "WouterTuinstra/Homeassistant-Growatt-Local-Modbus@0a2a728, testing/datasets/min_6000xh_tl.json";
 const SOLAX = "tobiasfaust/SolaxModbusGateway@037c0b1, src/modbus.cpp, the answer of a Solax X1";
 
 export const PUBLISHED_REGISTERS: readonly PublishedRegisters[] = [
   {
-    // An ET112, asked with function 3; the definition asks with 4, so this says nothing of the table.
+    // An ET112, read with function 3. The definition uses function 4, so this capture does not confirm the register
+    // table.
     definitionId: "carlo-gavazzi-em100",
     source: "https://github.com/ioBroker/ioBroker.modbus/issues/286",
     table: "input",
@@ -42,7 +49,8 @@ export const PUBLISHED_REGISTERS: readonly PublishedRegisters[] = [
     readOff: { activePower: -556 },
   },
   {
-    // Import: with the inverter's 2538 W in 175 it makes the load's 3790 W in 178.
+    // This is import, because it adds up with the inverter's 2538 W in register 175 to the load's 3790 W in register
+    // 178.
     definitionId: "deye-1p-meter",
     source: DEYE_1P,
     table: "holding",
@@ -50,7 +58,7 @@ export const PUBLISHED_REGISTERS: readonly PublishedRegisters[] = [
     readOff: { activePower: 1252 },
   },
   {
-    // The comment calls the bare count "39.373 kWh", and scales it by 0.1 in the configuration below.
+    // The source's comment calls the raw count "39.373 kWh", but its configuration scales the count by 0.1.
     definitionId: "deye-3p-meter",
     source: "https://github.com/evcc-io/evcc/pull/14522",
     table: "holding",
@@ -156,7 +164,7 @@ export const PUBLISHED_REGISTERS: readonly PublishedRegisters[] = [
     printed: { activePower: -493, activeEnergyExport: 436_700 },
   },
   {
-    // The dump counts registers from 1. Import: it is midnight, and the load takes 402 W.
+    // The dump counts registers from 1. This is import, because it is midnight and the load takes 402 W.
     definitionId: "sungrow-meter",
     source: "AlexanderLanin/homeassistant-sungrow@1fe5018, tests/test_data/dump_master.yaml",
     table: "input",

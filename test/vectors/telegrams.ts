@@ -1,4 +1,7 @@
-/** Telegrams that others published. What each shows was read off its text or hex, Luxembourg's decrypted with openssl. */
+/**
+ * Telegrams that other people published. The expected values were read from their text or hex. Luxembourg's telegram
+ * was first decrypted with openssl.
+ */
 
 type PublishedTelegram = {
   readonly definitionId: string;
@@ -15,7 +18,7 @@ type PublishedTelegram = {
 const text = (lines: string) => Buffer.from(`${lines}\n`.replaceAll("\n", "\r\n"));
 const hex = (lines: string) => Buffer.from(lines.replaceAll("\n", ""), "hex");
 
-/** Of a laboratory's meter, published with its telegram for tests. */
+/** The key of a laboratory meter, which was published with its telegram for tests. */
 export const LUXEMBOURG_KEY = hex("d491470f47126332b07d1923b3504188");
 
 export const TELEGRAMS = {

@@ -1,4 +1,4 @@
-/** A release that meets what a newer one has stored: it says that it needs an update, and every file stays as it is. */
+/** A release that finds data from a newer release reports that it needs an update, and changes no file. */
 import { spawnSync } from "node:child_process";
 import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -22,7 +22,7 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const MAIN = fileURLToPath(new URL("../../../agent/main.ts", import.meta.url));
 
-/** On the data directory of a gateway that has committed a block. */
+/** Runs a test on the data directory of a gateway that has committed a block. */
 const withData = (use: (data: string) => Promise<void>) => () =>
   withTemporaryDirectory(async (data) => {
     await writeConfig(data, SOUND_CONFIG.replaceAll("sdm", "eastron-sdm"));
@@ -62,7 +62,7 @@ async function requireNewerRules(ledger: string): Promise<void> {
 const test = suite("newer formats");
 
 test(
-  "a vote journal with a record of an unknown kind is not taken for damaged",
+  "a vote journal with a record of an unknown kind is not treated as damaged",
   withData(async (data) => {
     const path = join(data, "votes.journal");
     await addUnknownRecord(path, "votes");
@@ -85,7 +85,7 @@ test(
 );
 
 test(
-  "a ledger of newer rules or of a newer format is not opened",
+  "a ledger with a newer protocol version or format is not opened",
   withData(async (data) => {
     const ledger = join(data, "ledger");
     await requireNewerRules(ledger);
@@ -96,7 +96,7 @@ test(
 );
 
 test(
-  "where the note of the format is damaged, the database says it",
+  "if the format marker is damaged, the format is read from the database",
   withData(async (data) => {
     const ledger = join(data, "ledger");
     await writeFile(join(ledger, "FORMAT"), "\x09".repeat(13));

@@ -54,7 +54,7 @@ test("a bank's statement is booked once, however often and in whatever form it c
     assert.is(past.state.money.issued, 53_000_000n);
   }));
 
-test("a wrong row or word stops everything, and nothing is signed", () =>
+test("an invalid row or value stops the whole import, and nothing is signed", () =>
   withBilledHouse(async ({ code, file, past }) => {
     for (const row of [
       "9,2025-03-29,5",
@@ -89,7 +89,7 @@ test("a wrong row or word stops everything, and nothing is signed", () =>
     assert.is(await code("site book 5 --from cash --to 1"), "BOOKS_BUSY");
   }));
 
-test("a move that is told late, and first with a wrong time, ends as one that was told in time", async () => {
+test("a move that is reported late, at first with a wrong time, has the same result as one reported in time", async () => {
   const outcomes: (readonly bigint[])[] = [];
   for (const isLate of [false, true])
     await withBilledHouse(async ({ ok, until, balance }) => {
@@ -109,7 +109,7 @@ test("a move that is told late, and first with a wrong time, ends as one that wa
   );
 });
 
-test("the cashier books payments up to the daily sum, nothing else, and not after the right is taken back", () =>
+test("the cashier can book only payments, up to the daily limit and until the right is revoked", () =>
   withBilledHouse(async ({ ok, run, code, past, directory, until }) => {
     const keys = join(directory, "cashier");
     const outcome = async (words: string) => {

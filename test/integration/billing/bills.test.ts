@@ -1,4 +1,4 @@
-/** Bills against the meters' displays, the statements and the ledger; and their numbers. */
+/** Checks bills against the meters' displays, the statements and the ledger, and checks their numbering. */
 
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -22,7 +22,7 @@ async function billsOf({ ok, directory }: BilledHouse, words: string): Promise<B
   return JSON.parse(await ok(`bill ${words} --yes --json --out ${join(directory, "out")}`));
 }
 
-test("with outages, a swap and a move, bills have the displays' registers and come to main meter and invoice", () =>
+test("with outages, a swap and a move, bills show the meters' registers and add up to the main meter and invoice", () =>
   withBilledHouse(async (house) => {
     const { ok, code, until, past, balance } = house;
     const [first, second, main] = [
@@ -122,7 +122,7 @@ test("numbers have no gap, an issued bill never changes, and a correction names 
     assert.is(await code(`bill 2 --draft ${MORNING}`), "BILL_FILE_LOST");
   }));
 
-test("by registers a bill has one price, which the ledger follows; tax is by kind of line", () =>
+test("a bill that is based on registers has one price, which the ledger follows, and tax depends on the kind of line", () =>
   withBilledHouse(async (house) => {
     const settings = (yaml: string) =>
       writeFile(join(house.directory, "bill.yaml"), `timeZone: Europe/Berlin\n${yaml}`);
@@ -132,7 +132,7 @@ test("by registers a bill has one price, which the ledger follows; tax is by kin
       await settings(yaml);
       assert.is(await house.code(`bill 1 --draft ${MORNING}`), "CONFIG_INVALID", yaml);
     }
-    // 1.19 for each Wh, so a net of 1.
+    // The gross price is 1.19 for each Wh, so the net price is 1.
     await settings("basis: registers\nprice: 1190\ntaxPercent: { usual: 19, standing: 25 }");
     const { meteredWh, taxes, dueCents } = (await billsOf(house, `1 ${MORNING}`)).bills[0]!.bill.figures;
     assert.equal(taxes, [
@@ -142,7 +142,7 @@ test("by registers a bill has one price, which the ledger follows; tax is by kin
     assert.equal([dueCents, house.balance(1)], [119 * meteredWh + 5, -10_000n * BigInt(dueCents)]);
   }));
 
-test("sheets are made anew when damaged, refused when false, and outlive their blocks", () =>
+test("daily summaries are rebuilt when damaged, refused when false, and outlive their blocks", () =>
   withBilledHouse(async (house) => {
     const { until, code, past, directory } = house;
     const { store, context } = past.modules;

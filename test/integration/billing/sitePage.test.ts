@@ -1,4 +1,4 @@
-/** The site's page over HTTP and in a real browser: who sees what, and a row that is proven or refused. */
+/** Tests a site's web UI over HTTP and in a real browser: who may see what, and how a row is verified or refused. */
 
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
@@ -33,7 +33,7 @@ const WARNED = {
   isOff: false,
 } as const;
 
-/** Account 3 follows account 1 at noon, after an outage whose span comes in the block of the move. */
+/** Account 3 follows account 1 at noon, after an outage whose catch-up reading is in the same block as the move. */
 function withSitePage(
   act: (page: PageWorld, house: BilledHouse, codeOf: (account: number) => string) => Promise<void>,
 ) {
@@ -57,7 +57,7 @@ function withSitePage(
   });
 }
 
-test("a code opens one account from its first interval to its last, and every row of it is proven", () =>
+test("a tenant code opens one account from its first interval to its last, and every row has a proof", () =>
   withSitePage(async ({ ask }, { ok, directory }, codeOf) => {
     const { wordKey } = (await ask("/page/v1/owner")).body;
     const signIn = async (account: number, code = codeOf(account)) =>

@@ -1,4 +1,4 @@
-/** What GridAdmin and Regulator type over the years, against a street of real agents. */
+/** Runs the commands of the GridAdmin and the Regulator against a street of real agents. */
 import { readFile, writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -14,7 +14,7 @@ import { keys, withOffice } from "../../support/office.ts";
 const test = suite("the commands of the authorities");
 const NOW = ["--charter", "charter"];
 
-test("a street takes edition 2, names successors, loses both keys, and goes on", () =>
+test("a street adopts protocol version 2, names successors, loses both keys, and continues", () =>
   withOffice({ rules: 1 }, async ({ ask, sign, admin, settle }) => {
     const naming = () => admin("grid-admin", "successor", toHex(keyOf("heir")).toUpperCase());
     assert.match(
@@ -55,7 +55,7 @@ test("a street takes edition 2, names successors, loses both keys, and goes on",
     assert.match((await ask("submit", back.written)).error, "RULES_NOT_NEWER");
   }));
 
-test("a name means who bears it now, and what is signed is shown first, as text", () =>
+test("a name refers to its current holder, and a transaction is shown as text before it is signed", () =>
   withOffice({ gateways: 4 }, async ({ file, ask, admin, settle }) => {
     const renewed = testEnrolment("second", undefined, {
       name: "dep4",
@@ -86,7 +86,7 @@ test("a name means who bears it now, and what is signed is shown first, as text"
     assert.not.match((await ask("charter")).out, "dep4");
   }));
 
-test("a charter is read however a shell saved it; another file, or a mistyped key, is refused by its cause", () =>
+test("street info is read however a shell saved it, and another file or a mistyped key is refused with the reason", () =>
   withOffice({}, async ({ file, admin }) => {
     assert.match(
       (await admin("grid-admin", "successor", `02${"f".repeat(64)}`)).error,
@@ -106,7 +106,7 @@ test("a charter is read however a shell saved it; another file, or a mistyped ke
     );
   }));
 
-test("what an enrolment says cannot write on the terminal of whoever is told that it is refused", () =>
+test("the text of a refused enrolment cannot send control characters to the terminal", () =>
   withOffice({}, async ({ file }) => {
     const peerId = "\u001b[2J\u009b\u202e\n  code: OK";
     for (const name of ["a", "b"])
@@ -126,7 +126,7 @@ test("what an enrolment says cannot write on the terminal of whoever is told tha
     assert.match(error, "peer \\u{1b}[2J\\u{9b}\\u{202e}\\u{a}  code: OK\n");
   }));
 
-test("keys, deeds and signed transactions are told as JSON", () =>
+test("keys, key succession statements and signed transactions are printed as JSON", () =>
   withOffice({ gateways: 2 }, async ({ file, sign, admin }) => {
     const runs = {
       "edso.regulator-key/1": await edso(["admin", "regulator-key", "--keys", file("regulator"), "--json"]),

@@ -1,4 +1,7 @@
-/** `edso clock rewind` on real files: a ledger that is ahead goes back, and the gateway goes on from there. */
+/**
+ * Tests `edso clock rewind` on real files. It shortens a ledger that is ahead of time, and the gateway continues from
+ * there.
+ */
 import { mkdir, readdir, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -86,7 +89,7 @@ test("the tenant pays for the energy and the days that really passed, and a paym
     assert.is(headStateOf(await readLedger(copy)).head, ahead.head);
   }));
 
-/** A lone gateway's ledger: 513 blocks of an hour, with coins issued in blocks 280 and 512. */
+/** A lone gateway's ledger of 513 hourly blocks, with ledger units issued in blocks 280 and 512. */
 const lone = agedStreet({ gateways: 1, newcomers: [] });
 // Checking signatures would take most of this file's time, and the first test checks them.
 const context = { ...lone.context, voters: { ...lone.context.voters, verify: () => true } };

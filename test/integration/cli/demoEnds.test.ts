@@ -1,4 +1,4 @@
-/** A demo whose gateways are processes that do nothing. */
+/** Tests how a demo ends, with idle processes in place of its gateways. */
 import { join } from "node:path";
 import { mock } from "node:test";
 import { suite } from "uvu";
@@ -13,7 +13,7 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const demo = suite("the end of a demo");
 
-demo("gateways that run and never answer end it", async () => {
+demo("the demo ends if its gateways run but never answer", async () => {
   let nowMs = 0;
   const hurried = mock.method(performance, "now", () => (nowMs += 5_000));
   await failsWith(() => runWith("exec sleep 300", agentClient), "DEMO_GATEWAY_SILENT").finally(() =>
@@ -21,7 +21,7 @@ demo("gateways that run and never answer end it", async () => {
   );
 });
 
-demo("so does the death of the last one", async () => {
+demo("the demo ends when its last gateway dies", async () => {
   const answering = (socket: string) => ({ ...agentClient(socket), status: async () => statusAt(0) });
   await failsWith(() => runWith("exit", answering), "DEMO_NO_GATEWAY_LEFT");
 });

@@ -1,4 +1,4 @@
-/** The demo leaves nothing behind, whichever way it ends: on a stub in place of the gateway program. */
+/** The demo leaves nothing behind, however it ends. A stub replaces the gateway program. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
@@ -13,7 +13,7 @@ import { isLiving } from "../../support/processGroup.ts";
 import { until } from "../../support/until.ts";
 
 const STUB = fileURLToPath(new URL("../../support/stubProgram.ts", import.meta.url));
-/** Bundled: each test starts four of them. */
+/** The stub is bundled, because each test starts four copies. */
 const bundle = await bundleTests([STUB]);
 const [, PROGRAM] = await bundle.programOf(STUB);
 const NAMES = ["dep1", "dep2", "dep3"];
@@ -94,7 +94,7 @@ async function assertNothingLeft(run: Run): Promise<void> {
   }
 }
 
-demo("ends with exit 0 after its intervals, and leaves no process, port, socket or line", async () => {
+demo("exits with status 0 after its intervals, and leaves no process, port, socket or bus", async () => {
   const run = start(["--gateways", "3", "--intervals", "3", "--seed", "42", "--json"]);
   assert.is(await run.exit, 0, run.errors());
   const lines = run.out().map((line) => JSON.parse(line));
@@ -112,7 +112,7 @@ demo("ends with exit 0 after its intervals, and leaves no process, port, socket 
   assert.is(new Set(stoppedLines(run)).size, 3);
 });
 
-demo("ends with exit 0 on Ctrl-C, and leaves nothing", async () => {
+demo("exits with status 0 on Ctrl-C, and leaves nothing", async () => {
   const run = start(["--gateways", "3"]);
   await until("intervals are told", () => run.out().some((line) => line.includes("height 2 ")));
   run.child.kill("SIGINT");
@@ -130,7 +130,7 @@ demo("stops its gateways when Ctrl-C comes before the street is up", async () =>
   assert.equal(gatewaysUp(run).filter(isLiving), []);
 });
 
-demo("takes its gateways along when it is killed itself", async () => {
+demo("its gateways end when the demo is killed", async () => {
   const run = start(["--gateways", "3", "--json"]);
   await until("intervals are told", () => run.out().length >= 2);
   run.child.kill("SIGKILL");
@@ -138,7 +138,7 @@ demo("takes its gateways along when it is killed itself", async () => {
   await until("the gateways have ended", () => !pids.some(isLiving));
 });
 
-demo("goes on when a gateway is killed, tells of it, and asks nothing more of it", async () => {
+demo("continues when a gateway is killed, reports it, and sends it no more requests", async () => {
   const run = start(["--gateways", "3", "--json"]);
   await until("intervals are told", () => run.out().length >= 2);
   const { pid } = gatewayOf(run, "dep1");
@@ -154,7 +154,7 @@ demo("goes on when a gateway is killed, tells of it, and asks nothing more of it
   assert.is(await run.exit, 0, run.errors());
 });
 
-demo("tells every height once and in order across the death of a gateway", async () => {
+demo("prints every height once and in order, even when a gateway dies", async () => {
   const run = start(["--gateways", "3", "--intervals", "120", "--json"]);
   await until("intervals are told", () => run.out().length >= 2);
   process.kill(gatewayOf(run, "dep2").pid, "SIGKILL");
@@ -165,7 +165,7 @@ demo("tells every height once and in order across the death of a gateway", async
   );
 });
 
-demo("ends when nobody reads it any more", async () => {
+demo("ends when its output is no longer read", async () => {
   const run = start(["--gateways", "3", "--json"]);
   await until("intervals are told", () => run.out().length >= 2);
   run.child.stdout?.destroy();
@@ -173,7 +173,7 @@ demo("ends when nobody reads it any more", async () => {
   await assertNothingLeft(run);
 });
 
-demo("ends with exit 70 and the gateway's last words when one does not start", async () => {
+demo("exits with status 70 and the gateway's last output when one does not start", async () => {
   const run = start(["--gateways", "3"], { STUB_FAILS: "dep2" });
   assert.is(await run.exit, 70);
   assert.match(run.errors(), "dep2");
@@ -182,7 +182,7 @@ demo("ends with exit 70 and the gateway's last words when one does not start", a
   assert.equal(gatewaysUp(run).filter(isLiving), []);
 });
 
-demo("refuses a directory that holds something, with exit 73, and touches nothing in it", async () => {
+demo("refuses a directory that is not empty with status 73, and changes nothing in it", async () => {
   const first = start(["--gateways", "1", "--intervals", "1"]);
   assert.is(await first.exit, 0, first.errors());
   const before = readdirSync(first.data);
@@ -203,7 +203,7 @@ demo("kills a gateway that does not stop in time", async () => {
   assert.not.ok(isLiving(Number(lines[0])));
 });
 
-demo("tells of a program that cannot be started", async () => {
+demo("reports a program that cannot be started", async () => {
   const deaths: string[] = [];
   const gateways = new DemoGateways({ onDeath: ({ tail }) => deaths.push(tail.join()), onLine: () => {} });
   gateways.start({ name: "none", executable: "/nonexistent/edso", args: [] }, process.env);

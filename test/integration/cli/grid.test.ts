@@ -1,4 +1,7 @@
-/** What supplier, Regulator, GridAdmin and a household type for a call and a condition, against real agents. */
+/**
+ * Runs the commands for feed-in requests and source restrictions as supplier, Regulator, GridAdmin and household,
+ * against real agents.
+ */
 import { writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -17,7 +20,7 @@ const STREET = {
   policiesFrom: (first: number) => [signPolicy(testPolicy(first, { reachMix: true }))],
 } as const;
 
-/** Signed by its party with the number that is due, and then by the GridAdmin. */
+/** Signs a grid instruction as `party` with the next number, and then as the GridAdmin. */
 async function word({ ask, file, admin }: Office, party: string, ...args: readonly string[]) {
   const { nextNumbers, nextInterval } = (await ask("grid", "--json")).json() as {
     nextNumbers: Record<string, number>;
@@ -29,13 +32,13 @@ async function word({ ask, file, admin }: Office, party: string, ...args: readon
   return admin("grid-admin", "word", out);
 }
 
-/** @returns the explanation of the statement's last line with these words */
+/** Returns the explanation of the statement's last line that contains `words`. */
 async function explained({ read }: Office, words: string): Promise<string> {
   const line = (await read("statement")).out.split("\n").findLast((one) => one.includes(words)) ?? "";
   return (await read("explain", /\d+-\d+-\w\d+/.exec(line)?.[0] ?? words)).out;
 }
 
-test("a supplier states its deficit, the Regulator calls, the street answers and is paid", () =>
+test("a supplier states its deficit, the Regulator requests feed-in, and the street delivers and is paid", () =>
   withOffice(STREET, async (office) => {
     const { street, ask, read, file, settle } = office;
     const next = Number((await ask("grid", "--json")).json().nextInterval);
@@ -84,7 +87,7 @@ test("a supplier states its deficit, the Regulator calls, the street answers and
     assert.match((await ask("offer", "withdraw", "run", "--fuel", "solar")).out, "withdrawn");
   }));
 
-test("the rest of a condition comes from the supplier, and the statement says so", () =>
+test("the supplier covers what a source restriction leaves unmet, and the statement says so", () =>
   withOffice(STREET, async (office) => {
     const { street, ask, read } = office;
     assert.match(
@@ -101,7 +104,7 @@ test("the rest of a condition comes from the supplier, and the statement says so
     assert.is((await ask("condition", "withdraw")).exit, 0);
   }));
 
-test("what would have no effect is refused at once, with what to do", () =>
+test("a transaction that would have no effect is refused at once, with what to do", () =>
   withOffice({}, async ({ ask, admin, file }) => {
     for (const [words, told] of [
       ["offer discharge --wh 500 --price 0.2", /OFFER_NO_METER.*enrol a generation meter/s],
@@ -129,7 +132,7 @@ test("what would have no effect is refused at once, with what to do", () =>
       assert.is((await failsWith(() => place({} as never), "API_REFUSED")).detail.apiCode, code);
   }));
 
-test("a street of edition 3 is told that it has to take newer rules", () =>
+test("a street on protocol version 3 is told that it must upgrade", () =>
   withOffice({ rules: 3 }, async ({ ask }) => {
     assert.match((await ask("condition", "set", "--fuel", "solar")).error, "TRANSACTION_NEEDS_RULES");
   }));

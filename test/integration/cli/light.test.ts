@@ -1,4 +1,4 @@
-/** A light node follows ledgers over HTTP: honest ones, one that holds a change back, and a second history. */
+/** A light node follows ledgers over HTTP: honest ones, one that withholds a change, and a second history. */
 
 import { once } from "node:events";
 import { readdir, rm, writeFile } from "node:fs/promises";
@@ -27,7 +27,7 @@ const upTo = (disk: StoreDisk, last: number) => ({
 });
 const lightOf = ({ file }: ProvingDesk) => `${file}.light`;
 
-/** @returns the height that it reaches by asking a gateway with that ledger, or the code that it ends with */
+/** Follows a gateway with this ledger, and returns the height reached or the error code. */
 async function follow(desk: ProvingDesk, disk: StoreDisk | null) {
   const server = createServer(async ({ url = "" }, answer) =>
     answer.end(JSON.stringify(disk && (await answerOf(disk, url)))),
@@ -56,7 +56,7 @@ async function answerOf(disk: StoreDisk, url: string) {
     : ENDPOINTS.changeAbove.answer.write(change, at);
 }
 
-test("goes on where it stopped, and confirms a proof once it has seen its block", () =>
+test("continues where it stopped, and confirms a proof once it has seen its block", () =>
   atDeskOf(street, async (desk) => {
     const proof = await desk.prove("statement");
     assert.is(await follow(desk, upTo(street.disk, 5)), 5);
@@ -68,7 +68,7 @@ test("goes on where it stopped, and confirms a proof once it has seen its block"
     assert.is(await follow(desk, street.disk), "LIGHT_DAMAGED");
   }));
 
-test("believes no gateway that holds a change or blocks back, and can begin with one that has dropped blocks", () =>
+test("rejects a gateway that withholds a change or blocks, and can start from one that has pruned blocks", () =>
   atDeskOf(street, async (desk) => {
     assert.is(await follow(desk, null), "LIGHT_UNANSWERED");
     assert.is(await follow(desk, { ...street.disk, changes: [] }), "LIGHT_REFUSED");
@@ -79,7 +79,7 @@ test("believes no gateway that holds a change or blocks back, and can begin with
     assert.is(await follow(desk, pruned), 12);
   }));
 
-test("refuses a second history that the same voters have signed, which the genesis alone cannot", async () => {
+test("refuses a second history signed by the same voters, which the genesis alone cannot detect", async () => {
   const rewritten = await provenStreet({ coins: 1n });
   const proof = await atDeskOf(rewritten, ({ prove }) => prove("statement"));
   await atDeskOf(street, async (desk) => {

@@ -1,4 +1,4 @@
-/** `edso logs` on a journal that systemd's own programs write and read, and what else is asked of Linux. */
+/** Tests `edso logs` on a journal that systemd's own programs write and read, and the other queries to Linux. */
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { chmod, mkdir, writeFile } from "node:fs/promises";
@@ -75,7 +75,7 @@ if (hasPrograms("the journal", WRITER, "journalctl")) {
     }),
   );
 
-  logs("a time that is none, and a journal that is absent or closed, are no empty log", () =>
+  logs("an invalid time and a missing or unreadable journal are errors, not an empty log", () =>
     withJournal(async (directory) => {
       assert.match((await read(directory, "--since soon")).error, "LOGS_TIME");
       assert.match((await read(directory, "--code DRIVER_TIMEOT")).error, "did you mean DRIVER_TIMEOUT?");

@@ -1,4 +1,4 @@
-/** Completion in the shells themselves, and the man pages through mandoc. */
+/** Tests completion in the real shells, and the man pages with mandoc. */
 import { spawnSync } from "node:child_process";
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import { hasPrograms } from "../../support/hasPrograms.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { Tmux } from "../../support/tmux.ts";
 
-/** How each is started, and loads the script. */
+/** How each shell is started and loads the completion script. */
 const SHELLS = {
   bash: ["bash --norc", "source ./script"],
   zsh: ["zsh -f", "autoload compinit; compinit -u -D; source ./script"],
@@ -36,7 +36,7 @@ if (hasPrograms("completion and man pages", "tmux", "zsh", "fish", "mandoc")) {
       }),
     );
 
-  manual("every command has a sound page with its options", () =>
+  manual("every command has a valid man page with its options", () =>
     withTemporaryDirectory(async (cwd) => {
       assert.is((await edso(["manual", "--out", cwd])).exit, 0);
       const mandoc = (...args: string[]) => spawnSync("mandoc", args, { cwd, encoding: "utf8" }).stdout;

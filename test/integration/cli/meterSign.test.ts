@@ -1,4 +1,6 @@
-/** `edso meter test` on a terminal device: a meter is fitted either way round, and with `invert` set either way. */
+/**
+ * Runs `edso meter test` on a terminal device, with the meter fitted in either direction and with `invert` on and off.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { OpenLine } from "../../../agent/cli/dependencies.ts";
@@ -12,7 +14,7 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 type Case = {
   readonly name: string;
-  /** As the simulated meter counts; + is import. */
+  /** The power as the simulated meter counts it. Import is positive. */
   readonly powerW: number;
   readonly invert: boolean;
   readonly exit: number;

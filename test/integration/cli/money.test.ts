@@ -1,4 +1,4 @@
-/** What the ledger tells the GridAdmin and a household of their money, against a street of real agents. */
+/** Tests what the GridAdmin and a household learn about their money from the ledger, in a street of real agents. */
 import { writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -17,7 +17,7 @@ import { type Office, withOffice } from "../../support/office.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { signPolicy, testPolicy } from "../../support/testPolicy.ts";
 
-const test = suite("the words of the ledger");
+const test = suite("reports about money");
 const PRICED: Partial<StreetOptions> = {
   gateways: 2,
   mode: "grid-tied",
@@ -70,7 +70,7 @@ test("a month's dues are paid, the payment bounces, and statement, block and due
     assert.is((await read("dues", "--month", "2027-13")).exit, 64);
   }));
 
-test("what would have no effect is refused at once, with its reason, and its number stays free", () =>
+test("a transaction that would have no effect is refused at once with the reason, and its number stays free", () =>
   withOffice({}, async ({ street, admin, ask, file }) => {
     await writeFile(
       file("past"),
@@ -97,7 +97,7 @@ test("what would have no effect is refused at once, with its reason, and its num
     assert.is((await ask("charter", "--json")).json().nextAdminSequence, 1);
   }));
 
-test("what could not be foreseen is told by --wait: an earlier number that is due, no effect after all", () =>
+test("--wait reports late failures: an earlier number that is still due, and a transaction without effect", () =>
   withOffice({}, async (office) => {
     const { street, ask, file } = office;
     const nothing = {
@@ -149,7 +149,7 @@ test("explain names policy, hour and price: of a trade, an overload, an outage a
       assert.match(told, words);
   }));
 
-test("the end of the policies is told in log, status and to the Regulator", () =>
+test("the expiry of the policies is reported in the log, in the status and to the Regulator", () =>
   withOffice(PRICED, async ({ street, ask, read }) => {
     const told = [
       JSON.stringify(street.gateway("dep1").log),
@@ -160,7 +160,7 @@ test("the end of the policies is told in log, status and to the Regulator", () =
     for (const text of told) assert.match(text, "Policy 1 ends in 10 days");
   }));
 
-test("a terminal is asked for the mode of a genesis; a script keeps the default, and is told what it means", () =>
+test("admin genesis asks a terminal for the mode, and uses and explains the default in a script", () =>
   withTemporaryDirectory(async (directory) => {
     await writeFile(`${directory}/a`, encode(cborEnrolment(testEnrolment("a"))));
     const signed = (out: string, overrides: CliOverrides, ...more: string[]) =>

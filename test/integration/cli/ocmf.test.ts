@@ -41,7 +41,7 @@ if (hasPrograms("OCMF by openssl", "openssl"))
       }
     }));
 
-test("a period is one data set a register, with the statement's energy between its ends", () =>
+test("a period has one data set for each register, whose ends differ by the statement's energy", () =>
   atDeskOf(street, async ({ ask }) => {
     const dataSets = (await ask("proof", "ocmf", "--json", ...TEN)).json().dataSets as string[];
     const { generated, lateGenerated, consumed, lateConsumed } = (

@@ -69,13 +69,13 @@ async function writtenLedger() {
   return written;
 }
 
-/** Like an agent of the first release, which has no routes for states and the trail. */
+/** Imitates an agent of the first release, which has no routes for states and the membership history. */
 function withoutHistory(reader: LedgerReader): LedgerReader {
   const refused = () => Promise.reject(new AgentError("API_REFUSED"));
   return { ...reader, history: { ...reader.history, stateAfter: refused, changeAbove: refused } };
 }
 
-/** @returns the run, and how many blocks it asked for */
+/** Runs a command, and returns its result and the number of blocks that it requested. */
 function counted(args: readonly string[], changed = (reader: LedgerReader) => reader) {
   return withTemporaryDirectory(async (data) => {
     await writeStreet({ street, disk, release: null }, data);
@@ -97,7 +97,10 @@ function counted(args: readonly string[], changed = (reader: LedgerReader) => re
 /** Searches by time and proofs of states read a few blocks beside those of the period. */
 const SPARE_READS = 14;
 
-/** @param blocks that the command has to read @returns its output, which is also that of a reading from the first block */
+/**
+ * Checks that a command reads only `blocks` blocks and prints the same as when it reads from the first block. Returns
+ * its output.
+ */
 async function readingOnly(blocks: number, args: readonly string[]) {
   const [run, slow] = [await counted(args), await counted(args, withoutHistory)];
   assert.ok(run.reads <= blocks + SPARE_READS, `${args.join(" ")} read ${run.reads} blocks`);
@@ -118,7 +121,7 @@ test("a statement reads from the snapshot before its period to its end, and know
   );
 });
 
-test("a late reading stands in the period that booked it, and the periods' balances join", async () => {
+test("a late reading appears in the period that booked it, and each period opens with the previous balance", async () => {
   const [early, late] = [
     (await readingOnly(8, ["statement", "--json", ...period(1, 9)])).json() as StatementView,
     (await readingOnly(15, ["statement", "--json", ...period(267, 272)])).json() as StatementView,
@@ -143,13 +146,13 @@ test("explain reads from the snapshot before its line", async () => {
   assert.match(run.out, "policy 2, prices in effect from");
 });
 
-test("the Regulator's report reads its period, and warns of the policies as they stand today", async () => {
+test("the Regulator's report reads its period, and its warnings use today's policies", async () => {
   const run = await readingOnly(8, ["regulator", "report", ...period(2, 9)]);
   assert.match(run.out, "7 intervals");
   assert.match(run.error, "Policy 2 ends in 2 days");
 });
 
-test("a proof and the trades of an interval read no further than their fact", async () => {
+test("a proof and the trades of an interval read no further than the block that they need", async () => {
   assert.is((await readingOnly(1, ["trades", "--interval", `${intervalOf(7)}`])).exit, 0);
   const proven = await counted(["proof", "statement", ...period(260, 263)]);
   const absent = await counted(["proof", "trade", `260-${intervalOf(260)}-t9`]);
@@ -160,7 +163,7 @@ test("a proof and the trades of an interval read no further than their fact", as
   );
 });
 
-test("the search for a reading goes on while it can still come late, and no longer", async () => {
+test("the search for a reading continues only while the reading can still arrive late", async () => {
   const frames = (block: number) => ["ledger", "frames", "--interval", `${intervalOf(block)}`, "--json"];
   const late = await readingOnly(BLOCKS.late - BLOCKS.missed, frames(BLOCKS.missed));
   assert.match(late.error, `"height":${BLOCKS.late}`);
@@ -171,7 +174,7 @@ test("the search for a reading goes on while it can still come late, and no long
   assert.ok(absent.exit !== 0 && absent.reads <= 256 + SPARE_READS, `${absent.reads} blocks`);
 });
 
-test("a new key is found in the blocks where the first release stopped adding to the trail", async () => {
+test("a new key is found in the blocks where the first release stopped extending the membership history", async () => {
   const reader = await stopped({ ...disk, changes: [] }, null).openLedger!("");
   const ledger = { source: reader as unknown as LedgerSource, context };
   const after = { ...genesisState(context), rosterChanges: 2_048 };

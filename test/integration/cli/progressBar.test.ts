@@ -21,7 +21,7 @@ const UNTIL_THIRD = `${FIRST}${ERASED}first line\r\n${THIRD}`;
 
 type Options = { readonly name?: string; readonly cols?: number; readonly pressesCtrlC?: boolean };
 
-/** @param rest of the shell's command line, after the program */
+/** Runs the program on a pseudo-terminal. `rest` is the shell's command line after the program. */
 function onTerminal(rest: string, { name = "xterm", cols = 40, pressesCtrlC = false }: Options = {}) {
   const env = { NODE: process.execPath, PATH: process.env.PATH, PROGRAM: outputFiles[0]?.text };
   const line = `exec "$NODE" --input-type=module -e "$PROGRAM" program ${rest}`;

@@ -51,7 +51,7 @@ async function provesItsStatement(desk: ProvingDesk, ...args: string[]) {
 }
 
 for (let rules = 1; rules <= NEWEST_PROTOCOL_VERSION; rules += 1)
-  test(`by rules ${rules} a statement is proven line by line, across an admission and a new key`, async () =>
+  test(`under protocol version ${rules} a statement is proven line by line, across an admission and a new key`, async () =>
     atDeskOf(await provenStreet({ rules }), async (desk) => {
       const { readings, addresses, untradedWh, steps } = await provesItsStatement(desk, "--member", "dep3");
       assert.equal([readings.length, addresses.length, untradedWh], [12, 2, 0]);
@@ -84,7 +84,7 @@ test("a reading, a late one, a trade and a record are each proven without the ot
     );
   }));
 
-test("what the ledger does not hold is not written, and another kind of file is named", () =>
+test("no proof is written for what the ledger lacks, and a file of another kind is identified", () =>
   atDeskOf(street, async ({ tryProve, check, file }) => {
     for (const args of [
       ["reading", at(13)],
@@ -112,7 +112,7 @@ test("a change of any one byte is refused", () =>
     ]);
   }));
 
-test("a period that no file would hold is refused", async () => {
+test("a period that is too long for one file is refused", async () => {
   const ledger = await stopped(street.disk, null).openLedger!("");
   const source = { ...ledger, head: async () => ({ height: 12, base: 0 }) } as unknown as LedgerSource;
   const period = { from: PROVEN_FIRST, to: laterInterval(PROVEN_FIRST, 12) };
@@ -122,7 +122,7 @@ test("a period that no file would hold is refused", async () => {
   await failsWith(gather, "PROOF_TOO_LONG");
 });
 
-test("after pruning the ledger verifies, and own lines are proven from the volumes", async () => {
+test("after pruning the ledger verifies, and the household's lines are proven from the statement archives", async () => {
   const [{ genesis, context }, disk] = [agedStreet(), withShelf(await agedLedger())];
   const modules = {
     ...FAST_AGEING,
@@ -141,7 +141,7 @@ test("after pruning the ledger verifies, and own lines are proven from the volum
   });
 });
 
-test("proofs reach across a recovery; those from before it hold, and an old genesis says that it is", () =>
+test("proofs work across a recovery, earlier proofs stay valid, and an outdated genesis is reported", () =>
   withTemporaryDirectory(async (directory) => {
     const { old, next, disk, before, base } = await recoveredStreet(directory);
     const early = await provingDesk(join(directory, "early"), old, stopped(before, null));

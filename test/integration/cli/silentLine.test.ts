@@ -1,4 +1,7 @@
-/** A line whose A and B are swapped carries nothing either way: from the wire to the hint that the installer reads. */
+/**
+ * A bus with swapped A and B wires carries nothing in either direction. These tests follow that fault to the hint that
+ * the installer reads.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { testLine } from "../../../drivers/commissioning/lineTest.ts";
@@ -32,14 +35,14 @@ const scan = (device: SimulatedLine) =>
     scanLine,
   });
 
-test("a scan finds nothing and says to swap them", async ({ device }) => {
+test("a scan finds nothing and suggests swapping the wires", async ({ device }) => {
   device.setFault(1, { kind: "silent" });
   const run = await scan(device);
   assert.is(run.out, "no meter found\n");
   assert.match(run.error, HINT);
 });
 
-test("a scan of the same line with its wires right finds the meter and has no such hint", async ({
+test("a scan of the same bus with correct wiring finds the meter and gives no such hint", async ({
   device,
 }) => {
   const run = await scan(device);
@@ -47,7 +50,7 @@ test("a scan of the same line with its wires right finds the meter and has no su
   assert.not.match(run.error, HINT);
 });
 
-test("a test of the meter says so, and ends as a failure", async ({ device }) => {
+test("a meter test gives the same hint and fails", async ({ device }) => {
   device.setFault(1, { kind: "silent" });
   const run = await edso(["meter", "test", "--port", device.path, "--unit", "1", "--timeout-ms", "50"], {
     testLine,

@@ -1,4 +1,4 @@
-/** Proofs of a site's point and of its tenant. */
+/** Tests the proofs of a site's metering point and of its tenant. */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -12,7 +12,7 @@ import { FLAT, paidBy, prepaidSite, steps } from "../../support/prepaidSite.ts";
 
 const test = suite("proofs of a site");
 
-test("a tenant's proof has the flat's readings and the own payment, and none that was booked with a neighbour's", async () => {
+test("a tenant's proof has the flat's readings and the tenant's payment, but none that was booked with a neighbour's", async () => {
   const { site, sign, pass } = await prepaidSite();
   for (const payments of [steps(paidBy(1, 111n)), steps(paidBy(1, 222n), paidBy(2, 333n))]) {
     await sign(payments);

@@ -1,4 +1,4 @@
-/** `edso update`: hands over to the updater, and tells its answer. */
+/** `edso update` hands over to the updater and prints its answer. */
 
 import { writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -22,7 +22,7 @@ const ANSWER = {
 
 const test = suite("edso update");
 
-/** @returns what was printed, or the failure as it is told */
+/** Runs the command, and returns its output or its error message. */
 async function run(script: string | null, args: readonly string[], isRoot = true) {
   let out = "";
   const print = (text: string) => {
@@ -43,7 +43,7 @@ async function run(script: string | null, args: readonly string[], isRoot = true
 
 const answering = (answer: object) => `echo '${JSON.stringify({ ...ANSWER, ...answer })}'`;
 
-test("gives the updater a whole path or an address, and prints what it did", async () => {
+test("passes an absolute path or a URL to the updater, and prints what it did", async () => {
   const asked = `printf '%s' "{\\"schema\\":\\"edso.update/1\\",\\"code\\":null,\\"what\\":\\"$1\\",\\"why\\":null}"`;
   assert.is((await run(asked, ["a.edso-update"])).out, `${resolve("a.edso-update")}\n`);
   assert.is((await run(asked, ["https://a.example/b"])).out, "https://a.example/b\n");
@@ -57,7 +57,7 @@ test("prints a result of the updater by its schema", async () => {
   assert.equal(heldToSchemas((await run(answering(result), ["x", "--json"])).out), ["edso.update/1"]);
 });
 
-test("ends with what the updater refused, in its own words", async () => {
+test("fails with the updater's own message when the updater refuses", async () => {
   const refusal = {
     code: "UPDATE_OLDER",
     what: "older",
@@ -69,7 +69,7 @@ test("ends with what the updater refused, in its own words", async () => {
   assert.equal(failure, { ...refusal, detail: {}, faults: [] });
 });
 
-test("says who may update, and what went wrong without a word", async () => {
+test("says who may update, and reports an updater that fails without a message", async () => {
   assert.is((await run("", ["x"], false)).failure?.code, "UPDATE_NOT_ROOT");
   assert.is((await run("exit 75", ["x"])).failure?.code, "UPDATE_BUSY");
   assert.is((await run("kill -9 $$", ["x"])).failure?.code, "UPDATE_ENDED");

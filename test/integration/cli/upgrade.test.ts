@@ -49,7 +49,7 @@ test("signs only with the GridAdmin's key and a yes, and then the notice ends", 
     assert.match((await upgrade(office, AS_ADMIN)).out, /already uses .* Nothing was signed/);
   }));
 
-test("refuses while a gateway lacks the new version, and signs nothing after that version was named", () =>
+test("refuses while a gateway lacks the new version, and signs nothing if that version is already scheduled", () =>
   withOffice(
     { rules: 4, gateways: 2, release: (name) => (name === "dep2" ? { newestProtocolVersion: 4 } : {}) },
     async (office) => {

@@ -6,13 +6,16 @@ import { promisify } from "node:util";
 import type { Architecture } from "../../../deploy/deb/architectures.ts";
 
 const run = promisify(execFile);
-/** The maintainer scripts run with this machine's tools and get DPKG_ROOT; what they depend on is not in the folder. */
+/**
+ * The maintainer scripts get DPKG_ROOT and run with this machine's tools, because their dependencies are not in the
+ * folder.
+ */
 const DPKG_OPTIONS = ["--force-script-chrootless", "--force-depends", "--force-architecture"];
 /** Where Debian's cross packages put the libraries of arm64. */
 const ARM64_LIBRARIES = "/usr/aarch64-linux-gnu";
 const NODE = "usr/lib/edso/bin/node";
 
-/** @param architecture of programs @returns what runs them here, or null when nothing does */
+/** Returns the command that runs programs of an architecture on this machine, or null if there is none. */
 export function emulatorOf(architecture: Architecture): readonly string[] | null {
   const own = process.arch === "x64" ? "amd64" : process.arch;
   if (architecture === own) return [];
@@ -21,11 +24,11 @@ export function emulatorOf(architecture: Architecture): readonly string[] | null
   return architecture === "arm64" && isComplete ? [emulator, "-L", ARM64_LIBRARIES] : null;
 }
 
-/** A folder that is a system. */
+/** A Debian system in a folder. */
 export class DebianRoot {
   readonly path: string;
 
-  /** @param path of an empty folder */
+  /** Creates the system in an empty folder. */
   constructor(path: string) {
     this.path = path;
     for (const folder of ["updates", "info", "triggers"])
@@ -34,12 +37,12 @@ export class DebianRoot {
     writeFileSync(join(path, "var/lib/dpkg/status"), "");
   }
 
-  /** @param args of dpkg, such as `--install FILE` */
+  /** Runs dpkg on this system, with arguments such as `--install FILE`. */
   async dpkg(...args: readonly string[]): Promise<void> {
     await run("dpkg", [`--root=${this.path}`, ...DPKG_OPTIONS, ...args]);
   }
 
-  /** @param architecture of the installed package @param args of its Node @param env besides this process's own @returns what it printed */
+  /** Runs the installed package's Node, and returns its output. `env` is added to this process's environment. */
   async node(
     architecture: Architecture,
     args: readonly string[],
@@ -50,7 +53,7 @@ export class DebianRoot {
     return (await run(command[0] ?? "", command.slice(1), options)).stdout;
   }
 
-  /** @param path from its root @returns the text of a file */
+  /** Reads a text file. The path is relative to the system's root. */
   read(path: string): string {
     return readFileSync(join(this.path, path), "utf8");
   }

@@ -1,4 +1,4 @@
-/** Files that the card image lays over Debian's: their own programs take them. */
+/** Checks the files that the SD card image adds to Debian, with the programs that read them. */
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -13,7 +13,7 @@ const ROW = /^\| (\d+) (TCP|UDP) \|/gm;
 
 const test = suite("files of the gateway");
 
-test("nft takes the rules, and refuses a fault in them", () =>
+test("nft accepts the rules, and refuses a planted fault", () =>
   withTemporaryDirectory(async (folder) => {
     const check = (path: string) => execFileSync("nft", ["--check", "--file", path], { stdio: "pipe" });
     check(RULES);
@@ -32,7 +32,7 @@ test("SECURITY.md lists the ports that the rules open", () => {
   );
 });
 
-test("shells take the scripts, and they are there", () => {
+test("the scripts exist and the shells can parse them", () => {
   for (const name of [
     "initrd/init",
     "overlay/usr/lib/edso-image/host-keys",

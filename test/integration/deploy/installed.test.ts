@@ -1,4 +1,4 @@
-/** The Debian package as an installer meets it: in a system of its own, from the first install to the purge. */
+/** Tests the Debian package in a separate system, from the first install to the purge. */
 // time limit: 600 s
 // needs the package registry
 import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -14,14 +14,14 @@ import { streetVersions, unpackStreet } from "../../released/storedStreet.ts";
 import { leaveOut } from "../../support/leaveOut.ts";
 import { DebianRoot, emulatorOf } from "./debianRoot.ts";
 
-/** Of every program, after its magic number. */
+/** The offset of the machine field in a program's ELF header. */
 const ELF_MACHINE = 18;
 /** Node, and three native modules. */
 const PROGRAMS = 4;
-/** A whole key, not the words with which a library looks for one; then tokens of npm and GitHub. */
+/** Matches a complete key, but not the text with which a library looks for one. Also matches npm and GitHub tokens. */
 const SECRET =
   /-----BEGIN [A-Z ]*PRIVATE KEY-----\s+[A-Za-z0-9+/=\s]{40,}-----END|_authToken\s*=|npm_[A-Za-z0-9]{36}|gh[ps]_[A-Za-z0-9]{36}/;
-/** `edso --version`, after every native module was loaded, needed for it or not. */
+/** Loads every native module, and then runs `edso --version`. */
 const LOAD_ALL = [
   ...Object.keys(manifest.dependencies).map((name) => `await import(${JSON.stringify(name)});`),
   'process.argv.push("edso", "--version");',
@@ -38,7 +38,7 @@ for (const architecture of ["amd64", "arm64"] as const) {
   else if (emulatorOf(architecture) === null)
     leaveOut(`installing on ${architecture}`, "install qemu-user-static and libstdc++6-arm64-cross");
   else
-    test(`on ${architecture} it takes a stored gateway over, keeps it through an upgrade, and leaves nothing`, () =>
+    test(`on ${architecture} it takes over a stored gateway, keeps it through an upgrade, and leaves nothing after a purge`, () =>
       installUpgradePurge(architecture));
 }
 
@@ -79,7 +79,7 @@ async function installUpgradePurge(architecture: Architecture): Promise<void> {
   assert.not.match(root.read("etc/passwd"), "edso");
 }
 
-/** Programs of its own architecture; no key, password or token. */
+/** Checks that the programs have the package's architecture, and that no file holds a key, password or token. */
 function judgeFiles(root: DebianRoot, architecture: Architecture): void {
   const names = readdirSync(root.path, { recursive: true, encoding: "utf8" });
   const files = names.filter((name) => lstatSync(join(root.path, name)).isFile());

@@ -1,4 +1,7 @@
-/** Packages named edso that dpkg installs in a blink: the real updater and maintainer scripts, and an agent that plays its part. */
+/**
+ * Builds small packages named edso that install quickly. They have the real updater and maintainer scripts, and a fake
+ * agent.
+ */
 import { createHash, type KeyObject } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
@@ -15,33 +18,33 @@ const ROOT = resolve(import.meta.dirname, "../../..");
 const LIBEXEC = join(ROOT, "deploy/deb/files/libexec");
 const PROGRAM = 0o755;
 const EPOCH_SECONDS = 1_700_000_000;
-/** Beside files that differ, many that dpkg has to write, so that a cut finds it at work. */
+/** The number of filler files. They keep dpkg busy for long enough that a power cut interrupts it. */
 const FILLERS = 200;
 
-/** How the agent of a version plays its part. */
+/** How the fake agent of a version behaves. */
 export type AgentPart =
   /** Answers and votes. */
   | "sound"
-  /** Answers; the others settle blocks without it. */
+  /** Answers, but the other gateways settle blocks without it. */
   | "never-votes"
   /** Its program does not start. */
   | "broken"
   /** There is no gateway yet. */
   | "absent";
 
-/** What is built. */
+/** The description of a package to build. */
 export type SmallPackage = {
   readonly version: string;
   readonly agent: AgentPart;
   readonly architecture: "amd64" | "arm64";
   readonly trust: readonly KeyObject[];
-  /** Default edso. */
+  /** The default is edso. */
   readonly name?: string;
   /** Lines at the end of its postinst. */
   readonly afterInstall?: string;
 };
 
-/** @param folder for the work and the .deb @param wanted package @returns path of the .deb */
+/** Builds a package in `folder`, and returns the path of the .deb. */
 export async function buildSmallPackage(folder: string, wanted: SmallPackage): Promise<string> {
   const { version, agent, architecture, trust, name = "edso", afterInstall = "" } = wanted;
   const files = join(folder, "tree");
@@ -72,7 +75,7 @@ export async function buildSmallPackage(folder: string, wanted: SmallPackage): P
   return path;
 }
 
-/** @param path of a .deb @param key that signs @param facts that are said of it instead of the true ones @returns the bundle */
+/** Returns a signed update bundle for a .deb. `facts` replaces the true details of the package. */
 export async function bundleOf(path: string, key: KeyObject, facts: object = {}): Promise<Buffer> {
   const deb = await readFile(path);
   const [name = "", version = "", architecture = ""] = path.split("/").at(-1)?.split("_") ?? [];
@@ -87,7 +90,7 @@ export async function bundleUpdater(): Promise<void> {
   if (!existsSync(join(ROOT, "dist/update.js"))) throw new Error("the updater was not bundled");
 }
 
-/** The ledger's height is the time: a block a second. */
+/** Returns the fake agent's source. Its ledger grows by one block a second. */
 function agentText(version: string, agent: AgentPart): string {
   if (agent === "broken") return "#!/bin/sh\necho 'no such library' >&2\nexit 1\n";
   const status = {

@@ -1,4 +1,7 @@
-/** This machine's own system as a copy that dpkg may change: an overlay that is gone when the test ends. Needs root. */
+/**
+ * A copy of this machine's system that dpkg may change. It is an overlay that is discarded when the test ends, and it
+ * needs root.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -7,7 +10,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 const SIZE_MIB = 512;
-/** Node may lie on a disk of its own, which an overlay leaves out. */
+/** Node may be on a separate filesystem, which an overlay does not include. */
 export const NODE_IN_COPY = "/opt/edso-test-node";
 const MOUNT = `set -e
 mount -t tmpfs -o size=${SIZE_MIB}m tmpfs "$1"
@@ -21,7 +24,7 @@ mount --bind "$2" "$1/root${NODE_IN_COPY}"
 echo ready
 exec cat`;
 
-/** How a command in it ended. */
+/** The result of a command in the copy. */
 export type Ended = { readonly exit: number | null; readonly out: string; readonly error: string };
 
 /** A running copy. */
@@ -34,7 +37,7 @@ export class SystemCopy {
     this.#holder = holder;
   }
 
-  /** @returns a copy, or what this machine lacks for one */
+  /** Starts a copy, or returns what this machine lacks for one. */
   static async start(): Promise<SystemCopy | string> {
     if (process.getuid?.() !== 0) return "mounting an overlay needs root";
     const folder = await mkdtemp(join(tmpdir(), "edso-system-"));
@@ -53,7 +56,7 @@ export class SystemCopy {
     return `an overlay cannot be mounted: ${why.trim()}`;
   }
 
-  /** @param path from its root @returns the same file, for this process */
+  /** Converts a path in the copy to the path by which this process reaches the file. */
   path(path: string): string {
     return `/proc/${this.#holder.pid}/root${this.#folder}/root${path}`;
   }
@@ -62,13 +65,13 @@ export class SystemCopy {
     return existsSync(this.path(path));
   }
 
-  /** @param command and its arguments @returns its process, the first of a group */
+  /** Starts a command in the copy, as the leader of a process group. */
   spawn(...command: readonly string[]): ChildProcess {
     const inside = [`--mount=/proc/${this.#holder.pid}/ns/mnt`, "chroot", `${this.#folder}/root`, ...command];
     return spawn("nsenter", inside, { stdio: ["ignore", "pipe", "pipe"], detached: true });
   }
 
-  /** @param command and its arguments @returns how it ended */
+  /** Runs a command in the copy and returns its result. */
   async run(...command: readonly string[]): Promise<Ended> {
     const child = this.spawn(...command);
     const [out, error] = [child.stdout, child.stderr].map((stream) => {

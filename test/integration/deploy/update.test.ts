@@ -10,7 +10,7 @@ import { ARCHITECTURE, OLD, privateKey, UPDATER, UpdateWorld } from "./updateWor
 
 const NEW = "0.2.0";
 const OTHER = ARCHITECTURE === "arm64" ? "amd64" : "arm64";
-/** Holds dpkg's lock as long as it is configured. */
+/** This package holds dpkg's lock while it is being configured. */
 const SLOW_PACKAGE = `set -e
 mkdir -p /root/slow/DEBIAN
 printf 'Package: slow\\nVersion: 1\\nArchitecture: all\\nMaintainer: a <a@b.example>\\nDescription: slow\\n' >/root/slow/DEBIAN/control
@@ -34,7 +34,7 @@ test.run();
 async function declareOutcomes(world: UpdateWorld): Promise<void> {
   const [first, second] = world.keys;
 
-  test("a sound version stays, and what the household has is as it was", async () => {
+  test("a working version stays, and the household's data is unchanged", async () => {
     await world.install();
     await mkdir(world.system.path("/var/lib/edso/ledger"), { recursive: true });
     await world.put("/var/lib/edso/votes.journal", "own votes");
@@ -58,7 +58,7 @@ async function declareOutcomes(world: UpdateWorld): Promise<void> {
     assert.is(state, "updated", error);
   });
 
-  test("a version that does not vote, does not start or cannot be installed is taken back", async () => {
+  test("a version that does not vote, does not start or cannot be installed is rolled back", async () => {
     const cases = [
       [
         await world.build("0.3.0", "never-votes"),
@@ -82,7 +82,7 @@ async function declareOutcomes(world: UpdateWorld): Promise<void> {
     }
   });
 
-  test("a timer leaves a version alone that was taken back, and takes the next", async () => {
+  test("the timer skips a version that was rolled back, and installs the next", async () => {
     await world.install();
     const broken = await bundleOf(await world.build("0.3.1", "broken"), first);
     assert.is((await world.update(broken, "--unattended")).state, "returned");
@@ -102,7 +102,7 @@ async function declareRefusals(world: UpdateWorld): Promise<void> {
     });
 }
 
-/** What somebody may give, the code that it is refused with, and the file. */
+/** A description of a bad bundle, the code with which it is refused, and the file. */
 type BadBundle = readonly [string, string, Buffer | string];
 
 async function badBundles(world: UpdateWorld): Promise<readonly BadBundle[]> {
@@ -135,7 +135,7 @@ async function declareObstacles(world: UpdateWorld): Promise<void> {
   const { system, keys } = world;
   const good = await bundleOf(await world.build(NEW, "sound"), keys[0]);
 
-  test("nothing changes without room, or without anybody who is trusted", async () => {
+  test("nothing changes without free space or without a trusted key", async () => {
     const home = "/var/lib/edso-update";
     await system.run("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", home);
     await refused(world, "UPDATE_NO_SPACE", good);
@@ -178,7 +178,7 @@ function flipped(bytes: Buffer, at: number): Buffer {
 }
 
 function declareBrokenSystems(world: UpdateWorld): void {
-  test("nothing is tried without a way back, or after what nobody foresaw", async () => {
+  test("no update is attempted if it could not be rolled back, or after an unexpected failure", async () => {
     await world.install();
     const bundle = await bundleOf(await world.build(NEW, "sound"), world.keys[0]);
     await world.put("/var/lib/edso-update/trial.json", "{}");

@@ -1,4 +1,4 @@
-/** Power cuts while `edso update` works: the next boot finds or makes a whole version, never a mixture. */
+/** Cuts the power during `edso update`. The next boot finds or restores one complete version, never a mixture. */
 // time limit: 600 s
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
@@ -12,7 +12,10 @@ import { BUNDLE, OLD, UPDATER, UpdateWorld, WAY_BACK } from "./updateWorld.ts";
 
 const NEW = "0.2.0";
 const FILES = "/usr/lib/edso/filler";
-/** Places to cut at: shares of an update's whole time, which is measured first, and what dpkg has written by then. */
+/**
+ * The moments of the power cuts. A number is a fraction of an update's measured duration, and a name is a stage of
+ * dpkg's work.
+ */
 const CUTS = [
   0.2,
   0.4,
@@ -33,7 +36,7 @@ const world = await UpdateWorld.start();
 if (typeof world === "string") leaveOut("power cuts in an update", world);
 else {
   test.after(() => world.stop());
-  test("the next boot finds the version before or brings it back, also when that is cut, too", () =>
+  test("the next boot finds or restores the previous version, even if the rollback is interrupted too", () =>
     cutAndBoot(world));
 }
 test.run();
@@ -69,7 +72,7 @@ async function cutAndBoot(world: UpdateWorld): Promise<void> {
   assert.ok([...found].some((state) => state.includes("half-configured, on trial")));
 }
 
-/** Runs a program, and ends it with all that it has started. */
+/** Runs a program, and kills it with all its descendants. */
 async function cutWhile(
   system: SystemCopy,
   command: readonly string[],
@@ -90,11 +93,11 @@ async function moment(system: SystemCopy, cut: Cut, wholeMs: number): Promise<vo
   }
   const isThere = (name: string) =>
     cut === "first-file" ? name.endsWith(".dpkg-new") : name.endsWith(`-${NEW}`);
-  // Without a pause: dpkg is done with all of them within milliseconds.
+  // The loop does not pause, because dpkg handles all the files within milliseconds.
   while (!readdirSync(system.path(FILES)).some(isThere));
 }
 
-/** dpkg notes each state in a numbered file before it acts, and clears them away when it likes. */
+/** dpkg records each state in a numbered file before it acts, and may delete these files at any time. */
 function isConfiguring(system: SystemCopy): boolean {
   const folder = system.path("/var/lib/dpkg/updates");
   try {
@@ -107,7 +110,7 @@ function isConfiguring(system: SystemCopy): boolean {
   }
 }
 
-/** What a boot does: /run is empty, tmpfiles.d puts the last result there, then edso-return.service. */
+/** Imitates a boot: empties /run, lets tmpfiles.d put the last result there, and runs edso-return.service. */
 async function boot(system: SystemCopy): Promise<void> {
   await system.run("sh", "-c", "rm -rf /run/edso-update; systemd-tmpfiles --create edso.conf");
   const { exit, error } = await system.run(...WAY_BACK);

@@ -1,4 +1,4 @@
-/** Bundles from a web server that breaks off, leads on, falls silent or has none. */
+/** Downloads bundles from a web server that drops connections, redirects, falls silent or has no bundle. */
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { suite } from "uvu";
@@ -10,7 +10,7 @@ const BOUNDS: TransferBounds = { silenceMs: 300, totalMs: 20_000, attempts: 3, p
 const BODY = Buffer.from(Array.from({ length: 50_000 }, (_, index) => index % 251));
 const PART = 20_000;
 
-/** @param received tells how many bytes the other end has taken in */
+/** Answers a request. `received` returns the number of bytes that the client has received. */
 type Answer = (request: IncomingMessage, response: ServerResponse, received: () => number) => void;
 
 const test = suite("fetching an update");
@@ -50,7 +50,7 @@ function inParts(hasRanges: boolean): Answer {
   };
 }
 
-test("goes on where a connection broke, or skips what it has where the server begins anew", async () => {
+test("resumes a broken download, and skips the bytes that it has if the server starts from the beginning", async () => {
   const resumed = await fetchFrom(inParts(true));
   assert.ok(resumed.bytes.equals(BODY));
   assert.equal(resumed.asked, ["/bundle all", "/bundle bytes=20000-", "/bundle bytes=40000-"]);
@@ -75,7 +75,7 @@ test("follows a few redirects to web addresses only", async () => {
   );
 });
 
-test("gives up when there is nothing, or the server is silent", async () => {
+test("gives up when there is no bundle, or the server is silent", async () => {
   await refused((_, response) => void response.writeHead(404).end(), /responded with status 404/);
   await refused((_, response) => void response.writeHead(500).end(), /responded with status 500/);
   await refused(() => {}, /no data received/);

@@ -1,4 +1,4 @@
-/** A system with a small edso installed, and what a test does with it. */
+/** A system with a small edso package installed, and the operations that tests perform on it. */
 import { createPublicKey, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -8,11 +8,11 @@ import * as assert from "uvu/assert";
 import { type AgentPart, buildSmallPackage, bundleUpdater, type SmallPackage } from "./smallPackage.ts";
 import { SystemCopy } from "./systemCopy.ts";
 
-/** Debian's name of this computer's kind. */
+/** Debian's name for this machine's architecture. */
 export const ARCHITECTURE = process.arch === "arm64" ? "arm64" : "amd64";
 /** The version that each test begins with. */
 export const OLD = "0.1.0";
-/** The updater and the way back, with no more rights than their units give them. */
+/** The commands of the updater and the rollback, with only the rights that their units give them. */
 export const UPDATER = asUnit("edso-update.service", "/usr/lib/edso/libexec/update");
 export const WAY_BACK = asUnit("edso-return.service", "/usr/lib/edso/libexec/return");
 export const BUNDLE = "/root/edso.edso-update";
@@ -43,7 +43,7 @@ export class UpdateWorld {
     this.#work = work;
   }
 
-  /** @returns a system, or what this machine lacks for one */
+  /** Starts a system, or returns what this machine lacks for one. */
   static async start(): Promise<UpdateWorld | string> {
     const system = await SystemCopy.start();
     if (typeof system === "string") return system;
@@ -58,13 +58,13 @@ export class UpdateWorld {
     await rm(this.#work, { recursive: true, force: true });
   }
 
-  /** @returns path of a package that trusts both keys */
+  /** Builds a package that trusts both keys, and returns its path. */
   build(version: string, agent: AgentPart, more: Partial<SmallPackage> = {}): Promise<string> {
     const trust = this.keys.map((key) => createPublicKey(key));
     return buildSmallPackage(this.#work, { version, agent, architecture: ARCHITECTURE, trust, ...more });
   }
 
-  /** Installs the old version, or another, as somebody does by hand. */
+  /** Installs a package directly with dpkg. The default is the old version. */
   async install(deb = this.#old): Promise<void> {
     await this.put(PACKAGE, await readFile(deb));
     const { exit, error } = await this.system.run("dpkg", "--install", PACKAGE);
@@ -86,7 +86,7 @@ export class UpdateWorld {
     return { exit, error, ...JSON.parse(out) };
   }
 
-  /** What everybody may read of the last update. */
+  /** Returns the world-readable result of the last update. */
   async result(): Promise<Updated> {
     return JSON.parse(await this.read("/run/edso-update/result.json"));
   }
@@ -95,7 +95,7 @@ export class UpdateWorld {
     return (await this.system.run("dpkg-query", "--show", `--showformat=${SHOWN}`, "edso")).out;
   }
 
-  /** Every file is as that version's package has it, there is none of another, and nothing is on trial. */
+  /** Checks that every file belongs to this version and is unchanged, and that no update is on trial. */
   async judgeFiles(version: string): Promise<void> {
     assert.is(await this.installed(), `${version} installed`);
     assert.is((await this.system.run("dpkg", "--verify", "edso")).out, "");
@@ -119,7 +119,7 @@ function asUnit(unit: string, program: string): readonly string[] {
   return ["setpriv", "--no-new-privs", "--inh-caps=-all", `--bounding-set=${set}`, "--", program];
 }
 
-/** @returns a key to sign with */
+/** Returns a signing key. */
 export function privateKey(): KeyObject {
   return generateKeyPairSync("ed25519").privateKey;
 }

@@ -1,4 +1,7 @@
-/** Writes over a real terminal device: an inverter's limit and a relay, with and without echo, late and lost. */
+/**
+ * Writes an inverter's limit and a relay over a real terminal device, with and without echo, and with late and lost
+ * frames.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { type UnixMs, unixMs } from "../../../agent/core/units.ts";
@@ -56,7 +59,7 @@ test.after.each(({ device }) => device.stop());
 for (const hasEcho of [false, true]) {
   const where = hasEcho ? "on an echoing line" : "on a line without echo";
 
-  test(`${where} an inverter is limited, read back, and what was there before is put back`, async (context) => {
+  test(`${where} an inverter is limited and read back, and its previous setting is restored`, async (context) => {
     await withLine(context, hasEcho, async (line) => {
       const actuator = line.actuator({ definition: sunspecLimit, unitId: UNIT, holds: memoryHolds() });
       const limited = await actuator.limit({ limitPermille: 405, holdS: 60 });
@@ -75,7 +78,7 @@ for (const hasEcho of [false, true]) {
     });
   });
 
-  test(`${where} the inverter lifts the limit by itself when nobody repeats it`, async (context) => {
+  test(`${where} the inverter lifts the limit automatically unless it is repeated`, async (context) => {
     await withLine(context, hasEcho, async (line) => {
       const actuator = line.actuator({ definition: sunspecLimit, unitId: UNIT, holds: memoryHolds() });
       await actuator.limit({ limitPermille: 0, holdS: 60 });
@@ -86,7 +89,7 @@ for (const hasEcho of [false, true]) {
     });
   });
 
-  test(`${where} a relay stops the generator, and the driver's dead-man lets it run again`, async (context) => {
+  test(`${where} a relay stops the generator, and the driver's dead-man timer lets it run again`, async (context) => {
     await withLine(context, hasEcho, async (line) => {
       const actuator = line.actuator({ definition: relayCoil, unitId: UNIT, holds: memoryHolds() });
       const liftAtMs = unixMs(context.clock.nowMs + 60_000);
@@ -98,7 +101,7 @@ for (const hasEcho of [false, true]) {
     });
   });
 
-  test(`${where} a write that is lost is read back and sent again, and is never taken for done`, async (context) => {
+  test(`${where} a lost write is detected by reading back and is sent again, and never counts as done`, async (context) => {
     await withBus(context, hasEcho, async (bus) => {
       await ask(bus, { table: "coil", address: 0, count: 1 });
       context.device.setFault(UNIT, { kind: "unheard" }, 1);
@@ -121,7 +124,7 @@ for (const hasEcho of [false, true]) {
   });
 
   for (const extraMs of [5, 60, 200])
-    test(`${where} an acknowledgement ${extraMs} ms too late is never taken for a later write's`, async (context) => {
+    test(`${where} an acknowledgement that is ${extraMs} ms too late is never attributed to a later write`, async (context) => {
       await withBus(context, hasEcho, async (bus) => {
         await ask(bus, { table: "coil", address: 0, count: 1 });
         context.device.setFault(UNIT, { kind: "late", byMs: LIMIT_MS + extraMs }, 1);
@@ -136,7 +139,7 @@ for (const hasEcho of [false, true]) {
     });
 }
 
-test("on an echoing line a device that stays silent has acknowledged nothing, not even as the first thing asked", async (context) => {
+test("on an echoing bus the echo never counts as a silent device's acknowledgement, even for the first request", async (context) => {
   await withBus(context, true, async (bus) => {
     context.device.setFault(UNIT, { kind: "unheard" });
     await failsWith(() => ask(bus, ON), "DRIVER_TIMEOUT");
@@ -145,7 +148,7 @@ test("on an echoing line a device that stays silent has acknowledged nothing, no
   });
 });
 
-test("a write is preceded by a read of its place while an acknowledgement of the same write may still come", async (context) => {
+test("a write is preceded by a read of its address while an acknowledgement of the same write may still come", async (context) => {
   const sent: (number | undefined)[] = [];
   const options = { tuning: { attempts: 1 }, onTraffic: noteCodes(sent) };
   await withBus(
@@ -177,7 +180,7 @@ test("the frames on the wire are the specification's", async (context) => {
   });
 });
 
-test("a refused write is told, counted and not repeated", async (context) => {
+test("a refused write is reported, counted and not repeated", async (context) => {
   await withBus(context, false, async (bus) => {
     const error = await failsWith(() => ask(bus, { ...ON, address: 9 }), "DRIVER_EXCEPTION");
     assert.is(error.detail.functionCode, 5);
@@ -185,7 +188,7 @@ test("a refused write is told, counted and not repeated", async (context) => {
   });
 });
 
-test("an actuator at no unit is refused", async (context) => {
+test("an actuator with an invalid unit id is refused", async (context) => {
   await withLine(context, false, async (line) => {
     for (const unitId of [0, 248, 1.5])
       await failsWith(

@@ -1,4 +1,4 @@
-/** Writes over Modbus TCP and through a serial server: limit and relay, and acknowledgements that are lost or late. */
+/** Writes a limit and a relay over Modbus TCP and through a serial server, with lost and late acknowledgements. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { type UnixMs, unixMs } from "../../../agent/core/units.ts";
@@ -17,16 +17,16 @@ import { startLineOverTcp } from "../../support/lineOverTcp.ts";
 import { QUICK_SDM120, QUICK_TUNING, SETTINGS } from "../../support/simulatedLine.ts";
 import { startModbusTcpDevice } from "./modbusTcpDevice.ts";
 
-/** A device behind a network, and what a test does to it. */
+/** A device on the network, and the faults that a test can cause in it. */
 type Far = {
   readonly path: string;
   readonly space: WritableSpace;
   readonly clock: { nowMs: UnixMs };
-  /** The next requests, so many of them, are not heard. */
+  /** The device does not receive the next `count` requests. */
   unheard(count: number): void;
-  /** They are done, and their answers are lost. */
+  /** The device executes the next `count` requests, but their answers are lost. */
   unanswered(count: number): void;
-  /** The next one is done, and its answer comes so much after its time limit. */
+  /** The device executes the next request, and answers `byMs` after the time limit. */
   late(byMs: number): void;
   stop(): Promise<void>;
 };
@@ -105,7 +105,7 @@ for (const [where, start] of [
   });
   test.after.each(({ far }) => far.stop());
 
-  test(`${where} an inverter is limited, read back, and what was there before is put back`, async ({
+  test(`${where} an inverter is limited and read back, and its previous setting is restored`, async ({
     far,
   }) => {
     await withLine(far, async (line) => {
@@ -128,7 +128,7 @@ for (const [where, start] of [
     });
   });
 
-  test(`${where} a relay stops the generator, and the driver's dead-man lets it run again`, async ({
+  test(`${where} a relay stops the generator, and the driver's dead-man timer lets it run again`, async ({
     far,
   }) => {
     await withLine(far, async (line) => {
@@ -162,7 +162,7 @@ for (const [where, start] of [
   });
 
   for (const extraMs of [5, 60, 200])
-    test(`${where} an acknowledgement ${extraMs} ms too late is never taken for a later write's`, async ({
+    test(`${where} an acknowledgement that is ${extraMs} ms too late is never attributed to a later write`, async ({
       far,
     }) => {
       await withBus(far, async (bus) => {
@@ -178,7 +178,7 @@ for (const [where, start] of [
       });
     });
 
-  test(`${where} a device that hears nothing has acknowledged nothing`, async ({ far }) => {
+  test(`${where} a write to a device that receives nothing never counts as acknowledged`, async ({ far }) => {
     await withBus(far, async (bus) => {
       far.unheard(100);
       await failsWith(() => ask(bus, ON), "DRIVER_TIMEOUT");
@@ -186,9 +186,9 @@ for (const [where, start] of [
     });
   });
 
-  test(`${where} a refused write is told, counted and not repeated`, async ({ far }) => {
+  test(`${where} a refused write is reported, counted and not repeated`, async ({ far }) => {
     await withBus(far, async (bus) => {
-      // What is asked first on a line that may echo is read before it is written.
+      // If the first request on a bus that may echo is a write, the driver reads before it writes.
       await ask(bus, { table: "coil", address: 0, count: 1 });
       const error = await failsWith(() => ask(bus, { ...ON, address: 9 }), "DRIVER_EXCEPTION");
       assert.is(error.detail.functionCode, 5);

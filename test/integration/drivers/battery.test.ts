@@ -9,7 +9,7 @@ import { FakeClock } from "../../support/fakeClock.ts";
 
 const test = suite("a battery on a line");
 
-test("discharges until its revert time, charges, and is released by a later life", async () => {
+test("discharges until its revert time, charges, and is released after a restart", async () => {
   const clock = new FakeClock();
   const nowMs = () => clock.nowMs();
   const curve = { kind: "battery", capacityWh: 10_000, ratedW: 5_000, chargePercent: 50 } as const;

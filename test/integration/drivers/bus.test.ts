@@ -22,7 +22,7 @@ const VOLTAGE: RegisterRead = { table: "input", address: 0x0000, count: 2 };
 const IMPORT: RegisterRead = { table: "input", address: 0x0048, count: 2 };
 const EXPORT: RegisterRead = { table: "input", address: 0x004a, count: 2 };
 const SERIAL: RegisterRead = { table: "holding", address: 0xfc00, count: 2 };
-/** 230 V, 5000 kWh and 1 kWh as float32, by hand from IEEE 754. */
+/** 230 V, 5000 kWh and 1 kWh as float32, worked out from IEEE 754. */
 const VOLTAGE_WORDS = [0x4366, 0x0000];
 const IMPORT_WORDS = [0x459c, 0x4000];
 const ONE_KWH_WORDS = [0x3f80, 0x0000];
@@ -40,7 +40,7 @@ test.after.each(async ({ bus, device }) => {
   await device.stop();
 });
 
-test("three meters and many callers on one line each get their own registers", async ({ bus }) => {
+test("with three meters on one bus, each of many callers gets its own registers", async ({ bus }) => {
   const reads = Array.from({ length: 8 }, async (_, turn) => {
     const unitId = (turn % 3) + 1;
     const [serial, energy] = await bus.read({ unitId, definition: QUICK_SDM120, reads: [SERIAL, IMPORT] });
@@ -61,7 +61,7 @@ test("every answer carries the frames it came in", async ({ bus }) => {
 });
 
 for (const extraMs of [5, 60, 200, 400])
-  test(`an answer that comes ${extraMs} ms after its time limit is never taken for a later request's`, async (context) => {
+  test(`an answer that comes ${extraMs} ms after its time limit is never attributed to a later request`, async (context) => {
     const { device } = context;
     const bus = await reopenBus(context, { attempts: 1 });
     const limitMs = QUICK_SDM630.timing.answerTimeoutMs;
@@ -80,7 +80,7 @@ for (const extraMs of [5, 60, 200, 400])
     assert.equal(recovered?.words, IMPORT_WORDS);
   });
 
-test("however late answers come, none is taken for another request's", async (context) => {
+test("however late answers come, none is attributed to another request", async (context) => {
   const { device } = context;
   const bus = await reopenBus(context, { quietAfterFailureMs: 2, unitChangeGapMs: 1 });
   const definition = { ...QUICK_SDM630, timing: { ...QUICK_SDM630.timing, answerTimeoutMs: 10, gapMs: 1 } };
@@ -99,7 +99,7 @@ test("however late answers come, none is taken for another request's", async (co
   assert.ok(bus.counters(1).late > 10);
 });
 
-test("an answer that comes in the quiet after a failure is counted as late and the next read needs no retry", async (context) => {
+test("an answer during the pause after a failure is counted as late, and the next read needs no retry", async (context) => {
   const { device } = context;
   const bus = await reopenBus(context, { attempts: 1, quietAfterFailureMs: 400 });
   device.setFault(1, { kind: "late", byMs: QUICK_SDM630.timing.answerTimeoutMs + 100 }, 1);
@@ -134,14 +134,14 @@ test("a meter that was silent is read again as soon as it answers", async ({ bus
   assert.equal(answer?.words, IMPORT_WORDS);
 });
 
-test("a spoiled answer is asked for again and never decoded", async ({ bus, device }) => {
+test("a corrupt answer is requested again and never decoded", async ({ bus, device }) => {
   device.setFault(1, { kind: "spoiled" }, 1);
   const [answer] = await bus.read({ unitId: 1, definition: QUICK_SDM630, reads: [IMPORT] });
   assert.equal(answer?.words, IMPORT_WORDS);
   assert.is(bus.counters(1).crc, 1);
 });
 
-test("answers that stay spoiled end in a check error that shows the bytes", async ({ bus, device }) => {
+test("answers that stay corrupt end in a check error that shows the bytes", async ({ bus, device }) => {
   device.setFault(1, { kind: "spoiled" });
   const error = await failsWith(
     () => bus.read({ unitId: 1, definition: QUICK_SDM630, reads: [IMPORT] }),
@@ -157,7 +157,7 @@ test("noise before an answer does not hide it", async ({ bus, device }) => {
   assert.is(bus.counters(1).crc, 0);
 });
 
-test("an answer from another unit is refused by name", async ({ bus, device }) => {
+test("an answer from another unit is refused with its own error code", async ({ bus, device }) => {
   device.setFault(1, { kind: "wrong-unit", unitId: 7 });
   const error = await failsWith(
     () => bus.read({ unitId: 1, definition: QUICK_SDM630, reads: [IMPORT] }),
@@ -166,7 +166,7 @@ test("an answer from another unit is refused by name", async ({ bus, device }) =
   assert.is(error.detail.foreignUnitId, 7);
 });
 
-test("an exception is told with its code and not asked again", async ({ bus }) => {
+test("a Modbus exception is reported with its code and not retried", async ({ bus }) => {
   const odd: RegisterRead = { table: "input", address: 0x0001, count: 2 };
   const error = await failsWith(
     () => bus.read({ unitId: 1, definition: QUICK_SDM630, reads: [odd] }),
@@ -176,7 +176,7 @@ test("an exception is told with its code and not asked again", async ({ bus }) =
   assert.is(bus.counters(1).exception, 1);
 });
 
-test("a port that vanishes rejects whoever waits at once, and comes back by itself", async (context) => {
+test("when the port vanishes, waiting requests fail at once, and the bus reopens it automatically", async (context) => {
   const { bus, device, events } = context;
   device.setFault(1, { kind: "silent" });
   const pending = [1, 2, 3].map((unitId) =>
@@ -217,7 +217,7 @@ test("callers beyond the queue's bound are refused", async (context) => {
   await waiting;
 });
 
-test("a closed bus rejects whoever waits and whoever comes", async ({ bus, device }) => {
+test("a closed bus rejects waiting and new requests", async ({ bus, device }) => {
   device.setFault(1, { kind: "silent" });
   const request = { unitId: 1, definition: QUICK_SDM630, reads: [IMPORT] };
   const waiting = Promise.allSettled([bus.read(request), bus.read(request)]);
@@ -227,7 +227,7 @@ test("a closed bus rejects whoever waits and whoever comes", async ({ bus, devic
   await failsWith(() => bus.read(request), "DRIVER_CLOSED");
 });
 
-test("a port that is not there is refused by name, or waited for when so asked", async (context) => {
+test("a missing port is refused with a hint, or awaited on request", async (context) => {
   const { device, bus, events } = context;
   await bus.close();
   await device.unplug();
@@ -269,7 +269,7 @@ async function reopenBus(context: Context, tuning: Partial<BusTuning>): Promise<
   return context.bus;
 }
 
-/** Resolves with the next event of the line. */
+/** Resolves with the next event of the bus. */
 function nextEvent({ events }: Context): Promise<LineEvent> {
   return new Promise((resolve) => {
     events.push = (...added: LineEvent[]): number => {

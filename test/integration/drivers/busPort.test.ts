@@ -1,4 +1,4 @@
-/** The port of a bus: it comes back under another name, is renewed over TCP, and can be lent. */
+/** The port of a bus can return under another name, is reconnected over TCP, and can be lent. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { Bus, type BusTuning, DEFAULT_BUS_TUNING } from "../../../drivers/modbus/bus.ts";
@@ -19,7 +19,7 @@ import { until } from "../../support/until.ts";
 type Context = { device: SimulatedLine; events: LineEvent[]; sent: number };
 
 const IMPORT: RegisterRead = { table: "input", address: 0x0048, count: 2 };
-/** 5000 kWh as float32, by hand from IEEE 754. */
+/** 5000 kWh as float32, worked out from IEEE 754. */
 const IMPORT_WORDS = [0x459c, 0x4000];
 
 const test = suite<Context>("drivers/modbus/portKeeper");
@@ -54,7 +54,7 @@ for (const [what, pathOf] of [
     await bus.close();
   });
 
-test("a connection that the server drops when idle is renewed, and nobody is told", async (context) => {
+test("a connection that the server drops when idle is renewed without an event", async (context) => {
   const server = await startLineOverTcp(context.device.path);
   const bus = await openBus(context, server.path, { stableAfterMs: 0 });
   assert.equal(await read(bus), IMPORT_WORDS);
@@ -66,7 +66,7 @@ test("a connection that the server drops when idle is renewed, and nobody is tol
   await server.stop();
 });
 
-test("a server that is away is told once and found again", async (context) => {
+test("a server that is offline is reported once and found again", async (context) => {
   const { events } = context;
   const server = await startLineOverTcp(context.device.path);
   const bus = await openBus(context, server.path, { stableAfterMs: 0 });
@@ -84,20 +84,20 @@ test("a server that is away is told once and found again", async (context) => {
   await server.stop();
 });
 
-test("a server that drops everybody at once is asked ever more rarely", async (context) => {
+test("a server that drops every connection at once is retried with increasing pauses", async (context) => {
   const server = await startLineOverTcp(context.device.path);
   const bus = await openBus(context, server.path, { reopenFirstMs: 1, reopenMostMs: 60_000 });
   for (let drops = 1; drops <= 6; drops++) {
     await until(`connection ${drops}`, () => server.accepted === drops);
     await server.drop();
   }
-  // Pauses of 1, 2, 4, 8, 16 ms lie behind; the next attempt is 32 ms away, not one.
+  // Pauses of 1, 2, 4, 8 and 16 ms have passed, so the next attempt is due in 32 ms and not in 1 ms.
   assert.is(server.accepted, 6);
   await bus.close();
   await server.stop();
 });
 
-test("a connection over which nothing comes any more is replaced", async (context) => {
+test("a connection that no longer delivers anything is replaced", async (context) => {
   const server = await startLineOverTcp(context.device.path);
   const bus = await openBus(context, server.path, { attempts: 3 });
   server.swallow(true);
@@ -110,7 +110,7 @@ test("a connection over which nothing comes any more is replaced", async (contex
   await server.stop();
 });
 
-test("a lent port can be opened by another, and is back when it is returned", async (context) => {
+test("another program can open a lent port, and the bus resumes when it is returned", async (context) => {
   const { device, events } = context;
   const bus = await openBus(context, device.path);
   const takeBack = await bus.lend();
@@ -126,7 +126,7 @@ test("a lent port can be opened by another, and is back when it is returned", as
   await bus.close();
 });
 
-test("lending waits for the request under way and tells those who wait", async (context) => {
+test("lending waits for the running request, and fails the queued ones", async (context) => {
   const { device } = context;
   const bus = await openBus(context, device.path, { attempts: 1 });
   device.setFault(1, { kind: "late", byMs: 60 }, 1);
@@ -156,7 +156,7 @@ test("a port that vanished while it was lent is reported when it should be back"
   await bus.close();
 });
 
-test("a bus that was closed meanwhile takes nothing back", async (context) => {
+test("a bus that was closed during the loan does not reopen its port", async (context) => {
   const bus = await openBus(context, context.device.path);
   const takeBack = await bus.lend();
   await bus.close();
@@ -182,7 +182,7 @@ async function openBus(context: Context, path: string, tuning: Partial<BusTuning
   return bus;
 }
 
-/** The simulated device stands beside its links, as /dev/ttyUSB0 beside /dev/serial. */
+/** Returns the directory of links beside the simulated device, as /dev/serial is beside /dev/ttyUSB0. */
 function serialLinksOf(path: string): string {
   return path.replace(/\/(serial\/by-id\/.*|ttyUSB\d+)$/, "/serial");
 }

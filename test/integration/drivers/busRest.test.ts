@@ -1,4 +1,4 @@
-/** Defective meters: they cost the others little, and come back by themselves. */
+/** A defective meter delays the others only a little, and is read again automatically when it recovers. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { Bus, type BusTuning, DEFAULT_BUS_TUNING } from "../../../drivers/modbus/bus.ts";
@@ -30,7 +30,7 @@ test.after.each(async ({ bus, device }) => {
   await device.stop();
 });
 
-test("after three failures in a row what can wait is refused, and nothing is sent", async ({
+test("after three failures in a row, deferrable requests are refused without being sent", async ({
   bus,
   device,
 }) => {
@@ -41,24 +41,24 @@ test("after three failures in a row what can wait is refused, and nothing is sen
   assert.is(bus.counters(3).timeout, sent);
 });
 
-test("what cannot wait is tried all the same, once", async ({ bus, device }) => {
+test("an urgent request is still tried once", async ({ bus, device }) => {
   await makeDefective(bus, device, 3);
   const sent = bus.counters(3).timeout;
   await failsWith(() => read(bus, 3), "DRIVER_TIMEOUT");
   assert.is(bus.counters(3).timeout, sent + 1);
 });
 
-test("it is asked after everybody else", async ({ bus, device }) => {
+test("a defective meter is asked after all the others", async ({ bus, device }) => {
   await makeDefective(bus, device, 3);
   const order: number[] = [];
   const note = (unitId: number) => read(bus, unitId).finally(() => order.push(unitId));
-  // The first is served at once, whoever it is; the others wait.
+  // The first request is served at once, whichever meter it is for, and the others wait.
   const all = Promise.allSettled([note(1), note(3), note(2), note(1)]);
   await all;
   assert.equal(order, [1, 2, 1, 3]);
 });
 
-test("one answer and it is like any other again", async ({ bus, device }) => {
+test("after one answer the meter is treated like any other again", async ({ bus, device }) => {
   await makeDefective(bus, device, 3);
   device.setFault(3, { kind: "none" });
   assert.equal(await read(bus, 3), ONE_KWH_WORDS);
@@ -67,12 +67,12 @@ test("one answer and it is like any other again", async ({ bus, device }) => {
   assert.equal(await read(bus, 3), ONE_KWH_WORDS);
 });
 
-test("a meter that refuses is there, and never rests", async ({ bus, device }) => {
+test("a meter that answers with an exception is never paused", async ({ bus, device }) => {
   device.setFault(3, { kind: "exception", code: 4 });
   for (let turn = 0; turn < 5; turn++) await failsWith(() => read(bus, 3, true), "DRIVER_EXCEPTION");
 });
 
-test("a pause that is over lets what can wait through", async ({ device, bus }) => {
+test("deferrable requests are sent again when the pause is over", async ({ device, bus }) => {
   await bus.close();
   const other = await openBus(device, { attempts: 1, restFirstMs: 0, restMostMs: 0 });
   await makeDefective(other, device, 3);

@@ -1,6 +1,6 @@
 /**
- * pymodbus and jsmodbus as meters and as clients, on terminal devices and on TCP: they, mbpoll and the drivers tell
- * the same values. libmodbus has a file of its own.
+ * Runs pymodbus and jsmodbus as meters and as clients, on terminal devices and on TCP. They, mbpoll and the drivers
+ * must report the same values. libmodbus has its own test file.
  */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -48,7 +48,7 @@ if (lacking !== null) {
         const read = await readByDrivers(device.port, PYMODBUS_UNIT_ID, eastronSdm630);
         await comparedWithMbpoll(read, device.mbpollAt, PYMODBUS_UNIT_ID);
         assert.is(read.readOut.meterSerial, PYMODBUS_SERIAL);
-        // 1234.567 and 89.5 kWh as float32, by hand: 1234.5670166015625 and 89.5.
+        // 1234.567 and 89.5 kWh are 1234.5670166015625 and 89.5 as float32, worked out from IEEE 754.
         assert.equal([read.sample.activeEnergyImport, read.sample.activeEnergyExport], [1_234_567n, 89_500n]);
         assert.is(read.sample.activePower, -1250);
       } finally {
@@ -65,7 +65,7 @@ if (lacking !== null) {
       try {
         const read = await readByDrivers(device.port, JSMODBUS_UNIT_ID, WITHOUT_SERIAL);
         await comparedWithMbpoll(read, device.mbpollAt, JSMODBUS_UNIT_ID);
-        // 4321.098 kWh as float32, by hand: 4321.09814453125.
+        // 4321.098 kWh is 4321.09814453125 as float32, worked out from IEEE 754.
         assert.equal([read.sample.activeEnergyImport, read.sample.activeEnergyExport], [4_321_098n, 12_500n]);
       } finally {
         await device.stop();
@@ -102,7 +102,7 @@ async function readByDrivers(path: string, unitId: number, definition: typeof ea
   }
 }
 
-/** Voltages, currents, power, frequency and both energies: what mbpoll prints is what the drivers have read. */
+/** Checks that the drivers have read the same voltages, currents, power, frequency and energies as mbpoll prints. */
 async function comparedWithMbpoll({ sample, readOut }: Read, at: string | number, unitId: number) {
   const valueNamed = (name: string): number =>
     readOut.values.find(({ quantity }) => quantity === name)?.value ?? Number.NaN;

@@ -1,4 +1,7 @@
-/** Meters of four makers on one line: words in either order, floats and integers, markers, a code that is read alone. */
+/**
+ * Reads meters of four makers on one bus. They cover both word orders, floats, integers, markers and a code that must
+ * be read separately.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { identifyMeter } from "../../../drivers/commissioning/identify.ts";
@@ -18,7 +21,7 @@ const UNITS = [
   { id: "dzg-dvh4013", importWh: 4_000_001n, model: null },
   { id: "eastron-sdm72-v2", importWh: 5_000_000n, model: "Eastron SDM72D-M-2" },
 ] as const;
-/** No definition of a simulated meter needs the pauses of a real one. */
+/** Simulated meters do not need the pauses that real ones do. */
 const TIMING = { thinkTimeMs: 1, answerTimeoutMs: 300, gapMs: 2, source: "the simulator" };
 
 type Context = { device: SimulatedLine };
@@ -48,7 +51,9 @@ test.after(async ({ device }) => {
   await device.stop();
 });
 
-test("each is sampled to its own registers, and read out with its serial number", async ({ device }) => {
+test("each meter's sample has its own registers, and its read-out has its serial number", async ({
+  device,
+}) => {
   const line = await openQuickLine(device.path);
   try {
     for (const [index, { id, importWh }] of UNITS.entries()) {
@@ -68,7 +73,9 @@ test("each is sampled to its own registers, and read out with its serial number"
   }
 });
 
-test("each is named through the bus, or is among those that its values fit", async ({ device }) => {
+test("each meter is identified over the bus, or is among the definitions that fit its values", async ({
+  device,
+}) => {
   const tuning = { ...DEFAULT_BUS_TUNING, ...QUICK_TUNING };
   const bus = new Bus({
     path: device.path,

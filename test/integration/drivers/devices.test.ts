@@ -1,4 +1,4 @@
-/** Devices with traps behind a real connection, and lines that are not what the installer wrote. */
+/** Tests devices with quirks over a real connection, and buses that differ from their configuration. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, constants, openSync } from "node:fs";
@@ -51,7 +51,7 @@ for (const { definitionId, trap, space, sample } of [
   ...BUILT_DEVICES.map((each) => ({ ...each, space: spaceOf(each) })),
   ...SUNSPEC,
 ])
-  test(`${definitionId} gives nothing while it sleeps or starts, then its values; trap: ${trap}`, () => {
+  test(`${definitionId} gives no values while it sleeps or starts, and then the right ones; quirk: ${trap}`, () => {
     let instead = (_count: number): Served => 11;
     return withServer(
       modbusServer((read) => instead(read.count) ?? space.read(read)),
@@ -102,7 +102,7 @@ test("a scan finds an inverter and its meter at one unit, each with its number",
     );
   }));
 
-test("a test names the other framing, of a server that is silent and of one that hangs up", async () => {
+test("a meter test suggests the other framing, both for a silent server and for one that hangs up", async () => {
   const named = (written: string, right: string) => async (address: string) =>
     assert.equal((await testLine({ ...TEST, port: `${written}://${address}` })).verdict, {
       kind: "other-framing",

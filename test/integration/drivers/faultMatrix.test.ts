@@ -1,5 +1,8 @@
 // time limit: 600 s
-/** Each fault on one meter and on one of three: nothing wrong is accepted, nothing is lost once it is over. */
+/**
+ * Injects each fault into a single meter and into one of three. No wrong value is accepted, and no reading is lost
+ * after the fault.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { MeterDefinition } from "../../../drivers/definition/definition.ts";
@@ -25,7 +28,7 @@ const test = suite("fault matrix");
 
 for (const fault of faultCases({ lateByMs: 2 * TIMEOUT_MS }))
   for (const meters of [1, THREE_MAKES.length])
-    test(`${fault.name}, ${meters} on the line: no wrong data, no reading lost after it`, async () => {
+    test(`${fault.name}, ${meters} on the bus: no wrong data, and no reading lost afterwards`, async () => {
       const row = await runCase(fault, meters, OPTIONS);
       assert.ok(isHarmless(row), JSON.stringify(row));
     });
@@ -34,7 +37,7 @@ for (const [what, name] of [
   ["samples that the registers did not hold", "noise"],
   ["intervals with energy that never was", "stuck-counter"],
 ] as const)
-  test(`the judge finds ${what}`, async () => {
+  test(`the check finds ${what}`, async () => {
     const fault = faultCases({ lateByMs: 0 }).find((candidate) => candidate.name === name);
     assert.ok(fault);
     const row = await runCase(fault, 1, { ...OPTIONS, readAs: doubled });

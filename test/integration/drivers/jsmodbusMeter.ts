@@ -1,4 +1,7 @@
-/** A meter on jsmodbus, and jsmodbus as a client: an implementation in the same language that shares no code. */
+/**
+ * Runs jsmodbus as a meter and as a client. It is written in the same language as the drivers, but shares no code with
+ * them.
+ */
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { client, server } from "jsmodbus";
@@ -6,7 +9,7 @@ import { SerialPort } from "serialport";
 import { openTtyPair } from "../../support/ttyPair.ts";
 
 const BAUD_RATE = 9600;
-/** jsmodbus answers whatever unit it is asked as. */
+/** jsmodbus answers for any unit id. */
 export const JSMODBUS_UNIT_ID = 3;
 
 /** Registers like those of an Eastron SDM630: float32, most significant word first. */
@@ -31,7 +34,7 @@ export type JsmodbusMeter = {
   stop(): Promise<void>;
 };
 
-/** @returns a meter on a serial line, answering */
+/** Starts a meter on a serial line. */
 export async function startSerialJsmodbus(): Promise<JsmodbusMeter> {
   const ttys = await openTtyPair();
   const port = new SerialPort({ path: ttys.far, baudRate: BAUD_RATE });
@@ -45,7 +48,7 @@ export async function startSerialJsmodbus(): Promise<JsmodbusMeter> {
   return { port: ttys.near, mbpollAt: ttys.near, stop };
 }
 
-/** @returns a meter on Modbus TCP, answering */
+/** Starts a meter on Modbus TCP. */
 export async function startTcpJsmodbus(): Promise<JsmodbusMeter> {
   const listener = createServer();
   new server.TCP(listener, { input: registers() });
@@ -60,13 +63,7 @@ export async function startTcpJsmodbus(): Promise<JsmodbusMeter> {
   return { port: `tcp://127.0.0.1:${port}`, mbpollAt: port, stop };
 }
 
-/**
- * Reads input registers with jsmodbus.
- *
- * @param device of the line
- * @param options unit, address, count
- * @returns the words
- */
+/** Reads input registers from a serial device with jsmodbus. */
 export async function readByJsmodbus(
   device: string,
   options: { readonly unitId: number; readonly address: number; readonly count: number },

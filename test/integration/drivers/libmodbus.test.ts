@@ -1,4 +1,7 @@
-/** Two counterparts that share no code with the drivers: a libmodbus meter read by us and by mbpoll, and mbpoll reading ours. */
+/**
+ * Tests against two programs that share no code with the drivers. The drivers and mbpoll read a libmodbus meter, and
+ * mbpoll reads our simulated meter.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { MeterReadOut, MeterSample } from "../../../agent/ports/meter.ts";
@@ -71,7 +74,7 @@ async function readThroughTcp(): Promise<void> {
   }
 }
 
-/** Opens the line for as long as it takes: a terminal shares its bytes out among all who read from it. */
+/** Keeps the port open only while it reads, because a terminal divides its bytes among all its readers. */
 async function readByDrivers({
   path,
   unitId,
@@ -99,7 +102,10 @@ async function readSimulator(): Promise<void> {
   }
 }
 
-/** kWh as float32 in two registers, as printed in hexadecimal; exact, since 24 bits times 1000 fit a double. */
+/**
+ * Converts a float32 in kWh, printed as two hexadecimal registers, to Wh. The result is exact, because 24 bits times
+ * 1000 fit in a double.
+ */
 function wordsToWh(words: ReadonlyMap<number, string>, address: number): bigint {
   const view = new DataView(new ArrayBuffer(4));
   view.setUint16(0, Number(words.get(address)));

@@ -1,6 +1,6 @@
 /**
- * What modbus-serial does when left to itself, and that the bus does not: each fault is shown on the bare library
- * first, so that a release without it is noticed.
+ * Tests the faults of modbus-serial that the bus works around. Each fault is first shown on the bare library, so that
+ * we notice when a release fixes it.
  */
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
@@ -26,10 +26,10 @@ type Library = InstanceType<typeof modbusSerial.default>;
 
 const VOLTAGE: RegisterRead = { table: "input", address: 0x0000, count: 2 };
 const IMPORT: RegisterRead = { table: "input", address: 0x0048, count: 2 };
-/** 230 V and 5000 kWh as float32, by hand from IEEE 754. */
+/** 230 V and 5000 kWh as float32, worked out from IEEE 754. */
 const VOLTAGE_WORDS = [0x4366, 0x0000];
 const IMPORT_WORDS = [0x459c, 0x4000];
-/** Long after whatever would have settled. */
+/** Any promise that can settle has settled long before this time. */
 const SETTLED_BY_MS = 400;
 
 const test = suite<Context>("faults of modbus-serial");
@@ -42,7 +42,7 @@ test.after.each(async ({ device }) => {
   await device.stop();
 });
 
-test("1: the library alone takes a late answer for the next request's, and so on for ever", async ({
+test("1: the library alone attributes a late answer to the next request, and stays one answer behind", async ({
   device,
 }) => {
   const client = await openLibrary(device, 100);
@@ -54,7 +54,7 @@ test("1: the library alone takes a late answer for the next request's, and so on
   await closeLibrary(client);
 });
 
-test("1: the bus does not", async ({ device }) => {
+test("1: the bus does not attribute a late answer to the next request", async ({ device }) => {
   const bus = await openBus(device, { quietAfterFailureMs: 0, attempts: 1 });
   const limitMs = QUICK_SDM630.timing.answerTimeoutMs;
   device.setFault(1, { kind: "late", byMs: limitMs + 60 }, 1);
@@ -103,7 +103,7 @@ test("4: the library's destroy leaves the device open", async ({ device }) => {
   await closeLibrary(client);
 });
 
-test("4: a closed bus has let go of the device, and another may open it", async ({ device }) => {
+test("4: a closed bus has released the device, so another bus can open it", async ({ device }) => {
   const bus = await openBus(device);
   await failsWith(() => openBus(device), "DRIVER_PORT_OPEN");
   await bus.close();
@@ -158,7 +158,7 @@ test("6: with an adapter that echoes every read of the library alone fails", asy
   await closeLibrary(client);
 });
 
-test("6: the bus takes the echo out and counts it", async ({ device }) => {
+test("6: the bus removes the echo and counts it", async ({ device }) => {
   device.setEcho(true);
   const bus = await openBus(device);
   for (let turn = 0; turn < 3; turn++) assert.equal(await read(bus, IMPORT), IMPORT_WORDS);
@@ -167,7 +167,7 @@ test("6: the bus takes the echo out and counts it", async ({ device }) => {
   await bus.close();
 });
 
-test("7: the library alone rejects with what is no Error", async ({ device }) => {
+test("7: the library alone rejects with a value that is not an Error", async ({ device }) => {
   const client = await openLibrary(device, 50);
   device.setFault(1, { kind: "silent" });
   const reason = await client.readInputRegisters(VOLTAGE.address, 2).catch((thrown: unknown) => thrown);
@@ -221,7 +221,7 @@ for (const [fault, connect] of [
 
 test.run();
 
-/** Of the library's two ways to a serial line the one takes bytes as they come, the other collects a frame. */
+/** The library has two serial modes. One passes bytes on as they arrive, and the other collects a frame. */
 async function openLibrary(
   { path }: SimulatedLine,
   timeoutMs: number | null,

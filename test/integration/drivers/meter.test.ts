@@ -1,4 +1,4 @@
-/** Meters over a line: what a sample and a read-out make of registers that are there, missing or nonsense. */
+/** Tests how a sample and a read-out handle present, missing and invalid registers on a bus. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { eastronSdm630 } from "../../../drivers/definitions/eastronSdm630.ts";
@@ -95,7 +95,7 @@ test("a read-out of an inverted meter names each phase's registers for what they
   assert.is(valueIn(inverted, "frequency"), 50);
 });
 
-test("a meter without export registers says null, not zero", async ({ line }) => {
+test("a meter without export registers reports null, not zero", async ({ line }) => {
   const registers = QUICK_SDM630.registers.filter(({ quantity }) => quantity === "activeEnergyImport");
   const sample = await line.meter({ definition: { ...QUICK_SDM630, registers }, unitId: 1 }).sample();
   assert.is(sample.activeEnergyExport, null);
@@ -103,7 +103,7 @@ test("a meter without export registers says null, not zero", async ({ line }) =>
   assert.type(sample.resolutionMilliWh, "number");
 });
 
-test("an energy register that holds no energy fails the sample", async ({ line }) => {
+test("an invalid value in an energy register fails the sample", async ({ line }) => {
   const registers = QUICK_SDM120.registers
     .filter(({ quantity }) => quantity === "activePower")
     .map((register) => ({ ...register, quantity: "activeEnergyImport" as const }));
@@ -135,7 +135,9 @@ test("firmware without a serial number has none", async ({ line }) => {
   assert.is(readOut.meterSerial, null);
 });
 
-test("the expected duration is wire, think time, gaps and the change of unit", async ({ line }) => {
+test("the expected duration adds up transmission, think time, gaps and the change of unit", async ({
+  line,
+}) => {
   const timing = { ...eastronSdm630.timing, thinkTimeMs: 50, gapMs: 60 };
   const meter = line.meter({ definition: { ...eastronSdm630, timing }, unitId: 1 });
   // One read of 24 registers at 9600 8N1: (8 + 53 + 7) characters of 1.0417 ms, 50 ms thinking, 5 ms unit change.

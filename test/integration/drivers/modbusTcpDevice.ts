@@ -1,4 +1,4 @@
-/** A device on Modbus TCP that can be written: what it takes, answers and loses is a test's. */
+/** A writable Modbus TCP device. The test controls which requests it executes, answers and loses. */
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import type { UnixMs } from "../../../agent/core/units.ts";
@@ -6,24 +6,27 @@ import { withCrc } from "../../../drivers/modbus/crc16.ts";
 import { answerFrame, takeRequests } from "../../../drivers/simulator/simulatedRequest.ts";
 import type { SpaceAnswer, WritableSpace } from "../../../drivers/simulator/writableSpace.ts";
 
-/** A running device; it answers whatever unit it is asked as. */
+/** A running device, which answers for any unit id. */
 export interface ModbusTcpDevice {
   /** `tcp://…` */
   readonly path: string;
-  /** Requests that are neither done nor answered from now on. */
+  /** The number of coming requests that are neither executed nor answered. */
   unheard: number;
-  /** Requests that are done and not answered. */
+  /** The number of coming requests that are executed but not answered. */
   unanswered: number;
-  /** Requests that are done and answered so much later, and by how much. */
+  /** The number of coming requests that are answered late, and the delay. */
   late: { count: number; byMs: number };
   stop(): Promise<void>;
 }
 
-/** Transaction, protocol, length; the unit belongs to what follows. @source Modbus Messaging on TCP/IP V1.0b, 3.1.3 */
+/**
+ * The header has the transaction, protocol and length. The unit id counts as part of the body. @source Modbus Messaging
+ * on TCP/IP V1.0b, 3.1.3
+ */
 const HEADER_BYTES = 6;
 const CRC_BYTES = 2;
 
-/** @param space what can be written @param nowMs its clock @returns the device, listening */
+/** Starts a device with the writable registers and coils of `space`. */
 export async function startModbusTcpDevice(
   space: WritableSpace,
   nowMs: () => UnixMs,

@@ -1,4 +1,7 @@
-/** The switch of a point over Modbus TCP: a device that limits keeps the floor, and "on" needs no memory. */
+/**
+ * Tests the switch of a metering point over Modbus TCP. A limiting device keeps the minimum supply, and switching on
+ * needs no stored state.
+ */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -10,13 +13,13 @@ import { actuatorDefinition } from "../../../drivers/registry.ts";
 import { inverterSpace } from "../../support/inverterSpace.ts";
 import { startModbusTcpDevice } from "./modbusTcpDevice.ts";
 
-const test = suite("pointSwitch");
+const test = suite("meteringPointSwitch");
 
 for (const [id, cutPermille] of [
   ["relay-coil", 0],
   ["sunspec-model-123", 46],
 ] as const)
-  test(`${id} cuts 11 kW to ${cutPermille} ‰, and a switch that knows nothing of it ends that`, async () => {
+  test(`${id} limits 11 kW to ${cutPermille} ‰, and a new switch without stored state lifts the limit`, async () => {
     const nowMs = () => unixMs(0);
     const device = await startModbusTcpDevice(inverterSpace(), nowMs);
     const settings = { baudRate: 9600, parity: "none", dataBits: 8, stopBits: 1 } as const;

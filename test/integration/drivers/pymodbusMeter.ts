@@ -8,14 +8,14 @@ import { until } from "../../support/until.ts";
 
 const run = promisify(execFile);
 
-/** Debian's own interpreter: its packages are not those of another one on the path. */
+/** Debian's own interpreter, because another Python on the path would not see Debian's packages. */
 const PYTHON = "/usr/bin/python3";
 const PROGRAM = join(import.meta.dirname, "pymodbusMeter.py");
 const APT_LINE =
   "apt-get install -y --no-install-recommends socat mbpoll python3-pymodbus python3-serial python3-serial-asyncio";
 const BAUD_RATE = "9600";
 
-/** As the program has them. */
+/** These values must match pymodbusMeter.py. */
 export const PYMODBUS_UNIT_ID = 7;
 export const PYMODBUS_SERIAL = "31415926";
 
@@ -27,7 +27,7 @@ export type PymodbusMeter = {
   stop(): Promise<void>;
 };
 
-/** @returns what this machine lacks, with the line that installs it; null when nothing */
+/** Returns what this machine lacks and the command that installs it, or null if nothing is missing. */
 export async function lackingForPymodbus(): Promise<string | null> {
   const missing: string[] = [];
   for (const tool of ["socat", "mbpoll"]) await run("which", [tool]).catch(() => missing.push(tool));
@@ -36,7 +36,7 @@ export async function lackingForPymodbus(): Promise<string | null> {
   return missing.length === 0 ? null : `missing ${missing.join(", ")}; install with: ${APT_LINE}`;
 }
 
-/** @returns a meter on a serial line, answering */
+/** Starts a meter on a serial line. */
 export async function startSerialPymodbus(): Promise<PymodbusMeter> {
   const ttys = await openTtyPair();
   const server = spawn(PYTHON, [PROGRAM, "serial", ttys.far, BAUD_RATE]);
@@ -48,7 +48,7 @@ export async function startSerialPymodbus(): Promise<PymodbusMeter> {
   return { port: ttys.near, mbpollAt: ttys.near, stop };
 }
 
-/** @returns a meter on Modbus TCP, answering */
+/** Starts a meter on Modbus TCP. */
 export async function startTcpPymodbus(): Promise<PymodbusMeter> {
   const [port = 0] = await freePorts(1);
   const server = spawn(PYTHON, [PROGRAM, "tcp", String(port)]);
@@ -66,13 +66,7 @@ export async function startTcpPymodbus(): Promise<PymodbusMeter> {
   return { port: `tcp://127.0.0.1:${port}`, mbpollAt: port, stop: () => ended(server) };
 }
 
-/**
- * Reads input registers with pymodbus.
- *
- * @param device of the line
- * @param options unit, address, count
- * @returns the words
- */
+/** Reads input registers from a serial device with pymodbus. */
 export async function readByPymodbus(
   device: string,
   options: { readonly unitId: number; readonly address: number; readonly count: number },

@@ -1,6 +1,6 @@
 /**
- * The kernel's RS-485 mode: what is asked of the kernel is what its headers say, and a device whose driver has no such
- * mode is refused with a reason. That a transceiver is really switched needs a board.
+ * Tests the kernel's RS-485 mode. The request must match the kernel's headers, and a device without this mode is
+ * refused with a reason. Only a real board can show that a transceiver is switched.
  */
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
@@ -18,7 +18,7 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const run = promisify(execFile);
 
-/** Shows what the kernel would be handed: it stands in for ioctl(2) in the interpreter that calls it. */
+/** Replaces ioctl(2) in the interpreter that calls it, and shows what the kernel would receive. */
 const SPY = `
 #include <dlfcn.h>
 #include <stdarg.h>
@@ -37,7 +37,7 @@ int ioctl(int fd, unsigned long request, ...) {
 
 const test = suite("drivers/modbus/rs485");
 
-test("a device whose driver has no RS-485 mode is refused, with the way out", async () => {
+test("a device whose driver has no RS-485 mode is refused, with the remedy", async () => {
   const tty = await SimulatedTty.open(() => {});
   const options = { ...SETTINGS, path: tty.path, nowMs: systemNowMs, onEvent: () => {} };
   const error = await failsWith(() => openLine({ ...options, rs485: "kernel-rts-high" }), "DRIVER_PORT_OPEN");
@@ -50,13 +50,13 @@ test("a device whose driver has no RS-485 mode is refused, with the way out", as
   await tty.close();
 });
 
-test("a device that is not there is told as such", async () => {
+test("a missing device is reported as missing", async () => {
   const options = { ...SETTINGS, path: "/nonexistent/tty", nowMs: systemNowMs, onEvent: () => {} };
   const error = await failsWith(() => openLine({ ...options, rs485: "kernel-rts-low" }), "DRIVER_PORT_OPEN");
   assert.is(error.detail.hint, "check that the adapter is plugged in and that the path is correct");
 });
 
-test("one level of RTS while sending, the other while listening", () => {
+test("RTS has one level while sending and the other while listening", () => {
   // SER_RS485_ENABLED 1, SER_RS485_RTS_ON_SEND 2, SER_RS485_RTS_AFTER_SEND 4 of linux/serial.h.
   assert.equal([rs485Flags("rts-high"), rs485Flags("rts-low")], [3, 5]);
 });

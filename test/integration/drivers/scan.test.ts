@@ -1,5 +1,7 @@
 // time limit: 600 s
-/** Scanning and testing a line: meters of unknown speed and unit are found and named, and a silent line gives itself away. */
+/**
+ * Scans and tests a bus. Meters of unknown speed and unit id are found and identified, and a silent bus is diagnosed.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type {
@@ -69,7 +71,7 @@ scanning("finds three meters of unknown speed and unit, and names them", async (
   assert.equal(progress.at(-1)?.asked, 12);
 });
 
-scanning("tells a unit from which bytes come that are no frame", async ({ device }) => {
+scanning("reports a unit that sends bytes which are not a frame", async ({ device }) => {
   device.setFault(5, { kind: "bad-crc" });
   const report = await scan(device, { settings: [AT_9600], unitIds: [5] });
   device.setFault(5, { kind: "none" });
@@ -77,7 +79,7 @@ scanning("tells a unit from which bytes come that are no frame", async ({ device
   assert.equal(report.devices, []);
 });
 
-scanning("gives a meter time that answered while the next unit was asked", async ({ device }) => {
+scanning("gives more time to a meter that answered while the next unit was asked", async ({ device }) => {
   device.setFault(5, { kind: "late", byMs: PATIENT_MS + 60 }, 1);
   const report = await scan(device, { settings: [AT_9600], unitIds: [5, 6, 7] });
   assert.equal(
@@ -86,7 +88,7 @@ scanning("gives a meter time that answered while the next unit was asked", async
   );
 });
 
-scanning("ends when told to and says how far it came", async ({ device }) => {
+scanning("stops on request and reports how far it got", async ({ device }) => {
   const stop = new AbortController();
   const report = await scan(device, {
     settings: [AT_19200],
@@ -99,12 +101,12 @@ scanning("ends when told to and says how far it came", async ({ device }) => {
   assert.equal([report.asked, report.toAsk], [2, 4]);
 });
 
-scanning("a port that is not there ends it", async () => {
+scanning("a missing port ends the scan", async () => {
   const wanted = { settings: [AT_9600], unitIds: [1] };
   await failsWith(() => scan({ path: "/nonexistent/tty" }, wanted), "DRIVER_PORT_OPEN");
 });
 
-scanning("asks what factories set first, and nothing twice", () => {
+scanning("tries factory settings first, and no setting twice", () => {
   const settings: readonly CharacterSettings[] = [
     { baudRate: 1200, parity: "odd", stopBits: 1 },
     AT_9600,
@@ -140,7 +142,7 @@ testing.after.each(async ({ device }) => {
   await device.stop();
 });
 
-testing("a meter in order works, and the bytes of each request are shown", async ({ device }) => {
+testing("a working meter passes, and the bytes of each request are shown", async ({ device }) => {
   const { verdict, tries, unasked, hasEcho } = await test(device, { definition: "eastron-sdm630" });
   assert.equal(verdict, { kind: "works" });
   assert.equal([tries.length, unasked.length, hasEcho], [8, 0, false]);
@@ -150,24 +152,24 @@ testing("a meter in order works, and the bytes of each request are shown", async
   );
 });
 
-testing("a meter that refuses the register is there", async ({ device }) => {
+testing("a meter that refuses the register counts as present", async ({ device }) => {
   const { verdict, tries } = await test(device, { definition: null });
   assert.equal(verdict, { kind: "works" });
   assert.equal([tries[0]?.outcome, tries[0]?.exceptionCode], ["refused", 2]);
 });
 
-testing("answers that come now and then work sometimes", async ({ device }) => {
+testing("occasional answers are reported as an intermittent fault", async ({ device }) => {
   device.setFault(1, { kind: "silent" }, 3);
   const { verdict } = await test(device, { answerTimeoutMs: 100 });
   assert.equal(verdict, { kind: "works-sometimes" });
 });
 
-testing("a wrong unit is told with those that answer", async ({ device }) => {
+testing("a wrong unit id is reported with the units that answer", async ({ device }) => {
   const { verdict } = await test(device, { unitId: 9, answerTimeoutMs: 100 });
   assert.equal(verdict, { kind: "other-unit", unitIds: [1, 2, 3] });
 });
 
-testing("an adapter that hears itself is told", async ({ device }) => {
+testing("an adapter that echoes is reported", async ({ device }) => {
   device.setEcho(true);
   assert.ok((await test(device, {})).hasEcho);
 });
@@ -194,18 +196,21 @@ silent("another speed is found by trying", async ({ device }) => {
   assert.is(verdict.kind === "other-settings" && verdict.settings.baudRate, 4800);
 });
 
-silent("the wanted unit at another speed says more than a neighbour at this one", async ({ device }) => {
-  await device.stop();
-  const [first, second] = THREE_MAKES;
-  assert.ok(first && second);
-  const mixed = await startMixedLine([
-    { definition: first, unitId: 1, serial: 1, requiredBaudRate: 4800 },
-    { definition: second, unitId: 2, serial: 2, requiredBaudRate: 9600 },
-  ]);
-  const { verdict } = await test(mixed, { answerTimeoutMs: 50 });
-  assert.is(verdict.kind, "other-settings");
-  await mixed.stop();
-});
+silent(
+  "the wanted unit at another speed takes precedence over another unit at this speed",
+  async ({ device }) => {
+    await device.stop();
+    const [first, second] = THREE_MAKES;
+    assert.ok(first && second);
+    const mixed = await startMixedLine([
+      { definition: first, unitId: 1, serial: 1, requiredBaudRate: 4800 },
+      { definition: second, unitId: 2, serial: 2, requiredBaudRate: 9600 },
+    ]);
+    const { verdict } = await test(mixed, { answerTimeoutMs: 50 });
+    assert.is(verdict.kind, "other-settings");
+    await mixed.stop();
+  },
+);
 
 silent("swapped wires are silent at every speed and unit", async ({ device }) => {
   device.setFault(1, { kind: "silent" });
@@ -214,18 +219,18 @@ silent("swapped wires are silent at every speed and unit", async ({ device }) =>
   assert.ok(tries.every(({ outcome }) => outcome === "silent"));
 });
 
-silent("only an echo is told apart from silence", async ({ device }) => {
+silent("an echo alone is distinguished from silence", async ({ device }) => {
   device.setFault(1, { kind: "silent" });
   device.setEcho(true);
   const { verdict } = await test(device, { answerTimeoutMs: 50 });
   assert.equal(verdict, { kind: "echo-only" });
 });
 
-silent("bytes that are no frame at any speed are garbled", async ({ device }) => {
+silent("bytes that are not a frame at any speed are reported as garbled", async ({ device }) => {
   await device.stop();
   const [first] = THREE_MAKES;
   assert.ok(first);
-  // A meter whose answers collide with another's is garbled whatever it is asked at.
+  // A meter whose answers collide with another's is garbled at every setting.
   const colliding = await startMixedLine([{ definition: first, unitId: 1, serial: 1 }]);
   colliding.setFault(1, { kind: "bad-crc" });
   const { verdict } = await test(colliding, { answerTimeoutMs: 50 });

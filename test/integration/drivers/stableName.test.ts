@@ -10,12 +10,12 @@ const ID = "usb-FTDI_FT232R_USB_UART_A50285BI-if00-port0";
 
 const test = suite("drivers/modbus/stableName");
 
-test("a kernel's name is replaced by the link that tells the adapter's identity", () =>
+test("a kernel name is replaced by the link that identifies the adapter", () =>
   withDevices(async (at) => {
     assert.is(await stableName(at("ttyUSB0"), at("serial")), at(`serial/by-id/${ID}`));
   }));
 
-test("a link is kept as it is, though it leads nowhere at the moment", () =>
+test("a link is kept, even if its target is missing at the moment", () =>
   withDevices(async (at) => {
     const link = at(`serial/by-id/${ID}`);
     assert.is(await stableName(link, at("serial")), link);
@@ -23,7 +23,7 @@ test("a link is kept as it is, though it leads nowhere at the moment", () =>
     assert.is(await stableName(link, at("serial")), link);
   }));
 
-test("where two adapters share one identity the socket they are in tells them apart", () =>
+test("two adapters with the same identity are distinguished by their USB port", () =>
   withDevices(async (at) => {
     await writeFile(at("ttyUSB1"), "");
     await symlink(at("ttyUSB1"), at("serial/by-path/pci-2"));
@@ -31,7 +31,7 @@ test("where two adapters share one identity the socket they are in tells them ap
     assert.is(await stableName(at("ttyUSB1"), at("serial")), at("serial/by-path/pci-2"));
   }));
 
-test("two links by socket to one device are no second adapter", () =>
+test("two links by USB port to one device do not count as a second adapter", () =>
   withDevices(async (at) => {
     await symlink(at("ttyUSB0"), at("serial/by-path/pci-usbv2-1"));
     assert.is(await stableName(at("ttyUSB0"), at("serial")), at(`serial/by-id/${ID}`));
@@ -45,7 +45,7 @@ test("a device without links keeps its name, as do all where there are no links"
     assert.is(await stableName(at("ttyUSB9"), at("serial")), at("ttyUSB9"));
   }));
 
-test("two names of one device are the same, two devices are not, and what is not there is itself only", () =>
+test("two names of one device are equal, two devices are not, and a missing path equals only itself", () =>
   withDevices(async (at) => {
     await writeFile(at("ttyUSB1"), "");
     assert.ok(await isSameDevice(at("ttyUSB0"), at(`serial/by-id/${ID}`)));

@@ -25,7 +25,9 @@ const LOOK = {
   onFound: () => {},
 } as const;
 const PIECE_BYTES = 61;
-/** A terminal that nobody reads blocks its writer at 18 kB: slow enough for the pause before a port is reopened. */
+/**
+ * An unread terminal blocks its writer at 18 kB. This pace stays below that during the pause before a port is reopened.
+ */
 const PIECE_EVERY_MS = 20;
 
 const test = suite("drivers/telegrams");
@@ -70,7 +72,7 @@ test("a meter that has fallen silent gives no old telegram", async () => {
   await withLine(tty.path, "p1", act, 50).finally(() => tty.close());
 });
 
-test("the line is lent to a test and taken back, pulled and found again", () =>
+test("the port is lent to a meter test and returned, and is found again after it was unplugged", () =>
   withSender(TELEGRAMS.sweden.bytes, (tty) =>
     withLine(tty.path, "p1", async ({ meter, line, events }) => {
       const takeBack = await line.lend();
@@ -87,7 +89,7 @@ test("the line is lent to a test and taken back, pulled and found again", () =>
     }),
   ));
 
-test("through a server they are read, and named to who tries Modbus there", () =>
+test("telegrams are read through a server, and a Modbus test on that server identifies them", () =>
   withServer(telegramServer(TELEGRAMS.belgium.bytes), async (address) => {
     await withLine(`tcp://${address}`, "p1", async ({ meter }) =>
       assert.is((await meter.sample()).activePower, -135),
@@ -95,7 +97,7 @@ test("through a server they are read, and named to who tries Modbus there", () =
     assert.equal(await verdictOf(`tcp://${address}`, null), { kind: "telegrams", definition: "p1" });
   }));
 
-test("a meter that must be asked is asked in 7E1 through a head that echoes, again after a wrong block check", async () => {
+test("a polled meter is asked in 7E1 through an echoing reading head, and again after a wrong block check", async () => {
   const blocks = ["9", "1"].map((digit) => `\x021.8.0(00${digit}234.5*kWh)\r\n!\r\n\x03\x7b`);
   const tty = await SimulatedTty.open((bytes) => {
     tty.write(Buffer.from(Buffer.from(bytes).toString("ascii")));

@@ -1,4 +1,7 @@
-/** The simulated terminal device is transparent: every byte passes both ways, whoever set the line. */
+/**
+ * The simulated terminal device is transparent. Every byte passes in both directions, whichever client configured the
+ * line.
+ */
 import { once } from "node:events";
 import { constants } from "node:fs";
 import { open } from "node:fs/promises";
@@ -13,7 +16,7 @@ const CONTROL_BYTES = Uint8Array.from([
   0x0d, 0x0a, 0x11, 0x13, 0x03, 0x04, 0x7f, 0x15, 0x1a, 0x00, 0xff, 0xff,
 ]);
 
-/** As a serial client opens it: not to become this process's controlling terminal. */
+/** The flags of a serial client, which keep the device from becoming this process's controlling terminal. */
 const CLIENT_FLAGS = constants.O_RDWR | constants.O_NOCTTY;
 
 const test = suite("drivers/simulator/simulatedTty");
@@ -54,7 +57,7 @@ test("a client that sets nothing gets no translated byte and no echo", async () 
   await tty.close();
 });
 
-test("a device that is unplugged vanishes from under its client and has no name", async () => {
+test("an unplugged device disappears for its client, and its path is removed", async () => {
   const tty = await SimulatedTty.open(() => {});
   const port = new SerialPort({ path: tty.path, baudRate: 9600 });
   await once(port, "open");

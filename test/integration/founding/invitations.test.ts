@@ -1,4 +1,4 @@
-/** From the invitation to the roster, and all that ends otherwise. */
+/** Tests the way from an invitation to the roster, and the ways in which it can fail. */
 import "../../../agent/compat.ts";
 import { existsSync } from "node:fs";
 import { copyFile, readdir, readFile } from "node:fs/promises";
@@ -46,7 +46,7 @@ const atOnce = {
 const halvesOf = async ({ gateway }: InvitingStreet) =>
   (await readInvitations(gateway.dataDirectory)).flatMap(({ half }) => (half === null ? [] : [half]));
 
-/** @returns that home on a line that changes what passes */
+/** Returns the home with a connection that alters the messages. */
 function disturbed(
   home: JoinOptions,
   change: (visit: InviterConnection) => Partial<InviterConnection>,
@@ -83,7 +83,7 @@ test("three that join between two blocks all become members, though the inviter 
     assert.equal(street.next.roster.members.map(({ name }) => name).sort(), ["anna", "bert", "cora", "dirk"]);
   }));
 
-test("of two gateways that come at once with one invitation, one joins", () =>
+test("if two gateways use one invitation at the same time, only one joins", () =>
   withInvitingStreet(async (street) => {
     const code = await street.invite("bert");
     const homes = [await street.home("bert"), await street.home("bert")];
@@ -95,7 +95,7 @@ test("of two gateways that come at once with one invitation, one joins", () =>
     assert.is(homes.filter(({ gateway }) => isInStreet(gateway)).length, 1);
   }));
 
-test("who did not hear that it is admitted asks again", () =>
+test("a home that missed its admission asks again", () =>
   withInvitingStreet(async (street) => {
     const [code, bert] = [await street.invite("bert"), await street.home("bert")];
     const deaf = disturbed(bert, ({ ask }) => ({ ask: (request) => ask(request).then(() => null) }));
@@ -121,7 +121,7 @@ test("a replaced or expired invitation admits nobody and leaves nothing", () =>
     assert.equal(await invitationFileNames(street.gateway.dataDirectory), []);
   }));
 
-test("another name, a neighbour's meter or an address that is none are refused, and the invitation still holds", () =>
+test("another name, a neighbour's meter and an invalid address are refused, and the invitation stays valid", () =>
   withInvitingStreet(async (street) => {
     await joinStreet(await street.home("cora"), await street.invite("cora"));
     const [code, bert] = [await street.invite("bert"), await street.home("bert")];
@@ -145,7 +145,7 @@ test("halves that do not make the GridAdmin's key sign nothing", () =>
     await failsWith(async () => joinStreet(await street.home("bert"), code), "INVITATION_REFUSED");
   }));
 
-test("papers that are wrong get no half of the key in return", () =>
+test("a home does not send its half of the key in return for invalid join files", () =>
   withInvitingStreet(async (street) => {
     const [code, bert] = [await street.invite("bert"), await street.home("bert")];
     const changes: readonly ((papers: JoinFiles) => Partial<JoinFiles>)[] = [
@@ -167,7 +167,7 @@ test("papers that are wrong get no half of the key in return", () =>
     assert.is((await halvesOf(street)).length, 1);
   }));
 
-test("an enrolment that its key did not sign gets no papers", () =>
+test("an enrolment that its key did not sign gets no join files", () =>
   withInvitingStreet(async (street) => {
     const [code, bert] = [await street.invite("bert"), await street.home("bert")];
     const callInviter: JoinOptions["callInviter"] = async (plan) => {
@@ -180,7 +180,7 @@ test("an enrolment that its key did not sign gets no papers", () =>
     await failsWith(() => joinStreet({ ...bert, callInviter }, code), "INVITATION_REFUSED");
   }));
 
-test("a home takes no genesis without an admission, and calls no address that is none", () =>
+test("a home accepts no genesis without an admission, and dials no invalid address", () =>
   withInvitingStreet(async (street) => {
     const [code, bert] = [await street.invite("bert"), await street.home("bert")];
     const putOff = disturbed(bert, ({ answer }) => ({ ask: async () => answer }));
@@ -201,7 +201,7 @@ test("a home takes no genesis without an admission, and calls no address that is
     assert.not(isInStreet(bert.gateway));
   }));
 
-test("none is made for a bad or taken name, with another key, by an unset clock, or where nobody can call", () =>
+test("no invitation is made for a bad or taken name, with another key, with an unset clock, or without a reachable address", () =>
   withInvitingStreet(async (street) => {
     await failsWith(() => street.invite("../bert"), "INVITATION_NAME");
     await failsWith(() => street.invite("anna"), "INVITATION_NAME_TAKEN");
@@ -217,7 +217,7 @@ test("none is made for a bad or taken name, with another key, by an unset clock,
     assert.equal(await halvesOf(street), []);
   }));
 
-test("the page leaves the code where the units look, and learns what came of it", () =>
+test("the wizard leaves the code where the systemd units look for it, and learns the result", () =>
   withInvitingStreet(async (street) => {
     const bert = await street.home("bert");
     const asked = foundingPath(bert.gateway.dataDirectory, "join-asked");
@@ -244,7 +244,7 @@ test("the page leaves the code where the units look, and learns what came of it"
       );
   }));
 
-test("one that no service takes is given up, and a gateway keeps no more than a street has members", () =>
+test("a join request that no service picks up is abandoned, and the number of open invitations is limited", () =>
   withInvitingStreet(async (street) => {
     const { dataDirectory } = street.gateway;
     const code = await street.invite("bert");

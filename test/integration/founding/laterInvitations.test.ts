@@ -1,4 +1,4 @@
-/** Invitations years on: after a successor has taken over, and after a recovery. */
+/** Tests invitations after a successor has taken over, and after a recovery. */
 import "../../../agent/compat.ts";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -34,7 +34,9 @@ function takeOver(street: InvitingStreet): void {
     );
 }
 
-/** The home becomes a member, and a relay that was given the inviter's genesis file takes both of its passes. */
+/**
+ * Checks that the home becomes a member, and that a relay with the inviter's genesis file accepts both of its passes.
+ */
 async function joins(street: InvitingStreet, code: string): Promise<void> {
   await joinStreet(await street.home("bert"), code);
   for (let block = 0; block < 3; block++) street.commit();
@@ -70,7 +72,7 @@ test("a successor invites once it has taken over", () =>
     await joins(street, await street.invite("bert", AS_SUCCESSOR));
   }));
 
-test("the former key invites no more, and its open invitations are void", () =>
+test("the former key can no longer invite, and its open invitations are void", () =>
   withInvitingStreet(async (street) => {
     const [code, bert] = [await street.invite("bert"), await street.home("bert")];
     takeOver(street);
@@ -79,7 +81,7 @@ test("the former key invites no more, and its open invitations are void", () =>
     assert.match(String(detail.fact), "ADMIN_KEY_FORMER");
   }));
 
-test("a home does not believe a key that no GridAdmin has named", () =>
+test("a home does not trust a key that no GridAdmin has named", () =>
   withInvitingStreet(async (street) => {
     const gridAdminLine = async () => [deedOf(street.next, 1, "grid-admin", "thief", "next").deed];
     const code = await street.invite("bert", { ...AS_SUCCESSOR, gridAdminLine });

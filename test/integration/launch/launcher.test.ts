@@ -1,4 +1,4 @@
-/** The real launcher, beside a small program whose text and bytecode say different things. */
+/** Runs the real launcher on a small program whose source and bytecode print different things. */
 import { spawnSync } from "node:child_process";
 import {
   chmodSync,

@@ -1,6 +1,6 @@
 /**
- * The market twice: the product and a second implementation in Python, written from docs/reference/protocol/market.md, settle the same
- * intervals to the same bytes.
+ * The product and a second implementation in Python, written from docs/reference/protocol/market.md, must settle the
+ * same intervals to the same bytes.
  */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -36,25 +36,28 @@ import { HAND_LATE } from "../../vectors/lateReadings.ts";
 import { HAND_INTERVALS } from "../../vectors/marketIntervals.ts";
 import { HAND_TERMS } from "../../vectors/marketTerms.ts";
 
-/** Of a seed that stays, since some of what has to occur is rare; `npm run rig -- second-market` compares more. */
+/**
+ * These intervals have a fixed seed, because some required cases are rare. `npm run rig -- second-market` compares
+ * more.
+ */
 const FIXED = { count: 400, seed: 1 } as const;
-/** Of the run's own seed. */
+/** The number of intervals that are drawn from this run's seed. */
 const FRESH = 400;
 
-/** All intervals that were worked by hand. */
+/** All intervals that were worked out from the specification. */
 const BY_HAND = [...HAND_INTERVALS, ...HAND_TERMS];
 
 const seed = propertySeed("secondMarket.test.ts");
 const second = suite("second market");
 const lacking = lackingForSecond();
 
-second("the product settles five late readings as they were worked by hand", () => {
+second("the product settles five late readings as worked out from the specification", () => {
   assert.is(HAND_LATE.length, 5);
   for (const hand of HAND_LATE)
     assert.is(readable(settleLateFirst(lateByHand(hand))), readable(encodedLateByHand(hand)), hand.name);
 });
 
-second("the product settles seventeen intervals as they were worked by hand", () => {
+second("the product settles seventeen intervals as worked out from the specification", () => {
   assert.is(BY_HAND.length, 17);
   for (const hand of BY_HAND) {
     const encoded = settleFirst(drawnByHand(hand));
@@ -80,9 +83,10 @@ if (lacking === null) {
       assert.is(readable(corrected[index]!), readable(encodedLateByHand(hand)), hand.name);
   });
 
-  second("they split a seller's fuels as it was worked by hand", () => {
-    // 6 Wh solar and 4 diesel, of which 3 were consumed: 7 are 4.2 and 2.8, so 4 and 3. Of these the first 3 are 1.71 and
-    // 1.29, so 2 and 1; of the 2 and 2 left the next 2 are 1 and 1; 1 and 1 are fed in.
+  second("both split a seller's fuels as worked out from the specification", () => {
+    // The seller generated 6 Wh of solar and 4 of diesel, and consumed 3. Its excess of 7 splits into 4.2 and 2.8, so 4
+    // and 3. The first trade of 3 splits into 1.71 and 1.29, so 2 and 1. That leaves 2 and 2, of which the trade of 2
+    // takes 1 and 1. The last 1 and 1 are fed in.
     const byHand: DrawnClaims = {
       generated: [
         ["solar", wh(6n)],
@@ -101,7 +105,7 @@ if (lacking === null) {
     assert.equal(settleSecond([lineOfClaims(byHand)]).map(toHex), [expected]);
   });
 
-  second("both come to the same bytes on random intervals, in which everything happens", () => {
+  second("both produce the same bytes on random intervals that cover every case", () => {
     const fresh = [...drawIntervals(FRESH, seed).map(caseOf), ...drawLate(FRESH, seed).map(caseOfLate)];
     assert.equal(compare([...cases, ...withGrid, ...fresh, ...claimCases(2 * FRESH, seed)]), []);
     const seen = [...whatWasSeen(intervals), ...whatWasSeenLate(late)];
@@ -118,7 +122,7 @@ if (lacking === null) {
     });
   }
 
-  second("a disagreement shows the interval and both readings of it", () => {
+  second("a disagreement shows the interval and both results", () => {
     const [found] = compare(cases, "unrotated-ties");
     const [interval, edso, python] = found!.split("\n");
     assert.match(interval!, /^case {4}\{"interval":/);

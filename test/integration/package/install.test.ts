@@ -1,4 +1,4 @@
-/** The package as somebody installs it, in an empty folder: what is in it, and that its program runs. */
+/** Installs the npm package in an empty folder, checks its content and runs its program. */
 // time limit: 600 s
 // needs the package registry
 import { execFile } from "node:child_process";
@@ -26,7 +26,7 @@ const lack = await run("npm", ["view", "classic-level", "version"], {
 
 const test = suite("package");
 
-/** @returns path of the tarball, and its files */
+/** Packs the package, and returns the tarball's path and its files. */
 async function pack(directory: string): Promise<{ tarball: string; files: readonly string[] }> {
   const { stdout } = await run("npm", ["pack", "--silent", "--pack-destination", directory], { cwd: ROOT });
   const tarball = join(directory, stdout.trim().split("\n").at(-1) ?? "");

@@ -1,4 +1,4 @@
-/** The API on the page's port, in front of an agent that has an answer to everything, and of one that has none. */
+/** Tests the API on the web UI's port, with an agent that answers everything and with one that answers nothing. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../agent/core/units.ts";
@@ -29,7 +29,7 @@ test("the profile, a swap and a bid are answered as the document says", () =>
     }),
   ));
 
-test("an agent that hangs is asked sixteen things and no more", () =>
+test("an agent that hangs gets at most sixteen requests", () =>
   withTemporaryDirectory((directory) =>
     withServer(directory, { head: 3 }, async ({ view }) => {
       let goOn = () => {};

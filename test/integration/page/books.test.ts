@@ -1,4 +1,4 @@
-/** The page's books against a stored ledger that is pruned, and whose household changed its key. */
+/** Tests the dashboard's accounts against a stored ledger that is pruned, and whose household changed its key. */
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -23,7 +23,7 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 const PACKED = join(import.meta.dirname, "../../released/formats/prunedLedger.tar.gz");
 /** 512 blocks of one hour, and 15 of 96. */
 const INTERVALS = 1_952;
-/** Columns of the statement that the ledger gave while it was whole. */
+/** Columns of the statement that the ledger gave before it was pruned. */
 const [REFERENCE, BOOKED, KIND, RECEIVED, CHANGE] = [0, 3, 4, 8, 14];
 
 type World = {
@@ -33,9 +33,9 @@ type World = {
   readonly rows: readonly string[][];
 };
 
-const test = suite("the page's books");
+const test = suite("the dashboard's accounts");
 
-test("each day's sums are those of the statement, and the daily totals give the same without a volume being read", () =>
+test("each day's sums match the statement, and the daily totals give the same without reading a statement archive", () =>
   withBooks(async ({ open, addUp, first, rows }) => {
     const edges = Array.from({ length: 85 }, (_, day) => first - 30 + day * 24);
     const books = open();

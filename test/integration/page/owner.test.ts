@@ -1,4 +1,4 @@
-/** Who gets at a household's figures, over real HTTP: the first run, passwords, keys, and the commands for SSH. */
+/** Tests access to a household's figures over real HTTP: the first run, passwords, keys, and the commands for SSH. */
 
 import { randomBytes } from "node:crypto";
 import { readFile, rm, writeFile } from "node:fs/promises";
@@ -23,7 +23,7 @@ const STRANGER = { cookie: "" };
 
 const test = suite("the owner's rights");
 
-test("whoever comes first sees nothing and sets no password, nor does the gateway's code", () =>
+test("the first visitor sees nothing and cannot set a password, even with the setup code", () =>
   withPage({}, async (world) => {
     await world.signIn();
     const borrowed = world.cookie().replace("edso_session", `edso_owner${world.server.port}`);
@@ -39,7 +39,7 @@ test("whoever comes first sees nothing and sets no password, nor does the gatewa
     );
   }));
 
-test("the code sets a good password once; guesses sent together lock out after five, but not a phone inside", () =>
+test("the owner code sets a good password once, and five concurrent guesses lock out all but signed-in phones", () =>
   withPage({}, async (world) => {
     const code = await owner(world, "code");
     assert.is(said(await claim(world, code, "password1234")), "409 PAGE_PASSWORD_WEAK");
@@ -64,7 +64,7 @@ test("a reset ends sessions, keys and open streams at once", () =>
     for (const headers of [session, key]) assert.is((await world.ask(NOW, undefined, headers)).status, 401);
   }));
 
-test("who may look changes nothing, and another site cannot use the owner's session", () =>
+test("a read-only visitor can change nothing, and another website cannot use the owner's session", () =>
   withPage({}, (world) =>
     withServer(world.directory, { head: 3 }, async ({ view }) => {
       const { ask } = world;
@@ -98,7 +98,7 @@ test("who may look changes nothing, and another site cannot use the owner's sess
     }),
   ));
 
-test("streams and requests of one device are bounded, and a place that is left is free again", () =>
+test("one device's streams and requests are limited, and a closed one frees its slot", () =>
   withPage({}, async (world) => {
     await filesOf(world).choose({ isOpen: true });
     const follow = () => fetch(`${world.url}${EVENTS}`);
@@ -112,7 +112,7 @@ test("streams and requests of one device are bounded, and a place that is left i
     await again.body?.cancel();
   }));
 
-test("a device that asks too often waits, and no other with it", async () => {
+test("a device that sends too many requests must wait, and other devices are not affected", async () => {
   let nowMs = 0;
   const app = new Hono().use(rateLimit(() => nowMs)).get("/", (context) => context.json({}));
   const from = async (remoteAddress: string) =>
@@ -123,7 +123,7 @@ test("a device that asks too often waits, and no other with it", async () => {
   assert.is(await from("127.0.0.2"), undefined);
 });
 
-test("keys are bounded, damaged choices let nobody in, and a place that cannot be written is told", () =>
+test("keys are limited, damaged settings let nobody in, and an unwritable location is reported", () =>
   withPage({}, async (world) => {
     const keys = Array.from({ length: MAX_KEYS }, (_, at) => ({
       name: `k${at}`,
@@ -156,7 +156,7 @@ function bearer(key: string) {
   return { ...STRANGER, authorization: `Bearer ${key}` };
 }
 
-/** @returns what `edso owner` prints, or its failure */
+/** Runs `edso owner`, and returns its output or its error. */
 async function owner({ directory }: PageWorld, ...args: string[]): Promise<string> {
   await writeFile(join(directory, "edso.yaml"), "dataDirectory: .\n");
   const { out, error } = await edso(["owner", ...args, "--data", directory]);

@@ -1,4 +1,7 @@
-/** The page's server over real HTTP: who gets in, what it refuses, and each step from whatever phone and after a restart. */
+/**
+ * Tests the setup wizard's server over real HTTP: who gets in, what it refuses, and that each step works from any phone
+ * and after a restart.
+ */
 import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { request } from "node:http";
@@ -23,7 +26,7 @@ const PASSPHRASE = "teapot violin harbour moss";
 
 const test = suite("the page's server");
 
-test("whoever has no session sees the page and nothing of the gateway", () =>
+test("a visitor without a session sees the wizard but no data of the gateway", () =>
   withPage({}, async ({ ask }) => {
     assert.match((await ask("/")).body, "This page needs JavaScript");
     assert.is((await ask(`${API}/state`)).body, null);
@@ -34,7 +37,7 @@ test("whoever has no session sees the page and nothing of the gateway", () =>
     assert.is((await ask(`${API}/street/key`)).status, 401);
   }));
 
-test("the code opens a session that no script can read; five wrong ones close the door, and not for phones inside", () =>
+test("the setup code opens a session that no script can read, and five wrong codes lock out all but signed-in phones", () =>
   withPage({}, async ({ ask, signIn, url }) => {
     const { headers } = await ask(`${API}/session`, { code: "k7qm-2x9f" });
     assert.match(headers.get("set-cookie") ?? "", /HttpOnly; SameSite=Strict$/);
@@ -53,7 +56,7 @@ test("the code opens a session that no script can read; five wrong ones close th
     assert.is((await ask(`${API}/state`)).body.place.kind, "new", "the old session stays");
   }));
 
-test("other pages, other names, forms, and bodies that are too long are refused", () =>
+test("other origins, other host names, forms, and bodies that are too long are refused", () =>
   withPage({}, async ({ ask, signIn, url }) => {
     await signIn();
     const asked = { sweep: "short" };
@@ -74,7 +77,7 @@ test("other pages, other names, forms, and bodies that are too long are refused"
     assert.is((await ask(`${API}/state`)).body.scan.kind, "idle");
   }));
 
-test("neighbours' requests go on unread with the address they came from, and no browser's do", () =>
+test("neighbours' requests are forwarded unread with their source address, and browsers' requests are not", () =>
   withPage({}, async ({ url }) => {
     const ask = (headers: Record<string, string>) =>
       fetch(`${url}/street/v1/hello`, { method: "POST", headers });
@@ -82,7 +85,7 @@ test("neighbours' requests go on unread with the address they came from, and no 
     assert.is((await ask({ origin: "http://evil.example" })).status, 403);
   }));
 
-test("the browser is told to run and load nothing that is not the gateway's, and to keep only the program", () =>
+test("the browser is told to run and load only the gateway's files, and to cache only the program", () =>
   withPage({}, async ({ ask }) => {
     const { headers, body } = await ask("/");
     const policy = headers.get("content-security-policy") ?? "";
@@ -97,7 +100,7 @@ test("the browser is told to run and load nothing that is not the gateway's, and
     assert.is((await ask(`${API}/state`)).headers.get("cache-control"), "no-store");
   }));
 
-test("meters become a household, as the installer chose, and a second phone finds it made", () =>
+test("the chosen meters become a household, and a second phone sees the result", () =>
   withPage({}, async (world) => {
     const { ask, directory } = world;
     await world.signIn();
@@ -117,7 +120,7 @@ test("meters become a household, as the installer chose, and a second phone find
     assert.equal([late.status, late.body.code], [409, "PAGE_METERS_CHANGED"]);
   }));
 
-test("until it is taken into a street, a household is changed and keeps its keys", () =>
+test("until it joins a street, a household can be changed and keeps its keys", () =>
   withPage({}, async (world) => {
     const { ask, directory, founding } = world;
     await world.signIn();
@@ -134,7 +137,7 @@ test("until it is taken into a street, a household is changed and keeps its keys
       assert.is((await ask(`${API}/${action}`, asked)).body.code, "PAGE_NOT_NOW");
   }));
 
-test("a household that a power cut left half made is finished with the keys that are there", () =>
+test("a household that a power cut left half created is finished with the existing keys", () =>
   withTemporaryDirectory(async (directory) => {
     await REAL_DISK.createKeys(join(directory, "keys"));
     const key = await ledgerKey(directory);
@@ -146,7 +149,7 @@ test("a household that a power cut left half made is finished with the keys that
     });
   }));
 
-test("meters that share a line and no speed are no household, and nothing is made", () => {
+test("meters that share a bus but differ in speed are refused, and nothing is created", () => {
   const [solar, home] = TWO_METERS;
   if (solar === undefined || home === undefined) throw new Error("unreachable");
   const even = { ...home, settings: { ...home.settings, parity: "even" as const } };
@@ -158,7 +161,7 @@ test("meters that share a line and no speed are no household, and nothing is mad
   });
 });
 
-test("a founder's decisions, sessions and the sealed key outlive a restart, until the key is said to be saved", () =>
+test("a founder's decisions, sessions and the encrypted key survive a restart, until the key is confirmed as saved", () =>
   withTemporaryDirectory(async (directory) => {
     const founding = new FakeFounding(directory);
     founding.homes = [fakeHome("haus-7", "AAAA-BBBB")];
@@ -197,7 +200,7 @@ test("a founder's decisions, sessions and the sealed key outlive a restart, unti
     });
   }));
 
-test("another name for the street forgets who was taken in for the first one", () =>
+test("renaming the street drops the homes that were added under the first name", () =>
   withPage({}, async (world) => {
     const { ask, founding } = world;
     founding.homes = [fakeHome("haus-7", "AAAA-BBBB")];
@@ -211,7 +214,7 @@ test("another name for the street forgets who was taken in for the first one", (
     assert.not(await confirmed({ ...TERMS, microgridId: "other" }));
   }));
 
-test("it goes when nobody looks, but only from a street in which every home has its genesis", () =>
+test("the idle server stops only in a street in which every home has its genesis", () =>
   withTemporaryDirectory(async (directory) => {
     const founding = new FakeFounding(directory);
     let waiting = 1;
@@ -233,7 +236,7 @@ test("it goes when nobody looks, but only from a street in which every home has 
     });
   }));
 
-test("an address that is none, a key that is not there and a folder that cannot be made have their codes", () =>
+test("an invalid address, a missing key and a folder that cannot be created each have their error code", () =>
   withPage({}, async ({ ask, signIn }) => {
     await signIn();
     assert.match(JSON.stringify(await ask("/page/v1/nothing")), "PAGE_NO_SUCH_ROUTE");
@@ -243,7 +246,7 @@ test("an address that is none, a key that is not there and a folder that cannot 
 
 test.run();
 
-/** @returns the passphrase as the page sends it */
+/** Returns the passphrase encrypted as the wizard sends it. */
 function sealedTo(wordKey: Uint8Array): string {
   return Buffer.from(encryptPassphrase(PASSPHRASE, wordKey, new Uint8Array(32).fill(3))).toString("base64");
 }
@@ -252,7 +255,7 @@ function ledgerKey(directory: string): Promise<string> {
   return readFile(join(directory, "keys/ledger.key"), "utf8");
 }
 
-/** @returns what the installer would send: the solar meter as it is, the household's turned round */
+/** Returns what the installer would send: the solar meter as it is, and the household's meter inverted. */
 async function foundMeters({ ask }: PageWorld): Promise<object> {
   await ask(`${API}/scan`, { sweep: "short" });
   const { meters, scan } = (await ask(`${API}/state`)).body;
@@ -273,7 +276,7 @@ async function foundMeters({ ask }: PageWorld): Promise<object> {
   };
 }
 
-/** fetch sets the host itself. */
+/** Sends a request with this Host header, which fetch does not allow. */
 function statusAs(url: string, host: string): Promise<number | undefined> {
   return new Promise((resolve, reject) => {
     const asked = request(url, { headers: { host } }, (response) => {

@@ -44,7 +44,7 @@ const codeOf = (work: Promise<unknown>) =>
     ({ code }) => code,
   );
 
-test("a busy and a quiet day have one size, what does not fit has none, and nothing unpacks without bound", async () => {
+test("a busy and a quiet day have the same size, a day that does not fit is refused, and unpacking is bounded", async () => {
   const points = plantedDay(DAY_MS, 10);
   const sizeOf = async (content: Uint8Array) => (await PACKING.pack(content, KEY, KEY))?.length;
   for (const day of [points, []]) assert.is(await sizeOf(encodeContent({ roles: [], points: day })), 131_072);
@@ -56,7 +56,7 @@ test("a busy and a quiet day have one size, what does not fit has none, and noth
   assert.is(readContent(encodeContent({ roles: [], points }), { from: 0, to: DAY_SECONDS }), null);
 });
 
-test("files are the agent's alone, and days of the profile are deleted whole", () =>
+test("only the agent can read the files, and days of the load profile are deleted completely", () =>
   withTemporaryDirectory(async (root) => {
     const files = recordFiles(`${root}/records`);
     assert.equal([await files.names(), await files.read("one")], [[], null]);
@@ -70,7 +70,7 @@ test("files are the agent's alone, and days of the profile are deleted whole", (
     assert.equal(await readdir(`${root}/profile`), ["1970-01-02.log", "1970-01-04.log"]);
   }));
 
-test("a reader gets the largest block at a door and through a relay, once the street keeps records, and no sync", async () => {
+test("once the street keeps records, a reader gets the largest block directly and through a relay, but cannot sync", async () => {
   const street = {
     name: "ours",
     members: [peerIdOf(KEY)],
@@ -136,7 +136,7 @@ test("a reader gets the largest block at a door and through a relay, once the st
   }
 });
 
-test("a store is not followed elsewhere, and not read without end", async () => {
+test("a store's redirects are not followed, and its answers are limited in size", async () => {
   const asked: string[] = [];
   const server = createServer(({ method, url = "" }, response) => {
     asked.push(`${method} ${url.replace(/bafkrei\w+/, "CID")}`);

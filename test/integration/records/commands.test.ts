@@ -27,14 +27,17 @@ async function refusal(run: RunLine, line: string): Promise<unknown> {
   return (detail as { apiCode?: string }).apiCode ?? code;
 }
 
-/** Version 1, raw, SHA-256 of 32 bytes; in base32 of RFC 4648, lower case, behind a `b`. */
+/**
+ * Computes a CID of version 1, with the raw codec and a 32-byte SHA-256. It is written as `b` and lower-case base32 of
+ * RFC 4648.
+ */
 function cidByHand(block: Uint8Array): string {
   const bytes = [1, 0x55, 0x12, 0x20, ...createHash("sha256").update(block).digest()];
   const bits = `${bytes.map((byte) => byte.toString(2).padStart(8, "0")).join("")}00`;
   return `b${bits.replace(/.{5}/g, (five) => "abcdefghijklmnopqrstuvwxyz234567"[Number.parseInt(five, 2)]!)}`;
 }
 
-test("a running street takes terms; a reader asks, is confirmed, fetches and is revoked; the owner erases", () =>
+test("a running street adopts terms, a reader asks, is confirmed, fetches and is revoked, and the owner erases", () =>
   withRecords({ gateways: 2, terms: null }, (records) =>
     withCommands(records, async (run, directory) => {
       assert.equal([await refusal(run, "records list"), records.running], ["RECORDS_NOT_PERMITTED", []]);
@@ -76,7 +79,7 @@ test("a running street takes terms; a reader asks, is confirmed, fetches and is 
     }),
   ));
 
-test("a CAR file is read by @ipld/car alone, has CIDs as made by hand, and brings a lost record back", () =>
+test("@ipld/car can read a CAR file, its CIDs follow the specification, and it restores a lost record", () =>
   withRecords({ gateways: 1, days: 2 }, (records) =>
     withCommands(records, async (run, directory) => {
       const [file, cids, csv] = [
@@ -114,7 +117,7 @@ test("a CAR file is read by @ipld/car alone, has CIDs as made by hand, and bring
     }),
   ));
 
-test("more days than one answer has are fetched whole, with what is sealed of today", () =>
+test("more days than fit in one answer are fetched completely, including today's sealed part", () =>
   withRecords({ gateways: 1, days: 63 }, (records) =>
     withCommands(records, async (run) => {
       records.profile.points.push(plantedDay(TODAY * 1_000, 600)[0]!);
@@ -124,7 +127,7 @@ test("more days than one answer has are fetched whole, with what is sealed of to
     }),
   ));
 
-test("what is mistyped is refused with its code", () =>
+test("mistyped input is refused with its error code", () =>
   withRecords({ gateways: 1 }, (records) =>
     withCommands(records, async (run, directory) => {
       const reader = readerNamed("adviser");

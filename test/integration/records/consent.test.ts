@@ -1,4 +1,7 @@
-/** Who gets records, and what the ledger says of it. @source docs/reference/protocol/records.md, "Access requests" */
+/**
+ * Tests who gets records, and what the ledger logs about it.
+ * @source docs/reference/protocol/records.md, "Access requests"
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
@@ -26,7 +29,10 @@ const test = suite("consent");
 const DAY = plantedDay(YESTERDAY.from * 1_000, 600);
 const LONG_AGO = { from: TODAY - 31 * DAY_SECONDS, to: TODAY };
 
-/** Who asks, the verdict on a valid request, that on days beyond grant and terms, and whether the ledger is told. */
+/**
+ * Each row has the requester, the verdict on a valid request, the verdict on days beyond grant and terms, and whether
+ * the ledger logs it.
+ */
 const ASKERS = [
   ["dep1", "owner", "owner", true],
   ["grantee", "grant", "ACCESS_WAITS", true],
@@ -99,7 +105,7 @@ for (const [name, valid, beyond, isLogged] of ASKERS)
       assert.is(onLedger(records, name).at(-1), isLogged ? "ACCESS_TOO_MANY" : undefined);
     }));
 
-test("a grant opens its days at any holder; a revocation ends a download at once, and its slips with the block", () =>
+test("a grant opens its days at any holder, and a revocation ends a download at once and its key envelopes with the block", () =>
   withRecords({ days: 2 }, async (records) => {
     const cids = await records.cids();
     const slips = () =>
@@ -132,7 +138,7 @@ test("a grant opens its days at any holder; a revocation ends a download at once
     assert.equal(slips(), ["1111", "1111"]);
   }));
 
-test("a stranger's request finds the owner, outlives a restart, and is read once confirmed, until the grant is over", () =>
+test("a stranger's request reaches the owner, survives a restart, and allows reading from confirmation until the grant ends", () =>
   withRecords({ gateways: 2 }, async (records) => {
     const own = records.request("dep1");
     assert.equal(
@@ -156,7 +162,7 @@ test("a stranger's request finds the owner, outlives a restart, and is read once
     assert.is(await records.read("stranger", "dep2"), "ACCESS_WAITS");
   }));
 
-test("the Regulator reads for a reason, not behind the owner's back, and writes nothing; the GridAdmin reads nothing", () =>
+test("the Regulator must give a reason, is reported to the owner and cannot write, and the GridAdmin reads nothing", () =>
   withRecords({ gateways: 2, terms: { inquiryDays: 30 } }, async (records) => {
     const [cid = ""] = await records.cids();
     assert.is(
@@ -177,7 +183,7 @@ test("the Regulator reads for a reason, not behind the owner's back, and writes 
     assert.is(await records.read("regulator", "dep2"), "ACCESS_NOT_NOW");
   }));
 
-test("a GridAdmin that is the Regulator too reads nothing by the terms", () =>
+test("the terms give no access to a GridAdmin that is also the Regulator", () =>
   withRecords(
     {
       gateways: 1,
@@ -220,7 +226,7 @@ test("requests forged in a reader's name neither fill the ledger nor keep the re
     assert.equal(onLedger(records, "dep1"), [...Array(4).fill("ACCESS_UNSIGNED"), "owner"]);
   }));
 
-test("nothing is served that the ledger has no room to be told of", () =>
+test("nothing is served if the ledger has no capacity to log the access", () =>
   withRecords({ gateways: 2 }, async (records) => {
     const readers = ["a", "b", "c", "d"];
     for (const name of readers) await records.grant(name);

@@ -1,4 +1,4 @@
-/** Erased records, also where the blocks that entered them are long gone. */
+/** Tests the erasure of records, also after the blocks that registered them were pruned. */
 // time limit: 600 s
 import { createPublicKey, verify } from "node:crypto";
 import { suite } from "uvu";
@@ -38,7 +38,7 @@ const filesOf = (records: RecordsStreet, cid: string) =>
     ({ name }) => [...records.disk(name).keys()].filter((file) => file.startsWith(cid)).length,
   );
 
-/** Lets more than 60 days pass on paper, and starts every gateway on that ledger. */
+/** Writes more than 60 days of blocks directly to the ledger, and starts every gateway on it. */
 async function age({ street }: RecordsStreet): Promise<void> {
   await street.stop();
   const disk = street.gateway("dep1").storeDisk;
@@ -56,7 +56,7 @@ const policiesFrom = (from: IntervalIndex) => [
   signPolicy(testPolicy(from, { to: laterInterval(from, 9_000), keepDays: 60 })),
 ];
 
-test("after pruning a record is repaired, read and erased; every gateway signs for it, one that was away on its return", () =>
+test("after pruning a record is repaired, read and erased, and every gateway signs a receipt, an offline one on its return", () =>
   withRecords(
     { days: 2, intervalMs: HOUR_MS, policiesFrom, moreModules: () => FAST_AGEING },
     async (records) => {
@@ -111,7 +111,7 @@ test("after pruning a record is repaired, read and erased; every gateway signs f
     },
   ));
 
-test("switching the profile off erases its records; a forged receipt is none", () => {
+test("switching the load profile off erases its records, and a forged receipt does not count", () => {
   const wish = { isWanted: true };
   return withRecords(
     { gateways: 2, world: () => ({ isProfileWanted: async () => wish.isWanted }) },
@@ -146,7 +146,7 @@ test("the records of a member that has left are dropped by the others, and stay 
     assert.equal([filesOf(records, cid), saidBy(readRecordsAnswer(atHome))], [[2, 0, 0, 0], "owner"]);
   }));
 
-test("a store of the owner's gets each record once it answers, gives a lost block back, and loses what is erased", () => {
+test("the owner's store gets each record once it answers, restores a lost block, and deletes what is erased", () => {
   const [blocks, line] = [new Map<Hash, Uint8Array>(), { isDown: true }];
   const store: ExternalStore = {
     url: "memory",

@@ -1,4 +1,4 @@
-/** Where records lie: what holders see of them, and what happens when one goes, forgets or lies. */
+/** Tests what the holders of records can see, and what happens when one goes offline, loses data or is malicious. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { recordFiles } from "../../../agent/adapters/records/recordFiles.ts";
@@ -50,7 +50,7 @@ for (const [packing, found] of [
       assert.is(records.work, work, "nothing is said or written while nothing changes");
     }));
 
-test("with the owner and any one or two of three holders gone a record is read; repair brings three back", () =>
+test("a record can be read with the owner and any one or two of three holders offline, and repair restores three copies", () =>
   withRecords({ gateways: 7 }, async (records) => {
     const { street } = records;
     const [cid = ""] = await records.cids();
@@ -72,7 +72,7 @@ test("with the owner and any one or two of three holders gone a record is read; 
     assert.equal((await records.api()).list().records[0]?.holders, records.holders(cid));
   }));
 
-test("a holder's lost disk is made up for while the owner is away, and the owner's own by the holders", () =>
+test("a holder's lost disk is replaced while the owner is offline, and the holders restore the owner's", () =>
   withRecords({}, async (records) => {
     const { street } = records;
     const [cid = ""] = await records.cids();
@@ -87,7 +87,7 @@ test("a holder's lost disk is made up for while the owner is away, and the owner
     }
   }));
 
-test("homes that are linked with a door alone hold each other's records", async () => {
+test("homes that are linked only to a publicly reachable gateway hold each other's records", async () => {
   const records = new RecordsStreet({});
   for (const [one, other] of ["13", "14", "34"]) records.street.hub.cut(`dep${one}`, `dep${other}`);
   await records.street.start();
@@ -96,7 +96,7 @@ test("homes that are linked with a door alone hold each other's records", async 
   await records.street.stop();
 });
 
-test("a block that is altered, another, cut short or too large is refused, and asked of another holder", () =>
+test("an altered, wrong, truncated or oversized block is refused, and requested from another holder", () =>
   withRecords({ terms: { copies: 2 } }, async (records) => {
     const [cid = ""] = await records.cids();
     const desk = records.running.find((name) => !records.disk(name).has(cid))!;
@@ -122,7 +122,7 @@ test("a block that is altered, another, cut short or too large is refused, and a
     assert.is(await records.read("dep1", desk), "RECORD_UNAVAILABLE");
   }));
 
-test("a holder takes nothing forged, unentered or in another's place, and gives up others' records for room", () =>
+test("a holder refuses forged, unregistered and misplaced records, and deletes others' records to free space", () =>
   withRecords({}, async (records) => {
     const { street } = records;
     const [cid = ""] = await records.cids();
@@ -168,7 +168,7 @@ test("a day that does not fit one block becomes several records, and none lacks 
   });
 });
 
-test("a directory that cannot be used is told, and stops no block", async () => {
+test("an unusable directory is reported, and does not stop the ledger", async () => {
   const files = recordFiles("/dev/null/records");
   const records = new RecordsStreet({ gateways: 1, world: () => ({ files }) });
   await records.street.start();

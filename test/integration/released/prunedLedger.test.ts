@@ -1,4 +1,4 @@
-/** A ledger of format 2 and volumes of format 1, as the files that were first written: later releases read them. */
+/** Later releases must read these recorded files: a ledger of format 2 and statement archives of format 1. */
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";

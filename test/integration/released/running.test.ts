@@ -1,5 +1,8 @@
 // time limit: 600 s
-/** What a running gateway of a release offered to commands, programs and neighbours, today's offers too. */
+/**
+ * Today's gateway still offers everything that a running gateway of each release offered to commands, programs and
+ * neighbours.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { frozenLists } from "../../released/frozenLists.ts";

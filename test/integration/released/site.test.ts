@@ -1,4 +1,4 @@
-/** A site of format 4, as the files that were first written: later releases read them. */
+/** Later releases must read these recorded files of a site of format 4. */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -12,7 +12,7 @@ const test = suite("a stored site");
 
 test.before(buildProgram);
 
-test("opens, verifies, and gives the bills that it gave", () =>
+test("opens, verifies, and gives the same bills as when it was recorded", () =>
   withTemporaryDirectory(async (data) => {
     execFileSync("tar", ["-xzf", PACKED, "--no-same-owner", "-C", data]);
     const verified = await edso("ledger", "verify", "--data", data);

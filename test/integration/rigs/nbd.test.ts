@@ -1,4 +1,4 @@
-/** The block device behind a guest, asked by qemu's own client. */
+/** Tests the block device of an emulated guest with qemu's own client. */
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -14,7 +14,7 @@ const run = promisify(execFile);
 const SIZE = 1_048_576;
 const nbd = suite("block device for a guest");
 
-nbd("writes are there at once, and durable after a flush alone", async () => {
+nbd("writes are visible at once, and durable only after a flush", async () => {
   const hasClient = await run("qemu-io", ["--version"]).then(
     () => true,
     () => false,

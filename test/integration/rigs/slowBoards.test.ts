@@ -17,7 +17,7 @@ const simulate = await withPlantedBug(
 const blocksOf = (changes: Partial<SlowPlan>) =>
   simulate({ members: 22, blocks: 1, slowdown: 10, slow: "all", ...changes }).blocks;
 
-test("commits its first block in round 0, which voters with the timer of b4f8edfa leave", () => {
+test("commits its first block in round 0, whereas voters with the timer of b4f8edfa leave that round", () => {
   const [today] = blocksOf({});
   assert.equal([today?.round, today?.roundChanges, today?.commits], [0, 0, 22]);
   assert.ok(blocksOf({ releasedShare: 1 })[0]!.roundChanges > 7);
@@ -40,7 +40,7 @@ test("notices a dead DSO after three seconds, and its successor commits", () => 
   assert.equal([block?.suspectedAfterMs, block?.round], [3_000, 1]);
 });
 
-test("settles every reading in time when they take longer than the grace", () => {
+test("settles every reading in time even when the readings take longer than the grace period", () => {
   const [, second] = blocksOf({ members: 20, blocks: 2, slow: "voters", intervalMs: 8_000 });
   assert.equal([second?.round, second?.lateReadings], [0, 0]);
 });

@@ -1,7 +1,7 @@
 // time limit: 600 s
 /**
- * A gateway without peers for 24 simulated hours: it meters on, keeps every reading, and when it reaches the others
- * again all of them are settled, once, in order, with the times at which they were taken. The test prints its figures.
+ * A gateway has no peers for 24 simulated hours. It keeps metering and stores every reading. When it reconnects, all
+ * readings are settled once, in order, with their original times. The test prints its figures.
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -18,9 +18,9 @@ const INTERVAL_MS = 900_000;
 const HOURS_24 = 96;
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [50, 350] } as const;
 const DEP3 = memberIdOf(publicKeyOf(secretKeyOf("dep3")));
-/** All must be there within ten minutes; what is settled in the block after them is. */
+/** All readings must arrive within ten minutes. Those that the next block settles count as in time. */
 const WITHIN_MS = 600_000;
-/** Growth of the heap from the sixth hour to the last that is no leak of 72 readings' worth. */
+/** The heap may grow by this much from the sixth hour to the last, over 72 readings, before it counts as a leak. */
 const FLAT_BYTES = 8_000_000;
 
 const test = suite("a gateway without peers for a day");

@@ -1,4 +1,4 @@
-/** Bad input from the wire: each kind is refused, counted and logged with its code, and the street goes on. */
+/** Each kind of bad input from the network is refused, counted and logged with its code, and the street continues. */
 
 import { mock } from "node:test";
 import { suite } from "uvu";
@@ -229,7 +229,7 @@ wire("a DSO whose block has one altered trade is refused and recalled by everyon
 });
 
 wire(
-  "votes of another height, two for one place, and a flood are counted behind the inbox, too",
+  "votes for another height, two votes for one slot, and a flood are also counted behind the inbox",
   async () => {
     const started = mock.method(ConsensusService.prototype, "start");
     const street = await streetWithRogue().finally(() => started.mock.restore());
@@ -245,7 +245,7 @@ wire(
   },
 );
 
-wire("a ballot that the disk does not take is refused, and not sent", async () => {
+wire("a ballot that cannot be stored is refused, and not sent", async () => {
   const street = await streetWithRogue();
   const { agent, transactionDisk, log } = street.gateway("dep1");
   const before = log.events.length;
@@ -257,7 +257,7 @@ wire("a ballot that the disk does not take is refused, and not sent", async () =
 
 wire.run();
 
-/** Four gateways of which dep4's place on the network is taken by the test. */
+/** Starts a street of four gateways in which the test takes dep4's place on the network. */
 async function streetWithRogue(): Promise<MemoryStreet> {
   const street = new MemoryStreet({ gateways: 4 });
   await street.start();
@@ -302,7 +302,7 @@ function lastReading(street: MemoryStreet): SignedReading {
   return found as SignedReading;
 }
 
-/** Registers and energies that belong together, from a register value that dep4's meters never had. */
+/** Returns consistent registers and energies that start from a register value that dep4's meters never had. */
 function measuredOf(consumed: bigint, generated: bigint): Measured {
   return {
     kind: "measured",
@@ -344,7 +344,7 @@ function signedMessage(street: MemoryStreet, reading: Reading, signer = "dep4"):
   return encodeReadingMessage({ reading, signature }, chainId);
 }
 
-/** @returns a span of dep4 from one interval to another, counted from the last settled one */
+/** Returns a catch-up reading of dep4. Its intervals are counted from the last settled one. */
 function spanMessage(street: MemoryStreet, fromSteps: number, toSteps: number): Uint8Array {
   const last = lastReading(street).reading;
   const { meters } = measuredOf(0n, 0n);
@@ -376,7 +376,7 @@ function proposalMessage(
   return voteMessage(street, unsigned, proposer);
 }
 
-/** @returns a gateway that is not DSO of the height in progress */
+/** Returns a gateway that is not the DSO of the current height. */
 function notInOffice(street: MemoryStreet): string {
   const block = readBlock(street.gateway("dep1").storeDisk.blocks.at(-1)?.block ?? new Uint8Array());
   const dso = block.kind === "accept" ? street.context.roster.byId.get(block.value.header.dso)?.name : "";

@@ -1,4 +1,4 @@
-/** Bids in a whole street: placed over a gateway's API, they stand and count on every gateway, and outlast a power cut. */
+/** Bids that are placed over one gateway's API apply on every gateway of the street, and survive a power cut. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BidRequest } from "../../../agent/api/bids.ts";
@@ -53,7 +53,7 @@ test("a bid that one gateway places counts on all, until it is withdrawn", async
       ["dep1 sell 5000 at 90000", "dep2 buy 300 at 100000"],
     );
     assert.equal(pricing, { kind: "auction", floor: "50000", cap: "400000" });
-    // dep1 sells 1 kWh from 90 000 on; up to 100 000 dep2 buys 300 Wh and dep3, at any price, 400 Wh.
+    // dep1 sells 1 kWh at 90 000 or more. dep2 buys 300 Wh at up to 100 000, and dep3 buys 400 Wh at any price.
     const interval = await newestInterval(street, name);
     assert.is(interval?.settlement?.price, "95000");
     assert.is(interval?.stop, "limits");

@@ -1,6 +1,7 @@
 /**
- * Curtailment from the order to the meters: acknowledged on the ledger by who can act, judged by everybody; and on a
- * real terminal device, where the load that the meter measures follows what the service has written.
+ * Tests curtailment from the order to the meters. A gateway that can act acknowledges the order on the ledger, and all
+ * gateways check compliance. On a real terminal device, the metered load follows the limit that the service has
+ * written.
  */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -26,7 +27,7 @@ const test = suite("curtailment, end to end");
 
 const SHORT = { dep1: [40, 0], dep2: [0, 60], dep3: [0, 60], dep4: [0, 0] } as const;
 
-test("an order is acknowledged by who can act on it, acted on, and judged by its readings", async () => {
+test("a gateway that can act acknowledges and obeys an order, and its readings decide compliance", async () => {
   const actuators = new Map<string, FakeActuator>();
   const street = new MemoryStreet({
     gateways: 4,
@@ -38,7 +39,7 @@ test("an order is acknowledged by who can act on it, acted on, and judged by its
     },
   });
   await street.start();
-  // The first whole interval is ordered after, and binds two later.
+  // The order follows the first complete interval, and applies two intervals later.
   await street.pass(3, SHORT);
   assert.ok((actuators.get("dep2")?.limitPermille ?? 1000) < 1000, "limited before the interval begins");
   await street.pass(1, { ...SHORT, dep2: [0, 20] });
@@ -54,7 +55,7 @@ test("an order is acknowledged by who can act on it, acted on, and judged by its
   assert.is(actuators.get("dep2")?.limitPermille, 1000, "put back at the stop");
 });
 
-test("on a terminal device the load follows the limit, and goes back", async () => {
+test("on a terminal device the load follows the limit, and returns to normal afterwards", async () => {
   const INTERVAL_MS = 4_000;
   const { nowMs } = systemClock({ trust: "assume" });
   const startedAtMs = unixMs(Math.ceil(nowMs() / INTERVAL_MS + 1) * INTERVAL_MS);
@@ -146,7 +147,7 @@ test("on a terminal device the load follows the limit, and goes back", async () 
 
 test.run();
 
-/** What became of the orders of the first interval that had any. */
+/** Returns the compliance results of the first interval that had orders. */
 async function firstJudged(street: MemoryStreet): Promise<readonly (readonly [string, OrderView | null])[]> {
   const { agent } = street.gateway("dep1");
   const { ledger } = await agent.status();

@@ -1,4 +1,7 @@
-/** A tenant without credit is warned and cut, and has power again. Each sign of a pattern is a quarter of an hour from 12:15. */
+/**
+ * A tenant without credit is warned, disconnected and reconnected. Each character of a pattern is a quarter of an hour,
+ * starting at 12:15.
+ */
 // time limit: 600 s
 
 import { suite } from "uvu";
@@ -17,9 +20,9 @@ import { meteringPointIdOf } from "../../../agent/core/membership/meteringPoints
 import { outcomeOf } from "../../support/governedChain.ts";
 import { FLAT, moveOf, type PrepaidSite, paidBy, prepaidSite, steps } from "../../support/prepaidSite.ts";
 
-const test = suite("cuts");
+const test = suite("disconnections");
 
-/** The block that warns, two hours, and the lead of an order. */
+/** Covers the block with the warning, two hours, and the lead time of an order. */
 const WARNING = ".........";
 const act = (kind: "cut" | "protect", isWanted: boolean, point = FLAT) =>
   ({ kind: "cut", act: { kind, point, isWanted } }) as const;
@@ -44,13 +47,13 @@ async function headLines(house: PrepaidSite): Promise<string> {
     .join("\n");
 }
 
-test("without terms nobody is watched, and the state has no part for it", async () => {
+test("without terms no account is monitored, and the state has no part for disconnections", async () => {
   const house = await prepaidSite(null);
   assert.is(await house.pass(12), ".".repeat(12));
   assert.is(stateOf(house).cuts, undefined);
 });
 
-test("a cut comes when it was said to, spares the vacant flat, stands on the ledger, and ends for the night", async () => {
+test("a disconnection starts as announced, spares the vacant flat, is recorded in the ledger, and ends for the night", async () => {
   const house = await prepaidSite({ hours: [360, 900, 960] });
   await house.pass(1);
   assert.is(await headLines(house), "credit   flat-1, account 0001: warned");
@@ -67,7 +70,7 @@ test("a cut comes when it was said to, spares the vacant flat, stands on the led
   assert.is(await house.pass(62), `xxxx${".".repeat(56)}xx`);
 });
 
-test("no cut begins after its hours, on a listed date, or on another day of the week", async () => {
+test("no disconnection begins outside its hours, on a listed date, or on another day of the week", async () => {
   for (const terms of [
     { hours: [360, 870, 1_140] },
     { dates: [10] },
@@ -76,7 +79,7 @@ test("no cut begins after its hours, on a listed date, or on another day of the 
     assert.is(await (await prepaidSite(terms)).pass(12), ".".repeat(12));
 });
 
-test("the whole debt ends a cut before its block, one micro-coin less does not, and a bounce warns anew", async () => {
+test("paying the whole debt reconnects before its block, one micro-coin less does not, and a bounce warns again", async () => {
   const house = await cutSite();
   await house.sign(steps(paidBy(1, debtOf(house) - 1n)));
   assert.is(await house.pass(1), "x");
@@ -91,19 +94,19 @@ test("the whole debt ends a cut before its block, one micro-coin less does not, 
   assert.is(await house.pass(10), `${WARNING}x`);
 });
 
-test("who pays exactly what was shown has a whole warning again", async () => {
+test("a tenant who pays exactly the amount shown gets a full warning period again", async () => {
   const house = await cutSite();
   await house.sign(steps(paidBy(1, debtOf(house))));
   assert.is(await house.pass(10), `${WARNING}x`);
 });
 
-test("the next tenant does not inherit a cut", async () => {
+test("the next tenant does not inherit a disconnection", async () => {
   const house = await cutSite();
   await house.sign(steps(moveOf("flat-1", 3, stateOf(house).nextInterval + 1)));
   assert.is(await house.pass(4), "....");
 });
 
-test("by default the manager signs each cut, and can lift it or protect the point", async () => {
+test("by default the manager signs each disconnection, and can lift it or protect the metering point", async () => {
   const house = await prepaidSite({ by: "manager" });
   const { sign, pass, relays } = house;
   assert.is(await sign(act("cut", true)), "CUT_NOT_WARNED");
@@ -121,7 +124,7 @@ test("by default the manager signs each cut, and can lift it or protect the poin
   assert.is(await cut.sign(act("cut", true)), "CUT_PROTECTED");
 });
 
-test("a critical point is not cut; a gateway signs no cut, and acknowledges only its own", async () => {
+test("a critical point is not disconnected, and a gateway signs no disconnection and acknowledges only its own", async () => {
   const house = await cutSite();
   const { next, state } = house.site.agent!.ledger;
   const order = { point: FLAT, interval: state.nextInterval };
@@ -140,7 +143,7 @@ test("a critical point is not cut; a gateway signs no cut, and acknowledges only
   );
 });
 
-test("time in which the gateway was off is no part of a warning", async () => {
+test("time in which the gateway was off does not count towards a warning", async () => {
   const { site, pass } = await prepaidSite();
   await pass(1);
   site.cutPower("gateway");
@@ -149,7 +152,7 @@ test("time in which the gateway was off is no part of a warning", async () => {
   assert.is(await pass(8), ".......x");
 });
 
-test("after a crash all is on until the next interval, and a stop switches on", async () => {
+test("after a crash every point is on until the next interval, and stopping the agent switches all on", async () => {
   const { site, pass, relays } = await cutSite();
   site.cutPower("gateway");
   await site.start("gateway");
@@ -162,14 +165,14 @@ test("after a crash all is on until the next interval, and a stop switches on", 
   assert.not.ok(relays[0]?.isOff);
 });
 
-test("a clock that loses its trust ends a cut", async () => {
+test("a disconnection ends when the clock is no longer trusted", async () => {
   const { site, relays } = await cutSite();
   site.clock.setTrust("unsynchronised");
   await site.clock.advance(10_000);
   assert.not.ok(relays[0]?.isOff);
 });
 
-test("a relay that does not obey, does not answer, or is not there is told to the manager", async () => {
+test("a relay that does not obey, does not answer or is missing is reported to the manager", async () => {
   const house = await cutSite();
   await house.pass(2, 100);
   assert.match(await headLines(house), "exceeded");

@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** Disks that are full, read-only or failing: metering goes on, voting stops, and comes back by itself. */
+/** With a full, read-only or failing disk, metering continues. Voting stops, and resumes automatically. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { JournalError } from "../../../agent/adapters/journal/journalError.ts";
@@ -56,7 +56,7 @@ for (const [what, code, spoil] of [
   ["nearly full", "DISK_SPACE_LOW", { freeBytes: LOW_BYTES }],
   ["read-only", "DISK_READ_ONLY", { isWritable: false }],
 ] as const) {
-  test(`that is ${what} ends voting, not metering, until it is well again`, () =>
+  test(`that is ${what} stops voting but not metering, until it recovers`, () =>
     withStreet({}, async (street, witness) => {
       const { space } = street.gateway("dep2");
       Object.assign(space, spoil);
@@ -76,7 +76,7 @@ for (const [what, code, spoil] of [
     }));
 }
 
-test("of every gateway at once stops the street, which goes on at the same height when they have room", () =>
+test("on every gateway at once stops the street, which continues at the same height when there is free space", () =>
   withStreet({}, async (street) => {
     for (const { space } of street.gateways) space.freeBytes = LOW_BYTES;
     await street.pass(3, ENERGIES);
@@ -88,7 +88,7 @@ test("of every gateway at once stops the street, which goes on at the same heigh
     assert.ok((await statusOf(street)).ledger.height > ledger.height + 1);
   }));
 
-test("that refuses a block ends following too; metering goes on, and a new run follows when it is well", () => {
+test("that refuses a block also stops following, while metering continues and a new run follows after it recovers", () => {
   let isFull = false;
   const refuse = () => Promise.reject(new StoreError("STORE_WRITE", { directory: "ledger" }));
   return withStreet(
@@ -127,7 +127,7 @@ test("that refuses a block ends following too; metering goes on, and a new run f
   );
 });
 
-test("that refuses a vote ends voting; the gateway follows, meters, and asks for a new run after a minute", () => {
+test("that refuses a vote stops voting, and the gateway follows, meters, and asks for a new run after a minute", () => {
   let isBroken = false;
   return withStreet(
     {

@@ -1,4 +1,7 @@
-/** A member that contradicts itself in a whole street: proven on the ledger by the others, and last in the order after. */
+/**
+ * A member signs conflicting messages. The others put the evidence on the ledger, and the member moves to the end of
+ * the order.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { signBytesOf } from "../../../agent/core/consensus/message.ts";

@@ -1,5 +1,8 @@
 // time limit: 600 s
-/** Outages of a gateway, a meter and a street: whatever missed its block is settled by later ones, to the watt-hour. */
+/**
+ * Tests outages of a gateway, a meter and a street. Later blocks settle all energy that missed its block, to the
+ * watt-hour.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { type Block, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
@@ -34,7 +37,7 @@ function blocksOf(street: MemoryStreet, name = "dep1"): readonly Block[] {
   });
 }
 
-/** @returns late readings of a gateway as `kind from-to`, counted from the first interval, in the order settled */
+/** Returns a gateway's late readings as `kind from-to`, counted from the first interval, in the order of settlement. */
 function lateOf(street: MemoryStreet, name: string): readonly string[] {
   const { firstInterval } = street.context.genesis;
   return blocksOf(street).flatMap(({ body }) =>
@@ -46,7 +49,7 @@ function lateOf(street: MemoryStreet, name: string): readonly string[] {
   );
 }
 
-/** Every gateway's settled energy is what its table says for each interval from its first measured to its last. */
+/** Checks that every gateway's settled energy matches its table, from its first measured interval to its last. */
 function checkNothingIsLost(street: MemoryStreet): void {
   const { state } = street.gateway("dep1").storeDisk;
   const read = readState(state);
@@ -69,7 +72,7 @@ function checkNothingIsLost(street: MemoryStreet): void {
 const outboxOf = async (street: MemoryStreet, name: string) =>
   (await street.gateway(name).agent.status()).outboxReadings;
 
-outages("spans the time in which a gateway was without power", () =>
+outages("covers the time in which a gateway was without power with a catch-up reading", () =>
   withStreet(async (street) => {
     await street.pass(4, ENERGIES);
     street.cutPower("dep3");
@@ -83,7 +86,7 @@ outages("spans the time in which a gateway was without power", () =>
   }),
 );
 
-outages("settles late, in order and once, what a gateway measured while it reached nobody", () =>
+outages("settles what a gateway measured without peers late, in order and once", () =>
   withStreet(async (street) => {
     await street.pass(4, ENERGIES);
     street.hub.partition(["dep1", "dep2", "dep3"], ["dep4"]);
@@ -103,7 +106,7 @@ outages("settles late, in order and once, what a gateway measured while it reach
   }),
 );
 
-outages("spans the two intervals that meet where a meter did not answer", () =>
+outages("covers both intervals around a missed sample with a catch-up reading", () =>
   withStreet(async (street) => {
     await street.pass(4, ENERGIES);
     street.gateway("dep2").consumption.fail("DRIVER_TIMEOUT");
@@ -119,7 +122,7 @@ outages("spans the two intervals that meet where a meter did not answer", () =>
 );
 
 outages(
-  "says that there is no quorum, meters on, and settles every interval in order when there is one again",
+  "reports a lost quorum, keeps metering, and settles every interval in order when the quorum is back",
   () =>
     withStreet(async (street) => {
       await street.pass(4, ENERGIES);

@@ -1,4 +1,7 @@
-/** Which ledger a start goes on with, out of real ones: in use, set aside, damaged, of another chain. */
+/**
+ * Tests which ledger the agent chooses at a start, among real ones that are in use, moved aside, damaged or of another
+ * chain.
+ */
 import { mkdir, readdir, rename, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -39,7 +42,9 @@ async function store(directory: string, blocks: number, { entries, blocks: judge
 
 type Known = { readonly released?: number; readonly setAside?: number; readonly entered?: EnteredEpoch };
 
-/** Starts in a data directory. @returns height of the ledger in use, names of what lies beside it, and what was logged */
+/**
+ * Starts in a data directory. Returns the height of the ledger in use, the names of the entries beside it, and the log.
+ */
 async function start(data: string, { released = 5, setAside = 0, entered }: Known = {}) {
   const directory = join(data, "ledger");
   const logger = eventLog();
@@ -59,7 +64,7 @@ async function start(data: string, { released = 5, setAside = 0, entered }: Know
   return { height: Number(head?.height ?? 0), beside, events: logger.events.map(({ event }) => event) };
 }
 
-test("puts the highest sound one back when the ledger is empty, or shorter than the outbox knows of", async () => {
+test("restores the highest intact ledger when the current one is empty, or shorter than the outbox expects", async () => {
   for (const inUse of [0, 2])
     await withTemporaryDirectory(async (data) => {
       await store(join(data, "ledger"), inUse);
@@ -70,7 +75,7 @@ test("puts the highest sound one back when the ledger is empty, or shorter than 
     });
 });
 
-test("leaves them alone beside a ledger that is whole, and after a damage that this process has found", () =>
+test("leaves them alone beside a complete ledger, and after damage that this process has found", () =>
   withTemporaryDirectory(async (data) => {
     await store(join(data, "ledger"), 2);
     await store(join(data, OLDEST), 5);
@@ -78,7 +83,7 @@ test("leaves them alone beside a ledger that is whole, and after a damage that t
     assert.is((await start(data, { setAside: 1 })).height, 2);
   }));
 
-test("looks into a damaged one once", () =>
+test("examines a damaged ledger only once", () =>
   withTemporaryDirectory(async (data) => {
     await store(join(data, OLDEST), 5);
     for (const name of await readdir(join(data, OLDEST)))
@@ -87,7 +92,7 @@ test("looks into a damaged one once", () =>
     assert.equal(await start(data), { height: 0, beside: [OLDEST], events: [] });
   }));
 
-test("puts a sound one back each time, also after an earlier release has marked it as examined", () =>
+test("restores an intact ledger each time, even if an earlier release has marked it as examined", () =>
   withTemporaryDirectory(async (data) => {
     await store(join(data, OLDEST), 5);
     await writeFile(join(data, OLDEST, "examined"), "");
@@ -106,7 +111,7 @@ test("deletes all but the newest three only when the ledger in use has every blo
     assert.equal((await start(data, { released: 4 })).beside, names.slice(1));
   }));
 
-test("takes none of another chain, none that contradicts what was committed here, and none that was emptied", () =>
+test("restores none that is of another chain, contradicts what was committed here, or was emptied", () =>
   withTemporaryDirectory(async (data) => {
     const other = testContext(2, { mode: "grid-tied" });
     await store(join(data, OLDEST), 5, chainOf(other, 5));
@@ -123,7 +128,7 @@ test("takes none of another chain, none that contradicts what was committed here
     assert.equal([inUse, events.length], [0, 2]);
   }));
 
-test("finds both when a power cut came between the two renamings", () =>
+test("finds both ledgers after a power cut between the two renames", () =>
   withTemporaryDirectory(async (data) => {
     await store(join(data, NEWEST), 2);
     await store(join(data, OLDEST), 5);

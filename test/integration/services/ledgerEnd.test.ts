@@ -1,5 +1,8 @@
 // time limit: 600 s
-/** A ledger with an end: what is dropped, what a household keeps, and that a street goes on where nobody has the first block. */
+/**
+ * Tests pruning: what is dropped, what a household keeps, and that a street continues when no gateway has the first
+ * block.
+ */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -84,7 +87,7 @@ const statementOf = async (disk: StoreDisk, ...args: readonly string[]) =>
 const hour = (count: number) => String(context.genesis.firstInterval + count);
 const exported = Buffer.from((await asked(pruned, ["ledger", "export", "--format", "cbor"])).out, "latin1");
 
-/** A street just after its last block, every member with that ledger. */
+/** Returns a street just after its last block, in which every member has this ledger. */
 async function streetWith(disk: StoreDisk): Promise<MemoryStreet> {
   const street = agedStreet();
   for (const name of MEMBERS)
@@ -120,7 +123,7 @@ pruning("counts age in blocks too, so 60 days that were closed in 15 blocks drop
   assert.equal(steps, [null, null, 256]);
 });
 
-pruning("comes to the same where an older release kept no old snapshots", async () => {
+pruning("gives the same result where an older release kept no old snapshots", async () => {
   const disk = await prunedOf({ ...whole, snapshots: whole.snapshots?.slice(0, 1) ?? [] });
   assert.equal(await disk.statements.archive(1), await pruned.statements.archive(1));
 });
@@ -139,7 +142,7 @@ pruning("loses and doubles nothing when either of its two writes fails", async (
   assert.equal(await statementOf(disk), await statementOf(whole));
 });
 
-/** The ledger with a block whose body is not its header's. */
+/** Returns the ledger with one block whose body does not match its header. */
 function withOtherBody(at: number) {
   const disk = withShelf(whole);
   const stored = whole.blocks[at - 1]!;
@@ -169,7 +172,7 @@ pruning(
   },
 );
 
-pruning("is no damage to an audit that is under way; a broken trail below the base is", async () => {
+pruning("is not damage to a running audit, but a broken membership history below the base is", async () => {
   const audited = async (disk: StoreDisk, unaudited: Unaudited | null) => {
     const [clock, faults] = [new FakeClock(), [] as unknown[]];
     const audit = new LedgerAudit({
@@ -188,7 +191,7 @@ pruning("is no damage to an audit that is under way; a broken trail below the ba
 });
 
 pruning(
-  "waits in a running agent until its update has proved itself; status and statement follow",
+  "waits in a running agent until its update has passed its trial, and status and statement reflect it",
   async () => {
     const street = await streetWith(whole);
     const gateway = street.gateway("dep5");
@@ -220,7 +223,7 @@ pruning.run();
 
 const commands = suite("commands on a pruned ledger");
 
-commands("the own statement is what it was, of any period and across a new key", async () => {
+commands("the household's statement is unchanged, for any period and across a new key", async () => {
   for (const period of [[], ["--from", hour(9), "--to", hour(259)], ["--from", hour(511)]])
     assert.equal(await statementOf(pruned, ...period), await statementOf(whole, ...period));
 });
@@ -236,26 +239,29 @@ commands("a late period is stated without the early blocks, as it is with them",
   }
 });
 
-commands("who came after the genesis is called by its name", async () => {
+commands("a member that joined after the genesis is shown by name", async () => {
   const { out } = await asked(pruned, ["ledger", "show", "512"]);
   assert.match(out, /^dep5 +696 /m);
 });
 
-commands("each kind of own line is explained as before, without the neighbour's reading", async () => {
-  const ofKind = new Map(
-    (await statementOf(whole, "--to", hour(256))).lines.map((line) => [line.kind, line.reference]),
-  );
-  for (const kind of ["sold", "supplier-bought", "correction", "issued"]) {
-    const args = ["explain", "--json", ofKind.get(kind) ?? kind];
-    const before = (await asked(whole, args)).json();
-    const readings = (before.readings as ReadingProof[]).filter(({ member }) => member === "dep3");
-    assert.equal((await asked(pruned, args)).json(), {
-      ...before,
-      block: { ...(before.block as object), isDropped: true },
-      readings,
-    });
-  }
-});
+commands(
+  "each kind of the household's lines is explained as before, without the neighbour's reading",
+  async () => {
+    const ofKind = new Map(
+      (await statementOf(whole, "--to", hour(256))).lines.map((line) => [line.kind, line.reference]),
+    );
+    for (const kind of ["sold", "supplier-bought", "correction", "issued"]) {
+      const args = ["explain", "--json", ofKind.get(kind) ?? kind];
+      const before = (await asked(whole, args)).json();
+      const readings = (before.readings as ReadingProof[]).filter(({ member }) => member === "dep3");
+      assert.equal((await asked(pruned, args)).json(), {
+        ...before,
+        block: { ...(before.block as object), isDropped: true },
+        readings,
+      });
+    }
+  },
+);
 
 commands("say what is gone", async () => {
   const foreign = (await statementOf(whole, "--member", "dep2")).lines[0]?.reference ?? "";
@@ -344,24 +350,26 @@ goingOn(
     }),
 );
 
-goingOn("is not recovered from a state without its trail, another state, or a file that is cut short", () =>
-  withTemporaryDirectory(async (directory) => {
-    const street = await streetWith(pruned);
-    const reports = await reportsOf(street, ["dep1"]);
-    const trail = encodeExportItem({ kind: "change", ...whole.changes![0]! });
-    const other = encodeExportItem({ kind: "state", ...whole.blocks[511]!, state: whole.state });
-    for (const [why, blocks] of [
-      ["TRAIL_INCOMPLETE", exported.subarray(trail.length)],
-      ["STATE_DIFFERS", Buffer.concat([trail, other])],
-      ["a second starting state", Buffer.concat([exported, exported])],
-      ["is not a valid block", exported.subarray(0, -1)],
-    ] as const)
-      assert.match((await adminRecover(street, directory, { reports, blocks })).error, why);
-  }),
+goingOn(
+  "is not recovered from a state without its membership history, another state, or a truncated file",
+  () =>
+    withTemporaryDirectory(async (directory) => {
+      const street = await streetWith(pruned);
+      const reports = await reportsOf(street, ["dep1"]);
+      const trail = encodeExportItem({ kind: "change", ...whole.changes![0]! });
+      const other = encodeExportItem({ kind: "state", ...whole.blocks[511]!, state: whole.state });
+      for (const [why, blocks] of [
+        ["TRAIL_INCOMPLETE", exported.subarray(trail.length)],
+        ["STATE_DIFFERS", Buffer.concat([trail, other])],
+        ["a second starting state", Buffer.concat([exported, exported])],
+        ["is not a valid block", exported.subarray(0, -1)],
+      ] as const)
+        assert.match((await adminRecover(street, directory, { reports, blocks })).error, why);
+    }),
 );
 
 goingOn(
-  "gives a card that is replaced a second time its vote back, and the blocks that its neighbours have",
+  "restores the vote of a gateway whose SD card is replaced a second time, and the blocks that its neighbours have",
   async () => {
     const young = { ...whole, blocks: whole.blocks.slice(0, 512), state: whole.snapshots![0]!.state };
     await memoryStore(young).dropBelow(height(256), whole.snapshots![1]!.state);
@@ -381,7 +389,7 @@ goingOn(
   },
 );
 
-goingOn("takes no past that does not lead to its own first block", async () => {
+goingOn("accepts no earlier blocks that do not lead to its own first block", async () => {
   const base = { height: height(260), head: whole.blocks[259]!.blockHash };
   const from = async (disk: StoreDisk, place = base) =>
     outcomeOf(await fetchBackfill(askerOf(context, memoryStore(disk)), place));
@@ -393,7 +401,7 @@ goingOn("takes no past that does not lead to its own first block", async () => {
   assert.match(await from(withOtherBody(258)), "reject");
 });
 
-goingOn("fetches the trail of the epoch before with the first blocks from there", () =>
+goingOn("fetches the previous epoch's membership history with the first blocks from that epoch", () =>
   withTemporaryDirectory(async (directory) => {
     const street = await streetWith(pruned);
     const run = await adminRecover(street, directory, {

@@ -1,4 +1,7 @@
-/** A DSO that changes one trade of its own block, makes hashes and signature fit again, and proposes that. */
+/**
+ * A malicious DSO that changes one trade of its own block, recomputes the hashes and the signature, and proposes the
+ * result.
+ */
 
 import { type Proposal, signBytesOf } from "../../../agent/core/consensus/message.ts";
 import { blockHash, encodeBlock, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
@@ -10,15 +13,12 @@ import type { Transport } from "../../../agent/ports/transport.ts";
 import { signMessage } from "../../support/fixtureSignatures.ts";
 import { wrappedTransport } from "../../support/wrappedTransport.ts";
 
-/** What the liar needs to sign what it made up. */
+/** What the malicious DSO needs to sign its altered block. */
 export type LiarOptions = { readonly context: LedgerContext; readonly secretKey: Uint8Array };
 
 /**
- * Wraps a transport so that every fresh proposal with a trade leaves it with that trade one Wh larger.
- *
- * @param transport what the honest agent publishes to
- * @param options chain and key of the liar
- * @param onLie called with each altered proposal
+ * Wraps an honest agent's transport, so that one trade of every new proposal becomes one Wh larger. `onLie` is called
+ * with each altered proposal.
  */
 export function lyingTransport(
   transport: Transport,
@@ -46,7 +46,7 @@ export function lyingTransport(
   });
 }
 
-/** @returns the proposal of a block whose first trade is one Wh larger, hashed and signed anew; null without a trade */
+/** Returns the proposal with its first trade one Wh larger, hashed and signed again, or null if it has no trade. */
 export function withAlteredTrade(
   proposal: Proposal,
   context: LedgerContext,

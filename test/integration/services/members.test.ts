@@ -1,4 +1,6 @@
-/** Households that come and go in a running street: let in by the ledger, metered, voting, and let go again. */
+/**
+ * Households join and leave a running street. They are admitted through the ledger, are metered, vote, and are revoked.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { TransportError } from "../../../agent/adapters/transport/transportError.ts";
@@ -21,7 +23,7 @@ function asAdmin(street: MemoryStreet, sequence: number, content: TransactionCon
 
 const statusOf = (street: MemoryStreet, name: string) => street.gateway(name).agent.status();
 
-test("a newcomer waits, is let in by the ledger, catches up, is settled and votes; revoked, it is let go", async () => {
+test("a newcomer waits, is admitted, catches up, is settled and votes, and leaves when it is revoked", async () => {
   const street = new MemoryStreet({ gateways: 5, newcomers: ["dep5"], termMax: 100 });
   await street.start();
   await street.pass(3, ENERGIES);
@@ -56,7 +58,7 @@ test("a newcomer waits, is let in by the ledger, catches up, is settled and vote
   await street.stop();
 });
 
-test("an admission with an address that is none ends nobody", async () => {
+test("an admission with an invalid address stops no agent", async () => {
   const street = new MemoryStreet({
     gateways: 4,
     termMax: 100,
@@ -84,7 +86,7 @@ test("an admission with an address that is none ends nobody", async () => {
   await street.stop();
 });
 
-test("a transaction of the GridAdmin is taken once, and one that nobody may ask for has no effect", async () => {
+test("a GridAdmin's transaction takes effect once, and an unauthorised one has no effect", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   await street.start();
   await street.pass(2, {});

@@ -1,8 +1,8 @@
 // time limit: 600 s
 /**
- * What the ledger gets when a meter or the clock misbehaves: reset, rollover, spike, stale answers, a stuck counter,
- * silence, an untrusted clock. In each case Σ settled + Σ corrected + Σ quarantined is last register − first register
- * of every base, and nothing that was not measured is invented.
+ * Tests what the ledger gets when a meter or the clock misbehaves: a reset, rollover, spike, stale answers, a stuck
+ * counter, silence and an untrusted clock. In each case, the settled, corrected and quarantined energy adds up to the
+ * last register minus the first register of every base. The ledger never gets energy that was not measured.
  */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -24,11 +24,11 @@ const SPIKE_WH = 2_751;
 
 const faults = suite("a consumption meter");
 
-/** What the ledger has of dep1 after a run. */
+/** What the ledger holds for dep1 after a run. */
 type Outcome = {
   readonly totals: MemberState["totals"];
   readonly gaps: number;
-  /** Why intervals of its own block were missing, each reason once, in order of appearance. */
+  /** The distinct reasons why dep1's intervals were missing from their own block, in order of appearance. */
   readonly reasons: readonly string[];
   readonly late: readonly string[];
 };
@@ -74,12 +74,12 @@ function readOutcome(street: MemoryStreet): Outcome {
   return { totals: member.totals, gaps: member.coverage.gaps.length, reasons: [...new Set(reasons)], late };
 }
 
-/** @returns consumption that is settled, corrected and quarantined */
+/** Returns the consumption that is settled, corrected and quarantined. */
 const consumedOf = ({ totals }: Outcome) =>
   [totals.consumed, totals.corrected.consumed, totals.quarantined.consumed] as const;
 const sumOf = (outcome: Outcome) => consumedOf(outcome).reduce((sum, amount) => sum + amount, 0n);
 
-/** @returns the register that the last settled interval ended with */
+/** Returns the register value at the end of the last settled interval. */
 function lastRegister(street: MemoryStreet): bigint {
   const state = readState(street.gateway("dep2").storeDisk.state);
   const edge = state.kind === "accept" ? state.value.members.get(DEP1)?.coverage.edge : undefined;
@@ -131,7 +131,7 @@ faults(
   },
 );
 
-faults("that jumps to nonsense and back: one span, and everything adds up", async () => {
+faults("that jumps to an invalid value and back: one catch-up reading, and everything adds up", async () => {
   const { outcome, last } = await withRegister(async (meter, street) => {
     meter.add(900_000_000);
     await street.pass(1, ENERGIES);
@@ -141,7 +141,7 @@ faults("that jumps to nonsense and back: one span, and everything adds up", asyn
   assert.is(sumOf(outcome), last - FIRST_WH - firstStated());
 });
 
-faults("that gives old answers as new: never signed, and made up for when it is fresh again", async () => {
+faults("that gives old answers as new: never signed, and caught up when it is fresh again", async () => {
   const { outcome, last } = await withRegister(async (meter, street) => {
     meter.delayAnswers(2_000);
     await street.pass(2, ENERGIES);
@@ -153,7 +153,7 @@ faults("that gives old answers as new: never signed, and made up for when it is 
 });
 
 faults(
-  "whose counter is stuck while power flows: missing, not zero, and made up for when it jumps ahead",
+  "whose counter is stuck while power flows: missing, not zero, and caught up when it jumps ahead",
   async () => {
     const { outcome, last } = await withRegister(async (meter, street) => {
       meter.show(500);
@@ -166,7 +166,7 @@ faults(
   },
 );
 
-faults("that does not answer: missing with the reason, and one span when it does", async () => {
+faults("that does not answer: missing with the reason, and one catch-up reading when it does", async () => {
   const { outcome, last } = await withRegister(async (meter, street) => {
     meter.fail("DRIVER_TIMEOUT");
     await street.pass(3, ENERGIES);
@@ -178,7 +178,7 @@ faults("that does not answer: missing with the reason, and one span when it does
 });
 
 faults(
-  "of a gateway whose clock is not trusted for a while: nothing is signed, and one span when it is",
+  "of a gateway whose clock is not trusted for a while: nothing is signed, and one catch-up reading when it is",
   async () => {
     const { outcome, last } = await withRegister(async (_meter, street) => {
       street.clock.setTrust("unsynchronised");
@@ -191,7 +191,7 @@ faults(
   },
 );
 
-/** The interval in which the street began has no sample at its start: its energy is before the first register. */
+/** The street's first interval has no sample at its start, so its energy lies before the first register value. */
 function firstStated(): bigint {
   return BigInt(USUAL_WH);
 }

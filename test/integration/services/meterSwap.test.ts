@@ -1,7 +1,8 @@
 // time limit: 600 s
 /**
- * A meter is swapped on a running street: the interval of the swap is spanned on both meters, nothing is invented, and
- * of each base Σ settled is its last register − its first. The same after an outage of the meter and of the network.
+ * A meter is swapped on a running street. A catch-up reading covers the interval of the swap on both meters. For each
+ * base, the settled energy equals its last register minus its first. The same holds after an outage of the meter or the
+ * network.
  */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -28,7 +29,7 @@ const REQUEST: SwapRequest = {
   newStartWh: [Number(NEW_START_WH)],
 };
 
-/** As a gateway that metered nothing itself has it. */
+/** Returns dep1's state from another gateway's ledger. */
 function stateOf(street: MemoryStreet, name = "dep2"): { member: MemberState; serial: string | undefined } {
   const read = readState(street.gateway(name).storeDisk.state);
   const member = read.kind === "accept" ? read.value.members.get(DEP1) : undefined;
@@ -63,7 +64,7 @@ function factsOf(street: MemoryStreet) {
   };
 }
 
-/** Takes the old meter off, tells the agent, and puts the new one in; in the middle of an interval. */
+/** Removes the old meter, reports the swap to the agent and fits the new meter, all in the middle of an interval. */
 async function swapConsumption(street: MemoryStreet, usedWh: number): Promise<void> {
   const { consumption, agent } = street.gateway("dep1");
   consumption.add(usedWh);
@@ -75,7 +76,7 @@ async function swapConsumption(street: MemoryStreet, usedWh: number): Promise<vo
   consumption.fail(null);
 }
 
-/** Σ settled and corrected is what both bases say, to the Wh. */
+/** Checks that the settled and corrected energy equals what both bases counted, to the Wh. */
 function assertAddsUp(street: MemoryStreet, oldEndWh: bigint): void {
   const { member, serial } = stateOf(street);
   const { first } = factsOf(street);
@@ -93,7 +94,7 @@ function assertAddsUp(street: MemoryStreet, oldEndWh: bigint): void {
 
 const test = suite("a meter swapped on a running street");
 
-test("costs no energy: its interval is spanned over both meters", async () => {
+test("loses no energy, because a catch-up reading covers its interval on both meters", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   await street.start();
   await street.pass(4, ENERGIES);
@@ -106,7 +107,7 @@ test("costs no energy: its interval is spanned over both meters", async () => {
   await street.stop();
 });
 
-test("a new meter that nobody has told of is not settled on, and after it is told no energy is lost", async () => {
+test("an unreported new meter is not settled, and no energy is lost once the swap is reported", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   const { consumption } = street.gateway("dep1");
   consumption.name(REQUEST.oldSerial);
@@ -127,7 +128,7 @@ test("a new meter that nobody has told of is not settled on, and after it is tol
   await street.stop();
 });
 
-test("after two intervals without an answer the span begins where the old meter was last settled", async () => {
+test("after two intervals without an answer, the catch-up reading begins where the old meter was last settled", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   await street.start();
   await street.pass(4, ENERGIES);
@@ -143,7 +144,7 @@ test("after two intervals without an answer the span begins where the old meter 
   await street.stop();
 });
 
-test("is settled once, whatever happens to the power right after it was told", async () => {
+test("is settled once, even if the power fails right after it was reported", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   await street.start();
   await street.pass(4, ENERGIES);
@@ -160,7 +161,7 @@ test("is settled once, whatever happens to the power right after it was told", a
   await street.stop();
 });
 
-test("without a quorum it waits with everything else, and adds up when the street heals", async () => {
+test("waits like everything else without a quorum, and adds up when the street recovers", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   await street.start();
   await street.pass(4, ENERGIES);
@@ -174,7 +175,7 @@ test("without a quorum it waits with everything else, and adds up when the stree
   await street.stop();
 });
 
-test("that the ledger would refuse is refused at once, and metering goes on as if nothing was said", async () => {
+test("that the ledger would refuse is refused at once, and metering continues unchanged", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   await street.start();
   const { governance } = street.gateway("dep1").agent;
@@ -193,14 +194,14 @@ test("that the ledger would refuse is refused at once, and metering goes on as i
   await street.stop();
 });
 
-test("a new meter that counts before it was told is a reset: what the old one counted last is not invented", async () => {
+test("a new meter that counts before it is reported is a reset, and the old meter's last energy is not estimated", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   await street.start();
   await street.pass(4, ENERGIES);
   const { consumption, agent } = street.gateway("dep1");
   consumption.set(NEW_START_WH);
   await street.pass(3, ENERGIES);
-  // The interval of the reset is closed; the swap is told for a later one, from which both ends are known.
+  // The interval of the reset is closed. The swap is reported for a later one, for which both ends are known.
   const { activeEnergyImport } = await consumption.sample();
   const taken = await agent.governance.swapMeter({
     ...REQUEST,

@@ -1,4 +1,4 @@
-/** Money in a whole street: a policy and coins arrive as transactions, and every gateway has the same accounts. */
+/** A policy and ledger units arrive as transactions, and every gateway of the street has the same accounts. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
@@ -38,7 +38,7 @@ async function refusalsOf(street: MemoryStreet): Promise<readonly (string | null
   return found;
 }
 
-test("a policy and coins are deployed, hold from their interval on, and outlast a power cut", async () => {
+test("a policy and issued ledger units apply from their interval on, and survive a power cut", async () => {
   const street = new MemoryStreet({ gateways: 4, mode: "grid-tied" });
   await street.start();
   await street.pass(2, ENERGIES);
@@ -72,7 +72,7 @@ test("a policy and coins are deployed, hold from their interval on, and outlast 
   assert.is(policies.inForce, 1);
   const settled = policies.nextInterval - from;
   assert.ok(settled >= 2);
-  // 600 Wh at 0.2, then at 0.1 coins a kWh; the fee is 0.003
+  // dep2 buys 600 Wh at 0.2 and then at 0.1 ledger units per kWh. The fee is 0.003.
   const paid = 120_000n + 60_000n * BigInt(settled - 1) + 1_800n * BigInt(settled);
   for (const name of ["dep1", "dep2", "dep3", "dep4"]) {
     const accounts = await accountsOf(street, name);
@@ -83,7 +83,7 @@ test("a policy and coins are deployed, hold from their interval on, and outlast 
   await street.stop();
 });
 
-test("what is not entitled or comes too late stands in a block with its reason, and moves nothing", async () => {
+test("an unauthorised or late transaction appears in a block with its reason, and moves no money", async () => {
   const street = new MemoryStreet({ gateways: 4 });
   await street.start();
   await street.pass(2, ENERGIES);
@@ -105,7 +105,7 @@ test("what is not entitled or comes too late stands in a block with its reason, 
   await street.stop();
 });
 
-test("who has no credit left buys nothing from its neighbours, and sells all the same", async () => {
+test("a member without credit buys nothing from its neighbours, but still sells", async () => {
   const street = new MemoryStreet({
     gateways: 4,
     mode: "grid-tied",

@@ -1,4 +1,4 @@
-/** What log and status say of a clock, an admission and a neighbour that somebody has to see to. */
+/** Tests what the log and the status say about a clock, an admission or a neighbour that needs attention. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentFindingsOf, checkClock } from "../../../agent/cli/field/checks/street.ts";
@@ -13,7 +13,7 @@ const codesOf = async (street: MemoryStreet, name: string) =>
 const logged = (street: MemoryStreet, name: string, prefix: string) =>
   street.gateway(name).log.events.filter(({ event }) => event.startsWith(prefix));
 
-test("a clock that is not set is told at the start, once, and with what to do", async () => {
+test("a clock that is not set is reported once at the start, with what to do", async () => {
   const street = new MemoryStreet({ gateways: 1 });
   street.clock.setTrust("unsynchronised");
   await street.start();
@@ -48,7 +48,7 @@ test("a clock that jumps by days is reported by status, doctor and the log, with
   await street.stop();
 });
 
-test("a wrong clock is told in its own home alone", async () => {
+test("a wrong clock is reported only in its own home", async () => {
   const clockAheadMs = { dep1: 0 };
   const street = new MemoryStreet({ gateways: 3, clockAheadMs });
   await street.start();
@@ -61,7 +61,7 @@ test("a wrong clock is told in its own home alone", async () => {
   await street.stop();
 });
 
-test("who is not admitted is told so, and not called a voter", async () => {
+test("a gateway that is not admitted is told so, and is not called a voter", async () => {
   const street = new MemoryStreet({ gateways: 2, newcomers: ["dep2"] });
   await street.start();
   assert.equal(await codesOf(street, "dep2"), ["NOT_ADMITTED"]);
@@ -69,7 +69,7 @@ test("who is not admitted is told so, and not called a voter", async () => {
   await street.stop();
 });
 
-test("an enrolled address that is none is named with its household, as mere text", async () => {
+test("an invalid enrolled address is reported with its household, as plain text", async () => {
   const peers = () => [{ peerId: "dep2", connected: false, addresses: [], unusable: ["\u001b[2J:4001"] }];
   const street = new MemoryStreet({
     gateways: 2,

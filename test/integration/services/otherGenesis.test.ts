@@ -1,4 +1,6 @@
-/** A genesis that is not this gateway's: refused before its ledger is touched, and nothing is lost with its own one back. */
+/**
+ * A gateway refuses another genesis before it touches its ledger, and has lost nothing once its own genesis is back.
+ */
 import { rename } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -13,7 +15,7 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const test = suite("a genesis that is not this gateway's");
 
-/** What the GridAdmin signs who changes the mode afterwards, for the same households. */
+/** Returns the genesis that a GridAdmin would sign for the same households after changing the mode. */
 function secondGenesis({ street }: LevelStreet) {
   const body = { ...street.genesis.body, mode: "grid-tied" as const };
   const signature = signMessage(secretKeyOf("grid-admin"), genesisSignBytes(body));
@@ -49,7 +51,7 @@ test("is refused, and its ledger stays where it is", () =>
     await runs.stop();
   }));
 
-test("has emptied no ledger for good: one that was set aside for it is put back", () =>
+test("empties no ledger permanently, because one that was moved aside for it is restored", () =>
   withStopped(async (level, height) => {
     await rename(level.directory, `${level.directory}.damaged-20261126T104820Z`);
     const runs = await level.begin();

@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** A gateway without NTP on a street that has it: it meters by the others' time, and says so in every reading. */
+/** A gateway without NTP meters by its neighbours' time, and says so in every reading. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";

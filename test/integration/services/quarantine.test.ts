@@ -1,5 +1,7 @@
 // time limit: 600 s
-/** A real ledger that is damaged, lost or shortened: set aside, fetched again from the others, and voted on again. */
+/**
+ * A real ledger is damaged, lost or shortened. The gateway moves it aside, fetches it from the others, and votes again.
+ */
 import { readdir, rm, truncate, unlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Level } from "level";
@@ -49,7 +51,7 @@ const headOf = async (level: LevelStreet) => (await level.gateway.agent.status()
 const eventsOf = (level: LevelStreet, event: string) =>
   level.gateway.log.events.filter((logged) => logged.event === event);
 
-/** Its votes are needed: one of the other three is off. */
+/** Switches off one of the other three gateways, so that the street needs this gateway's votes. */
 async function assertVotesAgain({ level, witness }: Scene): Promise<void> {
   const status = await level.gateway.agent.status();
   assert.is(status.participation, "voter", status.observesBecause ?? "");
@@ -119,7 +121,7 @@ async function deleteNewest(directory: string): Promise<void> {
 }
 
 for (const [name, damage, code] of DAMAGES) {
-  test(`with ${name} is set aside as ${code}, fetched again, and voted on again`, () =>
+  test(`with ${name} is moved aside as ${code}, fetched again, and voted on again`, () =>
     withScene(4, async (scene) => {
       const { level } = scene;
       await damage(level.directory);
@@ -139,7 +141,7 @@ test("that is gone altogether is fetched again, and voted on again", () =>
     await whileFollowing(scene, await scene.level.begin());
   }));
 
-/** From the first moment on an empty ledger until it votes again. */
+/** Covers the time from the first moment on an empty ledger until the gateway votes again. */
 async function whileFollowing(scene: Scene, runs: SupervisedRuns): Promise<void> {
   const { level } = scene;
   const status = await level.gateway.agent.status();
@@ -152,7 +154,7 @@ async function whileFollowing(scene: Scene, runs: SupervisedRuns): Promise<void>
   assert.ok((await readdir(level.directory)).includes("CURRENT"));
 }
 
-test("that turns out damaged while the agent runs is set aside too", () =>
+test("that turns out damaged while the agent runs is moved aside too", () =>
   withScene(4, async (scene) => {
     const { level } = scene;
     let isDamaged = false;
@@ -169,7 +171,7 @@ test("that turns out damaged while the agent runs is set aside too", () =>
     await runs.stop();
   }));
 
-test("of a street of one is not invented anew: it meters, says so, and does not vote", () =>
+test("of a street of one is not started again, and the gateway meters, reports this and does not vote", () =>
   withTemporaryDirectory(async (parent) => {
     const level = new LevelStreet(parent, { gateways: 1 });
     const runs = await level.begin();
@@ -205,7 +207,7 @@ test("beside a lost vote journal leaves the gateway without a vote until the led
     await runs.stop();
   }));
 
-test("that is damaged again and again ends the agent in the end", () =>
+test("that is damaged repeatedly finally stops the agent", () =>
   withScene(4, async ({ level }) => {
     const refuse = () => Promise.reject(new StoreError("STORE_DAMAGED", { reason: "always" }));
     level.wrap = (store) => wrappedStore(store, { head: refuse });

@@ -1,4 +1,4 @@
-/** A street that has lost its quorum for good goes on in a new epoch, with every reading settled once. */
+/** A street that has permanently lost its quorum continues in a new epoch, with every reading settled once. */
 // time limit: 600 s
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -17,7 +17,7 @@ import { wrappedTransport } from "../../support/wrappedTransport.ts";
 
 const test = suite("recovery");
 
-/** Sequences of one member's readings in a chain, in its order. */
+/** Returns the sequence numbers of one member's readings, in the order of the chain. */
 function settledSequences(disk: StoreDisk, member: string): readonly number[] {
   return disk.blocks.flatMap(({ block }) => {
     const read = readBlock(block);
@@ -31,7 +31,7 @@ function settledSequences(disk: StoreDisk, member: string): readonly number[] {
   });
 }
 
-/** Every reading that a gateway ever stated is in the chain once, or waits in its outbox; none is lost, none doubled. */
+/** Checks that every reading that a gateway signed is either in the chain exactly once or waits in its outbox. */
 function accountedFor(street: MemoryStreet, name: string): void {
   const { storeDisk, outboxDisk } = street.gateway(name);
   const settled = settledSequences(storeDisk, idOf(street, name));
@@ -42,7 +42,7 @@ function accountedFor(street: MemoryStreet, name: string): void {
   assert.equal(known, stated, `${name}: settled ${settled}, waiting ${waiting}`);
 }
 
-/** @returns the last height of a chain that verifies from the genesis */
+/** Verifies a chain from the genesis, and returns its last height. */
 function verifiedTo(context: LedgerContext, disk: StoreDisk): number {
   let state = genesisState(context);
   for (const entry of disk.blocks) {
@@ -59,7 +59,7 @@ function idOf(street: MemoryStreet, name: string): string {
 
 const ENERGIES = { dep1: [500, 200], dep2: [0, 400] } as const;
 
-test("two of four lost their votes for good: one is declared lost, the three others go on", () =>
+test("after two of four lost their votes permanently, one is declared lost and the other three continue", () =>
   withTemporaryDirectory(async (directory) => {
     const street = new MemoryStreet({ gateways: 4, termMax: 100 });
     await street.start();
@@ -142,11 +142,11 @@ test("two of four lost their votes for good: one is declared lost, the three oth
     await street.stop();
   }));
 
-/** Where a test puts itself between the gateways. */
+/** The network faults that a test injects between the gateways. */
 type Meddling = {
-  /** Nobody hears a COMMIT: blocks are prepared and never decided. */
+  /** No COMMIT is delivered, so blocks are prepared but never decided. */
   withoutCommits: boolean;
-  /** Who hears the gossip and is answered by nobody, so that it cannot catch up. */
+  /** A gateway that receives gossip but no answers, so that it cannot catch up. */
   unanswered: string | null;
 };
 
@@ -169,7 +169,7 @@ function meddled(street: () => MemoryStreet, meddling: Meddling) {
     });
 }
 
-test("a block that may have been decided is adopted as it is, and whoever was behind fetches it", () =>
+test("a block that may have been decided is adopted unchanged, and a gateway that was behind fetches it", () =>
   withTemporaryDirectory(async (directory) => {
     const meddling: Meddling = { withoutCommits: false, unanswered: null };
     const street: MemoryStreet = new MemoryStreet({
@@ -230,7 +230,7 @@ test("a block that may have been decided is adopted as it is, and whoever was be
     await street.stop();
   }));
 
-test("who has renounced signs nothing of the epoch again, whatever is asked, and meters on", () =>
+test("a gateway that has renounced an epoch never signs for it again, and keeps metering", () =>
   withTemporaryDirectory(async (directory) => {
     const street = new MemoryStreet({ gateways: 2, termMax: 100 });
     await street.start();

@@ -1,9 +1,12 @@
-/** A gateway that may have forgotten its votes: follows, asks to vote again, and does so above the block that says so. */
+/**
+ * A gateway that may have forgotten its votes follows the chain and asks to vote again. It then votes above the block
+ * that holds its request.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MemoryStreet } from "../../support/memoryStreet.ts";
 
-const test = suite("the way back from amnesia");
+const test = suite("rejoining after amnesia");
 
 /** Starts a street, lets one gateway lose its vote journal in a power cut, and starts it again. */
 async function afterLoss(names: readonly string[], gateways = 4): Promise<MemoryStreet> {
@@ -44,7 +47,7 @@ test("it observes until a block holds its request, and votes from the height abo
   await street.stop();
 });
 
-test("it votes on after the next restart, too", async () => {
+test("it still votes after the next restart", async () => {
   const street = await afterLoss(["dep2"]);
   await street.pass(4, {});
   street.cutPower("dep2");
@@ -56,10 +59,10 @@ test("it votes on after the next restart, too", async () => {
   await street.stop();
 });
 
-test("an earlier loss does not bring it back: only a nonce of this run counts", async () => {
+test("a request from an earlier run does not restore its vote, because only this run's nonce counts", async () => {
   const street = await afterLoss(["dep2"]);
   const { voteDisk } = street.gateway("dep2");
-  // Asked for, but the power goes before a block holds it; the request is in the others' pools.
+  // The gateway has sent its request, but loses power before a block holds it. The request stays in the others' pools.
   await street.clock.advance(400);
   street.cutPower("dep2");
   await street.pass(2, {});
@@ -71,7 +74,7 @@ test("an earlier loss does not bring it back: only a nonce of this run counts", 
   await street.stop();
 });
 
-test("two of four that lost their votes cannot come back by themselves, and meter on", async () => {
+test("two of four that lost their votes cannot rejoin automatically, and keep metering", async () => {
   const street = await afterLoss(["dep2", "dep3"]);
   await street.pass(6, {});
   for (const name of ["dep2", "dep3"]) assert.is(await participation(street, name), "observer");
@@ -79,7 +82,7 @@ test("two of four that lost their votes cannot come back by themselves, and mete
   await street.stop();
 });
 
-test("a key that somebody else uses does not come back", async () => {
+test("a gateway whose key is used elsewhere does not rejoin", async () => {
   const street = await afterLoss([]);
   street.cutPower("dep2");
   street.gateway("dep2").voteDisk.abstention = { code: "KEY_CLONED", reason: "seen" };

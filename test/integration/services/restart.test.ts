@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** Gateways that lose their power at every step of a vote, start again on their disks, and vote on. */
+/** Gateways lose power at every step of a vote, restart from their disks, and continue to vote. */
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -18,7 +18,7 @@ const NAMES = ["dep1", "dep2", "dep3", "dep4"] as const;
 const HEIGHT = 3;
 
 type Kind = Message["kind"];
-/** Where the power goes: before the vote is on the disk, before it is published, right after. */
+/** When the power fails: before the vote is on the disk, before it is published, or right after that. */
 type Moment = "unwritten" | "unpublished" | "published";
 type Cut = { readonly kind: Kind; readonly moment: Moment; readonly round?: number };
 
@@ -86,7 +86,7 @@ async function withStreet(
   assert.is(street.clock.pendingCount(), 0, "a stopped agent leaves no timer");
 }
 
-/** Lets time pass in small steps until the power of all these is gone. */
+/** Advances time in small steps until all these gateways have lost power. */
 async function untilCut(street: MemoryStreet, cutOff: ReadonlySet<string>, count: number): Promise<void> {
   for (let step = 0; step < 4_000 && cutOff.size < count; step += 1) await street.clock.advance(5);
   assert.is(cutOff.size, count, `only ${[...cutOff].join()} were cut`);
@@ -101,7 +101,7 @@ async function assertAlike(street: MemoryStreet, atLeast: number): Promise<void>
     assert.is(participation, "voter", `${name}: ${observesBecause}`);
 }
 
-/** Switches another gateway off for good: a quorum of the others needs the vote of this one. */
+/** Switches another gateway off permanently, so that a quorum needs this gateway's vote. */
 async function assertCounted(street: MemoryStreet, name: string): Promise<void> {
   const off = NAMES.find((one) => one !== name) ?? "";
   const before = (await street.gateway(name).agent.status()).ledger.height;
@@ -119,7 +119,7 @@ const single: readonly Cut[] = (["proposal", "prepare", "commit", "round-change"
   (["unwritten", "unpublished", "published"] as const).map((moment): Cut => ({ kind, moment })),
 );
 for (const cut of single) {
-  restart(`S1, S2: contradicts nothing and votes on when its ${cut.kind} was ${cut.moment}`, async () => {
+  restart(`S1, S2: contradicts nothing and keeps voting when its ${cut.kind} was ${cut.moment}`, async () => {
     const cuts = new Map<string, Cut>();
     const { options, cutOff } = cutting(cuts);
     await withStreet(options, async (street, witness) => {
@@ -150,13 +150,13 @@ for (const cut of single) {
   });
 }
 
-restart("S1: the vote it had stored counts, byte for byte, though it never left before", async () => {
+restart("S1: its stored vote counts, byte for byte, although it was never sent before", async () => {
   const cuts = new Map<string, Cut>([["dep3", { kind: "commit", moment: "unpublished" }]]);
   const { options, cutOff } = cutting(cuts);
   await withStreet(options, async (street) => {
     await street.pass(2, ENERGIES);
     const { office } = await street.gateway("dep3").agent.status();
-    // Without one other, the street cannot go on without the COMMIT that was not sent.
+    // With one other gateway offline, the street needs the COMMIT that was not sent.
     const away = NAMES.find((name) => name !== "dep3" && name !== office?.dsoName) ?? "";
     street.hub.partition(
       NAMES.filter((name) => name !== away),
@@ -181,7 +181,7 @@ restart("S1: the vote it had stored counts, byte for byte, though it never left 
   });
 });
 
-restart("would be seen to contradict itself, had its disk forgotten the votes", async () => {
+restart("is seen to contradict itself if its disk loses the votes", async () => {
   const cuts = new Map<string, Cut>();
   const { options, cutOff } = cutting(cuts);
   const street = new MemoryStreet(options);
@@ -202,7 +202,7 @@ restart("would be seen to contradict itself, had its disk forgotten the votes", 
 
 const together = suite("a street that loses its power as a whole");
 
-/** Four gateways, each at a place of its own. */
+/** The step at which each of the four gateways loses power. */
 const blackouts: readonly (readonly [string, readonly Cut[]])[] = [
   ["before anything is published", NAMES.map((): Cut => ({ kind: "prepare", moment: "unpublished" }))],
   [

@@ -1,4 +1,4 @@
-/** A gateway whose device broke comes back from its backup: with its key, without its votes, and casts none twice. */
+/** A broken gateway is restored from its backup, with its key but without its votes. It casts no vote twice. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -20,7 +20,7 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 const PASSPHRASE = "correct horse battery staple";
 const test = suite("a gateway restored from its backup");
 
-/** Its data directory, as the street's own keys and genesis make it. */
+/** Writes the gateway's data directory from the street's keys and genesis. */
 async function writeGateway(street: MemoryStreet, name: string, directory: string): Promise<void> {
   await writeConfig(directory, SOUND_CONFIG.replace("dep1", name));
   await writeFile(join(directory, "genesis.cbor"), encodeGenesis(street.genesis));
@@ -73,7 +73,7 @@ async function streetAfterRestore(createVoteJournal: CliDependencies["createVote
   return { street, witness, dep2: street.gateway("dep2") };
 }
 
-test("observes, gets its vote back by itself, and has cast no vote twice", async () => {
+test("observes, regains its vote automatically, and has cast no vote twice", async () => {
   const { street, witness, dep2 } = await streetAfterRestore(REAL_DISK.createVoteJournal);
   const before = dep2.voteDisk.written.length;
   assert.is((await dep2.agent.status()).observesCode, "AMNESIA");

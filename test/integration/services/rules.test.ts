@@ -1,4 +1,4 @@
-/** Real agents of different releases in one street, through a change of its rules. */
+/** Real agents of different releases run in one street while its protocol version changes. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { statusText } from "../../../agent/cli/gateway/status.ts";
@@ -39,7 +39,7 @@ async function streetWith(releases: Record<string, Release>) {
   return { street, status, install, submit, pass: (intervals: number) => street.pass(intervals, ENERGIES) };
 }
 
-/** One chain, on which nobody was blamed and nothing ended. */
+/** Checks that all gateways have the same chain, still vote, and have rejected no message. */
 async function endsAsOne(street: MemoryStreet): Promise<void> {
   await street.clock.advance(INTERVAL_MS / 2);
   const all = await Promise.all(street.gateways.map(({ agent }) => agent.status()));
@@ -64,7 +64,7 @@ async function endsAsOne(street: MemoryStreet): Promise<void> {
   );
 }
 
-test("a gateway without the new rules says so, is settled all the while, and catches up once updated", async () => {
+test("a gateway without the new version reports this, is still settled, and catches up once updated", async () => {
   const { street, status, install, submit, pass } = await streetWith({ dep4: { newestProtocolVersion: 1 } });
   assert.is(outcomeOf(submit(rulesFrom(2, 8))), "accept");
   await pass(2);
@@ -94,7 +94,7 @@ test("a gateway without the new rules says so, is settled all the while, and cat
   await endsAsOne(street);
 });
 
-test("the first change is refused while too few could read it, and they are named", async () => {
+test("the first upgrade is refused while too few voters support it, and the others are named", async () => {
   const { street, submit } = await streetWith({
     dep3: { newestProtocolVersion: 0 },
     dep4: { newestProtocolVersion: 0 },
@@ -105,7 +105,7 @@ test("the first change is refused while too few could read it, and they are name
   await endsAsOne(street);
 });
 
-test("the street goes on without it when one of its quorum is rolled back meanwhile, and its number is free again", async () => {
+test("the street drops an upgrade when one of its quorum is rolled back meanwhile, and the number is free again", async () => {
   const { street, status, install, submit, pass } = await streetWith({ dep4: { newestProtocolVersion: 0 } });
   await install("dep3", { newestProtocolVersion: 0 });
   assert.is(outcomeOf(submit(rulesFrom(2, 1))), "accept");
@@ -116,7 +116,7 @@ test("the street goes on without it when one of its quorum is rolled back meanwh
   await endsAsOne(street);
 });
 
-test("a DSO that cannot read it does not hold it up, and hears from the others that it needs an update", async () => {
+test("a DSO that cannot read an upgrade does not delay it, and learns from the others that it needs an update", async () => {
   const { street, status, install, submit, pass } = await streetWith({});
   const dso = (await status("dep1")).office?.dsoName ?? "";
   const other = NAMES.find((name) => name !== dso) ?? "";
@@ -149,7 +149,7 @@ test("an update on trial stores nothing that the former release could not read",
   await endsAsOne(street);
 });
 
-test("the first release is sent no block, state or gossip that it cannot read, and has nobody to blame for it", async () => {
+test("the first release is sent no block, state or gossip that it cannot read, and blames no peer", async () => {
   const transports = new Map<string, Transport>();
   const heard: Received[] = [];
   const wrapTransport = (name: string, transport: Transport) => transports.set(name, transport) && transport;

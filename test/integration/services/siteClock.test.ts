@@ -31,7 +31,7 @@ for (const [title, { aheadMs, isTrusted, restarts }] of Object.entries(COURSES))
     assert.equal([intervalsAhead(), balance(), site.faults], [0, undisturbed.balance(), []]);
   });
 
-test("an outage of three days is closed without a person", async () => {
+test("an outage of three days is closed automatically", async () => {
   const { site, pass, intervalsAhead } = await tenantSite();
   site.cutPower("gateway");
   site.clock.stepWall(3 * DAY_MS);

@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** Catching up by a certified state where blocks would take too long or are no longer there. */
+/** A gateway catches up from a snapshot when blocks would take too long or have been pruned. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { height } from "../../../agent/core/units.ts";
@@ -46,7 +46,7 @@ async function assertTogether(street: MemoryStreet): Promise<void> {
   assert.ok((statuses[3]?.ledger.height ?? 0) > BLOCKS);
 }
 
-test("takes a gateway with an empty disk to the newest one, then blocks do, and it votes", () =>
+test("brings a gateway with an empty disk to the newest snapshot, from where it fetches blocks and votes", () =>
   withStreet(
     {},
     () => {},
@@ -70,7 +70,7 @@ test("takes a gateway with an empty disk to the newest one, then blocks do, and 
     },
   ));
 
-test("takes a gateway on that was away for longer than blocks are fetched; its old blocks stay readable", () =>
+test("is used by a gateway that was offline for too long to fetch blocks, and its old blocks stay readable", () =>
   withStreet(
     {},
     (street) => giveLedger(street, "dep4", longChain(street, 30)),
@@ -93,7 +93,7 @@ test("is not needed by a gateway that is less far behind", () =>
     },
   ));
 
-test("is all that gateways can give whose own ledgers begin with one", () =>
+test("is all that gateways can serve if their own ledgers begin with one", () =>
   withStreet(
     { blocksBeforeSnapshot: 10_000 },
     (street, chain) => {

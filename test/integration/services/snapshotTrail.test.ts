@@ -1,5 +1,8 @@
 // time limit: 600 s
-/** Catching up by a certified state across changes of the voters, and from gateways that began with one themselves. */
+/**
+ * A gateway catches up from a snapshot across changes of the voters, and from gateways that began with a snapshot
+ * themselves.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { ABSENT_CERTIFICATES } from "../../../agent/core/ledger/transactions/absences.ts";
@@ -14,10 +17,13 @@ import { enrolmentOf, MemoryStreet } from "../../support/memoryStreet.ts";
 
 const BLOCKS = 600;
 const BEFORE_SNAPSHOT = 40;
-/** Where the newest snapshot is, and with it a change that is not active yet. */
+/** The height of the newest snapshot, which holds a change that is not active yet. */
 const SNAPSHOT = 512;
 
-/** A chain in which members came, changed their key and went, and dep5 was let in; before the snapshot one is suspended. */
+/**
+ * Returns a chain in which members joined, changed their key and left, and dep5 was admitted. One member is suspended
+ * before the snapshot.
+ */
 function chainOfChanges(street: MemoryStreet): StoreDisk {
   const idOf = (name: string) => enrolledMember(enrolmentOf(name).body);
   const admit = (name: string, isVoter: boolean) =>
@@ -39,7 +45,10 @@ function chainOfChanges(street: MemoryStreet): StoreDisk {
 
 const NEWCOMER = { gateways: 5, newcomers: ["dep5"], termMax: 1_000, blocksBeforeSnapshot: BEFORE_SNAPSHOT };
 
-/** Runs a street in which everybody has that ledger but one, whose disk is empty. @returns the disk of that one, then */
+/**
+ * Runs a street in which one gateway has an empty disk and all others have this ledger. Returns that gateway's disk
+ * afterwards.
+ */
 async function takesSnapshot(
   diskFor: (street: MemoryStreet) => StoreDisk,
   empty: string,
@@ -75,7 +84,7 @@ async function takesSnapshot(
 
 const test = suite("a snapshot");
 
-test("leads across changes of the voters, and goes on from gateways that themselves began with one", async () => {
+test("works across changes of the voters, and from gateways that began with a snapshot themselves", async () => {
   const began = await takesSnapshot(chainOfChanges, "dep5");
   assert.is(began.base, height(SNAPSHOT));
   assert.ok(began.blocks[SNAPSHOT - 2] === undefined, "no block of a change is here");

@@ -1,4 +1,4 @@
-/** A start that does not get through: whatever had begun by then is undone. */
+/** A start that fails undoes everything that it had begun. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../agent/core/units.ts";
@@ -16,7 +16,7 @@ const FAILURES: readonly (readonly [string, Pick<StreetOptions, "wrapStore" | "w
 ];
 
 for (const [where, options] of FAILURES) {
-  test(`${where} leaves nothing running, and nothing limited that an earlier run has limited`, async () => {
+  test(`${where} leaves nothing running, and lifts the limits of an earlier run`, async () => {
     const actuators: FakeActuator[] = [];
     const street = new MemoryStreet({
       ...options,

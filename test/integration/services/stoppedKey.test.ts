@@ -1,4 +1,4 @@
-/** Real agents go on while a key is stopped, and lose nothing when the stop is undone. */
+/** Real agents continue while a key is stopped, and lose nothing when the stop is undone. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { byAdmin } from "../../support/governedChain.ts";

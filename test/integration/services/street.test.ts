@@ -1,4 +1,4 @@
-/** The services of a whole street on a clock that the test moves: what trades, what is refused, who takes office. */
+/** Runs the services of a whole street on a fake clock, and tests trades, refusals and the DSO's election. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { decodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
@@ -103,7 +103,7 @@ street("lists a member whose meter is silent as missing and settles the others",
 );
 
 street(
-  "invents no energy for an adapter that was unplugged, and states it again once both ends are measured",
+  "invents no energy for an unplugged adapter, and reports energy again once both ends are measured",
   () =>
     withStreet({ gateways: 4 }, async (built) => {
       await built.pass(3, ENERGIES);

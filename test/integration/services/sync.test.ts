@@ -1,4 +1,4 @@
-/** What gossip lost is pulled: votes, proposals, readings and blocks, from whoever has them and tells the truth. */
+/** A gateway pulls the votes, proposals, readings and blocks that gossip lost from any honest peer that has them. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { equalBytes } from "../../../agent/core/bytes.ts";
@@ -51,24 +51,22 @@ function voteIn(built: MemoryStreet, { channel, bytes }: Hop) {
 
 const isOf = (name: string) => (hop: Hop) => hop.from === name || hop.to === name;
 
-sync(
-  "a gateway that gossip never reaches has every block by asking alone, and its readings are settled",
-  () =>
-    withStreet({ gateways: 4 }, async (built) => {
-      built.hub.dropWhere(isOf("dep4"));
-      await built.pass(8, ENERGIES);
-      await built.clock.advance(INTERVAL_MS / 2);
-      assert.is((await heads(built)).length, 1);
-      assert.ok((await heightOf(built, "dep4")) >= 6);
-      const dep4 = memberIdOf(publicKeyOf(secretKeyOf("dep4")));
-      const settled = built.gateway("dep1").storeDisk.blocks.filter(({ block }) => {
-        const read = readBlock(block);
-        if (read.kind !== "accept") return false;
-        const readings = read.value.body.intervals.flatMap((interval) => interval.readings);
-        return readings.some(({ reading }) => reading.member === dep4);
-      });
-      assert.ok(settled.length >= 6, `${settled.length} blocks have a reading of dep4`);
-    }),
+sync("a gateway that gossip never reaches gets every block by sync alone, and its readings are settled", () =>
+  withStreet({ gateways: 4 }, async (built) => {
+    built.hub.dropWhere(isOf("dep4"));
+    await built.pass(8, ENERGIES);
+    await built.clock.advance(INTERVAL_MS / 2);
+    assert.is((await heads(built)).length, 1);
+    assert.ok((await heightOf(built, "dep4")) >= 6);
+    const dep4 = memberIdOf(publicKeyOf(secretKeyOf("dep4")));
+    const settled = built.gateway("dep1").storeDisk.blocks.filter(({ block }) => {
+      const read = readBlock(block);
+      if (read.kind !== "accept") return false;
+      const readings = read.value.body.intervals.flatMap((interval) => interval.readings);
+      return readings.some(({ reading }) => reading.member === dep4);
+    });
+    assert.ok(settled.length >= 6, `${settled.length} blocks have a reading of dep4`);
+  }),
 );
 
 sync("a gateway that was cut off catches up and votes again", () =>
@@ -92,7 +90,7 @@ sync("a gateway that was cut off catches up and votes again", () =>
   }),
 );
 
-sync("a gateway that may have forgotten votes and was away has every block again, and is let back", () =>
+sync("a gateway that may have forgotten votes and was offline gets every block again, and rejoins", () =>
   withStreet({ gateways: 4, startedBefore: ["dep4"] }, async (built) => {
     await built.pass(2, ENERGIES);
     built.hub.partition(["dep1", "dep2", "dep3"], ["dep4"]);
@@ -105,7 +103,7 @@ sync("a gateway that may have forgotten votes and was away has every block again
   }),
 );
 
-sync("a proposal that one gateway never hears is found as soon as a quorum stands behind it", () =>
+sync("a proposal that one gateway never receives is fetched as soon as a quorum supports it", () =>
   withStreet({ gateways: 4 }, async (built) => {
     await built.pass(3, ENERGIES);
     const { office } = await built.gateway("dep1").agent.status();
@@ -123,7 +121,7 @@ sync("a proposal that one gateway never hears is found as soon as a quorum stand
   }),
 );
 
-sync("three gateways whose votes are lost on one way still agree", () =>
+sync("three gateways whose votes are lost in one direction still agree", () =>
   withStreet({ gateways: 4 }, async (built) => {
     built.hub.partition(["dep1", "dep2", "dep3"], ["dep4"]);
     built.hub.dropWhere((hop) => hop.to === "dep2" && hop.channel === "votes");
@@ -161,46 +159,51 @@ sync(
     ),
 );
 
-sync("catching up takes many short answers, goes on after an interruption, and holds nobody else up", () => {
-  const oneByOne = (name: string, transport: Transport, { context }: MemoryStreet) =>
-    name === "dep4"
-      ? transport
-      : lyingPeer(
-          transport,
-          () => context,
-          (answer) => ({ ...answer, blocks: answer.blocks.slice(0, 1) }),
+sync(
+  "catching up uses many short answers, resumes after an interruption, and delays no other gateway",
+  () => {
+    const oneByOne = (name: string, transport: Transport, { context }: MemoryStreet) =>
+      name === "dep4"
+        ? transport
+        : lyingPeer(
+            transport,
+            () => context,
+            (answer) => ({ ...answer, blocks: answer.blocks.slice(0, 1) }),
+          );
+    return withStreet(
+      { gateways: 4, wrapTransport: oneByOne },
+      async (built) => {
+        await built.pass(32, ENERGIES);
+        await built.startGateway("dep4");
+        await built.clock.advance(1_500);
+        const before = await heightOf(built, "dep4");
+        assert.ok(before > 0 && before < 30, `${before} of 30 blocks`);
+        assert.ok((await built.gateway("dep4").agent.status()).sync.behindBy > 0);
+        built.hub.partition(["dep1", "dep2", "dep3"], ["dep4"]);
+        await built.pass(2, ENERGIES);
+        assert.is(await heightOf(built, "dep4"), before);
+        built.hub.heal();
+        await built.pass(2, ENERGIES);
+        assert.is((await heads(built)).length, 1);
+        const { events } = built.gateway("dep1").log;
+        assert.not(
+          events.some(({ event }) => event === "dso.recalled"),
+          "the others agreed in round 0 throughout",
         );
-  return withStreet(
-    { gateways: 4, wrapTransport: oneByOne },
-    async (built) => {
-      await built.pass(32, ENERGIES);
-      await built.startGateway("dep4");
-      await built.clock.advance(1_500);
-      const before = await heightOf(built, "dep4");
-      assert.ok(before > 0 && before < 30, `${before} of 30 blocks`);
-      assert.ok((await built.gateway("dep4").agent.status()).sync.behindBy > 0);
-      built.hub.partition(["dep1", "dep2", "dep3"], ["dep4"]);
-      await built.pass(2, ENERGIES);
-      assert.is(await heightOf(built, "dep4"), before);
-      built.hub.heal();
-      await built.pass(2, ENERGIES);
-      assert.is((await heads(built)).length, 1);
-      const { events } = built.gateway("dep1").log;
-      assert.not(
-        events.some(({ event }) => event === "dso.recalled"),
-        "the others agreed in round 0 throughout",
-      );
-      const left = built
-        .gateway("dep4")
-        .log.events.flatMap(({ event, fields }) => (event === "dso.recalled" ? [Number(fields.height)] : []));
-      assert.equal(
-        [...new Set(left)].filter((height) => height <= 30),
-        [before + 1],
-        "rounds while it was cut off only",
-      );
-    },
-    ["dep4"],
-  );
-});
+        const left = built
+          .gateway("dep4")
+          .log.events.flatMap(({ event, fields }) =>
+            event === "dso.recalled" ? [Number(fields.height)] : [],
+          );
+        assert.equal(
+          [...new Set(left)].filter((height) => height <= 30),
+          [before + 1],
+          "rounds while it was cut off only",
+        );
+      },
+      ["dep4"],
+    );
+  },
+);
 
 sync.run();

@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** Who serves what is not so: refused by code, asked no more for a while, and others are asked instead. */
+/** A gateway refuses false sync answers with a code, avoids their sender for a while, and asks other peers instead. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
@@ -21,7 +21,7 @@ import { INTERVAL_MS, MemoryStreet, secretKeyOf } from "../../support/memoryStre
 
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [0, 350], dep4: [100, 100] } as const;
 const TOO_FAR = height(1_000_000);
-/** How long whoever asks waits for an answer. */
+/** How long a gateway waits for an answer. */
 const HELD_UP_MS = 10_000;
 
 const liars = suite("a gateway that lies to one that is behind");
@@ -157,35 +157,32 @@ liars("a gateway that asks as if it were far ahead is asked once, and avoided", 
   }
 });
 
-liars(
-  "two that boast, and then let whoever asks them wait, do not keep a gateway from the others",
-  async () => {
-    const silent = new Set(["dep6", "dep7"]);
-    const street = new MemoryStreet({
-      gateways: 7,
-      wrapTransport: (name, transport, { context }) =>
-        silent.has(name) ? holder(boaster(transport, () => context)) : transport,
-    });
-    street.hub.dropWhere(({ from, to }) => from === "dep1" || to === "dep1");
-    await street.start();
-    try {
-      const behind: number[] = [];
-      for (let passed = 0; passed < 24; passed += 1) {
-        await street.pass(1, ENERGIES);
-        const [dep1 = 0, dep2 = 0] = ["dep1", "dep2"].map(
-          (name) => street.gateway(name).storeDisk.blocks.length,
-        );
-        behind.push(dep2 - dep1);
-      }
-      const heldUp = Math.ceil((silent.size * HELD_UP_MS) / INTERVAL_MS) + 1;
-      assert.ok(Math.max(...behind) <= heldUp, `at most ${heldUp} blocks behind, not ${behind.join(" ")}`);
-    } finally {
-      await street.stop();
+liars("two peers that claim to be ahead and never answer do not keep a gateway from the others", async () => {
+  const silent = new Set(["dep6", "dep7"]);
+  const street = new MemoryStreet({
+    gateways: 7,
+    wrapTransport: (name, transport, { context }) =>
+      silent.has(name) ? holder(boaster(transport, () => context)) : transport,
+  });
+  street.hub.dropWhere(({ from, to }) => from === "dep1" || to === "dep1");
+  await street.start();
+  try {
+    const behind: number[] = [];
+    for (let passed = 0; passed < 24; passed += 1) {
+      await street.pass(1, ENERGIES);
+      const [dep1 = 0, dep2 = 0] = ["dep1", "dep2"].map(
+        (name) => street.gateway(name).storeDisk.blocks.length,
+      );
+      behind.push(dep2 - dep1);
     }
-  },
-);
+    const heldUp = Math.ceil((silent.size * HELD_UP_MS) / INTERVAL_MS) + 1;
+    assert.ok(Math.max(...behind) <= heldUp, `at most ${heldUp} blocks behind, not ${behind.join(" ")}`);
+  } finally {
+    await street.stop();
+  }
+});
 
-/** Boasts to dep1 whenever it asks anybody, and never answers. */
+/** Makes a gateway send each of its requests to dep1 too, which announces its height, and never answer. */
 function holder(transport: Transport): Transport {
   return {
     ...transport,
@@ -210,7 +207,7 @@ function boaster(transport: Transport, context: () => LedgerContext): Transport 
   };
 }
 
-/** What dep4 has stored is what dep2 has stored, block for block. */
+/** Checks that dep4 has stored the same blocks as dep2. */
 function assertPrefix(street: MemoryStreet): void {
   const hashesOf = (name: string) => street.gateway(name).storeDisk.blocks.map((block) => block.blockHash);
   const mine = hashesOf("dep4");

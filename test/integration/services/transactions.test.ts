@@ -1,4 +1,6 @@
-/** Transactions of a whole street: durable, gossiped, pulled, settled once, whatever the power and the network do. */
+/**
+ * Transactions are stored durably, gossiped, pulled and settled exactly once, despite power cuts and network faults.
+ */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
@@ -37,7 +39,7 @@ test("a ballot is in one block everywhere, and leaves the outbox with it", async
   await street.stop();
 });
 
-test("what was durable when the power went is offered again, and settled once", async () => {
+test("a transaction that was durable before a power cut is offered again, and settled once", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   await street.start();
   await street.pass(2, {});
@@ -54,7 +56,7 @@ test("what was durable when the power went is offered again, and settled once", 
   await street.stop();
 });
 
-test("two submissions at once get two sequences, and no more wait than may", async () => {
+test("two concurrent submissions get two sequence numbers, and the number of waiting ones is limited", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   await street.start();
   await street.pass(1, {});
@@ -72,7 +74,7 @@ test("two submissions at once get two sequences, and no more wait than may", asy
   await street.stop();
 });
 
-test("every gateway casts a ballot once in a term; the owner's own comes instead of it", async () => {
+test("every gateway casts one ballot in a term, and the owner's ballot replaces the automatic one", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 8 });
   await street.start();
   await street.pass(3, {});

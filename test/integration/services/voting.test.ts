@@ -1,4 +1,4 @@
-/** What a gateway does when its votes cannot be kept, may be forgotten, or are not the only ones of its key. */
+/** Tests a gateway that cannot store its votes, may have forgotten them, or sees other votes signed with its key. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { signBytesOf } from "../../../agent/core/consensus/message.ts";
@@ -28,7 +28,7 @@ async function withStreet(
   }
 }
 
-/** @returns votes that this gateway published above a height */
+/** Returns the votes that this gateway published above a height. */
 const votesAbove = (witness: HubWitness, name: string, above: number) =>
   witness.votes.filter(
     (vote) => vote.height > above && (vote.kind === "proposal" ? vote.proposer : vote.voter) === idOf(name),
@@ -45,7 +45,7 @@ voting("publishes no vote that is not in its journal yet", async () => {
       wrapJournal: (name, journal, street) => ({
         ...journal,
         append: async (vote, electors) => {
-          // A slow disk: what went out before this returns would be seen.
+          // The disk is slow, so the test would see any message that is sent before this returns.
           await new Promise((resolve) => setImmediate(resolve));
           await journal.append(vote, electors);
           const { roster, voters } = street.context;
@@ -119,7 +119,7 @@ voting("goes on metering and following without voting when the journal cannot be
 
 const guard = suite("clone guard");
 
-/** A vote that someone with the key of this gateway signs, sent by another gateway. */
+/** Signs a vote with this gateway's key, and sends it from another gateway. */
 async function forge(street: MemoryStreet, name: string, atHeight: number): Promise<void> {
   const { roster, voters } = street.context;
   const place = { height: height(atHeight), round: round(0), blockHash: hashOf(Uint8Array.of(1)) };
@@ -167,7 +167,7 @@ for (const [where, ahead] of [
   );
 }
 
-guard("takes no alarm at its own votes that come back, now or after a restart", () =>
+guard("raises no alarm for its own votes that come back, now or after a restart", () =>
   withStreet({ gateways: 4 }, async (street) => {
     const witness = new HubWitness(street);
     await street.pass(3, ENERGIES);
@@ -182,7 +182,7 @@ guard("takes no alarm at its own votes that come back, now or after a restart", 
   }),
 );
 
-guard("takes no alarm at a vote that only claims to be its own", () =>
+guard("raises no alarm for a vote that only claims to be its own", () =>
   withStreet({ gateways: 4 }, async (street) => {
     await street.pass(3, ENERGIES);
     const { roster, voters } = street.context;

@@ -6,7 +6,7 @@ import { FAULTS, HOMES, week } from "../../rigs/week/week.ts";
 
 const test = suite("a week of six homes");
 
-test("with sleep, dips, outages and a swap every Wh is counted, and no home is half a coin off", async () => {
+test("with sleep, dips, outages and a swap, every Wh is counted and no balance is off by half a ledger unit", async () => {
   const [perfect, field] = [
     await week([], NEWEST_PROTOCOL_VERSION),
     await week(FAULTS, NEWEST_PROTOCOL_VERSION),

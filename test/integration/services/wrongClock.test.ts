@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** Clocks that are wrong for a while: afterwards every home is heard, and each watt-hour is settled once. */
+/** Clocks are wrong for a while. Afterwards every home's readings are accepted, and each watt-hour is settled once. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { candidates } from "../../../agent/core/consensus/candidates.ts";

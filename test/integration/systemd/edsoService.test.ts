@@ -1,4 +1,4 @@
-/** The shipped unit, as systemd's own tools judge it; they need no running systemd. */
+/** Checks the shipped unit with systemd's own tools, which need no running systemd. */
 import { execFile } from "node:child_process";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -10,9 +10,12 @@ import { CLOCK_MARKERS } from "../../../agent/adapters/clock/clockEvidence.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const FOLDER = fileURLToPath(new URL("../../../systemd/", import.meta.url));
-/** Highest exposure that is let through, in tenths. */
+/** The highest allowed exposure score, in tenths. */
 const MOST_EXPOSURE = "15";
-/** Settings, and the version that brought them; older ones say that they ignore them. @source systemd, NEWS */
+/**
+ * Settings with the systemd version that introduced them. Older versions warn that they ignore them. @source systemd,
+ * NEWS
+ */
 const NEWER: readonly (readonly [string, number])[] = [
   ["OpenFile", 253],
   ["RestartSteps", 254],
@@ -34,7 +37,7 @@ async function run(program: string, ...args: readonly string[]): Promise<Answer>
 
 const unit = await readFile(join(FOLDER, "edso.service"), "utf8");
 
-/** A copy whose program exists here. */
+/** Runs `use` on a copy of the unit whose program exists on this machine. */
 async function withUnit(text: string, use: (path: string) => Promise<void>): Promise<void> {
   await withTemporaryDirectory(async (directory) => {
     const path = join(directory, "edso.service");
@@ -80,7 +83,7 @@ test("a stop leaves the directory of the clock's marker as it is", () => {
   assert.match(unit, /^RuntimeDirectory=edso\nRuntimeDirectoryPreserve=yes$/m);
 });
 
-test("its user is made, may open serial adapters, and owns its state alone", () =>
+test("its user is created, may open serial adapters, and is the only owner of its state", () =>
   withTemporaryDirectory(async (root) => {
     await mkdir(join(root, "etc"));
     const makesUsers = await run("systemd-sysusers", `--root=${root}`, join(FOLDER, "sysusers.d/edso.conf"));

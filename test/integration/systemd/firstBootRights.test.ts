@@ -35,7 +35,7 @@ const test = suite("rights of first boot");
 if (process.getuid?.() !== 0)
   leaveOut("first boot with its unit's capabilities", "only root has any to give away");
 else
-  test("they are enough to make the household, which belongs to its user alone", () =>
+  test("they are enough to create the household, which belongs only to its user", () =>
     withTemporaryDirectory(async (root) => {
       chmodSync(root, 0o755);
       for (const folder of ["boot/firmware", "etc", "var/lib/edso", "dev/serial/by-id"])
@@ -64,7 +64,7 @@ else
         assert.is(statSync(join(state, name)).uid, OWNER, name);
     }));
 
-/** Both programs as the package has them: whoever runs them needs no compiler. @returns path of `edso` */
+/** Builds both programs as the package has them, so that they run without a compiler. Returns the path of `edso`. */
 async function programsIn(root: string): Promise<string> {
   symlinkSync(join(REPOSITORY, "node_modules"), join(root, "node_modules"));
   for (const [entry, name] of [

@@ -1,4 +1,4 @@
-/** The page's units: sound, and docs/reference/web-ui.md has the exposure and a reason for each open point. */
+/** The web UI's units are valid, and docs/reference/web-ui.md gives their exposure and a reason for each open point. */
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ const UNITS = ["edso-page.service", "edso-page.socket"];
 /** `✗ RestrictAddressFamilies=~AF_UNIX  Service may …  0.1` */
 const OPEN = /^✗ (\w+)=/gm;
 
-/** Copies whose program exists here. */
+/** Runs `use` on copies of the units whose program exists on this machine. */
 async function withUnits(change: (text: string) => string, use: (paths: readonly string[]) => Promise<void>) {
   await withTemporaryDirectory(async (folder) => {
     for (const name of UNITS) {
@@ -44,7 +44,7 @@ test("systemd finds no fault in them, and finds one that is planted", async () =
   );
 });
 
-test("the page of the page has their exposure, and a reason for each open point", () =>
+test("the web UI's reference page gives their exposure, and a reason for each open point", () =>
   withUnits(
     (text) => text,
     async ([service = ""]) => {

@@ -1,4 +1,4 @@
-/** The units that run as root: each is sound, and each open point has its reason in SECURITY.md. */
+/** Each unit that runs as root is valid, and SECURITY.md gives a reason for each open point. */
 import { execFile } from "node:child_process";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -25,7 +25,7 @@ const FOLDERS = [
 /** `✗ RestrictAddressFamilies=~AF_UNIX  Service may …  0.1` */
 const OPEN = /^✗ (\w+)=/gm;
 
-/** Copies whose programs exist here. */
+/** Runs `use` on copies of the units whose programs exist on this machine. */
 async function withUnits(use: (folder: string) => Promise<void>): Promise<void> {
   await withTemporaryDirectory(async (folder) => {
     for (const from of FOLDERS)
@@ -54,7 +54,7 @@ test("systemd finds no fault in them", () =>
       "edso.path",
     ];
     const told = await analyze("verify", "--man=no", ...names.map((name) => join(folder, name)));
-    // Of edso.service, which they name, older systemd does not know everything.
+    // These units refer to edso.service, which has settings that older systemd versions do not know.
     assert.equal(
       told.split("\n").filter((line) => line !== "" && !line.includes("/edso.service:")),
       [],

@@ -1,4 +1,4 @@
-/** The units that update the system, as systemd's own tools judge them. */
+/** Checks the units that update the system with systemd's own tools. */
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,12 +9,14 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const UNITS = ["edso-return.service", "edso-update.service", "edso-update.timer"];
-/** Other units, which are verified where they belong. */
+/** Other units, which their own tests verify. */
 const ELSEWHERE = /edso(-page|-firstboot|-status)?\.service/;
 
 const test = suite("units of an update");
 
-/** @param change of a unit's text @returns what systemd finds wrong, and the exposure of each service by its name */
+/**
+ * Returns the faults that systemd finds, and the exposure of each service by name. `change` edits a unit's text first.
+ */
 async function judge(change: (text: string) => string = (text) => text) {
   return withTemporaryDirectory(async (folder) => {
     for (const name of UNITS) {
@@ -42,7 +44,7 @@ function analyze(...args: readonly string[]): Promise<string> {
   });
 }
 
-test("are sound, and as exposed as SECURITY.md says", async () => {
+test("are valid, and have the exposure that SECURITY.md gives", async () => {
   const { faults, exposure } = await judge();
   assert.equal(faults, []);
   const page = await readFile(join(ROOT, "SECURITY.md"), "utf8");
@@ -50,7 +52,7 @@ test("are sound, and as exposed as SECURITY.md says", async () => {
     assert.match(page, `| \`${name.replace(".service", "")}\` | ${figure} |`);
 });
 
-test("with a fault or more rights they would be found out", async () => {
+test("a planted fault or additional rights are detected", async () => {
   const { faults, exposure } = await judge((text) => text.replace("Type=oneshot", "Type=oneshoot"));
   assert.match(faults.join("\n"), "oneshoot");
   const open = await judge((text) => text.replace(/^Protect.*\n/gm, ""));

@@ -161,7 +161,7 @@ async function answersOf(gateway: TotalsGateway): Promise<unknown> {
   ];
 }
 
-/** @returns the bytes of each file by its path, oldest first */
+/** Returns the bytes of each file by its path, oldest first. */
 async function contentsOf({ files: { directory } }: TotalsGateway): Promise<ReadonlyMap<string, string>> {
   const names = (await readdir(directory)).sort((one, other) =>
     one.localeCompare(other, "en", { numeric: true }),

@@ -25,7 +25,7 @@ const pruning = {
 };
 while ((await pruneOldest(pruning, headStateOf(whole))) !== null);
 const first = context.genesis.firstInterval;
-/** Around both ends of the volumes, where the households are active. */
+/** Positions around both ends of the statement archives, where the households are active. */
 const EDGES = [0, 10, 30, 245, 258, 300, 505, 520, 700].map((offset) => first + offset);
 const SUMS = await new TotalsGateway({ context, disk: whole }, "absent", "dep5").sums(EDGES);
 
@@ -60,7 +60,7 @@ test("a snapshot hides the days before it, and a refill brings them back", () =>
     }
   }));
 
-test("a damaged volume and a neighbour's are skipped, and added up once the right ones are back", () =>
+test("a damaged archive and a neighbour's are skipped, and added up once the right ones are back", () =>
   withTemporaryDirectory(async (data) => {
     const second = readArchive((await pruned.statements.archive(257))!);
     if (second.kind !== "accept") throw new Error(second.code);

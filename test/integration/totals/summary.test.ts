@@ -67,7 +67,7 @@ test("the command prints the same with and without totals, and with the agent ru
     assert.ok(opened.length > 0);
   }));
 
-test("closed days cost no block, and only the volumes at the edges and around a new key are opened", () =>
+test("closed days cost no block, and only the archives at the edges and around a new key are opened", () =>
   withTemporaryDirectory(async (data) => {
     const gateway = new TotalsGateway({ context, disk: whole }, data, "dep2");
     await gateway.update();
@@ -82,7 +82,7 @@ test("closed days cost no block, and only the volumes at the edges and around a 
     assert.equal(opened, [769, 257, 1]);
   }));
 
-test("a period that a missing volume or a neighbour's cuts begins where it does without totals", () =>
+test("a period that a missing archive or a neighbour's cuts short begins where it does without totals", () =>
   withTemporaryDirectory(async (data) => {
     const gateway = new TotalsGateway({ context, disk: whole }, data, "dep2");
     await gateway.update();
@@ -98,7 +98,7 @@ test("a period that a missing volume or a neighbour's cuts begins where it does 
     }
   }));
 
-test("keys that the trail lacks are still found in the volumes", () =>
+test("keys that the membership history lacks are still found in the archives", () =>
   withTemporaryDirectory(async (data) => {
     for (const [name, disk] of [
       ["dep2", pruned],
@@ -135,7 +135,7 @@ async function sameSummary(gateway: TotalsGateway, from: number, to: number): Pr
   return right;
 }
 
-/** @returns dependencies by which an agent answers from that disk */
+/** Returns dependencies with an agent that answers from this disk. */
 function servedBy(disk: StoreDisk): CliOverrides {
   const { height, head } = headStateOf(disk);
   const agent = { status: async () => ({ ledger: { height, head, base: disk.base } }) };
@@ -153,7 +153,7 @@ function counted(opened: number[]): ArchiveStore["archive"] {
   };
 }
 
-/** @returns 1,024 hours that are due to be pruned, in which dep1 becomes dep3 and then dep4 */
+/** Returns 1,024 hours that are due to be pruned, in which dep1 becomes dep3 and then dep4. */
 async function fourVolumes(): Promise<StoreDisk> {
   const disk = emptyStoreDisk();
   const [ledger, households] = [await paperLedger(context, memoryStore(disk)), new PaperHouseholds()];

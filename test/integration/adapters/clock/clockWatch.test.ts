@@ -14,7 +14,7 @@ const BOOT = "0f1c7d5e-30a4-4a0e-9a53-3c9a6f0de001\n";
 const LOOK_EVERY_MS = 20;
 const LIMIT_MS = 10_000;
 
-/** A system of the test's own: its boot, its marker files, and daemons that a script speaks for. */
+/** A fake system with its own boot id, marker files and scripted time daemons. */
 type System = { readonly path: (name: string) => string; readonly options: ClockWatchOptions };
 
 async function withSystem(use: (system: System) => Promise<void>): Promise<void> {
@@ -60,7 +60,7 @@ const lines = async (path: string) => (await readFile(path, "utf8").catch(() => 
 
 const test = suite("clock watch");
 
-test("no sign, no trust; a marker file is seen by itself", () =>
+test("the clock is not trusted without evidence, and a marker file is detected automatically", () =>
   withSystem(({ path, options }) =>
     watching(options, async (watch) => {
       await sleep(3 * LOOK_EVERY_MS);
@@ -83,7 +83,7 @@ test("once set, a clock is trusted while its daemon is upgraded, and by an agent
     assert.is((await stat(options.memoryFile)).mode & 0o777, 0o600);
   }));
 
-test("after the next boot nobody trusts it before there is a new sign", () =>
+test("after the next boot the clock is not trusted until there is new evidence", () =>
   withSystem(async ({ path, options }) => {
     await writeFile(path("marker"), "");
     await watching(options, async () => {});
@@ -111,7 +111,7 @@ test("a daemon is asked again until it says that it has set the clock, and never
     });
   }));
 
-test("a program that is missing, fails or is ended says nothing for the clock", () =>
+test("a program that is missing, fails or is killed does not make the clock trusted", () =>
   withSystem(async ({ path, options }) => {
     const questions = [
       { program: path("missing"), args: [] },
@@ -129,7 +129,7 @@ test("a program that is missing, fails or is ended says nothing for the clock", 
     assert.equal(warnings, [], "nothing piles up while it asks");
   }));
 
-test("one daemon that hangs does not keep another one's marker from being seen; stopping ends it", () =>
+test("a hanging daemon does not hide another daemon's marker, and stopping the watch ends it", () =>
   withSystem(async ({ path, options }) => {
     const hangs = { program: await program(path("hangs"), "exec sleep 600"), args: [] };
     await watching({ ...options, questions: [hangs] }, async (watch) => {
@@ -139,14 +139,14 @@ test("one daemon that hangs does not keep another one's marker from being seen; 
     });
   }));
 
-test("what is no file, and a path that cannot be asked, is no marker", () =>
+test("a path that is not a file or cannot be inspected is not a marker", () =>
   withSystem(async ({ path, options }) => {
     await mkdir(path("directory"));
     const markers = [path("directory"), path("boot_id/below"), "a\u0000b"];
     await watching({ ...options, markers }, async (watch) => assert.is(watch.trust(), "unsynchronised"));
   }));
 
-test("a memory that cannot be written costs nothing but the memory", () =>
+test("the watch still works if it cannot record that the clock was trusted", () =>
   withSystem(async ({ path, options }) => {
     await writeFile(path("marker"), "");
     await watching({ ...options, memoryFile: path("missing/clock-set") }, async (watch) =>
@@ -154,7 +154,7 @@ test("a memory that cannot be written costs nothing but the memory", () =>
     );
   }));
 
-test("an installer's word reaches a watch that runs", () =>
+test("an installer's confirmation reaches a running watch", () =>
   withSystem(({ options }) =>
     watching(options, async (watch) => {
       await rememberSet(options);
@@ -162,7 +162,7 @@ test("an installer's word reaches a watch that runs", () =>
     }),
   ));
 
-test("a real-time clock counts once the wall clock goes by it", () =>
+test("a real-time clock counts as evidence once the wall clock follows it", () =>
   withSystem(async ({ path, options }) => {
     const show = (aheadS: number) => writeFile(path("rtc"), `${Math.round(Date.now() / 1000) + aheadS}\n`);
     await show(3_600);

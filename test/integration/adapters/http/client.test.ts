@@ -1,4 +1,4 @@
-/** The client of the local API against agents that are away, silent, or not ours. */
+/** Tests the client of the local API against agents that are offline or silent, and against other servers. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -17,7 +17,7 @@ test.before.each((context) => {
 });
 test.after.each((context) => rmSync(context.directory, { recursive: true, force: true }));
 
-test("says which socket nobody answers on, and how to start the agent", async ({ directory }) => {
+test("names the socket on which no agent answers, and says how to start the agent", async ({ directory }) => {
   const socketPath = join(directory, "agent.sock");
   for (const ask of [() => agentClient(socketPath).status(), () => firstCommit(socketPath)]) {
     const error = await failsWith(ask, "API_UNREACHABLE");
@@ -33,7 +33,7 @@ test("gives up on an agent that does not answer in time", async ({ directory }) 
   });
 });
 
-test("refuses an answer that is too long, no JSON, or of another schema", async ({ directory }) => {
+test("refuses an answer that is too long, is not JSON, or has another schema", async ({ directory }) => {
   for (const body of ['{"schema":"edso.status/2"}', "<html>", `"${"x".repeat(2000)}"`, "[]"]) {
     await withRawServer(directory, httpAnswer(200, body), async (socketPath) => {
       const client = agentClient(socketPath, { maxResponseBytes: 1000 });
@@ -42,7 +42,7 @@ test("refuses an answer that is too long, no JSON, or of another schema", async 
   }
 });
 
-test("refuses an error of another form, a foreign event and an event without end", async ({ directory }) => {
+test("refuses a malformed error, an unknown event and an endless event", async ({ directory }) => {
   const cases = [
     httpAnswer(500, '{"error":"x"}'),
     httpAnswer(200, 'event: commit\ndata: {"height":-1}\n\n'),
@@ -55,7 +55,7 @@ test("refuses an error of another form, a foreign event and an event without end
   }
 });
 
-test("passes over comments, other events and CR LF", async ({ directory }) => {
+test("skips comments, other events and CR LF", async ({ directory }) => {
   const commit = `data: {"height":7,\r\ndata: "blockHash":"${hashAt(7)}"}`;
   const body = `: hi\r\n\r\nevent: other\r\ndata: 1\r\n\r\nevent: commit\r\n${commit}\r\n\r\n`;
   await withRawServer(directory, httpAnswer(200, body), async (socketPath) => {

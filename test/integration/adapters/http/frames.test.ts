@@ -33,7 +33,7 @@ const SET: FrameSet = {
   ],
 };
 
-test("gives the frames byte for byte, and null for a hash without", ({ directory }) =>
+test("returns the frames byte for byte, and null for a hash without frames", ({ directory }) =>
   withServer(directory, { head: 1 }, async ({ view, socketPath }) => {
     view.framesKept.push(SET);
     assert.equal(await agentClient(socketPath).frames(hashAt(7)), SET);
@@ -43,7 +43,7 @@ test("gives the frames byte for byte, and null for a hash without", ({ directory
     assert.equal([frame.request, frame.response], ["01040034", "0104ff00"]);
   }));
 
-test("refuses what is no hash with 400, answers an unknown one with 404", ({ directory }) =>
+test("answers a malformed hash with 400 and an unknown hash with 404", ({ directory }) =>
   withServer(directory, { head: 1 }, async ({ socketPath }) => {
     const outcome = async (hash: string) => {
       const { status, body } = await fetchBare(socketPath, "GET", `/api/v1/frames/${hash}`);
@@ -54,7 +54,7 @@ test("refuses what is no hash with 400, answers an unknown one with 404", ({ dir
     assert.equal(await outcome(hashAt(7)), [404, "API_NO_SUCH_FRAMES"]);
   }));
 
-test("takes no answer of another form for frames", async ({ directory }) => {
+test("refuses a malformed answer", async ({ directory }) => {
   const socketPath = join(directory, "other.sock");
   const frame = { meter: 0, boundary: "end", receivedAtMs: 1, request: "01", response: "01" };
   const sound = { schema: "edso.frames/1", framesHash: hashAt(7), interval: 1, frames: [frame] };

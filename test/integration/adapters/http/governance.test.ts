@@ -1,4 +1,7 @@
-/** Office, evidence and transactions over the local API: the real server, client and socket, an agent a test makes up. */
+/**
+ * Tests the DSO's office, evidence and transactions over the local API, with the real server, client and socket and a
+ * fake agent.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { request } from "node:http";
 import { tmpdir } from "node:os";
@@ -51,7 +54,7 @@ function post(socketPath: string, path: string, bytes: Uint8Array): Promise<stri
   });
 }
 
-test("tells office, evidence, policies and accounts", ({ directory }) =>
+test("reports office, evidence, policies and accounts", ({ directory }) =>
   withServer(directory, { head: 3 }, async ({ socketPath }) => {
     const client = agentClient(socketPath);
     assert.equal(await client.dso(), DSO);
@@ -60,7 +63,7 @@ test("tells office, evidence, policies and accounts", ({ directory }) =>
     assert.equal(await client.accounts(), ACCOUNTS);
   }));
 
-test("casts a ballot and takes it back; of nobody it says so", ({ directory }) =>
+test("casts and withdraws a ballot, and refuses a ballot for an unknown member", ({ directory }) =>
   withServer(directory, { head: 3 }, async ({ socketPath, view }) => {
     const client = agentClient(socketPath);
     assert.is((await client.castBallot({ candidate: "dep2" })).kind, "ballot");
@@ -70,7 +73,7 @@ test("casts a ballot and takes it back; of nobody it says so", ({ directory }) =
     assert.is(error.detail.apiCode, "API_NO_SUCH_VOTER");
   }));
 
-test("says that a ballot has to wait when as many as may wait do", ({ directory }) =>
+test("reports that a ballot must wait when the limit of pending ballots is reached", ({ directory }) =>
   withServer(directory, { head: 3 }, async ({ socketPath, view }) => {
     view.failure = new ServiceError("TRANSACTIONS_WAITING", { waiting: 4 });
     const error = await failsWith(
@@ -80,7 +83,7 @@ test("says that a ballot has to wait when as many as may wait do", ({ directory 
     assert.is(error.detail.apiCode, "TRANSACTIONS_WAITING");
   }));
 
-test("takes a signed transaction, and says why not", ({ directory }) =>
+test("accepts a signed transaction, or gives the reason for refusing it", ({ directory }) =>
   withServer(directory, { head: 3 }, async ({ socketPath, view }) => {
     const client = agentClient(socketPath);
     const taken = await client.submit(encodeTransaction(signed));
@@ -101,7 +104,7 @@ const BID: BidRequest = {
   fuel: "solar",
 };
 
-test("tells the bids, and places one", ({ directory }) =>
+test("lists the bids and places one", ({ directory }) =>
   withServer(directory, { head: 3 }, async ({ socketPath, view }) => {
     const client = agentClient(socketPath);
     assert.equal(await client.bids(), BIDS);
@@ -131,7 +134,7 @@ const BAD_BIDS: readonly Readonly<Record<string, unknown>>[] = [
   { fuel: "coal" },
 ];
 
-test("refuses a bid of another form", ({ directory }) =>
+test("refuses a malformed bid", ({ directory }) =>
   withServer(directory, { head: 3 }, async ({ socketPath, view }) => {
     const bytes = (value: unknown) => new TextEncoder().encode(JSON.stringify(value));
     for (const body of [null, [], "{", ...BAD_BIDS.map((change) => ({ ...BID, ...change }))])
@@ -140,7 +143,7 @@ test("refuses a bid of another form", ({ directory }) =>
     assert.equal(view.placed, []);
   }));
 
-test("takes the statement of a meter swap, and says why not", ({ directory }) =>
+test("accepts the statement of a meter swap, or gives the reason for refusing it", ({ directory }) =>
   withServer(directory, { head: 3 }, async ({ socketPath, view }) => {
     const client = agentClient(socketPath);
     assert.is((await client.swapMeter(SWAP)).kind, "meter-swap");
@@ -153,7 +156,7 @@ test("takes the statement of a meter swap, and says why not", ({ directory }) =>
     assert.equal([waiting.detail.apiCode, waiting.detail.status], ["TRANSACTIONS_WAITING", 503]);
   }));
 
-test("refuses what is no statement of a swap", ({ directory }) =>
+test("refuses a malformed statement of a meter swap", ({ directory }) =>
   withServer(directory, { head: 3 }, async ({ socketPath, view }) => {
     const bad: readonly object[] = [
       {},
@@ -176,7 +179,7 @@ test("refuses what is no statement of a swap", ({ directory }) =>
     assert.equal(view.swaps, []);
   }));
 
-test("refuses what is neither, by code and before it is read whole", ({ directory }) =>
+test("refuses other bodies with an error code, before it has read them completely", ({ directory }) =>
   withServer(directory, { head: 3 }, async ({ socketPath, view }) => {
     const text = (json: string) => new TextEncoder().encode(json);
     assert.is(await post(socketPath, "/api/v1/ballot", text("{")), "400 API_BAD_BALLOT");

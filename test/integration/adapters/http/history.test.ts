@@ -1,4 +1,4 @@
-/** States, the trail and volumes of statements over the local API. */
+/** Tests states, the membership history and statement archives over the local API. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../../agent/adapters/http/client.ts";
@@ -8,7 +8,7 @@ import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 
 const test = suite("history over the local API");
 
-test("gives what the agent has byte for byte, and null where it has nothing", () =>
+test("returns the agent's data byte for byte, and null where the agent has none", () =>
   withTemporaryDirectory((directory) =>
     withServer(directory, { head: 1 }, async ({ view, socketPath }) => {
       const client = agentClient(socketPath);

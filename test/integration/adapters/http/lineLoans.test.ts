@@ -1,4 +1,4 @@
-/** Lines that are lent over the local API: for as long as the borrower's connection stands, and no longer. */
+/** The agent lends a bus over the local API for exactly as long as the borrower's connection stays open. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { suite } from "uvu";
@@ -21,9 +21,9 @@ type World = {
   stop(): Promise<void>;
 };
 
-const test = suite("loan of a line");
+const test = suite("loan of a bus");
 
-test("a line is lent, and taken back when the borrower gives it back", () =>
+test("a bus is lent, and the agent resumes when the borrower returns it", () =>
   withLender(async ({ socketPath, calls, logged }) => {
     const loan = await borrowed(socketPath);
     assert.equal(calls, [`lend ${PORT}`]);
@@ -42,7 +42,7 @@ test("a second borrower is refused while the first has it, and served afterwards
     await (await borrowed(socketPath)).giveBack();
   }));
 
-test("a borrower that is killed gives back by dying", () =>
+test("the bus is returned when its borrower is killed", () =>
   withLender(async ({ socketPath, calls }) => {
     const source = `require("http").request({ socketPath: ${JSON.stringify(socketPath)}, method: "POST",
       path: "/api/v1/lines/loan?port=" + encodeURIComponent(${JSON.stringify(PORT)}) }, () => {}).end();
@@ -54,20 +54,20 @@ test("a borrower that is killed gives back by dying", () =>
     await until("it is taken back", () => calls.includes("take back"));
   }));
 
-test("an agent that stops takes its lines back first", () =>
+test("an agent that stops takes its buses back first", () =>
   withLender(async ({ socketPath, calls, stop }) => {
     await borrowed(socketPath);
     await stop();
     await until("it is taken back", () => calls.includes("take back"));
   }));
 
-test("a line that the agent has not, and an agent that does not run, lend nothing and hinder nobody", () =>
+test("nothing is lent and nothing is blocked if the agent does not use the bus or is not running", () =>
   withLender(async ({ socketPath }) => {
     assert.is(await borrowLine(socketPath, "/dev/ttyS9"), null);
     assert.is(await borrowLine(`${socketPath}.other`, PORT), null);
   }));
 
-test("a name that is none is refused", () =>
+test("an invalid name is refused", () =>
   withLender(async ({ socketPath }) => {
     await failsWith(() => borrowLine(socketPath, ""), "API_REFUSED");
     await failsWith(() => borrowLine(socketPath, "x".repeat(5_000)), "API_REFUSED");

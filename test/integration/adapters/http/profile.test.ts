@@ -27,7 +27,7 @@ const POINTS: readonly ProfileSample[] = [1_000, 2_000, 3_000].map((atMs) => ({
 }));
 const query = (from: number, to: number, limit = 10) => ({ fromMs: unixMs(from), toMs: unixMs(to), limit });
 
-test("gives the points of a time, and says when there are more", ({ directory }) =>
+test("returns the points of a period, and says when there are more", ({ directory }) =>
   withServer(directory, { head: 1 }, async ({ view, socketPath }) => {
     view.points = POINTS;
     const client = agentClient(socketPath);
@@ -39,12 +39,12 @@ test("gives the points of a time, and says when there are more", ({ directory })
     assert.equal([await isComplete(3), await isComplete(4)], [false, true]);
   }));
 
-test("is null where none is kept", ({ directory }) =>
+test("returns null if no load profile is kept", ({ directory }) =>
   withServer(directory, { head: 1 }, async ({ socketPath }) => {
     assert.is(await agentClient(socketPath).profile(query(0, 9_000)), null);
   }));
 
-test("refuses a time that is none, and more than fits an answer", ({ directory }) =>
+test("refuses an invalid time, and more points than fit in an answer", ({ directory }) =>
   withServer(directory, { head: 1 }, async ({ view, socketPath }) => {
     view.points = POINTS;
     for (const bad of [
@@ -61,7 +61,7 @@ test("refuses a time that is none, and more than fits an answer", ({ directory }
     }
   }));
 
-test("takes no answer of another form for points", async ({ directory }) => {
+test("refuses a malformed answer", async ({ directory }) => {
   const socketPath = join(directory, "other.sock");
   const sound = { schema: "edso.profile/1", isComplete: true, points: POINTS };
   let answer: unknown = sound;

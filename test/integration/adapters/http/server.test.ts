@@ -1,4 +1,4 @@
-/** The local API on a real unix socket, asked with its own client and with bare HTTP. */
+/** Tests the local API on a real Unix socket, with its own client and with plain HTTP. */
 import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,7 +27,7 @@ test.before.each((context) => {
 });
 test.after.each((context) => rmSync(context.directory, { recursive: true, force: true }));
 
-test("answers status, blocks and intervals as the agent tells them", async ({ directory }) => {
+test("returns status, blocks and intervals as the agent reports them", async ({ directory }) => {
   await withServer(directory, { head: 3 }, async ({ socketPath }) => {
     const client = agentClient(socketPath);
     assert.equal(await client.status(), statusAt(3));
@@ -65,7 +65,9 @@ test("refuses unknown routes, bad heights and other methods with a code", async 
   });
 });
 
-test("is healthy while it runs and ready only when the agent can tell its status", async ({ directory }) => {
+test("is healthy while it runs, and ready only when the agent can report its status", async ({
+  directory,
+}) => {
   await withServer(directory, { head: 1 }, async ({ socketPath, view }) => {
     assert.is((await fetchBare(socketPath, "GET", "/healthz")).status, 200);
     assert.is((await fetchBare(socketPath, "GET", "/readyz")).status, 200);
@@ -84,9 +86,7 @@ test("answers a failure of the agent with its code, and logs it", async ({ direc
   });
 });
 
-test("replays what was committed since, then tells what is committed, without a gap", async ({
-  directory,
-}) => {
+test("replays the commits since a height and then streams new ones, without a gap", async ({ directory }) => {
   await withServer(directory, { head: 3 }, async ({ socketPath, view }) => {
     const seen: number[] = [];
     for await (const commit of agentClient(socketPath).commits({ after: height(1) })) {
@@ -102,7 +102,7 @@ test("replays what was committed since, then tells what is committed, without a 
   });
 });
 
-test("tells only later commits when no height is named", async ({ directory }) => {
+test("streams only later commits when no height is given", async ({ directory }) => {
   await withServer(directory, { head: 3, heartbeatMs: 5 }, async ({ socketPath, view }) => {
     const response = await openStream(socketPath, "/api/v1/commits");
     assert.match(await nextChunk(response), ": alive");
@@ -120,7 +120,7 @@ test("resumes after the last event a client names", async ({ directory }) => {
   });
 });
 
-test("shows that it lives while nothing is committed", async ({ directory }) => {
+test("sends keep-alives while nothing is committed", async ({ directory }) => {
   await withServer(directory, { head: 0, heartbeatMs: 5 }, async ({ socketPath }) => {
     const response = await openStream(socketPath, "/api/v1/commits?after=0");
     for (let beat = 0; beat < 3; beat++) assert.match(await nextChunk(response), ": alive");
@@ -128,7 +128,7 @@ test("shows that it lives while nothing is committed", async ({ directory }) => 
   });
 });
 
-test("refuses more followers than it has room for, and has room again when one leaves", async ({
+test("refuses followers beyond its limit, and accepts one again when another leaves", async ({
   directory,
 }) => {
   await withServer(directory, { head: 0, heartbeatMs: 5, maxFollowers: 1 }, async ({ socketPath }) => {
@@ -221,7 +221,7 @@ test("never removes a file that is no socket", async ({ directory }) => {
   assert.ok(statSync(socketPath).isFile());
 });
 
-test("says by a code what it has not, and that it fails", () =>
+test("answers with an error code for missing data and for failures", () =>
   withTemporaryDirectory((directory) =>
     withServer(directory, { head: 1 }, async ({ socketPath, view }) => {
       const codeAt = async (path: string, method = "GET") =>

@@ -1,4 +1,4 @@
-/** What actuators hold, on a real disk: kept for the next life, and damage seen. */
+/** Tests the record of actuator holds on a real disk. It survives a restart, and damage is detected. */
 import { readFile, rm, stat, truncate, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -9,11 +9,11 @@ import { failsWith } from "../../../support/failure.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 
 const test = suite("actuator holds");
-/** More than one read of a file may give. */
+/** This is more than a single read of a file can return. */
 const HUGE_BYTES = 3 * 2 ** 30;
 const HOLD = { before: [0, 65_535], endsAtMs: unixMs(60_000), liftsItself: false };
 
-test("come back in the next life as they were kept last, each under its name", () =>
+test("are restored after a restart as they were last stored, each under its name", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "actuators.json");
     const holds = await openActuatorHolds(path);
@@ -53,7 +53,7 @@ test("change in place, each in its own sector, and are not written when they sta
     assert.is((await stat(path)).mtimeMs, 0);
   }));
 
-test("are written whole where more than a sector changes, or the file is gone or cut", () =>
+test("are rewritten completely if more than a sector changes, or if the file is missing or truncated", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "actuators.json");
     const holds = await openActuatorHolds(path);
@@ -70,7 +70,7 @@ test("are written whole where more than a sector changes, or the file is gone or
     }
   }));
 
-test("that cannot be understood are none, and that is said", () =>
+test("that cannot be parsed are discarded and reported", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "actuators.json");
     await (await openActuatorHolds(path)).of("one").keep(HOLD);
@@ -90,7 +90,7 @@ test("that cannot be understood are none, and that is said", () =>
     }
   }));
 
-test("of a file whose size has gone wrong are none, and it is not read", () =>
+test("are discarded without reading the file if its size is wrong", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "actuators.json");
     await (await openActuatorHolds(path)).of("one").keep(HOLD);
@@ -98,14 +98,14 @@ test("of a file whose size has gone wrong are none, and it is not read", () =>
     assert.is((await openActuatorHolds(path)).isDamaged, true);
   }));
 
-test("are refused where the disk refuses", () =>
+test("fail to be stored when the disk refuses the write", () =>
   withTemporaryDirectory(async (directory) => {
     const holds = await openActuatorHolds(join(directory, "gone", "actuators.json"));
     await failsWith(() => holds.of("one").keep(HOLD), "JOURNAL_WRITE");
     await failsWith(() => openActuatorHolds(directory), "JOURNAL_READ");
   }));
 
-test("names what is held by an actuator that is configured no more", () =>
+test("reports a hold of an actuator that is no longer configured", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "actuators.json");
     const before = await openActuatorHolds(path);

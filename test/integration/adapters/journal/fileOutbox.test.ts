@@ -1,4 +1,4 @@
-/** What only the outbox on disk can show: rewriting, limits in bytes, and a file that is not as written. */
+/** Tests what is specific to the outbox on disk: rewriting, size limits and damaged files. */
 import { readFile, rm, stat, truncate, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { suite } from "uvu";
@@ -32,7 +32,7 @@ const withPath = (use: (path: string) => Promise<void>) => () =>
   withTemporaryDirectory((directory) => use(join(directory, "outbox.journal")));
 
 test(
-  "a thousand readings pass through a file of 8 KiB; what is pending and the count stay",
+  "a thousand readings pass through a file of 8 KiB, which keeps the pending ones and the count",
   withPath(async (path) => {
     let outbox = await openOutbox(path, small);
     await outbox.append(reading(1));
@@ -56,7 +56,7 @@ test(
 );
 
 test(
-  "starts alone never fill the file",
+  "restarts alone never fill the file",
   withPath(async (path) => {
     for (let boot = 1; boot <= 300; boot += 1) {
       const outbox = await openOutbox(path, small);
@@ -69,7 +69,7 @@ test(
 );
 
 test(
-  "is full by bytes before the file is, so that what it holds can still be released",
+  "reports that it is full before the file is, so that its readings can still be released",
   withPath(async (path) => {
     const outbox = await openOutbox(path, small);
     let sequence = 1;
@@ -96,7 +96,7 @@ test(
     const readings = 35 * 96;
     const outbox = await openOutbox(path);
     assert.is((await stat(path)).size, 1_048_576);
-    // Ten to an entry, to spare the test syncs; 48 bytes are what a record adds at most.
+    // Each entry holds ten readings, to save syncs. A record adds at most 48 bytes.
     for (let sequence = 1; sequence <= readings / 10; sequence += 1)
       await outbox.append({ sequence, bytes: new Uint8Array(10 * (700 + 48)).fill(1) });
     await outbox.close();
@@ -107,7 +107,7 @@ test(
 );
 
 test(
-  "an altered reading fails the opening, with path, place and what to do, and leaves the file alone",
+  "an altered reading fails the opening with the path, offset and remedy, and the file is unchanged",
   withPath(async (path) => {
     const outbox = await openOutbox(path, small);
     for (const sequence of [1, 2, 3]) await outbox.append(reading(sequence));
@@ -123,7 +123,7 @@ test(
 );
 
 test(
-  "sound records that make no sense fail the opening",
+  "intact but inconsistent records fail the opening",
   withPath(async (path) => {
     for (const payloads of [
       [encode(["boot", 1]), encode(["entry", 2, Uint8Array.of(1)])],
@@ -165,7 +165,7 @@ test(
 );
 
 test(
-  "a file whose size has gone wrong is damage, and no more of it is read than of any",
+  "a file of the wrong size is damaged, and is read no further than a normal file",
   withPath(async (path) => {
     await (await openOutbox(path, small)).close();
     await truncate(path, 3 * 2 ** 30);

@@ -1,4 +1,4 @@
-/** The file of a vote journal: full, torn, damaged, missing. */
+/** Tests a vote journal whose file is full, torn, damaged or missing. */
 import { open, readFile, rm, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -29,7 +29,7 @@ const test = suite("vote journal file");
 const opened = (path: string): Promise<VoteJournal> =>
   openVoteJournal(path, { capacityBytes: CAPACITY_BYTES });
 
-/** Opens, uses, closes. */
+/** Opens the journal, runs `work` and closes the journal. */
 async function use<T>(path: string, work: (journal: VoteJournal) => T | Promise<T>): Promise<T> {
   const journal = await opened(path);
   try {
@@ -42,7 +42,7 @@ async function use<T>(path: string, work: (journal: VoteJournal) => T | Promise<
 const withJournalPath = (work: (path: string) => Promise<void>) => () =>
   withTemporaryDirectory((directory) => work(join(directory, "votes.journal")));
 
-/** A file with a PREPARE and a COMMIT of height 1, and where its last record begins. */
+/** Writes a PREPARE and a COMMIT for height 1, and returns the file with the offset of its last record. */
 async function written(path: string): Promise<{ bytes: Buffer; lastOffset: number; endOffset: number }> {
   await use(path, async (journal) => {
     await journal.append(ownPrepare(1, 0), JOURNAL_VOTERS);
@@ -55,7 +55,7 @@ async function written(path: string): Promise<{ bytes: Buffer; lastOffset: numbe
 }
 
 test(
-  "is rewritten when full: decided heights go, the last one's votes, starts and reasons stay",
+  "is rewritten when full, and keeps only the last height's votes, the starts and the reasons to abstain",
   withJournalPath(async (path) => {
     const sizes = new Set<number>();
     await use(path, async (journal) => {
@@ -78,7 +78,7 @@ test(
 );
 
 test(
-  "holds a height of a thousand rounds, and what was prepared in its first",
+  "holds a height with a thousand rounds, and what was prepared in the first round",
   withJournalPath(async (path) => {
     await use(path, async (journal) => {
       await journal.append(ownCommit(1, 0, "a", 4_000), JOURNAL_VOTERS);
@@ -94,7 +94,7 @@ test(
 );
 
 test(
-  "takes nothing that does not fit, and keeps what it has",
+  "refuses a record that does not fit, and keeps its content",
   withJournalPath(async (path) => {
     await use(path, async (journal) => {
       await journal.append(ownPrepare(1, 0), JOURNAL_VOTERS);
@@ -109,10 +109,10 @@ test(
 );
 
 test(
-  "torn in its last record is sound without it: it was never acknowledged, so never sent",
+  "drops a torn last record and stays intact, because that vote was never acknowledged or sent",
   withJournalPath(async (path) => {
     const { bytes, lastOffset, endOffset } = await written(path);
-    // An `fdatasync` that did not return leaves any prefix; zeros stood there before.
+    // An interrupted `fdatasync` can leave any prefix of the record, followed by the previous zeros.
     for (let cut = lastOffset; cut < endOffset; cut += 1) {
       const torn = Buffer.from(bytes);
       torn.fill(0, cut);
@@ -126,7 +126,7 @@ test(
 );
 
 test(
-  "altered in any byte of an earlier record says that it is damaged, takes nothing, and stays as it is",
+  "reports damage if any byte of an earlier record is altered, refuses votes, and stays unchanged",
   withJournalPath(async (path) => {
     const { bytes, lastOffset } = await written(path);
     for (let at = HEADER_BYTES; at < lastOffset; at += 1) {
@@ -149,7 +149,7 @@ test(
 );
 
 test(
-  "cut short, emptied or of another format is damaged",
+  "is damaged if it is truncated, empty or of another format",
   withJournalPath(async (path) => {
     const { bytes } = await written(path);
     await truncate(path, CAPACITY_BYTES / 2);
@@ -164,7 +164,7 @@ test(
 );
 
 test(
-  "with sound records that do not follow from each other is damaged",
+  "is damaged if its intact records do not follow from each other",
   withJournalPath(async (path) => {
     const vote = (one: ReturnType<typeof ownPrepare>) =>
       encode(["vote", encodeOwnVote(one, ELECTORS), [...JOURNAL_VOTERS]]);
@@ -187,7 +187,7 @@ test(
 );
 
 test(
-  "removed begins again with its first start: whether that is one, outbox and ledger know",
+  "counts a first start after its file is removed, which only the outbox and ledger can contradict",
   withJournalPath(async (path) => {
     await written(path);
     await rm(path);

@@ -31,7 +31,7 @@ async function holds(path: string): Promise<readonly string[]> {
 }
 
 test(
-  "a new journal is told from one that was there",
+  "a new journal is distinguished from an existing one",
   withPath(async (path) => {
     const first = await openJournal(path, OPTIONS);
     await first.journal.close();
@@ -43,7 +43,7 @@ test(
 );
 
 test(
-  "is as large from the start as it will ever be, and nobody else's to read",
+  "has its full size from the start, and only its owner can read it",
   withPath(async (path) => {
     const { journal } = await openJournal(path, OPTIONS);
     const before = await stat(path);
@@ -56,7 +56,7 @@ test(
 );
 
 test(
-  "what an append returned for is there when opened again, numbered on",
+  "acknowledged records survive a reopening, and their numbering continues",
   withPath(async (path) => {
     const { journal } = await openJournal(path, OPTIONS);
     assert.is(await journal.append(text("one")), 1);
@@ -84,7 +84,7 @@ test(
 );
 
 test(
-  "what is left of an unfinished record is never taken for one that was lost",
+  "the remains of an unfinished record are never mistaken for a lost record",
   withPath(async (path) => {
     const { file, offsets } = journalBytes("test", 4_096, [text("one"), new Uint8Array(1_400).fill(7)]);
     file.fill(0, offsets[1], 512);
@@ -112,7 +112,7 @@ test(
 );
 
 test(
-  "a rewrite keeps what it is given, and numbers go on",
+  "a rewrite keeps the given records, and the numbering continues",
   withPath(async (path) => {
     const { journal } = await openJournal(path, OPTIONS);
     for (const payload of ["one", "two", "three"]) await journal.append(text(payload));
@@ -164,7 +164,7 @@ test(
 );
 
 test(
-  "damage is told, sound records with it, and nothing is appended until a rewrite",
+  "damage is reported with the intact records, and nothing is appended until a rewrite",
   withPath(async (path) => {
     const { file, offsets } = journalBytes("test", 4_096, ["one", "two", "three"].map(text));
     file[offsets[1]! + 22]! ^= 4;
@@ -183,7 +183,7 @@ test(
 );
 
 test(
-  "a file cut short is damage",
+  "a truncated file is damaged",
   withPath(async (path) => {
     const { journal } = await openJournal(path, OPTIONS);
     await journal.append(text("one"));
@@ -246,7 +246,7 @@ test(
 );
 
 test(
-  "opening syncs what it is going to tell",
+  "opening syncs the records before it returns them",
   withPath(async (path) => {
     await (await openJournal(path, OPTIONS)).journal.close();
     let syncs = 0;
@@ -279,7 +279,7 @@ test(
 );
 
 test(
-  "closed, it takes nothing more; closing twice is harmless",
+  "refuses writes after it is closed, and can be closed twice",
   withPath(async (path) => {
     const { journal } = await openJournal(path, OPTIONS);
     await journal.close();
@@ -289,7 +289,7 @@ test(
   }),
 );
 
-test("two records that share a sync are no damage, wherever they lie and whichever sector is lost", async () => {
+test("two records that share a sync never count as damage, wherever they lie and whichever sector is lost", async () => {
   let shared = 0;
   for (let fill = 0; fill < SECTOR_BYTES; fill += 1) {
     const written = Buffer.concat([encodeHeader("test", 4_096, 1)], 4_096);

@@ -1,6 +1,6 @@
 /**
- * A process that fills an outbox until it is killed. Each line on stdout is one promise: `boot N`, `kept N`, `freed N`
- * – written only after the outbox returned. Arguments: path, size of the file in bytes.
+ * A process that fills an outbox until it is killed. After each call to the outbox has returned, it prints an
+ * acknowledgement: `boot N`, `kept N` or `freed N`. Its arguments are the path and the size of the file in bytes.
  */
 import { writeSync } from "node:fs";
 import { openOutbox } from "../../../../agent/adapters/journal/fileOutbox.ts";
@@ -12,7 +12,7 @@ if (path === undefined) throw new Error("usage: outboxChild.ts PATH CAPACITY_BYT
 
 const outbox = await openOutbox(path, { capacityBytes: Number(capacityBytes) });
 tell(`boot ${outbox.boot}`);
-/** A release is promised with the next append. */
+/** A release is acknowledged with the next append. */
 let released: number | null = null;
 for (;;) {
   const sequence = outbox.nextSequence();

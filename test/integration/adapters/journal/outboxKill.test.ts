@@ -1,4 +1,4 @@
-/** An outbox whose process is killed at any moment keeps every promise it made. */
+/** An outbox keeps everything that it has acknowledged, whenever its process is killed. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ const CHILD = fileURLToPath(new URL("./outboxChild.ts", import.meta.url));
 const CAPACITY_BYTES = 32_768;
 const ROUNDS = 4;
 
-/** Runs the child, kills it after so many promises, and returns all it made. */
+/** Runs the child, kills it after `killAfter` acknowledgements, and returns all that it printed. */
 async function promisesUntilKilled(path: string, killAfter: number): Promise<readonly string[]> {
   const child = spawn(process.execPath, ["--import", "tsx", CHILD, path, String(CAPACITY_BYTES)], {
     stdio: ["ignore", "pipe", "inherit"],
@@ -35,7 +35,7 @@ const numbersOf = (promises: readonly string[], kind: string) =>
 
 const test = suite("outbox of a killed process");
 
-test("nothing acknowledged is missing, no sequence comes again, no start is forgotten", () =>
+test("nothing acknowledged is missing, no sequence number is reused, and no start is forgotten", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "outbox.journal");
     let kept: number[] = [];

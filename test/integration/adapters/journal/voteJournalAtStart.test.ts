@@ -1,4 +1,4 @@
-/** What a start makes of the vote journal it finds: a sound one is taken, a missing or damaged one begins anew and abstains. */
+/** At a start, the agent uses an intact vote journal. It replaces a missing or damaged one, and then abstains. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -29,7 +29,7 @@ async function start(path: string) {
 }
 
 test(
-  "made with the key, its first start is the first, and it votes",
+  "a journal that was created with the key counts a first start and allows voting",
   withPath(async (path) => {
     await createVoteJournal(path);
     assert.equal(await start(path), { starts: 1, abstention: null, votes: 0, returnedAt: null });
@@ -38,7 +38,7 @@ test(
 );
 
 test(
-  "missing beside a key, it abstains, also at later starts",
+  "a journal that is missing beside a key makes the gateway abstain, also at later starts",
   withPath(async (path) => {
     const reason = "amnesia: there is a key, but no vote journal";
     assert.is((await start(path)).abstention, reason);
@@ -47,7 +47,7 @@ test(
 );
 
 test(
-  "cut off while it was made anew, it abstains all the same",
+  "the gateway still abstains if the creation of a new journal was interrupted",
   withPath(async (path) => {
     await createVoteJournal(`${path}.unfinished`);
     assert.is((await start(path)).abstention, "amnesia: there is a key, but no vote journal");
@@ -55,7 +55,7 @@ test(
 );
 
 test(
-  "damaged, it is set aside as it is, and a fresh one abstains",
+  "a damaged journal is moved aside unchanged, and the new one abstains",
   withPath(async (path) => {
     await createVoteJournal(path);
     const journal = await voteJournalAtStart(path);
@@ -74,7 +74,7 @@ test(
 );
 
 test(
-  "after a return it votes above that block alone, with starts counted from the outbox's",
+  "after a return to a block it votes only above that block, and counts starts from the outbox",
   withPath(async (path) => {
     await start(path);
     const journal = await voteJournalAtStart(path);

@@ -1,6 +1,6 @@
 /**
- * A process that votes until it is killed. Each line on stdout is one promise, `start N` or `KIND HEIGHT ROUND BLOCK`,
- * written only after the journal returned: what it says may have been published. Arguments: path, size of the file.
+ * A process that votes until it is killed. After each call to the journal has returned, it prints `start N` or `KIND
+ * HEIGHT ROUND BLOCK`, so a printed vote may have been published. Its arguments are the path and the size of the file.
  */
 import { writeSync } from "node:fs";
 import { openVoteJournal } from "../../../../agent/adapters/journal/fileVoteJournal.ts";
@@ -22,7 +22,7 @@ const journal = await openVoteJournal(path, {
 if (journal.damage !== null) throw new Error(journal.damage);
 writeSync(1, `start ${journal.starts}\n`);
 const last = journal.votes().at(-1)?.message;
-/** Each life votes for blocks of its own: a place voted for twice would show. */
+/** Each start votes for different blocks, so that a second vote for one slot would be visible. */
 const name = `life ${journal.starts}`;
 for (let height = (last?.height ?? 0) + 1; ; height += 1) {
   await vote(ownProposal(height, name));

@@ -16,7 +16,7 @@ const CHILD = fileURLToPath(new URL("./voteJournalChild.ts", import.meta.url));
 const CAPACITY_BYTES = 32_768;
 const ROUNDS = 6;
 
-/** Runs the child, kills it after so many promises, and returns all it made. */
+/** Runs the child, kills it after `killAfter` acknowledgements, and returns all that it printed. */
 async function promisesUntilKilled(path: string, killAfter: number): Promise<readonly string[]> {
   const child = spawn(process.execPath, ["--import", "tsx", CHILD, path, String(CAPACITY_BYTES)], {
     stdio: ["ignore", "pipe", "inherit"],
@@ -34,7 +34,7 @@ async function promisesUntilKilled(path: string, killAfter: number): Promise<rea
 
 const test = suite("vote journal of a killed process");
 
-test("S1: no published vote is forgotten, so no place is voted for twice, whenever it is killed", () =>
+test("S1: no published vote is forgotten, so no slot is voted for twice, whenever the process is killed", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "votes.journal");
     const said = new Map<string, string>();

@@ -1,4 +1,4 @@
-/** A process that logs many lines to stdout and exits in the same breath. Argument: how many. */
+/** A process that logs many lines to stdout and exits immediately. Its argument is the number of lines. */
 import { openLogger } from "../../../../agent/adapters/log/pinoLogger.ts";
 
 const [count] = process.argv.slice(2);

@@ -59,7 +59,7 @@ test("a pipe gets every JSON line up to the exit, the last one too", async () =>
   assert.equal([event, code, message], ["last", "UNEXPECTED", "the end"]);
 });
 
-test("a reader that goes away does not bring the process down", async () => {
+test("a reader that closes the pipe does not crash the process", async () => {
   const child = spawn(process.execPath, command(LINES), {
     stdio: ["ignore", "pipe", "pipe"],
     env: environment,
@@ -99,7 +99,7 @@ test("a stream that is not the one JOURNAL_STREAM names gets none", async () => 
     assert.ok(other.startsWith("{"), other.slice(0, 10));
 });
 
-test("a terminal gets lines for a person, in colour unless NO_COLOR", async () => {
+test("a terminal gets human-readable lines, in colour unless NO_COLOR is set", async () => {
   const coloured = await writtenToTerminal({ ...environment, TERM: "xterm" });
   const plain = await writtenToTerminal({ ...environment, TERM: "xterm", NO_COLOR: "1" });
   assert.match(coloured, "\u001b[36minfo");

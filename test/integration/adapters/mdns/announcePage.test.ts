@@ -1,4 +1,4 @@
-/** The page as a browser of services finds it, on loopback alone. */
+/** Tests how a DNS-SD browser finds the web UI, on loopback only. */
 import { once } from "node:events";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

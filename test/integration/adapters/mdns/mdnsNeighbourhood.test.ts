@@ -38,7 +38,7 @@ test("each is seen by the other until it says goodbye", async () => {
   }
 });
 
-test("who never asks or tells opens no socket", async () => {
+test("a gateway that never browses or announces opens no socket", async () => {
   const faults: unknown[] = [];
   const quiet = new MdnsNeighbourhood({
     clock,

@@ -1,4 +1,4 @@
-/** The profile on a real disk, switched off and on. */
+/** Tests switching the load profile off and on, on a real disk. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { allowedProfile } from "../../../../agent/adapters/rings/allowedProfile.ts";
@@ -8,7 +8,7 @@ import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 
 const test = suite("a profile that its household may forbid");
 
-test("is deleted and takes nothing while it is off", () =>
+test("is deleted and stores nothing while it is off", () =>
   withTemporaryDirectory(async (directory) => {
     const ring = profileRing(directory, { keepDays: 35, maxMebibytes: 16 });
     const kept: number[][] = [];

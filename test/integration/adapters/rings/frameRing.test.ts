@@ -1,4 +1,4 @@
-/** The ring of raw frames on a disk that tears, spoils, fills and goes away. */
+/** Tests the ring buffer of raw frames with torn writes, corruption, a full disk and a missing disk. */
 import { appendFile, mkdir, readdir, readFile, rm, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -28,7 +28,7 @@ const found = async (directory: string, value: number) =>
   (await open(directory).find(setOf(value).framesHash))?.interval ?? null;
 
 ring(
-  "never takes more than its two files of the size that is set, and keeps at least one of them full",
+  "never uses more than two files of the configured size, and keeps at least one of them full",
   withRing(async (directory) => {
     const store = open(directory);
     for (let value = 0; value < 300; value += 1) {
@@ -43,7 +43,7 @@ ring(
 );
 
 ring(
-  "is for its owner only",
+  "is readable only by its owner",
   withRing(async (directory) => {
     await open(directory).keep(setOf(1));
     assert.is((await stat(directory)).mode & 0o777, 0o700);
@@ -52,13 +52,13 @@ ring(
 );
 
 ring(
-  "loses only the torn record, wherever it is torn, and goes on behind it",
+  "loses only the torn record, wherever it is torn, and continues after it",
   withRing(async (directory) => {
     await open(directory).keep(setOf(1));
     const { length: whole } = await records(directory);
     await open(directory).keep(setOf(2));
     const file = await records(directory);
-    // The newline at the end belongs to nobody: without it the record is whole.
+    // The record is complete even without its final newline.
     for (let length = whole; length < file.length - 1; length += 1) {
       await writeFile(join(directory, "frames.log"), file.subarray(0, length));
       await open(directory).keep(setOf(3));
@@ -71,7 +71,7 @@ ring(
 );
 
 ring(
-  "takes no spoilt record for a sound one, and finds those beside it",
+  "never accepts a corrupt record, and finds the records beside it",
   withRing(async (directory) => {
     for (const value of [1, 2, 3]) await open(directory).keep(setOf(value));
     const path = join(directory, "frames.log");
@@ -91,7 +91,7 @@ ring(
 );
 
 ring(
-  "falls back on an older sound record of the same hash",
+  "falls back on an older intact record of the same hash",
   withRing(async (directory) => {
     await open(directory).keep(setOf(1));
     await open(directory).keep(setOf(1));
@@ -101,7 +101,7 @@ ring(
 );
 
 ring(
-  "looks only at the end of a file that somebody made longer, and begins a new one",
+  "reads only the end of a file that has become too long, and begins a new one",
   withRing(async (directory) => {
     await open(directory).keep(setOf(1));
     await appendFile(join(directory, "frames.log"), Buffer.alloc(10 * FILE_BYTES));
@@ -113,7 +113,7 @@ ring(
 );
 
 ring(
-  "says that it cannot write while the data directory is gone, makes none in its place, and goes on when it is back",
+  "reports a write error while the data directory is missing, does not create it, and continues when it is back",
   () =>
     withTemporaryDirectory(async (data) => {
       const gone = join(data, "mount");
@@ -128,7 +128,7 @@ ring(
 );
 
 ring(
-  "says that it cannot read what is no file",
+  "reports a read error for a path that is not a file",
   withRing(async (directory) => {
     await mkdir(directory);
     await mkdir(join(directory, "frames.log"));

@@ -41,7 +41,7 @@ padded(
 );
 
 padded(
-  "fills its room to the last byte, and then writes nothing",
+  "fills its maximum size to the last byte, and then writes nothing",
   withFile(async (path) => {
     let taken = 0;
     while (await append(path, "123456789", 1_000)) taken += 1;
@@ -51,7 +51,7 @@ padded(
 );
 
 padded(
-  "goes on behind a release that does not pad, and that release behind it",
+  "can continue the file of a release that does not pad, and the other way round",
   withFile(async (path) => {
     await writeFile(path, "1 old\n");
     await append(path, "2 new");

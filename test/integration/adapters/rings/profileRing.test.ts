@@ -1,4 +1,4 @@
-/** The profile on disk: found again by time, bounded in days and bytes, whole around what is torn. */
+/** Tests the load profile on disk: look-up by time, its limits in days and bytes, and torn lines. */
 import { appendFile, readdir, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -24,12 +24,12 @@ const point = (atMs: number, changes: Partial<ProfileSample> = {}): ProfileSampl
 });
 const UNKNOWN = { activePowerW: null, importWh: null, exportWh: null };
 
-const test = suite("adapters/blobs/profileRing");
+const test = suite("profileRing");
 
 const inRing = (body: (path: string) => Promise<void>) =>
   withTemporaryDirectory((directory) => body(join(directory, "profile")));
 
-test("finds points by time, as they were, across days, and no more than are wanted", () =>
+test("finds unchanged points by time, across days and up to a limit", () =>
   inRing(async (path) => {
     const ring = profileRing(path, BOUNDS);
     const points = [
@@ -45,7 +45,7 @@ test("finds points by time, as they were, across days, and no more than are want
     assert.equal(await ring.find({ ...ALL, toMs: unixMs(NOON_MS + 1) }), points.slice(0, 1));
   }));
 
-test("forgets everything when its room is needed, says how much that was, and goes on", () =>
+test("deletes everything when space is needed, reports the freed size, and continues", () =>
   inRing(async (path) => {
     const ring = profileRing(path, BOUNDS);
     await ring.add([point(NOON_MS), point(NOON_MS + DAY_MS)]);
@@ -64,13 +64,13 @@ test("forgets everything when its room is needed, says how much that was, and go
     assert.is((await ring.find(ALL)).length, 1);
   }));
 
-test("has nothing before the first point, and makes no directory to look", () =>
+test("is empty before the first point, and a read creates no directory", () =>
   inRing(async (path) => {
     assert.equal(await profileRing(path, BOUNDS).find(ALL), []);
     assert.is(await stat(path).catch(() => null), null);
   }));
 
-test("keeps its days, and forgets the oldest for the newest", () =>
+test("keeps the configured number of days, and drops the oldest first", () =>
   inRing(async (path) => {
     const ring = profileRing(path, BOUNDS);
     for (let day = 0; day < 6; day += 1) await ring.add([point(NOON_MS + day * DAY_MS)]);
@@ -78,7 +78,7 @@ test("keeps its days, and forgets the oldest for the newest", () =>
     assert.equal((await ring.find(ALL)).length, 3);
   }));
 
-test("keeps within its room: old days go, and one that fills it alone takes no more", () =>
+test("drops old days to stay within its size, and stops a day that fills it alone", () =>
   inRing(async (path) => {
     const ring = profileRing(path, { keepDays: 30, maxMebibytes: 1 });
     const many = (day: number) =>
@@ -94,7 +94,7 @@ test("keeps within its room: old days go, and one that fills it alone takes no m
     assert.ok((await stat(join(path, "2026-01-15.log"))).size <= 1_048_576);
   }));
 
-test("a torn or spoilt line costs itself, and a foreign file nothing", () =>
+test("skips only a torn or corrupt line, and ignores unknown files", () =>
   inRing(async (path) => {
     const ring = profileRing(path, BOUNDS);
     await ring.add([point(NOON_MS)]);
@@ -105,14 +105,14 @@ test("a torn or spoilt line costs itself, and a foreign file nothing", () =>
     assert.ok((await readdir(path)).includes("notes.txt"));
   }));
 
-test("is for its owner's eyes", () =>
+test("is readable only by its owner", () =>
   inRing(async (path) => {
     await profileRing(path, BOUNDS).add([point(NOON_MS)]);
     assert.is((await stat(path)).mode & 0o777, 0o700);
     assert.is((await stat(join(path, "2026-01-10.log"))).mode & 0o777, 0o600);
   }));
 
-test("says so by code when the disk refuses", () =>
+test("fails with an error code when the disk refuses a write", () =>
   inRing(async (path) => {
     await writeFile(path, "a file where the directory should be");
     const ring = profileRing(path, BOUNDS);

@@ -1,4 +1,4 @@
-/** NAT-PMP with a router of the test's own on loopback. */
+/** Tests NAT-PMP against a fake router on loopback. */
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { suite } from "uvu";
@@ -7,7 +7,10 @@ import { externalHostByNatPmp, mapByNatPmp } from "../../../../agent/adapters/ro
 
 const test = suite("NAT-PMP");
 
-/** @param answer to each datagram, by hand from RFC 6886, sections 3.2 and 3.3 */
+/**
+ * Runs a router that replies to each datagram with `answer`. The bytes are worked out from RFC 6886, sections 3.2 and
+ * 3.3.
+ */
 async function withRouter(
   answer: (request: Buffer) => Uint8Array,
   use: (router: { host: string; port: number }) => Promise<void>,
@@ -35,14 +38,14 @@ test("asks for the port and takes the one that the router chose", async () => {
   assert.equal(requests, ["000200000fa10fa100000e10"]);
 });
 
-test("reads the address outside", async () => {
+test("reads the external address", async () => {
   await withRouter(
     () => Buffer.from("008000000000000164400102", "hex"),
     async (router) => assert.is(await externalHostByNatPmp(router), "100.64.1.2"),
   );
 });
 
-test("takes a refusal, another port or half an answer for no", async () => {
+test("treats a refusal, another port or a truncated answer as a failure", async () => {
   for (const answer of ["008200020000000100000000" + "00000000", "00820000000000010fa29c4100000e10", "0082"])
     await withRouter(
       () => Buffer.from(answer, "hex"),

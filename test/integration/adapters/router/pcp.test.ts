@@ -1,4 +1,4 @@
-/** PCP with a router of the test's own on loopback; bytes by hand from RFC 6887, sections 7 and 11.1. */
+/** Tests PCP against a fake router on loopback. The bytes are worked out from RFC 6887, sections 7 and 11.1. */
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
@@ -34,13 +34,13 @@ test("asks for its own TCP port on its own address", async () => {
   assert.match(request, new RegExp(`^0201000000000e10${HEX}.{24}060000000fa10fa1${HEX}$`));
 });
 
-test("takes a refusal, the answer to another or half of one for no", async () => {
+test("treats a refusal, an answer to another request or a truncated answer as a failure", async () => {
   assert.not((await ask((body) => head("02") + body)).isOpen);
   assert.not((await ask((body) => head("00") + "00".repeat(12) + body.slice(24))).isOpen);
   assert.not((await ask(() => head("00"))).isOpen);
 });
 
-test("the nonce stays the same on one machine, and is another on each other at that address", () =>
+test("the nonce is stable on one machine, and differs between machines at the same address", () =>
   withTemporaryDirectory(async (root) => {
     for (const machine of ["one", "other"]) await writeFile(join(root, machine), machine);
     const on = async (machine: string) =>

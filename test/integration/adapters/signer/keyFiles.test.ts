@@ -22,7 +22,7 @@ function withKeys(use: (directory: string) => Promise<void>) {
     });
 }
 
-test("what was created is what is loaded, and signs", () =>
+test("the created keys can be loaded and used to sign", () =>
   withTemporaryDirectory(async (parent) => {
     const directory = join(parent, "keys");
     const created = await createKeys(directory);
@@ -31,7 +31,7 @@ test("what was created is what is loaded, and signs", () =>
   }));
 
 test(
-  "three files of 64 digits and a newline, 0600, in a directory 0700",
+  "writes three files of 64 digits and a newline with mode 0600, in a directory with mode 0700",
   withKeys(async (directory) => {
     assert.equal((await readdir(directory)).sort(), [...FILES]);
     assert.is((await stat(directory)).mode & 0o777, 0o700);
@@ -42,7 +42,7 @@ test(
   }),
 );
 
-test("the umask neither opens nor closes the files", () =>
+test("the umask does not affect the files' mode", () =>
   withTemporaryDirectory(async (parent) => {
     const umask = process.umask(0o377);
     try {
@@ -178,7 +178,7 @@ test(
   }),
 );
 
-test("no directory means no keys; a file in its place is an error of the path", () =>
+test("a missing directory means that there are no keys, and a file in its place is a path error", () =>
   withTemporaryDirectory(async (parent) => {
     await failsWith(() => loadKeys(join(parent, "none")), "KEY_FILE_MISSING");
     await writeFile(join(parent, "file"), "");

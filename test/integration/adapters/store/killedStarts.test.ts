@@ -1,4 +1,7 @@
-/** Processes that end while they open a ledger: kills leave a sound one in use, and real damage is still found. */
+/**
+ * Tests processes that end while they open a ledger. Kills leave an intact ledger in use, and real damage is still
+ * found.
+ */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { open, readdir, readFile, symlink, writeFile } from "node:fs/promises";
@@ -81,25 +84,25 @@ async function zeroFirstEntry(ledger: string): Promise<void> {
   }
 }
 
-test("a sound ledger stays in use through kill after kill", () =>
+test("an intact ledger stays in use after repeated kills", () =>
   withLedger(async (_, start) => {
     for (let count = 1; count <= 10; count++) assert.is(await start(), `height ${BLOCKS}`, `start ${count}`);
   }));
 
-test("a ledger that ends LevelDB is called damaged at the fourth start", () =>
+test("a ledger that crashes LevelDB is reported as damaged at the fourth start", () =>
   withLedger(async (ledger, start) => {
     await zeroFirstEntry(ledger);
     assert.equal([await start(), await start(), await start()], ["SIGABRT", "SIGABRT", "SIGABRT"]);
     assert.match(await start(), "STORE_DAMAGED: LevelDB reports LEVEL_CORRUPTION");
   }));
 
-/** Leaves the mark of three processes that ended after they had started, or before. */
+/** Records that three processes ended unexpectedly, either before or after they had started. */
 async function markThreeEnds(ledger: string, early: number): Promise<void> {
   const bootId = (await readFile("/proc/sys/kernel/random/boot_id", "utf8")).trim();
   await writeFile(`${ledger}.opening`, `${bootId} ${early} 3`);
 }
 
-test("after three ends of agents that had started, the ledger is read beside the next one", () =>
+test("after three agents ended once they had started, the trial read runs alongside the next agent", () =>
   withLedger(async (ledger) => {
     const reported: unknown[] = [];
     const startedOn = async (isDone: (store: LedgerStore) => Promise<boolean>) => {
@@ -162,7 +165,7 @@ test("the built program finds the LevelDB binding for its trial read", () =>
     assert.match(stdout + stderr, "LevelDB reports LEVEL_CORRUPTION");
   }));
 
-test("a ledger that another process holds is not called damaged", () =>
+test("a ledger that another process holds is not reported as damaged", () =>
   withLedger(async (ledger) => {
     assert.equal(await trialRead(ledger), { kind: "readable" });
     const holder = new ClassicLevel(ledger);

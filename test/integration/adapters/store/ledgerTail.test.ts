@@ -1,4 +1,4 @@
-/** A copy of an open ledger is what a killed process leaves. */
+/** Tests the ledger's tail file. A copy of an open ledger stands for what a killed process leaves. */
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { cp, mkdir, readFile, rm, writeFile } from "node:fs/promises";
@@ -71,7 +71,7 @@ test(
 
 for (const reached of [3, 7])
   test(
-    `is taken up again after a release that knows none went on to block ${reached}`,
+    `is used again after a release without a tail continued to block ${reached}`,
     withFiveBlocks(async ({ killed }) => {
       const left = await killed();
       const tail = await readFile(tailIn(left));
@@ -122,7 +122,7 @@ test(
   }),
 );
 
-test("keeps of a long state little more than what changed", () => {
+test("stores little more than the changes of a large state", () => {
   const before = Uint8Array.from(randomBytes(100_000));
   const after = joinBytes(before.subarray(0, 500), randomBytes(100), before.subarray(510));
   const delta = deltaOf(before, after);

@@ -1,4 +1,4 @@
-/** What only LevelDB can show: its lock, its files, and bytes that changed under it. */
+/** Tests what is specific to LevelDB: its lock, its files and corrupted bytes. */
 import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
@@ -115,7 +115,7 @@ for (const [what, change] of [
 }
 
 test(
-  "a changed entry of the trail is damage",
+  "a changed entry of the membership history is damage",
   withLedger(async (directory) => {
     const key = changeKey(height(4));
     await alter(directory, (raw) => raw.put(key, withChecksum(key, Uint8Array.of(1, 2, 3))));
@@ -211,7 +211,7 @@ test(
 );
 
 test(
-  "a table of contents that LevelDB does not take for its own is damage",
+  "a manifest that LevelDB rejects is damage",
   withLedger(async (directory) => {
     const name = (await readdir(directory)).find((file) => file.startsWith("MANIFEST")) ?? "";
     await writeFile(join(directory, name), withOtherComparator(await readFile(join(directory, name))));
@@ -220,7 +220,11 @@ test(
   }),
 );
 
-/** @source LevelDB, doc/log_format.md: checksum, length and type before each record; util/crc32c.h: its mask */
+/**
+ * Changes the comparator's name in a manifest.
+ * @source LevelDB, doc/log_format.md for the checksum, length and type before each record, and util/crc32c.h for the
+ * mask
+ */
 function withOtherComparator(manifest: Buffer): Buffer {
   const changed = Buffer.from(manifest);
   changed.write("X", changed.indexOf("BytewiseComparator"));
@@ -269,7 +273,7 @@ test(
   }),
 );
 
-/** 1 when something was missing or refused, 0 when all was there; fails on bytes that were never committed. */
+/** Returns 1 if anything was missing or refused, and otherwise 0. Fails if it reads bytes that were never committed. */
 async function readsSoundOrNot(directory: string): Promise<0 | 1> {
   let store: Awaited<ReturnType<typeof openStore>>;
   try {
@@ -330,7 +334,7 @@ test(
 );
 
 test(
-  "after a write that failed nothing is written, and the head is still told",
+  "after a failed write nothing more is written, and the head is still reported",
   withLedger(async (directory) => {
     const store = await openStore(directory, async () => false);
     const refuse = async () => {
@@ -347,7 +351,7 @@ test(
 );
 
 test(
-  "a second opening is refused with directory and reason, and the first goes on",
+  "a second opening is refused with the directory and the reason, and the first keeps working",
   withLedger(async (directory) => {
     const store = await openStore(directory);
     const error = await failsWith(() => openStore(directory), "STORE_LOCKED");
@@ -384,7 +388,7 @@ test("another process holds it until it is killed, and what it committed is ther
     }
   }));
 
-test("its directory is nobody else's to read; a file in its place is an error of the path", () =>
+test("only the owner can read its directory, and a file in its place is a path error", () =>
   withTemporaryDirectory(async (parent) => {
     const directory = join(parent, "a", "ledger");
     await (await openStore(directory)).close();
@@ -393,7 +397,7 @@ test("its directory is nobody else's to read; a file in its place is an error of
     await failsWith(() => openStore(join(parent, "file")), "STORE_WRITE");
   }));
 
-test("a ledger that is closed to this user is not taken for damaged", () =>
+test("a ledger that this user may not read is not treated as damaged", () =>
   withTemporaryDirectory(async (directory) => {
     await (await openStore(directory)).close();
     await chmod(directory, 0o777);

@@ -1,4 +1,4 @@
-/** Ledgers that are set aside: under which name, how many, and what is left of them when room is needed. */
+/** Tests ledgers that are moved aside: their names, how many are kept, and what remains when space is needed. */
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -21,7 +21,7 @@ async function ledgerIn(parent: string, content: string): Promise<string> {
   return directory;
 }
 
-test("renames a ledger under the time, with all that is in it", () =>
+test("moves a whole ledger to a name that contains the time", () =>
   withTemporaryDirectory(async (parent) => {
     const directory = await ledgerIn(parent, "blocks");
     const path = await quarantineLedger(directory, NOW_MS);
@@ -47,7 +47,7 @@ test("keeps the newest three once they are replaced, also of one second, and tou
     assert.equal((await readdir(parent)).sort(), ["keys", ...names, "ledger.txt"].sort());
   }));
 
-test("keeps the oldest and largest ledger while twenty smaller ones are set aside after it", () =>
+test("keeps the oldest and largest ledger while twenty smaller ones are moved aside after it", () =>
   withTemporaryDirectory(async (parent) => {
     const first = await quarantineLedger(await ledgerIn(parent, "all blocks of a year"), NOW_MS);
     for (let count = 1; count <= 20; count += 1)
@@ -56,13 +56,13 @@ test("keeps the oldest and largest ledger while twenty smaller ones are set asid
     assert.is(await readFile(join(first ?? "", "000005.ldb"), "utf8"), "all blocks of a year");
   }));
 
-test("says when there is no ledger to set aside", () =>
+test("reports when there is no ledger to move aside", () =>
   withTemporaryDirectory(async (parent) => {
     assert.is(await quarantineLedger(join(parent, "ledger"), NOW_MS), null);
     assert.equal(await ledgersMovedAside(join(parent, "nowhere", "ledger")), []);
   }));
 
-test("gives up what was set aside when room is needed; the names stay as witnesses", () =>
+test("deletes the content of quarantined ledgers when space is needed, and keeps their names", () =>
   withTemporaryDirectory(async (parent) => {
     const directory = await ledgerIn(parent, "12345");
     await quarantineLedger(directory, NOW_MS);

@@ -1,4 +1,4 @@
-/** A real filesystem that fills up and becomes read-only under ledger, vote journal and outbox, and has room again. */
+/** Tests the ledger, vote journal and outbox on a real filesystem that fills up, becomes read-only and recovers. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -35,7 +35,7 @@ async function fill(directory: string): Promise<void> {
   }
 }
 
-/** Commits large blocks until the disk refuses. @returns the newest that was taken, and the refusal */
+/** Commits large blocks until the disk refuses one, and returns the newest stored block and the error. */
 async function commitUntilRefused(store: LedgerStore): Promise<{ last: number; error: unknown }> {
   for (let at = 1; ; at += 1) {
     const block = { ...storedBlock(at), block: new Uint8Array(400_000).fill(at) };
@@ -49,9 +49,9 @@ async function commitUntilRefused(store: LedgerStore): Promise<{ last: number; e
 
 if (lack !== null) {
   leaveOut("ledger and journals on a real small filesystem", lack);
-  test("is left out, with a word", () => assert.type(lack, "string"));
+  test("is skipped with a message", () => assert.type(lack, "string"));
 } else {
-  test("free space is what the filesystem says, and room is made of what was set aside", () =>
+  test("reports the filesystem's free space, and frees space by deleting quarantined ledgers", () =>
     withSmallDisk(SIZE_MIB, async ({ directory }) => {
       const disk = dataDisk(directory);
       const before = await disk.status();
@@ -65,7 +65,7 @@ if (lack !== null) {
       assert.is(await disk.freeUpSpace(), 0);
     }));
 
-  test("a full one ends commits as a refusal of the disk, and every block that was taken is there again", () =>
+  test("a full disk fails commits with a disk error, and every accepted block survives", () =>
     withSmallDisk(SIZE_MIB, async ({ directory }) => {
       const path = join(directory, "ledger");
       const store = await openStore(path);
@@ -82,7 +82,7 @@ if (lack !== null) {
       assert.ok(refused === null || isDiskFailure(refused), "never called damage");
     }));
 
-  test("votes and readings go on in the room they have, on a disk without any left", () =>
+  test("votes and readings are stored in their preallocated files while the disk is full", () =>
     withSmallDisk(SIZE_MIB, async ({ directory }) => {
       const options = { capacityBytes: VOTES_BYTES };
       const journal = await openVoteJournal(join(directory, "votes.journal"), options);
@@ -101,7 +101,7 @@ if (lack !== null) {
       await again.close();
     }));
 
-  test("a read-only one is seen, refuses by code, and keeps what it had", () =>
+  test("a read-only disk is detected, refuses writes with an error code, and keeps its data", () =>
     withSmallDisk(SIZE_MIB, async ({ directory, setReadOnly }) => {
       const path = join(directory, "ledger");
       const options = { capacityBytes: VOTES_BYTES };

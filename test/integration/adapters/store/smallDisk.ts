@@ -7,11 +7,11 @@ import { join } from "node:path";
 /** A mounted filesystem. */
 export type SmallDisk = {
   readonly directory: string;
-  /** Mounts it again, as it is, read-only or not. */
+  /** Remounts the filesystem as read-only or writable, and keeps its content. */
   readonly setReadOnly: (isReadOnly: boolean) => void;
 };
 
-/** @returns what keeps this machine from mounting one; null when it can */
+/** Returns the reason why this machine cannot mount a filesystem, or null if it can. */
 export async function mountLack(): Promise<string | null> {
   if (process.platform !== "linux") return "tmpfs needs Linux";
   try {
@@ -22,7 +22,7 @@ export async function mountLack(): Promise<string | null> {
   }
 }
 
-/** @param sizeMib of the filesystem @param use what to do on it @returns its result; it is unmounted by then */
+/** Mounts a filesystem, runs `use` on it and unmounts it. */
 export async function withSmallDisk<T>(sizeMib: number, use: (disk: SmallDisk) => Promise<T>): Promise<T> {
   const directory = await mkdtemp(join(tmpdir(), "edso-disk-"));
   const run = (command: string, ...given: string[]) => execFileSync(command, given, { stdio: "pipe" });

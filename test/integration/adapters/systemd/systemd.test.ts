@@ -12,7 +12,7 @@ const CHILD = fileURLToPath(new URL("../../../support/livingChild.ts", import.me
 const SILENCE_MS = 600;
 const LIMIT_MS = 30_000;
 
-/** A service, and what its manager heard. */
+/** A service, and the notifications that its manager received. */
 type Service = { readonly heard: () => readonly string[]; readonly standIn: ChildProcess };
 
 async function serving(
@@ -59,7 +59,7 @@ for (const way of ["descriptor", "socket"] as const)
       assert.is(count(service, "STOPPING=1"), 1);
     }));
 
-test("an event loop that hangs gives no sign of life any more", () =>
+test("a blocked event loop stops the watchdog notifications", () =>
   serving("descriptor", async (service) => {
     await until(() => count(service, "WATCHDOG=1") >= 2, "two signs of life");
     const processId = Number(/process (\d+)/.exec(service.heard().join(" "))?.[1]);

@@ -32,7 +32,7 @@ test("a version is proved unless it is on trial", () =>
     );
   }));
 
-test("the last update is told as it was left, and what is no report is none", () =>
+test("the last update is reported as it was recorded, and a malformed report is ignored", () =>
   withTemporaryDirectory(async (folder) => {
     const path = join(folder, "result.json");
     const report = updateReport(folder);

@@ -1,4 +1,7 @@
-/** Who sends what to whom on one network, as seen by members that run plain gossipsub, like the older releases. */
+/**
+ * Tests which gateway sends which message on one network, as seen by members that run plain gossipsub like the older
+ * releases.
+ */
 import "../../../../agent/compat.ts";
 import type { RPC } from "@chainsafe/libp2p-gossipsub/message";
 import { suite } from "uvu";
@@ -14,9 +17,9 @@ import { until } from "../../../support/until.ts";
 type Link = readonly [string, string];
 type Scene = Party & {
   readonly plain: RawGateway;
-  /** @returns who has sent that text to the plain gateway */
+  /** Returns the gateways that have sent this text to the plain gateway. */
   readonly sendersOf: (text: string) => readonly string[];
-  /** The plain gateway tells `a` alone, and says that it has told everybody. */
+  /** Makes the plain gateway send to `a` only, while it claims to have sent to all. */
   readonly lie: (...texts: readonly string[]) => void;
 };
 
@@ -28,12 +31,12 @@ const ALL_LINKS: readonly Link[] = [
 ];
 const TOPIC = TEST_TOPICS.readings;
 
-const test = suite("told directly");
+const test = suite("direct delivery");
 
 async function inScene(links: readonly Link[], check: (scene: Scene) => Promise<void>): Promise<void> {
   const street = await openLibp2pStreet({ gateways: NAMES, links });
   const party = partyIn(street);
-  // It grafts nobody and, waiting for verdicts that never come, passes nothing on.
+  // It grafts no peer. It also forwards nothing, because it waits for verdicts that never come.
   const idle = { D: 0, Dlo: 0, Dout: 0, asyncValidation: true };
   const plain = await startRawGateway(street.gateway("plain"), { ...idle, msgIdFn: messageIdOf });
   const router = routerOf(plain.node.services.gossip);
@@ -65,7 +68,7 @@ async function inScene(links: readonly Link[], check: (scene: Scene) => Promise<
   }
 }
 
-test("a message comes once, from its author, and plain gossipsub takes it", () =>
+test("a message arrives once, from its author, and plain gossipsub accepts it", () =>
   inScene(ALL_LINKS, async ({ publish, heard, sendersOf, plain }) => {
     assert.is(await publish("a", "first"), 2);
     await heard("b", "first");
@@ -74,14 +77,14 @@ test("a message comes once, from its author, and plain gossipsub takes it", () =
     assert.equal(sendersOf("first"), ["a"]);
   }));
 
-test("whom the author has no link with gets it from a neighbour, unasked", () =>
+test("a gateway without a link to the author gets the message from a neighbour without asking", () =>
   inScene(ALL_LINKS.slice(1), async ({ publish, sendersOf, plain }) => {
     assert.is(await publish("a", "first"), 1);
     await until("it is taken", () => plain.received.length === 1);
     assert.equal(sendersOf("first"), ["b"]);
   }));
 
-test("whom a liar says to have told is offered the message, and only one that was accepted", () =>
+test("a gateway that a faulty author claims to have reached is offered the message, if it was accepted", () =>
   inScene(ALL_LINKS, async ({ lie, heard, arrived, street }) => {
     lie("reject this", "ignore this", "x".repeat(64 * 1024 + 1), "for a alone", "for a alone");
     await heard("b", "for a alone");
@@ -89,7 +92,7 @@ test("whom a liar says to have told is offered the message, and only one that wa
     assert.equal(street.gateway("a").transport.counters().readings, { accept: 1, ignore: 1, reject: 2 });
   }));
 
-test("whoever goes on forging is told nothing more", () =>
+test("a gateway that keeps forging messages receives nothing more", () =>
   inScene(ALL_LINKS, async ({ lie, heard, publish }) => {
     for (let round = 0; (await publish("a", `round ${round}`)) === 2; round += 1) {
       assert.ok(round < 200, "it is still told");

@@ -1,4 +1,4 @@
-/** How long frames may be: in a street that grows while its gateways run, and when several messages come in one. */
+/** Tests the frame size limit in a street that grows while it runs, and with several messages in one frame. */
 import "../../../../agent/compat.ts";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -40,7 +40,7 @@ test("a street that has grown to 65 carries the votes of a large street", () =>
     await until("it is heard", () => b.transport.counters().votes.accept === 1);
   }));
 
-test("a newcomer that knows the small genesis alone takes the long answers of the grown street", () =>
+test("a newcomer that knows only the small genesis accepts the long answers of the grown street", () =>
   withTwo(async (newcomer, old) => {
     await start(newcomer, old);
     growTo65(old);
@@ -49,7 +49,7 @@ test("a newcomer that knows the small genesis alone takes the long answers of th
     assert.is((await newcomer.transport.request(old.peerId, Uint8Array.of(1), limits)).length, 1024 * KIB);
   }));
 
-test("eight proposals in one frame, as gossipsub answers a wish for them, cut nobody off", () =>
+test("eight proposals in one frame, as gossipsub sends them on request, cause no disconnection", () =>
   withTwo(async (a, b) => {
     const { node } = await startRawGateway(b);
     try {

@@ -53,7 +53,7 @@ async function startAll(street: LiveStreet, names: readonly string[]): Promise<M
   return heard;
 }
 
-/** A street of a, b, c in which c has gone bad; `check` runs when everybody is connected. */
+/** Starts a street of a, b and a malicious c, and runs `check` when all are connected. */
 async function withBadNeighbour(
   bad: (street: LiveStreet) => Promise<RawGateway>,
   check: (street: LiveStreet, raw: RawGateway, heard: Map<string, string[]>) => Promise<void>,
@@ -125,7 +125,7 @@ test("a stranger is refused after Noise, hears nothing and is not heard", async 
   });
 });
 
-test("a gateway does not dial whom its roster does not name, even at a roster address", async () => {
+test("a gateway does not dial a peer that is not on its roster, even at a roster address", async () => {
   await inStreet({ gateways: ["a", "b"] }, async (street) => {
     const impostor = await startRawGateway({ secretKey: seedOf(201), address: street.gateway("b").address });
     try {
@@ -171,7 +171,7 @@ test("a frame over the limit breaks only its sender's stream, which is dialled a
   );
 });
 
-test("a message over its channel's limit in a frame that is not is rejected and counted, unjudged", async () => {
+test("a message over its channel's limit is rejected and counted without validation, even if its frame fits", async () => {
   await withBadNeighbour(
     (street) => startRawGateway(street.gateway("c")),
     async (street, raw, heard) => {
@@ -215,7 +215,7 @@ test("a message signed at gossip level is refused and counted: the street's sign
   );
 });
 
-test("a gateway that was away is dialled until it is back, by either side", async () => {
+test("a gateway that was offline is dialled until it is back, by either side", async () => {
   await inStreet({ gateways: ["a", "b"] }, async (street) => {
     const heard = await startAll(street, ["a", "b"]);
     for (const [stays, leaves] of [

@@ -14,7 +14,7 @@ import { until } from "../../../support/until.ts";
 
 const test = suite("hanging up");
 
-test("a call that ends within its handshake leaves no timer", async () => {
+test("a connection that ends during its handshake leaves no timer", async () => {
   const timers = new Set<unknown>();
   const after = (_: number, wake: () => void) => {
     timers.add(wake);

@@ -1,4 +1,4 @@
-/** A relay on loopback: who gets through it, and who does not. */
+/** Tests which peers may use a relay, on loopback. */
 import "../../../../agent/compat.ts";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -63,7 +63,7 @@ async function withRelay(
 
 type Scene = { readonly transport: Libp2pTransport; readonly log: ReturnType<typeof eventLog> };
 
-test("two members that nobody can call gossip through it", async () => {
+test("two members that are not publicly reachable gossip through it", async () => {
   await withRelay({ members: [ANNA, BERT] }, async (relay, gateway) => {
     const [anna, bert] = [gateway(1, [BERT]), gateway(2, [ANNA])];
     const heard: string[] = [];
@@ -79,14 +79,14 @@ test("two members that nobody can call gossip through it", async () => {
   });
 });
 
-test("they meet, too, where they know it by a name", () =>
+test("they also connect if they know the relay by a host name", () =>
   withRelay({ members: [ANNA, BERT], host: "/dns4/localhost" }, async (_relay, gateway) => {
     const both = [gateway(1, [BERT]), gateway(2, [ANNA])].map(({ transport }) => transport);
     for (const one of both) await one.start(() => accept(null));
     await until("they gossip", () => both.every((one) => one.peers()[0]?.connected));
   }));
 
-test("a PeerId of no street gets no place", async () => {
+test("a PeerId that belongs to no street gets no reservation", async () => {
   await withRelay({ members: [ANNA, BERT] }, async (_relay, gateway) => {
     const stranger = gateway(3, [BERT]);
     await stranger.transport.start(() => accept(null));
@@ -98,7 +98,7 @@ test("a PeerId of no street gets no place", async () => {
   });
 });
 
-test("a street that has had its bytes of the day waits for the next", async () => {
+test("a street that has used its daily byte quota waits for the next day", async () => {
   await withRelay({ members: [ANNA, BERT], bytesADay: 1_000 }, async (relay, gateway) => {
     const anna = gateway(1, [BERT]);
     await anna.transport.start(() => accept(null));
@@ -107,7 +107,7 @@ test("a street that has had its bytes of the day waits for the next", async () =
   });
 });
 
-test("a place that was renewed twice outlasts the two hours of its first renewal", async () => {
+test("a reservation that was renewed twice outlasts the two hours of its first renewal", async () => {
   const { timeout } = AbortSignal;
   const terms: AbortController[] = [];
   AbortSignal.timeout = (ms) => {

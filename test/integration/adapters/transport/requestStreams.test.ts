@@ -1,4 +1,4 @@
-/** Request streams against a gateway of the roster that has gone bad: everything it may do is bounded. */
+/** Tests request streams against a malicious gateway on the roster. Everything that it can do is bounded. */
 import "../../../../agent/compat.ts";
 import type { Stream } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
@@ -19,7 +19,7 @@ const test = suite("request streams over libp2p");
 
 const KIB = 1024;
 
-/** A street of an honest gateway and one that has gone bad; `check` runs when they are connected. */
+/** Starts a street with an honest and a malicious gateway, and runs `check` when they are connected. */
 async function withBadPeer(
   check: (honest: Libp2pTransport, raw: RawGateway, badPeerId: string) => Promise<void>,
   onStream: (stream: Stream) => void = () => {},
@@ -94,14 +94,14 @@ const BAD_ANSWERS: readonly BadAnswer[] = [
 ];
 
 for (const { what, code, onStream } of BAD_ANSWERS) {
-  test(`an answer: ${what}, is given up as ${code}, and the link stays`, () =>
+  test(`${what}: the answer fails with ${code}, and the link stays open`, () =>
     withBadPeer(async (honest, _raw, badPeerId) => {
       assert.is(await codeOf(honest, badPeerId, code === "TRANSPORT_TIMEOUT" ? 300 : 20_000), code);
       assert.ok(honest.peers().every((peer) => peer.connected));
     }, onStream));
 }
 
-test("an answer that is followed by endless bytes is taken, and the rest is not kept", () =>
+test("an answer that is followed by endless bytes is accepted, and the rest is discarded", () =>
   withBadPeer(
     async (honest, raw, badPeerId) => {
       const outcome = await codeOf(honest, badPeerId);

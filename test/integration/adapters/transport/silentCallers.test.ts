@@ -1,4 +1,4 @@
-/** A port that is open to the internet: callers who say nothing keep no member out. */
+/** On a port that is open to the internet, clients that connect and send nothing do not keep a member out. */
 import "../../../../agent/compat.ts";
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -8,12 +8,12 @@ import { accept } from "../../../../agent/core/verdict.ts";
 import { openLibp2pStreet } from "../../../support/transportStreet.ts";
 
 const test = suite("silent callers");
-/** Eight a second: more than a stranger's host may open, fewer than what libp2p takes from one. */
+/** Eight connections a second are more than a stranger's host may open, but fewer than libp2p accepts from one host. */
 const CALL_EVERY_MS = 125;
-/** Until as many wait as a street of two once had places for. */
+/** Long enough for the silent connections to fill the pending slots that a street of two once had. */
 const HEAD_START_MS = 2_500;
 
-test("a member gets in at its first call while others call without a pause and say nothing", async () => {
+test("a member connects at its first attempt while other clients keep connecting and send nothing", async () => {
   const street = await openLibp2pStreet({ gateways: ["anna", "bert"] });
   const callers: Socket[] = [];
   const [anna, bert] = [street.gateway("anna"), street.gateway("bert")];

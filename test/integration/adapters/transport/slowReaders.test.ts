@@ -1,4 +1,7 @@
-/** Gateways of a large street that ask and take no answer: what they may keep in the memory of another is bounded. */
+/**
+ * Gateways of a large street send requests and never read the answers. The memory that they can tie up in another
+ * gateway is bounded.
+ */
 import "../../../../agent/compat.ts";
 import type { Stream } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
@@ -17,7 +20,7 @@ import { until } from "../../../support/until.ts";
 
 const test = suite("slow readers over libp2p");
 
-/** From here on an answer may have 1 MiB. */
+/** From this street size onwards, an answer may have 1 MiB. */
 const GATEWAYS = 65;
 const REQUEST = Uint8Array.of(0, 0, 0, 1, 1);
 
@@ -30,7 +33,7 @@ async function slowStream({ node }: RawGateway): Promise<Stream> {
   return stream;
 }
 
-test("slow readers are answered up to the bound; whoever asks then is refused, counted, and answered once they end", async () => {
+test("slow readers are answered up to the bound, and further requests are refused and counted until they end", async () => {
   const names = Array.from({ length: GATEWAYS }, (_, index) => `g${index}`);
   const [answering, asking, ...others] = names as [string, string, ...string[]];
   const street = await openLibp2pStreet({

@@ -1,7 +1,7 @@
 /**
- * A gateway's transport in a process of its own, for tests. Its first argument is JSON, see {@link ChildPlan};
- * it tells its parent over IPC what it hears, publishes what it is told to, or asks with it what begins with "?", answers
- * a request with its bytes reversed, and ends when the parent hangs up.
+ * Runs a gateway's transport in its own process. The first argument is a {@link ChildPlan} in JSON. The child reports
+ * what it receives to its parent over IPC. It publishes the parent's messages, and sends those that begin with "?" as
+ * requests. It answers a request with the reversed bytes, and exits when the parent disconnects.
  */
 import "../../../../agent/compat.ts";
 import { createTransport } from "../../../../agent/adapters/transport/libp2pTransport.ts";
@@ -12,14 +12,14 @@ import { liveClock } from "../../../support/liveClock.ts";
 import { seedOf } from "../../../support/transportStreet.ts";
 import { until } from "../../../support/until.ts";
 
-/** What the child is. */
+/** The child's configuration. */
 export type ChildPlan = {
   readonly seed: number;
   readonly listen: string;
   readonly roster: readonly RosterEntry[];
 };
 
-/** What the child says. */
+/** A message from the child to its parent. */
 export type ChildReport =
   | { readonly kind: "connected" }
   | { readonly kind: "heard"; readonly text: string; readonly peerId: string }

@@ -49,7 +49,7 @@ function said(gateway: Gateway, expected: ChildReport): boolean {
   return gateway.reports.some((report) => JSON.stringify(report) === JSON.stringify(expected));
 }
 
-test("what one publishes is delivered to the other, both ways, and both end by themselves", async () => {
+test("messages are delivered in both directions, and both processes exit without being killed", async () => {
   const gateways = await startProcesses([1, 2]);
   const [left, right] = gateways as [Gateway, Gateway];
   try {

@@ -1,4 +1,4 @@
-/** A door and a relay on loopback: what the key of an invitation opens, and what it does not. */
+/** Tests what an invitation's key gives access to, at a publicly reachable gateway and at a relay on loopback. */
 import "../../../../agent/compat.ts";
 import type { Connection } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
@@ -109,14 +109,14 @@ async function dial(address: string): Promise<Connection> {
   return node.dial(multiaddr(address));
 }
 
-test("a door answers its visitor and no stranger; a visitor talks to its inviter alone", async () => {
+test("a reachable gateway answers its visitor but no stranger, and a visitor talks only to its inviter", async () => {
   const { address } = await gateway(ANNA);
   assert.is(await call(address, VISITOR), "door");
   assert.is(await call(address, STRANGER), "turned-away");
   assert.is(await call(address, VISITOR, BERT), "turned-away");
 });
 
-test("a visitor gets no blocks, also once its pass is gone, and is hung up on after a minute", async () => {
+test("a visitor gets no blocks, even after its pass is gone, and is disconnected after a minute", async () => {
   const { address, visitorAccess, clock } = await gateway(ANNA);
   const line = await dial(address);
   assert.equal(await visitStreams(MODULES).request(line, HELLO, VISIT_LIMITS), HELLO);
@@ -132,7 +132,7 @@ test("a visitor gets no blocks, also once its pass is gone, and is hung up on af
   await failsWith(() => visitStreams(MODULES).request(line, HELLO, VISIT_LIMITS), "TRANSPORT_UNANSWERED");
 });
 
-test("a relay leads a visitor to its inviter, and to no other member", async () => {
+test("a relay connects a visitor to its inviter, and to no other member", async () => {
   const { address } = await relayed();
   await gateway(BERT, [address]);
   assert.is(await call(address, VISITOR), "relay");
@@ -143,7 +143,7 @@ test("a relay leads a visitor to its inviter, and to no other member", async () 
   );
 });
 
-test("a relay turns a visitor away that has had its bytes of the day", async () => {
+test("a relay refuses a visitor that has used its daily byte quota", async () => {
   const { address, visitorAccess } = await relayed();
   visitorAccess.serve(async () => new Uint8Array(VISITOR_BYTES_A_DAY / 5));
   const ended: string[] = [];
@@ -151,7 +151,7 @@ test("a relay turns a visitor away that has had its bytes of the day", async () 
   assert.equal([ended[0], ended[5]], ["relay", "turned-away"]);
 });
 
-test("a relay keeps the GridAdmin's passes over a restart, and none that is forged, over, or about a member", async () => {
+test("a relay keeps the GridAdmin's passes across a restart, except forged or expired ones and those for a member", async () => {
   const options = { ...registerOptions(), clock: new FakeClock() };
   const [before, after] = [new RelayRegister(options), new RelayRegister(options)];
   const show = (...passes: Pass[]) =>

@@ -1,4 +1,4 @@
-/** Two gateways on loopback that take the best way there is. */
+/** Two gateways on loopback choose the best available route to each other. */
 import "../../../../agent/compat.ts";
 import type { ConnectionGater } from "@libp2p/interface";
 import { suite } from "uvu";
@@ -17,10 +17,10 @@ import { seedOf } from "../../../support/transportStreet.ts";
 import { until } from "../../../support/until.ts";
 import { withoutPasses } from "../../../support/withoutPasses.ts";
 
-const test = suite("ways");
+const test = suite("routes");
 const [ANNA, BERT] = [peerIdOf(seedOf(1)), peerIdOf(seedOf(2))];
 const WORKING = [{ name: "ours", members: [ANNA, BERT] }];
-/** It gives both a place, and takes them for members of two streets. */
+/** This relay gives both gateways a reservation, but treats them as members of different streets. */
 const MUTE = [ANNA, BERT].map((peerId) => ({ name: peerId, members: [peerId] }));
 
 async function withRelays(
@@ -64,13 +64,13 @@ function giveDirectAddress(anna: Libp2pTransport, bert: Libp2pTransport): void {
   ]);
 }
 
-test("a relay that accepts and forwards nothing is named", () =>
+test("a relay that accepts connections but forwards nothing is reported", () =>
   withRelays([MUTE], async (anna) => {
     await until("it is named", () => anna.relays?.()[0]?.isSilent === true);
     assert.is(anna.relays?.()[0]?.hasPlace, true);
   }));
 
-test("it is passed by for the next, and that for a door once there is one", () =>
+test("a mute relay is replaced by the next relay, and that by a reachable gateway once there is one", () =>
   withRelays([MUTE, WORKING], async (anna, bert) => {
     await until("they gossip through the relay", () => areGossiping([anna, bert], "relayed"));
     giveDirectAddress(anna, bert);
@@ -97,7 +97,7 @@ test("a relayed connection that crosses a direct dial is replaced by a direct on
   return withRelays([WORKING], cross, annaGater);
 });
 
-test("an address or a PeerId that is none costs nothing but itself", () =>
+test("an invalid address or PeerId is skipped without affecting the others", () =>
   withRelays([], async (anna, bert) => {
     const unusable = ["127.0.0.1:4001", "/ip4/127.0.0.1", `/ip4/127.0.0.1/tcp/1/p2p/${ANNA}`];
     anna.setRoster([
