@@ -38,13 +38,13 @@ export function caseChain(street: CaseStreet, seed: string, hours: number): read
   let state = genesisState(street.context);
   while (entries.length < hours) {
     const readings = readingsOf(street, seed, state, households);
-    const judged = nextBlock(street, state, entries.at(-1)?.certificate ?? null, readings);
-    state = judged.state;
+    const validated = nextBlock(street, state, entries.at(-1)?.certificate ?? null, readings);
+    state = validated.state;
     entries.push({
       height: state.height,
-      blockHash: judged.blockHash,
-      block: encodeBlock(judged.block),
-      certificate: certificateOf(street, judged),
+      blockHash: validated.blockHash,
+      block: encodeBlock(validated.block),
+      certificate: certificateOf(street, validated),
     });
   }
   return entries;
@@ -80,9 +80,10 @@ function nextBlock(
     intervals: [readings],
     transactions,
   });
-  const judged = validateBlock(context, state, encodeBlock(proposed.block), ROUND);
-  if (judged.kind !== "accept") throw new Error(`block ${proposed.state.height} is refused: ${judged.code}`);
-  return judged.value;
+  const validated = validateBlock(context, state, encodeBlock(proposed.block), ROUND);
+  if (validated.kind !== "accept")
+    throw new Error(`block ${proposed.state.height} is refused: ${validated.code}`);
+  return validated.value;
 }
 
 /** Returns the GridAdmin's transactions that issue ledger units to each DEP. */

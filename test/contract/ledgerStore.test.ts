@@ -241,13 +241,13 @@ for (const [name, withDisk] of subjects) {
       await store.commit(storedBlock(514), stateAfter(514), change(514).entry);
       for (const isLater of [false, true]) {
         const one = isLater ? await reopen() : store;
-        const trail: unknown[] = [];
+        const history: unknown[] = [];
         let at = height(0);
         for (let next = await one.changeAbove(at); next !== null; next = await one.changeAbove(at)) {
-          trail.push(next);
+          history.push(next);
           at = next.height;
         }
-        assert.equal(trail, [1, 300, 512, 514].map(change));
+        assert.equal(history, [1, 300, 512, 514].map(change));
       }
     }),
   );

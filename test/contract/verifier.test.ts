@@ -53,7 +53,7 @@ const REFUSED: readonly (readonly [what: string, key: Uint8Array, signature: Uin
 const VERIFIERS: readonly (readonly [name: string, verify: Verify])[] = [
   ["noble", verifySignature],
   ["OpenSSL", nodeVerifier().verify],
-  ["OpenSSL with room for one key", nodeVerifier(1).verify],
+  ["OpenSSL with a cache of one key", nodeVerifier(1).verify],
 ];
 
 for (const [name, verify] of VERIFIERS) {

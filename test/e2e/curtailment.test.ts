@@ -24,12 +24,12 @@ curtailment("orders are acknowledged and all homes but one obey them, and every 
     const dataDir = join(directory, "street");
     const options = ["--interval-seconds", "10", "--seed", "42", "--scarce"];
     const street = new DemoProcess(dataDir, ...options, "--defiant", DEFIANT);
-    await until("enough orders have ended as they should", () => isSeen(judgedIn(street)));
+    await until("enough orders have ended as they should", () => isSeen(settledOrders(street)));
     street.kill("SIGINT");
     assert.is(await street.ended(), 0, street.stderr);
     assert.equal(street.lines.flatMap(demoLineFaults), []);
-    const judged = judgedIn(street);
-    assert.ok(judged.every(({ kind, maxWh }) => kind === "consumption" && maxWh >= 0));
+    const printed = settledOrders(street);
+    assert.ok(printed.every(({ kind, maxWh }) => kind === "consumption" && maxWh >= 0));
     const verified = await edso("ledger", "verify", "--data", join(dataDir, DEFIANT), "--json");
     assert.is(verified.code, 0, verified.stderr);
     const trades = await edso("trades", "--data", join(dataDir, "dep1"), "--last", "1000", "--json");
@@ -39,7 +39,7 @@ curtailment("orders are acknowledged and all homes but one obey them, and every 
     );
     assert.equal(
       orders.map(({ member, result }) => `${member} ${result}`).sort(),
-      judged.map(({ name, result }) => `${name} ${result}`).sort(),
+      printed.map(({ name, result }) => `${name} ${result}`).sort(),
     );
   }),
 );
@@ -49,17 +49,17 @@ curtailment.run();
 type StoredOrder = { readonly height: number; readonly member: string; readonly result: string };
 
 /** Returns the orders whose intervals are settled, as the demo prints them. */
-function judgedIn({ lines }: DemoProcess) {
+function settledOrders({ lines }: DemoProcess) {
   return lines.flatMap(({ members }) =>
     members.flatMap(({ name, order }) => (order === null ? [] : [{ name, ...order }])),
   );
 }
 
 /** Three households obey their orders. The loads of the fourth ignore the orders that its gateway acknowledged. */
-function isSeen(judged: ReturnType<typeof judgedIn>): boolean {
+function isSeen(printed: ReturnType<typeof settledOrders>): boolean {
   return ["dep1", "dep2", "dep3", "home4"].every((household) => {
     const wanted = household === DEFIANT ? "exceeded" : "complied";
-    const seen = judged.filter(
+    const seen = printed.filter(
       ({ name, acknowledged, result }) => name === household && acknowledged && result === wanted,
     );
     return seen.length >= ENOUGH;

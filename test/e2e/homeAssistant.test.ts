@@ -49,14 +49,14 @@ if (hasPrograms("Home Assistant", MOSQUITTO, "mosquitto_sub", "openssl")) {
           await broker.stop();
           await agent.logged("block.committed", agent.named("block.committed").length + 1);
           await broker.start();
-          const anew = broker.subscribe();
-          await Promise.all([next(anew, DISCOVERY), next(anew, AVAILABILITY)]);
+          const resubscribed = broker.subscribe();
+          await Promise.all([next(resubscribed, DISCOVERY), next(resubscribed, AVAILABILITY)]);
           assert.equal(
             agent.named("mqtt.failed").map(({ code }) => code),
             ["MQTT_UNREACHABLE"],
           );
 
-          await Promise.all([next(anew, AVAILABILITY), agent.stop("SIGKILL")]);
+          await Promise.all([next(resubscribed, AVAILABILITY), agent.stop("SIGKILL")]);
           const { payload, retain } = await next(broker.subscribe(), AVAILABILITY);
           assert.equal([payload, retain], ["offline", 1]);
         }),

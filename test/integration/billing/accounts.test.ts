@@ -173,8 +173,8 @@ test("steps take effect all together or not at all, and a gateway signs none", (
       assert.is(applied.kind === "accept" || applied.code, expected);
     }
     await past.submit({ kind: "accounts", byCashier: false, steps: paid(1n) }, memberIdOf(gateway.publicKey));
-    const judged = validateTransaction(context, past.state, past.waiting.at(-1)!);
-    assert.is(judged.kind === "accept" || judged.code, "TRANSACTION_NOT_GRID_ADMIN");
+    const validated = validateTransaction(context, past.state, past.waiting.at(-1)!);
+    assert.is(validated.kind === "accept" || validated.code, "TRANSACTION_NOT_GRID_ADMIN");
   }));
 
 test.run();

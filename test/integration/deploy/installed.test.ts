@@ -51,7 +51,7 @@ async function installUpgradePurge(architecture: Architecture): Promise<void> {
   const { path } = await buildDeb({ architecture, out, compression: "zstd", epochSeconds: 1_700_000_000 });
   const root = new DebianRoot(await mkdtemp(join(work, "root-")));
   await root.dpkg("--install", path);
-  judgeFiles(root, architecture);
+  checkFiles(root, architecture);
   await root.node(architecture, ["edso.js", "--compile"]);
   assert.ok(existsSync(join(root.path, "usr/lib/edso/edso.js.bytecode")));
   const version = await root.node(architecture, ["--input-type=module", "--eval", LOAD_ALL]);
@@ -80,7 +80,7 @@ async function installUpgradePurge(architecture: Architecture): Promise<void> {
 }
 
 /** Checks that the programs have the package's architecture, and that no file holds a key, password or token. */
-function judgeFiles(root: DebianRoot, architecture: Architecture): void {
+function checkFiles(root: DebianRoot, architecture: Architecture): void {
   const names = readdirSync(root.path, { recursive: true, encoding: "utf8" });
   const files = names.filter((name) => lstatSync(join(root.path, name)).isFile());
   let programs = 0;

@@ -43,7 +43,7 @@ async function declareOutcomes(world: UpdateWorld): Promise<void> {
     const { exit, state, from, to, error } = await world.update(bundle);
     assert.equal({ exit, state, from, to }, { exit: 0, state: "updated", from: OLD, to: NEW }, error);
     assert.match(error, "this gateway is the DSO");
-    await world.judgeFiles(NEW);
+    await world.checkFiles(NEW);
     assert.is((await world.result()).state, "updated");
     assert.is(await world.read("/var/lib/edso/votes.journal"), "own votes");
     assert.is(await world.read("/etc/edso/edso.yaml"), "name: dep1\n");
@@ -77,7 +77,7 @@ async function declareOutcomes(world: UpdateWorld): Promise<void> {
       const ended = await world.update(await bundleOf(deb, first));
       assert.equal([ended.state, ended.code, ended.from], ["returned", code, OLD], ended.error);
       assert.match(ended.why, why);
-      await world.judgeFiles(OLD);
+      await world.checkFiles(OLD);
       assert.is((await world.result()).code, code);
     }
   });
@@ -168,7 +168,7 @@ async function refused(world: UpdateWorld, code: string, bundle: Buffer | string
   const ended = await world.update(bundle);
   assert.equal([ended.state, ended.code], ["refused", code], ended.why);
   assert.ok(ended.exit > 0 && ended.next.length > 0);
-  await world.judgeFiles(OLD);
+  await world.checkFiles(OLD);
 }
 
 function flipped(bytes: Buffer, at: number): Buffer {

@@ -58,7 +58,7 @@ async function cutAndBoot(world: UpdateWorld): Promise<void> {
     if (isOnTrial && index % 2 === 1) await cutWhile(system, WAY_BACK, () => sleep(wholeMs / 4));
     await boot(system);
     if (isOnTrial) {
-      await world.judgeFiles(OLD);
+      await world.checkFiles(OLD);
       assert.is((await world.result()).code, "UPDATE_INTERRUPTED");
       await boot(system);
       assert.is((await world.result()).code, "UPDATE_INTERRUPTED", "the boot after still tells it");

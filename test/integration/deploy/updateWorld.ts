@@ -96,7 +96,7 @@ export class UpdateWorld {
   }
 
   /** Checks that every file belongs to this version and is unchanged, and that no update is on trial. */
-  async judgeFiles(version: string): Promise<void> {
+  async checkFiles(version: string): Promise<void> {
     assert.is(await this.installed(), `${version} installed`);
     assert.is((await this.system.run("dpkg", "--verify", "edso")).out, "");
     const names = (await this.system.run("ls", "/usr/lib/edso/filler")).out.trim().split("\n");

@@ -31,7 +31,7 @@ async function refusal(run: RunLine, line: string): Promise<unknown> {
  * Computes a CID of version 1, with the raw codec and a 32-byte SHA-256. It is written as `b` and lower-case base32 of
  * RFC 4648.
  */
-function cidByHand(block: Uint8Array): string {
+function expectedCid(block: Uint8Array): string {
   const bytes = [1, 0x55, 0x12, 0x20, ...createHash("sha256").update(block).digest()];
   const bits = `${bytes.map((byte) => byte.toString(2).padStart(8, "0")).join("")}00`;
   return `b${bits.replace(/.{5}/g, (five) => "abcdefghijklmnopqrstuvwxyz234567"[Number.parseInt(five, 2)]!)}`;
@@ -91,7 +91,7 @@ test("@ipld/car can read a CAR file, its CIDs follow the specification, and it r
       const whole = await readFile(file);
       const found: string[][] = [];
       for await (const { cid, bytes } of (await CarReader.fromBytes(whole)).blocks())
-        found.push([`${cid}`, cidByHand(bytes)]);
+        found.push([`${cid}`, expectedCid(bytes)]);
       assert.equal(
         found.slice(1),
         cids.map((cid) => [cid, cid]),

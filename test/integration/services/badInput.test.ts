@@ -201,14 +201,14 @@ wire("two different readings of one member for one interval are both left out", 
 
 wire("a DSO whose block has one altered trade is refused and recalled by everyone", async () => {
   let lies = 0;
-  const liar = firstDso();
+  const byzantine = firstDso();
   const street = new MemoryStreet({
     gateways: 4,
     wrapTransport: (name, transport, built) =>
-      name === liar
+      name === byzantine
         ? lyingTransport(
             transport,
-            () => ({ context: built.context, secretKey: secretKeyOf(liar) }),
+            () => ({ context: built.context, secretKey: secretKeyOf(byzantine) }),
             () => (lies += 1),
           )
         : transport,
@@ -216,11 +216,11 @@ wire("a DSO whose block has one altered trade is refused and recalled by everyon
   await street.start();
   await street.pass(5, ENERGIES);
   assert.ok(lies > 0, "the DSO lied");
-  const honest = street.gateways.map(({ name }) => name).filter((name) => name !== liar);
+  const honest = street.gateways.map(({ name }) => name).filter((name) => name !== byzantine);
   for (const name of honest) {
     const { office, ledger } = await street.gateway(name).agent.status();
     assert.is(ledger.height, 3);
-    assert.is.not(office?.dsoName, liar);
+    assert.is.not(office?.dsoName, byzantine);
     assert.ok((await street.refused(name, "RECOMPUTED_OTHERWISE")) > 0, name);
     const recalled = street.gateway(name).log.events.find(({ event }) => event === "dso.recalled");
     assert.is(recalled?.fields.reason, "invalid-proposal");

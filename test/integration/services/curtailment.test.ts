@@ -45,7 +45,7 @@ test("a gateway that can act acknowledges and obeys an order, and its readings d
   await street.pass(1, { ...SHORT, dep2: [0, 20] });
   await street.pass(1, { ...SHORT, dep2: [0, 20] });
   await street.pass(1, SHORT);
-  assert.equal(await firstJudged(street), [
+  assert.equal(await firstCompliance(street), [
     ["dep2", { kind: "consumption", maxWh: 20, measuredWh: 20, acknowledged: true, result: "complied" }],
     ["dep3", { kind: "consumption", maxWh: 20, measuredWh: 60, acknowledged: false, result: "exceeded" }],
   ]);
@@ -148,13 +148,15 @@ test("on a terminal device the load follows the limit, and returns to normal aft
 test.run();
 
 /** Returns the compliance results of the first interval that had orders. */
-async function firstJudged(street: MemoryStreet): Promise<readonly (readonly [string, OrderView | null])[]> {
+async function firstCompliance(
+  street: MemoryStreet,
+): Promise<readonly (readonly [string, OrderView | null])[]> {
   const { agent } = street.gateway("dep1");
   const { ledger } = await agent.status();
   for (let at = 1; at <= ledger.height; at += 1) {
     const [view] = (await agent.intervals(height(at))) ?? [];
-    const judged = view?.members.filter(({ order }) => order !== null) ?? [];
-    if (judged.length > 0) return judged.map(({ name, order }) => [name, order] as const);
+    const ordered = view?.members.filter(({ order }) => order !== null) ?? [];
+    if (ordered.length > 0) return ordered.map(({ name, order }) => [name, order] as const);
   }
   return [];
 }

@@ -71,7 +71,7 @@ for (const [what, code, spoil] of [
       Object.assign(space, { freeBytes: ROOMY_BYTES, isWritable: true });
       await street.pass(3, ENERGIES);
       assert.is((await statusOf(street)).participation, "voter");
-      assert.is(street.gateway("dep2").renewals, 0, "nothing was in doubt, so nothing is opened anew");
+      assert.is(street.gateway("dep2").renewals, 0, "nothing was in doubt, so nothing is reopened");
       await assertNeeded(street);
     }));
 }

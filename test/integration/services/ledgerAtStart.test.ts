@@ -31,10 +31,14 @@ function chainOf(of: LedgerContext, blocks: number): ChainBuilder {
 }
 
 /** Stores the first blocks of a chain. */
-async function store(directory: string, blocks: number, { entries, blocks: judged }: ChainBuilder = chain) {
+async function store(
+  directory: string,
+  blocks: number,
+  { entries, blocks: validated }: ChainBuilder = chain,
+) {
   const made = await openStore(directory);
   for (const [index, entry] of entries.slice(0, blocks).entries()) {
-    const state = judged[index]?.state;
+    const state = validated[index]?.state;
     if (state !== undefined) await made.commit(entry, encodeState(state));
   }
   await made.close();

@@ -14,7 +14,7 @@ import { signMessage } from "../../support/fixtureSignatures.ts";
 import { wrappedTransport } from "../../support/wrappedTransport.ts";
 
 /** What the malicious DSO needs to sign its altered block. */
-export type LiarOptions = { readonly context: LedgerContext; readonly secretKey: Uint8Array };
+export type ByzantineOptions = { readonly context: LedgerContext; readonly secretKey: Uint8Array };
 
 /**
  * Wraps an honest agent's transport, so that one trade of every new proposal becomes one Wh larger. `onLie` is called
@@ -22,7 +22,7 @@ export type LiarOptions = { readonly context: LedgerContext; readonly secretKey:
  */
 export function lyingTransport(
   transport: Transport,
-  options: () => LiarOptions,
+  options: () => ByzantineOptions,
   onLie: () => void,
 ): Transport {
   return wrappedTransport(transport, {

@@ -165,7 +165,7 @@ test("that turns out damaged while the agent runs is moved aside too", () =>
     isDamaged = true;
     await failsWith(() => level.gateway.agent.block(height(2)), "STORE_DAMAGED");
     isDamaged = false;
-    await until("the ledger is set aside", () => eventsOf(level, "ledger.set-aside").length === 1);
+    await until("the ledger is moved aside", () => eventsOf(level, "ledger.set-aside").length === 1);
     await level.pass(4 * INTERVAL_MS);
     await assertVotesAgain(scene);
     await runs.stop();

@@ -157,10 +157,10 @@ restart("S1: its stored vote counts, byte for byte, although it was never sent b
     await street.pass(2, ENERGIES);
     const { office } = await street.gateway("dep3").agent.status();
     // With one other gateway offline, the street needs the COMMIT that was not sent.
-    const away = NAMES.find((name) => name !== "dep3" && name !== office?.dsoName) ?? "";
+    const offline = NAMES.find((name) => name !== "dep3" && name !== office?.dsoName) ?? "";
     street.hub.partition(
-      NAMES.filter((name) => name !== away),
-      [away],
+      NAMES.filter((name) => name !== offline),
+      [offline],
     );
     await street.pass(1, ENERGIES);
     await untilCut(street, cutOff, 1);

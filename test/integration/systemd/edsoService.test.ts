@@ -67,14 +67,14 @@ test("systemd finds no fault in it, and finds one that is planted", async () => 
 });
 
 test("its exposure is at most 1.5, and that of a unit with all of /dev is not", async () => {
-  const judge = (path: string) =>
+  const analyse = (path: string) =>
     run("systemd-analyze", "security", "--offline=true", `--threshold=${MOST_EXPOSURE}`, "--no-pager", path);
   await withUnit(unit, async (path) => {
-    const { code, text } = await judge(path);
+    const { code, text } = await analyse(path);
     assert.is(code, 0, text.split("\n").at(-2));
   });
   await withUnit(unit.replace(/^Device.*\n/gm, ""), async (path) =>
-    assert.is.not((await judge(path)).code, 0),
+    assert.is.not((await analyse(path)).code, 0),
   );
 });
 

@@ -17,7 +17,7 @@ const test = suite("units of an update");
 /**
  * Returns the faults that systemd finds, and the exposure of each service by name. `change` edits a unit's text first.
  */
-async function judge(change: (text: string) => string = (text) => text) {
+async function analyse(change: (text: string) => string = (text) => text) {
   return withTemporaryDirectory(async (folder) => {
     for (const name of UNITS) {
       const text = change(await readFile(join(ROOT, "systemd", name), "utf8"));
@@ -45,7 +45,7 @@ function analyze(...args: readonly string[]): Promise<string> {
 }
 
 test("are valid, and have the exposure that SECURITY.md gives", async () => {
-  const { faults, exposure } = await judge();
+  const { faults, exposure } = await analyse();
   assert.equal(faults, []);
   const page = await readFile(join(ROOT, "SECURITY.md"), "utf8");
   for (const [name, figure] of exposure)
@@ -53,9 +53,9 @@ test("are valid, and have the exposure that SECURITY.md gives", async () => {
 });
 
 test("a planted fault or additional rights are detected", async () => {
-  const { faults, exposure } = await judge((text) => text.replace("Type=oneshot", "Type=oneshoot"));
+  const { faults, exposure } = await analyse((text) => text.replace("Type=oneshot", "Type=oneshoot"));
   assert.match(faults.join("\n"), "oneshoot");
-  const open = await judge((text) => text.replace(/^Protect.*\n/gm, ""));
+  const open = await analyse((text) => text.replace(/^Protect.*\n/gm, ""));
   assert.ok(Number(open.exposure.get("edso-return.service")) > Number(exposure.get("edso-return.service")));
 });
 

@@ -27,7 +27,7 @@ const street = agedStreet({ gateways: 4, newcomers: ["dep3", "dep4"] });
 const { context } = street;
 const first = context.genesis.firstInterval;
 const idOf = (name: string) => enrolledMember(enrolmentOf(name).body);
-const whole = await fourVolumes();
+const whole = await fourArchives();
 const pruned = await prunedBy("dep2");
 
 const test = suite("a summary from the daily totals");
@@ -40,7 +40,7 @@ test("the command prints the same with and without totals, and with the agent ru
       await writeStreet(agreed, join(directory, "b")),
     ];
     await new TotalsGateway({ context, disk: whole }, data, "dep2").update();
-    const disk = withVolumes({ ranges: async () => (await pruned.statements.ranges()).slice(2) });
+    const disk = withArchives({ ranges: async () => (await pruned.statements.ranges()).slice(2) });
     const opened: number[] = [];
     const watched = { ...disk, statements: { ...disk.statements, archive: counted(opened) } };
     const client = servedBy(watched);
@@ -77,7 +77,7 @@ test("closed days cost no block, and only the archives at the edges and around a
     // Less than a day at each edge, and the searches for them.
     assert.ok(gateway.blocksRead < 48 + 25, `${gateway.blocksRead} blocks`);
     const opened: number[] = [];
-    gateway.ledger = { context, disk: withVolumes({ archive: counted(opened) }) };
+    gateway.ledger = { context, disk: withArchives({ archive: counted(opened) }) };
     assert.is(await gateway.summary(first + 10, first + 1_000, "America/St_Johns"), right);
     assert.equal(opened, [769, 257, 1]);
   }));
@@ -90,8 +90,8 @@ test("a period that a missing archive or a neighbour's cuts short begins where i
     if (oldest.kind !== "accept") throw new Error(oldest.code);
     const neighbours = encodeArchive({ ...oldest.value, keys: new Set([idOf("dep1")]) });
     for (const disk of [
-      withVolumes({ ranges: async () => (await pruned.statements.ranges()).toSpliced(1, 1) }),
-      withVolumes({ archive: async (at) => (at === 1 ? neighbours : pruned.statements.archive(at)) }),
+      withArchives({ ranges: async () => (await pruned.statements.ranges()).toSpliced(1, 1) }),
+      withArchives({ archive: async (at) => (at === 1 ? neighbours : pruned.statements.archive(at)) }),
     ]) {
       gateway.ledger = { context, disk };
       assert.match(await sameSummary(gateway, first, first + 1_100), /true]$/);
@@ -142,7 +142,7 @@ function servedBy(disk: StoreDisk): CliOverrides {
   return running({ street: { gateway: () => ({ agent }) }, disk } as unknown as CliStreet);
 }
 
-function withVolumes(changed: Partial<ArchiveStore>): typeof pruned {
+function withArchives(changed: Partial<ArchiveStore>): typeof pruned {
   return { ...pruned, statements: { ...pruned.statements, ...changed } };
 }
 
@@ -154,7 +154,7 @@ function counted(opened: number[]): ArchiveStore["archive"] {
 }
 
 /** Returns 1,024 hours that are due to be pruned, in which dep1 becomes dep3 and then dep4. */
-async function fourVolumes(): Promise<StoreDisk> {
+async function fourArchives(): Promise<StoreDisk> {
   const disk = emptyStoreDisk();
   const [ledger, households] = [await paperLedger(context, memoryStore(disk)), new PaperHouseholds()];
   households.handOver("dep1", "dep3");

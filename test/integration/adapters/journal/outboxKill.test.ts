@@ -26,7 +26,7 @@ async function promisesUntilKilled(path: string, killAfter: number): Promise<rea
     if (promises.length === killAfter) child.kill("SIGKILL");
   }
   const [, signal] = await exited;
-  assert.is(signal, "SIGKILL", "the child ended by itself");
+  assert.is(signal, "SIGKILL", "the child ended before it was killed");
   return promises;
 }
 

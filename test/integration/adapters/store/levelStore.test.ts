@@ -86,7 +86,7 @@ for (const [what, change] of [
   ["a newest certificate that is gone", (raw: Raw) => raw.del(certificateKey(height(BLOCKS)))],
   ["a changed newest block", (raw: Raw) => flipByte(raw, blockKey(height(BLOCKS)), 30)],
   [
-    "an entry of the trail above the head",
+    "an entry of the membership history above the head",
     (raw: Raw) => {
       const key = changeKey(height(BLOCKS + 1));
       return raw.put(key, withChecksum(key, Uint8Array.of(1)));

@@ -109,13 +109,13 @@ test("short messages are not answered by a larger window, and more than a window
     const stream = streams.find(
       ({ direction, protocol }) => direction === "outbound" && protocol.startsWith("/meshsub/"),
     );
-    const room = () => (stream as unknown as { sendWindowCapacity: number }).sendWindowCapacity;
+    const capacity = () => (stream as unknown as { sendWindowCapacity: number }).sendWindowCapacity;
     lie("short");
-    const left = room();
+    const left = capacity();
     await heard("a", "short");
     await publish("a", "after it");
     await until("all that a has sent since is here", () => sendersOf("after it").length > 0);
-    assert.ok(room() <= left);
+    assert.ok(capacity() <= left);
     for (let index = 0; index < 150; index += 1) lie(`ignore ${index} `.padEnd(10_000, "x"));
     lie("the last");
     await heard("a", "the last");

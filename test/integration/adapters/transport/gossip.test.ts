@@ -251,7 +251,7 @@ test("an address that is taken is a TRANSPORT_LISTEN, and nothing stays open", a
     topicPrefix: "edso/1/test",
     logger: eventLog(),
     clock: liveClock,
-    onFault: () => assert.unreachable("no judge ran"),
+    onFault: () => assert.unreachable("no validator ran"),
   });
   assert.is(await startCode(transport), "TRANSPORT_LISTEN");
   assert.equal(transport.listenAddresses(), []);

@@ -36,10 +36,10 @@ function chainOfChanges(street: MemoryStreet): StoreDisk {
     { at: 30, change: { kind: "revoke", member: idOf("dep7") } },
     { at: 250, change: admit("dep8", false) },
   ]);
-  const [away] = [...chain.state.absences].find(([, count]) => count === ABSENT_CERTIFICATES) ?? [];
-  if (away === undefined) throw new Error("nobody was away");
-  const signer = chain.context.voters.voters.find((voter) => voter.id !== away)?.id as MemberId;
-  const suspend = { at: SNAPSHOT, change: { kind: "suspend", member: away }, signer } as const;
+  const [offline] = [...chain.state.absences].find(([, count]) => count === ABSENT_CERTIFICATES) ?? [];
+  if (offline === undefined) throw new Error("nobody was offline");
+  const signer = chain.context.voters.voters.find((voter) => voter.id !== offline)?.id as MemberId;
+  const suspend = { at: SNAPSHOT, change: { kind: "suspend", member: offline }, signer } as const;
   return diskOf(chain, settleWith(chain, BLOCKS, [suspend], before));
 }
 

@@ -24,7 +24,7 @@ const TOO_FAR = height(1_000_000);
 /** How long a gateway waits for an answer. */
 const HELD_UP_MS = 10_000;
 
-const liars = suite("a gateway that lies to one that is behind");
+const byzantine = suite("a gateway that lies to one that is behind");
 
 type StreetLie = (street: MemoryStreet, answer: SyncAnswer) => ReturnType<Lie>;
 type Case = { readonly what: string; readonly code: string; readonly lie: StreetLie };
@@ -99,7 +99,7 @@ const CASES: readonly Case[] = [
 ];
 
 for (const { what, code, lie } of CASES) {
-  liars(`${what} is refused as ${code}, and the blocks come from others`, async () => {
+  byzantine(`${what} is refused as ${code}, and the blocks come from others`, async () => {
     let isLying = false;
     const street = new MemoryStreet({
       gateways: 4,
@@ -138,7 +138,7 @@ for (const { what, code, lie } of CASES) {
   });
 }
 
-liars("a gateway that asks as if it were far ahead is asked once, and avoided", async () => {
+byzantine("a gateway that asks as if it were far ahead is asked once, and avoided", async () => {
   const street = new MemoryStreet({
     gateways: 4,
     wrapTransport: (name, transport, { context }) =>
@@ -157,30 +157,33 @@ liars("a gateway that asks as if it were far ahead is asked once, and avoided", 
   }
 });
 
-liars("two peers that claim to be ahead and never answer do not keep a gateway from the others", async () => {
-  const silent = new Set(["dep6", "dep7"]);
-  const street = new MemoryStreet({
-    gateways: 7,
-    wrapTransport: (name, transport, { context }) =>
-      silent.has(name) ? holder(boaster(transport, () => context)) : transport,
-  });
-  street.hub.dropWhere(({ from, to }) => from === "dep1" || to === "dep1");
-  await street.start();
-  try {
-    const behind: number[] = [];
-    for (let passed = 0; passed < 24; passed += 1) {
-      await street.pass(1, ENERGIES);
-      const [dep1 = 0, dep2 = 0] = ["dep1", "dep2"].map(
-        (name) => street.gateway(name).storeDisk.blocks.length,
-      );
-      behind.push(dep2 - dep1);
+byzantine(
+  "two peers that claim to be ahead and never answer do not keep a gateway from the others",
+  async () => {
+    const silent = new Set(["dep6", "dep7"]);
+    const street = new MemoryStreet({
+      gateways: 7,
+      wrapTransport: (name, transport, { context }) =>
+        silent.has(name) ? holder(boaster(transport, () => context)) : transport,
+    });
+    street.hub.dropWhere(({ from, to }) => from === "dep1" || to === "dep1");
+    await street.start();
+    try {
+      const behind: number[] = [];
+      for (let passed = 0; passed < 24; passed += 1) {
+        await street.pass(1, ENERGIES);
+        const [dep1 = 0, dep2 = 0] = ["dep1", "dep2"].map(
+          (name) => street.gateway(name).storeDisk.blocks.length,
+        );
+        behind.push(dep2 - dep1);
+      }
+      const heldUp = Math.ceil((silent.size * HELD_UP_MS) / INTERVAL_MS) + 1;
+      assert.ok(Math.max(...behind) <= heldUp, `at most ${heldUp} blocks behind, not ${behind.join(" ")}`);
+    } finally {
+      await street.stop();
     }
-    const heldUp = Math.ceil((silent.size * HELD_UP_MS) / INTERVAL_MS) + 1;
-    assert.ok(Math.max(...behind) <= heldUp, `at most ${heldUp} blocks behind, not ${behind.join(" ")}`);
-  } finally {
-    await street.stop();
-  }
-});
+  },
+);
 
 /** Makes a gateway send each of its requests to dep1 too, which announces its height, and never answer. */
 function holder(transport: Transport): Transport {
@@ -271,4 +274,4 @@ function forgedVote(street: MemoryStreet, at: Height): Uint8Array {
   return encodeVoteMessage({ ...vote, signature }, roster.chainId, voters.voters);
 }
 
-liars.run();
+byzantine.run();

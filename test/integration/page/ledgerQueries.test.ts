@@ -38,8 +38,8 @@ const test = suite("the dashboard's accounts");
 test("each day's sums match the statement, and the daily totals give the same without reading a statement archive", () =>
   withBooks(async ({ open, addUp, first, rows }) => {
     const edges = Array.from({ length: 85 }, (_, day) => first - 30 + day * 24);
-    const books = open();
-    const days = await sumsOf(books, edges);
+    const queries = open();
+    const days = await sumsOf(queries, edges);
     const sum = (some: readonly string[][], column: number) =>
       some.reduce((all, row) => all + Number(row[column]), 0);
     for (const [at, day] of days.entries()) {
@@ -67,9 +67,9 @@ test("each day's sums match the statement, and the daily totals give the same wi
 
 test("the lines are those of the statement, and each passes the browser's check", () =>
   withBooks(async ({ open, rows }) => {
-    const [books, lines] = [open(), [] as LineView[]];
+    const [queries, lines] = [open(), [] as LineView[]];
     for (let to: number | null = 1e9; to !== null; ) {
-      const found = await books.lines({ from: 0, to });
+      const found = await queries.lines({ from: 0, to });
       lines.unshift(...found.lines.toReversed());
       to = found.before;
     }
@@ -78,9 +78,9 @@ test("the lines are those of the statement, and each passes the browser's check"
       rows.map((row) => [row[REFERENCE], row[CHANGE]]),
     );
     for (const { reference } of lines)
-      assert.equal(failed((await books.proof(parseLineRef(reference)!))!), [], reference);
+      assert.equal(failed((await queries.proof(parseLineRef(reference)!))!), [], reference);
     for (const other of ["512-491408-r0", "999-491408-r3", "0-0-t0"])
-      assert.is(await books.proof(parseLineRef(other)!), null);
+      assert.is(await queries.proof(parseLineRef(other)!), null);
   }));
 
 test("the check finds a changed line, counter, frame, path and vote", () =>
@@ -115,9 +115,9 @@ function failed(proof: ProofView): readonly string[] {
   return Object.entries(checkLine(proof)).flatMap(([name, fits]) => (fits === false ? name : []));
 }
 
-async function sumsOf(books: LedgerQueries, edges: readonly number[]): Promise<readonly PeriodSums[]> {
-  const { periods, isComplete } = await books.sums(edges);
-  return isComplete ? periods : sumsOf(books, edges);
+async function sumsOf(queries: LedgerQueries, edges: readonly number[]): Promise<readonly PeriodSums[]> {
+  const { periods, isComplete } = await queries.sums(edges);
+  return isComplete ? periods : sumsOf(queries, edges);
 }
 
 function withBooks(act: (world: World) => Promise<void>): Promise<void> {

@@ -288,7 +288,7 @@ commands("verify proves the statements, and finds a line that was changed or lef
   const ninth = readBlock(whole.blocks[8]!.block);
   if (opened.kind !== "accept" || ninth.kind !== "accept") return assert.unreachable();
   const { keys, inclusionProofs, closing } = opened.value;
-  const volumeOf = (others: readonly InclusionProof[]) =>
+  const archiveOf = (others: readonly InclusionProof[]) =>
     encodeArchive({
       keys,
       opening: null,
@@ -299,16 +299,16 @@ commands("verify proves the statements, and finds a line that was changed or lef
     ...inclusionProofs[9]!,
     block: { ...inclusionProofs[9]!.block, header: ninth.value.header },
   };
-  for (const [reason, volume] of [
-    ["VOLUME_UNPROVEN", volumeOf(inclusionProofs.with(8, changed))],
-    ["VOLUME_UNBALANCED", volumeOf(inclusionProofs.with(8, inclusionProofOf(ninth.value, new Set())))],
-    ["BLOCK_WRONG_PARENT", volumeOf(inclusionProofs.toSpliced(8, 1))],
-    ["BLOCK_WRONG_HASH", volumeOf(inclusionProofs.slice(0, -1))],
+  for (const [reason, archive] of [
+    ["VOLUME_UNPROVEN", archiveOf(inclusionProofs.with(8, changed))],
+    ["VOLUME_UNBALANCED", archiveOf(inclusionProofs.with(8, inclusionProofOf(ninth.value, new Set())))],
+    ["BLOCK_WRONG_PARENT", archiveOf(inclusionProofs.toSpliced(8, 1))],
+    ["BLOCK_WRONG_HASH", archiveOf(inclusionProofs.slice(0, -1))],
     ["VOLUME_MISNAMED", (await pruned.statements.archive(257))!],
     ["VOLUME_NEWER", encode([2])],
   ] as const) {
     const disk = withShelf(pruned);
-    await disk.statements.keep(span!, volume);
+    await disk.statements.keep(span!, archive);
     const run = await asked(disk, ["ledger", "verify", "--json"]);
     assert.equal([run.exit, run.json().reason], [65, reason]);
   }
@@ -356,11 +356,11 @@ goingOn(
     withTemporaryDirectory(async (directory) => {
       const street = await streetWith(pruned);
       const reports = await reportsOf(street, ["dep1"]);
-      const trail = encodeExportItem({ kind: "change", ...whole.changes![0]! });
+      const history = encodeExportItem({ kind: "change", ...whole.changes![0]! });
       const other = encodeExportItem({ kind: "state", ...whole.blocks[511]!, state: whole.state });
       for (const [why, blocks] of [
-        ["TRAIL_INCOMPLETE", exported.subarray(trail.length)],
-        ["STATE_DIFFERS", Buffer.concat([trail, other])],
+        ["TRAIL_INCOMPLETE", exported.subarray(history.length)],
+        ["STATE_DIFFERS", Buffer.concat([history, other])],
         ["a second starting state", Buffer.concat([exported, exported])],
         ["is not a valid block", exported.subarray(0, -1)],
       ] as const)
