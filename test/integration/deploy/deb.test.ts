@@ -1,4 +1,4 @@
-/** The Debian package as a file: the same for whoever builds it, sound for lintian, with a sound list of parts. */
+/** Checks that the Debian package is reproducible, passes lintian, and has a valid bill of materials. */
 // time limit: 600 s
 // needs the package registry
 import { execFile } from "node:child_process";
@@ -16,7 +16,7 @@ import { leaveOut } from "../../support/leaveOut.ts";
 const run = promisify(execFile);
 const ROOT = resolve(import.meta.dirname, "../../..");
 const EPOCH_SECONDS = 1_700_000_000;
-/** lintian 2.116 knows no zstd; a release is compressed with xz. */
+/** lintian 2.116 does not support zstd. Releases are compressed with xz, so this tag does not apply to them. */
 const NOT_OF_A_RELEASE = "malformed-deb-archive";
 
 const work = await mkdtemp(join(tmpdir(), "edso-deb-test-"));
@@ -31,7 +31,7 @@ const test = suite("Debian package");
 
 test.after(() => rm(work, { recursive: true, force: true }));
 
-test("has the same bytes when somebody else builds it, elsewhere and in another time zone", async () => {
+test("has the same bytes when another user builds it in another directory and time zone", async () => {
   const env = { ...process.env, SOURCE_DATE_EPOCH: String(EPOCH_SECONDS), TZ: "Asia/Kolkata", LC_ALL: "C" };
   const command = `umask 077 && exec npm run --silent deb -- --arch amd64 --out ${join(work, "again")}`;
   const { stdout } = await run("sh", ["-c", command], { cwd: ROOT, env });
@@ -68,7 +68,7 @@ const VALIDATE = `
     console.log(JSON.stringify(await validator.validate(readFileSync(file, "utf8"))));
 `;
 
-test("lists its parts as CycloneDX's schema wants, native ones included", async () => {
+test("has a bill of materials that matches the CycloneDX schema and includes the native modules", async () => {
   const folder = join(work, "schema");
   await mkdir(folder);
   await run("npm", [
