@@ -83,6 +83,7 @@ export const transactionView = z.object({
   signer: z.string(),
   sequence: z.int(),
   kind: z.string(),
+  what: z.string().optional().describe("A description of a transaction that was submitted already signed."),
 });
 export type TransactionView = InferReadonly<typeof transactionView>;
 

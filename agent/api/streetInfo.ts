@@ -67,6 +67,12 @@ export const streetInfoView = z.object({
     .optional()
     .describe("The key of the street's name directory, encrypted for the GridAdmin and its successor."),
   nextAdminSequence: z.int(),
+  waitingAdminTransactions: z
+    .array(z.hex())
+    .optional()
+    .describe(
+      "The GridAdmin's signed transactions that are waiting for the next block, as CBOR in hexadecimal. They are numbered consecutively from `nextAdminSequence`. Absent if none is waiting.",
+    ),
   members: z
     .array(
       z.object({

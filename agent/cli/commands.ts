@@ -193,7 +193,8 @@ const ADMINISTRATION: Rows = {
   },
   supplier: {
     summary: "sign deficits and tariffs as the supplier",
-    load: async (base) => (await import("./grid/instructions.ts")).supplierCommand(await withVerify(base)),
+    load: async (base) =>
+      (await import("./market/gridInstructions.ts")).supplierCommand(await withVerify(base)),
   },
   recover: {
     summary: "prepare to recover a street that has lost its quorum",

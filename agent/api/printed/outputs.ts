@@ -102,6 +102,10 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.support/1": reportView,
   "edso.trades/2": ledger.tradesView,
   "edso.transaction/1": transactionView.extend({
+    shown: z
+      .array(z.string())
+      .optional()
+      .describe("A human-readable description of what was signed, if the command signed it."),
     height: z
       .int()
       .optional()

@@ -1,4 +1,4 @@
-/** `edso admin`: the GridAdmin's commands. Most of them sign a transaction and write it to a file. */
+/** `edso admin`: the GridAdmin's commands. Most of them sign and submit a transaction. */
 import { Command } from "commander";
 import type { CliDependencies } from "../dependencies.ts";
 import { closeGapCommand } from "./closeGap.ts";

@@ -17,7 +17,7 @@ type Flags = AdminFlags & { readonly meter?: readonly string[] };
 export function closeGapCommand(dependencies: CliDependencies): Command {
   return withSigning(new Command("close-gap"))
     .description("settle missing energy from closing meter readings")
-    .argument("<member>", "name or address of the member; needs --street-info")
+    .argument("<member>", "name or address; offline signing needs --street-info")
     .option(
       "--meter <serial=kWh>",
       "closing reading (import,export for a grid meter); repeat for each meter",

@@ -3,14 +3,20 @@
  * signed the instruction, so the GridAdmin cannot change it.
  */
 import { Command } from "commander";
+import type { TableClock } from "../../config/policy/instructionTable.ts";
 import { readSignedFile } from "../../config/stored/signedFile.ts";
 import { decode } from "../../core/codec.ts";
-import { partyOf, signedInstructionDecoder } from "../../core/grid/instruction.ts";
+import {
+  type Instruction,
+  partyOf,
+  type SignedInstruction,
+  signedInstructionDecoder,
+} from "../../core/grid/instruction.ts";
 import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { timeOf } from "../options/period.ts";
 import { instructionLines } from "../terminal/instructionLines.ts";
-import { type AdminFlags, adminOf, signDecision, withSigning } from "./signing.ts";
+import { type AdminFlags, adminOf, type Decision, signDecision, withSigning } from "./signing.ts";
 
 export function instructionCommand(dependencies: CliDependencies): Command {
   return withSigning(new Command("instruction").alias("word"))
@@ -31,11 +37,23 @@ export function instructionCommand(dependencies: CliDependencies): Command {
         time: timeOf({}, dependencies, "local"),
         intervalMs: signing.context.genesis.intervalMs,
       };
-      await signDecision(signing, {
-        content: { kind: "grid", request: { kind: "word", signed } },
-        what: `instruction ${signed.word.number} of the ${partyOf(signed.word)}`,
-        shown: instructionLines(signed.word, clock),
-        outcome: "`edso grid` shows the instructions in force",
-      });
+      await signDecision(
+        signing,
+        instructionDecision(signed.word, clock, async () => signed),
+      );
     });
+}
+
+/** Describes the transaction that forwards an instruction. `signed` is called after confirmation. */
+export function instructionDecision(
+  instruction: Instruction,
+  clock: TableClock,
+  signed: () => Promise<SignedInstruction>,
+): Decision {
+  return {
+    content: async () => ({ kind: "grid", request: { kind: "word", signed: await signed() } }),
+    what: `instruction ${instruction.number} of the ${partyOf(instruction)}`,
+    shown: instructionLines(instruction, clock),
+    outcome: "`edso grid` shows the instructions in force",
+  };
 }

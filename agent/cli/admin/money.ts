@@ -5,14 +5,15 @@ import { fromHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
 import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
 import { coinsText, coinsWithUnit } from "../../core/market/coins.ts";
-import { cborSignedPolicy, policyHash } from "../../core/membership/policy.ts";
+import { cborSignedPolicy, type Policy, policyHash } from "../../core/membership/policy.ts";
 import { validatePolicyForm } from "../../core/membership/validatePolicy.ts";
 import { microCoins } from "../../core/units.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
+import { hasOneKey, type Signing } from "../options/authority.ts";
 import { readSignedPolicy } from "../options/signedInputFiles.ts";
 import { coinsOption } from "../options/values.ts";
-import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
+import { type AdminFlags, adminOf, type Decision, memberOf, signDecision, withSigning } from "./signing.ts";
 
 type IssueFlags = AdminFlags & { readonly to: string; readonly coins: string };
 
@@ -42,6 +43,14 @@ async function deploy(path: string, flags: AdminFlags, dependencies: CliDependen
     { ...signing.context.genesis, regulatorKey },
     dependencies.verify,
   );
+  if (verdict.kind !== "accept" && verdict.code === "POLICY_BAD_SIGNATURE")
+    throw new CliError("POLICY_REFUSED", {
+      path,
+      why: `${path}: ${verdict.code}, it is not signed by this street's Regulator`,
+      fix: hasOneKey(signing.charter)
+        ? "this street's GridAdmin is also its Regulator, so run `edso policy sign` on the policy file again, with the GridAdmin's key"
+        : `ask the Regulator, whose key is ${signing.charter.keys.regulator.key}, to run \`edso policy sign\` on the policy file`,
+    });
   const bytes = encode(cborSignedPolicy(signed)).length;
   const why =
     verdict.kind === "accept"
@@ -50,18 +59,23 @@ async function deploy(path: string, flags: AdminFlags, dependencies: CliDependen
         : `${bytes} bytes are too many for one transaction`
       : `${verdict.code} ${verdict.detail ?? ""}`.trim();
   if (why !== null) throw new CliError("POLICY_REFUSED", { path, why: `${path}: ${why}` });
-  const { version, from, to, floor, cap, fee } = signed.policy;
-  const at = (interval: number) => new Date(interval * signing.context.genesis.intervalMs).toJSON();
-  await signDecision(signing, {
-    content: { kind: "policy", signed },
+  await signDecision(signing, policyDecision(signing, signed.policy, { kind: "policy", signed }));
+}
+
+/** Describes the transaction that deploys a policy. */
+export function policyDecision({ context }: Signing, policy: Policy, content: Decision["content"]): Decision {
+  const { version, from, to, floor, cap, fee } = policy;
+  const at = (interval: number) => new Date(interval * context.genesis.intervalMs).toJSON();
+  return {
+    content,
     what: `policy ${version}, ${from} to ${to}`,
     shown: [
-      `policy     ${version}, ${policyHash(signed.policy)}`,
+      `policy     ${version}, ${policyHash(policy)}`,
       `valid      ${at(from)} to ${at(to)}`,
       `per kWh    ${coinsText(`${floor}`)} to ${coinsText(`${cap}`)} units, plus a fee of ${coinsText(`${fee}`)}`,
     ],
     outcome: OUTCOME,
-  });
+  };
 }
 
 async function issue(flags: IssueFlags, dependencies: CliDependencies): Promise<void> {

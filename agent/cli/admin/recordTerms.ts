@@ -9,6 +9,7 @@ import { MAX_COPIES, MAX_KEEPERS, RECORD_DAYS, type RecordTerms } from "../../co
 import { termsText } from "../../core/records/act.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { usageError } from "../failures/cliError.ts";
+import { hasOneKey } from "../options/authority.ts";
 import { wholeNumber } from "../options/values.ts";
 import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
 
@@ -60,11 +61,7 @@ export function recordTermsCommand(dependencies: CliDependencies): Command {
         const { charter } = signing;
         const keepers =
           named.length === 0 && !flags.nobody ? null : named.map((one) => memberOf(charter, one));
-        const terms = termsOf(
-          flags,
-          keepers?.map(({ id }) => id) ?? null,
-          charter.keys.regulator.key !== charter.keys["grid-admin"].key,
-        );
+        const terms = termsOf(flags, keepers?.map(({ id }) => id) ?? null, !hasOneKey(charter));
         await signDecision(signing, {
           content: { kind: "records", act: { kind: "terms", terms } },
           what: "terms for records",

@@ -1,4 +1,7 @@
-/** The common steps of every GridAdmin transaction: show it, sign it and write it to a file. */
+/**
+ * The common steps of every GridAdmin transaction. Through a running gateway, a command shows the transaction,
+ * asks for confirmation, signs and submits it. With `--out`, it writes the signed transaction to a file.
+ */
 import type { Command } from "commander";
 import type { StreetInfo } from "../../config/stored/streetInfoFile.ts";
 import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
@@ -9,86 +12,123 @@ import type { CliDependencies } from "../dependencies.ts";
 import { usageError } from "../failures/cliError.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
 import {
-  keysIn,
+  checkedKeys,
+  hasOneKey,
   type Signing,
   type SigningFlags,
   signingOf,
   withStreetOptions,
 } from "../options/authority.ts";
-import { writeTransaction } from "../terminal/files.ts";
+import { signTransaction, writeNewFile } from "../terminal/files.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { wrapped } from "../terminal/text.ts";
+import { type AdminKeyFlags, loadAdminKey, withAdminKey } from "./adminKey.ts";
+import { confirmAndSubmit, type SubmitFlags, withSubmitOptions } from "./confirmAndSubmit.ts";
 
 /** Options of every command that signs as the GridAdmin. */
-export type AdminFlags = SigningFlags & { readonly adminKeys: string };
+export type AdminFlags = SigningFlags & AdminKeyFlags & SubmitFlags;
 
 /** The GridAdmin's keys, with everything else that is needed to sign a transaction. */
 export type AdminSigning = Signing & {
   readonly admin: Identity;
   readonly flags: AdminFlags;
   readonly terminal: Terminal;
+  readonly dependencies: CliDependencies;
 };
 
 /** A transaction, with the texts that describe it. */
 export type Decision = {
-  readonly content: TransactionContent;
+  /**
+   * Content that needs a signature of its own, such as the Regulator's, is given as a function. It is called
+   * only after the user has confirmed what is shown.
+   */
+  readonly content: TransactionContent | (() => Promise<TransactionContent>);
   /** A summary in a few words. */
   readonly what: string;
   /** The details that the GridAdmin should check, one per line. */
   readonly shown: readonly string[];
-  /** What happens after `edso submit`. */
+  /** What happens after the transaction is submitted, as a clause in lower case. */
   readonly outcome: string;
 };
 
-/** Adds the options that every command needs to sign as the GridAdmin. */
-export function withSigning(command: Command, keys = "the GridAdmin's keys"): Command {
+/** Adds the options that every command needs to sign as the GridAdmin. `whose` names the keys in the help. */
+export function withSigning(command: Command, whose?: string): Command {
   return withStreetOptions(
-    command.requiredOption("--admin-keys <dir>", keys),
-    "transaction file to write, for `edso submit` on any gateway",
+    withSubmitOptions(withAdminKey(command, whose)),
+    "write the transaction to this file for `edso submit`, instead of submitting it",
   );
 }
 
 /**
- * Loads the street's files and the GridAdmin's keys.
+ * Loads the street and the GridAdmin's keys.
  *
- * @throws the errors of {@link signingOf} and {@link keysIn}
+ * @throws the errors of {@link signingOf} and {@link withAdmin}
  */
 export async function adminOf(
   flags: AdminFlags,
   dependencies: CliDependencies,
   as: "key" | "successor" = "key",
 ): Promise<AdminSigning> {
-  const signing = await signingOf(flags, dependencies);
-  const admin = await keysIn(flags.adminKeys, { ...signing, authority: "grid-admin", as }, dependencies);
-  for (const record of signing.sealed) learnSealed(signing.context.genesis, record, admin);
-  return { ...signing, admin, flags, terminal: dependencies.terminal };
+  return withAdmin(await signingOf(flags, dependencies), flags, dependencies, as);
 }
 
 /**
- * Shows a transaction, signs it and writes it to the file given by `--out`.
+ * Adds the GridAdmin's keys to a street that is already loaded.
  *
- * @throws CliError `CLI_FILE_EXISTS`, `CLI_FILE_UNWRITABLE`
+ * @throws the errors of {@link loadAdminKey} and {@link checkedKeys}
  */
-export async function signDecision(
-  { context, admin, sequence, flags, terminal }: AdminSigning,
-  { content, what, shown, outcome }: Decision,
-): Promise<void> {
+export async function withAdmin(
+  signing: Signing,
+  flags: AdminFlags,
+  dependencies: CliDependencies,
+  as: "key" | "successor" = "key",
+): Promise<AdminSigning> {
+  const { identity, place } = await loadAdminKey(flags, signing.gateway?.dataDirectory ?? null, dependencies);
+  const admin = checkedKeys(identity, place, { ...signing, authority: "grid-admin", as });
+  for (const record of signing.sealed) learnSealed(signing.context.genesis, record, admin);
+  return { ...signing, admin, flags, terminal: dependencies.terminal, dependencies };
+}
+
+/**
+ * Returns the Regulator's keys from `directory`. Without a directory, it returns the GridAdmin's keys if that
+ * key has both roles.
+ *
+ * @throws CliError `CLI_USAGE`, `REGULATOR_KEYS_OTHER`
+ */
+export async function regulatorOf(
+  { admin, charter, dependencies }: AdminSigning,
+  directory: string | undefined,
+): Promise<Identity> {
+  if (directory !== undefined)
+    return checkedKeys(await dependencies.loadIdentity(directory), directory, {
+      charter,
+      authority: "regulator",
+      as: "key",
+    });
+  if (hasOneKey(charter)) return admin;
+  throw usageError(
+    "this needs the signature of the Regulator, who has a separate key in this street",
+    "add --keys DIR with the Regulator's keys",
+  );
+}
+
+/**
+ * Shows one or more transactions, and signs them with consecutive sequence numbers. It submits them after one
+ * confirmation, or writes them to files if `--out` is given.
+ *
+ * @throws CliError `CLI_FILE_EXISTS`, `CLI_FILE_UNWRITABLE`, and the errors of {@link confirmAndSubmit}
+ */
+export async function signDecision(signing: AdminSigning, ...decisions: readonly Decision[]): Promise<void> {
+  const { context, sequence, flags, terminal, gateway } = signing;
+  const lines = decisions.flatMap(({ shown }) => shown.map((line) => `  ${escapeControls(line)}\n`));
   if (flags.json !== true)
-    terminal.out(
-      wrapped(
-        `signing for ${context.genesis.microgridId}:\n${shown.map((line) => `  ${escapeControls(line)}\n`).join("")}`,
-        terminal.columns,
-      ),
-    );
-  await writeTransaction(flags.out, admin, context, sequence, content);
-  const kind =
-    content.kind === "roster"
-      ? { schema: "edso.roster-change/1", change: content.change.kind }
-      : { schema: "edso.admin-transaction/1", kind: content.kind };
-  if (flags.json === true)
-    return terminal.out(`${JSON.stringify({ ...kind, sequence, file: flags.out, shown })}\n`);
-  terminal.out(wrapped(`wrote ${flags.out}: ${what}, GridAdmin transaction ${sequence}\n`, terminal.columns));
-  terminal.out(wrapped(`next: run \`edso submit FILE\` on any gateway; ${outcome}\n`, terminal.columns));
+    terminal.out(wrapped(`signing for ${context.genesis.microgridId}:\n${lines.join("")}`, terminal.columns));
+  if (flags.out === undefined && gateway !== null)
+    return confirmAndSubmit({ ...signing, gateway }, decisions);
+  for (const [index, decision] of decisions.entries()) {
+    const suffix = decisions.length === 1 ? "" : `.${sequence + index}`;
+    await writeDecision({ ...signing, sequence: sequence + index }, decision, `${flags.out}${suffix}`);
+  }
 }
 
 /**
@@ -107,6 +147,22 @@ export function memberOf(
   if (isMemberId(text)) return { id: text, shown: `${text}, not a member according to ${source}` };
   throw usageError(
     `${source} has no member named ${text}`,
-    "for a member that joined later, use its address or add --street-info; `edso street-info` on any gateway lists all members",
+    "`edso street-info` on any gateway lists all members; to name a later member offline, use its address or add --street-info",
   );
+}
+
+async function writeDecision(
+  { context, admin, sequence, flags, terminal }: AdminSigning,
+  { what, shown, outcome, ...decision }: Decision,
+  file: string,
+): Promise<void> {
+  const content = typeof decision.content === "function" ? await decision.content() : decision.content;
+  await writeNewFile(file, (await signTransaction(admin, context, sequence, content)).bytes);
+  const kind =
+    content.kind === "roster"
+      ? { schema: "edso.roster-change/1", change: content.change.kind }
+      : { schema: "edso.admin-transaction/1", kind: content.kind };
+  if (flags.json === true) return terminal.out(`${JSON.stringify({ ...kind, sequence, file, shown })}\n`);
+  terminal.out(wrapped(`wrote ${file}: ${what}, GridAdmin transaction ${sequence}\n`, terminal.columns));
+  terminal.out(wrapped(`next: run \`edso submit FILE\` on any gateway; ${outcome}\n`, terminal.columns));
 }

@@ -10,6 +10,7 @@ import { toHex } from "../../core/bytes.ts";
 import { decode } from "../../core/codec.ts";
 import {
   type SignedStep,
+  type SuccessionPurpose,
   type SuccessionStep,
   signedStep,
 } from "../../core/membership/successionStatement.ts";
@@ -17,7 +18,14 @@ import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
 import { publicKeyOption, signSuccession, stepText } from "../options/authority.ts";
 import { wrapped } from "../terminal/text.ts";
-import { type AdminFlags, type AdminSigning, adminOf, signDecision, withSigning } from "./signing.ts";
+import {
+  type AdminFlags,
+  type AdminSigning,
+  adminOf,
+  type Decision,
+  signDecision,
+  withSigning,
+} from "./signing.ts";
 
 const KEY_SCHEMAS = {
   "regulator-key": "edso.regulator-key/1",
@@ -45,8 +53,8 @@ export function successionCommands(dependencies: CliDependencies): readonly Comm
         const successor = publicKeyOption("the key", key);
         await signOwn(await adminOf(flags, dependencies), "name", successor);
       }),
-    withSigning(new Command("take-over"), "the successor's keys")
-      .description("take over as GridAdmin; needs --street-info")
+    withSigning(new Command("take-over"), "the successor's")
+      .description("take over as GridAdmin")
       .action(async (flags: AdminFlags) => {
         const signing = await adminOf(flags, dependencies, "successor");
         await signOwn(signing, "take-over", signing.admin.publicKey);
@@ -56,7 +64,11 @@ export function successionCommands(dependencies: CliDependencies): readonly Comm
       .argument("<file>", "file from `edso regulator successor` or `edso regulator take-over`")
       .action(async (path: string, flags: AdminFlags) => {
         const signing = await adminOf(flags, dependencies);
-        await signSuccessionTransaction(signing, await readStep(path, signing.sequence));
+        const step = await readStep(path, signing.sequence);
+        await signDecision(
+          signing,
+          successionDecision(step, step.deed.successor, async () => step),
+        );
       }),
   ];
 }
@@ -88,20 +100,26 @@ function keyCommand(
     });
 }
 
-async function signOwn(signing: AdminSigning, step: SuccessionStep, successor: Uint8Array): Promise<void> {
-  await signSuccessionTransaction(
+function signOwn(signing: AdminSigning, step: SuccessionStep, successor: Uint8Array): Promise<void> {
+  const purpose = { authority: "grid-admin", step } as const;
+  return signDecision(
     signing,
-    await signSuccession(signing.admin, signing, { authority: "grid-admin", step }, successor),
+    successionDecision(purpose, successor, () => signSuccession(signing.admin, signing, purpose, successor)),
   );
 }
 
-function signSuccessionTransaction(signing: AdminSigning, step: SignedStep): Promise<void> {
-  return signDecision(signing, {
-    content: { kind: "succession", ...step },
-    what: `a successor ${step.step === "name" ? "is named" : "takes over"}`,
-    shown: [stepText(step)],
+/** Describes the transaction that carries a key succession statement. `signed` is called after confirmation. */
+export function successionDecision(
+  purpose: SuccessionPurpose,
+  successor: Uint8Array,
+  signed: () => Promise<SignedStep>,
+): Decision {
+  return {
+    content: async () => ({ kind: "succession", ...(await signed()) }),
+    what: `a successor ${purpose.step === "name" ? "is named" : "takes over"}`,
+    shown: [stepText(purpose, successor)],
     outcome: "check the result with `edso street-info`",
-  });
+  };
 }
 
 async function readStep(path: string, sequence: number): Promise<SignedStep> {

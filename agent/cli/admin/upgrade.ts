@@ -1,13 +1,10 @@
 /** `edso admin upgrade`: moves the street of a running gateway to the newest protocol version, in one step. */
 
-import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { Command, Option } from "commander";
+import { Command } from "commander";
 import type { TransactionView } from "../../api/governance.ts";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { readPendingTransactions, storePendingTransaction } from "../../config/stored/pendingTransactions.ts";
-import { SITE_ADMIN_KEYS } from "../../config/stored/siteFiles.ts";
 import { toHex } from "../../core/bytes.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { newestEpoch } from "../../core/ledger/state/context.ts";
@@ -19,37 +16,20 @@ import {
 } from "../../core/ledger/state/transaction.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../core/membership/contracts.ts";
 import { height } from "../../core/units.ts";
-import { readInputFile } from "../../files/inputFile.ts";
 import type { Identity } from "../../ports/signer.ts";
-import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
-import { MAX_SEALED_BYTES } from "../backup/sealedFile.ts";
 import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
+import { CliError } from "../failures/cliError.ts";
 import { submitAndReport } from "../gateway/submit.ts";
 import { agentOf, type GatewayFlags, placesOf, withGateway } from "../options/gatewayOption.ts";
 import { wrapped } from "../terminal/text.ts";
+import { type AdminKeyFlags, loadAdminKey, withAdminKey } from "./adminKey.ts";
+import { isConfirmed, type SubmitFlags, withSubmitOptions } from "./confirmAndSubmit.ts";
 
-type Flags = GatewayFlags &
-  PassphraseFlags & {
-    readonly adminKeys?: string;
-    readonly adminKey?: string;
-    readonly yes?: boolean;
-    readonly wait?: boolean;
-  };
+type Flags = GatewayFlags & AdminKeyFlags & SubmitFlags;
 
 export function upgradeCommand(dependencies: CliDependencies): Command {
-  return withGateway(new Command("upgrade"))
+  return withSubmitOptions(withAdminKey(withGateway(new Command("upgrade"))))
     .description("upgrade a running street to the newest protocol version")
-    .addOption(
-      new Option(
-        "--admin-keys <dir>",
-        "the GridAdmin's keys (default: those in a site's data directory)",
-      ).conflicts(["adminKey", "passphraseFile"]),
-    )
-    .option("--admin-key <file>", "the GridAdmin's key file from `edso street create`")
-    .option(...PASSPHRASE_OPTION)
-    .option("--yes", "sign without asking")
-    .option("--wait", "wait until the transaction is in a block")
     .action((flags: Flags) => upgrade(flags, dependencies));
 }
 
@@ -72,7 +52,8 @@ async function upgrade(flags: Flags, dependencies: CliDependencies): Promise<voi
   const unheard = gatewaysOfUnknownVersion(streetInfo, new Set(neighbours.map(({ name }) => name)));
   const admin = await gridAdminOf(streetInfo, flags, dependencies);
   terminal.out(wrapped(announcement(streetInfo, unheard), terminal.columns));
-  await confirm(flags, dependencies);
+  if (!(await isConfirmed(flags, terminal)))
+    throw new CliError("UPGRADE_UNCONFIRMED", { why: "the answer was not yes" });
   const sequence = streetInfo.nextAdminSequence + waiting.length;
   const signed = await signUpgrade(admin, { charter: streetInfo, sequence }, flags, dependencies);
   const send = async (): Promise<TransactionView> => {
@@ -131,18 +112,8 @@ async function gridAdminOf(
   flags: Flags,
   dependencies: CliDependencies,
 ): Promise<Identity> {
-  const place =
-    flags.adminKey ?? flags.adminKeys ?? join(placesOf(flags, dependencies).dataDirectory, SITE_ADMIN_KEYS);
-  const isDefault = flags.adminKey === undefined && flags.adminKeys === undefined;
-  if (isDefault && (flags.passphraseFile !== undefined || !existsSync(place)))
-    throw usageError("the GridAdmin's key was not given", "add --admin-key FILE or --admin-keys DIR");
-  const admin =
-    flags.adminKey === undefined
-      ? await dependencies.loadIdentity(place)
-      : await dependencies.openAdminKey(
-          await readInputFile(place, MAX_SEALED_BYTES),
-          await givenPassphrase(flags, dependencies.terminal, "the GridAdmin's key"),
-        );
+  const { dataDirectory } = placesOf(flags, dependencies);
+  const { identity: admin, place } = await loadAdminKey(flags, dataDirectory, dependencies);
   if (toHex(admin.publicKey) === gridAdmin.key) return admin;
   throw new CliError("ADMIN_KEYS_OTHER", {
     why: `${place} does not contain the key of this street's GridAdmin`,
@@ -159,13 +130,6 @@ function announcement({ rules }: StreetInfoView, unheard: readonly string[]): st
       : [`The version of these gateways is not known; check that they are updated: ${unheard.join(", ")}.`]),
     "",
   ].join("\n");
-}
-
-async function confirm({ yes }: Flags, { terminal }: CliDependencies): Promise<void> {
-  if (yes === true) return;
-  const { text } = await terminal.ask("sign this? [y/N] ", "shown");
-  if (!/^(y|yes)$/i.test(text.trim()))
-    throw new CliError("UPGRADE_UNCONFIRMED", { why: "the answer was not yes" });
 }
 
 async function signUpgrade(

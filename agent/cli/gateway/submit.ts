@@ -21,7 +21,8 @@ type Agent = ReturnType<typeof agentOf>;
  */
 type Outcome = { readonly height: number; readonly refusal: string | null };
 
-const POLL_EVERY_MS = 500;
+/** How often a waiting command asks the agent for new blocks. */
+export const POLL_EVERY_MS = 500;
 /** How long to wait for the outcome in an interactive terminal without `--wait`. */
 const INTERACTIVE_WAIT_MS = 15_000;
 /**
@@ -43,8 +44,7 @@ async function submit(path: string, flags: Flags, dependencies: CliDependencies)
 }
 
 /**
- * Submits a transaction to the agent. It waits for the outcome with `--wait`, briefly in an interactive
- * terminal, and otherwise not at all.
+ * Submits a transaction to the agent and reports its outcome.
  *
  * @param called the name to print instead of the transaction's kind
  */
@@ -54,13 +54,28 @@ export async function submitAndReport(
   send: (agent: Agent) => Promise<TransactionView>,
   called?: string,
 ): Promise<void> {
-  const { terminal } = dependencies;
   const agent = agentOf(flags, dependencies);
-  const patienceMs = flags.wait === true ? Infinity : terminal.isAttended === true ? INTERACTIVE_WAIT_MS : 0;
-  const head = patienceMs === 0 ? 0 : (await agent.status()).ledger.height;
+  const head = patienceMsOf(flags, dependencies) === 0 ? 0 : (await agent.status()).ledger.height;
   const view = await send(agent);
-  if (flags.json !== true) terminal.out(waitingText({ ...view, kind: called ?? view.kind }));
-  const outcome = await outcomeAfter(agent, view, head, patienceMs);
+  if (flags.json !== true) dependencies.terminal.out(waitingText({ ...view, kind: called ?? view.kind }));
+  await reportOutcome(flags, dependencies, view, head);
+}
+
+/**
+ * Reports whether a block has included a submitted transaction. It waits for that block with `--wait`, briefly
+ * in an interactive terminal, and otherwise not at all.
+ *
+ * @param head the height of the ledger before the transaction was submitted
+ * @throws CliError `TRANSACTION_UNSETTLED`, `TRANSACTION_NO_EFFECT`
+ */
+export async function reportOutcome(
+  flags: Flags,
+  dependencies: CliDependencies,
+  view: TransactionView & { readonly shown?: readonly string[] },
+  head: number,
+): Promise<void> {
+  const agent = agentOf(flags, dependencies);
+  const outcome = await outcomeAfter(agent, view, head, patienceMsOf(flags, dependencies));
   if (outcome === null && flags.wait === true)
     throw new CliError("TRANSACTION_UNSETTLED", { sequence: view.sequence });
   const isProposal = outcome?.refusal === PUT_TO_VOTE;
@@ -80,6 +95,11 @@ export async function submitAndReport(
           ? `block ${outcome.height}: ${CODES.PUT_TO_VOTE.what}\nnext: ${CODES.PUT_TO_VOTE.next}\n`
           : `took effect in block ${outcome.height}\n`,
   );
+}
+
+function patienceMsOf({ wait }: Flags, { terminal }: CliDependencies): number {
+  if (wait === true) return Infinity;
+  return terminal.isAttended === true ? INTERACTIVE_WAIT_MS : 0;
 }
 
 async function outcomeAfter(

@@ -14,15 +14,25 @@ import {
   policySignBytes,
 } from "../../core/membership/policy.ts";
 import { policyFault } from "../../core/membership/validatePolicy.ts";
+import {
+  type ForwardingFlags,
+  forwarderOf,
+  REGULATOR_KEYS_HELP,
+  regulatorKeysOf,
+  withForwarding,
+} from "../admin/forwarding.ts";
+import { policyDecision } from "../admin/money.ts";
+import { regulatorOf, signDecision } from "../admin/signing.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
+import { checkedKeys, type Signing, signingOf } from "../options/authority.ts";
+import { withGateway } from "../options/gatewayOption.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { textTable, wrapped } from "../terminal/text.ts";
 import { compilePolicy, MAX_POLICY_BYTES, membersThatFit, signedBytes } from "./compilePolicy.ts";
 import { policyFileWarnings, policyReviewLines } from "./policyReview.ts";
 
 type CheckFlags = { readonly json?: boolean };
-type SignFlags = CheckFlags & { readonly keys: string; readonly out: string };
 
 type Checked = {
   readonly file: PolicyFile;
@@ -39,21 +49,29 @@ export function checkCommand(dependencies: CliDependencies): Command {
 }
 
 export function signCommand(dependencies: CliDependencies): Command {
-  return new Command("sign")
-    .description("compile a policy file and sign it as the Regulator")
+  return withGateway(withForwarding(new Command("sign"), REGULATOR_KEYS_HELP))
+    .description("sign a policy file as the Regulator, and submit it")
     .argument("<file>", "policy file in YAML")
-    .requiredOption(
-      "--keys <dir>",
-      "directory with the Regulator's keys; these are the GridAdmin's unless the genesis names a Regulator",
-    )
-    .requiredOption("--out <prefix>", "prefix of the files to write: PREFIX-<version>.cbor")
+    .option("--out <prefix>", "write PREFIX-<version>.cbor instead of submitting; needs no gateway")
     .option("--json", "print the result as JSON")
-    .action((path: string, flags: SignFlags) => sign(path, flags, dependencies));
+    .action((path: string, flags: ForwardingFlags) =>
+      (flags.out === undefined ? signAndSubmit : signToFiles)(path, flags, dependencies),
+    );
 }
 
-async function sign(path: string, flags: SignFlags, dependencies: CliDependencies): Promise<void> {
+async function signToFiles(
+  path: string,
+  flags: ForwardingFlags,
+  dependencies: CliDependencies,
+): Promise<void> {
   const checked = checkedPolicy(path);
-  const regulator = await dependencies.loadIdentity(flags.keys);
+  const { identity: regulator, place } = await regulatorKeysOf(flags, dependencies);
+  if ((flags.data ?? flags.config) !== undefined)
+    checkedKeys(regulator, place, {
+      ...(await signingOf(flags, dependencies)),
+      authority: "regulator",
+      as: "key",
+    });
   const files: string[] = [];
   for (const policy of checked.compiled) {
     const signature = await regulator.sign(policySignBytes(policy));
@@ -62,6 +80,40 @@ async function sign(path: string, flags: SignFlags, dependencies: CliDependencie
     files.push(file);
   }
   printResult(checked, files, flags, dependencies);
+}
+
+async function signAndSubmit(
+  path: string,
+  flags: ForwardingFlags,
+  dependencies: CliDependencies,
+): Promise<void> {
+  const checked = checkedPolicy(path);
+  const street = await signingOf(flags, dependencies);
+  refuseUnfit(path, checked, street);
+  const signing = await forwarderOf(street, flags, "Regulator", dependencies);
+  const regulator = await regulatorOf(signing, flags.keys);
+  const review = [...policyReviewLines(checked.file), ...checked.warnings.map((one) => `warning: ${one}`)];
+  const decisions = checked.compiled.map((policy, index) => {
+    const decision = policyDecision(signing, policy, async () => ({
+      kind: "policy",
+      signed: { policy, signature: await regulator.sign(policySignBytes(policy)) },
+    }));
+    return index === 0 ? { ...decision, shown: [...review, ...decision.shown] } : decision;
+  });
+  await signDecision(signing, ...decisions);
+}
+
+/** Refuses a policy file that this street cannot take in transactions, before a key is asked for. */
+function refuseUnfit(path: string, { file, compiled }: Checked, { context: { genesis } }: Signing): void {
+  const refused = (why: string, fix: string) =>
+    new CliError("POLICY_REFUSED", { path, why: `${path} ${why}`, fix });
+  const seconds = genesis.intervalMs / 1_000;
+  if (file.microgrid !== genesis.microgridId)
+    throw refused(`is for the street ${file.microgrid}`, `set microgrid: ${genesis.microgridId}`);
+  if (file.intervalSeconds !== seconds)
+    throw refused(`has intervals of ${file.intervalSeconds} s`, `set intervalSeconds: ${seconds}`);
+  if (compiled.some((policy) => signedBytes(policy) > MAX_POLICY_BYTES))
+    throw refused("is too large for a transaction", "run `edso policy check` to see what to leave out");
 }
 
 /**
@@ -156,7 +208,7 @@ function printResult(
     ...files.map((path) => `wrote ${path}`),
     ...warnings.map((warning) => `warning: ${warning}`),
     files.length === 0
-      ? "next: run `edso policy sign` with the Regulator's keys"
+      ? "next: run `edso policy sign` with the Regulator's key, which is the GridAdmin's unless the street has a separate Regulator"
       : "next: the GridAdmin runs `edso admin policy FILE`, or `edso admin genesis --policy FILE` for a new street",
   ];
   terminal.out(wrapped(`${lines.join("\n")}\n`, terminal.columns));

@@ -12,12 +12,12 @@ import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { feedInColumns, feedInTable } from "../grid/feedInReport.ts";
-import { regulatorInstructionCommands } from "../grid/instructions.ts";
 import { answerView } from "../ledger/gridRecordView.ts";
 import { type CsvFlags, separatorOf, withCsv } from "../options/csvOption.ts";
 import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../options/period.ts";
 import { textTable } from "../terminal/text.ts";
+import { regulatorInstructionCommands } from "./gridInstructions.ts";
 import { regulatorSuccessionCommands } from "./regulatorSuccession.ts";
 import { reportedStreet } from "./reportedStreet.ts";
 

@@ -6,11 +6,22 @@ import { Command } from "commander";
 import { toHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
 import { cborStep } from "../../core/membership/successionStatement.ts";
+import type { Identity } from "../../ports/signer.ts";
+import {
+  type ForwardingFlags,
+  forwarderOf,
+  ownKeysOf,
+  REGULATOR_KEYS_HELP,
+  regulatorKeysOf,
+  withForwarding,
+} from "../admin/forwarding.ts";
+import { regulatorOf, signDecision } from "../admin/signing.ts";
+import { successionDecision } from "../admin/succession.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import {
-  keysIn,
+  checkedKeys,
   publicKeyOption,
-  type SigningFlags,
+  type Signing,
   signingOf,
   signSuccession,
   stepText,
@@ -19,48 +30,91 @@ import {
 import { writeNewFile } from "../terminal/files.ts";
 import { wrapped } from "../terminal/text.ts";
 
-type Flags = SigningFlags & { readonly keys: string };
-
-const OUT_DESCRIPTION = "key succession statement to write, for `edso admin succession`";
+const OUT_DESCRIPTION =
+  "write the statement to this file for `edso admin succession`, instead of submitting it";
 
 export function regulatorSuccessionCommands(dependencies: CliDependencies): readonly Command[] {
   return [
-    withStreetOptions(new Command("successor"), OUT_DESCRIPTION)
+    withStreetOptions(withForwarding(new Command("successor"), REGULATOR_KEYS_HELP), OUT_DESCRIPTION)
       .description("set or replace the key that may take over as Regulator")
       .argument("<key>", "public key printed by `edso admin successor-key`")
-      .requiredOption("--keys <dir>", "directory with the Regulator's keys")
-      .action((key: string, flags: Flags) =>
-        writeSuccession(publicKeyOption("the key", key), flags, dependencies),
+      .action((key: string, flags: ForwardingFlags) =>
+        signStatement(publicKeyOption("the key", key), flags, dependencies),
       ),
-    withStreetOptions(new Command("take-over"), OUT_DESCRIPTION)
-      .description("take over as the named successor; needs --street-info")
-      .requiredOption("--keys <dir>", "directory with the successor's keys")
-      .action((flags: Flags) => writeSuccession(null, flags, dependencies)),
+    withStreetOptions(
+      withForwarding(new Command("take-over"), "directory with the successor's keys"),
+      OUT_DESCRIPTION,
+    )
+      .description("take over as the Regulator's named successor")
+      .action((flags: ForwardingFlags) => signStatement(null, flags, dependencies)),
   ];
 }
 
 /**
- * Signs a key succession statement and writes it to a file.
+ * Signs a key succession statement, and submits it or writes it to a file.
  *
  * @param named the successor's public key, or null if the successor is the signer and takes over
  */
-async function writeSuccession(
+async function signStatement(
   named: Uint8Array | null,
-  flags: Flags,
+  flags: ForwardingFlags,
+  dependencies: CliDependencies,
+): Promise<void> {
+  const signing = await signingOf(flags, dependencies);
+  if (flags.out !== undefined)
+    return writeStatement(signing, named, { ...flags, out: flags.out }, dependencies);
+  const forwarder = await forwarderOf(
+    signing,
+    flags,
+    named === null ? "successor" : "Regulator",
+    dependencies,
+  );
+  const signer = await (named === null
+    ? signerOf(signing, named, flags, dependencies)
+    : regulatorOf(forwarder, flags.keys));
+  const [purpose, successor] = [purposeOf(named), named ?? signer.publicKey];
+  await signDecision(
+    forwarder,
+    successionDecision(purpose, successor, () => signSuccession(signer, signing, purpose, successor)),
+  );
+}
+
+function purposeOf(named: Uint8Array | null) {
+  return { authority: "regulator", step: named === null ? "take-over" : "name" } as const;
+}
+
+async function signerOf(
+  { charter }: Signing,
+  named: Uint8Array | null,
+  flags: ForwardingFlags,
+  dependencies: CliDependencies,
+): Promise<Identity> {
+  const { identity, place } = await (named === null
+    ? ownKeysOf(flags, "successor", dependencies)
+    : regulatorKeysOf(flags, dependencies));
+  return checkedKeys(identity, place, {
+    charter,
+    authority: "regulator",
+    as: named === null ? "successor" : "key",
+  });
+}
+
+async function writeStatement(
+  signing: Signing,
+  named: Uint8Array | null,
+  flags: ForwardingFlags & { readonly out: string },
   dependencies: CliDependencies,
 ): Promise<void> {
   const { terminal } = dependencies;
-  const signing = await signingOf(flags, dependencies);
-  const purpose = { authority: "regulator", step: named === null ? "take-over" : "name" } as const;
-  const signer = await keysIn(
-    flags.keys,
-    { ...signing, ...purpose, as: named === null ? "successor" : "key" },
-    dependencies,
-  );
+  const purpose = purposeOf(named);
+  const signer = await signerOf(signing, named, flags, dependencies);
   const step = await signSuccession(signer, signing, purpose, named ?? signer.publicKey);
   if (flags.json !== true)
     terminal.out(
-      wrapped(`signing for ${signing.context.genesis.microgridId}:\n  ${stepText(step)}\n`, terminal.columns),
+      wrapped(
+        `signing for ${signing.context.genesis.microgridId}:\n  ${stepText(step, step.deed.successor)}\n`,
+        terminal.columns,
+      ),
     );
   await writeNewFile(flags.out, encode(cborStep(step)));
   const { sequence } = signing;
@@ -71,6 +125,6 @@ async function writeSuccession(
     sequence,
     file: flags.out,
   };
-  const next = `next: the GridAdmin runs \`edso admin succession FILE --sequence ${sequence}\``;
+  const next = `next: the GridAdmin runs \`edso admin succession FILE\` as transaction ${sequence}, before any other`;
   terminal.out(flags.json === true ? `${JSON.stringify(result)}\n` : `wrote ${flags.out}\n${next}\n`);
 }

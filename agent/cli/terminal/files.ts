@@ -46,28 +46,23 @@ export async function writeNewFile(
 }
 
 /**
- * Signs a transaction with the GridAdmin's keys and writes it to a new file. The signature is valid only for
- * the roster's chain and epoch.
- *
- * @param sequence the number of the GridAdmin's next transaction, which `edso dso` prints
- * @throws CliError `CLI_FILE_EXISTS`, `CLI_FILE_UNWRITABLE`
+ * Signs a transaction with the GridAdmin's keys. The signature is valid only for the roster's chain and epoch.
+ * `bytes` also contains the encrypted names that the transaction refers to, and is what gets submitted.
  */
-export async function writeTransaction(
-  path: string,
+export async function signTransaction(
   admin: Identity,
   { genesis, roster }: Pick<LedgerContext, "genesis" | "roster">,
   sequence: number,
   content: TransactionContent,
-): Promise<SignedTransaction> {
+): Promise<{ readonly signed: SignedTransaction; readonly bytes: Uint8Array }> {
   const transaction: Transaction = { signer: GRID_ADMIN, sequence, content };
   const { chainId, epoch } = roster;
   const signature = await admin.sign(transactionSignBytes(transaction, chainId, epoch));
   const signed = { transaction, signature };
-  await writeNewFile(path, enclose(encodeTransaction(signed), sealPlainNamesOf(genesis, content)));
-  return signed;
+  return { signed, bytes: enclose(encodeTransaction(signed), sealPlainNamesOf(genesis, content)) };
 }
 
-/** The format of a file that {@link writeTransaction} wrote. */
+/** The format of a file that contains the `bytes` of {@link signTransaction}. */
 export const TRANSACTION_FILE: SignedFile<SignedTransaction> = {
   kind: "a transaction",
   code: "TRANSACTION_REFUSED",

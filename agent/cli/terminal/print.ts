@@ -1,5 +1,6 @@
 /** Prints a command's result, as JSON for a script or as text for a person. */
 import type { TransactionView } from "../../api/governance.ts";
+import { escapeControls } from "../failures/escapeControls.ts";
 import type { Terminal } from "./terminal.ts";
 import { wrapped } from "./text.ts";
 
@@ -12,6 +13,12 @@ export function print<View>(
   terminal.out(flags.json === true ? `${JSON.stringify(view)}\n` : wrapped(toText(view), terminal.columns));
 }
 
-export function waitingText({ kind, signer, sequence, id }: TransactionView): string {
-  return `Submitted ${kind} of ${signer} as transaction ${sequence}. It is waiting for a block.\nid  ${id}\n`;
+/** Reports a submitted transaction by its description, or by its kind if the agent gave none. */
+export function waitingText({ kind, what, signer, sequence, id }: TransactionView): string {
+  const whose = signer === "grid-admin" ? "the GridAdmin" : signer;
+  const submitted =
+    what === undefined
+      ? `${kind} of ${whose} as transaction ${sequence}`
+      : `transaction ${sequence} of ${whose}: ${escapeControls(what)}`;
+  return `Submitted ${submitted}. It is waiting for a block.\nid  ${id}\n`;
 }

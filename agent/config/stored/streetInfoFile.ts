@@ -99,8 +99,18 @@ export async function readStreetInfo(
       },
     };
   }
+  return parseStreetInfo(genesis, jsonOf(await readInputFile(path, MAX_BYTES)), path);
+}
+
+/**
+ * Checks street info from a file or from a running gateway against the genesis.
+ *
+ * @param path the file or socket that it came from, for the error message
+ * @throws FileError `CHARTER_REFUSED`
+ */
+export function parseStreetInfo(genesis: LedgerContext["genesis"], json: unknown, path: string): StreetInfo {
   const refused = (why: string) => new FileError("CHARTER_REFUSED", { path, why: `${path} ${why}` });
-  const { data } = printed.safeParse(jsonOf(await readInputFile(path, MAX_BYTES)));
+  const { data } = printed.safeParse(json);
   if (data === undefined) throw refused("is not the complete output of `edso street-info --json`");
   if (data.chainId !== chainIdOf(genesis)) throw refused("belongs to a different street than the genesis");
   const { height, gridAdmin, regulator, members } = data;

@@ -1,6 +1,7 @@
 /** Implements the local API for the DSO, evidence and transactions. */
 
 import type { GovernanceApi } from "../../api/agentView.ts";
+import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { SignedTransaction, TransactionContent } from "../../core/ledger/state/transaction.ts";
 import { type MemberId, shortName } from "../../core/membership/address.ts";
@@ -38,7 +39,7 @@ export function governanceApi(modules: GovernanceApiModules): GovernanceApi {
   const { context, self, ledger, store, submit, publish } = modules;
   return {
     dso: async () => dsoView(context, ledger.state, self),
-    charter: async () => streetInfoOf(modules),
+    charter: async () => streetInfoOf(modules, modules.transactionPool.next(ledger.state)),
     evidence: () => evidenceViews(context, ledger.state, store),
     castBallot: async (candidate) => {
       const { members } = ledger.next.roster;
@@ -57,7 +58,9 @@ export function governanceApi(modules: GovernanceApiModules): GovernanceApi {
       const taken = takeSubmitted(modules, signed, inVain);
       if (taken.kind !== "accept") return refusalWithPlainNames(context.genesis, taken);
       publish(signed);
-      return accept(transactionView(signed, namesOf(ledger.next)));
+      const nameOf = namesOf(ledger.next);
+      const what = resolveAliases(context.genesis, transactionText(signed.transaction.content, nameOf));
+      return accept({ ...transactionView(signed, nameOf), what });
     },
   };
 }

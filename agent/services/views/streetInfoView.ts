@@ -7,7 +7,11 @@ import { type OpenGap, openGapsOf } from "../../core/ledger/reports/openGaps.ts"
 import { contextAt } from "../../core/ledger/state/context.ts";
 import { protocolVersionInForce } from "../../core/ledger/state/protocolVersion.ts";
 import { gridAdminKeys, holderOf, successionsOf } from "../../core/ledger/state/successions.ts";
-import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
+import {
+  encodeTransaction,
+  GRID_ADMIN,
+  type SignedTransaction,
+} from "../../core/ledger/state/transaction.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import type { MemberId } from "../../core/membership/address.ts";
@@ -26,8 +30,12 @@ export type StreetInfoFacts = {
   readonly releases: Pick<Releases, "newest" | "hinted" | "stated">;
 };
 
-/** Returns the body of `GET /api/v1/charter`. */
-export function streetInfoOf(facts: StreetInfoFacts): StreetInfoView {
+/**
+ * Returns the body of `GET /api/v1/charter`.
+ *
+ * @param waiting the transactions of all signers that the next block can include
+ */
+export function streetInfoOf(facts: StreetInfoFacts, waiting: readonly SignedTransaction[]): StreetInfoView {
   const { state, next } = facts.ledger;
   const { genesis } = next;
   const stated = facts.releases.stated();
@@ -49,6 +57,7 @@ export function streetInfoOf(facts: StreetInfoFacts): StreetInfoView {
     })),
     ...directoryKeyOf(facts.ledger),
     nextAdminSequence: lastSequence(state, GRID_ADMIN) + 1,
+    ...waitingOfGridAdmin(waiting),
     members: contextAt(next, state, height(state.height + ACTIVE_AFTER))
       .roster.members.map(({ name, id, address, isVoter }) => ({
         name,
@@ -101,4 +110,13 @@ function directoryKeyOf({
   const { directory } = genesis;
   if (state.successions === null || directory?.isOpen !== true) return {};
   return { directoryKey: toHex(sealDirectory(directory.key, [], gridAdminKeys(genesis, state))) };
+}
+
+function waitingOfGridAdmin(
+  waiting: readonly SignedTransaction[],
+): Pick<StreetInfoView, "waitingAdminTransactions"> {
+  const own = waiting.filter(({ transaction }) => transaction.signer === GRID_ADMIN);
+  return own.length === 0
+    ? {}
+    : { waitingAdminTransactions: own.map((one) => toHex(encodeTransaction(one))) };
 }

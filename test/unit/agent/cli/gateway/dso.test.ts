@@ -140,7 +140,7 @@ test("signs an admission that the ledger takes, and hands it to an agent", () =>
     assert.is(read.value.transaction.content.kind, "roster");
     const asked: unknown[] = [];
     const submitted = await ran(["submit", place("a.tx"), "--socket", "x"], asked);
-    assert.match(submitted.out, "roster of grid-admin as transaction 4. It is waiting for a block");
+    assert.match(submitted.out, "roster of the GridAdmin as transaction 4. It is waiting for a block");
     assert.equal(asked, [encodeTransaction(read.value).length]);
     const again = await ran(["admin", "revoke", "dep2", ...common, "--out", place("a.tx")]);
     assert.is(again.code, 73, "nothing is overwritten");

@@ -1,0 +1,55 @@
+/** Loads the GridAdmin's key from a directory, from an encrypted key file, or from a site's data directory. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { type Command, Option } from "commander";
+import { SITE_ADMIN_KEYS } from "../../config/stored/siteFiles.ts";
+import { readInputFile } from "../../files/inputFile.ts";
+import type { Identity } from "../../ports/signer.ts";
+import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
+import { MAX_SEALED_BYTES } from "../backup/sealedFile.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { usageError } from "../failures/cliError.ts";
+
+/** Options that {@link withAdminKey} adds. */
+export type AdminKeyFlags = PassphraseFlags & { readonly adminKeys?: string; readonly adminKey?: string };
+
+/** Adds the options that say where the key is. `whose` names the key in the help. */
+export function withAdminKey(command: Command, whose = "the GridAdmin's"): Command {
+  return command
+    .option("--admin-key <file>", `${whose} encrypted key file`)
+    .option(...PASSPHRASE_OPTION)
+    .addOption(
+      new Option(
+        "--admin-keys <dir>",
+        `directory with ${whose} keys (default: those in a site's data directory)`,
+      ).conflicts(["adminKey", "passphraseFile"]),
+    );
+}
+
+/** Returns the key file or directory to use, or null if none was given and the data directory has none. */
+export function adminKeyPlace(flags: AdminKeyFlags, dataDirectory: string | null): string | null {
+  const given = flags.adminKey ?? flags.adminKeys;
+  if (given !== undefined) return given;
+  if (dataDirectory === null || flags.passphraseFile !== undefined) return null;
+  const ofSite = join(dataDirectory, SITE_ADMIN_KEYS);
+  return existsSync(ofSite) ? ofSite : null;
+}
+
+/**
+ * Loads the key, and returns it with the place that it came from. A key file is decrypted in memory only.
+ *
+ * @throws CliError `CLI_USAGE`, `ADMIN_KEY_…`, and any error from reading the key
+ */
+export async function loadAdminKey(
+  flags: AdminKeyFlags,
+  dataDirectory: string | null,
+  dependencies: CliDependencies,
+): Promise<{ readonly identity: Identity; readonly place: string }> {
+  const place = adminKeyPlace(flags, dataDirectory);
+  if (place === null)
+    throw usageError("the GridAdmin's key was not given", "add --admin-key FILE or --admin-keys DIR");
+  if (flags.adminKey === undefined) return { identity: await dependencies.loadIdentity(place), place };
+  const sealed = await readInputFile(place, MAX_SEALED_BYTES);
+  const passphrase = await givenPassphrase(flags, dependencies.terminal, "the GridAdmin's key");
+  return { identity: await dependencies.openAdminKey(sealed, passphrase), place };
+}

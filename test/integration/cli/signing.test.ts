@@ -1,0 +1,230 @@
+/** The commands that sign through a running gateway, against a street of real agents. */
+import { existsSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { agentClient } from "../../../agent/adapters/http/client.ts";
+import { readPendingTransactions } from "../../../agent/config/stored/pendingTransactions.ts";
+import { toHex } from "../../../agent/core/bytes.ts";
+import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
+import { testEnrolment, testGenesis } from "../../support/chainBuilder.ts";
+import { type CliOverrides, edso, identityOf } from "../../support/cliWorld.ts";
+import type { StreetOptions } from "../../support/memoryStreet.ts";
+import { keys, type Office, withOffice } from "../../support/office.ts";
+import { policyFileText } from "../../support/policyText.ts";
+
+const test = suite("signing through a gateway");
+const AS_ADMIN = ["--admin-keys", keys("grid-admin")];
+const publicKey = (name: string) => identityOf(keys(name)).publicKey;
+const ONE_KEY: Partial<StreetOptions> = { amendGenesis: () => ({ regulatorKey: publicKey("grid-admin") }) };
+const issue = (coins: number) => ["admin", "issue", "--to", "dep1", "--coins", `${coins}`, ...AS_ADMIN];
+
+function run({ file }: Office, args: readonly string[], overrides: CliOverrides = {}) {
+  return edso([...args, "--data", file(".")], {
+    agentClient: () => agentClient(file("socket")),
+    ...overrides,
+  });
+}
+
+async function signed(office: Office, ...args: readonly string[]) {
+  const { error, out } = await run(office, [...args, "--yes"]);
+  assert.is(error, "");
+  return out;
+}
+
+/** Lets the street produce blocks until the command ends. */
+async function withBlocks<Result>({ street }: Office, command: Promise<Result>): Promise<Result> {
+  const pause = () => new Promise<null>((resolve) => setTimeout(resolve, 100, null));
+  while ((await Promise.race([command, pause()])) === null) await street.pass(1, {});
+  return command;
+}
+
+async function issued(office: Office) {
+  await office.street.pass(3, {});
+  return (await office.ask("accounts", "--json")).json().issued;
+}
+
+/** Keys that record each signature, and each question, in one list. */
+function recording(events: string[]): CliOverrides {
+  return {
+    onQuestion: (question) => events.push(question),
+    loadIdentity: async (directory) => {
+      const identity = identityOf(directory);
+      const sign = (message: Uint8Array) => {
+        events.push(`signed with ${directory}`);
+        return identity.sign(message);
+      };
+      return { ...identity, sign };
+    },
+  };
+}
+
+async function writePolicy({ file, street }: Office, changes: Readonly<Record<string, string>> = {}) {
+  const day = (days: number) => new Date(street.clock.nowMs() + days * 86_400_000).toJSON().slice(0, 10);
+  const microgrid = street.genesis.body.microgridId;
+  await writeFile(
+    file("policy.yaml"),
+    policyFileText({ microgrid, intervalSeconds: "5", from: day(2), to: day(4), ...changes }),
+  );
+  return file("policy.yaml");
+}
+
+test("shows, asks, submits and reports the block, and signs nothing without a yes", () =>
+  withOffice({}, async (office) => {
+    const events: string[] = [];
+    const declined = await run(office, issue(7), { ...recording(events), answers: "n" });
+    assert.match(declined.out, /issue +7\.000000 .*\n +to .*dep1/);
+    assert.match(declined.error, "SIGNING_UNCONFIRMED");
+    const unseen = await run(office, [...issue(7), "--json"], { ...recording(events), answers: "y" });
+    assert.is(unseen.errorJson().code, "SIGNING_UNCONFIRMED");
+    assert.equal(events, ["Sign this? [y/N] "]);
+
+    const done = await withBlocks(office, run(office, [...issue(7), "--wait"], { answers: "y" }));
+    assert.match(
+      done.out,
+      /transaction 1 of the GridAdmin: issue 7 \w+ to dep1\..*took effect in block \d+/s,
+    );
+    assert.is(await issued(office), "7000000");
+  }));
+
+test("numbers transactions after those that are waiting, and refuses the same one twice", () =>
+  withOffice({ gateways: 2 }, async (office) => {
+    await signed(office, ...issue(1));
+    assert.match(await signed(office, ...issue(2)), /Transaction 1 is already waiting for a block: issue 1 /);
+    const repeated = await run(office, [...issue(2), "--yes"]);
+    assert.match(repeated.error, /it is transaction 2.*SIGNING_REPEATED/s);
+    const third = JSON.parse(await signed(office, ...issue(4), "--json"));
+    assert.equal([third.schema, third.sequence, third.shown.length], ["edso.transaction/1", 3, 2]);
+    await signed(office, ...issue(8));
+    assert.match(await withBlocks(office, signed(office, ...issue(16))), "transaction 5 of the GridAdmin");
+    assert.is(await issued(office), "31000000");
+  }));
+
+test("reports a transaction that took the number while the question was open", () =>
+  withOffice({}, async (office) => {
+    const client = agentClient(office.file("socket"));
+    const before = await client.charter();
+    await signed(office, ...issue(1));
+    const late = await run(office, [...issue(2), "--yes"], {
+      agentClient: () => ({ ...client, charter: async () => before }),
+    });
+    assert.equal([late.exit, late.error.includes("SIGNING_OVERTAKEN")], [75, true]);
+    assert.is(await issued(office), "1000000");
+  }));
+
+test("saves the transaction of a lone voter, but not one that the gateway refused", () =>
+  withOffice({}, async (office) => {
+    const payment = ["admin", "payment", "--account", "dep1", "--paid-in", "1", "--reason", "May"];
+    const refused = await run(office, [...payment, "--reverses", "9", ...AS_ADMIN, "--yes"]);
+    assert.match(refused.error, "PAYMENT_NOT_OPEN");
+    assert.equal(await readPendingTransactions(office.file(".")), []);
+    await signed(office, ...payment, ...AS_ADMIN);
+    const [saved] = await readPendingTransactions(office.file("."));
+    assert.equal([saved?.name, saved?.read.kind], ["1.tx", "accept"]);
+  }));
+
+test("writes a file with --out, and does not mix offline options with a gateway", () =>
+  withOffice({}, async (office) => {
+    const { file } = office;
+    assert.match((await run(office, [...issue(3), "--out", file("a.tx")])).out, "GridAdmin transaction 1");
+    assert.is(await issued(office), "0");
+    assert.match((await office.ask("submit", file("a.tx"))).out, /of the GridAdmin: issue 3 \w+ to dep1/);
+    assert.match((await run(office, [...issue(3), "--sequence", "2"])).error, "are for offline signing");
+    const partial = await edso([...issue(3), "--genesis", file("genesis.cbor")]);
+    assert.equal([partial.exit, partial.error.includes("also needs --sequence and --out")], [64, true]);
+  }));
+
+test("takes a socket with a genesis, and refuses the genesis of another street", () =>
+  withOffice({}, async (office) => {
+    await writeFile(office.file("other.cbor"), encodeGenesis(testGenesis([testEnrolment("dep1")])));
+    const through = (genesis: string) => office.ask(...issue(5), "--yes", "--genesis", office.file(genesis));
+    assert.match((await through("other.cbor")).error, "belongs to a different street");
+    assert.is((await through("genesis.cbor")).error, "");
+    assert.is(await issued(office), "5000000");
+  }));
+
+test("signs and deploys a policy with one key file that has both roles", () =>
+  withOffice({ ...ONE_KEY, mode: "grid-tied" }, async (office) => {
+    await writeFile(office.file("sealed"), "sealed key");
+    const sign = ["policy", "sign", await writePolicy(office)];
+    const done = await run(office, [...sign, "--admin-key", office.file("sealed")], {
+      answers: ["the passphrase", "y"],
+      openAdminKey: async () => identityOf(keys("grid-admin")),
+    });
+    assert.match(done.out, /06:00 to 21:00 +0\.18 .*transaction 1 of the GridAdmin: policy 1\./s);
+    await office.street.pass(3, {});
+    assert.match((await office.ask("policy", "show", "--all")).out, "policy 1");
+    const supplier = ["regulator", "supplier", toHex(publicKey("supplier"))];
+    assert.match(await signed(office, ...supplier, "--keys", keys("grid-admin")), "transaction 2");
+  }));
+
+test("names a missing signature and how to add it", () =>
+  withOffice(ONE_KEY, async (office) => {
+    const sign = ["policy", "sign", await writePolicy(office), "--keys", keys("regulator")];
+    const toFile = [...sign, "--out", office.file("signed")];
+    assert.match((await run(office, toFile)).error, /use the GridAdmin's keys.*REGULATOR_KEYS_OTHER/s);
+    assert.not.ok(existsSync(office.file("signed-1.cbor")));
+    assert.is((await edso(toFile)).error, "");
+    const deployed = await run(office, ["admin", "policy", office.file("signed-1.cbor"), ...AS_ADMIN]);
+    assert.match(deployed.error, /POLICY_BAD_SIGNATURE.*GridAdmin is also its Regulator/s);
+  }));
+
+test("needs both keys where the Regulator has its own, and uses neither before the yes", () =>
+  withOffice({}, async (office) => {
+    const sign = ["policy", "sign", await writePolicy(office)];
+    const asRegulator = ["--keys", keys("regulator")];
+    assert.match((await run(office, [...sign, ...AS_ADMIN])).error, "needs the signature of the Regulator");
+    assert.match(
+      (await run(office, [...sign, ...asRegulator])).error,
+      /GridAdmin's signature .* --out FILE/s,
+    );
+    const events: string[] = [];
+    await run(office, [...sign, ...asRegulator, ...AS_ADMIN], { ...recording(events), answers: "y" });
+    const signatures = ["regulator", "grid-admin"].map((name) => `signed with ${keys(name)}`);
+    assert.equal(events, ["Sign this? [y/N] ", ...signatures]);
+    await writePolicy(office, { intervalSeconds: "900" });
+    assert.match((await run(office, sign)).error, "set intervalSeconds: 5");
+    await writePolicy(office, { microgrid: "elm-road" });
+    assert.match((await run(office, sign)).error, "is for the street elm-road");
+  }));
+
+test("numbers each party's grid instructions, including those that are waiting", () =>
+  withOffice({ mode: "grid-tied" }, async (office) => {
+    const at = (hours: number) =>
+      new Date(office.street.clock.nowMs() + hours * 3_600_000).toJSON().replace(/T(\d\d).*/, " $1:00");
+    const table = async (columns: string, cells: string) => {
+      await writeFile(office.file("table.csv"), `from,to,${columns}\n${at(2)},${at(3)},${cells}\n`);
+      return [office.file("table.csv"), "--time-zone", "UTC", ...AS_ADMIN];
+    };
+    const asRegulator = ["--keys", keys("regulator")];
+    await signed(office, "regulator", "supplier", toHex(publicKey("supplier")), ...asRegulator, ...AS_ADMIN);
+    const state = ["supplier", "state", ...(await table("deficit,sells,buys", "25,,"))];
+    assert.match((await run(office, state)).error, "the supplier's keys were not given");
+    await signed(office, ...state, "--keys", keys("supplier"));
+    await signed(
+      office,
+      "regulator",
+      "request-feed-in",
+      ...(await table("wh,price", "25,0.35")),
+      ...asRegulator,
+    );
+    await office.street.pass(3, {});
+    assert.equal((await office.ask("grid", "--json")).json().nextNumbers, { regulator: 3, supplier: 2 });
+  }));
+
+test("hands both roles to successors without a street info file", () =>
+  withOffice({}, async (office) => {
+    const [heir, deputy] = [toHex(publicKey("heir")), toHex(publicKey("deputy"))];
+    await signed(office, "admin", "successor", heir, ...AS_ADMIN);
+    await signed(office, "regulator", "successor", deputy, "--keys", keys("regulator"), ...AS_ADMIN);
+    await office.street.pass(3, {});
+    await signed(office, "admin", "take-over", "--admin-keys", keys("heir"));
+    await office.street.pass(3, {});
+    await signed(office, "regulator", "take-over", "--keys", keys("deputy"), "--admin-keys", keys("heir"));
+    await office.street.pass(3, {});
+    const { gridAdmin, regulator } = await agentClient(office.file("socket")).charter();
+    assert.equal([gridAdmin.key, regulator.key], [heir, deputy]);
+    assert.match((await run(office, [...issue(1), "--yes"])).error, "ADMIN_KEYS_OTHER");
+  }));
+
+test.run();
