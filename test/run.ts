@@ -9,7 +9,7 @@ import { findTestFiles } from "./support/findTestFiles.ts";
 import { canIsolate } from "./support/isolation.ts";
 import { closingLine, isPassed, runTests, type Totals } from "./support/runTests.ts";
 import { addToSum } from "./support/sumOfRuns.ts";
-import { isQuick, isWaiting, planOf } from "./support/testRooms.ts";
+import { isQuick, isWaiting, planOf } from "./support/testPlan.ts";
 
 const HELP = `npm test              the quick part: every rule, service and command
 npm run test:all      every test

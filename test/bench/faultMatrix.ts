@@ -85,7 +85,7 @@ const BOUND_WH = wh(50_000n);
 export async function runCase(fault: FaultCase, meters: number, options: MatrixOptions): Promise<MatrixRow> {
   const rig = await startRig(meters, options);
   try {
-    return await judged(fault, rig);
+    return await effectsOf(fault, rig);
   } finally {
     await rig.line.close();
     await rig.device.stop();
@@ -97,7 +97,7 @@ export function isHarmless({ fault, wrong, lost, othersFailed }: MatrixRow): boo
   return wrong === 0 && othersFailed === 0 && (lost === 0 || COME_BACK_BY_THEMSELVES.includes(fault));
 }
 
-async function judged(fault: FaultCase, rig: Rig): Promise<MatrixRow> {
+async function effectsOf(fault: FaultCase, rig: Rig): Promise<MatrixRow> {
   const sound = await rounds(rig, SOUND_ROUNDS);
   await fault.begin(rig.device, FAULTY_UNIT_ID);
   const faulty = await rounds(rig, rig.options.faultyRounds);

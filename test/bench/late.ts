@@ -56,7 +56,7 @@ async function main(rounds: number, seed: number): Promise<boolean> {
   for (let round = 0; round < rounds; round++) {
     const byMs = TIME_LIMIT_MS + Math.floor(between(random, 1, MOST_LATE_MS));
     device.setFault(1, { kind: "late", byMs }, 1 + (round % 3));
-    for (const read of [VOLTAGE, IMPORT, VOLTAGE]) await readAndJudge(bus, device, read, figures);
+    for (const read of [VOLTAGE, IMPORT, VOLTAGE]) await readAndCheck(bus, device, read, figures);
   }
   const { late, timeout } = bus.counters(1);
   await bus.close();
@@ -69,7 +69,7 @@ async function main(rounds: number, seed: number): Promise<boolean> {
   return failed === 0;
 }
 
-async function readAndJudge(
+async function readAndCheck(
   bus: Bus,
   device: SimulatedLine,
   read: RegisterRead,

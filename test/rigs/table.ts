@@ -267,9 +267,9 @@ export const RIGS: readonly RigRow[] = [
     short: run("5"),
   },
   {
-    name: "bench-trail",
+    name: "bench-membership",
     description: "measures the membership history of a large street",
-    module: "bench/trail.ts",
+    module: "bench/rosterHistory.ts",
     needs: [],
     short: run("2 4"),
   },

@@ -8,7 +8,7 @@ import type { IntervalIndex } from "../../agent/core/units.ts";
 import { microCoins } from "../../agent/core/units.ts";
 import type { ArchiveStore } from "../../agent/ports/archiveStore.ts";
 import { memberNamed } from "./chainBuilder.ts";
-import { deedOf } from "./governedChain.ts";
+import { successionOf } from "./governedChain.ts";
 import { memoryStatements } from "./memoryStatements.ts";
 import type { StoreDisk } from "./memoryStore.ts";
 import { emptyStoreDisk, memoryStore } from "./memoryStore.ts";
@@ -58,7 +58,7 @@ export async function agedLedger(): Promise<StoreDisk> {
   households.handOver("dep3", "dep5");
   const [dep2, dep3] = [memberNamed(context, "dep2").id, memberNamed(context, "dep3").id];
   const wishes: Readonly<Record<number, Wish>> = {
-    2: { content: deedOf(context, 1, "grid-admin", "grid-admin", "heir") },
+    2: { content: successionOf(context, 1, "grid-admin", "grid-admin", "heir") },
     3: { content: { kind: "issue", to: dep3, amount: microCoins(7_000_000n) } },
     4: { signer: dep2, content: { kind: "rejoin", nonce: new Uint8Array(32) } },
     256: {
@@ -78,7 +78,7 @@ export async function agedLedger(): Promise<StoreDisk> {
 }
 
 /** Returns a copy of the disk with the same ledger and an empty store for statement archives. */
-export function withShelf(disk: StoreDisk): StoreDisk & { readonly statements: ArchiveStore } {
+export function withArchives(disk: StoreDisk): StoreDisk & { readonly statements: ArchiveStore } {
   return { ...disk, blocks: disk.blocks.slice(), statements: memoryStatements() };
 }
 

@@ -13,9 +13,9 @@ import { secretKeyOf } from "./memoryStreet.ts";
 export const DIRECTORY_KEY = new Uint8Array(32).fill(7);
 
 /** Returns the street's genesis file. */
-export async function aliasedGenesis(edition = NEWEST_PROTOCOL_VERSION): Promise<Uint8Array> {
+export async function aliasedGenesis(version = NEWEST_PROTOCOL_VERSION): Promise<Uint8Array> {
   const { body } = testGenesis([testEnrolment("dep1"), testEnrolment("dep2")], {
-    contracts: contractsOf(edition),
+    contracts: contractsOf(version),
   });
   const sign = async (message: Uint8Array) => signMessage(secretKeyOf("grid-admin"), message);
   return encodeGenesis(await newGenesis(body, { sign }, DIRECTORY_KEY));

@@ -112,10 +112,10 @@ function agentOver(past: HistoryGateway): LocalApi {
   const { context, store } = past.modules;
   const submit = async (encoded: Uint8Array) => {
     const read = decode(encoded, signedTransaction, MAX_TRANSACTION_BYTES);
-    const judged = read.kind === "accept" ? validateTransaction(context, past.state, read.value) : read;
+    const verdict = read.kind === "accept" ? validateTransaction(context, past.state, read.value) : read;
     const pool = transactionPool(context, () => 0);
     for (const signed of past.waiting) pool.add(signed);
-    const taken = judged.kind === "accept" ? pool.add(judged.value) : judged;
+    const taken = verdict.kind === "accept" ? pool.add(verdict.value) : verdict;
     if (taken.kind !== "accept") throw new AgentError("API_REFUSED", { apiCode: taken.code });
     past.waiting.push(taken.value);
   };

@@ -2,7 +2,7 @@
 import type { BalanceInput, IntervalOutcome } from "../../agent/core/market/balance.ts";
 import type { CurtailmentOrder } from "../../agent/core/market/curtail.ts";
 import type { MemberId } from "../../agent/core/membership/address.ts";
-import { isLargestRemainder, ranks, sharesByHand, sum } from "./largestRemainder.ts";
+import { isLargestRemainder, ranks, sharesStepByStep, sum } from "./largestRemainder.ts";
 
 /** One measured member: its surplus and what it sold, or its deficit and what it bought. */
 export type MemberSide = {
@@ -80,7 +80,7 @@ function ruleOf(input: BalanceInput, outcome: IntervalOutcome, sides: readonly M
     amount: excess - sold,
     rank: rank.get(member) ?? 0,
   }));
-  const fedIn = sharesByHand(feedInLimit, open);
+  const fedIn = sharesStepByStep(feedInLimit, open);
   const needs = sides.map(({ member, excess, sold }, at) => ({
     member,
     amount: excess,

@@ -98,7 +98,7 @@ export function intervalAtHeight(at: number): IntervalView {
 }
 
 /** A street that is about to change its protocol version. */
-export const CHARTER: StreetInfoView = {
+export const STREET_INFO: StreetInfoView = {
   schema: "edso.charter/1",
   chainId: ZERO_HASH,
   height: 8,
@@ -250,7 +250,7 @@ export class FakeAgentView implements AgentView {
   readonly taken: SignedTransaction[] = [];
   readonly governance: GovernanceApi = {
     dso: async () => DSO,
-    charter: async () => CHARTER,
+    charter: async () => STREET_INFO,
     evidence: async () => EVIDENCE,
     castBallot: async (candidate) => {
       if (this.failure !== null) throw this.failure;

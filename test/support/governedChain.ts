@@ -43,7 +43,7 @@ export const rulesFrom = (edition: number, from: number) =>
   ({ kind: "rules", edition, from: height(from) }) as const;
 
 /** Returns a statement in which `by` names `successor`. If both are the same key, that key takes over. */
-export function deedOf(
+export function successionOf(
   { genesis }: LedgerContext,
   sequence: number,
   authority: Authority,
@@ -59,7 +59,7 @@ export function deedOf(
 /**
  * Validates a block from its bytes, reads its state back and appends it. Returns each transaction's refusal or null.
  */
-export function appendJudged(chain: ChainBuilder, assembled: AssembledBlock): readonly (string | null)[] {
+export function appendValidated(chain: ChainBuilder, assembled: AssembledBlock): readonly (string | null)[] {
   assert.is(
     outcomeOf(validateBlock(chain.context, chain.state, encodeBlock(assembled.block), null)),
     "accept",
@@ -91,7 +91,7 @@ export function nextWith(
       },
     ),
   );
-  return appendJudged(chain, chain.assembleOf([readings.sort(byMemberAndTime)], 0, transactions));
+  return appendValidated(chain, chain.assembleOf([readings.sort(byMemberAndTime)], 0, transactions));
 }
 
 /** Returns `accept`, or the kind and code of the refusal. */

@@ -29,7 +29,7 @@ import {
   verify,
 } from "./chainBuilder.ts";
 import { signMessage } from "./fixtureSignatures.ts";
-import { appendJudged } from "./governedChain.ts";
+import { appendValidated } from "./governedChain.ts";
 import { secretKeyOf } from "./memoryStreet.ts";
 import { energyWh, signPolicy, testPolicy } from "./testPolicy.ts";
 
@@ -192,7 +192,7 @@ export class GridStreet {
       this.chain.readings(this.span(0, later).to, { ...resting, ...did }),
     );
     const assembled = this.chain.assembleOf(readings, 0, this.#waiting.splice(0).sort(transactionOrder));
-    this.refusals = appendJudged(this.chain, assembled);
+    this.refusals = appendValidated(this.chain, assembled);
     return assembled.block.body.intervals.at(-1)!;
   }
 

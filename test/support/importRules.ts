@@ -10,11 +10,11 @@ import {
   CONSENSUS_MAY,
   FORBIDDEN_IN_CORE,
   HOMES,
+  LAYER_ORDERS,
+  LAYERS,
+  type LayerOrder,
   RANDOM_MEMBERS,
-  ROOM_ORDERS,
-  ROOMS,
   ROWS,
-  type RoomOrder,
   type Rule,
 } from "./importTable.ts";
 import { type Import, isMember, readImports } from "./readImports.ts";
@@ -54,7 +54,7 @@ export function violations(files: ReadonlyMap<string, string>): readonly Violati
   const sources = [...files].filter(([path]) => SOURCE.test(path));
   const edges = sources.flatMap(([path, source]) => edgesOf(path, source));
   return [
-    ...paths.filter((path) => !ROOMS.some((room) => room.test(path))).map(misplaced),
+    ...paths.filter((path) => !LAYERS.some((layer) => layer.test(path))).map(misplaced),
     ...edges.flatMap((edge) => edgeViolations(edge)),
     ...sources.flatMap(([path, source]) => fileViolations(path, source)),
     ...cycleViolations(edges),
@@ -87,7 +87,7 @@ function edgeViolations(edge: Edge): readonly Violation[] {
 function tableBreach(edge: Edge): Violation | undefined {
   if (edge.file.startsWith("test/")) return undefined;
   const row = ROWS.find(({ from }) => from.test(edge.file));
-  if (row === undefined) return breach("unknown-room", edge, "no row of the table is about this file");
+  if (row === undefined) return breach("unknown-layer", edge, "no row of the table is about this file");
   if (row.may.some((may) => may.test(edge.target))) return undefined;
   if (row.mayTypes?.some((may) => may.test(edge.target)) !== true)
     return breach(row.rule, edge, `may not import ${edge.target}`);
@@ -115,11 +115,11 @@ function adapterBreach(edge: Edge): Violation | undefined {
 
 /** Checks that a layer of core, its ledger or the services imports only lower layers. Consensus has a stricter rule. */
 function orderBreach(edge: Edge): Violation | undefined {
-  return ROOM_ORDERS.map((order) => breachOf(order, edge)).find((found) => found !== undefined);
+  return LAYER_ORDERS.map((order) => breachOf(order, edge)).find((found) => found !== undefined);
 }
 
-function breachOf(order: RoomOrder, edge: Edge): Violation | undefined {
-  const [from, to] = [roomBelow(order.below, edge.file), roomBelow(order.below, edge.target)];
+function breachOf(order: LayerOrder, edge: Edge): Violation | undefined {
+  const [from, to] = [layerBelow(order.below, edge.file), layerBelow(order.below, edge.target)];
   if (from === undefined || to === undefined || from === to) return undefined;
   if (from === "consensus" && order.below === CORE)
     return CONSENSUS_MAY.has(to)
@@ -202,15 +202,15 @@ function cycleViolations(edges: readonly Edge[]): readonly Violation[] {
 }
 
 function misplaced(path: string): Violation {
-  return at("unknown-room", path, 0, "is in no room of the house");
+  return at("unknown-layer", path, 0, "belongs to no layer");
 }
 
-function roomBelow(below: string, path: string): string | undefined {
+function layerBelow(below: string, path: string): string | undefined {
   return path.startsWith(below) ? /^[^/.]+/.exec(path.slice(below.length))?.[0] : undefined;
 }
 
-function rank({ rooms }: RoomOrder, room: string): number {
-  const found = rooms.findIndex((line) => line.includes(room));
+function rank({ layers }: LayerOrder, layer: string): number {
+  const found = layers.findIndex((line) => line.includes(layer));
   return found === -1 ? Number.POSITIVE_INFINITY : found;
 }
 

@@ -39,7 +39,7 @@ export const RULES = [
   "computed-import",
   "no-cycles",
   "file-length",
-  "unknown-room",
+  "unknown-layer",
 ] as const;
 
 /** The name of a rule. */
@@ -240,18 +240,18 @@ export const HOMES: readonly Home[] = [
 ];
 
 /** Layers that build on each other. Each line of the list may import itself and the lines above it. */
-export type RoomOrder = {
+export type LayerOrder = {
   readonly rule: Rule;
   readonly below: string;
-  readonly rooms: readonly (readonly string[])[];
+  readonly layers: readonly (readonly string[])[];
 };
 
 /** The layers and single files of core, its ledger, the services, the drivers and the commands, lowest first. */
-export const ROOM_ORDERS: readonly RoomOrder[] = [
+export const LAYER_ORDERS: readonly LayerOrder[] = [
   {
     rule: "core-order",
     below: "agent/core/",
-    rooms: [
+    layers: [
       ["errors", "units", "bytes", "integers", "cbor", "verdict"],
       ["cborDecoder", "portableSha256"],
       ["codec", "hash"],
@@ -269,12 +269,12 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
   {
     rule: "ledger-order",
     below: "agent/core/ledger/",
-    rooms: [["state"], ["transactions", "settlement"], ["blocks"], ["chain"], ["reports"], ["proofs"]],
+    layers: [["state"], ["transactions", "settlement"], ["blocks"], ["chain"], ["reports"], ["proofs"]],
   },
   {
     rule: "services-order",
     below: "agent/services/",
-    rooms: [
+    layers: [
       ["base"],
       ["ledger"],
       ["pools"],
@@ -303,7 +303,7 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
   {
     rule: "drivers-order",
     below: "drivers/",
-    rooms: [
+    layers: [
       ["driverError"],
       ["definition"],
       ["definitions"],
@@ -317,7 +317,7 @@ export const ROOM_ORDERS: readonly RoomOrder[] = [
   {
     rule: "cli-order",
     below: "agent/cli/",
-    rooms: [
+    layers: [
       ["failures"],
       ["terminal"],
       ["dependencies", "lazyObject"],
@@ -359,7 +359,7 @@ export const RANDOM_MEMBERS: ReadonlySet<string> = new Set(
 );
 
 /** Every layer. A file that matches none is in the wrong place. */
-export const ROOMS: readonly RegExp[] = [
+export const LAYERS: readonly RegExp[] = [
   /^(README|CONTRIBUTING|SECURITY|BENCHMARKS|CHANGELOG)\.md$/,
   /^(LICENSE|package\.json|package-lock\.json|tsconfig\.json|biome\.json|build\.js|\.gitignore)$/,
   /^(\.ci|\.github|docs)\//,

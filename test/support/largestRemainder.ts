@@ -21,7 +21,7 @@ export function sum(amounts: readonly bigint[]): bigint {
  * @param total At most a few hundred Wh above the sum of the rounded-down quotas.
  * @returns The shares in the order of `parts`.
  */
-export function sharesByHand(
+export function sharesStepByStep(
   total: bigint,
   parts: readonly Pick<Part, "amount" | "rank">[],
 ): readonly bigint[] {

@@ -14,7 +14,7 @@ export type Lie = (answer: SyncAnswer) => SyncAnswer | Uint8Array | null;
 export function lyingPeer(transport: Transport, context: () => LedgerContext, lie: Lie | null): Transport {
   const { maxAnswerBytes } = transport;
   return {
-    start: (judge) => transport.start(judge),
+    start: (validate) => transport.start(validate),
     stop: () => transport.stop(),
     setRoster: (roster) => transport.setRoster(roster),
     peers: () => transport.peers(),

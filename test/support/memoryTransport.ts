@@ -146,7 +146,7 @@ class MemoryTransport implements Transport {
     newer: { accept: 0, ignore: 0, reject: 0 },
   };
   #roster: readonly string[];
-  #judge: GossipValidator | null = null;
+  #validate: GossipValidator | null = null;
   #handler: RequestHandler | null = null;
 
   constructor(hub: MemoryHub, clock: Clock, options: JoinOptions) {
@@ -164,13 +164,13 @@ class MemoryTransport implements Transport {
     this.#roster = roster.map(({ peerId }) => peerId);
   }
 
-  async start(judge: GossipValidator): Promise<void> {
-    if (this.#judge !== null) throw new TransportError("TRANSPORT_STARTED");
-    this.#judge = judge;
+  async start(validate: GossipValidator): Promise<void> {
+    if (this.#validate !== null) throw new TransportError("TRANSPORT_STARTED");
+    this.#validate = validate;
   }
 
   async stop(): Promise<void> {
-    this.#judge = null;
+    this.#validate = null;
     this.#handler = null;
   }
 
@@ -238,13 +238,13 @@ class MemoryTransport implements Transport {
 
   /** Returns true while this transport runs and has that gateway in its roster. */
   knows(peerId: string): boolean {
-    return this.#judge !== null && this.#roster.includes(peerId);
+    return this.#validate !== null && this.#roster.includes(peerId);
   }
 
   receive(hop: Hop): void {
-    if (this.#judge === null || !this.#learn(hop.channel, hop.bytes)) return;
+    if (this.#validate === null || !this.#learn(hop.channel, hop.bytes)) return;
     try {
-      const { kind } = this.#judge({ channel: hop.channel, bytes: hop.bytes.slice(), peerId: hop.from });
+      const { kind } = this.#validate({ channel: hop.channel, bytes: hop.bytes.slice(), peerId: hop.from });
       this.#counters[hop.channel][kind] += 1;
       if (kind === "accept") this.#forward(hop.channel, hop.bytes, hop.from);
     } catch (error) {

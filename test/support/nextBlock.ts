@@ -32,13 +32,13 @@ export const recalled = recallOf(context, state, 1);
 export const goodRecall = withRecall(recalled);
 
 export function codeOf(block: Block | Uint8Array, freshRound: Round | null = null, before = state): string {
-  const judged = validateBlock(
+  const verdict = validateBlock(
     context,
     before,
     block instanceof Uint8Array ? block : encodeBlock(block),
     freshRound,
   );
-  return judged.kind === "accept" ? "accept" : judged.code;
+  return verdict.kind === "accept" ? "accept" : verdict.code;
 }
 
 export const withHeader = (changes: Partial<BlockHeader>, block = good): Block => ({

@@ -102,7 +102,7 @@ export class RecordsStreet {
   /** Counts the requests about records and the writes of records. */
   work = 0;
   /** The functions with which malicious gateways change their answers, by name. */
-  readonly liars = new Map<string, (answer: RecordsAnswer) => RecordsAnswer>();
+  readonly lies = new Map<string, (answer: RecordsAnswer) => RecordsAnswer>();
   readonly #disks: Record<string, Map<string, Uint8Array>> = {};
   readonly #handlers = new Map<string, RequestHandler>();
   #nonces = 0;
@@ -159,7 +159,7 @@ export class RecordsStreet {
   }
 
   /** Returns the key envelopes of a record on the named gateway's disk. */
-  slips(name: string, cid: string): readonly KeyEnvelope[] {
+  keyEnvelopes(name: string, cid: string): readonly KeyEnvelope[] {
     const read = decode(
       this.disk(name).get(`${cid}.slips`) ?? new Uint8Array(),
       KEY_ENVELOPES.read,
@@ -227,13 +227,13 @@ export class RecordsStreet {
     const allowed = await this.ask(at, { kind: "request", signed: this.request(name, { span }) });
     if (allowed.kind !== "allowed") return saidBy(allowed);
     const points: RecordedSample[][] = [];
-    for (const slip of allowed.keyEnvelopes) {
-      const { entry, ownerKey } = slip.body;
+    for (const envelope of allowed.keyEnvelopes) {
+      const { entry, ownerKey } = envelope.body;
       const answer = await this.ask(at, { kind: "block", ticket: allowed.ticket, digest: entry.digest });
       if (answer.kind !== "block") return saidBy(answer);
       const content = await PACKING.unpack(
         answer.block,
-        contentKeyOf(slip, recordsSecretOf(name))!,
+        contentKeyOf(envelope, recordsSecretOf(name))!,
         recordAssociatedData(ownerKey, entry.span),
       );
       points.push([...readContent(content!, entry.span)!.points]);
@@ -246,7 +246,7 @@ export class RecordsStreet {
     const answer = (await this.#handlers.get(to)?.({ peerId, bytes })) ?? null;
     if (answer === null) return null;
     this.sent.push(bytes, answer);
-    const lie = this.liars.get(to);
+    const lie = this.lies.get(to);
     return lie === undefined ? answer : encodeRecordsAnswer(lie(readRecordsAnswer(answer)));
   }
 

@@ -17,7 +17,7 @@ import type { Reading, SignedReading } from "../../agent/core/metering/reading.t
 import { wh } from "../../agent/core/units.ts";
 import { accept } from "../../agent/core/verdict.ts";
 import { ChainBuilder, FIRST_INTERVAL, measured, testGenesis } from "./chainBuilder.ts";
-import { appendJudged, byAdmin } from "./governedChain.ts";
+import { appendValidated, byAdmin } from "./governedChain.ts";
 import { signPolicy, testPolicy } from "./testPolicy.ts";
 
 /** What passes each meter in one interval, by serial number. A plain number is imported, or exported if below 0. */
@@ -74,7 +74,7 @@ export class RegisterChain {
     const signed = asked.map((content, place) => byAdmin(chain.context, sequence + place, content));
     const late = present.flatMap((member) => this.#spans(member));
     const assembled = chain.assembleOf([timely], 0, signed, late);
-    appendJudged(chain, assembled);
+    appendValidated(chain, assembled);
     assert.equal(readBlock(encodeBlock(assembled.block)), accept(assembled.block));
     return assembled.block;
   }

@@ -7,14 +7,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { boundedText } from "./boundedText.ts";
 import type { TestBundle } from "./bundleTests.ts";
+import { type FileVerdict, fileVerdict, type ProcessEnd } from "./fileVerdict.ts";
 import { environmentOf, IN_OWN_NETWORK, raisePriority } from "./isolation.ts";
-import { type FileJudgement, judgeFile, type ProcessEnd } from "./judgeFile.ts";
 import { killGroup, livingProcesses } from "./processGroup.ts";
 import { readEvents } from "./testEvents.ts";
 import { timeLimitSeconds } from "./timeLimit.ts";
 
 /** The verdict on one file, with its output. */
-export type FileResult = FileJudgement & {
+export type FileResult = FileVerdict & {
   readonly file: string;
   readonly durationMs: number;
   /** The CPU time of the file and of its processes, or 0 if the file did not finish. */
@@ -60,7 +60,7 @@ export async function runTestFile(
     const end = await runProcess(command, environmentOf(source), limitSeconds, output.append, options);
     const events = readEvents(report);
     return {
-      ...judgeFile(events, end),
+      ...fileVerdict(events, end),
       file,
       cpuMs: events.find((event) => event.kind === "finished")?.cpuMs ?? 0,
       durationMs: performance.now() - startedAt,
@@ -141,6 +141,6 @@ function kill(child: ChildProcess): void {
   if (child.pid !== undefined) killGroup(child.pid);
 }
 
-function unrunnable(error: unknown): FileJudgement {
+function unrunnable(error: unknown): FileVerdict {
   return { passed: 0, failed: 1, failedTests: [], problems: [String(error)], leftOut: [] };
 }

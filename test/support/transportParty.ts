@@ -31,7 +31,7 @@ export function partyIn(street: TransportStreet): Party {
       for (const name of names) {
         const inbox: Arrived[] = [];
         inboxes.set(name, inbox);
-        await street.gateway(name).transport.start(judgeInto(inbox));
+        await street.gateway(name).transport.start(validateInto(inbox));
       }
     },
     connected: (...pairs) =>
@@ -45,7 +45,7 @@ export function partyIn(street: TransportStreet): Party {
   };
 }
 
-function judgeInto(inbox: Arrived[]): GossipValidator {
+function validateInto(inbox: Arrived[]): GossipValidator {
   return ({ bytes, channel, peerId }: Received) => {
     const text = new TextDecoder().decode(bytes);
     inbox.push({ text, channel, peerId });

@@ -5,7 +5,7 @@ import type { Transport } from "../../agent/ports/transport.ts";
 export function wrappedTransport(transport: Transport, changes: Partial<Transport>): Transport {
   return {
     maxAnswerBytes: transport.maxAnswerBytes,
-    start: (judge) => transport.start(judge),
+    start: (validate) => transport.start(validate),
     stop: () => transport.stop(),
     publish: (channel, bytes) => transport.publish(channel, bytes),
     request: (peerId, bytes, limits) => transport.request(peerId, bytes, limits),

@@ -21,9 +21,9 @@ for (const plant of PLANTS) {
     const found = violations(new Map(Object.entries({ [plant.path]: plant.source, ...plant.also })));
     const rules = [...new Set(found.map(({ rule }) => rule))];
     // A planted file beside the loose files of core also belongs to no layer, which this case does not test.
-    const seen = plant.rules.includes("unknown-room")
+    const seen = plant.rules.includes("unknown-layer")
       ? rules
-      : rules.filter((rule) => rule !== "unknown-room");
+      : rules.filter((rule) => rule !== "unknown-layer");
     assert.equal(seen.sort(), [...plant.rules].sort(), found.map(formatViolation).join("\n"));
     assert.ok(found.some(({ file }) => file === plant.path));
   });

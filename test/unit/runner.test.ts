@@ -10,9 +10,9 @@ import * as assert from "uvu/assert";
 import { boundedText } from "../support/boundedText.ts";
 import { bundleTests } from "../support/bundleTests.ts";
 import { slowestLines } from "../support/fileTimes.ts";
+import { fileVerdict } from "../support/fileVerdict.ts";
 import { findTestFiles } from "../support/findTestFiles.ts";
 import { canIsolate } from "../support/isolation.ts";
-import { judgeFile } from "../support/judgeFile.ts";
 import { leaveOut } from "../support/leaveOut.ts";
 import { isLiving, killGroup, livingProcesses } from "../support/processGroup.ts";
 import { type FileResult, runTestFile } from "../support/runTestFile.ts";
@@ -20,7 +20,7 @@ import { closingLine, isPassed, runTests } from "../support/runTests.ts";
 import { addToSum } from "../support/sumOfRuns.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 import type { TestEvent } from "../support/testEvents.ts";
-import { isQuick, type PlanFacts, planOf } from "../support/testRooms.ts";
+import { isQuick, type PlanFacts, planOf } from "../support/testPlan.ts";
 import { timeLimitSeconds } from "../support/timeLimit.ts";
 
 type Expected = {
@@ -342,8 +342,8 @@ parts("a non-zero exit that nothing explains is a failure", () => {
     { kind: "finished", cpuMs: 0 },
   ];
   const end = { signal: null, timeLimitSeconds: null, leftRunning: [], isOutputHeld: false };
-  assert.is(judgeFile(events, { ...end, exitCode: 0 }).failed, 0);
-  assert.equal(judgeFile(events, { ...end, exitCode: 3 }).problems, ["exit code 3"]);
+  assert.is(fileVerdict(events, { ...end, exitCode: 0 }).failed, 0);
+  assert.equal(fileVerdict(events, { ...end, exitCode: 3 }).problems, ["exit code 3"]);
 });
 parts.after(() => bundle.remove());
 parts.run();

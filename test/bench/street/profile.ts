@@ -29,7 +29,7 @@ const COSTS: readonly (readonly [string, RegExp])[] = [
     /JS:.?(\S*(sendRpc\w*|forwardMessage)|processSendQueue|onStreamRead|uncork|clearBuffer) |tcp_/,
   ],
   [
-    "judging, voting, settling",
+    "validating, voting, settling",
     /JS:.?(#?(judge|validate)\w*|#apply|#perform|#decide|commit|assembleBlock|buildProposal) /,
   ],
   [

@@ -14,7 +14,7 @@ import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import { cidOf } from "../../../agent/core/records/entry.ts";
 import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
-import { agedLedger, agedStreet, FAST_AGEING, headStateOf, withShelf } from "../../support/agedStreet.ts";
+import { agedLedger, agedStreet, FAST_AGEING, headStateOf, withArchives } from "../../support/agedStreet.ts";
 import { memberNamed } from "../../support/chainBuilder.ts";
 import { stopped } from "../../support/cliStreet.ts";
 import { type CliRun, edso } from "../../support/cliWorld.ts";
@@ -123,7 +123,7 @@ test("a period that is too long for one file is refused", async () => {
 });
 
 test("after pruning the ledger verifies, and the household's lines are proven from the statement archives", async () => {
-  const [{ genesis, context }, disk] = [agedStreet(), withShelf(await agedLedger())];
+  const [{ genesis, context }, disk] = [agedStreet(), withArchives(await agedLedger())];
   const modules = {
     ...FAST_AGEING,
     context,

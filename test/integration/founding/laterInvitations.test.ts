@@ -17,7 +17,7 @@ import { joinStreet } from "../../../agent/founding/invitations/joinStreet.ts";
 import { genesisPath } from "../../../agent/founding/ownGateway.ts";
 import { failsWith } from "../../support/failure.ts";
 import { signMessage } from "../../support/fixtureSignatures.ts";
-import { byAdmin, deedOf } from "../../support/governedChain.ts";
+import { byAdmin, successionOf } from "../../support/governedChain.ts";
 import { ADMIN, type InvitingStreet, withInvitingStreet } from "../../support/invitingStreet.ts";
 import { secretKeyOf } from "../../support/memoryStreet.ts";
 
@@ -30,7 +30,7 @@ function takeOver(street: InvitingStreet): void {
     [2, "next"],
   ] as const)
     street.commit(
-      byAdmin(street.next, sequence, deedOf(street.next, sequence, "grid-admin", by, "next"), by),
+      byAdmin(street.next, sequence, successionOf(street.next, sequence, "grid-admin", by, "next"), by),
     );
 }
 
@@ -83,7 +83,7 @@ test("the former key can no longer invite, and its open invitations are void", (
 
 test("a home does not trust a key that no GridAdmin has named", () =>
   withInvitingStreet(async (street) => {
-    const gridAdminLine = async () => [deedOf(street.next, 1, "grid-admin", "thief", "next").deed];
+    const gridAdminLine = async () => [successionOf(street.next, 1, "grid-admin", "thief", "next").deed];
     const code = await street.invite("bert", { ...AS_SUCCESSOR, gridAdminLine });
     await failsWith(async () => joinStreet(await street.home("bert"), code), "INVITATION_ANSWER");
   }));

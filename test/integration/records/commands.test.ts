@@ -63,7 +63,7 @@ test("a running street adopts terms, a reader asks, is confirmed, fetches and is
       await records.pass(2);
       assert.match(await printed(run, "access list"), /dep2 +2025-12-01 to 2025-12-31 +2026-03-01 +active\n/);
       assert.is((await run("access request dep1 --keys dep2 --from yesterday --json")).json().rule, "grant");
-      records.liars.set("dep1", (answer) =>
+      records.lies.set("dep1", (answer) =>
         answer.kind === "block" ? { ...answer, block: answer.block.toReversed() } : answer,
       );
       assert.match(await printed(run, `records fetch ${AS_READER}`), `Z,0,generation,${PLANTED[0]},,`);

@@ -109,7 +109,7 @@ test("a grant opens its days at any holder, and a revocation ends a download at 
   withRecords({ days: 2 }, async (records) => {
     const cids = await records.cids();
     const slips = () =>
-      cids.map((cid) => records.running.map((name) => records.slips(name, cid).length).join(""));
+      cids.map((cid) => records.running.map((name) => records.keyEnvelopes(name, cid).length).join(""));
     await records.grant("grantee");
     assert.is(await records.read("grantee", "dep2"), "ACCESS_WAITS");
     await records.pass(2);
@@ -124,7 +124,7 @@ test("a grant opens its days at any holder, and a revocation ends a download at 
         await records.ask("dep2", {
           kind: "block",
           ticket: shown,
-          digest: records.slips("dep1", cids[day]!)[0]!.body.entry.digest,
+          digest: records.keyEnvelopes("dep1", cids[day]!)[0]!.body.entry.digest,
         }),
       );
     assert.equal(
@@ -174,7 +174,11 @@ test("the Regulator must give a reason, is reported to the owner and cannot writ
       [DAY, ["RECORDS_READ_BY_REGULATOR"]],
     );
     assert.is((await records.api()).access().inquiries[0]?.reason, "a meter is doubted");
-    const hold = { kind: "hold", keyEnvelopes: records.slips("dep1", cid), block: new Uint8Array() } as const;
+    const hold = {
+      kind: "hold",
+      keyEnvelopes: records.keyEnvelopes("dep1", cid),
+      block: new Uint8Array(),
+    } as const;
     assert.is(saidBy(await records.ask("dep2", hold)), "ACCESS_READ_ONLY");
     assert.is(await records.read("grid-admin", "dep2"), "ACCESS_WAITS");
     records.street.hub.cut("dep1", "dep2");
@@ -196,7 +200,7 @@ test("the terms give no access to a GridAdmin that is also the Regulator", () =>
 test("a member that names a neighbour's block as a record of its own does not get it", () =>
   withRecords({ gateways: 2 }, async (records) => {
     const body = {
-      ...records.slips("dep1", (await records.cids())[0]!)[0]!.body,
+      ...records.keyEnvelopes("dep1", (await records.cids())[0]!)[0]!.body,
       ownerKey: readerNamed("dep2").key,
       wrapTo: readerNamed("dep2").wrapTo,
     };
@@ -204,7 +208,7 @@ test("a member that names a neighbour's block as a record of its own does not ge
       keyEnvelopeSignBytes(body, chainIdOf(records.street.genesis.body)),
     );
     const claimed = { records: [{ span: YESTERDAY, mark: "00000000" }], keyEnvelopes: [{ body, signature }] };
-    records.liars.set("dep2", (answer) => ({ ...answer, ...claimed }));
+    records.lies.set("dep2", (answer) => ({ ...answer, ...claimed }));
     const { ticket, keyEnvelopes } = (await records.ask("dep1", {
       kind: "request",
       signed: records.request("dep2", { owner: idNamed("dep2") }),

@@ -11,7 +11,7 @@ import { RecordsError } from "../../../agent/core/records/recordsError.ts";
 import { DAY_SECONDS } from "../../../agent/core/records/timeRange.ts";
 import { height, type IntervalIndex } from "../../../agent/core/units.ts";
 import type { ExternalStore } from "../../../agent/ports/records.ts";
-import { FAST_AGEING, withShelf } from "../../support/agedStreet.ts";
+import { FAST_AGEING, withArchives } from "../../support/agedStreet.ts";
 import { byAdmin } from "../../support/governedChain.ts";
 import { memoryStore } from "../../support/memoryStore.ts";
 import { commitPaper, paperLedger } from "../../support/paperLedger.ts";
@@ -48,7 +48,7 @@ async function age({ street }: RecordsStreet): Promise<void> {
       intervals: Array.from({ length: ledger.state.height < 256 ? 1 : 96 }, () => []),
     });
   street.clock.leapTo(ledger.state.nextInterval * HOUR_MS + 1_000);
-  for (const { storeDisk } of street.gateways) Object.assign(storeDisk, withShelf(disk));
+  for (const { storeDisk } of street.gateways) Object.assign(storeDisk, withArchives(disk));
   for (const { name } of street.gateways) await street.restart(name);
 }
 
@@ -64,7 +64,7 @@ test("after pruning a record is repaired, read and erased, and every gateway sig
       const [kept = "", cid = ""] = await records.cids();
       const copy = {
         kind: "hold",
-        keyEnvelopes: records.slips("dep1", cid),
+        keyEnvelopes: records.keyEnvelopes("dep1", cid),
         block: records.disk("dep1").get(cid)!,
       } as const;
       await records.grant("grantee", BOTH_DAYS);
@@ -117,7 +117,7 @@ test("switching the load profile off erases its records, and a forged receipt do
     { gateways: 2, world: () => ({ isProfileWanted: async () => wish.isWanted }) },
     async (records) => {
       const [cid = ""] = await records.cids();
-      records.liars.set("dep2", (answer) =>
+      records.lies.set("dep2", (answer) =>
         answer.kind === "receipt" ? { ...answer, signature: answer.signature.toReversed() } : answer,
       );
       wish.isWanted = false;

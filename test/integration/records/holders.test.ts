@@ -55,7 +55,7 @@ test("a record can be read with the owner and any one or two of three holders of
     const { street } = records;
     const [cid = ""] = await records.cids();
     const holders = records.holders(cid);
-    const { digest } = records.slips("dep1", cid)[0]!.body.entry;
+    const { digest } = records.keyEnvelopes("dep1", cid)[0]!.body.entry;
     assert.equal(
       holders.map(idNamed).sort(),
       rankedFor(digest, records.running.slice(1).map(idNamed)).slice(0, 3).sort(),
@@ -100,10 +100,10 @@ test("an altered, wrong, truncated or oversized block is refused, and requested 
   withRecords({ terms: { copies: 2 } }, async (records) => {
     const [cid = ""] = await records.cids();
     const desk = records.running.find((name) => !records.disk(name).has(cid))!;
-    const [slips, block] = [records.slips("dep1", cid), records.disk("dep1").get(cid)!];
+    const [slips, block] = [records.keyEnvelopes("dep1", cid), records.disk("dep1").get(cid)!];
     for (const [code, spoil] of SPOILT) {
       const before = await records.street.refused(desk, code);
-      records.liars.set("dep1", (answer) =>
+      records.lies.set("dep1", (answer) =>
         answer.kind === "block" ? { ...answer, block: spoil(block) } : answer,
       );
       assert.equal(await records.read("dep1", desk), DAY);
@@ -113,7 +113,7 @@ test("an altered, wrong, truncated or oversized block is refused, and requested 
         code,
       );
     }
-    records.liars.clear();
+    records.lies.clear();
     records.disk("dep1").set(cid, block.subarray(1));
     assert.equal(await records.read("dep1", "dep1"), DAY);
     await records.pass(3);
@@ -126,7 +126,7 @@ test("a holder refuses forged, unregistered and misplaced records, and deletes o
   withRecords({}, async (records) => {
     const { street } = records;
     const [cid = ""] = await records.cids();
-    const [{ body }, block] = [records.slips("dep1", cid)[0]!, records.disk("dep1").get(cid)!];
+    const [{ body }, block] = [records.keyEnvelopes("dep1", cid)[0]!, records.disk("dep1").get(cid)!];
     const offer = async (signer: string, changes: Partial<RecordEntry>) => {
       const changed = { ...body, entry: { ...body.entry, ...changes } };
       const signature = await signerOf(signer).sign(

@@ -31,7 +31,7 @@ import {
   agedStreet,
   FAST_AGEING,
   headStateOf,
-  withShelf,
+  withArchives,
 } from "../../support/agedStreet.ts";
 import { askerOf } from "../../support/askerOf.ts";
 import { verify } from "../../support/chainBuilder.ts";
@@ -59,7 +59,7 @@ const head = headStateOf(whole);
 const enrolled = { name: "dep5", id: enrolledMember(enrolmentOf("dep5").body) };
 const MEMBERS = ["dep1", "dep2", "dep4", "dep5"];
 
-const modulesOf = (disk = withShelf(whole)) => ({
+const modulesOf = (disk = withArchives(whole)) => ({
   ...FAST_AGEING,
   context,
   enrolled,
@@ -68,7 +68,7 @@ const modulesOf = (disk = withShelf(whole)) => ({
 });
 
 async function prunedOf(from: StoreDisk) {
-  const disk = withShelf(from);
+  const disk = withArchives(from);
   while ((await pruneOldest(modulesOf(disk), head)) !== null);
   return disk;
 }
@@ -91,7 +91,7 @@ const exported = Buffer.from((await asked(pruned, ["ledger", "export", "--format
 async function streetWith(disk: StoreDisk): Promise<MemoryStreet> {
   const street = agedStreet();
   for (const name of MEMBERS)
-    Object.assign(street.gateway(name).storeDisk, withShelf(disk), { isSound: true });
+    Object.assign(street.gateway(name).storeDisk, withArchives(disk), { isSound: true });
   await street.clock.advance(head.nextInterval * context.genesis.intervalMs - street.clock.nowMs());
   return street;
 }
@@ -129,7 +129,7 @@ pruning("gives the same result where an older release kept no old snapshots", as
 });
 
 pruning("loses and doubles nothing when either of its two writes fails", async () => {
-  const disk = withShelf(whole);
+  const disk = withArchives(whole);
   const modules = modulesOf(disk);
   const fail = () => Promise.reject(new StoreError("STORE_WRITE"));
   for (const broken of [
@@ -144,7 +144,7 @@ pruning("loses and doubles nothing when either of its two writes fails", async (
 
 /** Returns the ledger with one block whose body does not match its header. */
 function withOtherBody(at: number) {
-  const disk = withShelf(whole);
+  const disk = withArchives(whole);
   const stored = whole.blocks[at - 1]!;
   const read = readBlock(stored.block);
   if (read.kind !== "accept") throw new Error(read.code);
@@ -163,7 +163,7 @@ pruning("keeps no statement of a damaged block", async () => {
 pruning(
   "keeps the statement of blocks from before a snapshot was taken, and says where the gap is",
   async () => {
-    const away = { ...withShelf(whole), base: height(512) };
+    const away = { ...withArchives(whole), base: height(512) };
     for (let at = 261; at < 512; at += 1) delete away.blocks[at - 1];
     const disk = await prunedOf(away);
     assert.is(await memoryStore(disk).blockAbove(height(0)), 512);
@@ -307,7 +307,7 @@ commands("verify proves the statements, and finds a line that was changed or lef
     ["VOLUME_MISNAMED", (await pruned.statements.archive(257))!],
     ["VOLUME_NEWER", encode([2])],
   ] as const) {
-    const disk = withShelf(pruned);
+    const disk = withArchives(pruned);
     await disk.statements.keep(span!, archive);
     const run = await asked(disk, ["ledger", "verify", "--json"]);
     assert.equal([run.exit, run.json().reason], [65, reason]);
@@ -409,7 +409,7 @@ goingOn("fetches the previous epoch's membership history with the first blocks f
       blocks: exported,
     });
     adoptGenesis(street, await run.genesis());
-    const store = memoryStore({ ...withShelf(pruned), isSound: true });
+    const store = memoryStore({ ...withArchives(pruned), isSound: true });
     const ledger = await paperLedger(street.context, store);
     await commitPaper(ledger, { intervals: [[]] });
     const past = await fetchBackfill(askerOf(street.context, store), ledger.state);

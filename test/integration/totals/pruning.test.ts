@@ -4,7 +4,7 @@ import { encodeArchive, readArchive } from "../../../agent/core/ledger/reports/a
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
 import { checkTotals } from "../../../agent/totals/checkTotals.ts";
-import { agedLedger, agedStreet, FAST_AGEING, headStateOf, withShelf } from "../../support/agedStreet.ts";
+import { agedLedger, agedStreet, FAST_AGEING, headStateOf, withArchives } from "../../support/agedStreet.ts";
 import { memberNamed } from "../../support/chainBuilder.ts";
 import { memoryStatements } from "../../support/memoryStatements.ts";
 import { memoryStore, type StoreDisk } from "../../support/memoryStore.ts";
@@ -14,7 +14,7 @@ import { TotalsGateway } from "../../support/totalsStreet.ts";
 
 const { context } = agedStreet();
 const whole = await agedLedger();
-const pruned = withShelf(whole);
+const pruned = withArchives(whole);
 const enrolled = { name: "dep5", id: enrolledMember(enrolmentOf("dep5").body) };
 const pruning = {
   ...FAST_AGEING,

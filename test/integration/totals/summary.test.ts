@@ -6,7 +6,7 @@ import { encodeArchive, readArchive } from "../../../agent/core/ledger/reports/a
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import type { ArchiveStore } from "../../../agent/ports/archiveStore.ts";
 import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
-import { agedStreet, FAST_AGEING, headStateOf, withShelf } from "../../support/agedStreet.ts";
+import { agedStreet, FAST_AGEING, headStateOf, withArchives } from "../../support/agedStreet.ts";
 import { FIRST_INTERVAL, verify } from "../../support/chainBuilder.ts";
 import { type CliStreet, running, stopped, writeStreet } from "../../support/cliStreet.ts";
 import { type CliOverrides, edso } from "../../support/cliWorld.ts";
@@ -176,7 +176,7 @@ async function fourArchives(): Promise<StoreDisk> {
 }
 
 async function prunedBy(name: string) {
-  const disk = withShelf(whole);
+  const disk = withArchives(whole);
   const modules = {
     ...FAST_AGEING,
     context,

@@ -5,7 +5,7 @@
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { EnrolmentBody } from "../../../agent/core/membership/enrolment.ts";
-import { sharesByHand, sum } from "../../support/largestRemainder.ts";
+import { sharesStepByStep, sum } from "../../support/largestRemainder.ts";
 import { advanceByHand, unmeteredByHand } from "./readingByHand.ts";
 
 /** The positive Wh of each fuel, with undeclared energy last. */
@@ -54,7 +54,7 @@ export function tradeFuels(settled: Interval, enrolledOf: (member: MemberId) => 
 }
 
 function partOf(total: bigint, fuels: Fuels): Fuels {
-  const shares = sharesByHand(
+  const shares = sharesStepByStep(
     total,
     fuels.map(([, amount], rank) => ({ amount, rank })),
   );

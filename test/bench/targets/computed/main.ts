@@ -17,11 +17,11 @@ const [id, size] = process.argv.slice(2) as [string, Size];
 const isQuick = size !== "whole";
 const isSmoke = size === "smoke";
 const TIMING = { leastMs: isSmoke ? 1 : 20, warmUpMs: isSmoke ? 0 : 500, nowMs: cpuMs };
-const MEASURES = { round: () => wholeRound(size), growth: judging, sizes };
+const MEASURES = { round: () => wholeRound(size), growth: validation, sizes };
 const figures = await MEASURES[id as keyof typeof MEASURES]();
 console.log(JSON.stringify(figures.map((figure) => ({ id, ...figure }))));
 
-function judging(): Figures {
+function validation(): Figures {
   const streets = isSmoke ? [4, 7] : [10, 30, 100, 200];
   const subjects = streets.map((members) => {
     const { context, entries, blocks } = signedChain(members, 2);

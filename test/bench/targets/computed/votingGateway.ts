@@ -87,7 +87,7 @@ export class VotingGateway {
   readonly #parts: Parts;
   #state: LedgerState;
   #instance: InstanceState;
-  #judged: ValidatedBlock | undefined;
+  #validated: ValidatedBlock | undefined;
 
   static async open(context: LedgerContext, self: RosterMember, directory: string): Promise<VotingGateway> {
     const store = await openStore(join(directory, "ledger"));
@@ -155,7 +155,7 @@ export class VotingGateway {
     const { context, signer, journal, store } = this.#parts;
     const { chainId, epoch, voters } = context.voters;
     if (output.kind === "judge") {
-      this.#judged = accepted(validateBlock(context, this.#state, output.body, output.round));
+      this.#validated = accepted(validateBlock(context, this.#state, output.body, output.round));
       await this.#apply({
         kind: "judged",
         round: output.round,
@@ -169,7 +169,7 @@ export class VotingGateway {
       encodeVoteMessage(message, chainId, voters);
       await this.#apply({ kind: "message", message });
     } else if (output.kind === "decide") {
-      const { state, blockHash, encoded } = this.#judged!;
+      const { state, blockHash, encoded } = this.#validated!;
       const certificate = encodeCommitCertificate(output.certificate, voters);
       await store.commit(
         { height: state.height, blockHash, block: encoded, certificate },

@@ -31,7 +31,7 @@ testShortRuns([
     prints: [/by blocks +│ \d/, /by snapshot +│ \d/],
   },
   {
-    rig: "bench-trail",
+    rig: "bench-membership",
     does: "follows the membership history",
     prints: [/4 voters, 2 changes, [1-9]\d* signatures/],
   },

@@ -20,7 +20,7 @@ import {
   testGenesis,
 } from "../../../../support/chainBuilder.ts";
 import { edso } from "../../../../support/cliWorld.ts";
-import { CHARTER } from "../../../../support/fakeAgentView.ts";
+import { STREET_INFO } from "../../../../support/fakeAgentView.ts";
 import { byAdmin, keyOf } from "../../../../support/governedChain.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
@@ -69,8 +69,8 @@ test("accepts a successor's admission with the street info that names the succes
   const files = {
     genesis: GENESIS,
     dep3: encodeTransaction(byAdmin(context, 3, { kind: "roster", change }, "next")),
-    ours: Buffer.from(JSON.stringify({ ...CHARTER, gridAdmin, chainId: context.roster.chainId })),
-    foreign: Buffer.from(JSON.stringify({ ...CHARTER, gridAdmin })),
+    ours: Buffer.from(JSON.stringify({ ...STREET_INFO, gridAdmin, chainId: context.roster.chainId })),
+    foreign: Buffer.from(JSON.stringify({ ...STREET_INFO, gridAdmin })),
   };
   const given = (...more: string[]) => relayWith(files, ["genesis", "--admitted", "dep3", ...more]);
   assert.match((await given()).run.error, "ENROLMENT_REFUSED");

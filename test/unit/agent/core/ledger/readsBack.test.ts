@@ -38,7 +38,7 @@ import {
   testEnrolment,
   testGenesis,
 } from "../../../../support/chainBuilder.ts";
-import { appendJudged, outcomeOf } from "../../../../support/governedChain.ts";
+import { appendValidated, outcomeOf } from "../../../../support/governedChain.ts";
 import { testPolicy } from "../../../../support/testPolicy.ts";
 
 const test = suite("what is signed is read back");
@@ -102,7 +102,7 @@ function offer(
   });
   const taken = verdicts.flatMap((verdict) => (verdict.kind === "accept" ? [verdict.value] : []));
   const late = taken.filter(({ reading }) => reading.interval < state.nextInterval);
-  const effects = appendJudged(
+  const effects = appendValidated(
     chain,
     chain.assembleOf([taken.filter((signed) => !late.includes(signed))], 0, transactions, late),
   );

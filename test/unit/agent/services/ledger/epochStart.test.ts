@@ -26,7 +26,7 @@ import {
 } from "../../../../support/chainBuilder.ts";
 import { eventLog } from "../../../../support/eventLog.ts";
 import { failsWith } from "../../../../support/failure.ts";
-import { byAdmin, deedOf, nextWith } from "../../../../support/governedChain.ts";
+import { byAdmin, nextWith, successionOf } from "../../../../support/governedChain.ts";
 import { memoryOutbox } from "../../../../support/memoryOutbox.ts";
 import { memoryStore } from "../../../../support/memoryStore.ts";
 import { preparedOf, reportBy, reportedChain, signRecovery } from "../../../../support/recoveryCases.ts";
@@ -100,7 +100,7 @@ test("a release that may not store the adopted block starts and waits below it",
 
 test("a recovery signed by a replaced key is reported as a wrong file, not as damage", async () => {
   const chain = chainOf(0);
-  nextWith(chain, [byAdmin(context, 1, deedOf(context, 1, "grid-admin", "grid-admin", "heir"))]);
+  nextWith(chain, [byAdmin(context, 1, successionOf(context, 1, "grid-admin", "grid-admin", "heir"))]);
   const byFirstKey = (next: AssembledBlock) => {
     const judged = validateReport(
       reportedChain(chain),
@@ -114,7 +114,7 @@ test("a recovery signed by a replaced key is reported as a wrong file, not as da
     );
   };
   const takingOver = chain.assembleOf([[]], 0, [
-    byAdmin(context, 2, deedOf(context, 2, "grid-admin", "heir", "heir"), "heir"),
+    byAdmin(context, 2, successionOf(context, 2, "grid-admin", "heir", "heir"), "heir"),
   ]);
   const inTime = byFirstKey(takingOver);
   chain.append(takingOver);

@@ -47,7 +47,7 @@ import {
   testEnrolment,
   testGenesis,
 } from "../../../../../support/chainBuilder.ts";
-import { appendJudged, byAdmin, outcomeOf } from "../../../../../support/governedChain.ts";
+import { appendValidated, byAdmin, outcomeOf } from "../../../../../support/governedChain.ts";
 import { energyWh, signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
 
 const test = suite("a site's rules");
@@ -100,7 +100,7 @@ function site(gap?: MeterDifferenceRule, ratingW = 20_000) {
     for (const member of meteringPointsOf(roster()))
       (withheld.includes(member.name) ? held : timely).push(reading(member, drawn[member.name] ?? 0));
     const { block, state } = chain.assembleOf([timely], 0, [], late);
-    appendJudged(chain, { block, state });
+    appendValidated(chain, { block, state });
     assert.equal(readBlock(encodeBlock(block)), accept(block));
     const { main } = block.body.intervals[0]!;
     return {
@@ -114,8 +114,8 @@ function site(gap?: MeterDifferenceRule, ratingW = 20_000) {
       kind: "roster",
       change: asked,
     });
-    const [refusal] = appendJudged(chain, chain.assembleOf([[]], 0, [signed]));
-    if (refusal === null) appendJudged(chain, chain.assembleOf([[]]));
+    const [refusal] = appendValidated(chain, chain.assembleOf([[]], 0, [signed]));
+    if (refusal === null) appendValidated(chain, chain.assembleOf([[]]));
     return refusal;
   };
   change(listing(["main", "plant", "a", "b"].map((name) => point(name, { ratingW }))));

@@ -36,7 +36,7 @@ import {
   testContext,
   testReading,
 } from "../../../../../support/chainBuilder.ts";
-import { appendJudged, outcomeOf } from "../../../../../support/governedChain.ts";
+import { appendValidated, outcomeOf } from "../../../../../support/governedChain.ts";
 import { type Flows, MeteredStreet } from "../../../../../support/meteredStreet.ts";
 import { propertySeed } from "../../../../../support/propertySeed.ts";
 import { signPolicy, testPolicy, testStep } from "../../../../../support/testPolicy.ts";
@@ -82,9 +82,9 @@ for (const [did, coins, seen] of [
 ] as const)
   test(`${did[0]} Wh generated and ${did[1]} consumed come to ${coins}, in time and late`, () => {
     const [timely, late] = [chainOf(), chainOf()];
-    appendJudged(timely, timely.assemble([{ dep1: did }]));
+    appendValidated(timely, timely.assemble([{ dep1: did }]));
     late.settle([{}]);
-    appendJudged(late, late.assembleOf([[]], 0, [], late.readings(at(0), { dep1: did })));
+    appendValidated(late, late.assembleOf([[]], 0, [], late.readings(at(0), { dep1: did })));
     assert.equal([coinsIn(timely), coinsIn(late)], [coins, coins]);
     const basis = timely.blocks[0]?.block.body.intervals[0]?.adjustments?.[0]?.basis;
     assert.equal(basis && [basis.overRating, basis.apart.generated, basis.apart.consumed], seen);
@@ -192,7 +192,7 @@ test("registers from an old backup or a wrong clock are not paid a second time",
 test("below zero the seller pays and the buyer is paid, and no rounding favours either", () => {
   const prices = [testStep(at(0), { trade: -20_001n, supplierBuys: -50_000n })];
   const chain = chainOf({ prices, floor: pricePerKwh(-50_000n) });
-  appendJudged(chain, chain.assemble([{ dep1: [1_100, 0], dep2: [0, 100] }]));
+  appendValidated(chain, chain.assemble([{ dep1: [1_100, 0], dep2: [0, 100] }]));
   assert.equal([coinsIn(chain), coinsIn(chain, "dep2")], [-2_001 - 50_000, 2_000 - 300]);
   assert.is(balanceOf(chain.state.money, "rounding"), 1n);
 });
@@ -205,7 +205,7 @@ for (const [afterEnd, coins] of [
   test(`a kWh after the end of a policy with afterEnd ${afterEnd} comes to ${coins}`, () => {
     const prices = [testStep(at(0)), testStep(at(1), { supplierSells: 500_000n })];
     const chain = chainOf({ to: at(2), prices, ...(afterEnd && { afterEnd }) });
-    appendJudged(chain, chain.assemble([{}, {}, { dep1: [0, 1_000] }]));
+    appendValidated(chain, chain.assemble([{}, {}, { dep1: [0, 1_000] }]));
     assert.is(coinsIn(chain), coins);
   });
 

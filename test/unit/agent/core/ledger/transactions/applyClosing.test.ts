@@ -22,7 +22,7 @@ import {
   testEnrolment,
   testReading,
 } from "../../../../../support/chainBuilder.ts";
-import { appendJudged, outcomeOf } from "../../../../../support/governedChain.ts";
+import { appendValidated, outcomeOf } from "../../../../../support/governedChain.ts";
 import { meterOf, RegisterChain } from "../../../../../support/registerChain.ts";
 
 const test = suite("closing registers");
@@ -170,7 +170,7 @@ test("are refused for an older gap that a reset has ended, and that gap is not l
     interval: chain.state.nextInterval,
     sequence: 9,
   });
-  appendJudged(chain, chain.assembleOf([[reading]]));
+  appendValidated(chain, chain.assembleOf([[reading]]));
   street.pass({ load: 500 });
   assert.is(outcomeOf(applyClosing(chain.context, chain.state, closing)), "reject CLOSING_NO_GAP");
   assert.equal(openGapsOf(chain.state, member, 900_000, String), []);

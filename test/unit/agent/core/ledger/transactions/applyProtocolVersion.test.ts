@@ -41,7 +41,13 @@ import {
   testReading,
   verify,
 } from "../../../../../support/chainBuilder.ts";
-import { byAdmin, deedOf, nextWith, outcomeOf, rulesFrom } from "../../../../../support/governedChain.ts";
+import {
+  byAdmin,
+  nextWith,
+  outcomeOf,
+  rulesFrom,
+  successionOf,
+} from "../../../../../support/governedChain.ts";
 import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
 
 const test = suite("a change of protocol version");
@@ -140,7 +146,7 @@ test("the features of version 2 are refused in a block or genesis of version 1",
     const { context, state } = chainOf(edition);
     const contents = [
       { kind: "policy", signed } as const,
-      deedOf(context, 1, "regulator", "regulator", "next"),
+      successionOf(context, 1, "regulator", "regulator", "next"),
     ];
     const genesis = testGenesis([testEnrolment("dep1")], {
       contracts: contractsOf(edition),

@@ -29,16 +29,16 @@ import {
   verify,
 } from "../../../../../support/chainBuilder.ts";
 import { signMessage } from "../../../../../support/fixtureSignatures.ts";
-import { byAdmin, deedOf, keyOf, nextWith, outcomeOf } from "../../../../../support/governedChain.ts";
+import { byAdmin, keyOf, nextWith, outcomeOf, successionOf } from "../../../../../support/governedChain.ts";
 import { secretKeyOf } from "../../../../../support/memoryStreet.ts";
 import { testPolicy } from "../../../../../support/testPolicy.ts";
 
 const test = suite("a succession");
 const context = testContext(4);
 const PRESENT = { kind: "present" } as const;
-const NAMING = byAdmin(context, 1, deedOf(context, 1, "grid-admin", "grid-admin", "heir"));
+const NAMING = byAdmin(context, 1, successionOf(context, 1, "grid-admin", "grid-admin", "heir"));
 const takeOver = (sequence: number, key = "heir") =>
-  byAdmin(context, sequence, deedOf(context, sequence, "grid-admin", key, key), key);
+  byAdmin(context, sequence, successionOf(context, sequence, "grid-admin", key, key), key);
 const judged = ({ state }: ChainBuilder, signed: SignedTransaction) =>
   outcomeOf(validateTransaction(context, state, signed));
 
@@ -55,7 +55,10 @@ test("the named successor takes over without the lost key, which then has no aut
 });
 
 test("nobody else takes over, and the successor signs nothing before it has", () => {
-  const renamed = after(NAMING, byAdmin(context, 2, deedOf(context, 2, "grid-admin", "grid-admin", "other")));
+  const renamed = after(
+    NAMING,
+    byAdmin(context, 2, successionOf(context, 2, "grid-admin", "grid-admin", "other")),
+  );
   const tries = [
     judged(after(), takeOver(1)),
     judged(after(NAMING), takeOver(2, "thief")),
@@ -82,7 +85,7 @@ test("what the former key signed has no effect in the same block, and waits for 
 
 test("the Regulator's successor signs the policies once it has taken over", () => {
   const step = (sequence: number, by: string) =>
-    byAdmin(context, sequence, deedOf(context, sequence, "regulator", by, "heir"));
+    byAdmin(context, sequence, successionOf(context, sequence, "regulator", by, "heir"));
   const policy = testPolicy(intervalIndex(2_000));
   const deployed = (sequence: number, by: string) =>
     byAdmin(context, sequence, {
@@ -102,28 +105,28 @@ const WITHOUT_EFFECT: readonly (readonly [string, string, TransactionContent])[]
   [
     "the GridAdmin names a Regulator",
     "SUCCESSION_BAD_SIGNATURE",
-    deedOf(context, 3, "regulator", "heir", "friend"),
+    successionOf(context, 3, "regulator", "heir", "friend"),
   ],
   [
     "a succession statement of another street",
     "SUCCESSION_BAD_SIGNATURE",
-    deedOf(testContext(3), 3, "regulator", "regulator", "next"),
+    successionOf(testContext(3), 3, "regulator", "regulator", "next"),
   ],
   [
     "a succession statement that is submitted again",
     "SUCCESSION_OTHER_SEQUENCE",
-    deedOf(context, 1, "regulator", "regulator", "next"),
+    successionOf(context, 1, "regulator", "regulator", "next"),
   ],
   [
     "a Regulator that nobody named",
     "SUCCESSION_NOT_NAMED",
-    deedOf(context, 3, "regulator", "friend", "friend"),
+    successionOf(context, 3, "regulator", "friend", "friend"),
   ],
-  ["a member as successor", "SUCCESSION_KEY_TAKEN", deedOf(context, 3, "grid-admin", "heir", "dep1")],
+  ["a member as successor", "SUCCESSION_KEY_TAKEN", successionOf(context, 3, "grid-admin", "heir", "dep1")],
   [
     "the former key as successor",
     "SUCCESSION_KEY_TAKEN",
-    deedOf(context, 3, "grid-admin", "heir", "grid-admin"),
+    successionOf(context, 3, "grid-admin", "heir", "grid-admin"),
   ],
   [
     "a successor as member",
@@ -138,7 +141,7 @@ for (const [what, code, content] of WITHOUT_EFFECT)
 
 test("stops before the list of keys becomes too long to decode", () => {
   const { state } = after();
-  const step = deedOf(context, 1, "grid-admin", "heir", "next");
+  const step = successionOf(context, 1, "grid-admin", "heir", "next");
   const outcomes = [MAX_SUCCESSORS - 1, MAX_SUCCESSORS].map((length) => {
     const line = Array.from({ length }, () => ({ ...step.deed, successor: keyOf("heir") }));
     const successions = { ...successionsOf(state), "grid-admin": { line, named: null } };
@@ -159,7 +162,7 @@ test("a recovery is valid when the holder or the named successor signed it, but 
       file.kind === "accept" ? validateEpochEnd(chainContext(file.value, verify), state) : file,
     );
   };
-  const lineTo = (by: string, key: string) => [deedOf(context, 1, "grid-admin", by, key).deed];
+  const lineTo = (by: string, key: string) => [successionOf(context, 1, "grid-admin", by, key).deed];
   const [named, taken] = [after(NAMING), after(NAMING, takeOver(2))];
   assert.is(recovered(named, "grid-admin", []), "accept");
   assert.is(recovered(named, "heir", lineTo("grid-admin", "heir")), "accept");

@@ -32,7 +32,7 @@ import { presenceDue } from "../../../../../../agent/services/duties/presence.ts
 import { councilApi } from "../../../../../../agent/services/views/councilApi.ts";
 import { ownVoteOf } from "../../../../../../agent/services/views/councilOwnVote.ts";
 import { signTransaction, testEnrolment, testGenesis, verify } from "../../../../../support/chainBuilder.ts";
-import { deedOf, outcomeOf } from "../../../../../support/governedChain.ts";
+import { outcomeOf, successionOf } from "../../../../../support/governedChain.ts";
 import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
 import { homeId, proposing, VotingStreet, type Word } from "../../../../../support/votingStreet.ts";
 
@@ -228,10 +228,12 @@ test("the GridAdmin alone admits, revokes and rekeys nobody", () => {
 test("a new key cannot be kept out by naming it a successor, and stays critical", () => {
   const street = new VotingStreet();
   street.carry(about("critical", 5));
-  assert.equal(street.say([GRID_ADMIN, deedOf(street.context, 1, "regulator", "regulator", "anew")]), [null]);
+  assert.equal(street.say([GRID_ADMIN, successionOf(street.context, 1, "regulator", "regulator", "anew")]), [
+    null,
+  ]);
   street.carry(REKEY);
   assert.equal([names(street), criticalOf(street.state)], ["anew dep1 dep2 dep3 dep4", [homeId("anew")]]);
-  assert.equal(street.say([GRID_ADMIN, deedOf(street.context, 2, "regulator", "anew", "anew")]), [
+  assert.equal(street.say([GRID_ADMIN, successionOf(street.context, 2, "regulator", "anew", "anew")]), [
     "SUCCESSION_KEY_TAKEN",
   ]);
 });

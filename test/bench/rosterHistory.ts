@@ -1,5 +1,5 @@
 /**
- * `npm run rig -- bench-trail [changes] [voters]` measures the membership history of a large street: the bytes of an
+ * `npm run rig -- bench-membership [changes] [voters]` measures the membership history of a large street: the bytes of an
  * entry, the number of pages, and how much longer it takes to verify than its signatures alone. The chain has real
  * signatures, and every second block changes the voters.
  */
@@ -22,12 +22,12 @@ import { memoryStore } from "../support/memoryStore.ts";
 const CHANGES = 256;
 const VOTERS = 200;
 /** The sizes are projected to this many changes, which is several years' worth. */
-const LONG_TRAIL = 2_048;
+const LONG_HISTORY = 2_048;
 const ROUNDS = 5;
 
 const { changes, voters } = optionsOrExit({
-  name: "bench-trail",
-  usage: "npm run rig -- bench-trail [CHANGES] [VOTERS]",
+  name: "bench-membership",
+  usage: "npm run rig -- bench-membership [CHANGES] [VOTERS]",
   read: (args) => {
     const [changes = `${CHANGES}`, voters = `${VOTERS}`] = positionalsOf(args, 2);
     return { changes: whole("CHANGES", changes, 1), voters: whole("VOTERS", voters, 4) };
@@ -53,15 +53,16 @@ function plans(): readonly PlannedChange[] {
 }
 
 /** Fetches and verifies the history as a gateway does that has nothing of this chain. Returns the number of pages. */
-async function follow(judging: LedgerContext): Promise<number> {
+async function follow(verifying: LedgerContext): Promise<number> {
   let pages = 0;
   const ask = async (request: Uint8Array) => {
     const read = readSnapshotRequest(request, context.roster);
-    if (read.kind !== "accept" || read.value.kind !== "trail") throw new Error("no request for a trail");
+    if (read.kind !== "accept" || read.value.kind !== "trail")
+      throw new Error("not a request for the membership history");
     pages += 1;
     return answerRosterHistory({ context, store, maxAnswerBytes }, read.value);
   };
-  const modules = { context: judging, state: genesisState(context), clock: liveClock, maxAnswerBytes, ask };
+  const modules = { context: verifying, state: genesisState(context), clock: liveClock, maxAnswerBytes, ask };
   const followed = await fetchRosterHistory(modules, height(2 * changes));
   if (followed.kind !== "accept" || followed.value.changes.length !== changes)
     throw new Error("not followed");
@@ -123,8 +124,8 @@ for (const [what, found] of [
   ["of that its certificate", told(certificates)],
   ["pages", `${pages} of at most ${maxAnswerBytes} B, ${totalBytes} B altogether`],
   [
-    `${LONG_TRAIL} such entries`,
-    `${Math.round(meanBytes * LONG_TRAIL)} B, ${Math.ceil(LONG_TRAIL / ofPage)} pages`,
+    `${LONG_HISTORY} such entries`,
+    `${Math.round(meanBytes * LONG_HISTORY)} B, ${Math.ceil(LONG_HISTORY / ofPage)} pages`,
   ],
   ["signatures alone", `${Math.round(median(rounds.map(({ raw }) => raw)))} ms of CPU`],
   ["followed", times("follow")],

@@ -14,7 +14,7 @@ export type ProcessEnd = {
 };
 
 /** The verdict on one file: its test counts, and the problems of the file as a whole. */
-export type FileJudgement = {
+export type FileVerdict = {
   readonly passed: number;
   /** Failed tests, plus one when there are problems. */
   readonly failed: number;
@@ -27,7 +27,7 @@ export type FileJudgement = {
 type EventOf<K extends TestEvent["kind"]> = Extract<TestEvent, { kind: K }>;
 
 /** Returns the counts and problems of a file, from the events of its process and the way in which it ended. */
-export function judgeFile(events: readonly TestEvent[], end: ProcessEnd): FileJudgement {
+export function fileVerdict(events: readonly TestEvent[], end: ProcessEnd): FileVerdict {
   const failedTests = ofKind(events, "failed").map((event) => event.test);
   const found = [
     ...importProblems(events),
