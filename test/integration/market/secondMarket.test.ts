@@ -18,8 +18,8 @@ import {
 } from "../../rigs/secondMarket/compare.ts";
 import { claimsOfFirst, type DrawnClaims, lineOfClaims } from "../../rigs/secondMarket/drawClaims.ts";
 import { drawGridIntervals } from "../../rigs/secondMarket/drawGrid.ts";
-import { drawnByHand, encodedByHand } from "../../rigs/secondMarket/handInterval.ts";
-import { encodedLateByHand, lateByHand } from "../../rigs/secondMarket/handLate.ts";
+import { encodedExample, exampleInterval } from "../../rigs/secondMarket/exampleInterval.ts";
+import { encodedLateExample, exampleLate } from "../../rigs/secondMarket/exampleLate.ts";
 import { lineOf, lineOfLate } from "../../rigs/secondMarket/line.ts";
 import { settleFirst } from "../../rigs/secondMarket/settleFirst.ts";
 import { settleLateFirst } from "../../rigs/secondMarket/settleLateFirst.ts";
@@ -54,15 +54,15 @@ const lacking = lackingForSecond();
 second("the product settles five late readings as worked out from the specification", () => {
   assert.is(HAND_LATE.length, 5);
   for (const hand of HAND_LATE)
-    assert.is(readable(settleLateFirst(lateByHand(hand))), readable(encodedLateByHand(hand)), hand.name);
+    assert.is(readable(settleLateFirst(exampleLate(hand))), readable(encodedLateExample(hand)), hand.name);
 });
 
 second("the product settles seventeen intervals as worked out from the specification", () => {
   assert.is(BY_HAND.length, 17);
   for (const hand of BY_HAND) {
-    const encoded = settleFirst(drawnByHand(hand));
-    assert.is(readable(encoded), readable(encodedByHand(hand)), hand.name);
-    assert.ok(equalBytes(encoded, encodedByHand(hand)), hand.name);
+    const encoded = settleFirst(exampleInterval(hand));
+    assert.is(readable(encoded), readable(encodedExample(hand)), hand.name);
+    assert.ok(equalBytes(encoded, encodedExample(hand)), hand.name);
     if (hand.encodedAfterReadings !== undefined)
       assert.ok(toHex(encoded).includes(hand.encodedAfterReadings), hand.name);
   }
@@ -75,12 +75,12 @@ if (lacking === null) {
   const withGrid = drawGridIntervals(FIXED.count / 2, FIXED.seed).map(caseOf);
 
   second("the second market settles them the same", () => {
-    const settled = settleSecond(BY_HAND.map(drawnByHand).map(lineOf));
+    const settled = settleSecond(BY_HAND.map(exampleInterval).map(lineOf));
     for (const [index, hand] of BY_HAND.entries())
-      assert.is(readable(settled[index]!), readable(encodedByHand(hand)), hand.name);
-    const corrected = settleSecond(HAND_LATE.map(lateByHand).map(lineOfLate));
+      assert.is(readable(settled[index]!), readable(encodedExample(hand)), hand.name);
+    const corrected = settleSecond(HAND_LATE.map(exampleLate).map(lineOfLate));
     for (const [index, hand] of HAND_LATE.entries())
-      assert.is(readable(corrected[index]!), readable(encodedLateByHand(hand)), hand.name);
+      assert.is(readable(corrected[index]!), readable(encodedLateExample(hand)), hand.name);
   });
 
   second("both split a seller's fuels as worked out from the specification", () => {

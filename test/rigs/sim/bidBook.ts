@@ -15,16 +15,16 @@ import { pricePerKwh, type Wh, wh as whOf } from "../../../agent/core/units.ts";
 import { clearingViolations, pairViolations } from "../../support/auctionProperties.ts";
 import { turned } from "../../support/marketCases.ts";
 import { chargesAll } from "../../support/marketProperties.ts";
-import { excessFuels } from "./fuelsByHand.ts";
-import type { RosterByHand } from "./rosterBook.ts";
+import { excessFuels } from "./expectedFuels.ts";
+import type { ExpectedRoster } from "./rosterBook.ts";
 
 /** Checks the bids and auctions of one run. */
 export class BidBook {
-  readonly #roster: () => RosterByHand;
+  readonly #roster: () => ExpectedRoster;
   readonly #standing = new Map<string, { readonly member: MemberId; readonly bid: Bid }>();
 
   /** `roster` returns the members of the block that is being checked. */
-  constructor(roster: () => RosterByHand) {
+  constructor(roster: () => ExpectedRoster) {
     this.#roster = roster;
   }
 

@@ -15,7 +15,7 @@ import { ROSTER_BUGS } from "./bugs/rosterBugs.ts";
 import { RULES_BUGS } from "./bugs/rulesBugs.ts";
 import { SETTLEMENT_BUGS } from "./bugs/settlementBugs.ts";
 import { SUSPENSION_BUGS } from "./bugs/suspensionBugs.ts";
-import { THIRD_EDITION_BUGS } from "./bugs/thirdEditionBugs.ts";
+import { VERSION_3_BUGS } from "./bugs/version3Bugs.ts";
 import { VOTES_BUGS } from "./bugs/votesBugs.ts";
 import type { PlantedBug } from "./plantedBugSpec.ts";
 import type { SeedResult } from "./runSeed.ts";
@@ -42,7 +42,7 @@ export const BUGS: readonly PlantedBug[] = [
   ...SUSPENSION_BUGS,
   ...RULES_BUGS,
   ...VOTES_BUGS,
-  ...THIRD_EDITION_BUGS,
+  ...VERSION_3_BUGS,
 ];
 
 const FAULT_CHARACTERS = 90;

@@ -23,11 +23,11 @@ import { MoneyBook } from "./money/moneyBook.ts";
 import { OfficeWatch } from "./officeWatch.ts";
 import { OutcomeBook } from "./outcomeBook.ts";
 import { type Forgotten, ReadingBook } from "./readingBook.ts";
-import type { RosterByHand } from "./rosterBook.ts";
+import type { ExpectedRoster } from "./rosterBook.ts";
+import { wrongTotals } from "./rules/expectedTotals.ts";
 import { KeyBook } from "./rules/keyBook.ts";
 import { RulesBook } from "./rules/rulesBook.ts";
 import { NEWEST, type RulesPlan } from "./rules/rulesPlan.ts";
-import { wrongTotals } from "./rules/totalsByHand.ts";
 import { CouncilBook } from "./votes/councilBook.ts";
 
 /** What the checker needs to know about the run. */
@@ -163,7 +163,7 @@ export class ChainWatch {
   }
 
   /** The roster of the block after the last checked one. */
-  get #roster(): RosterByHand {
+  get #roster(): ExpectedRoster {
     const height = this.#state.height + 1;
     return this.#modules.books.at(height).roster.at(height);
   }

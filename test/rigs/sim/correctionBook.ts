@@ -6,20 +6,20 @@ import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { GenesisBody } from "../../../agent/core/membership/genesis.ts";
 import type { Reading } from "../../../agent/core/metering/reading.ts";
 import { wh } from "../../../agent/core/units.ts";
-import { type CountedByHand, countedByHand, type Home } from "./countedByHand.ts";
 import type { Counts } from "./counts.ts";
 import type { Energy, Entered } from "./coverageBook.ts";
-import { highest, lowest } from "./integersByHand.ts";
+import { type ExpectedCounted, expectedCounted, type Home } from "./expectedCounted.ts";
+import { exceeds } from "./expectedReading.ts";
+import { highest, lowest } from "./integers.ts";
 import type { MoneyBook } from "./money/moneyBook.ts";
-import { exceeds } from "./readingByHand.ts";
-import type { RosterByHand } from "./rosterBook.ts";
+import type { ExpectedRoster } from "./rosterBook.ts";
 
 const MS_PER_HOUR = 3_600_000;
 
 /** The checker's dependencies. The roster and protocol version are those of the block that is being checked. */
 export type CorrectionBookModules = {
   readonly genesis: GenesisBody;
-  readonly present: () => RosterByHand;
+  readonly present: () => ExpectedRoster;
   readonly edition: () => number;
   readonly money: MoneyBook;
   readonly counts: Counts;
@@ -67,10 +67,10 @@ export class CorrectionBook {
     return { ...reading, content: { ...content, ...traded } };
   }
 
-  #count(reading: Reading, entered: Entered): CountedByHand {
+  #count(reading: Reading, entered: Entered): ExpectedCounted {
     const { counts } = this.#modules;
     const home = this.#homeOf(reading);
-    const count = countedByHand(reading, entered, home);
+    const count = expectedCounted(reading, entered, home);
     entered.remember(count.memory);
     counts["readings of two inverters"] += Number(new Set(home.roles).size < home.roles.length);
     counts["readings with an unread generator"] += Number(count.memory.since !== null);
@@ -83,7 +83,7 @@ export class CorrectionBook {
     return count;
   }
 
-  #book(member: MemberId, count: CountedByHand): object {
+  #book(member: MemberId, count: ExpectedCounted): object {
     const { consumed, since, met, apart, overRating } = count;
     const [against, generated] = [this.#against, count.generated + count.arrears];
     const amount = this.#modules.money.payLate(member, against, { ...count, generated });

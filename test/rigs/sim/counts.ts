@@ -38,7 +38,7 @@ export const GRID_CASES = [
 ] as const;
 
 /** The cases that protocol version 3 handles, in any mode. */
-export const THIRD_EDITION_CASES = [
+export const VERSION_3_CASES = [
   "dips",
   "readings of two inverters",
   "readings with an unread generator",
@@ -66,7 +66,7 @@ export const VOTES_CASES = [
   "words without effect",
 ] as const;
 
-const CASES = [...GRID_CASES, ...VOTES_CASES, ...RULES_CASES, ...THIRD_EDITION_CASES];
+const CASES = [...GRID_CASES, ...VOTES_CASES, ...RULES_CASES, ...VERSION_3_CASES];
 type CaseCounts = Record<(typeof CASES)[number], number>;
 
 /** Event counts, with which a campaign shows that its faults really occurred. */

@@ -4,8 +4,8 @@
  */
 import type { MeterRole } from "../../../agent/core/membership/enrolment.ts";
 import type { Measured, MeterRegisters, Reading } from "../../../agent/core/metering/reading.ts";
-import { highest, lowest } from "./integersByHand.ts";
-import { advanceByHand, unmeteredByHand } from "./readingByHand.ts";
+import { expectedAdvance, expectedUnmetered } from "./expectedReading.ts";
+import { highest, lowest } from "./integers.ts";
 
 /** A reading's energy, computed from its registers. */
 export type Energy = { readonly generated: bigint; readonly consumed: bigint };
@@ -155,7 +155,7 @@ export class CoverageBook {
       const carries = { carryIn: left.carryOut, carryOut: right?.carryIn ?? 0n };
       return { piece: { ...ends, start, end, ...carries }, energy };
     }
-    const unmetered = unmeteredByHand(content, this.#roles);
+    const unmetered = expectedUnmetered(content, this.#roles);
     const consumed = this.#rawConsumed(content) + unmetered + content.carryIn;
     const isBelow = this.#hasSkew() && consumed < 0n;
     const carryOut = isBelow ? consumed : this.#hasSkew() ? 0n : content.carryIn;
@@ -189,7 +189,7 @@ export class CoverageBook {
   }
 
   #delta({ meters }: Pick<Measured, "meters">, role: MeterRole, place: number): bigint {
-    return advanceByHand(meters, this.#roles, role, place);
+    return expectedAdvance(meters, this.#roles, role, place);
   }
 }
 

@@ -34,7 +34,7 @@ export function drawFor(seed: number, purpose: string): Draw {
   };
 }
 
-/** @source FNV-1a, 32 bit */
+/** Mixes the name of a stream into the seed with the 32-bit FNV-1a hash. */
 function mixed(seed: number, purpose: string): number {
   let state = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(`${seed}/${purpose}`))

@@ -10,8 +10,8 @@ import { newestEpoch } from "../../../agent/core/ledger/state/context.ts";
 import { baseHeight, baseOf, type Epoch, type RecoveryBody } from "../../../agent/core/membership/epoch.ts";
 import { height as heightOf } from "../../../agent/core/units.ts";
 import type { EpochBooks } from "./epochBooks.ts";
+import { expectedReports } from "./expectedQuorum.ts";
 import type { Gateway } from "./gateway.ts";
-import { reportsByHand } from "./quorumByHand.ts";
 
 /** The reports that the GridAdmin received, and which of them count. */
 export type ReportsSeen = {
@@ -88,7 +88,7 @@ export class EpochWatch {
         if (isOfSound && blamed.includes(report.member))
           this.faults.push(`RECOVERY: the report of sound ${report.member} is refused`);
     const sound = reports.filter(({ report }) => report.isSound).length;
-    if (code === "RECOVERY_TOO_FEW" && sound >= reportsByHand(voters, lost))
+    if (code === "RECOVERY_TOO_FEW" && sound >= expectedReports(voters, lost))
       this.faults.push(`RECOVERY: refused with ${sound} sound reports of ${voters} voters, ${lost} lost`);
   }
 
@@ -99,7 +99,7 @@ export class EpochWatch {
   sawSigned(recovery: RecoveryBody, seen: ReportsSeen, hashAt: (height: number) => Hash): void {
     const { voters, lost, reports } = seen;
     const sound = reports.filter(({ report }) => report.isSound).length;
-    const needed = reportsByHand(voters, lost);
+    const needed = expectedReports(voters, lost);
     if (!recovery.isProven || sound < needed || recovery.reporters.length !== sound)
       this.faults.push(
         `RECOVERY: signed with ${recovery.reporters.length} of ${sound} sound reports, needed ${needed}`,

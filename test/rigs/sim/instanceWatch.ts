@@ -10,8 +10,8 @@ import type {
 } from "../../../agent/core/consensus/instanceState.ts";
 import { type Message, senderOf } from "../../../agent/core/consensus/message.ts";
 import type { Hash } from "../../../agent/core/hash.ts";
+import { expectedMaxFaulty } from "./expectedQuorum.ts";
 import type { Gateway } from "./gateway.ts";
-import { faultyByHand } from "./quorumByHand.ts";
 import type { RosterBook } from "./rosterBook.ts";
 
 /** What one instance has received. */
@@ -77,7 +77,7 @@ export class InstanceWatch {
   /** Checks step 5: a gateway follows f + 1 voters to the highest round that an honest one must have reached. */
   #checkFollows(at: Gateway, { enteredBy }: Heard, { config, round }: InstanceState): void {
     const descending = [...enteredBy.values()].sort((left, right) => right - left);
-    const target = descending[faultyByHand(this.#roster.at(config.height).voters.length)] ?? 0;
+    const target = descending[expectedMaxFaulty(this.#roster.at(config.height).voters.length)] ?? 0;
     if (target > round)
       this.faults.push(
         `FOLLOW: ${at.options.name} stays in height ${config.height} round ${round} with f + 1 voters in ${target}`,

@@ -13,8 +13,8 @@ import { baseHeight } from "../../../agent/core/membership/epoch.ts";
 import type { GenesisBody } from "../../../agent/core/membership/genesis.ts";
 import { type Height, height as heightOf } from "../../../agent/core/units.ts";
 import type { EpochBooks } from "./epochBooks.ts";
-import type { RosterByHand } from "./rosterBook.ts";
-import { type OfficeByHand, seatsByHand } from "./seatsByHand.ts";
+import { type ExpectedOffice, expectedCandidates } from "./expectedCandidates.ts";
+import type { ExpectedRoster } from "./rosterBook.ts";
 
 /** What the checker needs to know about the run. */
 export type OfficeWatchModules = {
@@ -30,7 +30,7 @@ export type OfficeWatchModules = {
 /** Checks the certificates and DSOs of one run. */
 export class OfficeWatch {
   readonly #modules: OfficeWatchModules;
-  #office: OfficeByHand | null = null;
+  #office: ExpectedOffice | null = null;
 
   constructor(modules: OfficeWatchModules) {
     this.#modules = modules;
@@ -111,7 +111,7 @@ export class OfficeWatch {
     const decoded = proof === null ? null : decodeRoundChangeCertificate(proof, header.height, voters);
     const round = decoded?.kind === "accept" ? decoded.value.round : 0;
     const ids = voters.map(({ id }) => id);
-    const seats = seatsByHand(ids, this.#office, termMax, seed, this.#modules.demoted);
+    const seats = expectedCandidates(ids, this.#office, termMax, seed, this.#modules.demoted);
     return seats[round % seats.length] === header.dso;
   }
 
@@ -133,7 +133,7 @@ export class OfficeWatch {
     return distinct.size >= quorum && areMeant;
   }
 
-  #rosterAt(height: Height): RosterByHand {
+  #rosterAt(height: Height): ExpectedRoster {
     return this.#modules.books.at(height).roster.at(height);
   }
 }

@@ -12,10 +12,10 @@ import type { GenesisBody } from "../../../agent/core/membership/genesis.ts";
 import { chargesAll, energyViolations, outcomeViolations } from "../../support/marketProperties.ts";
 import type { BidBook } from "./bidBook.ts";
 import type { ComplianceBook } from "./complianceBook.ts";
+import { expectedUnread } from "./expectedReading.ts";
 import type { GridBook } from "./grid/gridBook.ts";
 import type { MoneyBook } from "./money/moneyBook.ts";
-import { unreadByHand } from "./readingByHand.ts";
-import type { RosterByHand } from "./rosterBook.ts";
+import type { ExpectedRoster } from "./rosterBook.ts";
 
 type Sums = { generated: bigint; consumed: bigint; sold: bigint; bought: bigint };
 
@@ -23,7 +23,7 @@ type Sums = { generated: bigint; consumed: bigint; sold: bigint; bought: bigint 
 export type OutcomeBookModules = {
   readonly genesis: GenesisBody;
   /** Returns the roster of the block that is being checked. */
-  readonly present: () => RosterByHand;
+  readonly present: () => ExpectedRoster;
   readonly edition: () => number;
   readonly money: MoneyBook;
   readonly bids: BidBook;
@@ -100,7 +100,7 @@ export class OutcomeBook {
         present()
           .members.get(reading.member)
           ?.meters.map(({ role }) => role) ?? [];
-      return roles.includes("grid") || unreadByHand(reading.content, roles).length === 0;
+      return roles.includes("grid") || expectedUnread(reading.content, roles).length === 0;
     });
     return { ...settled, readings };
   }

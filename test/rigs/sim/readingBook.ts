@@ -12,8 +12,8 @@ import { type Reading, readingId, type SignedReading } from "../../../agent/core
 import type { CorrectionBook } from "./correctionBook.ts";
 import { CoverageBook, type Entered } from "./coverageBook.ts";
 import type { EpochBooks } from "./epochBooks.ts";
-import { areFiguresRight } from "./readingByHand.ts";
-import type { RosterByHand } from "./rosterBook.ts";
+import { areFiguresRight } from "./expectedReading.ts";
+import type { ExpectedRoster } from "./rosterBook.ts";
 
 /** What a gateway may have reported and then forgotten when it lost its disk. */
 export type Forgotten = "nothing" | "sequence" | "everything";
@@ -23,7 +23,7 @@ export type ReadingBookModules = {
   readonly liars: ReadonlySet<string>;
   readonly books: EpochBooks;
   /** Returns the roster of the block that is being checked. */
-  readonly present: () => RosterByHand;
+  readonly present: () => ExpectedRoster;
   /** Returns the first interval that no earlier block has settled. */
   readonly nextInterval: () => number;
   readonly edition: () => number;

@@ -5,8 +5,8 @@
  * honest report too few.
  */
 import { type Draw, drawFor } from "./draw.ts";
+import { expectedMaxFaulty, expectedQuorum, expectedReports } from "./expectedQuorum.ts";
 import { GENERAL_LIES, type Liar } from "./lies.ts";
-import { faultyByHand, quorumByHand, reportsByHand } from "./quorumByHand.ts";
 import type { Crash, Cut, Scenario } from "./scenario.ts";
 
 /** The kinds of report that a Byzantine member makes. */
@@ -92,7 +92,7 @@ export function withRecovery(plan: Scenario): Scenario {
   const declared = gone.slice(0, losses.declared);
   const lying = left.slice(0, losses.liars);
   const forgetful = left.slice(losses.liars, losses.liars + losses.forgetful);
-  const spare = left.length - losses.forgetful - reportsByHand(members, losses.declared);
+  const spare = left.length - losses.forgetful - expectedReports(members, losses.declared);
   const running = left.slice(losses.liars + losses.forgetful).slice(0, draw.integer(0, Math.max(0, spare)));
   const lossMs = LATEST_LOSS * intervalMs;
   const isAlone = draw.chance(ALONE_SHARE);
@@ -134,23 +134,23 @@ function drawnLosses(draw: Draw, members: number, liars: number | null, isTooFew
 /** Lists all losses that a street of this size can survive, and all for which it lacks one report. */
 function lossesOf(members: number): readonly Losses[] {
   const upTo = (most: number) => Array.from({ length: Math.max(0, most) + 1 }, (_, index) => index);
-  const spared = members - quorumByHand(members);
+  const spared = members - expectedQuorum(members);
   return upTo(members - 1)
     .flatMap((gone) => upTo(gone).map((declared) => ({ gone, declared })))
     .flatMap((losses) => upTo(members - 1 - losses.gone).map((forgetful) => ({ ...losses, forgetful })))
-    .flatMap((losses) => upTo(faultyByHand(members)).map((liars) => ({ ...losses, liars })))
+    .flatMap((losses) => upTo(expectedMaxFaulty(members)).map((liars) => ({ ...losses, liars })))
     .filter(({ gone, forgetful, liars }) => gone + forgetful > spared && gone + forgetful + liars < members)
     .filter((losses) => isBorne(members, losses) || isTooFewOf(members, losses));
 }
 
 function isBorne(members: number, losses: Losses): boolean {
   const { declared, liars } = losses;
-  const areBearable = liars <= Math.min(liarsBorne(members, declared), faultyByHand(members - declared));
+  const areBearable = liars <= Math.min(liarsBorne(members, declared), expectedMaxFaulty(members - declared));
   return areBearable && missing(members, losses) <= 0 && isQuorumLeft(members, losses);
 }
 
 function isQuorumLeft(members: number, { gone, declared, liars }: Losses): boolean {
-  return members - gone - liars >= quorumByHand(members - declared);
+  return members - gone - liars >= expectedQuorum(members - declared);
 }
 
 function isTooFewOf(members: number, losses: Losses): boolean {
@@ -159,11 +159,11 @@ function isTooFewOf(members: number, losses: Losses): boolean {
 
 /** Returns the number of missing reports. The reports of Byzantine members count like honest ones. */
 function missing(members: number, { gone, declared, forgetful }: Losses): number {
-  return reportsByHand(members, declared) - (members - gone - forgetful);
+  return expectedReports(members, declared) - (members - gone - forgetful);
 }
 
 function liarsBorne(members: number, declared: number): number {
-  const faulty = faultyByHand(members);
+  const faulty = expectedMaxFaulty(members);
   return declared > faulty ? faulty : faulty - declared;
 }
 
@@ -174,7 +174,7 @@ function liarsOf(
   lying: readonly number[],
   declared: readonly number[],
 ): readonly Liar[] {
-  const more = draw.integer(0, Math.min(declared.length, faultyByHand(members) - lying.length));
+  const more = draw.integer(0, Math.min(declared.length, expectedMaxFaulty(members) - lying.length));
   return [...lying, ...declared.slice(0, more)].map((member) => ({
     member,
     lies: draw.some(GENERAL_LIES, draw.integer(1, 4)),

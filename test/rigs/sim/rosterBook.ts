@@ -12,19 +12,19 @@ import type { GenesisBody } from "../../../agent/core/membership/genesis.ts";
 import type { RosterChange } from "../../../agent/core/membership/rosterDelta.ts";
 import type { Verify } from "../../../agent/core/signature.ts";
 import { AbsenceBook } from "./absenceBook.ts";
-import { quorumByHand } from "./quorumByHand.ts";
+import { expectedQuorum } from "./expectedQuorum.ts";
 import { NEWEST } from "./rules/rulesPlan.ts";
 
 /** A member with its enrolment. */
-export type MemberByHand = EnrolmentBody & { readonly id: MemberId; readonly isVoter: boolean };
+export type ExpectedMember = EnrolmentBody & { readonly id: MemberId; readonly isVoter: boolean };
 
 /** The roster from one height on. */
-export type RosterByHand = {
+export type ExpectedRoster = {
   readonly from: number;
   /** The members, sorted by id. */
-  readonly members: ReadonlyMap<string, MemberByHand>;
+  readonly members: ReadonlyMap<string, ExpectedMember>;
   /** The voters, sorted by id. */
-  readonly voters: readonly MemberByHand[];
+  readonly voters: readonly ExpectedMember[];
   readonly quorum: number;
   /** The number of Byzantine voters. */
   readonly liars: number;
@@ -51,7 +51,7 @@ export class RosterBook {
   readonly absences = new AbsenceBook();
   readonly #verify: Verify;
   readonly #liars: ReadonlySet<string>;
-  readonly #rosters: RosterByHand[];
+  readonly #rosters: ExpectedRoster[];
   readonly #gone = new Set<string>();
   readonly #suspended = new Set<string>();
 
@@ -63,17 +63,17 @@ export class RosterBook {
   }
 
   /** Returns the roster of a height that is at most two above the last recorded block. */
-  at(height: number): RosterByHand {
+  at(height: number): ExpectedRoster {
     return this.#rosters.findLast(({ from }) => from <= height)!;
   }
 
   /** The roster after all changes so far. */
-  get newest(): RosterByHand {
+  get newest(): ExpectedRoster {
     return this.#rosters.at(-1)!;
   }
 
   /** Returns the enrolment of a current or former member. */
-  enrolled(member: string): MemberByHand | undefined {
+  enrolled(member: string): ExpectedMember | undefined {
     return this.#rosters.findLast(({ members }) => members.has(member))?.members.get(member);
   }
 
@@ -145,7 +145,7 @@ export class RosterBook {
   }
 
   #fits(
-    roster: RosterByHand,
+    roster: ExpectedRoster,
     { body, signature }: { readonly body: EnrolmentBody; readonly signature: Uint8Array },
     replaces: string | null,
   ): boolean {
@@ -191,16 +191,16 @@ export class RosterBook {
 
   #rosterOf(
     from: number,
-    unordered: readonly MemberByHand[],
-    succession: RosterByHand["succession"],
-  ): RosterByHand {
+    unordered: readonly ExpectedMember[],
+    succession: ExpectedRoster["succession"],
+  ): ExpectedRoster {
     const inOrder = [...unordered].sort((left, right) => (left.id < right.id ? -1 : 1));
     const voters = inOrder.filter(({ isVoter }) => isVoter);
     return {
       from,
       members: new Map(inOrder.map((member) => [member.id, member])),
       voters,
-      quorum: quorumByHand(voters.length),
+      quorum: expectedQuorum(voters.length),
       liars: voters.filter(({ id }) => this.#liars.has(id)).length,
       succession,
     };
@@ -213,6 +213,6 @@ function editionFor(change: RosterChange): number {
   return new Set(roles).size < roles.length ? 3 : 1;
 }
 
-function memberOf(body: EnrolmentBody, isVoter: boolean): MemberByHand {
+function memberOf(body: EnrolmentBody, isVoter: boolean): ExpectedMember {
   return { ...body, id: memberIdOf(body.publicKey), isVoter };
 }

@@ -4,7 +4,7 @@
  * members, and in liveness mode it keeps a quorum.
  */
 import { type Draw, drawFor } from "./draw.ts";
-import { faultyByHand, quorumByHand } from "./quorumByHand.ts";
+import { expectedMaxFaulty, expectedQuorum } from "./expectedQuorum.ts";
 import type { Crash, Cut, Scenario } from "./scenario.ts";
 
 /** The changes that the GridAdmin or an impostor requests. The last five must have no effect. */
@@ -92,8 +92,8 @@ export function isBearable(plan: Scenario, leavers: readonly number[]): boolean 
   return subsetsOf(leavers).every((gone) => {
     const count = (of: readonly number[]) => new Set(of.filter((member) => !gone.includes(member))).size;
     const voters = members - gone.length;
-    if (voters < 1 || count(lying) > faultyByHand(voters)) return false;
-    return mode === "safety" || voters - count([...lying, ...lost]) >= quorumByHand(voters);
+    if (voters < 1 || count(lying) > expectedMaxFaulty(voters)) return false;
+    return mode === "safety" || voters - count([...lying, ...lost]) >= expectedQuorum(voters);
   });
 }
 

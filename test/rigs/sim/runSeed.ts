@@ -57,10 +57,10 @@ export function playSeed(spec: SeedSpec): { readonly result: SeedResult; readonl
   }
   const result: SeedResult = {
     spec,
-    faults: [...world.onlookers.faults, ...unexpected],
-    heights: world.onlookers.chain.height,
-    terms: world.onlookers.chain.terms,
-    settledReadings: world.onlookers.chain.settledReadings,
+    faults: [...world.checkers.faults, ...unexpected],
+    heights: world.checkers.chain.height,
+    terms: world.checkers.chain.terms,
+    settledReadings: world.checkers.chain.settledReadings,
     counts: world.counts,
   };
   return { result, world };
@@ -80,7 +80,7 @@ function play(world: World): void {
     rules.calm();
     checkMixedGoesOn(world);
     rules.updateAll();
-    world.onlookers.healed();
+    world.checkers.healed();
   }
   checkLiveness(world);
   if (rules !== null) checkNewestRules(world);
@@ -92,8 +92,8 @@ function play(world: World): void {
 function outlivesLoss(world: World, recovery: SimRecovery): boolean {
   const { afterwardsMs, isQuorumLeft } = world.scenario.recovery!;
   world.runUntil(world.nowMs + afterwardsMs);
-  if (world.onlookers.hasFault) return false;
-  if (recovery.isSigned && !recovery.isOver) world.onlookers.fault("RECOVERY: not everybody has heard of it");
+  if (world.checkers.hasFault) return false;
+  if (recovery.isSigned && !recovery.isOver) world.checkers.fault("RECOVERY: not everybody has heard of it");
   return recovery.isOver && isQuorumLeft;
 }
 
@@ -114,11 +114,11 @@ function checkLiveness(world: World): void {
     present.filter((gateway) => gateway.isObserver).length;
   const untilMs = world.nowMs + patienceMs(scenario, failing) + fetchingMs(scenario);
   const isThere = () => sound().every((gateway) => heightOf(gateway) >= wanted);
-  if (world.runUntil(untilMs, isThere) || world.onlookers.faults.length > 0) return;
+  if (world.runUntil(untilMs, isThere) || world.checkers.faults.length > 0) return;
   for (const gateway of sound()) {
     if (heightOf(gateway) >= wanted) continue;
     const { round: at, hasBegun } = gateway.life.consensus.instance;
-    world.onlookers.fault(
+    world.checkers.fault(
       `STALL: ${gateway.options.name} at height ${heightOf(gateway)} of ${wanted}, round ${at}${hasBegun ? "" : ", not begun"}`,
     );
   }
@@ -129,28 +129,28 @@ function checkLiveness(world: World): void {
  * gap between them. A member that lost its outbox is exempt.
  */
 function checkNothingLost(world: World): void {
-  if (world.onlookers.hasFault) return;
+  if (world.checkers.hasFault) return;
   const asked = new Set(
     world.gateways
       .filter((gateway) => gateway.options.isSound && !gateway.disk.wasWiped && !world.isGone(gateway))
       .map(({ options }) => options.member.id),
   );
-  const unsettled = () => world.onlookers.chain.unsettled((member) => asked.has(member));
+  const unsettled = () => world.checkers.chain.unsettled((member) => asked.has(member));
   const untilMs =
     world.nowMs +
     INTERVALS_TO_CATCH_UP * patienceMs(world.scenario, world.scenario.liars.length + goneIn(world.scenario));
-  if (world.runUntil(untilMs, () => unsettled().length === 0) || world.onlookers.hasFault) return;
-  for (const what of unsettled().slice(0, FAULTS_SAID)) world.onlookers.fault(`LOST: ${what}`);
+  if (world.runUntil(untilMs, () => unsettled().length === 0) || world.checkers.hasFault) return;
+  for (const what of unsettled().slice(0, FAULTS_SAID)) world.checkers.fault(`LOST: ${what}`);
 }
 
 /** Checks that, before the updates, the chain grows as long as a quorum of honest voters can read it. */
 function checkMixedGoesOn(world: World): void {
-  const { scenario, onlookers, gateways, counts } = world;
-  const { chain, releases } = onlookers;
+  const { scenario, checkers, gateways, counts } = world;
+  const { chain, releases } = checkers;
   if (gateways.every(({ release }) => release === NEWEST)) return;
   const wanted = chain.height + MIXED_BLOCKS;
   const areTooFew = () => {
-    const { members, quorum } = onlookers.roster.at(chain.height + 1);
+    const { members, quorum } = checkers.roster.at(chain.height + 1);
     const needed = Math.max(chain.rules.needed, releases.releaseForPrepared(chain.height + 1));
     const isAble = ({ isUp, isObserver, release, options }: Gateway) =>
       isUp && !isObserver && release >= needed && options.isSound && members.get(options.member.id)?.isVoter;
@@ -159,25 +159,25 @@ function checkMixedGoesOn(world: World): void {
   const untilMs = world.nowMs + MIXED_BLOCKS * patienceMs(scenario, gateways.length);
   if (world.runUntil(untilMs, () => chain.height >= wanted || areTooFew()))
     counts[chain.height >= wanted ? "mixed streets that go on" : "mixed streets that wait for updates"] += 1;
-  else if (!onlookers.hasFault)
-    onlookers.fault(`STALL: releases ${gateways.map(({ release }) => release)} at height ${chain.height}`);
+  else if (!checkers.hasFault)
+    checkers.fault(`STALL: releases ${gateways.map(({ release }) => release)} at height ${chain.height}`);
 }
 
 /** Checks that the street reaches the newest protocol version once all gateways are updated. */
 function checkNewestRules(world: World): void {
-  const { scenario, onlookers, gateways } = world;
+  const { scenario, checkers, gateways } = world;
   const untilMs = world.nowMs + INTERVALS_TO_CATCH_UP * patienceMs(scenario, gateways.length);
-  if (world.runUntil(untilMs, () => onlookers.chain.rules.edition === NEWEST) || onlookers.hasFault) return;
-  onlookers.fault("RULES: all are updated, and the newest edition does not come");
+  if (world.runUntil(untilMs, () => checkers.chain.rules.edition === NEWEST) || checkers.hasFault) return;
+  checkers.fault("RULES: all are updated, and the newest edition does not come");
 }
 
 /** Checks that every suspended voter asks to vote again as soon as it has caught up. */
 function checkVotesAreBack(world: World): void {
   const { members } = world.street;
-  const areBack = () => world.onlookers.roster.newest.voters.length === members.length;
+  const areBack = () => world.checkers.roster.newest.voters.length === members.length;
   const untilMs = world.nowMs + INTERVALS_TO_CATCH_UP * patienceMs(world.scenario, 0);
-  if (world.runUntil(untilMs, areBack) || world.onlookers.hasFault) return;
-  world.onlookers.fault("SUSPENDED: not everybody that came back has its vote");
+  if (world.runUntil(untilMs, areBack) || world.checkers.hasFault) return;
+  world.checkers.fault("SUSPENDED: not everybody that came back has its vote");
 }
 
 function patienceMs({ intervalMs, members }: Scenario, failing: number): number {

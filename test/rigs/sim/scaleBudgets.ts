@@ -1,5 +1,5 @@
 /** The cost budgets of one height in a street of n members, and the table that compares a run with them. */
-import { quorumByHand } from "./quorumByHand.ts";
+import { expectedQuorum } from "./expectedQuorum.ts";
 import type { HeightCost } from "./scaleStreet.ts";
 
 /** The most that any height may cost. */
@@ -28,7 +28,7 @@ const CERTIFICATE_REST_BYTES = 40;
  * - A gateway syncs the reading, the PREPARE, the COMMIT and the block. The DSO also syncs the PROPOSAL.
  */
 export function budgetFor(members: number): Budget {
-  const certificateBytes = 64 * quorumByHand(members) + Math.ceil(members / 8) + CERTIFICATE_REST_BYTES;
+  const certificateBytes = 64 * expectedQuorum(members) + Math.ceil(members / 8) + CERTIFICATE_REST_BYTES;
   const blockBytes = HEADER_BYTES + certificateBytes + members * READING_BYTES + 2 * members * ENTRY_BYTES;
   const ownBytes = READING_BYTES + 2 * VOTE_BYTES;
   const dsoBytes = ownBytes + VOTE_BYTES + blockBytes;
@@ -38,7 +38,7 @@ export function budgetFor(members: number): Budget {
     heardBytes: members * ownBytes + VOTE_BYTES + blockBytes,
     blockBytes,
     certificateBytes,
-    verifications: 5 * members + quorumByHand(members) + 1,
+    verifications: 5 * members + expectedQuorum(members) + 1,
     fsyncs: 5,
   };
 }

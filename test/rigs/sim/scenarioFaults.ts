@@ -1,6 +1,6 @@
 /** Schedules the faults of links, power, disks and clocks in modes "safety" and "liveness". */
 import type { Draw } from "./draw.ts";
-import { quorumByHand } from "./quorumByHand.ts";
+import { expectedQuorum } from "./expectedQuorum.ts";
 import type { ClockStep, Crash, Cut, DiskFault, SeedSpec } from "./scenario.ts";
 
 const HOUR_MS = 3_600_000;
@@ -46,7 +46,7 @@ export function cutsOf({ members }: SeedSpec, draw: Draw, endMs: number): readon
  */
 export function crashesOf(spec: SeedSpec, draw: Draw, endMs: number, liars: number): readonly Crash[] {
   const all = Array.from({ length: spec.members }, (_, index) => index);
-  const sparable = spec.members - quorumByHand(spec.members) - liars;
+  const sparable = spec.members - expectedQuorum(spec.members) - liars;
   const crashes: Crash[] = [];
   const times = draw.one([0, 0, 1, 2, 4, 6]);
   const lost = new Set<number>();
@@ -93,6 +93,6 @@ function outvoted(
 ): readonly ClockStep[] {
   if (mode !== "liveness") return steps;
   const fast = new Set(steps.filter(({ offsetMs }) => offsetMs > 0).map(({ member }) => member));
-  const bearable = new Set([...fast].slice(0, Math.max(0, quorumByHand(members) - 1 - liars)));
+  const bearable = new Set([...fast].slice(0, Math.max(0, expectedQuorum(members) - 1 - liars)));
   return steps.filter(({ member, offsetMs }) => offsetMs <= 0 || bearable.has(member));
 }

@@ -14,7 +14,7 @@ import type { EpochWatch, ReportsSeen } from "./epochWatch.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Said } from "./gatewayWorld.ts";
 import type { Leaver, RecoveryPlan } from "./recoveryPlan.ts";
-import { releaseForBlock } from "./rules/needsByHand.ts";
+import { releaseForBlock } from "./rules/expectedRelease.ts";
 import { renounceEpoch } from "./simEpoch.ts";
 import { type RecoveryTry, SimGridAdmin } from "./simGridAdmin.ts";
 import type { SimStreet } from "./street.ts";

@@ -3,7 +3,7 @@
  * requests their suspension how early. Enough voters remain for the street to continue.
  */
 import { type Draw, drawFor } from "./draw.ts";
-import { quorumByHand } from "./quorumByHand.ts";
+import { expectedQuorum } from "./expectedQuorum.ts";
 import type { Crash, Cut, Scenario } from "./scenario.ts";
 
 /** An absent voter has lost its power, its links or its vote journal. In the last case it is online but cannot vote. */
@@ -34,7 +34,7 @@ export function withSuspension(plan: Scenario): Scenario {
   const draw = drawFor(seed, `suspension ${members}`);
   const all = Array.from({ length: members }, (_, index) => index);
   const everybody = new Set(all);
-  const spared = Math.min(MOST_AWAY, members - quorumByHand(members));
+  const spared = Math.min(MOST_AWAY, members - expectedQuorum(members));
   const [hasty, ...others] = draw.some(all, 1 + draw.integer(Math.min(1, spared), spared));
   const away = others.map((member) => ({ member, way: draw.one(WAYS) }));
   const times = others.map(() => {

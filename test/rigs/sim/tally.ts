@@ -1,6 +1,6 @@
 /** Sums the results of many seeds by mode and street size. Tallies can be merged. */
 
-import { type Counts, GRID_CASES, RULES_CASES, THIRD_EDITION_CASES, VOTES_CASES } from "./counts.ts";
+import { type Counts, GRID_CASES, RULES_CASES, VERSION_3_CASES, VOTES_CASES } from "./counts.ts";
 import type { SeedResult } from "./runSeed.ts";
 import type { Mode } from "./scenario.ts";
 
@@ -93,7 +93,7 @@ export function tallyLines(tallies: readonly Tally[]): readonly string[] {
       GRID_CASES,
       tallies.filter(({ mode }) => mode === "grid"),
     ),
-    ...caseLines("edition 3", THIRD_EDITION_CASES, tallies),
+    ...caseLines("edition 3", VERSION_3_CASES, tallies),
     ...caseLines("rules", RULES_CASES, ofRules),
     ...caseLines(
       "votes",

@@ -3,14 +3,14 @@
 import type { Message } from "../../../agent/core/consensus/message.ts";
 import type { Hash } from "../../../agent/core/hash.ts";
 import type { Adversary } from "./adversary.ts";
+import type { Checkers } from "./checkers.ts";
 import type { Counts } from "./counts.ts";
 import type { Draw } from "./draw.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Said } from "./gatewayWorld.ts";
 import type { SimNetwork } from "./network.ts";
-import type { Onlookers } from "./onlookers.ts";
 import type { Outgoing } from "./outgoing.ts";
-import { offendsOldestRelease } from "./rules/needsByHand.ts";
+import { offendsOldestRelease } from "./rules/expectedRelease.ts";
 import { NEWEST } from "./rules/rulesPlan.ts";
 import { type Posted, posted } from "./rules/simReleases.ts";
 import type { Scenario } from "./scenario.ts";
@@ -32,7 +32,7 @@ export type TrafficModules = {
   /** The random stream that decides which messages leak between the twins' halves of the street. */
   readonly draw: Draw;
   readonly timeline: Timeline;
-  readonly onlookers: Onlookers;
+  readonly checkers: Checkers;
   readonly counts: Counts;
   readonly nowMs: () => number;
   readonly after: (delayMs: number, run: () => void) => void;
@@ -51,9 +51,9 @@ export class Traffic {
 
   /** Publishes the message `said` from a gateway's honest code. `wire` is its encoding. */
   publish(from: Gateway, said: Said, wire: Uint8Array): void {
-    const { onlookers, counts } = this.#modules;
-    onlookers.sawSaid(from, said);
-    onlookers.sawPublished(from, said);
+    const { checkers, counts } = this.#modules;
+    checkers.sawSaid(from, said);
+    checkers.sawPublished(from, said);
     if (said.channel === "readings") this.#note(from, { kind: "reading", signed: said.signed });
     else if (
       said.channel === "votes" &&
@@ -77,10 +77,10 @@ export class Traffic {
   }
 
   #posted(from: Gateway, said: Said, wire: Uint8Array): Posted {
-    const { scenario, onlookers } = this.#modules;
+    const { scenario, checkers } = this.#modules;
     const plain = { channel: said.channel, bytes: wire };
     if (scenario.rules === null) return plain;
-    if (said.channel === "votes" && said.message.kind === "proposal") onlookers.releases.sawSaid(from, said);
+    if (said.channel === "votes" && said.message.kind === "proposal") checkers.releases.sawSaid(from, said);
     return this.#adversaryAt(from)?.takesWrongTopic() ? plain : posted(from, said, wire);
   }
 
@@ -151,14 +151,14 @@ export class Traffic {
    */
   #deliver(from: Gateway, to: Gateway, said: Said, wire: Posted, chainId: Hash): void {
     if (!to.isUp || !this.#areLinked(from, to) || to.context.roster.chainId !== chainId) return;
-    const { scenario, counts, onlookers } = this.#modules;
+    const { scenario, counts, checkers } = this.#modules;
     const edition = scenario.rules?.edition ?? NEWEST;
     // The first release does not subscribe to the topic of newer releases, and treats unreadable messages as
     // misbehaviour.
     const isOffence =
       edition < NEWEST && wire.channel !== "newer" && offendsOldestRelease(said, to.context, edition);
     if (isOffence && from.options.isSound)
-      onlookers.fault(`TOPIC: the oldest release blames ${from.options.name} for its ${said.channel}`);
+      checkers.fault(`TOPIC: the oldest release blames ${from.options.name} for its ${said.channel}`);
     if (to.release === 0 && (isOffence || wire.channel === "newer")) return;
     counts.messages += 1;
     const verdict = to.receive(wire.channel, wire.bytes, from.options.name);
@@ -174,9 +174,7 @@ export class Traffic {
     if (code === "READING_RANGE") counts["extremes refused"] += 1;
     this.#note(to, { kind: "refused", code, from: from.options.name, message });
     if (verdict.kind === "reject" && from.options.isSound && to.options.isSound)
-      onlookers.fault(
-        `${to.options.name} blames sound ${from.options.name}: ${code} ${verdict.detail ?? ""}`,
-      );
+      checkers.fault(`${to.options.name} blames sound ${from.options.name}: ${code} ${verdict.detail ?? ""}`);
   }
 
   #note(at: Gateway, event: TimelineEvent): void {

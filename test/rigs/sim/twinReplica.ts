@@ -38,7 +38,7 @@ export type TwinReplicaOptions = {
 };
 
 /** Cached verdicts by block, round and freshness. Validation is pure, and every replica has the same parent block. */
-export type JudgedBefore = Map<string, "valid" | "invalid">;
+export type VerdictCache = Map<string, "valid" | "invalid">;
 
 /** One replica at height 1. */
 export class TwinReplica {
@@ -50,12 +50,12 @@ export class TwinReplica {
   /** The block whose body it has requested. */
   wanted: Hash | null = null;
   readonly #options: TwinReplicaOptions;
-  readonly #judgedBefore: JudgedBefore;
+  readonly #judgedBefore: VerdictCache;
   readonly #inputs: InstanceInput[] = [];
   #instance: InstanceState;
   #timer: Round | null = null;
 
-  constructor(options: TwinReplicaOptions, judgedBefore: JudgedBefore) {
+  constructor(options: TwinReplicaOptions, judgedBefore: VerdictCache) {
     const { context } = options.street;
     const seating = seatingOf(context, genesisState(context));
     this.#options = options;

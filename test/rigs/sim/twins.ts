@@ -13,7 +13,7 @@ import { type Reading, readingSignBytes, type SignedReading } from "../../../age
 import { drawFor } from "./draw.ts";
 import { RosterBook } from "./rosterBook.ts";
 import { FIRST_INTERVAL, type SimMember, type SimStreet, simStreet } from "./street.ts";
-import { type JudgedBefore, TwinReplica } from "./twinReplica.ts";
+import { TwinReplica, type VerdictCache } from "./twinReplica.ts";
 import { VoteWatch } from "./voteWatch.ts";
 
 /** One scenario: which voters run twice, and the partition of each round. */
@@ -41,7 +41,7 @@ const FAILURES_SHOWN = 5;
 export class TwinsGround {
   readonly street: SimStreet;
   readonly readings: readonly SignedReading[];
-  readonly judgedBefore: JudgedBefore = new Map();
+  readonly judgedBefore: VerdictCache = new Map();
 
   constructor(voters: number = SMALL.voters) {
     this.street = simStreet({

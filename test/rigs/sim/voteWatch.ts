@@ -10,7 +10,7 @@ import type {
 } from "../../../agent/core/consensus/message.ts";
 import type { Hash } from "../../../agent/core/hash.ts";
 import type { Height, Round } from "../../../agent/core/units.ts";
-import type { RosterBook, RosterByHand } from "./rosterBook.ts";
+import type { ExpectedRoster, RosterBook } from "./rosterBook.ts";
 
 type Prepared = { readonly round: Round; readonly blockHash: Hash; readonly voter: string };
 
@@ -234,7 +234,7 @@ export class VoteWatch {
     return this.#backing(kind, height, round, blockHash).size + liars >= quorum;
   }
 
-  #at(height: Height): RosterByHand {
+  #at(height: Height): ExpectedRoster {
     return this.#roster.at(height);
   }
 

@@ -2,13 +2,13 @@
 import type { InstanceOutput, InstanceState } from "../../../agent/core/consensus/instanceState.ts";
 import { intervalStartMs } from "../../../agent/core/metering/interval.ts";
 import { Adversary } from "./adversary.ts";
+import { Checkers } from "./checkers.ts";
 import { type Counts, noCounts } from "./counts.ts";
 import { type Draw, drawFor } from "./draw.ts";
 import { Gateway } from "./gateway.ts";
 import type { GatewayWorld } from "./gatewayWorld.ts";
 import { Households } from "./households.ts";
 import { SimNetwork } from "./network.ts";
-import { Onlookers } from "./onlookers.ts";
 import { Power } from "./power.ts";
 import type { Scenario } from "./scenario.ts";
 import { SimSchedule } from "./schedule.ts";
@@ -28,7 +28,7 @@ export class World {
   readonly street: SimStreet;
   readonly gateways: readonly Gateway[];
   readonly timeline = new Timeline();
-  readonly onlookers: Onlookers;
+  readonly checkers: Checkers;
   readonly counts: Counts = noCounts();
   readonly #sync: SimSync;
   readonly #schedule = new SimSchedule();
@@ -51,7 +51,7 @@ export class World {
     this.#keyHolders = [...this.street.members, ...this.street.outsiders];
     this.#draw = drawFor(seed, "world");
     this.#startMs = intervalStartMs(FIRST_INTERVAL, scenario.intervalMs) - scenario.intervalMs / 10;
-    this.onlookers = new Onlookers({
+    this.checkers = new Checkers({
       scenario,
       street: this.street,
       counts: this.counts,
@@ -101,7 +101,7 @@ export class World {
    * @returns true if the condition was met
    */
   runUntil(untilMs: number, isDone: () => boolean = () => false): boolean {
-    while (!this.onlookers.hasFault && this.nowMs < untilMs) {
+    while (!this.checkers.hasFault && this.nowMs < untilMs) {
       if (isDone()) return true;
       if (!this.#schedule.step()) break;
     }
@@ -130,7 +130,7 @@ export class World {
       if (this.isGone(gateway)) this.#power.switchOff(gateway);
       else if (!gateway.isUp) gateway.boot();
     }
-    this.onlookers.healed();
+    this.checkers.healed();
   }
 
   /** Returns true if the gateway does not return when the faults end. */
@@ -140,7 +140,7 @@ export class World {
 
   /** Returns true if the gateway is a member once all changes so far have taken effect. */
   isMember({ options: { member } }: Gateway): boolean {
-    return this.onlookers.roster.newest.members.has(member.id);
+    return this.checkers.roster.newest.members.has(member.id);
   }
 
   word(gateway: Gateway, word: string): void {
@@ -161,29 +161,29 @@ export class World {
         this.#traffic.publish(from, said, wire);
         this.recovery?.sawSaid(from, said);
       },
-      onBoot: (at) => this.onlookers.sawBoot(at),
-      onDurable: (at, said) => this.onlookers.sawSaid(at, said),
+      onBoot: (at) => this.checkers.sawBoot(at),
+      onDurable: (at, said) => this.checkers.sawSaid(at, said),
       onHeard: (at, message) => this.#traffic.heard(at, message),
       onDecision: (at, certificate, entry) => {
         this.word(
           at,
           `decides ${certificate.height}/${certificate.round} ${certificate.blockHash.slice(0, 8)}`,
         );
-        this.onlookers.sawDecision(at, certificate, entry);
+        this.checkers.sawDecision(at, certificate, entry);
         this.recovery?.sawDecision(at);
       },
       onAdopted: (at, entry) => {
         this.word(at, `adopts ${entry.height} ${entry.blockHash.slice(0, 8)}`);
-        this.onlookers.sawAdopted(at, entry);
+        this.checkers.sawAdopted(at, entry);
       },
       onOutput: (at, output, before) => this.#output(at, output, before),
-      onApplied: (at, input, outputs, instance) => this.onlookers.sawApplied(at, input, outputs, instance),
-      onTimer: (at, timeoutMs) => this.onlookers.sawTimer(at, timeoutMs),
+      onApplied: (at, input, outputs, instance) => this.checkers.sawApplied(at, input, outputs, instance),
+      onTimer: (at, timeoutMs) => this.checkers.sawTimer(at, timeoutMs),
       isBehind: (at) => this.#isBehind(at),
       onMissing: (at) => this.#sync.pull(at),
-      onContradiction: (at, signed) => this.onlookers.sawContradiction(at, signed),
-      onRejoin: (at, height) => this.onlookers.sawRejoin(at, height),
-      onFault: (fault) => this.onlookers.fault(fault),
+      onContradiction: (at, signed) => this.checkers.sawContradiction(at, signed),
+      onRejoin: (at, height) => this.checkers.sawRejoin(at, height),
+      onFault: (fault) => this.checkers.fault(fault),
     };
     const name = simMember.name + (isTwin ? "'" : "");
     const isSound = !this.scenario.liars.some((liar) => liar.member === member);
@@ -191,7 +191,7 @@ export class World {
   }
 
   #newTraffic(adversaries: ReadonlyMap<number, Adversary>): Traffic {
-    const { scenario, timeline, onlookers, counts } = this;
+    const { scenario, timeline, checkers, counts } = this;
     return new Traffic({
       scenario,
       gateways: () => this.gateways,
@@ -202,7 +202,7 @@ export class World {
       isSevered: () => this.recovery?.isSevered === true,
       draw: this.#draw,
       timeline,
-      onlookers,
+      checkers,
       counts,
       nowMs: () => this.nowMs,
       after: (delayMs, run) => this.after(delayMs, run),
@@ -221,7 +221,7 @@ export class World {
   }
 
   #newRecovery(): SimRecovery | null {
-    const { scenario, street, onlookers } = this;
+    const { scenario, street, checkers } = this;
     const { seed, intervalMs, recovery: plan } = scenario;
     if (plan === null) return null;
     return new SimRecovery({
@@ -234,8 +234,8 @@ export class World {
       after: (delayMs, run) => this.after(delayMs, run),
       word: (gateway, what) => this.word(gateway, what),
       lose: (gateway) => this.#power.lose(gateway),
-      watch: onlookers.epochs,
-      onEpoch: (context) => onlookers.sawEpoch(context),
+      watch: checkers.epochs,
+      onEpoch: (context) => checkers.sawEpoch(context),
     });
   }
 
@@ -282,7 +282,7 @@ export class World {
   }
 
   #output(at: Gateway, output: InstanceOutput, before: InstanceState): void {
-    this.onlookers.sawOutput(at, output, before);
+    this.checkers.sawOutput(at, output, before);
     const { counts } = this;
     counts.highestRound = Math.max(
       counts.highestRound,

@@ -14,16 +14,16 @@ import { GRID_ADMIN } from "../../../../agent/core/ledger/state/transaction.ts";
 import type { MemberId } from "../../../../agent/core/membership/address.ts";
 import type { PriceStep } from "../../../../agent/core/membership/policy.ts";
 import type { Counts } from "../counts.ts";
-import { excessFuels, fuelOf, tradeFuels } from "../fuelsByHand.ts";
-import { up } from "../integersByHand.ts";
-import type { RosterByHand } from "../rosterBook.ts";
-import { WordBook } from "./wordBook.ts";
+import { excessFuels, fuelOf, tradeFuels } from "../expectedFuels.ts";
+import { up } from "../integers.ts";
+import type { ExpectedRoster } from "../rosterBook.ts";
+import { InstructionBook } from "./instructionBook.ts";
 
 /** The checker's dependencies. */
 export type GridBookModules = {
   readonly context: LedgerContext;
   readonly regulatorKey: () => Uint8Array;
-  readonly present: () => RosterByHand;
+  readonly present: () => ExpectedRoster;
   readonly edition: () => number;
   readonly ratingOf: (member: MemberId, interval: number, enrolledW: number) => number;
   readonly counts: Counts;
@@ -35,7 +35,7 @@ export class GridBook {
   /** True once a grid services transaction has taken effect. */
   isUsed = false;
   readonly #modules: GridBookModules;
-  readonly #words: WordBook;
+  readonly #words: InstructionBook;
   readonly #conditions = new Map<string, Restriction>();
   readonly #offers = new Map<string, DeviceOffer>();
   readonly #misses = new Map<string, readonly number[]>();
@@ -43,7 +43,7 @@ export class GridBook {
 
   constructor(modules: GridBookModules) {
     this.#modules = modules;
-    this.#words = new WordBook(modules.context, modules.regulatorKey);
+    this.#words = new InstructionBook(modules.context, modules.regulatorKey);
   }
 
   succeed(from: MemberId, to: MemberId): void {

@@ -21,19 +21,19 @@ import {
 import type { Verify } from "../../../../agent/core/signature.ts";
 import type { Wh } from "../../../../agent/core/units.ts";
 import type { Counts } from "../counts.ts";
-import { type Fuels, tradeFuels } from "../fuelsByHand.ts";
+import { type Fuels, tradeFuels } from "../expectedFuels.ts";
 import type { GridBook } from "../grid/gridBook.ts";
-import { down, up } from "../integersByHand.ts";
-import type { RosterByHand } from "../rosterBook.ts";
+import { down, up } from "../integers.ts";
+import type { ExpectedRoster } from "../rosterBook.ts";
 import type { CouncilBook } from "../votes/councilBook.ts";
+import { gramsOf, type LateEnergy, lateAmount, type PriceFacts, termsAt } from "./expectedPrices.ts";
 import { PaymentBook } from "./paymentBook.ts";
-import { gramsOf, type LateEnergy, lateAmount, type PriceFacts, termsAt } from "./pricesByHand.ts";
 
 /** The street's signing keys, and the members of the block that is being checked. */
 export type MoneyBookModules = {
   readonly regulatorKey: () => Uint8Array;
   readonly verify: Verify;
-  readonly present: () => RosterByHand;
+  readonly present: () => ExpectedRoster;
   readonly edition: () => number;
   readonly mode: string;
   readonly council: Pick<CouncilBook, "bylaws" | "critical">;

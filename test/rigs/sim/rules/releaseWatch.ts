@@ -6,7 +6,7 @@ import type { Hash } from "../../../../agent/core/hash.ts";
 import type { ChainEntry } from "../../../../agent/core/ledger/chain/chain.ts";
 import type { Gateway } from "../gateway.ts";
 import type { Said } from "../gatewayWorld.ts";
-import { releaseForBlock } from "./needsByHand.ts";
+import { releaseForBlock } from "./expectedRelease.ts";
 
 /** Checks the releases of one run. */
 export class ReleaseWatch {

@@ -14,8 +14,8 @@ import {
   stateRoot,
 } from "../../../../agent/core/ledger/state/state.ts";
 import type { SignedReading } from "../../../../agent/core/metering/reading.ts";
+import { releaseForTransaction } from "./expectedRelease.ts";
 import type { BookModules } from "./keyBook.ts";
-import { releaseForTransaction } from "./needsByHand.ts";
 
 const HIGHEST_REGISTER = 1_099_511_627_776n;
 

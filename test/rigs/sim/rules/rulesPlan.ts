@@ -4,8 +4,8 @@
  * one, which cannot read a version change.
  */
 import { type Draw, drawFor } from "../draw.ts";
+import { expectedQuorum } from "../expectedQuorum.ts";
 import { RULES_LIES } from "../lies.ts";
-import { quorumByHand } from "../quorumByHand.ts";
 import type { Scenario } from "../scenario.ts";
 
 /** The protocol versions and releases of one seed. */
@@ -51,7 +51,7 @@ function rulesPlan({ members, faultsEndMs, roster }: Scenario, draw: Draw): Rule
   const [edition, oldest] = draw.chance(BORN_SECOND_SHARE) ? [2, 2] : [1, 0];
   const newestFromMs = draw.one([0, draw.within(0.3, 1)]) * faultsEndMs;
   const places = Array.from({ length: members + (roster?.newcomers ?? 0) }, (_, place) => place);
-  const spared = members - quorumByHand(members);
+  const spared = members - expectedQuorum(members);
   const older = draw.some(places, draw.one([spared, spared, spared + 1, members]));
   const releases = places.map((place) => (older.includes(place) ? draw.integer(oldest, NEWEST - 1) : NEWEST));
   if (edition === 1 && draw.chance(RETREAT_SHARE))

@@ -15,7 +15,7 @@ import { drawnPolicy, withThirdTerms } from "../simPolicy.ts";
 import { keyOf } from "../street.ts";
 import { submitAsAdmin } from "../submitAsAdmin.ts";
 import type { World } from "../world.ts";
-import { releaseForBlock } from "./needsByHand.ts";
+import { releaseForBlock } from "./expectedRelease.ts";
 import { NEWEST, type RulesPlan } from "./rulesPlan.ts";
 
 /** The list is short, so that some successors are named twice. The last key belongs to a member. */
@@ -59,25 +59,25 @@ export class SimRules {
    */
   updateAll(): void {
     for (const gateway of this.#world.gateways) this.#install(gateway, NEWEST);
-    const { gateways, onlookers } = this.#world;
+    const { gateways, checkers } = this.#world;
     const at = gateways.find(
-      (one) => one.isAdmitted && one.life.ledger.state.height >= onlookers.chain.height - 1,
+      (one) => one.isAdmitted && one.life.ledger.state.height >= checkers.chain.height - 1,
     );
     if (at !== undefined) this.#submit(at, () => ({ kind: "present" }));
   }
 
   /** A release is never installed if it cannot read a block in the gateway's ledger or in one of its own votes. */
   #install(gateway: Gateway, release: number): void {
-    const { counts, onlookers } = this.#world;
+    const { counts, checkers } = this.#world;
     const { disk, context } = gateway;
     if (release === gateway.release) return;
     const blocks = [...disk.blocks.read().records, ...(context.adopted === null ? [] : [context.adopted])];
     const isBarred = () =>
       blocks.some(({ block }) => releaseForBlock(block) > release) ||
-      disk.ownVotes.some(({ message }) => onlookers.releases.releaseForVote(message) > release);
+      disk.ownVotes.some(({ message }) => checkers.releases.releaseForVote(message) > release);
     if (release < gateway.release && isBarred()) return;
     counts[release < gateway.release ? "rollbacks" : "updates"] += 1;
-    if (gateway.release < onlookers.chain.rules.needed && release === NEWEST)
+    if (gateway.release < checkers.chain.rules.needed && release === NEWEST)
       counts["updates of the left behind"] += 1;
     gateway.release = release;
     this.#world.word(gateway, `runs release ${release}`);

@@ -13,8 +13,8 @@ import { GRID_ADMIN } from "../../../../agent/core/ledger/state/transaction.ts";
 import type { Constitution } from "../../../../agent/core/membership/constitution.ts";
 import type { Policy } from "../../../../agent/core/membership/policy.ts";
 import type { Counts } from "../counts.ts";
-import { highest } from "../integersByHand.ts";
-import type { RosterBook, RosterByHand } from "../rosterBook.ts";
+import { highest } from "../integers.ts";
+import type { ExpectedRoster, RosterBook } from "../rosterBook.ts";
 
 export type CouncilBookModules = {
   /** Returns the roster tracker of the block that is being checked. */
@@ -120,7 +120,7 @@ export class CouncilBook {
     if (claimed.join("; ") !== right.join("; ")) this.#say(`${claimed.join("; ")}, not ${right.join("; ")}`);
   }
 
-  get #present(): RosterByHand {
+  get #present(): ExpectedRoster {
     return this.#modules.roster().at(this.#height);
   }
 

@@ -20,7 +20,7 @@ test("is not empty: orders of both kinds are checked, and some were acknowledged
   for (let seed = 0; seed < SEEDS; seed += 1) {
     const { world, result } = playSeed(specOf({ mode: "censor", members: 4, byzantine: null }, seed));
     assert.equal(result.faults, []);
-    const { judged, ofGeneration, acknowledged } = world.onlookers.chain.orders;
+    const { judged, ofGeneration, acknowledged } = world.checkers.chain.orders;
     sum.judged += judged;
     sum.ofGeneration += ofGeneration;
     sum.acknowledged += acknowledged;

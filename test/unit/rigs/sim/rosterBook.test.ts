@@ -38,7 +38,7 @@ test("is not empty: on some seeds changes take effect, and others have none", ()
     if (scenarioOf(spec).roster === null) continue;
     const { world, result } = playSeed(spec);
     assert.equal(result.faults, []);
-    const { counts, newest } = world.onlookers.roster;
+    const { counts, newest } = world.checkers.roster;
     sum.changes += counts.changes;
     sum.withoutEffect += counts.withoutEffect;
     sum.rekeyed += [...newest.members.values()].filter(({ name, peerId }) => name !== peerId).length;

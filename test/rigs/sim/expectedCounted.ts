@@ -5,9 +5,9 @@
 import type { MeterRole } from "../../../agent/core/membership/enrolment.ts";
 import type { Reading } from "../../../agent/core/metering/reading.ts";
 import type { Energy, Entered, Memory } from "./coverageBook.ts";
-import { highest, lowest } from "./integersByHand.ts";
-import type { LateEnergy } from "./money/pricesByHand.ts";
-import { advanceByHand, unreadByHand } from "./readingByHand.ts";
+import { expectedAdvance, expectedUnread } from "./expectedReading.ts";
+import { highest, lowest } from "./integers.ts";
+import type { LateEnergy } from "./money/expectedPrices.ts";
 
 /** A home's limits under the policy of a reading's last interval. */
 export type Home = {
@@ -19,7 +19,7 @@ export type Home = {
 };
 
 /** A reading's G, C and A, the treatment of its remaining energy, and what its boundary registers record. */
-export type CountedByHand = LateEnergy & {
+export type ExpectedCounted = LateEnergy & {
   readonly arrears: bigint;
   readonly apart: Energy;
   readonly overRating: bigint;
@@ -29,26 +29,26 @@ export type CountedByHand = LateEnergy & {
 };
 
 /** Computes the counted energy of a settled reading from its entry in the member's coverage. */
-export function countedByHand(
+export function expectedCounted(
   { content, interval: to }: Reading,
   entered: Entered,
   home: Home,
-): CountedByHand {
+): ExpectedCounted {
   const { roles, rated, believed } = home;
   const { energy, before, after, openFrom } = entered;
   const meters = content.kind === "missing" ? [] : content.meters;
   const [isSpan, from] = content.kind === "spanning" ? [true, content.from] : [false, to];
-  const unread = unreadByHand(content, roles);
+  const unread = expectedUnread(content, roles);
   const unreadSince = isSpan ? before.since : unread.length === 0 ? null : (before.since ?? openFrom);
   const isDerived = roles.includes("generation") && roles.includes("grid");
   const [length, unreadFor] = [BigInt(to - from + 1), BigInt(to - (unreadSince ?? from) + 1)];
-  const owed = isDerived ? 0n : advanceByHand(unread, roles, "generation");
+  const owed = isDerived ? 0n : expectedAdvance(unread, roles, "generation");
   const arrears = owed > believed * unreadFor ? 0n : lowest(owed, rated * unreadFor);
   const reach = { length, madeIn: isSpan || isDerived ? unreadFor : 1n, isDerived };
   const { generated, consumed } = bounded({ ...energy, generated: energy.generated - owed }, reach, home);
   const since = isDerived ? from : (unreadSince ?? from);
-  const exported = advanceByHand(meters, roles, "grid", 1);
-  const kept = isDerived ? advanceByHand(meters, roles, "generation") - exported : 0n;
+  const exported = expectedAdvance(meters, roles, "grid", 1);
+  const kept = isDerived ? expectedAdvance(meters, roles, "generation") - exported : 0n;
   const isLong = isSpan && since < to;
   const netted =
     isLong && length <= home.nettedIntervals ? length * lowest(before.bothWays, after.bothWays) : 0n;
@@ -57,7 +57,7 @@ export function countedByHand(
     consumed,
     isLong ? (kept < -believed * length ? 0n : kept) + netted : generated,
   );
-  const bothWays = roles.includes("grid") ? lowest(advanceByHand(meters, roles, "grid"), exported) : met;
+  const bothWays = roles.includes("grid") ? lowest(expectedAdvance(meters, roles, "grid"), exported) : met;
   const apart = { generated: energy.generated - generated - arrears, consumed: energy.consumed - consumed };
   const overRating = highest(0n, consumed - generated - rated * length);
   const memory = { bothWays: isSpan ? 0n : bothWays, since: unreadSince };

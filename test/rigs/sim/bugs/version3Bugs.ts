@@ -97,7 +97,7 @@ const TABLE = [
   ],
 ] as const;
 
-export const THIRD_EDITION_BUGS: readonly PlantedBug[] = TABLE.map(([name, file, from, to, firstSeed]) => ({
+export const VERSION_3_BUGS: readonly PlantedBug[] = TABLE.map(([name, file, from, to, firstSeed]) => ({
   name: `edition 3: ${name}`,
   patches: [{ file, from, to }],
   hunts: [{ mode: "safety", members: 4 }],

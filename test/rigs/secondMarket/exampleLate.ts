@@ -9,17 +9,17 @@ import { intervalIndex, wh } from "../../../agent/core/units.ts";
 import type { HandLate } from "../../vectors/lateReadings.ts";
 import { metersOf } from "./drawInterval.ts";
 import type { DrawnLate } from "./drawLate.ts";
-import { contentByHand, USUAL } from "./handInterval.ts";
-import { cborAccountsByHand, idOf, POLICY_VERSION, termsByHand } from "./handTerms.ts";
+import { exampleContent, USUAL } from "./exampleInterval.ts";
+import { cborExampleAccounts, exampleTerms, idOf, POLICY_VERSION } from "./exampleTerms.ts";
 
 /** An arbitrary interval within the policy. */
 const FIRST = 10;
 
 /** Converts a worked example to the input of a late settlement. */
-export function lateByHand({ mode, did, intervals, carries = [0n, 0n], policy }: HandLate): DrawnLate {
+export function exampleLate({ mode, did, intervals, carries = [0n, 0n], policy }: HandLate): DrawnLate {
   const from = intervalIndex(FIRST);
   const to = intervalIndex(FIRST + intervals - 1);
-  const measured = contentByHand({ member: "A", did });
+  const measured = exampleContent({ member: "A", did });
   if (measured?.kind !== "measured") throw new RangeError("a late reading has registers");
   const { meters } = measured;
   const [before, after] = carries;
@@ -27,7 +27,7 @@ export function lateByHand({ mode, did, intervals, carries = [0n, 0n], policy }:
     registers: meters.map((meter) => meter[side]),
     carry: wh(carry),
   });
-  const { policies, money } = termsByHand({ interval: FIRST, terms: { policy, accounts: [] } });
+  const { policies, money } = exampleTerms({ interval: FIRST, terms: { policy, accounts: [] } });
   return {
     ...USUAL,
     mode,
@@ -50,7 +50,7 @@ export function lateByHand({ mode, did, intervals, carries = [0n, 0n], policy }:
 }
 
 /** Returns the bytes that both markets must produce for a worked example. */
-export function encodedLateByHand({ expected }: HandLate): Uint8Array {
+export function encodedLateExample({ expected }: HandLate): Uint8Array {
   const { against, generated, consumed, prices, amount } = expected;
   const version = against === "quarantined" ? null : POLICY_VERSION;
   const moved = amount === 0n ? [] : ([["A", amount] as const, ["supplier", -amount] as const] as const);
@@ -58,6 +58,6 @@ export function encodedLateByHand({ expected }: HandLate): Uint8Array {
     against === "imbalance" ? ([["imbalance", -amount] as const, ["A", amount] as const] as const) : moved;
   return encode([
     [memberIdBytes(idOf("A")), against, generated, consumed, version, prices, amount],
-    cborAccountsByHand(accounts),
+    cborExampleAccounts(accounts),
   ]);
 }

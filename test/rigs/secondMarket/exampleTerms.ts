@@ -28,7 +28,7 @@ export function idOf(letter: Letter): MemberId {
 }
 
 /** Returns the terms of a worked example. */
-export function termsByHand({ interval, terms }: Pick<HandInterval, "interval" | "terms">): DrawnTerms {
+export function exampleTerms({ interval, terms }: Pick<HandInterval, "interval" | "terms">): DrawnTerms {
   return {
     policies: terms === undefined ? [] : [policyOf(terms)],
     money: moneyOf(terms?.accounts ?? []),
@@ -47,7 +47,7 @@ export function termsByHand({ interval, terms }: Pick<HandInterval, "interval" |
 }
 
 /** Returns an interval's expected settlement as a block encodes it. An interval without a policy has none. */
-export function cborSettlementByHand(expected: HandSettlement | undefined): Cbor {
+export function cborExampleSettlement(expected: HandSettlement | undefined): Cbor {
   if (expected === undefined) return null;
   return [
     POLICY_VERSION,
@@ -62,7 +62,7 @@ export function cborSettlementByHand(expected: HandSettlement | undefined): Cbor
 }
 
 /** Returns the sorted accounts as a state encodes them, with an issued total of 0. */
-export function cborAccountsByHand(accounts: readonly (readonly [HandAccount, bigint])[]): Cbor {
+export function cborExampleAccounts(accounts: readonly (readonly [HandAccount, bigint])[]): Cbor {
   return [
     0,
     accounts.map(([account, amount]) => [isLetter(account) ? memberIdBytes(idOf(account)) : account, amount]),

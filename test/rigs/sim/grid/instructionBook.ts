@@ -12,7 +12,7 @@ import type { LedgerContext } from "../../../../agent/core/ledger/state/context.
 import { chainIdOf } from "../../../../agent/core/membership/genesis.ts";
 
 /** Tracks the grid instructions of one run. */
-export class WordBook {
+export class InstructionBook {
   readonly calls = new Map<number, FeedInPeriod>();
   readonly supply = new Map<number, SupplyPeriod>();
   readonly #context: LedgerContext;

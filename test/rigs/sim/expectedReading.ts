@@ -3,7 +3,7 @@ import type { MeterRole } from "../../../agent/core/membership/enrolment.ts";
 import type { MeterRegisters, Reading } from "../../../agent/core/metering/reading.ts";
 
 /** Sums the advance of one register over the given meters that have a role. */
-export function advanceByHand(
+export function expectedAdvance(
   meters: readonly MeterRegisters[],
   roles: readonly MeterRole[],
   role: MeterRole,
@@ -15,7 +15,7 @@ export function advanceByHand(
 }
 
 /** Returns the generators that a measured reading lists although they were not read. */
-export function unreadByHand(
+export function expectedUnread(
   content: Reading["content"],
   roles: readonly MeterRole[],
 ): readonly MeterRegisters[] {
@@ -24,9 +24,9 @@ export function unreadByHand(
 }
 
 /** Returns the net export in excess of the generation meters, if the reading counts it as generation. */
-export function unmeteredByHand(content: Reading["content"], roles: readonly MeterRole[]): bigint {
+export function expectedUnmetered(content: Reading["content"], roles: readonly MeterRole[]): bigint {
   if (content.kind !== "measured" || !roles.includes("generation") || !roles.includes("grid")) return 0n;
-  const advance = (role: MeterRole, place = 0) => advanceByHand(content.meters, roles, role, place);
+  const advance = (role: MeterRole, place = 0) => expectedAdvance(content.meters, roles, role, place);
   const beyond = advance("grid", 1) - advance("grid") - advance("generation");
   return beyond > 0n && content.generated !== advance("generation") ? beyond : 0n;
 }
@@ -35,11 +35,11 @@ export function unmeteredByHand(content: Reading["content"], roles: readonly Met
 export function areFiguresRight({ content }: Reading, roles: readonly MeterRole[]): boolean {
   if (content.kind !== "measured") return true;
   const delta = (role: MeterRole, place: number) =>
-    roles.includes(role) ? advanceByHand(content.meters, roles, role, place) : null;
+    roles.includes(role) ? expectedAdvance(content.meters, roles, role, place) : null;
   const imported = delta("grid", 0);
   const exported = delta("grid", 1) ?? 0n;
   const generation = delta("generation", 0);
-  const made = generation === null ? null : generation + unmeteredByHand(content, roles);
+  const made = generation === null ? null : generation + expectedUnmetered(content, roles);
   const generated = made ?? (imported === null ? 0n : exported);
   const consumed =
     imported === null

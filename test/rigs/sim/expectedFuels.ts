@@ -6,7 +6,7 @@ import type { SettledInterval } from "../../../agent/core/ledger/settlement/sett
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { EnrolmentBody } from "../../../agent/core/membership/enrolment.ts";
 import { sharesStepByStep, sum } from "../../support/largestRemainder.ts";
-import { advanceByHand, unmeteredByHand } from "./readingByHand.ts";
+import { expectedAdvance, expectedUnmetered } from "./expectedReading.ts";
 
 /** The positive Wh of each fuel, with undeclared energy last. */
 export type Fuels = readonly (readonly [fuel: string, wh: bigint])[];
@@ -25,10 +25,10 @@ export function excessFuels({ readings, outcome }: Interval, member: MemberId, e
   const content = readings.find(({ reading }) => reading.member === member)?.reading.content;
   if (excess <= 0n || content?.kind !== "measured") return [];
   const roles = enrolled.meters.map(({ role }) => role);
-  const unmetered = unmeteredByHand(content, roles);
+  const unmetered = expectedUnmetered(content, roles);
   if (unmetered === 0n) return [[fuelOf(enrolled), excess]];
   return partOf(excess, [
-    [fuelOf(enrolled), advanceByHand(content.meters, roles, "generation")],
+    [fuelOf(enrolled), expectedAdvance(content.meters, roles, "generation")],
     ["undeclared", unmetered],
   ]);
 }

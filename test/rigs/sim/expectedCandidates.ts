@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import * as dagCbor from "@ipld/dag-cbor";
 
 /** The DSO after a block, its term, and the number of blocks that it has served. */
-export type OfficeByHand = { readonly dso: string; readonly term: number; readonly blocks: number };
+export type ExpectedOffice = { readonly dso: string; readonly term: number; readonly blocks: number };
 
 /**
  * Orders the candidates: the incumbent if its term continues, the others by hash, and then an incumbent whose term is
@@ -15,9 +15,9 @@ export type OfficeByHand = { readonly dso: string; readonly term: number; readon
  * @param termMax the number of blocks in a term
  * @param demoted the voters named in evidence, which come last
  */
-export function seatsByHand(
+export function expectedCandidates(
   voters: readonly string[],
-  before: OfficeByHand | null,
+  before: ExpectedOffice | null,
   termMax: number,
   seed: Uint8Array,
   demoted: ReadonlySet<string>,

@@ -3,7 +3,7 @@
 import type { Bylaws } from "../../../../agent/core/council/bylaws.ts";
 import type { Policy, PriceStep } from "../../../../agent/core/membership/policy.ts";
 import { pricePerKwh } from "../../../../agent/core/units.ts";
-import { down, highest, lowest, up } from "../integersByHand.ts";
+import { down, highest, lowest, up } from "../integers.ts";
 
 /** The pricing inputs at the start of a block. */
 export type PriceFacts = {

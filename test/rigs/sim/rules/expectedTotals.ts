@@ -5,14 +5,14 @@ import { isDeepStrictEqual } from "node:util";
 import type { SettledInterval } from "../../../../agent/core/ledger/settlement/settledInterval.ts";
 import type { MemberId } from "../../../../agent/core/membership/address.ts";
 import type { Policy } from "../../../../agent/core/membership/policy.ts";
-import { excessFuels, tradeFuels } from "../fuelsByHand.ts";
-import type { RosterByHand } from "../rosterBook.ts";
+import { excessFuels, tradeFuels } from "../expectedFuels.ts";
+import type { ExpectedRoster } from "../rosterBook.ts";
 
 /** What the other checkers know about an interval. */
 export type TotalsFacts = {
   readonly edition: number;
   readonly isIslanded: boolean;
-  readonly roster: RosterByHand;
+  readonly roster: ExpectedRoster;
   readonly policy: Policy | undefined;
 };
 

@@ -43,7 +43,7 @@ const CLOCK_SKEW_MS = 500;
 const LONGEST_ROUND_MS = 60_000;
 
 /** What the checkers need to know about the run. */
-export type OnlookersModules = {
+export type CheckersModules = {
   readonly scenario: Scenario;
   readonly street: SimStreet;
   readonly counts: Counts;
@@ -55,7 +55,7 @@ export type OnlookersModules = {
 };
 
 /** All checkers of one run. */
-export class Onlookers {
+export class Checkers {
   readonly chain: ChainWatch;
   readonly epochs: EpochWatch;
   readonly releases = new ReleaseWatch();
@@ -63,14 +63,14 @@ export class Onlookers {
   readonly #epochBooks: EpochBooks;
   /** Set only in mode "censor". */
   readonly #censors: CensorWatch | null;
-  readonly #modules: OnlookersModules;
+  readonly #modules: CheckersModules;
   readonly #faults: string[] = [];
   readonly #judging = new Map<Gateway, string>();
   readonly #enteredAtMs = new Map<Gateway, number>();
   readonly #liars: ReadonlySet<string>;
   #healedAtMs = Number.POSITIVE_INFINITY;
 
-  constructor(modules: OnlookersModules) {
+  constructor(modules: CheckersModules) {
     const { scenario, street } = modules;
     this.#modules = modules;
     this.#censors = scenario.mode === "censor" ? new CensorWatch(scenario, modules.startMs) : null;

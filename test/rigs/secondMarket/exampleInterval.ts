@@ -12,7 +12,7 @@ import { cborReading, MISSING_REASONS, type Reading } from "../../../agent/core/
 import { intervalIndex, wh } from "../../../agent/core/units.ts";
 import type { HandInterval, HandMember, Letter } from "../../vectors/marketIntervals.ts";
 import { type DrawnInterval, metersOf } from "./drawInterval.ts";
-import { cborAccountsByHand, cborSettlementByHand, idOf, termsByHand } from "./handTerms.ts";
+import { cborExampleAccounts, cborExampleSettlement, exampleTerms, idOf } from "./exampleTerms.ts";
 import { readingsOf } from "./settleFirst.ts";
 
 /** The connection and timing of every worked example. */
@@ -22,7 +22,7 @@ const SEED_BYTES = 32;
 const FIRST_REGISTER = 1_000n;
 
 /** Converts a worked example to the input of a settlement. */
-export function drawnByHand(hand: HandInterval): DrawnInterval {
+export function exampleInterval(hand: HandInterval): DrawnInterval {
   const interval = intervalIndex(hand.interval);
   return {
     interval,
@@ -38,7 +38,7 @@ export function drawnByHand(hand: HandInterval): DrawnInterval {
         member.fuel ?? "solar",
       ),
       ratingW: member.ratingW ?? USUAL.ratingW,
-      content: contentByHand(member),
+      content: exampleContent(member),
     })),
     orders: hand.standing.map(([member, max, wanted, acknowledged = false]) => ({
       member: idOf(member),
@@ -48,12 +48,12 @@ export function drawnByHand(hand: HandInterval): DrawnInterval {
       acknowledged,
       isOfSameBlock: false,
     })),
-    ...termsByHand(hand),
+    ...exampleTerms(hand),
   };
 }
 
 /** Returns the bytes that both markets must produce for a worked example. */
-export function encodedByHand(hand: HandInterval): Uint8Array {
+export function encodedExample(hand: HandInterval): Uint8Array {
   const { missing, trades, signal, stop, orders, residuals, compliance, settlement, accounts } =
     hand.expected;
   const kind = kindIn(hand.mode);
@@ -63,7 +63,7 @@ export function encodedByHand(hand: HandInterval): Uint8Array {
   ];
   const interval = [
     hand.interval,
-    readingsOf(drawnByHand(hand)).map(cborReading),
+    readingsOf(exampleInterval(hand)).map(cborReading),
     missing.map(about),
     trades.map(([from, to, energy]) => [memberIdBytes(idOf(from)), memberIdBytes(idOf(to)), energy]),
     signal,
@@ -71,9 +71,9 @@ export function encodedByHand(hand: HandInterval): Uint8Array {
     orders.map(([member, ...rest]) => about([member, kind, ...rest])),
     residuals.map(about),
     (compliance ?? []).map(([member, ...rest]) => about([member, kind, ...rest])),
-    cborSettlementByHand(settlement),
+    cborExampleSettlement(settlement),
   ];
-  return encode([interval, cborAccountsByHand(accounts ?? [])]);
+  return encode([interval, cborExampleAccounts(accounts ?? [])]);
 }
 
 function kindIn(mode: GridMode): OrderKind {
@@ -81,7 +81,7 @@ function kindIn(mode: GridMode): OrderKind {
 }
 
 /** Returns the content of a member's reading, or null if the member is silent. */
-export function contentByHand({ did }: HandMember): Reading["content"] | null {
+export function exampleContent({ did }: HandMember): Reading["content"] | null {
   if (typeof did === "string") {
     const reason = MISSING_REASONS.find((known) => known === did);
     return reason === undefined ? null : { kind: "missing", reason };
