@@ -40,7 +40,7 @@ test("the command prints the same with and without totals, and with the agent ru
       await writeStreet(agreed, join(directory, "b")),
     ];
     await new TotalsGateway({ context, disk: whole }, data, "dep2").update();
-    const disk = withArchives({ ranges: async () => (await pruned.statements.ranges()).slice(2) });
+    const disk = withChangedArchives({ ranges: async () => (await pruned.statements.ranges()).slice(2) });
     const opened: number[] = [];
     const watched = { ...disk, statements: { ...disk.statements, archive: counted(opened) } };
     const client = servedBy(watched);
@@ -77,7 +77,7 @@ test("closed days cost no block, and only the archives at the edges and around a
     // Less than a day at each edge, and the searches for them.
     assert.ok(gateway.blocksRead < 48 + 25, `${gateway.blocksRead} blocks`);
     const opened: number[] = [];
-    gateway.ledger = { context, disk: withArchives({ archive: counted(opened) }) };
+    gateway.ledger = { context, disk: withChangedArchives({ archive: counted(opened) }) };
     assert.is(await gateway.summary(first + 10, first + 1_000, "America/St_Johns"), right);
     assert.equal(opened, [769, 257, 1]);
   }));
@@ -90,8 +90,8 @@ test("a period that a missing archive or a neighbour's cuts short begins where i
     if (oldest.kind !== "accept") throw new Error(oldest.code);
     const neighbours = encodeArchive({ ...oldest.value, keys: new Set([idOf("dep1")]) });
     for (const disk of [
-      withArchives({ ranges: async () => (await pruned.statements.ranges()).toSpliced(1, 1) }),
-      withArchives({ archive: async (at) => (at === 1 ? neighbours : pruned.statements.archive(at)) }),
+      withChangedArchives({ ranges: async () => (await pruned.statements.ranges()).toSpliced(1, 1) }),
+      withChangedArchives({ archive: async (at) => (at === 1 ? neighbours : pruned.statements.archive(at)) }),
     ]) {
       gateway.ledger = { context, disk };
       assert.match(await sameSummary(gateway, first, first + 1_100), /true]$/);
@@ -142,7 +142,7 @@ function servedBy(disk: StoreDisk): CliOverrides {
   return running({ street: { gateway: () => ({ agent }) }, disk } as unknown as CliStreet);
 }
 
-function withArchives(changed: Partial<ArchiveStore>): typeof pruned {
+function withChangedArchives(changed: Partial<ArchiveStore>): typeof pruned {
   return { ...pruned, statements: { ...pruned.statements, ...changed } };
 }
 
