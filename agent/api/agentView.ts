@@ -20,6 +20,7 @@ import type { AccountsView, PoliciesView } from "./money.ts";
 import type { RecordsApi } from "./records.ts";
 import type { StatusView } from "./status.ts";
 import type { StreetInfoView } from "./streetInfo.ts";
+import type { TariffView } from "./tariff.ts";
 import type { VotesApi } from "./votes.ts";
 
 /** Everything that the local API needs from the agent. */
@@ -114,5 +115,6 @@ export interface BidApi {
 /** The agent's queries for policies and account balances. */
 export interface MoneyApi {
   policies(): Promise<PoliciesView>;
+  tariff(): Promise<TariffView>;
   accounts(): Promise<AccountsView>;
 }

@@ -44,6 +44,7 @@ import { RECORD_ENDPOINTS } from "./recordEndpoints.ts";
 import { type StatusView, statusView } from "./status.ts";
 import { STATUS_PATH } from "./statusEndpoint.ts";
 import { type StreetInfoView, streetInfoView } from "./streetInfo.ts";
+import { type TariffView, tariffView } from "./tariff.ts";
 import { VOTE_ENDPOINTS } from "./votes.ts";
 
 const NOTHING = { in: "nothing" } as const;
@@ -251,6 +252,12 @@ export const ENDPOINTS = {
     says: "Returns the policies that are in force, are scheduled, or have ended but still apply to corrections.",
     asked: NOTHING,
     answer: jsonResponse(policiesView),
+  }),
+  tariff: get<void, TariffView>({
+    path: "/api/v1/tariff",
+    says: "Returns the street's currency, and its prices for today and tomorrow.",
+    asked: NOTHING,
+    answer: jsonResponse(tariffView),
   }),
   accounts: get<void, AccountsView>({
     path: "/api/v1/accounts",

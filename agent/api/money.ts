@@ -8,16 +8,19 @@ export const policyView = z.object({
   version: z.int(),
   hash: z.string().describe("The hash of the policy that the Regulator signed."),
   from: z.int().describe("The policy is in force for the intervals [from, to)."),
-  to: z.int(),
+  to: z.int().describe("If a newer policy replaces this one, this is the start of the newer policy."),
+  currency: z.string().optional().describe("An ISO 4217 code. Absent if the policy counts in ledger units."),
   pricing: z.enum(["schedule", "auction"]),
-  prices: z.array(
-    z.object({
-      from: z.int(),
-      trade: microCoinsText,
-      supplierSells: microCoinsText,
-      supplierBuys: microCoinsText,
-    }),
-  ),
+  prices: z
+    .array(
+      z.object({
+        from: z.int(),
+        trade: microCoinsText,
+        supplierSells: microCoinsText,
+        supplierBuys: microCoinsText,
+      }),
+    )
+    .describe("For weekly and dated prices, this lists only the 24 hours that are nearest to the present."),
   floor: microCoinsText,
   cap: microCoinsText,
   feedInLimitWh: z

@@ -19,6 +19,7 @@ import { REQUESTS } from "./requests.ts";
 import { SITE } from "./site.ts";
 import { STORAGE } from "./storage.ts";
 import { STREET } from "./street.ts";
+import { TARIFFS } from "./tariffs.ts";
 import { VOTES } from "./votes.ts";
 
 /** The general texts for an error code. The code that raises the error adds the details of the case. */
@@ -44,6 +45,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Requests: REQUESTS,
   Founding: FOUNDING,
   Street: STREET,
+  Tariffs: TARIFFS,
   Grid: GRID,
   Records: RECORDS,
   Accounts: ACCOUNTS,
@@ -64,6 +66,7 @@ export const CODES = {
   ...REQUESTS,
   ...FOUNDING,
   ...STREET,
+  ...TARIFFS,
   ...GRID,
   ...RECORDS,
   ...ACCOUNTS,

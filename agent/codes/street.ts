@@ -73,7 +73,7 @@ export const STREET = {
   POLICY_FILE_UNREADABLE: { exit: 66, what: "the policy file cannot be read", next: "check the file's permissions" },
   POLICY_NOT_GRID_ADMIN: { what: "only the GridAdmin can deploy a policy", next: BY_ADMIN },
   POLICY_OTHER_MICROGRID: { what: "the policy is for a different street", next: FIX_POLICY },
-  POLICY_OVERLAPS: { what: "the policy's period overlaps that of another policy", next: FIX_POLICY },
+  POLICY_OVERLAPS: { what: "the policy's period overlaps that of another policy, in a genesis or before protocol version 5", next: "start it after the other policy ends, or first run `edso admin upgrade`" },
   POLICY_PAST: { what: "the policy starts less than two intervals after the block that includes it", next: "sign it again with a later start" },
   POLICY_PRICES: { what: "the policy's price steps are not in chronological order from its start, or a trade price is outside the floor and cap", next: FIX_POLICY },
   POLICY_RANGE: { what: "a value in the policy is out of range or needs a newer protocol version", next: FIX_POLICY },

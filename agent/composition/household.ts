@@ -95,6 +95,7 @@ function agentAt(socketPath: () => string): HouseholdDependencies["agent"] {
   return {
     status: () => client().status(),
     policies: () => client().policies(),
+    tariff: () => client().tariff(),
     accounts: () => client().accounts(),
     volumes: () => client().volumes(),
     volume: (first) => client().volume(first),

@@ -106,6 +106,7 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     evidence: () => agent.governance.evidence(),
     charter: () => agent.governance.charter(),
     policies: () => agent.money.policies(),
+    tariff: () => agent.money.tariff(),
     accounts: () => agent.money.accounts(),
     headers: never,
     castBallot: never,

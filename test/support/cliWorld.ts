@@ -204,6 +204,7 @@ function fakeDependencies(): Omit<MeterDependencies, "terminal" | "loadVerify" |
         dso: unreachable,
         evidence: unreachable,
         policies: unreachable,
+        tariff: unreachable,
         accounts: unreachable,
         charter: unreachable,
         castBallot: unreachable,

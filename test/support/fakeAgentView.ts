@@ -9,6 +9,7 @@ import type { IntervalView } from "../../agent/api/interval.ts";
 import type { AccountsView, PoliciesView } from "../../agent/api/money.ts";
 import type { StatusView } from "../../agent/api/status.ts";
 import type { StreetInfoView } from "../../agent/api/streetInfo.ts";
+import type { TariffView } from "../../agent/api/tariff.ts";
 import type { VotesApi } from "../../agent/api/votes.ts";
 import { type Hash, ZERO_HASH } from "../../agent/core/hash.ts";
 import type { SignedTransaction } from "../../agent/core/ledger/state/transaction.ts";
@@ -169,6 +170,22 @@ export const POLICIES: PoliciesView = {
     },
   ],
 };
+/** The prices of a street without a currency. */
+export const TARIFF: TariffView = {
+  schema: "edso.tariff/1",
+  street: "our-street",
+  mode: "grid-tied",
+  isSite: false,
+  intervalMs: POLICIES.intervalMs,
+  nextInterval: POLICIES.nextInterval,
+  protocolVersion: 5,
+  currency: null,
+  timeZone: null,
+  supplierPaidBy: null,
+  steps: [],
+  policies: [],
+};
+
 /** Two members and their balances. */
 export const ACCOUNTS: AccountsView = {
   schema: "edso.accounts/1",
@@ -299,7 +316,11 @@ export class FakeAgentView implements AgentView {
       return accept(transactionAt(this.placed.length, "dep1", "bid"));
     },
   };
-  readonly money: MoneyApi = { policies: async () => POLICIES, accounts: async () => ACCOUNTS };
+  readonly money: MoneyApi = {
+    policies: async () => POLICIES,
+    tariff: async () => TARIFF,
+    accounts: async () => ACCOUNTS,
+  };
   readonly #listeners = new Set<(at: Height) => void>();
   #head: number;
 

@@ -153,6 +153,7 @@ function serveView(api: Hono, view: AgentView): void {
     accepted(await bids.placeBid(bid), "the bid would have no effect"),
   );
   serveCall(api, ENDPOINTS.policies, () => money.policies());
+  serveCall(api, ENDPOINTS.tariff, () => money.tariff());
   serveCall(api, ENDPOINTS.accounts, () => money.accounts());
 }
 

@@ -9,9 +9,10 @@ import type { MemberId } from "../membership/address.ts";
 import type { GenesisBody } from "../membership/genesis.ts";
 import { KEEP_DAYS, type Policy, type PriceStep, type SignedPolicy } from "../membership/policy.ts";
 import type { RosterMember } from "../membership/roster.ts";
+import type { PolicyTariff } from "../membership/tariff.ts";
 import type { ConnectionBounds } from "../metering/countEnergy.ts";
 import { plausibleWh } from "../metering/energy.ts";
-import { type IntervalIndex, type MicroCoins, microCoins, type Wh, wh } from "../units.ts";
+import { type IntervalIndex, intervalIndex, type MicroCoins, microCoins, type Wh, wh } from "../units.ts";
 import type { Provenance } from "./provenance.ts";
 
 /**
@@ -20,14 +21,29 @@ import type { Provenance } from "./provenance.ts";
  */
 const PLAUSIBLE = { ratings: 4n, leastW: 100_000 } as const;
 
-/** Returns the policies sorted by their first interval. */
+/**
+ * Returns the policies sorted by their first interval, without overlaps. A policy that a newer one overlaps
+ * ends where the newer one starts, and is left out if none of its intervals remains.
+ */
 export function sortedByStart(deployed: readonly Pick<SignedPolicy, "policy">[]): readonly Policy[] {
-  return deployed.map(({ policy }) => policy).sort((one, other) => one.from - other.from);
+  const policies = deployed.map(({ policy }) => policy);
+  return policies
+    .flatMap((policy) => unreplaced(policy, policies))
+    .sort((one, other) => one.from - other.from);
 }
 
-/** Returns the policy in force in an interval, or null. The deployed policies must not overlap. */
+/**
+ * Returns the policy whose period contains an interval, or null. Use `policyInForce` for prices, because this
+ * result has no steps for weekly or dated prices.
+ */
 export function policyAt(deployed: readonly SignedPolicy[], interval: IntervalIndex): Policy | null {
-  return deployed.find(({ policy }) => policy.from <= interval && interval < policy.to)?.policy ?? null;
+  return sortedByStart(deployed).find(({ from, to }) => from <= interval && interval < to) ?? null;
+}
+
+/** Returns the tariff of the newest policy, whose currency and time zone are the street's, or null. */
+export function newestTariff(policies: Iterable<Policy>): PolicyTariff | null {
+  const [newest] = [...policies].sort((one, other) => other.version - one.version);
+  return newest?.tariff ?? null;
 }
 
 /** Returns a policy's prices for an interval in which it is in force. */
@@ -91,10 +107,11 @@ export function stillDeployed(
   doRunOn = false,
 ): readonly SignedPolicy[] {
   const newest = Math.max(0, ...policies.map(({ policy }) => policy.version));
-  const running = doRunOn ? sortedByStart(policies).findLast(({ from }) => from <= oldest) : undefined;
-  const kept = policies.filter(
-    ({ policy }) => policy.to > oldest || policy === running || policy.version === newest,
-  );
+  const inOrder = sortedByStart(policies);
+  const running = doRunOn ? inOrder.findLast(({ from }) => from <= oldest) : undefined;
+  const needed = inOrder.filter((policy) => policy.to > oldest || policy === running);
+  const versions = new Set([newest, ...needed.map(({ version }) => version)]);
+  const kept = policies.filter(({ policy }) => versions.has(policy.version));
   return kept.length === policies.length ? policies : kept;
 }
 
@@ -116,4 +133,14 @@ export function keptDays(policies: readonly SignedPolicy[], interval: IntervalIn
  */
 export function mayBuy(policy: Policy | null, member: MemberId, balance: MicroCoins): boolean {
   return policy === null || balance > microCoins(-creditLimitOf(policy, member));
+}
+
+/** Returns the part of a policy before the start of the first newer policy that overlaps it, if any remains. */
+function unreplaced(policy: Policy, all: readonly Policy[]): readonly Policy[] {
+  const newer = all.filter(
+    ({ version, from, to }) => version > policy.version && from < policy.to && policy.from < to,
+  );
+  if (newer.length === 0) return [policy];
+  const to = intervalIndex(Math.min(...newer.map(({ from }) => from)));
+  return to <= policy.from ? [] : [{ ...policy, to, prices: policy.prices.filter(({ from }) => from < to) }];
 }

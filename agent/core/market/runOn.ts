@@ -1,35 +1,43 @@
 /**
- * From protocol version 3 on, a policy runs on after its end until the next one begins. This file computes
- * the prices for that time.
+ * Lists the policies that apply in a range of intervals, with their prices. From protocol version 3 on, a
+ * policy runs on after its end until the next one begins.
  *
  * @source docs/reference/protocol/settlement.md, "After a policy ends"
  */
 
 import { bylawPeriods, type DatedBylaws, underBylaws } from "../council/bylaws.ts";
-import type { Policy, SignedPolicy } from "../membership/policy.ts";
+import { isWeekly, type Policy, type SignedPolicy } from "../membership/policy.ts";
 import { type IntervalIndex, intervalIndex } from "../units.ts";
 import { sortedByStart, stepAt } from "./policy.ts";
+import type { PublishedSeries } from "./priceSeries.ts";
+import { type TariffRange, weeklySteps, withTariffApplied } from "./tariffSteps.ts";
 
 /** A tariff repeats weekly or, if the policy is shorter than a week, daily. */
 export const TARIFF_CYCLES_MS = [7 * 86_400_000, 86_400_000] as const;
 
 /**
  * Returns the policies that apply in the intervals `[from, to]`, oldest first. Where a policy runs on, a copy
- * that covers those intervals is included. The deployed policies must not overlap.
+ * that covers those intervals is included. A policy with a tariff is always returned as a copy for its part of
+ * the range, with its weekly and dated prices as price steps.
+ *
+ * @param series the published market prices
  */
 export function policiesOver(
   deployed: readonly Pick<SignedPolicy, "policy">[],
   from: IntervalIndex,
   to: IntervalIndex,
   intervalMs: number,
+  series: readonly PublishedSeries[] = [],
 ): readonly Policy[] {
   const inOrder = sortedByStart(deployed);
   return inOrder.flatMap((policy, index) => {
     const [first, end] = [Math.max(from, policy.to), Math.min(to + 1, inOrder[index + 1]?.from ?? to + 1)];
     const runsOn = first < end && policy.afterEnd !== "free";
+    const held = { from: Math.max(from, policy.from), to: Math.min(to + 1, policy.to), intervalMs };
+    const later = { from: first, to: end, intervalMs };
     return [
-      ...(policy.from <= to && from < policy.to ? [policy] : []),
-      ...(runsOn ? [runningOn(policy, first, end, intervalMs)] : []),
+      ...(policy.from <= to && from < policy.to ? [priced(withinPeriod(policy, held), series, held)] : []),
+      ...(runsOn ? [priced(afterPeriod(policy, later), series, later)] : []),
     ];
   });
 }
@@ -44,10 +52,11 @@ export function policiesUnder(
   from: IntervalIndex,
   to: IntervalIndex,
   intervalMs: number,
+  series: readonly PublishedSeries[] = [],
 ): readonly Policy[] {
-  if (history.length === 0) return policiesOver(deployed, from, to, intervalMs);
+  if (history.length === 0) return policiesOver(deployed, from, to, intervalMs, series);
   return bylawPeriods(history, from, to).flatMap((period) =>
-    policiesOver(deployed, period.from, period.to, intervalMs).map((policy) => {
+    policiesOver(deployed, period.from, period.to, intervalMs, series).map((policy) => {
       const first = intervalIndex(Math.max(policy.from, period.from));
       const end = intervalIndex(Math.min(policy.to, period.to + 1));
       const prices = [
@@ -57,6 +66,20 @@ export function policiesUnder(
       return underBylaws({ ...policy, from: first, to: end, prices }, period.bylaws);
     }),
   );
+}
+
+function priced(policy: Policy, series: readonly PublishedSeries[], range: TariffRange): Policy {
+  return policy.tariff === undefined ? policy : withTariffApplied(policy, policy.tariff, series, range);
+}
+
+function withinPeriod(policy: Policy, range: TariffRange): Policy {
+  return isWeekly(policy) ? { ...policy, prices: weeklySteps(policy.tariff, range) } : policy;
+}
+
+function afterPeriod(policy: Policy, range: TariffRange): Policy {
+  if (!isWeekly(policy)) return runningOn(policy, range.from, range.to, range.intervalMs);
+  const lastInterval = { ...range, from: policy.to - 1, to: policy.to };
+  return withinPeriod(policy, policy.afterEnd === "last-price" ? lastInterval : range);
 }
 
 /**

@@ -10,6 +10,7 @@ import { MAX_PRICE } from "../codec.ts";
 import { ceilDivided, floorDivided, greatest, least } from "../integers.ts";
 import type { MemberId } from "../membership/address.ts";
 import type { Policy } from "../membership/policy.ts";
+import type { SupplierPayer } from "../membership/tariff.ts";
 import { type MicroCoins, microCoins, type PricePerKwh, pricePerKwh } from "../units.ts";
 import { type AccountId, isWithinBounds, type Posting } from "./accounts.ts";
 import type { IntervalOutcome, Residual } from "./balance.ts";
@@ -35,7 +36,10 @@ export type TradeEntry = {
 /** The money side of one residual. */
 export type ResidualEntry = {
   readonly price: PricePerKwh;
-  /** What the member pays for energy bought, rounded up, or receives for energy fed in, rounded down. */
+  /**
+   * What the member pays for energy bought, rounded up, or receives for energy fed in, rounded down. It is 0
+   * if the member settles with its own supplier.
+   */
   readonly amount: MicroCoins;
   /** The carbon premium that the member pays for the base-load supplier's fuel, rounded up. */
   readonly carbon: MicroCoins;
@@ -52,6 +56,11 @@ export type Settlement = {
   readonly trades: readonly TradeEntry[];
   /** One entry per residual of the outcome, in the same order. */
   readonly residuals: readonly ResidualEntry[];
+  /**
+   * The supplier's prices and who pays them, so that a household can compute its savings from the block alone.
+   * Absent if the policy has no tariff or the street has no supplier.
+   */
+  readonly supplier?: Tariff & { readonly paidBy: SupplierPayer };
 };
 
 /** The supplier's prices in one interval. */
@@ -76,26 +85,22 @@ export type SettleInput = {
    * that energy also came from neighbours.
    */
   readonly isAllCharged?: boolean;
+  /** The result of `supplierPayerUnder`. With `homes`, energy from and to the supplier moves no money. */
+  readonly paidBy?: SupplierPayer | null;
 };
 
 const WH_PER_KWH = 1_000n;
 /** Dividing Wh · g/kWh · micro-units/kg by this gives micro-units. */
 const CARBON_SCALE = 1_000_000n;
+const NOTHING_OWED = { amount: microCoins(0n), carbon: microCoins(0n) };
 
 /**
  * Settles one interval. Returns null if an amount would overflow 64 bits, in which case no money moves.
  *
  * @source docs/reference/protocol/settlement.md, "Amounts"
  */
-export function settle({
-  outcome,
-  policy,
-  ineligible,
-  price,
-  fuels,
-  tariff,
-  isAllCharged = false,
-}: SettleInput): Settlement | null {
+export function settle(input: SettleInput): Settlement | null {
+  const { outcome, policy, ineligible, price, fuels, tariff, isAllCharged = false, paidBy = null } = input;
   const step = stepAt(policy, outcome.interval);
   const traded = price === undefined ? step.trade : price;
   // An auction without a measured seller has no price. Use the middle of the range, which sellers without
@@ -109,6 +114,7 @@ export function settle({
     isAllCharged
       ? { ...step, supplierSells: pricePerKwh(least(MAX_PRICE, going + feeOf(member))) }
       : (tariff ?? step);
+  const { supplierSells, supplierBuys } = tariff ?? step;
   const settlement: Settlement = {
     policyVersion: policy.version,
     price: traded,
@@ -124,13 +130,13 @@ export function settle({
               fuels?.[index] ?? [[UNDECLARED, trade.wh]],
             ),
           ),
-    residuals: outcome.residuals.map((residual) => residualEntry(residual, tariffOf(residual), policy)),
+    residuals: outcome.residuals.map((residual) => {
+      const entry = residualEntry(residual, tariffOf(residual), policy);
+      return paidBy === "homes" && residual.kind !== "imbalance" ? { ...entry, ...NOTHING_OWED } : entry;
+    }),
+    ...(paidBy !== null && { supplier: { supplierSells, supplierBuys, paidBy } }),
   };
-  const amounts = [
-    ...settlement.trades.flatMap(({ paid, received, fee, carbon }) => [paid, received, fee, carbon]),
-    ...settlement.residuals.flatMap(({ amount, carbon }) => [amount, carbon]),
-  ];
-  return amounts.every(isWithinBounds) ? settlement : null;
+  return amountsOf(settlement).every(isWithinBounds) ? settlement : null;
 }
 
 /**
@@ -154,6 +160,13 @@ export function costOf(amount: bigint, price: bigint): MicroCoins {
 /** Returns what the payee receives for `amount` Wh (≥ 0) at a price per kWh, rounded down to a micro-unit. */
 export function worthOf(amount: bigint, price: bigint): MicroCoins {
   return microCoins(floorDivided(amount * price, WH_PER_KWH));
+}
+
+function amountsOf({ trades, residuals }: Settlement): readonly MicroCoins[] {
+  return [
+    ...trades.flatMap(({ paid, received, fee, carbon }) => [paid, received, fee, carbon]),
+    ...residuals.flatMap(({ amount, carbon }) => [amount, carbon]),
+  ];
 }
 
 function tradeEntry(

@@ -12,6 +12,7 @@ import type { GenesisBody } from "../membership/genesis.ts";
 import type { Policy, PriceStep, SignedPolicy } from "../membership/policy.ts";
 import { type IntervalIndex, type MicroCoins, microCoins, type PricePerKwh, pricePerKwh } from "../units.ts";
 import { gramsOf } from "./policy.ts";
+import type { PublishedSeries } from "./priceSeries.ts";
 import { policiesUnder } from "./runOn.ts";
 import { costOf, worthOf } from "./settle.ts";
 
@@ -75,6 +76,7 @@ export function settleLateBeforeVersion3(
  * policy.
  *
  * @param bylaws the street's bylaws, oldest first
+ * @param series the published market prices
  * @source docs/reference/protocol/late-energy.md, "Price"
  */
 export function settleNettedLate(
@@ -82,9 +84,10 @@ export function settleNettedLate(
   { mode, intervalMs }: Pick<GenesisBody, "mode" | "intervalMs">,
   late: LateEnergy,
   bylaws: readonly DatedBylaws[] = [],
+  series: readonly PublishedSeries[] = [],
 ): LateMoney {
   const { since, from, to } = late;
-  const heldFrom = (first: IntervalIndex) => policiesUnder(bylaws, deployed, first, to, intervalMs);
+  const heldFrom = (first: IntervalIndex) => policiesUnder(bylaws, deployed, first, to, intervalMs, series);
   const worstFrom = (first: IntervalIndex) => {
     const held = heldFrom(first);
     const priced = held.reduce((sum, one) => sum + Math.min(one.to, to + 1) - Math.max(one.from, first), 0);

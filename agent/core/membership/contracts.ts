@@ -56,6 +56,8 @@ export const SINCE = {
   gapsFollowMeters: 5,
   siteLatePrice: 5,
   meterArrangements: 5,
+  tariffs: 5,
+  policiesReplace: 5,
 } as const;
 
 /** For each rule set, the protocol versions that introduced a new version of it. */
@@ -64,7 +66,7 @@ const VERSIONS: Readonly<Record<string, readonly number[]>> = {
   balancing: [1, 4, 5],
   curtailment: [1, 4, 5],
   membership: [1, 2, 3, 4, 5],
-  policy: [1, 2, 3, 4],
+  policy: [1, 2, 3, 4, 5],
   provenance: [1, 4],
   records: [4],
   settlement: [1, 2, 3, 4, 5],

@@ -36,6 +36,7 @@ import {
   disconnectionTermsDecoder,
 } from "./disconnectionTerms.ts";
 import { FUELS, type Fuel } from "./enrolment.ts";
+import { cborTariff, mixTargetDecoder, type PolicyTariff, tariffDecoder } from "./tariff.ts";
 
 /** How the trade price is set: by the policy's price steps, or by bids between its floor and cap. */
 export const PRICINGS = ["schedule", "auction"] as const;
@@ -83,7 +84,10 @@ export type Policy = {
   readonly pricing: Pricing;
   /** Set only by a street's bylaws, and therefore never signed. Absent for `pro-rata`. */
   readonly split?: Split;
-  /** The price steps in ascending order. The first starts at `from`. */
+  /**
+   * The price steps in ascending order. The first starts at `from`. A signed policy with a weekly tariff has
+   * none, and `policiesOver` lists them for a range of intervals.
+   */
   readonly prices: readonly PriceStep[];
   /** The lower and upper bound of every trade price. */
   readonly floor: PricePerKwh;
@@ -129,6 +133,8 @@ export type Policy = {
   readonly standingCharge?: MicroCoins;
   /** The disconnection terms. If absent, nobody is warned or disconnected. */
   readonly cutOff?: DisconnectionTerms;
+  /** Absent if the street counts in ledger units without a currency. */
+  readonly tariff?: PolicyTariff;
 };
 
 /** A policy with the Regulator's signature. */
@@ -178,6 +184,7 @@ export function policySignBytes(policy: Policy): Uint8Array {
  */
 export function policyProtocolVersion(policy: Policy): number {
   const { keepDays, afterEnd, nettingHours, floor, cap, prices, gap } = policy;
+  if (policy.tariff !== undefined) return SINCE.tariffs;
   if (gap !== undefined) return SINCE.points;
   if (policy.standingCharge !== undefined || policy.cutOff !== undefined) return SINCE.accounts;
   if (policy.reachMix !== undefined) return SINCE.grid;
@@ -186,6 +193,11 @@ export function policyProtocolVersion(policy: Policy): number {
   if (afterEnd !== undefined) return SINCE.policiesRunOn;
   if (nettingHours !== undefined) return SINCE.countedEnergy;
   return keepDays === undefined ? FIRST_RELEASE : SINCE.keepDays;
+}
+
+/** Returns true if a policy takes its prices from a weekly tariff instead of signed price steps. */
+export function isWeekly(policy: Policy): policy is Policy & { readonly tariff: PolicyTariff } {
+  return policy.tariff !== undefined && policy.tariff.week.length > 0;
 }
 
 /** Converts a signed policy to its CBOR value. */
@@ -233,6 +245,7 @@ function cborPolicy(policy: Policy): Cbor {
     policy.standingCharge ?? null,
     policy.reachMix ?? null,
     policy.cutOff ? cborDisconnectionTerms(policy.cutOff) : null,
+    policy.tariff ? cborTariff(policy.tariff) : null,
   );
 }
 
@@ -261,7 +274,7 @@ const fieldsDecoder = extensibleTuple(
   list(tuple(memberDecoder, coins), MAX_MEMBERS_NAMED),
   price,
   oneOf(FUELS),
-  list(tuple(oneOf(FUELS), count(1_000)), FUELS.length),
+  mixTargetDecoder,
   tuple(list(tuple(oneOf(FUELS), count(MAX_GRAMS)), FUELS.length), price),
   list(tuple(memberDecoder, count(MAX_RATING_W)), MAX_MEMBERS_NAMED),
   nullable(count(KEEP_DAYS.most)),
@@ -271,23 +284,15 @@ const fieldsDecoder = extensibleTuple(
   nullable(coins),
   nullable(oneOf([true])),
   nullable(disconnectionTermsDecoder),
+  nullable(tariffDecoder),
 );
 
 /** Decoder of a policy without its signature. */
 export const policyDecoder: Decoder<Policy> = (value) => {
   const [microgridId, version, from, to, pricing, prices, floor, cap, feedInLimit, ...rest] =
     fieldsDecoder(value);
-  const [
-    creditLimit,
-    creditLimits,
-    fee,
-    supplierFuel,
-    mixTarget,
-    [grams, rate],
-    connectionRatings,
-    ...added
-  ] = rest;
-  const [keepDays, afterEnd, nettingHours, gap, standingCharge, reachMix, cutOff] = added;
+  const [creditLimit, creditLimits, fee, supplierFuel, mixTarget, carbon, connectionRatings, ...added] = rest;
+  const [keepDays, afterEnd, nettingHours, gap, standingCharge, reachMix, cutOff, tariff] = added;
   return {
     microgridId,
     version,
@@ -303,7 +308,7 @@ export const policyDecoder: Decoder<Policy> = (value) => {
     fee,
     supplierFuel,
     mixTarget,
-    carbon: { grams, rate },
+    carbon: { grams: carbon[0], rate: carbon[1] },
     connectionRatings,
     ...(reachMix === null ? {} : { reachMix }),
     ...(keepDays === null ? {} : { keepDays }),
@@ -312,5 +317,6 @@ export const policyDecoder: Decoder<Policy> = (value) => {
     ...(gap === null ? {} : { gap }),
     ...(standingCharge === null ? {} : { standingCharge }),
     ...(cutOff === null ? {} : { cutOff }),
+    ...(tariff === null ? {} : { tariff }),
   };
 };

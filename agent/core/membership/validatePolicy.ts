@@ -6,7 +6,8 @@
 import type { Verify } from "../signature.ts";
 import { accept, type Refusal, reject, type Verdict } from "../verdict.ts";
 import { FUELS, type Fuel } from "./enrolment.ts";
-import { KEEP_DAYS, type Policy, policySignBytes, type SignedPolicy } from "./policy.ts";
+import { isWeekly, KEEP_DAYS, type Policy, policySignBytes, type SignedPolicy } from "./policy.ts";
+import type { PolicyTariff } from "./tariff.ts";
 
 /** The codes for a policy that is invalid regardless of other policies. */
 export type PolicyFormRefusal =
@@ -16,7 +17,7 @@ export type PolicyFormRefusal =
   | "POLICY_BAD_SIGNATURE";
 
 /** The codes for a policy that conflicts with the deployed ones. */
-export type PolicySequenceRefusal = "POLICY_VERSION" | "POLICY_OVERLAPS";
+export type PolicySequenceRefusal = "POLICY_VERSION" | "POLICY_OVERLAPS" | "POLICY_NO_CURRENCY";
 
 /** The fuels that are charged for carbon. */
 export const FOSSIL_FUELS: readonly Fuel[] = ["diesel", "grid-mix"];
@@ -39,22 +40,29 @@ export function validatePolicyForm(
 
 /** Checks only the values of a policy, not its street or signature. Returns the first fault, or undefined. */
 export function policyFault(policy: Policy): Refusal<"POLICY_RANGE" | "POLICY_PRICES"> | undefined {
-  return rangeFault(policy) ?? priceFault(policy);
+  return rangeFault(policy) ?? (isWeekly(policy) ? weeklyPriceFault(policy) : priceFault(policy));
 }
 
 /**
- * Checks that a valid policy can follow the deployed ones. It must have the next version number, and its
- * intervals must not overlap theirs.
+ * Checks that a valid policy can follow the deployed ones. It must have the next version number, and it must
+ * name a currency if the newest one does.
+ *
+ * @param mayReplace true from protocol version 5 on, where its intervals may overlap theirs
  */
 export function validatePolicySequence(
   signed: SignedPolicy,
   before: readonly SignedPolicy[],
+  mayReplace = false,
 ): Verdict<SignedPolicy, PolicySequenceRefusal> {
   const { version, from, to } = signed.policy;
   const due = nextVersion(before);
   if (version !== due) return reject("POLICY_VERSION", `version ${version}, but the next version is ${due}`);
+  // A policy without a tariff would return the street to paying the supplier jointly, without saying so.
+  const currency = before.find(({ policy }) => policy.version === due - 1)?.policy.tariff?.currency;
+  if (currency !== undefined && signed.policy.tariff === undefined)
+    return reject("POLICY_NO_CURRENCY", `the street uses ${currency}`);
   const other = before.find(({ policy }) => policy.from < to && from < policy.to);
-  return other === undefined
+  return other === undefined || mayReplace
     ? accept(signed)
     : reject(
         "POLICY_OVERLAPS",
@@ -76,14 +84,47 @@ function rangeFault(policy: Policy): Refusal<"POLICY_RANGE"> | undefined {
     keepDays: (policy.keepDays ?? KEEP_DAYS.usual) < KEEP_DAYS.least,
     creditLimits: !ascends(creditLimits.map(([member]) => member)),
     connectionRatings: !ascends(connectionRatings.map(([member]) => member)),
-    mixTarget:
-      !areInOrder(mixTarget.map(([fuel]) => fuel)) ||
-      mixTarget.reduce((sum, [, share]) => sum + share, 0) > WHOLE_PERMILLE,
+    mixTarget: !isMix(mixTarget),
     carbon:
       !areInOrder(carbon.grams.map(([fuel]) => fuel)) || carbon.grams.some(([fuel]) => !fossil.has(fuel)),
+    ...(policy.tariff && tariffFaults(policy, policy.tariff)),
   };
   const fault = Object.keys(faults).find((name) => faults[name]);
   return fault === undefined ? undefined : reject("POLICY_RANGE", fault);
+}
+
+function tariffFaults(
+  { from }: Policy,
+  { offsets, week, mix, dated }: PolicyTariff,
+): Record<string, boolean> {
+  return {
+    "UTC offsets": offsets[0]?.from !== from || !ascends(offsets.map((offset) => offset.from)),
+    "weekly prices": !isTimetable(week) || (dated !== null && week.length === 0),
+    mixByTime: !isTimetable(mix) || !mix.every(({ target }) => isMix(target)),
+  };
+}
+
+/** Returns true if a list is empty, or starts at minute 0 and ascends. */
+function isTimetable(entries: readonly { readonly minute: number }[]): boolean {
+  return (entries[0]?.minute ?? 0) === 0 && ascends(entries.map(({ minute }) => minute));
+}
+
+function isMix(target: Policy["mixTarget"]): boolean {
+  const total = target.reduce((sum, [, share]) => sum + share, 0);
+  return areInOrder(target.map(([fuel]) => fuel)) && total <= WHOLE_PERMILLE;
+}
+
+/** Checks that weekly prices stand in place of price steps, and that every trade price is in bounds. */
+function weeklyPriceFault({ prices, floor, cap, tariff }: Policy): Refusal<"POLICY_PRICES"> | undefined {
+  if (prices.length > 0) return reject("POLICY_PRICES", "the policy has both price steps and weekly prices");
+  const beyond = tariff?.week.find(({ trade }) => trade < floor || trade > cap);
+  return (
+    beyond &&
+    reject(
+      "POLICY_PRICES",
+      `the trade price at minute ${beyond.minute} of the week is not between floor and cap`,
+    )
+  );
 }
 
 /**
@@ -106,8 +147,8 @@ function priceFault({ prices, from, to, floor, cap }: Policy): Refusal<"POLICY_P
   return undefined;
 }
 
-function ascends(keys: readonly string[]): boolean {
-  return keys.every((key, index) => index === 0 || (keys[index - 1] ?? "") < key);
+function ascends<Key extends string | number>(keys: readonly Key[]): boolean {
+  return keys.every((key, index) => index === 0 || (keys[index - 1] ?? key) < key);
 }
 
 function areInOrder(fuels: readonly Fuel[]): boolean {

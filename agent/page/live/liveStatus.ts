@@ -16,7 +16,7 @@ import { powerOf } from "./power.ts";
 const FRESH_MS = 500;
 
 export type LiveStatusModules = {
-  readonly agent: Pick<LocalApi, "status" | "policies" | "accounts">;
+  readonly agent: Pick<LocalApi, "status" | "policies" | "tariff" | "accounts">;
   /**
    * Loads the street's ledger context.
    *

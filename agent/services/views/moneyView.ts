@@ -12,12 +12,14 @@ import { protocolVersionInForce } from "../../core/ledger/state/protocolVersion.
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { holderOf } from "../../core/ledger/state/successions.ts";
 import { balanceOf, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
-import { mayBuy } from "../../core/market/policy.ts";
+import { mayBuy, sortedByStart } from "../../core/market/policy.ts";
 import { policiesOver, policiesUnder } from "../../core/market/runOn.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import { type Policy, policyHash } from "../../core/membership/policy.ts";
+import { isWeekly, type Policy, policyHash } from "../../core/membership/policy.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
+import { intervalIndex } from "../../core/units.ts";
 import { namesOf } from "./governanceView.ts";
+import { tariffView } from "./tariffView.ts";
 
 const DAY_MS = 86_400_000;
 
@@ -31,6 +33,7 @@ export function moneyApi(
 ): MoneyApi {
   return {
     policies: async () => policiesView(facts().context, facts().state),
+    tariff: async () => tariffView(facts().context, facts().state),
     accounts: async () => accountsView(facts().context, facts().state),
   };
 }
@@ -54,7 +57,10 @@ export function policiesView(anyContext: LedgerContext, state: LedgerState): Pol
     ...(runningOn.length > 0 && { runningOn }),
     ...bylawsPart(context, state),
     ...(warning && { warning }),
-    policies: state.policies.map(({ policy }) => policyView(policy, nameOf)),
+    policies: state.policies.map(({ policy }) => ({
+      ...policyView(asApplied(policy, state, intervalMs), nameOf),
+      hash: policyHash(policy),
+    })),
   };
 }
 
@@ -89,22 +95,37 @@ export function accountsView(anyContext: LedgerContext, state: LedgerState): Acc
 function policiesRunningOn({ genesis }: LedgerContext, state: LedgerState): readonly Policy[] {
   const { policies, nextInterval } = state;
   const tomorrow = laterInterval(nextInterval, Math.ceil(DAY_MS / genesis.intervalMs));
-  return policiesOver(policies, nextInterval, tomorrow, genesis.intervalMs).filter(
-    (found) =>
-      policies.every(({ policy }) => policy !== found) && policyInForce(genesis, state, found.from) !== null,
+  const hasEnded = ({ version, from }: Policy) =>
+    policies.some(({ policy }) => policy.version === version && policy.to <= from);
+  return policiesOver(policies, nextInterval, tomorrow, genesis.intervalMs, state.series).filter(
+    (found) => hasEnded(found) && policyInForce(genesis, state, found.from) !== null,
   );
+}
+
+/** Returns a policy up to where it is replaced, with its weekly and dated prices listed for one day. */
+function asApplied(
+  signed: Policy,
+  { policies, nextInterval, series }: LedgerState,
+  intervalMs: number,
+): Policy {
+  const policy = sortedByStart(policies).find(({ version }) => version === signed.version) ?? signed;
+  if (!isWeekly(policy)) return policy;
+  const day = Math.ceil(DAY_MS / intervalMs);
+  const first = intervalIndex(Math.max(policy.from, Math.min(nextInterval, policy.to - day)));
+  const [listed] = policiesOver([{ policy }], first, laterInterval(first, day), intervalMs, series);
+  return { ...policy, prices: listed?.prices ?? [] };
 }
 
 function bylawsPart(
   context: LedgerContext,
-  { council, policies, nextInterval }: LedgerState,
+  { council, policies, nextInterval, series }: LedgerState,
 ): Pick<PoliciesView, "underBylaws" | "bylaws"> {
   if (council === null || council.bylaws.length === 0) return {};
   const { intervalMs } = context.genesis;
   const tomorrow = laterInterval(nextInterval, Math.ceil(DAY_MS / intervalMs));
   return {
-    underBylaws: policiesUnder(council.bylaws, policies, nextInterval, tomorrow, intervalMs).map((policy) =>
-      policyView(policy, namesOf(context)),
+    underBylaws: policiesUnder(council.bylaws, policies, nextInterval, tomorrow, intervalMs, series).map(
+      (policy) => policyView(policy, namesOf(context)),
     ),
     bylaws: bylawsText(adoptedBylaws(bylawsAt(council.bylaws, nextInterval))),
   };
@@ -117,6 +138,7 @@ function policyView(policy: Policy, nameOf: (member: MemberId) => string): Polic
     hash: policyHash(policy),
     from: policy.from,
     to: policy.to,
+    ...(policy.tariff && { currency: policy.tariff.currency }),
     pricing: policy.pricing,
     prices: policy.prices.map(({ from, trade, supplierSells, supplierBuys }) => ({
       from,

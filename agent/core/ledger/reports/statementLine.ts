@@ -9,6 +9,7 @@ import type { AccountId, NamedAccount } from "../../market/accounts.ts";
 import type { Residual } from "../../market/balance.ts";
 import type { Payment } from "../../market/payment.ts";
 import type { FuelAmounts } from "../../market/provenance.ts";
+import { costOf, type Settlement, worthOf } from "../../market/settle.ts";
 import { accountNumber } from "../../market/siteAccount.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { Fuel } from "../../membership/enrolment.ts";
@@ -72,6 +73,16 @@ export type StatementLine = {
   /** Paid in addition to the price, ≥ 0. */
   readonly fee: MicroCoins;
   readonly carbon: MicroCoins;
+  /**
+   * What the energy cost (negative) or earned at the household's own supplier, at the street's prices. It is
+   * not part of the balance. Absent if the street pays the supplier.
+   */
+  readonly direct?: MicroCoins;
+  /**
+   * What the energy would have cost (negative) or earned with the supplier alone. Absent for late energy, and
+   * if the street has no currency or no supplier.
+   */
+  readonly alone?: MicroCoins;
   /**
    * Set on energy from the supplier if the neighbours had no more that met the household's source
    * restriction.
@@ -194,6 +205,21 @@ function correctionLine(ref: LineRef, booked: IntervalIndex, correction: Correct
     amount,
     fee: NOTHING,
     carbon: NOTHING,
+    ...(correction.isDirect && { direct: directAmount(correction) }),
+  };
+}
+
+function directAmount({ generated, consumed, prices, basis }: Correction): MicroCoins {
+  const met = basis?.met ?? 0n;
+  return microCoins(worthOf(generated - met, prices.generated) - costOf(consumed - met, prices.consumed));
+}
+
+/** Returns what energy would have cost or earned at the supplier, if the block records the supplier's prices. */
+function aloneOf(settlement: Settlement | null, energy: Wh, isGiven: boolean): Pick<StatementLine, "alone"> {
+  const prices = settlement?.supplier;
+  if (prices === undefined) return {};
+  return {
+    alone: isGiven ? worthOf(energy, prices.supplierBuys) : microCoins(-costOf(energy, prices.supplierSells)),
   };
 }
 
@@ -246,6 +272,7 @@ function tradeLines(
       amount: microCoins(-(entry?.paid ?? 0n)),
       fee: entry?.fee ?? NOTHING,
       carbon: entry?.carbon ?? NOTHING,
+      ...aloneOf(settlement, amount, false),
     };
     const sold: StatementLine = {
       ...common,
@@ -256,6 +283,7 @@ function tradeLines(
       amount: entry?.received ?? NOTHING,
       fee: NOTHING,
       carbon: NOTHING,
+      ...aloneOf(settlement, amount, true),
     };
     return [...(keys.has(to) ? [bought] : []), ...(keys.has(from) ? [sold] : [])];
   });
@@ -281,6 +309,7 @@ function residualLines(
     const entry = settlement?.residuals[place];
     const isGiven = kind === "fed-in";
     const fuel = kind === "bought" && settlement !== null ? supplierFuel(settlement.policyVersion) : null;
+    const { alone } = aloneOf(settlement, energy, isGiven);
     return [
       {
         ref: { height, section: SECTIONS.residual, interval, place },
@@ -296,6 +325,8 @@ function residualLines(
         amount: microCoins(isGiven ? (entry?.amount ?? 0n) : -(entry?.amount ?? 0n)),
         fee: NOTHING,
         carbon: entry?.carbon ?? NOTHING,
+        ...(alone !== undefined && { alone }),
+        ...(alone !== undefined && settlement?.supplier?.paidBy === "homes" && { direct: alone }),
       },
     ];
   });

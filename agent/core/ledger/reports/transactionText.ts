@@ -33,6 +33,8 @@ export function transactionText(content: TransactionContent, nameOf: NameOf): st
       return changeText(content.change, nameOf);
     case "policy":
       return `policy ${content.signed.policy.version}`;
+    case "prices":
+      return `${content.series.prices.length} market prices from interval ${content.series.from}`;
     case "cut":
       return disconnectionActText(content.act, nameOf);
     case "bid":

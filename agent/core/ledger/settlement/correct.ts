@@ -23,10 +23,10 @@ import { type RosterMember, rosterOf } from "../../membership/roster.ts";
 import { type CountedEnergy, type CountingFacts, countEnergy } from "../../metering/countEnergy.ts";
 import type { Piece } from "../../metering/coverage.ts";
 import { isPlausible, pieceEnergy } from "../../metering/piece.ts";
-import { wh } from "../../units.ts";
+import { microCoins, wh } from "../../units.ts";
 import { type MainState, takeAdvanced } from "../state/mainState.ts";
 import { energySum, NEW_MEMBER, type Totals } from "../state/memberState.ts";
-import { policyInForce } from "../state/policyInForce.ts";
+import { policyInForce, supplierPayerUnder } from "../state/policyInForce.ts";
 import { isInForce } from "../state/protocolVersion.ts";
 import type { LedgerState } from "../state/state.ts";
 import { type Correction, correctionPostings } from "./correction.ts";
@@ -146,6 +146,8 @@ function correctionOf(
     isBehindMain && member.point !== undefined
       ? settleWithHouse(genesis, state, member, late)
       : settleAtLatePrices(genesis, state, member, late);
+  const policy = policyInForce(genesis, state, piece.to);
+  const isDirect = !isBehindMain && supplierPayerUnder(genesis, state, policy) === "homes";
   return {
     member: member.id,
     against: isBehindMain ? "house" : accountOf(genesis),
@@ -153,6 +155,7 @@ function correctionOf(
     consumed,
     ...money,
     basis: { since, met, apart, overRating },
+    ...(isDirect && { amount: microCoins(0n), isDirect }),
   };
 }
 
@@ -175,9 +178,9 @@ function settleAtLatePrices(
   late: LateEnergy,
 ): LateMoney {
   const bylaws = state.council?.bylaws ?? [];
-  const money = settleNettedLate(state.policies, genesis, late, bylaws);
+  const money = settleNettedLate(state.policies, genesis, late, bylaws, state.series);
   if (id !== MAIN_METERING_POINT || !isInForce("siteLatePrice", genesis, state)) return money;
-  const held = policiesUnder(bylaws, state.policies, late.from, late.to, genesis.intervalMs);
+  const held = policiesUnder(bylaws, state.policies, late.from, late.to, genesis.intervalMs, state.series);
   return withReversalPrices(money, held, late);
 }
 
@@ -188,7 +191,7 @@ function settleWithHouse(
   late: LateEnergy,
 ): LateMoney {
   const policiesOver: PoliciesOver = (from, to) =>
-    policiesUnder(state.council?.bylaws ?? [], state.policies, from, to, genesis.intervalMs);
+    policiesUnder(state.council?.bylaws ?? [], state.policies, from, to, genesis.intervalMs, state.series);
   if (!isInForce("siteLatePrice", genesis, state)) return settleAtBestPrice(policiesOver, late);
   const trades = state.main?.covers?.filter(({ point }) => point === id) ?? [];
   const hasOwnSupply =

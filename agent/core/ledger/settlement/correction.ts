@@ -76,6 +76,8 @@ export type Correction = {
   readonly amount: MicroCoins;
   /** Absent before protocol version 3. */
   readonly basis?: CorrectionBasis;
+  /** Set if the member settles this energy with its own supplier. `amount` is then 0. */
+  readonly isDirect?: true;
 };
 
 /** Returns the postings of a correction, which add up to zero. */
@@ -102,7 +104,8 @@ export function sidesFor(
 }
 
 /** Returns the protocol version that a release must know to read the correction. */
-export function correctionProtocolVersion({ against, basis, prices }: Correction): number {
+export function correctionProtocolVersion({ against, basis, prices, isDirect }: Correction): number {
+  if (isDirect) return SINCE.tariffs;
   if (against === "house") return SINCE.points;
   return basis === undefined
     ? amountsProtocolVersion([prices.consumed, prices.generated])
@@ -137,12 +140,13 @@ export function cborCorrection(correction: Correction): Cbor {
     basis === undefined
       ? null
       : [basis.since, basis.met, basis.apart.generated, basis.apart.consumed, basis.overRating],
+    correction.isDirect ?? null,
   );
 }
 
 /** Decoder of {@link cborCorrection}. */
 export function correctionDecoder(value: unknown): Correction {
-  const [member, against, generated, consumed, policyVersion, [forConsumed, forGenerated], amount, basis] =
+  const [member, against, generated, consumed, policyVersion, late, amount, basis, isDirect] =
     extensibleTuple(
       7,
       memberDecoder,
@@ -153,9 +157,20 @@ export function correctionDecoder(value: unknown): Correction {
       tuple(latePrice, latePrice),
       signedCoins,
       nullable(basisDecoder),
+      nullable(oneOf([true])),
     )(value);
-  const prices = { consumed: forConsumed, generated: forGenerated };
-  return { member, against, generated, consumed, policyVersion, prices, amount, ...(basis && { basis }) };
+  const prices = { consumed: late[0], generated: late[1] };
+  return {
+    member,
+    against,
+    generated,
+    consumed,
+    policyVersion,
+    prices,
+    amount,
+    ...(basis && { basis }),
+    ...(isDirect && { isDirect }),
+  };
 }
 
 const latePrice: Decoder<PricePerKwh> = (value) => pricePerKwh(integer(-MAX_PRICE, MAX_LATE_PRICE)(value));

@@ -193,7 +193,7 @@ export const INTERVAL_PARTS: {
     bytesAtMost: (settlement, { trades, residuals }) =>
       settlement === null
         ? 0
-        : settlement.ineligible.length * MOST_BYTES.entry +
+        : (settlement.ineligible.length + (settlement.supplier ? 1 : 0)) * MOST_BYTES.entry +
           (trades.length + residuals.length) * MOST_BYTES.money,
   },
   totals: {
@@ -294,6 +294,7 @@ function whenPresent(version: number): (value: unknown) => number {
 
 function settlementProtocolVersion(settlement: Settlement | null): number {
   if (settlement === null) return FIRST_RELEASE;
+  if (settlement.supplier !== undefined) return SINCE.tariffs;
   return amountsProtocolVersion([
     settlement.price ?? 0n,
     ...settlement.trades.flatMap(({ price, paid, received }) => [price, paid, received]),

@@ -6,9 +6,11 @@ import { applyPostings, balanceOf, type Money } from "../../market/accounts.ts";
 import { type BalanceInput, type IntervalOutcome, isAllCharged } from "../../market/balance.ts";
 import { openBids } from "../../market/bid.ts";
 import { mayBuy, stillDeployed } from "../../market/policy.ts";
+import { withoutExpiredSeries } from "../../market/priceSeries.ts";
 import { postingsOf, type Settlement, settle } from "../../market/settle.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { Policy } from "../../membership/policy.ts";
+import type { SupplierPayer } from "../../membership/tariff.ts";
 import { closeInterval, NOTHING_CLOSED, oldestOpen } from "../../metering/coverage.ts";
 import { laterInterval } from "../../metering/interval.ts";
 import type { SignedReading } from "../../metering/reading.ts";
@@ -17,7 +19,7 @@ import { type IntervalIndex, wh } from "../../units.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import type { LedgerContext } from "../state/context.ts";
 import { energySum, type MemberState, NEW_MEMBER, type Totals } from "../state/memberState.ts";
-import { policyInForce } from "../state/policyInForce.ts";
+import { policyInForce, supplierPayerUnder } from "../state/policyInForce.ts";
 import { isInForce } from "../state/protocolVersion.ts";
 import type { LedgerState } from "../state/state.ts";
 import { withMainState, withMeterDifference } from "./allocateMeterDifference.ts";
@@ -117,7 +119,8 @@ export function settleInterval(
   };
   const traded = marketOf(context, state, { input, policy, bids: state.bids, sources }, readings);
   const { outcome } = traded;
-  const { settlement, money } = moneyAfter(state.money, policy, traded, input);
+  const paidBy = supplierPayerUnder(context.genesis, state, policy);
+  const { settlement, money } = moneyAfter(state.money, policy, paidBy, traded, input);
   const compliance = complianceIn(state, standingOrders, outcome, readings, unseen);
   const members = membersAfter(context, state, { readings: byMember, pieces }, outcome);
   const settled = { interval, readings, outcome, compliance, settlement, ...(main && { main }) };
@@ -174,7 +177,7 @@ function withAdjustments(step: SettledStep, due: readonly Correction[]): Settled
   return { settled: { ...step.settled, adjustments }, state: { ...step.state, money, members } };
 }
 
-/** Advances the state to the next interval, dropping expired policies, bids and curtailment orders. */
+/** Advances the state to the next interval, dropping expired policies, prices, bids and curtailment orders. */
 function advanceToNextInterval(
   { genesis, roster }: LedgerContext,
   state: LedgerState,
@@ -183,7 +186,7 @@ function advanceToNextInterval(
   const nextInterval = laterInterval(state.nextInterval, 1);
   const oldest = oldestOpen(state.nextInterval, genesis.intervalMs);
   return {
-    ...state,
+    ...withoutExpiredSeries(state, oldest),
     nextInterval,
     policies: stillDeployed(state.policies, oldest, isInForce("policiesRunOn", genesis, state)),
     bids: openBids(state.bids, nextInterval, (member) => roster.byId.has(member)),
@@ -198,11 +201,12 @@ function advanceToNextInterval(
 function moneyAfter(
   before: Money,
   policy: Policy | null,
+  paidBy: SupplierPayer | null,
   traded: MarketInterval,
   input: BalanceInput,
 ): { readonly settlement: Settlement | null; readonly money: Money } {
   const tariff = traded.record?.tariff ?? null;
-  const terms = { ineligible: [...input.ineligible], tariff, isAllCharged: isAllCharged(input) };
+  const terms = { ineligible: [...input.ineligible], tariff, isAllCharged: isAllCharged(input), paidBy };
   const settlement = policy === null ? null : settle({ ...traded, ...terms, policy });
   const money = settlement === null ? null : applyPostings(before, postingsOf(traded.outcome, settlement));
   return money === null ? { settlement: null, money: before } : { settlement, money };

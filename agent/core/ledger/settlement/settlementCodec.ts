@@ -6,16 +6,19 @@ import {
   type Decoder,
   encode,
   energy,
+  extensibleTuple,
   list,
   nullable,
   oneOf,
   signedCoins,
   signedPrice,
   tuple,
+  withOptionalFields,
 } from "../../codec.ts";
 import { PROVENANCES } from "../../market/provenance.ts";
 import type { ResidualEntry, Settlement, TradeEntry } from "../../market/settle.ts";
 import { memberDecoder, memberIdBytes } from "../../membership/address.ts";
+import { SUPPLIER_PAYERS } from "../../membership/tariff.ts";
 import type { IntervalIndex } from "../../units.ts";
 
 /** The most trades and residuals that a block holds for one interval. */
@@ -25,13 +28,14 @@ const MAX_ENTRIES = { trades: 2_000, residuals: 1_000 } as const;
 export function cborSettlement(settlement: Settlement | null): Cbor {
   if (settlement === null) return null;
   const { ineligible, trades, residuals } = settlement;
-  return [
+  const fields = [
     settlement.policyVersion,
     settlement.price,
     ineligible.map(memberIdBytes),
     trades.map(cborTradeEntry),
     residuals.map(cborResidualEntry),
   ];
+  return withOptionalFields(fields, cborSupplier(settlement));
 }
 
 /** The positions that selected trades, residuals, adjustments and rewards have in the complete interval. */
@@ -56,7 +60,7 @@ export function settlementLeaves(
   if (settlement === null) return [];
   const { policyVersion, price: traded, ineligible, trades, residuals } = settlement;
   return [
-    encode(["price", interval, [policyVersion, traded]]),
+    encode(["price", interval, withOptionalFields([policyVersion, traded], cborSupplier(settlement))]),
     ...ineligible.map((member) => encode(["ineligible", interval, memberIdBytes(member)])),
     ...trades.map((entry, index) =>
       encode(["trade-money", interval, [places?.trades[index] ?? index, cborTradeEntry(entry)]]),
@@ -69,18 +73,33 @@ export function settlementLeaves(
 
 /** Decoder of {@link cborSettlement}. */
 export const settlementDecoder: Decoder<Settlement | null> = nullable((value) => {
-  const [policyVersion, traded, ineligible, trades, residuals] = tuple(
+  const [policyVersion, traded, ineligible, trades, residuals, supplier] = extensibleTuple(
+    5,
     count(),
     nullable(signedPrice),
     list(memberDecoder, MAX_ENTRIES.residuals),
     list(tradeEntryDecoder, MAX_ENTRIES.trades),
     list(residualEntryDecoder, MAX_ENTRIES.residuals),
+    nullable(supplierDecoder),
   )(value);
-  return { policyVersion, price: traded, ineligible, trades, residuals };
+  return { policyVersion, price: traded, ineligible, trades, residuals, ...(supplier && { supplier }) };
 });
 
 /** Decodes amounts of energy by fuel. */
 export const fuelAmountsDecoder = list(tuple(oneOf(PROVENANCES), energy), PROVENANCES.length);
+
+function cborSupplier({ supplier }: Settlement): Cbor {
+  return supplier === undefined ? null : [supplier.supplierSells, supplier.supplierBuys, supplier.paidBy];
+}
+
+function supplierDecoder(value: unknown): NonNullable<Settlement["supplier"]> {
+  const [supplierSells, supplierBuys, paidBy] = tuple(
+    signedPrice,
+    signedPrice,
+    oneOf(SUPPLIER_PAYERS),
+  )(value);
+  return { supplierSells, supplierBuys, paidBy };
+}
 
 function cborTradeEntry({ price: at, paid, received, fee, carbon, fuels }: TradeEntry): Cbor {
   return [at, paid, received, fee, carbon, fuels.map(([fuel, wh]) => [fuel, wh])];

@@ -3,15 +3,19 @@
 import { bylawsAt, underBylaws } from "../../council/bylaws.ts";
 import type { CouncilFacts } from "../../council/council.ts";
 import { policyAt } from "../../market/policy.ts";
+import type { SeriesFacts } from "../../market/priceSeries.ts";
 import { policiesOver } from "../../market/runOn.ts";
 import type { GenesisBody } from "../../membership/genesis.ts";
 import type { Policy, SignedPolicy } from "../../membership/policy.ts";
+import type { SupplierPayer } from "../../membership/tariff.ts";
 import type { IntervalIndex } from "../../units.ts";
+import type { Governance } from "./governance.ts";
 import { isInForce, type ProtocolVersionFacts } from "./protocolVersion.ts";
 
 /** The part of the state that determines the policy in force. */
 export type PolicyFacts = ProtocolVersionFacts &
-  CouncilFacts & { readonly policies: readonly SignedPolicy[] };
+  CouncilFacts &
+  SeriesFacts & { readonly policies: readonly SignedPolicy[] };
 
 /**
  * Returns the policy for interval `at` with the bylaws applied, or null if there is none. It may be a policy
@@ -26,7 +30,19 @@ export function policyInForce(genesis: GenesisBody, state: PolicyFacts, at: Inte
 
 /** Like {@link policyInForce}, without the bylaws. */
 export function regulatorsPolicy(genesis: GenesisBody, state: PolicyFacts, at: IntervalIndex): Policy | null {
-  const holding = policyAt(state.policies, at);
-  if (holding !== null || !isInForce("policiesRunOn", genesis, state)) return holding;
-  return policiesOver(state.policies, at, at, genesis.intervalMs)[0] ?? null;
+  if (!isInForce("policiesRunOn", genesis, state)) return policyAt(state.policies, at);
+  return policiesOver(state.policies, at, at, genesis.intervalMs, state.series)[0] ?? null;
+}
+
+/**
+ * Returns who pays the supplier under a policy. Returns null if the policy has no tariff or the street has no
+ * supplier. A street with metering points always pays jointly, because they have no supplier contracts.
+ */
+export function supplierPayerUnder(
+  { mode }: GenesisBody,
+  { roster }: Pick<Governance, "roster">,
+  policy: Policy | null,
+): SupplierPayer | null {
+  if (policy?.tariff === undefined || mode === "islanded") return null;
+  return (roster.points ?? []).length > 0 ? "street" : policy.tariff.supplierPaidBy;
 }

@@ -19,6 +19,12 @@ import {
 } from "../../market/bid.ts";
 import type { StandingOrder } from "../../market/curtail.ts";
 import { cborOpenPayments, type OpenPayment, openPaymentsDecoder } from "../../market/payment.ts";
+import {
+  cborPublishedSeries,
+  MAX_SERIES,
+  publishedSeriesDecoder,
+  type SeriesFacts,
+} from "../../market/priceSeries.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { FIRST_RELEASE, SINCE, UPGRADES_SINCE } from "../../membership/contracts.ts";
 import {
@@ -53,6 +59,7 @@ export type LedgerState = Governance &
   ProtocolVersionFacts &
   CouncilFacts &
   RecordsFacts &
+  SeriesFacts &
   KeyFacts & {
     readonly height: Height;
     /** The hash of the block at `height`, or the zero hash at the genesis. */
@@ -192,6 +199,14 @@ export const STATE_PARTS: { readonly [Name in keyof Required<StateParts>]: State
     place: 18,
     protocolVersion: SINCE.accounts,
     ...leafUnlessNull("cuts", orAbsent(DISCONNECTION_RECORD)),
+  },
+  series: {
+    place: 19,
+    protocolVersion: SINCE.tariffs,
+    ...leafUnlessNull(
+      "series",
+      orAbsent(listOf({ write: cborPublishedSeries, read: publishedSeriesDecoder }, MAX_SERIES)),
+    ),
   },
 };
 

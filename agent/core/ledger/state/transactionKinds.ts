@@ -12,6 +12,7 @@ import { cborGridRequest, type GridRequest, gridRequestDecoder } from "../../gri
 import { type Bid, bidDecoder, cborBid } from "../../market/bid.ts";
 import { ORDER_KINDS, type OrderKind } from "../../market/curtail.ts";
 import { cborPayment, type Payment, paymentDecoder } from "../../market/payment.ts";
+import { cborPriceSeries, type PriceSeries, priceSeriesDecoder } from "../../market/priceSeries.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/address.ts";
 import { FIRST_RELEASE, SINCE, UPGRADES_SINCE } from "../../membership/contracts.ts";
 import { enrolmentProtocolVersion, meterSerial } from "../../membership/enrolment.ts";
@@ -81,6 +82,8 @@ export type TransactionContent =
   | ({ readonly kind: "payment" } & Payment)
   /** The GridAdmin settles a gap in a member's readings from what its meters show. */
   | ({ readonly kind: "closing" } & Closing)
+  /** The member that the policy names as its publisher states market prices for coming intervals. */
+  | { readonly kind: "prices"; readonly series: PriceSeries }
   /** Registers encrypted load profiles and controls who may read them. */
   | { readonly kind: "records"; readonly act: RecordsAct };
 
@@ -262,6 +265,13 @@ export const TRANSACTION_KINDS: { readonly [Kind in TransactionKind]: KindRow<Co
     protocolVersion: () => SINCE.gapsFollowMeters,
     write: cborClosing,
     read: (value) => ({ kind: "closing", ...closingDecoder(value) }),
+  },
+  prices: {
+    wireNumber: 19,
+    signer: "any",
+    protocolVersion: () => SINCE.tariffs,
+    write: ({ series }) => cborPriceSeries(series),
+    read: (value) => ({ kind: "prices", series: priceSeriesDecoder(value) }),
   },
 };
 

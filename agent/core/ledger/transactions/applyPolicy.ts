@@ -4,6 +4,7 @@
  * @source docs/reference/protocol/settlement.md, "Policy" and "Money"
  */
 import { issueMoney } from "../../market/accounts.ts";
+import { sortedByStart } from "../../market/policy.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { MAX_POLICIES, type SignedPolicy } from "../../membership/policy.ts";
 import {
@@ -15,6 +16,7 @@ import {
 import type { MicroCoins } from "../../units.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import type { LedgerContext } from "../state/context.ts";
+import { isInForce } from "../state/protocolVersion.ts";
 import type { LedgerState } from "../state/state.ts";
 import { holderOf } from "../state/successions.ts";
 import { GRID_ADMIN, type TransactionSigner } from "../state/transaction.ts";
@@ -37,7 +39,7 @@ export type IssueEffectRefusal = "ISSUE_NOT_GRID_ADMIN" | "ISSUE_NOT_MEMBER" | "
 export const POLICY_LEAD_INTERVALS = 2;
 
 /**
- * Deploys a policy that the Regulator has signed.
+ * Deploys a policy that the Regulator has signed. Policies that it replaces completely leave the state.
  *
  * @param context with the roster of the block
  * @param state the state after the block's intervals
@@ -52,15 +54,17 @@ export function applyPolicy(
   const regulatorKey = holderOf(genesis, state, "regulator");
   const form = validatePolicyForm(signed, { ...genesis, regulatorKey }, voters.verify);
   if (form.kind !== "accept") return form;
-  const place = validatePolicySequence(signed, state.policies);
+  const place = validatePolicySequence(signed, state.policies, isInForce("policiesReplace", genesis, state));
   if (place.kind !== "accept") return place;
   if (signed.policy.from < state.nextInterval + POLICY_LEAD_INTERVALS)
     return reject(
       "POLICY_PAST",
       `the policy starts in interval ${signed.policy.from}, but the earliest allowed is ${state.nextInterval + POLICY_LEAD_INTERVALS}`,
     );
-  if (state.policies.length >= MAX_POLICIES) return reject("POLICY_TOO_MANY");
-  return accept({ ...state, policies: [...state.policies, signed] });
+  const all = [...state.policies, signed];
+  const remaining = new Set(sortedByStart(all).map(({ version }) => version));
+  const policies = all.filter(({ policy }) => remaining.has(policy.version));
+  return policies.length > MAX_POLICIES ? reject("POLICY_TOO_MANY") : accept({ ...state, policies });
 }
 
 /**

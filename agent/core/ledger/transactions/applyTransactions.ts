@@ -22,6 +22,7 @@ import { applyClosing, type ClosingRefusal } from "./applyClosing.ts";
 import { applyMeterSwap, type SwapEffectRefusal } from "./applyMeterSwap.ts";
 import { applyPayment, type PaymentRefusal } from "./applyPayment.ts";
 import { applyIssue, applyPolicy, type IssueEffectRefusal, type PolicyEffectRefusal } from "./applyPolicy.ts";
+import { applyPrices, type PricesRefusal } from "./applyPrices.ts";
 import { applyProtocolVersion, type ProtocolVersionEffectRefusal } from "./applyProtocolVersion.ts";
 import { applyRecords, type RecordsRefusal } from "./applyRecords.ts";
 import { applyRosterChange, type RosterEffectRefusal } from "./applyRosterChange.ts";
@@ -50,6 +51,7 @@ import { isByGridAdmin } from "./validateTransaction.ts";
 export type EffectRefusal =
   | RosterEffectRefusal
   | PolicyEffectRefusal
+  | PricesRefusal
   | IssueEffectRefusal
   | BidEffectRefusal
   | GridRefusal
@@ -144,16 +146,16 @@ function askedEffect(
     case "rejoin":
       // Being included in a block is its only effect.
       return signer !== GRID_ADMIN && isVoter(context, signer) ? accept(state) : reject("REJOIN_NOT_VOTER");
-    case "evidence": {
-      const validated = validateEvidence(context, state, content.evidence);
-      return validated.kind === "accept" ? accept(withOffence(state, validated.value)) : validated;
-    }
+    case "evidence":
+      return applyEvidence(context, state, content);
     case "present":
       return accept(state);
     case "roster":
       return applyRosterChange(context, state, signer, content.change);
     case "policy":
       return applyPolicy(context, state, signer, content.signed);
+    case "prices":
+      return applyPrices(context, state, signer, content.series);
     case "issue":
       return applyIssue(context, state, signer, content);
     case "bid":
@@ -198,6 +200,15 @@ function adminEffect(
     default:
       return content satisfies never;
   }
+}
+
+function applyEvidence(
+  context: LedgerContext,
+  state: LedgerState,
+  { evidence }: ContentOf<"evidence">,
+): Verdict<LedgerState, EffectRefusal> {
+  const validated = validateEvidence(context, state, evidence);
+  return validated.kind === "accept" ? accept(withOffence(state, validated.value)) : validated;
 }
 
 function applyBallot(

@@ -89,7 +89,7 @@ export const CORRECTION: Correction = {
   prices: { consumed: pricePerKwh(340_226n), generated: pricePerKwh(80_227n) },
   amount: microCoins(-228n),
 };
-export const CORRECTION_OPTIONS: OptionalFields<Correction> = {
+export const CORRECTION_OPTIONS: Omit<OptionalFields<Correction>, "isDirect"> = {
   basis: {
     since: intervalIndex(2_929),
     met: wh(30n),
@@ -205,6 +205,13 @@ export const INTERVALS: Samples<SettledInterval> = {
   "totals without a policy": { ...MINIMAL, totals: { ...TOTALS, policyVersion: null, price: null } },
   "totals price below zero": { ...MINIMAL, totals: { ...TOTALS, price: pricePerKwh(-266n) } },
   "adjustment against the house": { ...MINIMAL, adjustments: [{ ...CORRECTION, against: "house" }] },
+  "adjustment with the own supplier": {
+    ...MINIMAL,
+    adjustments: [{ ...CORRECTION, ...CORRECTION_OPTIONS, isDirect: true }],
+  },
+  "settlement with the supplier's prices": withSettlement({
+    supplier: { supplierSells: pricePerKwh(267n), supplierBuys: pricePerKwh(-268n), paidBy: "homes" },
+  }),
   "grid without a feed-in request": {
     ...MINIMAL,
     grid: { ...GRID_RECORD, tariff: null, answer: null, promised: null, rewards: [] },

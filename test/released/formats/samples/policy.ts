@@ -58,7 +58,34 @@ const RELEASED_OPTIONS = {
 } as const;
 
 /** A later field goes here, so that the sample with all fields keeps its bytes. `split` is never encoded. */
-const OPTIONS: Omit<OptionalFields<Policy>, "split"> = { ...RELEASED_OPTIONS };
+const OPTIONS: Omit<OptionalFields<Policy>, "split"> = {
+  ...RELEASED_OPTIONS,
+  tariff: {
+    currency: "CHF",
+    supplierPaidBy: "homes",
+    timeZone: "Europe/Zurich",
+    offsets: [
+      { from: intervalIndex(2_003), minutes: -61 },
+      { from: intervalIndex(2_404), minutes: 122 },
+    ],
+    week: [
+      {
+        minute: 365,
+        trade: pricePerKwh(211_000n),
+        supplierSells: pricePerKwh(341_000n),
+        supplierBuys: pricePerKwh(-81_000n),
+      },
+    ],
+    mix: [{ minute: 486, target: [["hydro", 307]] }],
+    dated: {
+      publisher: BEN,
+      zone: "DE-LU",
+      trade: null,
+      supplierSells: { permille: 1_208, markup: pricePerKwh(150_009n) },
+      supplierBuys: { permille: 910, markup: pricePerKwh(-10_011n) },
+    },
+  },
+};
 
 const FULL: Policy = {
   ...MINIMAL,

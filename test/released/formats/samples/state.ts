@@ -13,6 +13,7 @@ import {
   intervalIndex,
   type MicroCoins,
   microCoins,
+  pricePerKwh,
   round,
   term,
   wh,
@@ -170,7 +171,17 @@ const RELEASED_PARTS = {
 } satisfies Partial<LedgerState>;
 
 /** A later part goes here, so that the state with all parts keeps its bytes. */
-export const STATE_PARTS: Required<LedgerState> = { ...RELEASED_PARTS };
+export const STATE_PARTS: Required<LedgerState> = {
+  ...RELEASED_PARTS,
+  series: [
+    {
+      publisher: BEN,
+      from: intervalIndex(1_191),
+      step: 4,
+      prices: [pricePerKwh(1_192n), pricePerKwh(-1_193n)],
+    },
+  ],
+};
 
 const EMPTY = emptyState([], intervalIndex(1_100));
 

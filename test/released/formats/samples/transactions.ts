@@ -115,6 +115,12 @@ export const CONTENTS: { readonly [Kind in TransactionContent["kind"]]: SamplesO
       ],
     },
   },
+  prices: {
+    plain: {
+      kind: "prices",
+      series: { from: intervalIndex(9_023), step: 3, prices: [pricePerKwh(9_024n), pricePerKwh(-9_025n)] },
+    },
+  },
   council: mapSamples("", COUNCIL_ACTS, (act) => ({ kind: "council", act })),
   records: mapSamples("", RECORDS_ACTS, (act) => ({ kind: "records", act })),
   accounts: mapSamples("", ACCOUNT_STEPS, (steps) => ({ kind: "accounts", ...steps })),

@@ -43,6 +43,7 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     dso: async () => DSO,
     evidence: async () => EVIDENCE,
     policies: never,
+    tariff: never,
     accounts: never,
     charter: never,
     castBallot: async ({ candidate }) => {

@@ -225,6 +225,7 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       dso: never,
       evidence: never,
       policies: never,
+      tariff: never,
       accounts: never,
       charter: never,
       castBallot: never,

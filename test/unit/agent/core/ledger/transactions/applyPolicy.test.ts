@@ -16,7 +16,7 @@ import {
   type Policy,
   type SignedPolicy,
 } from "../../../../../../agent/core/membership/policy.ts";
-import { intervalIndex, microCoins } from "../../../../../../agent/core/units.ts";
+import { height, intervalIndex, microCoins } from "../../../../../../agent/core/units.ts";
 import {
   FIRST_INTERVAL,
   memberNamed,
@@ -65,7 +65,6 @@ policies("has no effect when it is invalid, and reports the code", () => {
     [next({ microgridId: "other" }), "POLICY_OTHER_MICROGRID"],
     [next({ version: 3 }), "POLICY_VERSION"],
     [next({ from: at(FIRST_INTERVAL + 9) }), "POLICY_PRICES"],
-    [signPolicy(testPolicy(FIRST_INTERVAL + 9, { version: 2 })), "POLICY_OVERLAPS"],
     [next({ to: at(FIRST_INTERVAL + 10) }), "POLICY_RANGE"],
     [next({ prices: [] }), "POLICY_PRICES"],
   ];
@@ -74,6 +73,13 @@ policies("has no effect when it is invalid, and reports the code", () => {
     assert.is(refusal, code);
     assert.equal(state.policies, before.policies);
   }
+});
+
+policies("may overlap an older one only from protocol version 5 on", () => {
+  const overlapping = deploy(signPolicy(testPolicy(FIRST_INTERVAL + 9, { version: 2 })));
+  const version4 = { ...before, rules: { inForce: { edition: 4, from: height(1) }, coming: null } };
+  assert.is(after(overlapping, GRID_ADMIN, version4).refusal, "POLICY_OVERLAPS");
+  assert.is(after(overlapping).refusal, null);
 });
 
 policies("cannot begin before everybody can have seen it: two intervals after its block", () => {

@@ -1,0 +1,164 @@
+/**
+ * Turns a request for prices into the policy that the Regulator signs. Setup, `edso tariff set` and the web UI
+ * all use it, so they have the same defaults and refuse the same input.
+ */
+
+import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
+import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
+import type { Policy } from "../../core/membership/policy.ts";
+import type { PolicyTariff, SupplierPayer } from "../../core/membership/tariff.ts";
+import { type IntervalIndex, intervalIndex, microCoins, pricePerKwh } from "../../core/units.ts";
+import { intervalFrom, isDate } from "./calendar.ts";
+import { isTimeZone, LocalTime, timeZoneFix } from "./localTime.ts";
+import { defaultCreditLimit, priceBounds } from "./tariffLimits.ts";
+import {
+  type TariffRefusal,
+  TariffRefused,
+  type TariffRequest,
+  type TariffStreet,
+  typedCharge,
+} from "./tariffRequest.ts";
+import { type TariffChange, type TariffWarning, tariffWarnings } from "./tariffWarnings.ts";
+import { utcOffsets } from "./utcOffsets.ts";
+import { currentWeek, requestedWeek } from "./weeklyPrices.ts";
+import { isCurrency } from "./writtenAmount.ts";
+
+/** An unsigned policy, and what its signer should know about it. */
+export type TariffPlan = {
+  readonly kind: "planned";
+  readonly policy: TariffChange["policy"];
+  readonly warnings: readonly TariffWarning[];
+};
+
+/** Prices apply until they are replaced. The period only limits the list of clock changes. */
+const PERIOD_MS = 3_653 * 86_400_000;
+/** The time that an administrator has for confirming and signing, at most. */
+const SIGNING_MS = 300_000;
+const SIGNING_INTERVALS = 6;
+const LOCAL_START = /^(\d{4}-\d\d-\d\d)(?:[ T]((?:[01]\d|2[0-3]):[0-5]\d))?$/;
+
+/** The terms of a street's first policy that a request cannot set. */
+const FIRST_TERMS = {
+  pricing: "schedule",
+  feedInLimit: null,
+  creditLimits: [],
+  supplierFuel: "grid-mix",
+  mixTarget: [],
+  carbon: { grams: [], rate: pricePerKwh(0n) },
+  connectionRatings: [],
+} as const;
+
+/** Plans the policy for a request. Every term that the request does not mention is kept. */
+export function planTariff(request: TariffRequest, street: TariffStreet): TariffPlan | TariffRefusal {
+  try {
+    const change = changeFor(request, street);
+    return { kind: "planned", policy: change.policy, warnings: tariffWarnings(change) };
+  } catch (error) {
+    if (error instanceof TariffRefused) return error.refusal;
+    throw error;
+  }
+}
+
+/** Returns the first interval in which prices that are signed in the next few minutes can start. */
+export function earliestStart(nextInterval: number, nowMs: number, intervalMs: number): IntervalIndex {
+  const signedAtMs = nowMs + Math.min(SIGNING_MS, SIGNING_INTERVALS * intervalMs);
+  const settling = Math.max(nextInterval, Math.floor(signedAtMs / intervalMs));
+  return intervalIndex(settling + 1 + POLICY_LEAD_INTERVALS);
+}
+
+function changeFor(request: TariffRequest, street: TariffStreet): TariffChange {
+  const newest = newestTariff(street.deployed);
+  const currency = currencyOf(request.currency ?? newest?.currency);
+  const time = timeOf(request.timeZone ?? newest?.timeZone);
+  const from = startOf(request, street, time);
+  const inOrder = sortedByStart(street.deployed.map((policy) => ({ policy })));
+  const before = inOrder.findLast((policy) => policy.from <= from) ?? inOrder[0];
+  // Disconnection terms list holidays only for their own period, so they must not be extended.
+  const termsEnd = Math.max(0, ...inOrder.map(({ cutOff, to }) => (cutOff === undefined ? 0 : to)));
+  const keepsCutOff = before?.cutOff !== undefined && termsEnd > from;
+  const to = intervalIndex(keepsCutOff ? termsEnd : from + Math.ceil(PERIOD_MS / street.intervalMs));
+  const offsets = utcOffsets(time, { from, to }, street.intervalMs);
+  const weekBefore = before === undefined ? [] : currentWeek(before, street, from, { offsets });
+  const tariff: PolicyTariff = {
+    currency,
+    supplierPaidBy: payerOf(request, street, before),
+    timeZone: time.zone,
+    offsets,
+    week: requestedWeek(request, weekBefore, { currency, mode: street.mode }),
+    mix: request.mix ?? before?.tariff?.mix ?? [],
+    dated: request.dated === undefined ? (before?.tariff?.dated ?? null) : request.dated,
+  };
+  const { cutOff, ...terms } = termsOf(request, tariff, before);
+  const version = 1 + Math.max(0, ...street.deployed.map((policy) => policy.version));
+  const identity = { microgridId: street.microgridId, version, from, to };
+  const policy = { ...terms, ...(keepsCutOff && cutOff && { cutOff }), ...identity, prices: [], tariff };
+  return { request, street, policy, before, weekBefore };
+}
+
+function termsOf(
+  request: TariffRequest,
+  tariff: PolicyTariff,
+  before: Policy | undefined,
+): Omit<Policy, "microgridId" | "version" | "from" | "to" | "prices"> {
+  const { currency } = tariff;
+  // The new prices apply until they are replaced, whatever the old policy said about its end.
+  const { afterEnd: _, ...kept } = { afterEnd: undefined, ...FIRST_TERMS, ...before };
+  const standingCharge = typedCharge(request, "standingCharge", currency);
+  const creditLimit = typedCharge(request, "creditLimit", currency) ?? before?.creditLimit;
+  return {
+    ...kept,
+    ...priceBounds(request, tariff, before),
+    fee: pricePerKwh(typedCharge(request, "fee", currency) ?? before?.fee ?? 0n),
+    creditLimit: microCoins(creditLimit ?? defaultCreditLimit(tariff)),
+    ...(standingCharge !== undefined && { standingCharge: microCoins(standingCharge) }),
+  };
+}
+
+function currencyOf(typed: string | undefined): string {
+  if (typed === undefined) throw new TariffRefused("currency", "missing", "the street has no currency yet");
+  const code = typed.trim().toUpperCase();
+  if (isCurrency(code)) return code;
+  throw new TariffRefused("currency", "unknown", `"${typed}" is not an ISO 4217 currency code such as EUR`);
+}
+
+function timeOf(zone: string | undefined): LocalTime {
+  if (zone === undefined) throw new TariffRefused("timeZone", "missing", "the street has no time zone yet");
+  // Some systems accept an offset such as +01:00, which has no clock changes and cannot be encoded.
+  if (isTimeZone(zone) && /^[A-Za-z]/.test(zone)) return new LocalTime(zone);
+  throw new TariffRefused("timeZone", "unknown", `"${zone}" is not a time zone; ${timeZoneFix(zone)}`);
+}
+
+function startOf(
+  { from }: TariffRequest,
+  { earliest, intervalMs }: TariffStreet,
+  time: LocalTime,
+): IntervalIndex {
+  if (from === undefined) return earliest;
+  const [, date = "", clock = "00:00"] = LOCAL_START.exec(from.trim()) ?? [];
+  if (!isDate(date))
+    throw new TariffRefused(
+      "from",
+      "unknown",
+      `"${from}" is not a date such as 2027-01-01 or 2027-01-01 06:00`,
+    );
+  const start = intervalFrom(time.instantOf(`${date} ${clock}`), intervalMs);
+  if (start >= earliest) return start;
+  const soonest = time.textOf(earliest * intervalMs).replace(/:00$/, "");
+  throw new TariffRefused("from", "past", `prices never change backwards; the earliest start is ${soonest}`);
+}
+
+/** A street that had prices keeps its choice. Without a tariff, its balances included the supplier's energy. */
+function payerOf(
+  { supplierPaidBy }: TariffRequest,
+  street: TariffStreet,
+  before: Policy | undefined,
+): SupplierPayer {
+  if (street.isSite && supplierPaidBy === "homes")
+    throw new TariffRefused(
+      "supplierPaidBy",
+      "site-pays-jointly",
+      "the flats of a site share one connection, so the site pays the supplier",
+    );
+  if (street.isSite) return "street";
+  return supplierPaidBy ?? (before === undefined ? "homes" : (before.tariff?.supplierPaidBy ?? "street"));
+}

@@ -1,0 +1,105 @@
+/**
+ * What an administrator asks for when setting prices, on the command line or in the web UI. Amounts are the
+ * text that was typed. Anything that is left out keeps its current value, or takes its default.
+ */
+
+import type { GenesisBody } from "../../core/membership/genesis.ts";
+import type { Policy } from "../../core/membership/policy.ts";
+import type { DailyMix, DatedTerms, PriceName, SupplierPayer } from "../../core/membership/tariff.ts";
+import type { IntervalIndex } from "../../core/units.ts";
+import { type AmountFault, type ReadAmount, readAmount, readPrice } from "./writtenAmount.ts";
+
+/** Typed prices per kWh. */
+export type TypedPrices = { readonly [Name in PriceName]?: string | undefined };
+
+/** The prices from a local time of day, such as `06:00`, until the next entry. */
+export type TypedPeriod = TypedPrices & { readonly from: string };
+
+/** A change of prices. A price at the top level applies at all hours. */
+export type TariffRequest = TypedPrices & {
+  readonly currency?: string | undefined;
+  readonly supplierPaidBy?: SupplierPayer | undefined;
+  readonly timeZone?: string | undefined;
+  /** A local date, or date and time. By default the prices start as soon as the ledger allows. */
+  readonly from?: string | undefined;
+  /** Prices by time of day. They replace the current pattern. A missing price is taken from the top level. */
+  readonly periods?: readonly TypedPeriod[] | undefined;
+  /** The same for Saturday and Sunday. By default `periods` applies on those days too. */
+  readonly weekendPeriods?: readonly TypedPeriod[] | undefined;
+  readonly fee?: string | undefined;
+  readonly floor?: string | undefined;
+  readonly cap?: string | undefined;
+  readonly creditLimit?: string | undefined;
+  readonly standingCharge?: string | undefined;
+  /** Null ends dated prices. */
+  readonly dated?: DatedTerms | null | undefined;
+  /** An empty list ends the target mix by time of day. */
+  readonly mix?: readonly DailyMix[] | undefined;
+};
+
+/** What must be known about a street to plan its prices. */
+export type TariffStreet = Pick<GenesisBody, "microgridId" | "intervalMs" | "mode"> & {
+  /** True if the street has metering points, or is being created as a site. */
+  readonly isSite: boolean;
+  /** The first interval in which new prices can start. */
+  readonly earliest: IntervalIndex;
+  /** The signed policies in the ledger state. A new street has none. */
+  readonly deployed: readonly Policy[];
+};
+
+/** Why a request was refused. The web UI has a text for each reason. */
+export type TariffFault =
+  | AmountFault
+  | "missing"
+  | "unknown"
+  | "negative"
+  | "past"
+  | "out-of-order"
+  | "out-of-bounds"
+  | "too-many"
+  | "site-pays-jointly";
+
+/** The field of a request that cannot be accepted, with the reason and an English explanation. */
+export type TariffRefusal = {
+  readonly kind: "refused";
+  readonly field: keyof TariffRequest;
+  readonly fault: TariffFault;
+  readonly says: string;
+};
+
+/** Carries a refusal out of the planning functions. `planTariff` catches it and returns the refusal. */
+export class TariffRefused extends Error {
+  readonly refusal: TariffRefusal;
+
+  constructor(field: keyof TariffRequest, fault: TariffFault, says: string) {
+    super(says);
+    this.refusal = { kind: "refused", field, fault, says };
+  }
+}
+
+/** Reads a typed price per kWh, in micro-units. Returns undefined if nothing was typed. */
+export function typedPrice(
+  field: keyof TariffRequest,
+  typed: string | undefined,
+  currency: string,
+): bigint | undefined {
+  return typed === undefined ? undefined : amountOf(field, readPrice(typed, currency));
+}
+
+/** Reads a fee, limit or charge, in micro-units. Returns undefined if nothing was typed. */
+export function typedCharge(
+  request: TariffRequest,
+  field: "fee" | "creditLimit" | "standingCharge",
+  currency: string,
+): bigint | undefined {
+  const typed = request[field];
+  if (typed === undefined) return undefined;
+  const amount = amountOf(field, (field === "fee" ? readPrice : readAmount)(typed, currency));
+  if (amount < 0n) throw new TariffRefused(field, "negative", `"${typed}" must not be negative`);
+  return amount;
+}
+
+function amountOf(field: keyof TariffRequest, read: ReadAmount): bigint {
+  if (read.kind === "refused") throw new TariffRefused(field, read.fault, read.says);
+  return read.micro;
+}

@@ -1,0 +1,114 @@
+/**
+ * Lists the price steps that a policy's tariff gives for a range of intervals. The signed policy holds only
+ * the weekly pattern, so that one policy can last for years.
+ *
+ * @source docs/reference/protocol/tariffs.md, "Prices of an interval"
+ */
+import type { Policy, PriceStep } from "../membership/policy.ts";
+import {
+  MINUTES_PER_DAY,
+  MINUTES_PER_WEEK,
+  type PolicyTariff,
+  PRICE_NAMES,
+  type Prices,
+} from "../membership/tariff.ts";
+import { intervalIndex } from "../units.ts";
+import { stepAt } from "./policy.ts";
+import { datedPrices, marketPriceAt, type PublishedSeries, seriesEnd } from "./priceSeries.ts";
+
+/** The intervals `[from, to)`, and the length of each. */
+export type TariffRange = { readonly from: number; readonly to: number; readonly intervalMs: number };
+
+const MINUTE_MS = 60_000;
+/** Unix time began on a Thursday, three days after a Monday. */
+const EPOCH_MINUTE_OF_WEEK = 3 * MINUTES_PER_DAY;
+/**
+ * Weekly prices are listed for at most this long before the end of a range, which bounds the work for a meter
+ * that was unread for years. It exceeds the 35 days in which energy can be reported late.
+ */
+const MAX_LISTED_MS = 42 * MINUTES_PER_DAY * MINUTE_MS;
+
+/** Returns the minute of the local week in which an interval starts. Minute 0 is Monday at 00:00. */
+export function minuteOfWeek(
+  { offsets }: Pick<PolicyTariff, "offsets">,
+  at: number,
+  intervalMs: number,
+): number {
+  const offset = offsets.findLast(({ from }) => from <= at) ?? offsets[0];
+  const minute = Math.floor((at * intervalMs) / MINUTE_MS) + (offset?.minutes ?? 0) + EPOCH_MINUTE_OF_WEEK;
+  return minute % MINUTES_PER_WEEK;
+}
+
+/** Returns the price steps of a weekly tariff in a range. The first step starts with the range. */
+export function weeklySteps(
+  tariff: PolicyTariff,
+  { from, to, intervalMs }: TariffRange,
+): readonly PriceStep[] {
+  const steps: PriceStep[] = [];
+  for (let at = Math.max(from, to - Math.ceil(MAX_LISTED_MS / intervalMs)); at < to; ) {
+    const minute = minuteOfWeek(tariff, at, intervalMs);
+    const index = tariff.week.findLastIndex((entry) => entry.minute <= minute);
+    const entry = tariff.week[index];
+    if (entry === undefined) throw new RangeError("a weekly tariff must start at minute 0");
+    addStep(steps, steps.length === 0 ? from : at, entry);
+    const minutesLeft = (tariff.week[index + 1]?.minute ?? MINUTES_PER_WEEK) - minute;
+    const entryEndMs = (Math.floor((at * intervalMs) / MINUTE_MS) + minutesLeft) * MINUTE_MS;
+    const clockChange = tariff.offsets.find((offset) => offset.from > at)?.from ?? to;
+    at = Math.min(Math.ceil(entryEndMs / intervalMs), clockChange);
+  }
+  return steps;
+}
+
+/**
+ * Returns a copy of a policy for a range, with the dated prices in its steps, and with the target mix of the
+ * range's first interval.
+ *
+ * @param policy a policy whose price steps cover the range
+ */
+export function withTariffApplied(
+  policy: Policy,
+  tariff: PolicyTariff,
+  series: readonly PublishedSeries[],
+  range: TariffRange,
+): Policy {
+  const minute = minuteOfWeek(tariff, range.from, range.intervalMs) % MINUTES_PER_DAY;
+  const { dated } = tariff;
+  const prices: PriceStep[] = [];
+  for (const at of changesIn(policy, dated === null ? [] : series, range)) {
+    const usual = stepAt(policy, intervalIndex(at));
+    const market = dated && marketPriceAt(series, dated.publisher, at);
+    addStep(
+      prices,
+      at,
+      dated === null || market === null ? usual : datedPrices(policy, dated, market, usual),
+    );
+  }
+  return {
+    ...policy,
+    from: intervalIndex(range.from),
+    to: intervalIndex(range.to),
+    prices,
+    mixTarget: tariff.mix.findLast((entry) => entry.minute <= minute)?.target ?? policy.mixTarget,
+  };
+}
+
+/** Returns the intervals of a range in which a price can change, in ascending order. */
+function changesIn(
+  { prices }: Policy,
+  series: readonly PublishedSeries[],
+  { from, to }: TariffRange,
+): readonly number[] {
+  if (to - from === 1) return [from];
+  const dated = series
+    .filter((one) => one.from < to && seriesEnd(one) > from)
+    .flatMap((one) => [...one.prices.map((_, index) => one.from + index * one.step), seriesEnd(one)]);
+  const inside = [...prices.map((step) => step.from), ...dated].filter((at) => from < at && at < to);
+  return [from, ...new Set(inside.sort((one, other) => one - other))];
+}
+
+function addStep(steps: PriceStep[], from: number, prices: Prices): void {
+  const last = steps.at(-1);
+  if (last !== undefined && PRICE_NAMES.every((name) => last[name] === prices[name])) return;
+  const { trade, supplierSells, supplierBuys } = prices;
+  steps.push({ from: intervalIndex(from), trade, supplierSells, supplierBuys });
+}

@@ -1,0 +1,58 @@
+/** Builds the view of the street's currency and of its prices around the present. */
+
+import type { TariffStepView, TariffView } from "../../api/tariff.ts";
+import { toHex } from "../../core/bytes.ts";
+import { encode } from "../../core/codec.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { policyInForce, supplierPayerUnder } from "../../core/ledger/state/policyInForce.ts";
+import { protocolVersionInForce } from "../../core/ledger/state/protocolVersion.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { newestTariff } from "../../core/market/policy.ts";
+import { policiesUnder } from "../../core/market/runOn.ts";
+import { stepsIn } from "../../core/market/settleLate.ts";
+import type { GenesisBody } from "../../core/membership/genesis.ts";
+import { cborSignedPolicy } from "../../core/membership/policy.ts";
+import { intervalIndex } from "../../core/units.ts";
+
+const HOUR_MS = 3_600_000;
+/** These cover the whole of today and tomorrow in any time zone, even when the clocks change. */
+const HOURS = { before: 25, after: 49 } as const;
+
+/** Returns the body of `GET /api/v1/tariff`. */
+export function tariffView({ genesis }: LedgerContext, state: LedgerState): TariffView {
+  const tariff = newestTariff(state.policies.map(({ policy }) => policy));
+  return {
+    schema: "edso.tariff/1",
+    street: genesis.microgridId,
+    mode: genesis.mode,
+    isSite: (state.roster.points ?? []).length > 0,
+    intervalMs: genesis.intervalMs,
+    nextInterval: state.nextInterval,
+    protocolVersion: protocolVersionInForce(genesis, state).edition,
+    currency: tariff?.currency ?? null,
+    timeZone: tariff?.timeZone ?? null,
+    supplierPaidBy: supplierPayerUnder(genesis, state, policyInForce(genesis, state, state.nextInterval)),
+    steps: stepsAround(genesis, state),
+    policies: state.policies.map((signed) => toHex(encode(cborSignedPolicy(signed)))),
+  };
+}
+
+function stepsAround(genesis: GenesisBody, state: LedgerState): readonly TariffStepView[] {
+  const { intervalMs, timeLapse } = genesis;
+  const intervalsIn = (hours: number) => Math.ceil((hours * HOUR_MS) / (intervalMs * timeLapse));
+  const first = intervalIndex(Math.max(0, state.nextInterval - intervalsIn(HOURS.before)));
+  const last = intervalIndex(state.nextInterval + intervalsIn(HOURS.after) - 1);
+  return policiesUnder(state.council?.bylaws ?? [], state.policies, first, last, intervalMs, state.series)
+    .filter((policy) => policyInForce(genesis, state, policy.from) !== null)
+    .flatMap((policy) =>
+      stepsIn(policy, first, last).map((step, index, steps) => ({
+        from: Math.max(step.from, policy.from, first),
+        to: steps[index + 1]?.from ?? Math.min(policy.to, last + 1),
+        policyVersion: policy.version,
+        trade: policy.pricing === "auction" ? null : `${step.trade}`,
+        supplierSells: `${step.supplierSells}`,
+        supplierBuys: `${step.supplierBuys}`,
+        fee: `${policy.fee}`,
+      })),
+    );
+}
