@@ -6,6 +6,7 @@
  * @source docs/contributing/daily-totals.md, "Files"
  */
 import type { PeriodSums } from "../api/household/accounts.ts";
+import { addTo } from "../core/integers.ts";
 import type { Block } from "../core/ledger/blocks/block.ts";
 import {
   addExchange,
@@ -16,10 +17,13 @@ import {
 import { type Period, statementOf } from "../core/ledger/reports/statement.ts";
 import { statementLines } from "../core/ledger/reports/statementLine.ts";
 import {
+  addLine,
+  OFF_LEDGER_NAMES,
+  type OffLedgerName,
+  openSums,
   type RunningSums,
   type StatementEnergy,
   type SumKind,
-  statementSums,
   sumsWithEnergy,
 } from "../core/ledger/reports/statementSums.ts";
 import type { AccountId } from "../core/market/accounts.ts";
@@ -56,8 +60,10 @@ type Row = readonly [
   energyWh: readonly number[],
   /** Index and micro-coins, alternating. */
   coins: readonly StoredAmount[],
-  /** Set if the row's block continues in the next row. */
-  isContinued?: 1,
+  /** 1 if the row's block continues in the next row. */
+  isContinued?: 0 | 1,
+  /** Index in `OFF_LEDGER_NAMES` and micro-coins, alternating. Only a street with a currency has them. */
+  offLedger?: readonly StoredAmount[],
 ];
 
 type IntervalRange = { readonly from: number; readonly to: number };
@@ -68,6 +74,7 @@ export class HouseholdSums {
   missing = 0;
   readonly energyWh = new Map<string, number>();
   readonly coins = new Map<string, bigint>();
+  readonly offLedger = new Map<OffLedgerName, bigint>();
 
   /**
    * Adds what a block, or the household's part of it, settles within the period. Returns the names of all
@@ -83,8 +90,10 @@ export class HouseholdSums {
     this.missing += statement.missingIntervals;
     for (const [name, wh] of Object.entries(statement.energy))
       if (wh !== 0n) this.#addEnergy(name, Number(wh));
-    for (const [kind, amount] of statementSums(statement.lines.map(({ line }) => line)))
-      this.#addCoins(kind, amount);
+    const sums = openSums();
+    for (const { line } of statement.lines) addLine(sums, line);
+    for (const [kind, amount] of sums.money) addTo(this.coins, kind, amount);
+    for (const [name, amount] of sums.offLedger) addTo(this.offLedger, name, amount);
     return Object.keys(statement.energy);
   }
 
@@ -112,8 +121,13 @@ export class HouseholdSums {
 
   view(): PeriodSums {
     const { intervals, missing } = this;
-    const coins = Object.fromEntries([...this.coins].map(([kind, amount]) => [kind, String(amount)]));
-    return { intervals, missing, energyWh: Object.fromEntries(this.energyWh), coins };
+    return {
+      intervals,
+      missing,
+      energyWh: Object.fromEntries(this.energyWh),
+      coins: amountTexts(this.coins),
+      ...(this.offLedger.size > 0 && { offLedger: amountTexts(this.offLedger) }),
+    };
   }
 
   runningSums(): RunningSums {
@@ -121,26 +135,27 @@ export class HouseholdSums {
     return {
       ...sumsWithEnergy(energy),
       money: this.coins as Map<SumKind, bigint>,
+      offLedger: this.offLedger,
       missingIntervals: this.missing,
     };
   }
 
   #addRow({ energyNames, coinNames }: HouseholdTotals, row: Row): void {
-    const [energyWh, coins] = [row[2], row[3]];
+    const [energyWh, coins, offLedger = []] = [row[2], row[3], row[5]];
     this.intervals += row[0];
     this.missing += row[1];
     for (let at = 0; at < energyWh.length; at += 2)
       this.#addEnergy(energyNames[energyWh[at] ?? 0] ?? "", energyWh[at + 1] ?? 0);
     for (let at = 0; at < coins.length; at += 2)
-      this.#addCoins(coinNames[Number(coins[at])] ?? "", BigInt(coins[at + 1] ?? 0));
+      addTo(this.coins, coinNames[Number(coins[at])] ?? "", BigInt(coins[at + 1] ?? 0));
+    for (let at = 0; at < offLedger.length; at += 2) {
+      const name = OFF_LEDGER_NAMES[Number(offLedger[at])];
+      if (name !== undefined) addTo(this.offLedger, name, BigInt(offLedger[at + 1] ?? 0));
+    }
   }
 
   #addEnergy(name: string, wh: number): void {
     this.energyWh.set(name, (this.energyWh.get(name) ?? 0) + wh);
-  }
-
-  #addCoins(kind: string, amount: bigint): void {
-    this.coins.set(kind, (this.coins.get(kind) ?? 0n) + amount);
   }
 }
 
@@ -196,6 +211,11 @@ export class HouseholdTotalsBuilder {
         storedAmount(amount),
       ]);
       const row = [sums.intervals, sums.missing, energyWh, coins] as const;
+      const offLedger = [...sums.offLedger].flatMap(([name, amount]) => [
+        OFF_LEDGER_NAMES.indexOf(name),
+        storedAmount(amount),
+      ]);
+      if (offLedger.length > 0) return [...row, isContinued ? 1 : 0, offLedger];
       return isContinued ? [...row, 1] : row;
     });
     const neighbours = oldestFirst(this.#neighbours).map(
@@ -227,5 +247,11 @@ function joined(rows: readonly Row[]): Row {
     rows.reduce((sum, row) => sum + row[1], 0),
     byIndex.flatMap((wh, index) => (wh === 0 ? [] : [index, wh])),
     rows.flatMap((row) => row[3]),
+    0,
+    rows.flatMap((row) => row[5] ?? []),
   ];
+}
+
+function amountTexts(amounts: ReadonlyMap<string, bigint>): Record<string, string> {
+  return Object.fromEntries([...amounts].map(([name, amount]) => [name, String(amount)]));
 }

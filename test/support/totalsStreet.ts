@@ -27,6 +27,7 @@ import { emptyStoreDisk, memoryStore, type StoreDisk } from "./memoryStore.ts";
 import { enrolmentOf, MemoryStreet } from "./memoryStreet.ts";
 import { commitPaper, PaperHouseholds, paperLedger, paperReadings, type Wish } from "./paperLedger.ts";
 import { signPolicy, testPolicy } from "./testPolicy.ts";
+import { euroPolicy } from "./testTariff.ts";
 
 export type TotalsLedger = { readonly context: LedgerContext; readonly disk: StoreDisk };
 
@@ -39,6 +40,8 @@ export type StreetPlan = {
   readonly longestBlock: number;
   /** From this height on the blocks follow another seed, as after a rewind. */
   readonly forkAt?: number;
+  /** True if prices are in euros and each home pays its own supplier. */
+  readonly hasCurrency?: boolean;
 };
 
 /** The height at which dep1 takes the key and the name of dep3. */
@@ -51,7 +54,9 @@ export async function randomLedger(
 ): Promise<TotalsLedger & { readonly street: MemoryStreet }> {
   const midnight = Math.ceil(MIDNIGHT_MS / plan.intervalMs);
   const firstInterval = intervalIndex(midnight - 6 * plan.longestBlock);
-  const policies = [signPolicy(testPolicy(firstInterval, { to: laterInterval(firstInterval, 9_000) }))];
+  const plain = testPolicy(firstInterval, { to: laterInterval(firstInterval, 9_000) });
+  const where = { microgridId: plain.microgridId, intervalMs: plan.intervalMs, earliest: firstInterval };
+  const policies = [signPolicy(plan.hasCurrency ? euroPolicy({ supplierPaidBy: "homes" }, where) : plain)];
   const street = new MemoryStreet({
     gateways: 3,
     newcomers: ["dep3"],

@@ -26,6 +26,12 @@ export const periodSums = z.object({
   coins: z
     .record(z.string(), microCoinsText)
     .describe("Amounts by kind of statement line, plus `fee` and `carbon`. Negative amounts were paid."),
+  offLedger: z
+    .record(z.string(), microCoinsText)
+    .optional()
+    .describe(
+      "Amounts that are not part of the balance, present only in a grid-tied street with a currency. `saved` is the saving against the supplier alone, and `alone` is what the same energy would have cost (negative) or earned there. `directBought`, `directFedIn` and `directLate` estimate what the household settles with its own supplier.",
+    ),
 });
 export type PeriodSums = InferReadonly<typeof periodSums>;
 

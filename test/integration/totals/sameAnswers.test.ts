@@ -12,9 +12,9 @@ const seed = propertySeed("sameAnswers");
 const STREETS = [
   { intervalMs: 2_000, longestBlock: 96 },
   { intervalMs: 60_000, longestBlock: 4 },
-  { intervalMs: 420_000, longestBlock: 40 },
+  { intervalMs: 420_000, longestBlock: 40, hasCurrency: true },
   { intervalMs: 900_000, longestBlock: 24 },
-  { intervalMs: 3_600_000, longestBlock: 8 },
+  { intervalMs: 3_600_000, longestBlock: 8, hasCurrency: true },
 ];
 
 /** The clocks of Berlin change on the streets' second day. */
@@ -30,6 +30,7 @@ for (const street of STREETS)
       assert.equal(await checkTotals(gateway.source()), { checked: written, unused: 0 });
       assert.ok(written > 0);
       const [first, end] = [gateway.ledger.context.genesis.firstInterval, gateway.source().nextInterval];
+      assert.is((await gateway.sums([first, end])).includes('"saved"'), street.hasCurrency === true);
       const random = seededRandom(seed);
       const edge = () => {
         const any = first - 5 + Math.floor(random() * (end - first + 10));

@@ -8,10 +8,19 @@ import { addTo } from "../../integers.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { type MicroCoins, microCoins, type Wh, wh } from "../../units.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
+import { savedBy } from "./savings.ts";
 import type { LineKind, StatementLine } from "./statementLine.ts";
 
 /** The categories by which money is summed. */
 export type SumKind = LineKind | "fee" | "carbon";
+
+/**
+ * The sums that are not part of the balance. `alone` is what the compared lines would have cost (negative) or
+ * earned with the supplier alone, and `saved` is how much better the household did. The others are what the
+ * household settles with its own supplier, at the street's prices. Daily totals store a name by its index.
+ */
+export const OFF_LEDGER_NAMES = ["saved", "alone", "directBought", "directFedIn", "directLate"] as const;
+export type OffLedgerName = (typeof OFF_LEDGER_NAMES)[number];
 
 /** A period's energy in Wh. Only the last two fields include energy that was reported late. */
 export type StatementEnergy = {
@@ -37,6 +46,8 @@ export type StatementEnergy = {
 export type RunningSums = {
   /** Micro-coins by kind, negative for payments made. Kinds are in the order of their first occurrence. */
   readonly money: Map<SumKind, bigint>;
+  /** Micro-coins, negative for costs. A name is present only if a line of the period had such an amount. */
+  readonly offLedger: Map<OffLedgerName, bigint>;
   readonly received: Map<LineKind, bigint>;
   readonly given: Map<LineKind, bigint>;
   readonly metered: Map<"generated" | "consumed" | "deficit" | "excess", bigint>;
@@ -46,19 +57,28 @@ export type RunningSums = {
 
 /** Creates empty sums. */
 export function openSums(): RunningSums {
-  return { money: new Map(), received: new Map(), given: new Map(), metered: new Map(), missingIntervals: 0 };
+  return {
+    money: new Map(),
+    offLedger: new Map(),
+    received: new Map(),
+    given: new Map(),
+    metered: new Map(),
+    missingIntervals: 0,
+  };
 }
 
 /** Adds a line to the sums. */
-export function addLine(
-  sums: RunningSums,
-  { kind, amount, fee, carbon, received, given }: StatementLine,
-): void {
+export function addLine(sums: RunningSums, line: StatementLine): void {
+  const { kind, amount, fee, carbon, received, given, direct, alone } = line;
   addTo(sums.money, kind, amount);
   if (fee !== 0n) addTo(sums.money, "fee", -fee);
   if (carbon !== 0n) addTo(sums.money, "carbon", -carbon);
   addTo(sums.received, kind, received);
   addTo(sums.given, kind, given);
+  if (direct !== undefined) addTo(sums.offLedger, directNameOf(kind), direct);
+  if (alone === undefined) return;
+  addTo(sums.offLedger, "alone", alone);
+  addTo(sums.offLedger, "saved", savedBy(line));
 }
 
 /** Adds what a household's meters measured in an interval. `keys` are all keys that the household has had. */
@@ -80,8 +100,9 @@ export function addInterval(
 /** Adds up the sums of consecutive periods, which must be sorted oldest first. */
 export function joinedSums(parts: readonly RunningSums[]): RunningSums {
   const whole = openSums();
-  for (const { money, received, given, metered, missingIntervals } of parts) {
+  for (const { money, offLedger, received, given, metered, missingIntervals } of parts) {
     for (const [kind, amount] of money) addTo(whole.money, kind, amount);
+    for (const [name, amount] of offLedger) addTo(whole.offLedger, name, amount);
     for (const [kind, amount] of received) addTo(whole.received, kind, amount);
     for (const [kind, amount] of given) addTo(whole.given, kind, amount);
     for (const [kind, amount] of metered) addTo(whole.metered, kind, amount);
@@ -93,6 +114,23 @@ export function joinedSums(parts: readonly RunningSums[]): RunningSums {
 /** Returns the net change of the balance in micro-coins. */
 export function balanceChange({ money }: RunningSums): bigint {
   return [...money.values()].reduce((sum, amount) => sum + amount, 0n);
+}
+
+/**
+ * Returns what the household saved against the supplier alone, in micro-coins. It is null if no line could be
+ * compared, as in an islanded street or before the street had a currency.
+ */
+export function savedOf({ offLedger }: RunningSums): bigint | null {
+  return offLedger.get("saved") ?? null;
+}
+
+/**
+ * Returns the net amount that the household settles with its own supplier, in micro-coins and negative for a
+ * cost. It is null if no such energy flowed, as when the street pays the supplier.
+ */
+export function directOf({ offLedger }: RunningSums): bigint | null {
+  const amounts = [...offLedger].filter(([name]) => name.startsWith("direct"));
+  return amounts.length === 0 ? null : amounts.reduce((sum, [, amount]) => sum + amount, 0n);
 }
 
 /** Returns where the energy came from and went to. */
@@ -148,4 +186,9 @@ export function statementSums(lines: readonly StatementLine[]): ReadonlyMap<SumK
   const sums = openSums();
   for (const line of lines) addLine(sums, line);
   return new Map([...sums.money].map(([kind, amount]) => [kind, microCoins(amount)]));
+}
+
+function directNameOf(kind: LineKind): OffLedgerName {
+  if (kind === "supplier-bought") return "directBought";
+  return kind === "supplier-fed-in" ? "directFedIn" : "directLate";
 }
