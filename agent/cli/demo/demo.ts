@@ -16,6 +16,8 @@ const MAX_SEED_CHARACTERS = 64;
 const SCARCE_PERCENT = 20;
 /** The range of random seeds, which keeps them short enough to read aloud. */
 const DRAWN_SEEDS = 1_000_000;
+/** With this seed, the first household has a surplus and the fourth buys it from the first interval on. */
+const SHOWCASE_SEED = "124";
 
 /** The unparsed options of the command. */
 export type DemoFlags = {
@@ -23,6 +25,7 @@ export type DemoFlags = {
   readonly intervals?: string;
   readonly intervalSeconds?: string;
   readonly seed?: string;
+  readonly showcase?: boolean;
   readonly gridTied?: boolean;
   readonly scarce?: boolean;
   readonly defiant?: string;
@@ -34,6 +37,10 @@ export type DemoFlags = {
 export function demoCommand(dependencies: DemoDependencies): Command {
   const { min, max } = DEMO_GATEWAYS;
   return new Command()
+    .option(
+      "--showcase",
+      "run a grid-tied street with prices in euros, readable names and two dashboards, as `npm start` does",
+    )
     .option("--gateways <number>", `number of gateways, ${min} to ${max}`, String(DEFAULT_GATEWAYS))
     .option("--intervals <number>", "stop after this many intervals (default: run until Ctrl-C)")
     .option("--interval-seconds <s>", "length of an interval", String(DEFAULT_INTERVAL_SECONDS))
@@ -59,17 +66,23 @@ export function demoCommand(dependencies: DemoDependencies): Command {
  * @throws CliError `CLI_USAGE`, with the allowed values
  */
 export function readDemoFlags(flags: DemoFlags): DemoOptions {
-  const { intervals, seed } = flags;
+  const { intervals, showcase: isShowcase = false } = flags;
+  const seed = flags.seed ?? (isShowcase ? SHOWCASE_SEED : undefined);
   const { min, max } = DEMO_GATEWAYS;
   const gateways = wholeNumber("--gateways", flags.gateways ?? String(DEFAULT_GATEWAYS), min, max);
   const generationPercent = flags.scarce === true ? SCARCE_PERCENT : DEFAULT_STREET.generationPercent;
   return {
     gateways,
-    plan: { generationPercent, defiant: readDefiant(flags.defiant, gateways) },
+    plan: {
+      generationPercent,
+      defiant: readDefiant(flags.defiant, gateways, isShowcase),
+      ...(isShowcase && { hasReadableNames: true }),
+    },
+    ...(isShowcase && { isShowcase }),
     intervals: intervals === undefined ? null : wholeNumber("--intervals", intervals, 1, MAX_INTERVALS),
     intervalSeconds: readIntervalSeconds(flags.intervalSeconds ?? String(DEFAULT_INTERVAL_SECONDS)),
     seed: seed === undefined ? String(randomInt(DRAWN_SEEDS)) : readSeed(seed),
-    mode: flags.gridTied === true ? "grid-tied" : "islanded",
+    mode: flags.gridTied === true || isShowcase ? "grid-tied" : "islanded",
     dataDir: flags.data ?? null,
     isJson: flags.json === true,
     isVerbose: flags.verbose === true,
@@ -102,10 +115,11 @@ async function runUntilStopped(options: DemoOptions, dependencies: DemoDependenc
   }
 }
 
-function readDefiant(name: string | undefined, gateways: number): string | null {
+function readDefiant(name: string | undefined, gateways: number, isReadable: boolean): string | null {
   if (name === undefined) return null;
-  const names = Array.from({ length: gateways }, (_, index) => householdName(index));
-  if (names.includes(name)) return name;
+  const names = Array.from({ length: gateways }, (_, index) => householdName(index, isReadable));
+  const found = names.find((one, index) => one === name || householdName(index) === name);
+  if (found !== undefined) return found;
   throw usageError(
     `invalid --defiant ${JSON.stringify(name)}`,
     `use one of these households: ${names.join(", ")}`,

@@ -4,6 +4,9 @@ import type { Policy, PriceStep } from "../../core/membership/policy.ts";
 import { type IntervalIndex, intervalIndex, microCoins, pricePerKwh } from "../../core/units.ts";
 import { DEMO_MICROGRID_ID, METERED_SECONDS_PER_INTERVAL } from "./street.ts";
 
+/** The currency of the street that `npm start` runs. */
+export const SHOWCASE_CURRENCY = "EUR";
+
 /** Number of simulated days for which the policy is valid. */
 const DAYS = 90;
 const INTERVALS_PER_HOUR = 3600 / METERED_SECONDS_PER_INTERVAL;
@@ -51,6 +54,27 @@ export function demoPolicy(from: IntervalIndex): Policy {
       rate: pricePerKwh(50_000n),
     },
     connectionRatings: [],
+  };
+}
+
+/**
+ * Returns the same prices in euros, for homes that keep their own supplier contracts. The policy keeps its price
+ * steps, because weekly prices would follow the real clock instead of the time-lapse.
+ */
+export function showcasePolicy(from: IntervalIndex): Policy {
+  const offsets = [{ from, minutes: 0 }];
+  return {
+    ...demoPolicy(from),
+    carbon: { grams: [], rate: pricePerKwh(0n) },
+    tariff: {
+      currency: SHOWCASE_CURRENCY,
+      supplierPaidBy: "homes",
+      timeZone: "UTC",
+      offsets,
+      week: [],
+      mix: [],
+      dated: null,
+    },
   };
 }
 

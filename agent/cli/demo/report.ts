@@ -11,6 +11,8 @@ import { METERED_SECONDS_PER_INTERVAL } from "./street.ts";
 
 /** Number of hash digits that are shown, few enough to compare at a glance. */
 const SHORT_HASH_DIGITS = 12;
+/** The least width of the column of names. */
+const NAME_WIDTH = 8;
 const COLUMNS = ["member", "generated", "consumed", "position", "sold", "bought", "curtailed"] as const;
 const STOP_REASONS: Readonly<Record<IntervalView["stop"], string>> = {
   "no-deficit": "all demand met",
@@ -36,6 +38,8 @@ export type ReportedInterval = {
   readonly living: number;
   /** Number of intervals since the demo's first. Interval 0 starts at 09:00 simulated time. */
   readonly sinceFirst: number;
+  /** Absent if the street counts in ledger units. */
+  readonly currency?: string;
 };
 
 /** The values shown in the header. */
@@ -43,6 +47,7 @@ export type HeaderFacts = {
   readonly gateways: number;
   readonly consumerOnly: number;
   readonly mode: GridMode;
+  readonly currency?: string;
   readonly seed: string;
   readonly intervalSeconds: number;
   readonly timeLapse: number;
@@ -68,15 +73,16 @@ export function intervalTable(interval: ReportedInterval, hasColour: boolean): s
   const { signal } = view;
   const title = `${meteredTime(interval.sinceFirst)}  interval ${view.interval}  height ${view.height}`;
   const office = `DSO ${dsoName(view)}, term ${view.term}`;
+  const nameWidth = Math.max(NAME_WIDTH, ...view.members.map(({ name }) => name.length));
   const lines = [
     `${paint(title, "bold", hasColour)}  ${office}  ${agreement(interval, hasColour)}`,
-    paint(row([...COLUMNS]), "dim", hasColour),
-    ...view.members.map((member) => memberRow(member, hasColour)),
+    paint(row([...COLUMNS], nameWidth), "dim", hasColour),
+    ...view.members.map((member) => memberRow(member, nameWidth, hasColour)),
     `  trades  ${trades(view)}`,
     ...view.members.flatMap((member) => orderLine(member, hasColour)),
     `  totals  surplus ${signal.excessWh} Wh, deficit ${signal.deficitWh} Wh, unmet ${signal.unmetWh} Wh, ` +
       `unsold ${signal.unsoldWh} Wh; ${STOP_REASONS[view.stop]}`,
-    ...(view.settlement === null ? [] : [`  money   ${coins(view, view.settlement)}`]),
+    ...(view.settlement === null ? [] : [`  money   ${coins(view, view.settlement, interval.currency)}`]),
   ];
   return `${lines.join("\n")}\n`;
 }
@@ -88,7 +94,7 @@ export function header(facts: HeaderFacts): string {
     `A street of ${facts.gateways} gateways, ${facts.mode}: ${deps} with generation and load, ${facts.consumerOnly} with load only; seed ${facts.seed}`,
     `Time-lapse: each interval of ${facts.intervalSeconds} s simulates ${METERED_SECONDS_PER_INTERVAL / 60} minutes (${facts.timeLapse} times real time), starting at ${clock(0)}`,
     `Each gateway is a separate process with two simulated meters on an RS-485 bus at 9600 8N1; data in ${facts.dataDir}`,
-    "Energy is in Wh, and the position is generated minus consumed. Money is in ledger units, and buyers pay a fee per kWh.",
+    `Energy is in Wh, and the position is generated minus consumed. Money is in ${facts.currency ?? "ledger units"}, and buyers pay a fee per kWh.`,
     `The first interval begins at ${facts.firstIntervalAt}. Press Ctrl-C to stop.`,
     "",
   ].join("\n");
@@ -143,9 +149,9 @@ function agreement({ heads, living }: ReportedInterval, hasColour: boolean): str
   return paint(text, agreeing === living ? "green" : "yellow", hasColour);
 }
 
-function memberRow(member: MemberView, hasColour: boolean): string {
+function memberRow(member: MemberView, nameWidth: number, hasColour: boolean): string {
   const cells = [member.name, ...energies(member), String(member.soldWh), String(member.boughtWh)];
-  const text = row([...cells, String(member.curtailedWh)]);
+  const text = row([...cells, String(member.curtailedWh)], nameWidth);
   if (member.missing) return paint(text, "yellow", hasColour);
   return text;
 }
@@ -161,9 +167,9 @@ function figure(value: number | null): string {
   return value === null ? "n/a" : String(value);
 }
 
-function row(cells: readonly string[]): string {
+function row(cells: readonly string[], nameWidth: number): string {
   const [name = "", ...figures] = cells;
-  return `  ${name.padEnd(8)}${figures.map((cell) => cell.padStart(11)).join("")}`;
+  return `  ${name.padEnd(nameWidth)}${figures.map((cell) => cell.padStart(11)).join("")}`;
 }
 
 function trades(view: IntervalView): string {
@@ -191,6 +197,7 @@ function orderLine({ name, order }: MemberView, hasColour: boolean): readonly st
 function coins(
   { members }: IntervalView,
   { price, trades, accounts, ineligible }: IntervalMoneyView,
+  currency = "units",
 ): string {
   const names = new Set(members.map(({ name }) => name));
   const changes = accounts
@@ -198,7 +205,7 @@ function coins(
     .map(({ account, change }) => `${account} ${change.startsWith("-") ? "" : "+"}${coinsText(change)}`);
   const barred = ineligible.length === 0 ? "" : `; over the credit limit: ${ineligible.join(", ")}`;
   const fee = trades.some((trade) => trade.fee !== "0") ? " plus fee" : "";
-  const made = price === null ? "no trade" : `${coinsText(price)} units per kWh${fee}`;
+  const made = price === null ? "no trade" : `${coinsText(price)} ${currency} per kWh${fee}`;
   return `${made}; ${changes.join(", ") || "nothing to pay"}${barred}`;
 }
 

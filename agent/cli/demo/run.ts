@@ -13,7 +13,8 @@ import { CONFIG_FILE_NAME } from "../options/gatewayOption.ts";
 import { wrapped } from "../terminal/text.ts";
 import { DemoFollower, type FollowedGateway, type FollowedInterval, silentGateways } from "./follow.ts";
 import { DemoError, DemoGateways, type GatewayExit } from "./gateways.ts";
-import { type DemoPage, demoPage } from "./page.ts";
+import { type DemoPage, demoPages } from "./page.ts";
+import { SHOWCASE_CURRENCY } from "./policy.ts";
 import { addInterval, header, intervalLine, intervalTable, type RunTotals, summary } from "./report.ts";
 import {
   type DemoDependencies,
@@ -84,7 +85,7 @@ class DemoRun {
   readonly #lines = new Map<string, SimulatedLine>();
   readonly #failed = new AbortController();
   #street: Street | undefined;
-  #page: DemoPage | undefined;
+  #pages: readonly DemoPage[] = [];
   #follower: DemoFollower | undefined;
   #totals: RunTotals = { intervals: 0, tradedWh: 0, offices: [] };
 
@@ -106,8 +107,9 @@ class DemoRun {
       if (signal.aborted) return;
       await this.#installLine(place, street);
     }
-    const [[first], { offerPage }] = [street.places, this.#dependencies];
-    if (first !== undefined && offerPage !== undefined) this.#page = await demoPage(first, offerPage);
+    const { offerPage } = this.#dependencies;
+    if (offerPage !== undefined)
+      this.#pages = await demoPages(street.places, this.#options.isShowcase === true, offerPage);
     this.#printHeader(street);
     for (const place of street.places) this.#startGateway(place);
     const clients = this.#clients(street);
@@ -136,7 +138,7 @@ class DemoRun {
 
   async stop(): Promise<void> {
     this.#follower?.stop();
-    await Promise.all([this.#gateways.stop(), this.#page?.stop()]);
+    await Promise.all([this.#gateways.stop(), ...this.#pages.map((page) => page.stop())]);
     const closed = await Promise.allSettled([...this.#lines.values()].map((line) => line.stop()));
     for (const end of closed)
       if (end.status === "rejected") this.#warn(`a simulated bus did not close: ${end.reason}`);
@@ -199,6 +201,7 @@ class DemoRun {
       gateways: street.places.length,
       consumerOnly: street.places.filter(({ household }) => household.isConsumerOnly).length,
       mode,
+      ...this.#currency(),
       seed,
       intervalSeconds,
       timeLapse: timeLapseOf(intervalSeconds),
@@ -206,19 +209,26 @@ class DemoRun {
       firstIntervalAt: new Date(street.firstIntervalAtMs).toISOString(),
     };
     this.#printText(
-      wrapped(`${header(facts)}${this.#page?.text ?? ""}\n`, this.#dependencies.terminal.columns),
+      wrapped(
+        `${header(facts)}${this.#pages.map(({ text }) => text).join("")}\n`,
+        this.#dependencies.terminal.columns,
+      ),
     );
   }
 
   #printInterval({ view, heads }: FollowedInterval): void {
     this.#totals = addInterval(this.#totals, view);
     const sinceFirst = view.interval - (this.#street?.firstInterval ?? view.interval);
-    const reported = { view, heads, living: this.#gateways.living().length, sinceFirst };
+    const reported = { view, heads, living: this.#gateways.living().length, sinceFirst, ...this.#currency() };
     const { terminal } = this.#dependencies;
     const text = this.#options.isJson
       ? intervalLine(reported)
       : wrapped(intervalTable(reported, terminal.hasColour), terminal.columns);
     terminal.out(`${text}\n`);
+  }
+
+  #currency(): { readonly currency?: string } {
+    return this.#options.isShowcase ? { currency: SHOWCASE_CURRENCY } : {};
   }
 
   #onDeath({ name, pid, exitCode, signal, tail }: GatewayExit): void {

@@ -25,7 +25,7 @@ import type { CliDependencies } from "../dependencies.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import type { FollowedGateway } from "./follow.ts";
 import { DemoError } from "./gateways.ts";
-import { demoPolicy } from "./policy.ts";
+import { demoPolicy, showcasePolicy } from "./policy.ts";
 import {
   CONNECTION_RATING_W,
   DEMO_MICROGRID_ID,
@@ -71,6 +71,8 @@ export type StreetOptions = {
   readonly seed: string;
   readonly mode: GridMode;
   readonly plan: StreetPlanOptions;
+  /** Set if the street has prices in euros, and the dashboards of a seller and a buyer are served. */
+  readonly isShowcase?: true;
   /** Null means a new temporary directory. */
   readonly dataDir: string | null;
   /** The protocol version. The default is the newest. */
@@ -277,7 +279,7 @@ async function signGenesis(
   firstInterval: IntervalIndex,
   { gridAdmin, regulator }: Readonly<Record<"gridAdmin" | "regulator", Identity>>,
 ): Promise<Uint8Array> {
-  const policy = demoPolicy(firstInterval);
+  const policy = options.isShowcase ? showcasePolicy(firstInterval) : demoPolicy(firstInterval);
   const signed: SignedPolicy = { policy, signature: await regulator.sign(policySignBytes(policy)) };
   const body: GenesisBody = {
     microgridId: DEMO_MICROGRID_ID,

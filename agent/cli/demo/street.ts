@@ -33,6 +33,8 @@ const SHORTEST_INTERVAL_SECONDS = 2;
  * night.
  */
 const PLANTS_IN_TURN: readonly PlantFuel[] = ["solar", "wind", "hydro"];
+/** Names for four households in a row, which have solar panels, a wind turbine, a water wheel and no plant. */
+const READABLE_NAMES = ["solar-house", "hill-farm", "water-mill", "cottage"] as const;
 /**
  * Rated power of a plant in W. An SDM120 measures up to 45 A at 230 V.
  *
@@ -71,6 +73,8 @@ export type StreetPlanOptions = {
   readonly generationPercent: number;
   /** The household whose loads ignore curtailment orders, or null. */
   readonly defiant: string | null;
+  /** Set if the households have names such as `solar-house` instead of `dep1`. */
+  readonly hasReadableNames?: true;
 };
 
 /** The default options: full generation, and every household complies with curtailment orders. */
@@ -98,7 +102,10 @@ export function planStreet(
   return Array.from({ length: gateways }, (_, index) => planHousehold(index, seed, options));
 }
 
-export function householdName(index: number): string {
+/** Returns the name of the household at a position in the street. Positions start at 0. */
+export function householdName(index: number, isReadable = false): string {
+  const lap = Math.floor(index / READABLE_NAMES.length);
+  if (isReadable) return `${READABLE_NAMES[index % READABLE_NAMES.length]}${lap === 0 ? "" : `-${lap + 1}`}`;
   return `${isConsumerOnlyAt(index) ? "home" : "dep"}${index + 1}`;
 }
 
@@ -114,10 +121,10 @@ function isConsumerOnlyAt(index: number): boolean {
 function planHousehold(
   index: number,
   seed: string,
-  { generationPercent, defiant }: StreetPlanOptions,
+  { generationPercent, defiant, hasReadableNames }: StreetPlanOptions,
 ): HouseholdPlan {
   const isConsumerOnly = isConsumerOnlyAt(index);
-  const name = householdName(index);
+  const name = householdName(index, hasReadableNames);
   return {
     name,
     isConsumerOnly,

@@ -73,8 +73,7 @@ test("the demo runs as its guide says", () =>
     shell.follow("docs/get-started/demo.md", {
       adapt: (text) =>
         replaced(text, {
-          // With this seed, the first interval has trades, as in the guide.
-          "npm start --": `edso demo --seed 957921 ${SHORT_INTERVALS}`,
+          "npm start --": `edso demo --showcase ${SHORT_INTERVALS}`,
           "node dist/edso.js": "edso",
           "/tmp/": "./",
         }),

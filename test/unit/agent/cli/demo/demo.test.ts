@@ -50,6 +50,18 @@ flags("are taken as given", () => {
   );
 });
 
+flags(
+  "select a grid-tied street with readable names for the showcase, and accept either name of a home",
+  () => {
+    for (const defiant of ["cottage-2", "home8"]) {
+      const { mode, isShowcase, plan } = readDemoFlags({ showcase: true, gateways: "8", defiant });
+      assert.equal([mode, isShowcase], ["grid-tied", true]);
+      assert.equal(plan, { generationPercent: 100, defiant: "cottage-2", hasReadableNames: true });
+    }
+    assert.is(refusalOf({ defiant: "cottage" }).code, "CLI_USAGE");
+  },
+);
+
 flags("refuse an interval that does not divide a quarter of an hour, with the list and exit 64", () => {
   for (const intervalSeconds of ["1", "7", "901", "5.0", "", "-5"]) {
     const refusal = refusalOf({ intervalSeconds });
