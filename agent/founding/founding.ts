@@ -194,11 +194,11 @@ async function submitAdmission(
   admin: Identity,
   enrolment: Enrolment,
 ): Promise<void> {
-  const { nextAdminSequence } = await agent().charter();
+  const { nextAdminSequence, waitingAdminTransactions = [] } = await agent().charter();
   const change = { kind: "admit", enrolment: enrolmentOnLedger(genesis, enrolment), isVoter: true } as const;
   const transaction: Transaction = {
     signer: GRID_ADMIN,
-    sequence: nextAdminSequence,
+    sequence: nextAdminSequence + waitingAdminTransactions.length,
     content: { kind: "roster", change },
   };
   const signature = await admin.sign(transactionSignBytes(transaction, roster.chainId, roster.epoch));

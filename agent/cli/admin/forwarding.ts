@@ -52,7 +52,7 @@ export function forwarderOf(
  */
 export async function ownKeysOf(
   { keys }: ForwardingFlags,
-  party: "Regulator" | "supplier" | "successor",
+  party: "Regulator" | "supplier",
   dependencies: CliDependencies,
 ): Promise<{ readonly identity: Identity; readonly place: string }> {
   if (keys !== undefined) return { identity: await dependencies.loadIdentity(keys), place: keys };

@@ -95,5 +95,5 @@ async function place(
   request: OfferRequest,
 ): Promise<void> {
   const view = await agentOf(flags, dependencies).placeOffer(request);
-  print(flags, dependencies, view, () => `${waitingText(view)}${offerText(request)}\n`);
+  print(flags, dependencies, view, () => `${waitingText({ ...view, kind: "offer" })}${offerText(request)}\n`);
 }

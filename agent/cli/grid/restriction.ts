@@ -15,7 +15,12 @@ type Flags = AgentFlags & { readonly fuel?: readonly string[]; readonly area?: s
 export function restrictionCommand(dependencies: BaseDependencies): Command {
   const place = async (flags: AgentFlags, request: RestrictionRequest) => {
     const view = await agentOf(flags, dependencies).placeCondition(request);
-    print(flags, dependencies, view, () => `${waitingText(view)}${restrictionText(request)}\n`);
+    print(
+      flags,
+      dependencies,
+      view,
+      () => `${waitingText({ ...view, kind: "source restriction" })}${restrictionText(request)}\n`,
+    );
   };
   return new Command()
     .addCommand(

@@ -10,7 +10,6 @@ import type { Identity } from "../../ports/signer.ts";
 import {
   type ForwardingFlags,
   forwarderOf,
-  ownKeysOf,
   REGULATOR_KEYS_HELP,
   regulatorKeysOf,
   withForwarding,
@@ -42,7 +41,10 @@ export function regulatorSuccessionCommands(dependencies: CliDependencies): read
         signStatement(publicKeyOption("the key", key), flags, dependencies),
       ),
     withStreetOptions(
-      withForwarding(new Command("take-over"), "directory with the successor's keys"),
+      withForwarding(
+        new Command("take-over"),
+        "directory with the successor's keys (default: the GridAdmin's key)",
+      ),
       OUT_DESCRIPTION,
     )
       .description("take over as the Regulator's named successor")
@@ -69,9 +71,16 @@ async function signStatement(
     named === null ? "successor" : "Regulator",
     dependencies,
   );
-  const signer = await (named === null
-    ? signerOf(signing, named, flags, dependencies)
-    : regulatorOf(forwarder, flags.keys));
+  const signer =
+    named !== null
+      ? await regulatorOf(forwarder, flags.keys)
+      : flags.keys === undefined
+        ? checkedKeys(forwarder.admin, "the GridAdmin's key file or directory", {
+            ...signing,
+            authority: "regulator",
+            as: "successor",
+          })
+        : await signerOf(signing, named, flags, dependencies);
   const [purpose, successor] = [purposeOf(named), named ?? signer.publicKey];
   await signDecision(
     forwarder,
@@ -89,9 +98,7 @@ async function signerOf(
   flags: ForwardingFlags,
   dependencies: CliDependencies,
 ): Promise<Identity> {
-  const { identity, place } = await (named === null
-    ? ownKeysOf(flags, "successor", dependencies)
-    : regulatorKeysOf(flags, dependencies));
+  const { identity, place } = await regulatorKeysOf(flags, dependencies);
   return checkedKeys(identity, place, {
     charter,
     authority: "regulator",

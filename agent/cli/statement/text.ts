@@ -24,6 +24,11 @@ const KINDS: Readonly<Record<string, string>> = {
   "beyond-rating": "above the connection's rating",
 };
 
+/** Returns the label for a kind of line. */
+export function lineKindText(kind: string): string {
+  return KINDS[kind] ?? kind;
+}
+
 /** The label of each energy total. An indented total is a part of the one above it. */
 export const ENERGIES = [
   ["consumed", "consumed"],
@@ -230,7 +235,7 @@ function termsOf(line: StatementLineView): readonly [amount: bigint, fee: bigint
 
 function whatText(line: StatementLineView): string {
   if (line.payment !== undefined) return paymentText(line.payment, BigInt(line.amountMicroCoins));
-  return [KINDS[line.kind] ?? line.kind, line.counterparty ?? "", line.isRestOfCondition ? `(${REST})` : ""]
+  return [lineKindText(line.kind), line.counterparty ?? "", line.isRestOfCondition ? `(${REST})` : ""]
     .join(" ")
     .trim();
 }

@@ -34,6 +34,16 @@ const EDSO_FILES = {
   "a recovery report": "specify the file created by `edso recover renounce`",
 } as const;
 
+/** The signatures that a file needs before it can be submitted, and the command that adds them. */
+const MISSING_SIGNATURES: Readonly<Partial<Record<FileKind, string>>> = {
+  "an unsigned policy file": "it needs the Regulator's signature, so pass it to `edso policy sign`",
+  "a signed policy": "it needs the GridAdmin's signature, so pass it to `edso admin policy`",
+  "an enrolment":
+    "it needs the GridAdmin's signature, so pass it to `edso admin admit` or `edso admin rekey`",
+  "a grid instruction": "it needs the GridAdmin's signature, so pass it to `edso admin instruction`",
+  "a key succession statement": "it needs the GridAdmin's signature, so pass it to `edso admin succession`",
+};
+
 const PLAIN_TEXT = "save it as plain text from a text editor";
 /** Other file formats, recognised by their first bytes read as Latin-1. */
 const FOREIGN: readonly (readonly [begin: RegExp, what: string, fix: string])[] = [
@@ -77,7 +87,10 @@ export function wrongKindAdvice(bytes: Uint8Array, wanted: FileKind): FaultAdvic
   const kinds = [...signedKinds(unpack(bytes).signed), ...writtenKinds(decodeText(bytes))];
   const [found] = kinds;
   if (found === undefined || kinds.includes(wanted)) return undefined;
-  return { message: `is ${found}, not ${wanted}`, fix: EDSO_FILES[wanted] };
+  const lacksSignature =
+    wanted === "a transaction" || (wanted === "a signed policy" && found === "an unsigned policy file");
+  const cure = lacksSignature ? MISSING_SIGNATURES[found] : undefined;
+  return { message: `is ${found}, not ${wanted}`, fix: cure ?? EDSO_FILES[wanted] };
 }
 
 function signedKinds(bytes: Uint8Array): readonly FileKind[] {

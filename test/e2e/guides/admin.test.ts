@@ -8,6 +8,7 @@ import { type GuideShell, outputWith, withGuideShell } from "../../support/guide
 
 const INTERVAL_SECONDS = 2;
 const PASSPHRASE = "kettle orbit velvet sandal\n";
+const CONFIRMED = `${PASSPHRASE}y\n`;
 const DAY_MS = 86_400_000;
 /** The guides' amounts of energy are for 15 minutes, so short intervals need a far higher rating. */
 const HOME = "--street oak-road --area feeder-1 --rating-watts 5000000";
@@ -25,6 +26,13 @@ function onGateway(text: string): string {
     .replaceAll("/tmp/", "gateway-tmp/")
     .replaceAll("/var/lib/edso", "gateway")
     .replace("intervalSeconds: 900", `intervalSeconds: ${INTERVAL_SECONDS}`);
+}
+
+/** Replaces a guide's example of `--sequence` with the number that the reader would look up. */
+async function withNextSequence(shell: GuideShell, text: string): Promise<string> {
+  if (!text.includes("--sequence")) return text;
+  const { nextAdminSequence } = JSON.parse(await shell.run("edso dso --json"));
+  return text.replace(/--sequence \d+/, `--sequence ${nextAdminSequence}`);
 }
 
 async function prepareGateway(shell: GuideShell): Promise<void> {
@@ -61,23 +69,33 @@ test("a street from `edso street create` gets prices, payments and grid instruct
     });
     assert.match(shell.printed, /in force[\s\S]* 0\.180000 +0\.300000 +0\.080000/);
 
-    await shell.run("edso admin unseal oak-road-key.edso --out grid-admin", PASSPHRASE);
-    await shell.follow("docs/guides/administrator/transactions.md", {
-      adapt: (text) => onGateway(text).replace("oak-4", "oak-1"),
-    });
-
     // The remaining guides also have commands that are typed on the gateway.
     shell.env.EDSO_CONFIG = join(shell.directory, "gateway/edso.yaml");
+    await shell.run("edso admin unseal oak-road-key.edso --out grid-admin", PASSPHRASE);
+    await shell.follow("docs/guides/administrator/transactions.md", {
+      adapt: (text) => withNextSequence(shell, onGateway(text)),
+      answers: () => CONFIRMED,
+    });
     await shell.follow("docs/guides/administrator/tariffs.md", {
-      adapt: (text) => onGateway(text).replace("2027-02-01", dayIn(4)).replace("2027-05-01", dayIn(5)),
+      adapt: (text) =>
+        withNextSequence(
+          shell,
+          onGateway(text).replace("2027-02-01", dayIn(4)).replace("2027-05-01", dayIn(5)),
+        ),
       before: (text) => text.includes("bid list") && until("bid list", /sell/),
     });
     await shell.follow("docs/guides/administrator/payments.md", {
-      adapt: (text) => onGateway(text).replace("2027-01", `${dayIn(0).slice(0, 7)} --time-zone UTC`),
+      adapt: (text) =>
+        onGateway(text)
+          .replace("2027-01", `${dayIn(0).slice(0, 7)} --time-zone UTC`)
+          .replace("--reverses 4", `--reverses ${shell.printed.match(/\d+(?= of the GridAdmin)/g)?.at(-1)}`),
+      answers: () => CONFIRMED,
     });
     await shell.follow("docs/guides/administrator/grid-services.md", {
       adapt: (text) => onGateway(text).replaceAll("2027-01-04", dayIn(2)).replace("2027-04-01", dayIn(3)),
+      answers: () => CONFIRMED,
       before: async (text) => {
+        if (text.includes("admin instruction")) await shell.run("cp supply.cbor gateway-tmp/");
         if (text.includes("offer withdraw")) await until("grid", /biogas/);
         if (text.includes("restriction withdraw")) await until("grid", /Source restrictions/);
       },
@@ -91,13 +109,13 @@ test("a street upgrades its protocol version and replaces both keys", () =>
       `edso admin genesis gateway/enrolment.cbor --out genesis.cbor --admin-keys grid-admin --street oak-road \
         --mode grid-tied --interval-seconds ${INTERVAL_SECONDS} --protocol-version 4
       cp genesis.cbor gateway/
-      edso admin seal grid-admin --out oak-road-key.edso`,
+      edso admin seal grid-admin --out gateway/admin.key`,
       PASSPHRASE,
     );
     await startGateway(shell);
     await shell.follow("docs/guides/administrator/keys-and-upgrades.md", {
       adapt: onGateway,
-      answers: () => `${PASSPHRASE}y\n`,
+      answers: () => CONFIRMED,
       before: (text) =>
         text.includes("edso status") &&
         shell.until("edso street-info --json --data gateway", /"inForce":{"edition":5/),

@@ -6,6 +6,7 @@ import * as assert from "uvu/assert";
 import type { ExplainedLine, MeterProof, StatementLineView } from "../../../agent/api/printed/statement.ts";
 import { type GuideShell, withGuideShell } from "../../support/guideShell.ts";
 
+const PASSPHRASE = "kettle orbit velvet sandal\n";
 const OFFLINE = "home4";
 const ONLINE = ["dep1", "dep2", "dep3"];
 /** What each meter of the offline home has counted during the gap. */
@@ -14,7 +15,7 @@ const GAP_WH = 500;
 test("the GridAdmin closes the gap of an offline home, and then revokes it", () =>
   withGuideShell(async (shell) => {
     await shell.run("edso demo --grid-tied --seed guide --intervals 3 --interval-seconds 2 --data street");
-    await shell.run("cp street/dep1/genesis.cbor . && cp -a street/grid-admin/keys grid-admin");
+    await shell.run("edso admin seal street/grid-admin/keys --out admin.key", PASSPHRASE);
     for (const name of ONLINE) shell.start(`edso start --data street/${name}`);
     shell.env.EDSO_CONFIG = join(shell.directory, "street/dep1/edso.yaml");
     await shell.until("edso street-info", new RegExp(`${OFFLINE}: energy is not yet settled`));
@@ -23,7 +24,12 @@ test("the GridAdmin closes the gap of an offline home, and then revokes it", () 
       .join("");
 
     await shell.follow("docs/guides/administrator/close-a-gap.md", {
-      adapt: (text) => text.replaceAll("oak-4", OFFLINE).replace(/(--meter \S+ )+/, options),
+      adapt: (text) =>
+        text
+          .replaceAll("oak-4", OFFLINE)
+          .replace(/(--meter \S+ )+/, options)
+          .replace("/var/lib/edso/", ""),
+      answers: () => `${PASSPHRASE}y\n`,
     });
 
     assert.match(shell.printed, new RegExp(`reported late, consumed +${GAP_WH} Wh`));

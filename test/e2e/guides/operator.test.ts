@@ -142,8 +142,13 @@ async function exportLongestChain(shell: GuideShell): Promise<void> {
 }
 
 async function replaceKeys(shell: GuideShell, street: OakRoad): Promise<void> {
-  const before = (text: string) => text.includes("edso status") && shell.until(text, VOTER);
-  await shell.follow("docs/guides/operator/replace-keys.md", street.reader({ before }));
+  await shell.run("edso admin seal grid-admin --out oak-1/admin.key", PASSPHRASE);
+  const before = async (text: string) => {
+    if (text.includes("edso admin rekey")) await shell.run("cp oak-3-new/enrolment.cbor .");
+    if (text.includes("edso status")) await shell.until(text, VOTER);
+  };
+  const answers = () => `${PASSPHRASE}y\n`;
+  await shell.follow("docs/guides/operator/replace-keys.md", street.reader({ before, answers }));
 }
 
 async function clearGateway(shell: GuideShell, street: OakRoad): Promise<void> {

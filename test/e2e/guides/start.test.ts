@@ -157,8 +157,11 @@ test("a street is created by files, and a home is admitted and removed", () =>
           await shell.run("cp genesis.cbor oak-2 && cp genesis.cbor oak-5");
           await Promise.all(["oak-1", "oak-2", "oak-5"].map((gateway) => startAgent(shell, gateway)));
         }
-        if (text.includes("street-info --json")) await shell.until("edso status --data oak-5", /role +voter/);
+        if (text.includes("admin admit"))
+          await shell.run("edso admin seal grid-admin --out oak-1/admin.key", PASSPHRASE);
+        if (text.includes("admin revoke")) await shell.until("edso status --data oak-5", /role +voter/);
       },
+      answers: () => `${PASSPHRASE}y\n`,
     });
   }));
 

@@ -82,6 +82,7 @@ test("a reading, a late one, a trade and a record are each proven without the ot
       out,
       /ok {2}Block 3 was signed by 3 of 4 voters[\s\S]*Member meter1\w+\.test-street\.grid1[\s\S]*Proven/,
     );
+    assert.match(out, /(bought from|sold to|exported to|imported from) +\w/);
   }));
 
 test("no proof is written for what the ledger lacks, and a file of another kind is identified", () =>

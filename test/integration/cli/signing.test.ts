@@ -167,6 +167,10 @@ test("names a missing signature and how to add it", () =>
     assert.is((await edso(toFile)).error, "");
     const deployed = await run(office, ["admin", "policy", office.file("signed-1.cbor"), ...AS_ADMIN]);
     assert.match(deployed.error, /POLICY_BAD_SIGNATURE.*GridAdmin is also its Regulator/s);
+    const submitted = await office.ask("submit", office.file("signed-1.cbor"));
+    assert.match(submitted.error, "needs the GridAdmin's signature, so pass it to `edso admin policy`");
+    const unsigned = await run(office, ["admin", "policy", office.file("policy.yaml"), ...AS_ADMIN]);
+    assert.match(unsigned.error, "needs the Regulator's signature, so pass it to `edso policy sign`");
   }));
 
 test("needs both keys where the Regulator has its own, and uses neither before the yes", () =>
@@ -220,6 +224,8 @@ test("hands both roles to successors without a street info file", () =>
     await office.street.pass(3, {});
     await signed(office, "admin", "take-over", "--admin-keys", keys("heir"));
     await office.street.pass(3, {});
+    const unnamed = await run(office, ["regulator", "take-over", "--admin-keys", keys("heir"), "--yes"]);
+    assert.match(unnamed.error, "REGULATOR_KEYS_OTHER");
     await signed(office, "regulator", "take-over", "--keys", keys("deputy"), "--admin-keys", keys("heir"));
     await office.street.pass(3, {});
     const { gridAdmin, regulator } = await agentClient(office.file("socket")).charter();

@@ -383,7 +383,7 @@ test("a home that comes later is admitted with the GridAdmin's key, and that key
     const submitted: Uint8Array[] = [];
     const gridAdminLine: unknown[] = [];
     const agent = () => ({
-      charter: async () => ({ gridAdminLine, nextAdminSequence: 7 }),
+      charter: async () => ({ gridAdminLine, nextAdminSequence: 6, waitingAdminTransactions: ["00"] }),
       submit: async (bytes: Uint8Array) => void submitted.push(bytes),
     });
     const founder = await add("haus1", {
