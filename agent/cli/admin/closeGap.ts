@@ -15,15 +15,15 @@ import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from ".
 type Flags = AdminFlags & { readonly meter?: readonly string[] };
 
 export function closeGapCommand(dependencies: CliDependencies): Command {
-  return withSigning(new Command("close-gap"))
+  const command = new Command("close-gap")
     .description("settle missing energy from closing meter readings")
     .argument("<member>", "name or address; offline signing needs --street-info")
     .option(
       "--meter <serial=kWh>",
       "closing reading (import,export for a grid meter); repeat for each meter",
       collect,
-    )
-    .action((name: string, flags: Flags) => closeGap(name, flags, dependencies));
+    );
+  return withSigning(command).action((name: string, flags: Flags) => closeGap(name, flags, dependencies));
 }
 
 /** Returns the lines that show the signer of a `revoke` or `rekey` which energy would stay unsettled. */

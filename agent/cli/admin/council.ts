@@ -15,24 +15,25 @@ import {
 import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
 
 export function majorityCommand(dependencies: CliDependencies): Command {
-  return withSigning(new Command("majority").alias("share"))
+  const command = new Command("majority")
+    .alias("share")
     .description("enable member voting; this cannot be undone")
     .argument("<fraction>", MAJORITY_HELP)
-    .option(...OPEN_FOR_OPTION)
-    .action(async (majority: string, flags: AdminFlags & CouncilFlags) => {
-      const signing = await adminOf(flags, dependencies);
-      const constitution = constitutionOption(majority, flags.openFor, signing.context.genesis.intervalMs);
-      await signDecision(signing, {
-        content: { kind: "council", act: { kind: "constitute", constitution } },
-        what: "enable member voting",
-        shown: [
-          `voting     ${constitutionText(constitution)}`,
-          "voters     every gateway in `edso street-info` has one vote, including guests",
-          "permanent  admit, revoke, rekey and reinstate will only create proposals",
-        ],
-        outcome: `it needs protocol version ${SINCE.council} and takes effect with the block that includes it`,
-      });
+    .option(...OPEN_FOR_OPTION);
+  return withSigning(command).action(async (majority: string, flags: AdminFlags & CouncilFlags) => {
+    const signing = await adminOf(flags, dependencies);
+    const constitution = constitutionOption(majority, flags.openFor, signing.context.genesis.intervalMs);
+    await signDecision(signing, {
+      content: { kind: "council", act: { kind: "constitute", constitution } },
+      what: "enable member voting",
+      shown: [
+        `voting     ${constitutionText(constitution)}`,
+        "voters     every gateway in `edso street-info` has one vote, including guests",
+        "permanent  admit, revoke, rekey and reinstate will only create proposals",
+      ],
+      outcome: `it needs protocol version ${SINCE.council} and takes effect with the block that includes it`,
     });
+  });
 }
 
 export function stopCommand(dependencies: CliDependencies): Command {

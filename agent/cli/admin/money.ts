@@ -27,11 +27,11 @@ export function deployCommand(dependencies: CliDependencies): Command {
 }
 
 export function issueCommand(dependencies: CliDependencies): Command {
-  return withSigning(new Command("issue"))
+  const command = new Command("issue")
     .description("issue ledger units to a member's account")
     .requiredOption("--to <member>", "name or address")
-    .requiredOption("--coins <n>", "amount in ledger units, with at most six decimal places")
-    .action((flags: IssueFlags) => issue(flags, dependencies));
+    .requiredOption("--coins <n>", "amount in ledger units, with at most six decimal places");
+  return withSigning(command).action((flags: IssueFlags) => issue(flags, dependencies));
 }
 
 async function deploy(path: string, flags: AdminFlags, dependencies: CliDependencies): Promise<void> {

@@ -19,14 +19,14 @@ type Flags = AdminFlags & {
 };
 
 export function paymentCommand(dependencies: CliDependencies): Command {
-  return withSigning(new Command("payment"))
+  const command = new Command("payment")
     .description("record or reverse a payment")
     .requiredOption("--account <name>", `a household, or one of ${NAMED_ACCOUNTS.join(", ")}`)
     .addOption(new Option("--paid-in <amount>", "amount received; credits the account").conflicts("paidOut"))
     .option("--paid-out <amount>", "amount paid out; debits the account")
     .requiredOption("--reason <text>", "description; permanently visible to every member")
-    .option("--reverses, --books-back <sequence>", "number of the payment to reverse")
-    .action((flags: Flags) => pay(flags, dependencies));
+    .option("--reverses, --books-back <sequence>", "number of the payment to reverse");
+  return withSigning(command).action((flags: Flags) => pay(flags, dependencies));
 }
 
 async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {

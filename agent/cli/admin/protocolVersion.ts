@@ -9,7 +9,8 @@ import { type AdminFlags, adminOf, signDecision, withSigning } from "./signing.t
 type Flags = AdminFlags & { readonly fromHeight: string };
 
 export function protocolVersionCommand(dependencies: CliDependencies): Command {
-  return withSigning(new Command("protocol-version").alias("rules"))
+  const command = new Command("protocol-version")
+    .alias("rules")
     .description("schedule a newer protocol version")
     .argument(
       "<version>",
@@ -18,18 +19,18 @@ export function protocolVersionCommand(dependencies: CliDependencies): Command {
     .requiredOption(
       "--from-height <n>",
       "first block that may use it; `edso status` shows the current height",
-    )
-    .action(async (named: string, flags: Flags) => {
-      const protocolVersion = wholeNumber("the protocol version", named, 1, NEWEST_PROTOCOL_VERSION);
-      const from = height(wholeNumber("--from-height", flags.fromHeight, 1, Number.MAX_SAFE_INTEGER));
-      await signDecision(await adminOf(flags, dependencies), {
-        content: { kind: "rules", edition: protocolVersion, from },
-        what: `protocol version ${protocolVersion}`,
-        shown: [
-          `version    ${protocolVersion}: ${contractsOf(protocolVersion).map(contractLabel).join(", ")}`,
-          `from       height ${from}, or later once a quorum supports it; it cannot be undone after that`,
-        ],
-        outcome: "`edso street-info` shows which gateways need an update first",
-      });
+    );
+  return withSigning(command).action(async (named: string, flags: Flags) => {
+    const protocolVersion = wholeNumber("the protocol version", named, 1, NEWEST_PROTOCOL_VERSION);
+    const from = height(wholeNumber("--from-height", flags.fromHeight, 1, Number.MAX_SAFE_INTEGER));
+    await signDecision(await adminOf(flags, dependencies), {
+      content: { kind: "rules", edition: protocolVersion, from },
+      what: `protocol version ${protocolVersion}`,
+      shown: [
+        `version    ${protocolVersion}: ${contractsOf(protocolVersion).map(contractLabel).join(", ")}`,
+        `from       height ${from}, or later once a quorum supports it; it cannot be undone after that`,
+      ],
+      outcome: "`edso street-info` shows which gateways need an update first",
     });
+  });
 }

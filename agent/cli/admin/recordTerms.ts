@@ -40,39 +40,38 @@ export function recordsInGenesis(
 }
 
 export function recordTermsCommand(dependencies: CliDependencies): Command {
-  return withRecordTerms(withSigning(new Command("records")))
+  const command = withRecordTerms(new Command("records"))
     .description("set who may store encrypted load profiles")
     .argument(
       "[members...]",
       "names or addresses; replaces the earlier list (default: all current and future members)",
     )
-    .option("--nobody", "stop creating records; existing records are kept")
-    .action(
-      async (
-        named: readonly string[],
-        flags: AdminFlags & RecordTermsFlags & { readonly nobody?: boolean },
-      ) => {
-        if (named.length > (flags.nobody ? 0 : MAX_KEEPERS))
-          throw usageError(
-            "too many members were given",
-            `list at most ${MAX_KEEPERS} members, or none with --nobody`,
-          );
-        const signing = await adminOf(flags, dependencies);
-        const { charter } = signing;
-        const keepers =
-          named.length === 0 && !flags.nobody ? null : named.map((one) => memberOf(charter, one));
-        const terms = termsOf(flags, keepers?.map(({ id }) => id) ?? null, !hasOneKey(charter));
-        await signDecision(signing, {
-          content: { kind: "records", act: { kind: "terms", terms } },
-          what: "terms for records",
-          shown: [termsText({ ...terms, keepers: keepers?.map(({ shown }) => shown) ?? null })],
-          outcome:
-            terms.inquiryDays === 0
-              ? "records are then added to the ledger automatically"
-              : `if the Regulator gains more access, it applies only to days after a notice period of ${INQUIRY_NOTICE_DAYS} days`,
-        });
-      },
-    );
+    .option("--nobody", "stop creating records; existing records are kept");
+  return withSigning(command).action(
+    async (
+      named: readonly string[],
+      flags: AdminFlags & RecordTermsFlags & { readonly nobody?: boolean },
+    ) => {
+      if (named.length > (flags.nobody ? 0 : MAX_KEEPERS))
+        throw usageError(
+          "too many members were given",
+          `list at most ${MAX_KEEPERS} members, or none with --nobody`,
+        );
+      const signing = await adminOf(flags, dependencies);
+      const { charter } = signing;
+      const keepers = named.length === 0 && !flags.nobody ? null : named.map((one) => memberOf(charter, one));
+      const terms = termsOf(flags, keepers?.map(({ id }) => id) ?? null, !hasOneKey(charter));
+      await signDecision(signing, {
+        content: { kind: "records", act: { kind: "terms", terms } },
+        what: "terms for records",
+        shown: [termsText({ ...terms, keepers: keepers?.map(({ shown }) => shown) ?? null })],
+        outcome:
+          terms.inquiryDays === 0
+            ? "records are then added to the ledger automatically"
+            : `if the Regulator gains more access, it applies only to days after a notice period of ${INQUIRY_NOTICE_DAYS} days`,
+      });
+    },
+  );
 }
 
 function termsOf(

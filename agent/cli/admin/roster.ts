@@ -20,21 +20,17 @@ import {
 type Flags = AdminFlags & { readonly guest?: boolean };
 
 export function admitCommand(dependencies: CliDependencies): Command {
-  return withSigning(new Command("admit"))
+  const command = new Command("admit")
     .description("add a household to a running street")
     .argument("<enrolment>", "the household's enrolment.cbor")
-    .option("--guest", "meter and settle the household, but give it no consensus vote")
-    .action(async (path: string, flags: Flags) => {
-      const signing = await adminOf(flags, dependencies);
-      const enrolled = await readEnrolmentFile(
-        path,
-        signing.context.genesis.microgridId,
-        dependencies.verify,
-      );
-      if (flags.json !== true) warnIfAlreadyMember(enrolled, signing);
-      const isVoter = flags.guest !== true;
-      await signChange({ kind: "admit", enrolment: enrolled, isVoter }, signing);
-    });
+    .option("--guest", "meter and settle the household, but give it no consensus vote");
+  return withSigning(command).action(async (path: string, flags: Flags) => {
+    const signing = await adminOf(flags, dependencies);
+    const enrolled = await readEnrolmentFile(path, signing.context.genesis.microgridId, dependencies.verify);
+    if (flags.json !== true) warnIfAlreadyMember(enrolled, signing);
+    const isVoter = flags.guest !== true;
+    await signChange({ kind: "admit", enrolment: enrolled, isVoter }, signing);
+  });
 }
 
 export function rekeyCommand(dependencies: CliDependencies): Command {

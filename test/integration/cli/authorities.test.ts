@@ -29,7 +29,7 @@ test("a street adopts protocol version 2, names successors, loses both keys, and
 
     assert.match(
       (await admin("heir", "take-over")).error,
-      /a successor must also pass --street-info.*ADMIN_KEYS_OTHER/s,
+      /a successor who signs offline must also pass --street-info.*ADMIN_KEYS_OTHER/s,
     );
     await settle(admin("heir", "take-over", ...NOW));
     assert.match(
