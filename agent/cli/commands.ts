@@ -124,6 +124,10 @@ const MAINTAIN: Rows = {
 };
 
 const MONEY: Rows = {
+  estimate: {
+    summary: "estimate each home's savings from past meter data",
+    load: async (base) => (await import("./estimate/estimate.ts")).estimateCommand(base),
+  },
   statement: {
     summary: "show a household's energy and money for a period",
     load: async (base) => (await import("./statement/statement.ts")).statementCommand(await withVerify(base)),

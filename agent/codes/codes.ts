@@ -7,6 +7,7 @@ import { ACCOUNTS } from "./accounts.ts";
 import { COMMANDS } from "./commands.ts";
 import { DEPLOYMENT } from "./deployment.ts";
 import { DISCONNECTIONS } from "./disconnections.ts";
+import { ESTIMATES } from "./estimates.ts";
 import { FAULTS } from "./faults.ts";
 import { FOUNDING } from "./founding.ts";
 import { GRID } from "./grid.ts";
@@ -51,6 +52,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Accounts: ACCOUNTS,
   Site: SITE,
   Votes: VOTES,
+  Estimates: ESTIMATES,
   Deployment: DEPLOYMENT,
   Messages: MESSAGES,
   Faults: FAULTS,
@@ -72,6 +74,7 @@ export const CODES = {
   ...ACCOUNTS,
   ...SITE,
   ...VOTES,
+  ...ESTIMATES,
   ...DEPLOYMENT,
   ...MESSAGES,
   ...FAULTS,

@@ -39,7 +39,7 @@ export async function putManuals(tree: PackageTree, program: string, scratch: st
 /** Copies the manual in the layout of the repository, so that its links and the `docs/…` in messages hold. */
 export async function putPages(tree: PackageTree, root: string): Promise<void> {
   const below = await readdir(join(root, "docs"), { recursive: true });
-  const pages = below.filter((name) => /\.(md|png|svg)$/.test(name)).map((name) => `docs/${name}`);
+  const pages = below.filter((name) => /\.(md|png|svg|csv)$/.test(name)).map((name) => `docs/${name}`);
   for (const page of [...TOP_PAGES, ...pages.sort()]) {
     const bytes = await readFile(join(root, page));
     const contents = page.endsWith(".md") ? withoutSourceLinks(page, bytes.toString("utf8")) : bytes;

@@ -274,6 +274,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("2 4"),
   },
   {
+    name: "bench-estimate",
+    description: "measures edso estimate on a year of quarter hours for 100 homes",
+    module: "bench/estimate.ts",
+    needs: [],
+    short: run("3 2"),
+  },
+  {
     name: "bench-relay",
     description: "measures the CPU and memory of a relay",
     module: "bench/relay.ts",

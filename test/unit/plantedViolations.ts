@@ -31,6 +31,7 @@ const REFUSED: readonly (readonly [readonly Rule[], string, string])[] = [
   [["founding-imports"], "agent/founding/plantedService.ts", "../services/exchange/inbox.ts"],
   [["founding-imports"], "agent/founding/plantedAdapter.ts", "../adapters/store/ledgerStore.ts"],
   [["billing-imports"], "agent/billing/plantedService.ts", "../services/exchange/inbox.ts"],
+  [["estimate-imports"], "agent/estimate/plantedService.ts", "../services/exchange/inbox.ts"],
   [["totals-imports"], "agent/totals/plantedService.ts", "../services/exchange/inbox.ts"],
   [["demo-imports"], "agent/siteDemo/plantedDeploy.ts", "../../deploy/runTool.ts"],
   [["page-imports"], "agent/page/plantedService.ts", "../services/exchange/inbox.ts"],

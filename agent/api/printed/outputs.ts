@@ -17,6 +17,7 @@ import { streetInfoView } from "../streetInfo.ts";
 import { votesView } from "../votes.ts";
 import * as admin from "./admin.ts";
 import { billsView, billView, siteAccountsView, siteStepsView } from "./bills.ts";
+import { estimateView } from "./estimate.ts";
 import * as gateway from "./gateway.ts";
 import { instructionView } from "./grid.ts";
 import * as ledger from "./ledger.ts";
@@ -49,6 +50,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.dso/1": dsoView,
   "edso.dues/1": market.duesView,
   "edso.error/1": gateway.errorView,
+  "edso.estimate/1": estimateView,
   "edso.evidence/1": evidenceView,
   "edso.explain/1": statement.explainedLine,
   "edso.firmware-check/1": gateway.firmwareCheckView,

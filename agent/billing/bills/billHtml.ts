@@ -2,7 +2,7 @@
 
 import type { Bill } from "../../api/printed/bills.ts";
 import { HOUSE } from "../../core/market/siteAccount.ts";
-import { type Child, h, type MarkupElement } from "../../markup.ts";
+import { type Child, h, type MarkupElement, markupText } from "../../markup.ts";
 import { billHash } from "./billFiles.ts";
 import { type BillMessages, billMessages } from "./billMessages.ts";
 import { costTable, dueTable, meterTable, paymentList, sourceChart, titledSection } from "./billParts.ts";
@@ -95,16 +95,4 @@ function marks(bill: Bill, w: BillMessages): MarkupElement {
 
 function fact(name: string, value: Child): Child {
   return value !== null && [h("dt", {}, name), h("dd", {}, value)];
-}
-
-/** Serialises markup to HTML, escaping all text and attribute values. */
-function markupText(child: Child): string {
-  if (child === null || child === false) return "";
-  if (typeof child !== "object")
-    return String(child).replace(/[&<>"]/g, (mark) => `&#${mark.charCodeAt(0)};`);
-  if (!("tag" in child)) return child.map(markupText).join("");
-  const props = Object.entries(child.props).map(([name, value]) =>
-    value === undefined ? "" : ` ${name}="${markupText(String(value))}"`,
-  );
-  return `<${child.tag}${props.join("")}>${markupText(child.children)}</${child.tag}>`;
 }

@@ -57,6 +57,14 @@ export const EXAMPLES: readonly Example[] = [
   ["edso explain 1-359541139-t0", "Trace the statement line with this reference."],
   ["edso trades --last 4", "List the trades of the last four intervals."],
   ["edso accounts", "Show all balances."],
+  [
+    "edso estimate homes.csv --trade 0.18 --supplier-sells 0.30 --supplier-buys 0.08 --currency EUR",
+    "Show what each home would have saved at these prices.",
+  ],
+  [
+    "edso estimate oak-1=import.csv oak-1=export.csv oak-2.csv --policy policy.yaml --out report.html",
+    "Write a report from the downloads of two homes.",
+  ],
   ["edso dues --month 2026-11", "Show the dues for November."],
   [
     "edso bill --all --from 2026-11 --to 2026-12 --draft --out ./bills",

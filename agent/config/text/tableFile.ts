@@ -13,9 +13,12 @@ import { ConfigError, type ConfigFault } from "./configError.ts";
 const MAX_TABLE_BYTES = 1_048_576;
 
 /** Maximum number of rows to search for the header. Banks write about a dozen title rows above it. */
-const MAX_TITLE_ROWS = 32;
+export const MAX_TITLE_ROWS = 32;
 
-const SEPARATORS = [";", "\t", ",", "|"];
+export const SEPARATORS = [";", "\t", ",", "|"];
+
+/** Maximum number of lines that one quoted cell may span in {@link cellsOf}. */
+const MAX_CELL_LINES = 8;
 
 /** The magic bytes of `.xlsx` and `.ods` files, and of `.xls` files. */
 const WORKBOOKS = ["504b0304", "d0cf11e0"];
@@ -43,10 +46,10 @@ export async function readTable<Column extends string>(
   headings: Headings<Column>,
   required: readonly NoInfer<Column>[],
 ): Promise<readonly TableRow<Column>[]> {
-  const text = textOf(path, await readInputFile(path, MAX_TABLE_BYTES));
+  const text = tableText(path, await readInputFile(path, MAX_TABLE_BYTES));
   const columns = Object.keys(headings) as Column[];
   const columnOf = (value: string) =>
-    columns.find((one) => [one, ...headings[one]].map(plain).includes(plain(value)));
+    columns.find((one) => [one, ...headings[one]].map(plainHeading).includes(plainHeading(value)));
   const lacking = (row: Row) => required.filter((one) => !row.values.map(columnOf).includes(one));
   const top = text.split("\n", MAX_TITLE_ROWS);
   const [heading] = SEPARATORS.flatMap((separator) =>
@@ -90,7 +93,35 @@ export function tableFault(line: number, key: string, message: string, fix: stri
   return { line, column: 1, key, code: "CONFIG_FORM", message, fix };
 }
 
-function textOf(path: string, bytes: Uint8Array): string {
+/**
+ * Returns the trimmed cells of the row that starts at `lines[at]`, or null if a quote is not closed. Use it for
+ * a table that is too large for {@link readTable}. It calls the CSV parser only for a row that needs it.
+ */
+export function cellsOf(
+  lines: readonly string[],
+  at: number,
+  separator: string,
+): { readonly cells: readonly string[]; readonly lineCount: number } | null {
+  const cells = (lines[at] ?? "").split(separator).map(unquoted);
+  if (cells.every((cell) => cell !== null)) return { cells, lineCount: 1 };
+  for (let lineCount = 1; lineCount <= MAX_CELL_LINES; lineCount += 1) {
+    const text = lines.slice(at, at + lineCount).join("\n");
+    try {
+      const [row = []]: string[][] = parse(text, { delimiter: separator, relaxQuotes: true, ltrim: true });
+      return { cells: row.map((cell) => cell.trim()), lineCount };
+    } catch {
+      // The quote may be closed in the next line.
+    }
+  }
+  return null;
+}
+
+/**
+ * Decodes the bytes of a table, and ends every line with a line feed.
+ *
+ * @throws ConfigError `TABLE_INVALID` for a spreadsheet workbook
+ */
+export function tableText(path: string, bytes: Uint8Array): string {
   if (WORKBOOKS.includes(toHex(bytes.subarray(0, 4))))
     throw refused(path, 1, "is a spreadsheet workbook", "save it as CSV");
   return new TextDecoder(encodingOf(bytes).encoding)
@@ -135,7 +166,15 @@ function rowsOf(
   return rows.filter(({ values }) => values.some((value) => value !== ""));
 }
 
-function plain(heading: string): string {
+/** Removes the quotes around a cell. Returns null if the cell may continue after the separator. */
+function unquoted(text: string): string | null {
+  const cell = text.trim();
+  if (!cell.startsWith('"')) return cell;
+  return cell.indexOf('"', 1) === cell.length - 1 ? cell.slice(1, -1).trim() : null;
+}
+
+/** Reduces a heading to lower-case letters and digits, so that its spelling does not matter. */
+export function plainHeading(heading: string): string {
   return heading
     .normalize("NFKD")
     .toLowerCase()

@@ -26,6 +26,11 @@ testShortRuns([
     prints: [/^verified from the genesis: 9 blocks/m, /^7 files in /m],
   },
   {
+    rig: "bench-estimate",
+    does: "gets the same result from both formats",
+    prints: [/^3 homes, 192 intervals, \d+ Wh shared in both runs$/m],
+  },
+  {
     rig: "bench-catch-up",
     does: "catches up in both ways",
     prints: [/by blocks +│ \d/, /by snapshot +│ \d/],

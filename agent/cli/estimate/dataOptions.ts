@@ -1,0 +1,159 @@
+/** The arguments and options that tell `edso estimate` which files to read, and how. */
+import { existsSync } from "node:fs";
+import { type Command, Option } from "commander";
+import { DATE_ORDERS, type DateOrder } from "../../billing/payments/valueParsers.ts";
+import { isTimeZone, timeZoneFix } from "../../config/policy/localTime.ts";
+import { EstimateError, quoted } from "../../estimate/estimateError.ts";
+import { UNITS, unitNamed } from "../../estimate/meterData/energyValues.ts";
+import type { NamedFile } from "../../estimate/meterData/homes.ts";
+import { columnsNamed, type NamedColumns } from "../../estimate/meterData/layouts.ts";
+import type { ReadOptions } from "../../estimate/meterData/meterFile.ts";
+import { readMeterFile } from "../../estimate/meterData/readMeterFile.ts";
+import { fixedZone, type Zone, zoneNamed } from "../../estimate/meterData/timestamps.ts";
+import { usageError } from "../failures/cliError.ts";
+import { collect } from "../options/values.ts";
+import { type Display, withProgress } from "../terminal/progress.ts";
+
+/** Twelve monthly files in each direction for 200 homes fit. */
+const MAX_FILES = 5_000;
+/** Each value takes 8 bytes. Three years of quarter hours in both directions for 200 homes fit. */
+const MAX_VALUES = 50_000_000;
+
+export type DataFlags = Partial<
+  Record<"importColumn" | "exportColumn" | "netColumn" | "unit" | "fileTimeZone", string>
+> & {
+  readonly startColumn?: readonly string[];
+  readonly endColumn?: readonly string[];
+  readonly dates?: DateOrder;
+};
+
+export function withDataOptions(command: Command): Command {
+  return command
+    .optionsGroup("Meter data:")
+    .option(
+      "--start-column <heading>",
+      "column with the start of each reading; repeat it for separate date and time columns",
+      collect,
+    )
+    .addOption(
+      new Option("--end-column <heading>", "like --start-column, for the end of each reading")
+        .argParser<readonly string[]>(collect)
+        .conflicts("startColumn"),
+    )
+    .option("--import-column <heading>", "column with the import from the grid, or the consumption")
+    .option("--export-column <heading>", "column with the export to the grid, or the generation")
+    .addOption(
+      new Option(
+        "--net-column <heading>",
+        "column with the import, and the export as negative values",
+      ).conflicts(["importColumn", "exportColumn"]),
+    )
+    .option(
+      "--unit <unit>",
+      "unit of columns whose heading names none: Wh, kWh, MWh, W or kW (default for plain files: Wh)",
+    )
+    .addOption(
+      new Option("--dates <order>", "order of day and month in dates such as 01/02/2026").choices(
+        DATE_ORDERS,
+      ),
+    )
+    .option(
+      "--file-time-zone <zone>",
+      "time zone or UTC offset of the times in the files (default: the utility's, or the street's)",
+    );
+}
+
+/**
+ * Checks the name of a time zone, and returns it.
+ *
+ * @throws CliError `CLI_USAGE`
+ */
+export function timeZoneOption(option: string, name: string): string {
+  if (isTimeZone(name)) return name;
+  throw usageError(`${option} ${JSON.stringify(name)} is not a known time zone`, timeZoneFix(name));
+}
+
+/**
+ * Converts the options for the readers.
+ *
+ * @param streetZone applies to files whose format has no time zone of its own
+ * @throws CliError `CLI_USAGE`
+ */
+export function readOptionsOf(flags: DataFlags, intervalMs: number, streetZone: string): ReadOptions {
+  const unit = unitNamed(flags.unit ?? "");
+  if (flags.unit !== undefined && unit === undefined)
+    throw usageError(`invalid --unit ${JSON.stringify(flags.unit)}`, `use one of ${UNITS.join(", ")}`);
+  const { fileTimeZone } = flags;
+  const given =
+    fileTimeZone === undefined
+      ? null
+      : (fixedZone(fileTimeZone) ?? zoneNamed(timeZoneOption("--file-time-zone", fileTimeZone)));
+  const zones = new Map<string, Zone>();
+  const zoneOf = (name = streetZone) => {
+    const zone = given ?? zones.get(name) ?? zoneNamed(name);
+    zones.set(name, zone);
+    return zone;
+  };
+  return { intervalMs, named: namedColumns(flags), unit, dateOrder: flags.dates, zoneOf };
+}
+
+/**
+ * Reads the files of the command line. Each argument is a path, or `NAME=PATH`.
+ *
+ * @throws FileError; EstimateError; CliError `CLI_USAGE`
+ */
+export async function readFiles(
+  args: readonly string[],
+  options: ReadOptions,
+  terminal: Display,
+): Promise<readonly NamedFile[]> {
+  if (args.length > MAX_FILES)
+    throw new EstimateError("ESTIMATE_TOO_LARGE", { why: `more than ${MAX_FILES} files were given` });
+  const files: NamedFile[] = [];
+  let values = 0;
+  await withProgress(terminal, { label: "Reading", total: args.length, unit: "files" }, async (report) => {
+    for (const argument of args) {
+      // A file may have an equals sign in its name.
+      const [, name = null, path = argument] =
+        (!existsSync(argument) && /^([^=]*\S[^=]*)=(.+)$/.exec(argument)) || [];
+      const file = await readMeterFile(path, options);
+      values += file.channels.reduce((sum, { series }) => sum + series.milliWh.length, 0);
+      if (values > MAX_VALUES)
+        throw new EstimateError("ESTIMATE_TOO_LARGE", {
+          why: `the files have more than ${MAX_VALUES} values`,
+        });
+      report(files.push({ name, file }));
+    }
+  });
+  const read = files.flatMap(({ file }) => (file.format === "named" ? file.columns : []));
+  const unused = options.named?.energy.find(({ heading }) => columnsNamed(read, heading).length === 0);
+  if (unused === undefined) return files;
+  throw usageError(
+    `no file has the column ${quoted(unused.heading)} together with the named time column`,
+    "check the headings, or leave out the option",
+  );
+}
+
+function namedColumns({
+  startColumn,
+  endColumn,
+  importColumn,
+  exportColumn,
+  netColumn,
+}: DataFlags): NamedColumns | null {
+  const time = startColumn ?? endColumn ?? [];
+  const energy = (
+    [
+      [importColumn, "used"],
+      [exportColumn, "made"],
+      [netColumn, "net"],
+    ] as const
+  ).flatMap(([heading, flow]) => (heading === undefined ? [] : [{ heading, flow }]));
+  if (time.length + energy.length === 0) return null;
+  if (time.length >= 1 && time.length <= 2 && energy.length > 0)
+    return { marks: startColumn === undefined ? "end" : "start", time, energy };
+  throw usageError(
+    "named columns need one or two columns for the time, and at least one for the energy",
+    "give --start-column or --end-column, and --import-column, --export-column or --net-column",
+  );
+}
