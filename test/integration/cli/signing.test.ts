@@ -6,6 +6,7 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { readPendingTransactions } from "../../../agent/config/stored/pendingTransactions.ts";
 import { toHex } from "../../../agent/core/bytes.ts";
+import { MAX_WAITING_PER_SIGNER } from "../../../agent/core/ledger/state/transaction.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { testEnrolment, testGenesis } from "../../support/chainBuilder.ts";
 import { type CliOverrides, edso, identityOf } from "../../support/cliWorld.ts";
@@ -156,6 +157,31 @@ test("signs and deploys a policy with one key file that has both roles", () =>
     assert.match((await office.ask("policy", "show", "--all")).out, "policy 1");
     const supplier = ["regulator", "supplier", toHex(publicKey("supplier"))];
     assert.match(await signed(office, ...supplier, "--keys", keys("grid-admin")), "transaction 2");
+  }));
+
+test("submits all the policies of a long period after one question", () =>
+  withOffice(ONE_KEY, async (office) => {
+    const tariff = Array.from(
+      { length: 12 },
+      (_, hour) =>
+        `\n  - { from: "${hour < 10 ? 0 : ""}${hour}:00", trade: 0.${11 + hour}, supplierSells: 0.3, supplierBuys: 0.07 }`,
+    ).join("");
+    const path = await writePolicy(office, { tariff, to: "2026-06-15" });
+    const checked = await edso(["policy", "check", path, "--json"]);
+    assert.is(checked.error, "");
+    const { policies } = JSON.parse(checked.out);
+    assert.ok(policies.length > MAX_WAITING_PER_SIGNER, `${policies.length}`);
+    const asked: string[] = [];
+    const done = await withBlocks(
+      office,
+      run(office, ["policy", "sign", path, ...AS_ADMIN, "--wait"], {
+        answers: "y",
+        onQuestion: (question) => asked.push(question),
+      }),
+    );
+    assert.equal([done.error, asked.length], ["", 1]);
+    assert.is(done.out.match(/took effect/g)?.length, policies.length);
+    assert.is((await agentClient(office.file("socket")).policies()).policies.length, policies.length);
   }));
 
 test("names a missing signature and how to add it", () =>
