@@ -124,6 +124,10 @@ const MAINTAIN: Rows = {
 };
 
 const MONEY: Rows = {
+  tariff: {
+    summary: "show or set the currency and prices",
+    load: async (base) => (await import("./tariff/tariff.ts")).tariffCommand(await withVerify(base)),
+  },
   estimate: {
     summary: "estimate each home's savings from past meter data",
     load: async (base) => (await import("./estimate/estimate.ts")).estimateCommand(base),

@@ -9,7 +9,7 @@ import { buffer } from "node:stream/consumers";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Block } from "../../agent/core/ledger/blocks/block.ts";
-import { pricesOfManual, startHouse } from "../rigs/site/simulatedHouse.ts";
+import { sitePolicyText, startHouse } from "../rigs/site/simulatedHouse.ts";
 import { blockWith } from "../support/blockWith.ts";
 import { buildProgram } from "../support/demoProcess.ts";
 import { inNetwork, logged } from "../support/inNetwork.ts";
@@ -37,7 +37,7 @@ test("settles what its main meter counts, and continues on a successor from the 
         running[0]!.kill("SIGKILL");
         await once(running.shift()!, "close");
       };
-      await writeFile(`${root}/prices.yaml`, await pricesOfManual(2));
+      await writeFile(`${root}/prices.yaml`, sitePolicyText(2));
       await writeFile(`${root}/flats.csv`, house.list);
       const lines = house.lines.map(({ path }) => `--line ${path}`).join(" ");
       const listen = "--listen /ip4/127.0.0.1/tcp/400";

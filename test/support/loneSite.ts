@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../agent/adapters/http/client.ts";
 import type { StatusView } from "../../agent/api/status.ts";
-import { pricesOfManual, startHouse } from "../rigs/site/simulatedHouse.ts";
+import { sitePolicyText, startHouse } from "../rigs/site/simulatedHouse.ts";
 import { OwnNetwork } from "./ownNetwork.ts";
 
 const INTERVAL_SECONDS = 2;
@@ -66,7 +66,7 @@ export async function withLoneSite(
   const site = new LoneSite(network);
   try {
     const [prices, flats] = [join(scratch, "prices.yaml"), join(scratch, "flats.csv")];
-    await writeFile(prices, await pricesOfManual(INTERVAL_SECONDS));
+    await writeFile(prices, sitePolicyText(INTERVAL_SECONDS));
     await writeFile(flats, house.list);
     const terms = ["--policy", prices, "--interval-seconds", `${INTERVAL_SECONDS}`];
     await site.edso([

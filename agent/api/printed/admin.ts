@@ -16,6 +16,7 @@ export const genesisView = z.object({
   mode: z.enum(GRID_MODES),
   termMax: z.int(),
   timeLapse: z.int(),
+  prices: z.array(z.string()).optional().describe("A description of the prices that the options set."),
   members: z.array(
     z.object({
       name: z.string(),

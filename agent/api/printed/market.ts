@@ -4,6 +4,7 @@ import { GRID_MODES } from "../../core/membership/genesis.ts";
 import { FUELS } from "../../core/membership/meterRoles.ts";
 import { AFTER_ENDS, METER_DIFFERENCE_RULES, PRICINGS } from "../../core/membership/policy.ts";
 import { AUTHORITIES, SUCCESSION_STEPS } from "../../core/membership/successionStatement.ts";
+import { SUPPLIER_PAYERS } from "../../core/membership/tariff.ts";
 import { type InferReadonly, microCoinsText } from "../commonSchemas.ts";
 import { feedInResponseView } from "./grid.ts";
 import { totalsView } from "./ledger.ts";
@@ -61,6 +62,7 @@ export const successionView = z.object({
 const tariff = z.array(
   z.object({ from: z.string(), trade: z.string(), supplierSells: z.string(), supplierBuys: z.string() }),
 );
+const formula = z.object({ factor: z.number(), markup: z.string() }).optional();
 const byName = z.record(z.string(), z.number());
 
 /** The settings read from a policy file, and the policies that they compile to. */
@@ -103,6 +105,25 @@ export const compiledPolicyView = z.object({
     standingCharge: z.string().optional(),
     reachMix: z.boolean().optional(),
     nettingHours: z.number().optional(),
+    currency: z.string().optional(),
+    supplierPaidBy: z.enum(SUPPLIER_PAYERS).optional(),
+    mixByTime: z.array(z.object({ from: z.string(), target: byName })).optional(),
+    datedPrices: z
+      .object({
+        publisher: z.string(),
+        zone: z.string().optional(),
+        trade: formula,
+        supplierSells: formula,
+        supplierBuys: formula,
+      })
+      .optional(),
   }),
+  creditDays: z
+    .int()
+    .nullable()
+    .optional()
+    .describe(
+      "How many days the credit limit lasts a home that buys 10 kWh a day. Null if energy costs nothing.",
+    ),
   warnings: z.array(z.string()),
 });

@@ -28,6 +28,7 @@ import { lightView, ocmfView, provenView } from "./proof.ts";
 import { RECORDS_OUTPUTS } from "./records.ts";
 import * as statement from "./statement.ts";
 import * as street from "./street.ts";
+import { shownTariffView } from "./tariff.ts";
 
 /** The schemas, keyed by the value of each output's `schema` field. */
 export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
@@ -102,6 +103,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.successor-key/1": admin.successorKeyView,
   "edso.supplier-key/1": admin.supplierKeyView,
   "edso.support/1": reportView,
+  "edso.tariff/1": shownTariffView,
   "edso.trades/2": ledger.tradesView,
   "edso.transaction/1": transactionView.extend({
     shown: z

@@ -7,7 +7,7 @@ import { fromHex } from "../../core/bytes.ts";
 import { constitutionText } from "../../core/ledger/reports/transactionText.ts";
 import { gridAdminIdOf } from "../../core/membership/address.ts";
 import { enrolmentWithPlainNames, resolveAliases } from "../../core/membership/aliases.ts";
-import { contractsOf, NEWEST_PROTOCOL_VERSION } from "../../core/membership/contracts.ts";
+import { contractsOf, NEWEST_PROTOCOL_VERSION, SINCE } from "../../core/membership/contracts.ts";
 import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
 import { enrolledMember } from "../../core/membership/enrolment.ts";
 import {
@@ -35,6 +35,8 @@ import {
 } from "../options/councilOptions.ts";
 import { readEnrolmentFiles, readSignedPolicy } from "../options/signedInputFiles.ts";
 import { collect, wholeNumber } from "../options/values.ts";
+import { firstTariff, NO_PRICES, signedBy } from "../tariff/firstTariff.ts";
+import { hasPriceOptions, type PriceFlags, withPriceOptions } from "../tariff/priceOptions.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { textTable, wrapped } from "../terminal/text.ts";
 import { AT_NIGHT, askMode } from "./gridMode.ts";
@@ -45,7 +47,8 @@ const MAX_TERM = 1_000_000_000;
 const MAX_TIME_LAPSE = 86_400;
 
 type GenesisFlags = RecordTermsFlags &
-  CouncilFlags & {
+  CouncilFlags &
+  PriceFlags & {
     readonly out: string;
     readonly adminKeys: string;
     readonly microgrid: string;
@@ -62,7 +65,7 @@ type GenesisFlags = RecordTermsFlags &
   };
 
 export function genesisCommand(dependencies: CliDependencies): Command {
-  return withRecordTerms(
+  const genesis = withRecordTerms(
     new Command("genesis").option("--records", "let every member store encrypted load profiles"),
   )
     .description("create a street's genesis from its members' enrolments")
@@ -90,7 +93,8 @@ export function genesisCommand(dependencies: CliDependencies): Command {
     )
     .option("--plain-names", "store names, serial numbers and areas on the ledger without aliases")
     .option("--regulator <hex>", "the Regulator's public key (default: the GridAdmin's key)")
-    .option("--policy <file>", "a policy signed by the Regulator; repeat for each, oldest first", collect)
+    .option("--policy <file>", "a policy signed by the Regulator; repeat for each, oldest first", collect);
+  return withPriceOptions(genesis, "street")
     .option(...MAJORITY_OPTION)
     .option(...OPEN_FOR_OPTION)
     .option("--json", "print the result as JSON")
@@ -110,9 +114,12 @@ async function signGenesis(
   const timing = timingOf(flags);
   const terms = { ...timing, ...councilInGenesis(flags, timing.intervalMs), ...recordsInGenesis(flags) };
   const protocolVersion = wholeNumber("--protocol-version", flags.rules, 1, NEWEST_PROTOCOL_VERSION);
+  refuseUnusablePrices(flags, protocolVersion);
   if (existsSync(flags.out)) throw new CliError("CLI_FILE_EXISTS", { path: flags.out });
   const members = await readEnrolmentFiles(paths, flags.microgrid, dependencies.verify, protocolVersion);
   const policies = await Promise.all((flags.policy ?? []).map((path) => readSignedPolicy(path, terms)));
+  const street = { ...timing, microgridId: flags.microgrid, mode: flags.mode, isSite: false };
+  const first = await firstTariff(flags, street, dependencies);
   const admin = await adminIdentity(flags.adminKeys, dependencies);
   const body: GenesisBody = {
     ...terms,
@@ -123,11 +130,30 @@ async function signGenesis(
     mode: flags.mode,
     members,
     contracts: contractsOf(protocolVersion),
-    policies,
+    policies: first === null ? policies : await signedBy(admin, [first.policy]),
   };
   const genesis = await newGenesis(body, admin, flags.plainNames ? null : randomBytes(DIRECTORY_KEY_BYTES));
   await writeNewFile(flags.out, encodeValidatedGenesis(genesis, dependencies));
-  printGenesis(genesis, flags, dependencies);
+  printGenesis(genesis, flags, first?.shown ?? [], dependencies);
+  const { terminal } = dependencies;
+  if (body.policies.length === 0) terminal.error(wrapped(`${NO_PRICES}\n`, terminal.columns));
+}
+
+/** Refuses price options that cannot go into this genesis. */
+function refuseUnusablePrices(flags: GenesisFlags, protocolVersion: number): void {
+  if (!hasPriceOptions(flags)) return;
+  if (flags.policy !== undefined)
+    throw usageError("--policy and the price options both set prices", "use only one of the two");
+  if (flags.regulator !== undefined)
+    throw usageError(
+      "with --regulator, only the Regulator can sign prices",
+      "ask the Regulator to run `edso policy sign FILE --out PREFIX`, and add the result with --policy",
+    );
+  if (protocolVersion < SINCE.tariffs)
+    throw usageError(
+      `the price options need protocol version ${SINCE.tariffs}`,
+      "leave out --protocol-version, or give the prices with --policy",
+    );
 }
 
 /**
@@ -209,21 +235,26 @@ function regulatorKeyOf(
   );
 }
 
-function printGenesis({ body }: Genesis, flags: GenesisFlags, { terminal }: CliDependencies): void {
+function printGenesis(
+  { body }: Genesis,
+  flags: GenesisFlags,
+  prices: readonly string[],
+  { terminal }: CliDependencies,
+): void {
   const chainId = chainIdOf(body);
   const gridAdmin = gridAdminIdOf(body.gridAdminKey);
-  const members = body.members
-    .map((one) => enrolmentWithPlainNames(body, one.body))
-    .map((member) => ({
-      name: member.name,
-      address: enrolledMember(member),
-      meters: member.meters.map(({ role, serial, fuel }) => ({ role, serial, fuel })),
-      connectionRatingW: member.connectionRatingW,
-      addresses: member.addresses,
-    }));
+  const members = membersOf(body);
   if (flags.json === true) {
     const { microgridId, intervalMs, firstInterval, mode, termMax, timeLapse } = body;
-    const terms = { microgridId, intervalMs, firstInterval, mode, termMax, timeLapse };
+    const terms = {
+      microgridId,
+      intervalMs,
+      firstInterval,
+      mode,
+      termMax,
+      timeLapse,
+      ...(prices.length > 0 && { prices }),
+    };
     terminal.out(
       `${JSON.stringify({ schema: "edso.genesis/1", file: flags.out, chainId, gridAdmin, ...terms, members })}\n`,
     );
@@ -242,10 +273,23 @@ function printGenesis({ body }: Genesis, flags: GenesisFlags, { terminal }: CliD
     ...(body.records ? [`records    ${termsText(body.records)}`] : []),
     `GridAdmin  ${gridAdmin}`,
     ...(body.constitution ? [`voting     ${constitutionText(body.constitution)}`] : []),
+    ...prices,
     `chain id   ${chainId}`,
     `wrote      ${flags.out}`,
     "next: confirm each address with its owner, then give the file to every member",
     "",
   ].join("\n");
   terminal.out(`${table.join("\n")}\n\n${wrapped(summary, terminal.columns)}`);
+}
+
+function membersOf(body: GenesisBody) {
+  return body.members
+    .map((one) => enrolmentWithPlainNames(body, one.body))
+    .map((member) => ({
+      name: member.name,
+      address: enrolledMember(member),
+      meters: member.meters.map(({ role, serial, fuel }) => ({ role, serial, fuel })),
+      connectionRatingW: member.connectionRatingW,
+      addresses: member.addresses,
+    }));
 }

@@ -5,14 +5,16 @@ import { fromHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
 import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
 import { coinsText, coinsWithUnit } from "../../core/market/coins.ts";
-import { cborSignedPolicy, type Policy, policyHash } from "../../core/membership/policy.ts";
+import { cborSignedPolicy, isWeekly, type Policy, policyHash } from "../../core/membership/policy.ts";
 import { validatePolicyForm } from "../../core/membership/validatePolicy.ts";
 import { microCoins } from "../../core/units.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
+import { replacementLines } from "../market/policySequence.ts";
 import { hasOneKey, type Signing } from "../options/authority.ts";
 import { readSignedPolicy } from "../options/signedInputFiles.ts";
 import { coinsOption } from "../options/values.ts";
+import { termLines } from "../tariff/tariffLines.ts";
 import { type AdminFlags, adminOf, type Decision, memberOf, signDecision, withSigning } from "./signing.ts";
 
 type IssueFlags = AdminFlags & { readonly to: string; readonly coins: string };
@@ -59,12 +61,18 @@ async function deploy(path: string, flags: AdminFlags, dependencies: CliDependen
         : `${bytes} bytes are too many for one transaction`
       : `${verdict.code} ${verdict.detail ?? ""}`.trim();
   if (why !== null) throw new CliError("POLICY_REFUSED", { path, why: `${path}: ${why}` });
-  await signDecision(signing, policyDecision(signing, signed.policy, { kind: "policy", signed }));
+  const { policy } = signed;
+  const warnings = await replacementLines([policy], signing);
+  const decision = policyDecision(signing, policy, { kind: "policy", signed });
+  const street = { ...signing.context.genesis, isSite: false };
+  const terms = isWeekly(policy) ? termLines({ policy, week: policy.tariff.week }, street) : [];
+  const shown = [...decision.shown, ...terms, ...warnings.map((one) => `warning: ${one}`)];
+  await signDecision(signing, { ...decision, shown });
 }
 
 /** Describes the transaction that deploys a policy. */
 export function policyDecision({ context }: Signing, policy: Policy, content: Decision["content"]): Decision {
-  const { version, from, to, floor, cap, fee } = policy;
+  const { version, from, to, floor, cap, fee, tariff } = policy;
   const at = (interval: number) => new Date(interval * context.genesis.intervalMs).toJSON();
   return {
     content,
@@ -72,7 +80,7 @@ export function policyDecision({ context }: Signing, policy: Policy, content: De
     shown: [
       `policy     ${version}, ${policyHash(policy)}`,
       `valid      ${at(from)} to ${at(to)}`,
-      `per kWh    ${coinsText(`${floor}`)} to ${coinsText(`${cap}`)} units, plus a fee of ${coinsText(`${fee}`)}`,
+      `per kWh    ${coinsText(`${floor}`)} to ${coinsText(`${cap}`)} ${tariff?.currency ?? "units"}, plus a fee of ${coinsText(`${fee}`)}`,
     ],
     outcome: OUTCOME,
   };

@@ -49,6 +49,15 @@ export const EXAMPLES: readonly Example[] = [
   ["edso backup --out oak-1.backup", "Back up keys and configuration. The command asks for a passphrase."],
   ["edso restore oak-1.backup --data /var/lib/edso", "Restore a backup on a replacement gateway."],
   ["edso reset --data /var/lib/edso", "Prepare a gateway for another household."],
+  ["edso tariff show", "Show the current and the scheduled prices."],
+  [
+    "edso tariff set --currency EUR --supplier-sells 0.32 --supplier-buys 0.08 --admin-key ./street.key",
+    "Set a street's first prices. Neighbours trade halfway between the two.",
+  ],
+  [
+    "edso tariff set --supplier-sells 22:00-06:00=0.24 --trade halfway --from 2027-07-01 --admin-key ./street.key",
+    "Add a night price from July, and keep the other terms.",
+  ],
   ["edso statement --summary", "Show today's energy and money."],
   [
     "edso statement --summary --from 2026-11 --to 2026-12 --csv",

@@ -4,6 +4,7 @@
  * transaction.
  */
 
+import { byFuel, compileTariff, priceOf } from "../../config/policy/compileTariff.ts";
 import { LocalTime, minutesOf } from "../../config/policy/localTime.ts";
 import { compileFaults, policyPeriod } from "../../config/policy/policyRules.ts";
 import type { PolicyFile, TariffEntry } from "../../config/policy/policySchema.ts";
@@ -12,7 +13,6 @@ import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
 import { TARIFF_CYCLES_MS } from "../../core/market/runOn.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import { FUELS, type Fuel } from "../../core/membership/enrolment.ts";
 import {
   cborSignedPolicy,
   MAX_POLICIES,
@@ -21,7 +21,7 @@ import {
   type PriceStep,
 } from "../../core/membership/policy.ts";
 import { SIGNATURE_BYTES } from "../../core/signature.ts";
-import { intervalIndex, microCoins, pricePerKwh, wh } from "../../core/units.ts";
+import { intervalIndex, microCoins, wh } from "../../core/units.ts";
 import { usageError } from "../failures/cliError.ts";
 import { compileDisconnectionTerms } from "./compileDisconnectionTerms.ts";
 
@@ -32,7 +32,7 @@ export const MAX_POLICY_BYTES = MAX_TRANSACTION_BYTES - TRANSACTION_OVERHEAD_BYT
 
 /**
  * Returns the policies of a valid policy file in order. The first has the file's version, and further ones
- * follow if the price steps do not fit into one.
+ * follow if the price steps do not fit into one. A file with a currency gives one policy with weekly prices.
  *
  * @throws CliError `CLI_USAGE` if the policy ends before it starts, covers too long a period, or names an
  *   invalid member
@@ -42,6 +42,8 @@ export function compilePolicy(file: PolicyFile): readonly Policy[] {
   if (fault !== undefined) throw usageError(`${fault.path.join(".")} ${fault.message}`, fault.fix);
   const time = new LocalTime(file.timeZone);
   const { from, to } = policyPeriod(file);
+  if (file.currency !== undefined)
+    return [{ ...policyOf(file, 0, [], to), from, tariff: compileTariff(file, file.currency, { from, to }) }];
   const steps = stepsOf(file, time, from, to);
   const terms = policyOf(file, 0, [], Number.MAX_SAFE_INTEGER);
   // The last policy stays in effect after its end, so it must contain the whole last week, or at least the
@@ -166,15 +168,4 @@ function byMember<Given, Value>(
   return Object.entries(entries)
     .map(([member, given]) => [member.split(".")[0] as MemberId, toValue(given)] as const)
     .sort(([one], [other]) => (one < other ? -1 : 1));
-}
-
-function byFuel(entries: Readonly<Partial<Record<string, number>>>): readonly (readonly [Fuel, number])[] {
-  return FUELS.flatMap((fuel) => {
-    const value = entries[fuel];
-    return value === undefined ? [] : [[fuel, value] as const];
-  });
-}
-
-function priceOf(coins: string) {
-  return pricePerKwh(microCoinsOf(coins));
 }

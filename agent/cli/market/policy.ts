@@ -91,7 +91,7 @@ function policyText(policy: PolicyView, view: PoliciesView): string {
   ]);
   const columns = ["interval", "from", "trade/kWh", "supplier sells", "supplier buys"];
   return [
-    `policy ${policy.version}${policy.version === view.inForce ? ", in force" : ""}, priced by ${policy.pricing}`,
+    `policy ${policy.version}${policy.version === view.inForce ? ", in force" : ""}, priced by ${policy.pricing}${policy.currency === undefined ? "" : `, in ${policy.currency}`}`,
     `  period   intervals ${policy.from} to ${policy.to} (${instant(policy.from, view)} to ${instant(policy.to, view)})`,
     `  signed   ${policy.hash} by the Regulator ${view.regulator}`,
     `  prices   ${coinsText(policy.floor)} to ${coinsText(policy.cap)} per kWh; fee ${coinsText(policy.fee)} per kWh`,
@@ -114,6 +114,9 @@ function policyText(policy: PolicyView, view: PoliciesView): string {
       : [`  outage   self-consumption is credited for up to ${policy.nettingHours} hours`]),
     ...policy.connectionRatings.map(({ member, ratingW }) => `  rating   ${member} ${ratingW} W`),
     ...textTable(columns, rows, ["right", "left", "right", "right", "right"]).map((line) => `  ${line}`),
+    ...(policy.currency === undefined
+      ? []
+      : ["  These are the prices of one day. `edso tariff show` shows the whole week in local time."]),
     "",
   ].join("\n");
 }

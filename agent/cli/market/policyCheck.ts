@@ -30,7 +30,8 @@ import { withGateway } from "../options/gatewayOption.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { textTable, wrapped } from "../terminal/text.ts";
 import { compilePolicy, MAX_POLICY_BYTES, membersThatFit, signedBytes } from "./compilePolicy.ts";
-import { policyFileWarnings, policyReviewLines } from "./policyReview.ts";
+import { creditDays, policyFileWarnings, policyReviewLines } from "./policyReview.ts";
+import { refuseOutOfSequence, replacementLines } from "./policySequence.ts";
 
 type CheckFlags = { readonly json?: boolean };
 
@@ -90,9 +91,11 @@ async function signAndSubmit(
   const checked = checkedPolicy(path);
   const street = await signingOf(flags, dependencies);
   refuseUnfit(path, checked, street);
+  await refuseOutOfSequence(path, checked.file, street);
+  const warnings = [...checked.warnings, ...(await replacementLines(checked.compiled, street))];
   const signing = await forwarderOf(street, flags, "Regulator", dependencies);
   const regulator = await regulatorOf(signing, flags.keys);
-  const review = [...policyReviewLines(checked.file), ...checked.warnings.map((one) => `warning: ${one}`)];
+  const review = [...policyReviewLines(checked.file), ...warnings.map((one) => `warning: ${one}`)];
   const decisions = checked.compiled.map((policy, index) => {
     const decision = policyDecision(signing, policy, async () => ({
       kind: "policy",
@@ -186,13 +189,14 @@ function printResult(
       version,
       from,
       to,
-      steps: prices.length,
+      steps: policy.tariff?.week.length ?? prices.length,
       bytes: signedBytes(policy),
       file: files[index] ?? null,
     };
   });
   if (json === true) {
-    terminal.out(`${JSON.stringify({ schema: "edso.compiled-policy/1", policies, read: file, warnings })}\n`);
+    const view = { policies, read: file, creditDays: creditDays(file), warnings };
+    terminal.out(`${JSON.stringify({ schema: "edso.compiled-policy/1", ...view })}\n`);
     return;
   }
   const time = new LocalTime(file.timeZone);
@@ -205,6 +209,9 @@ function printResult(
   const lines = [
     ...policyReviewLines(file),
     ...textTable(columns, rows, ["right", "left", "left", "right", "right"]),
+    ...(file.currency === undefined
+      ? []
+      : ["From its start, this policy replaces every older one that it overlaps."]),
     ...files.map((path) => `wrote ${path}`),
     ...warnings.map((warning) => `warning: ${warning}`),
     files.length === 0

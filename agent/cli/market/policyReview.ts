@@ -3,18 +3,29 @@
  * a price of 0 was meant to be 0.30.
  */
 
+import { datedTermsOf, weekOfFile } from "../../config/policy/compileTariff.ts";
 import { pricesOf } from "../../config/policy/policyRules.ts";
 import type { PolicyFile, TariffEntry } from "../../config/policy/policySchema.ts";
 import { keyOf } from "../../config/text/configError.ts";
 import { AMBIGUOUS_THOUSANDS } from "../../config/text/writtenNumbers.ts";
+import { ceilDivided, greatest, least } from "../../core/integers.ts";
 import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
 import { coinsWithUnit, microCoinsOf, shortCoins } from "../../core/market/coins.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import { KEEP_DAYS, NETTING_HOURS } from "../../core/membership/policy.ts";
+import { MINUTES_PER_WEEK } from "../../core/membership/tariff.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
+import { datedLines } from "../tariff/tariffLines.ts";
 import { figureTable, textTable } from "../terminal/text.ts";
 import { disconnectionTermRows } from "./compileDisconnectionTerms.ts";
 
+type Rows = readonly (readonly string[])[];
+
+/** A household that uses 3,650 kWh a year. */
+const TYPICAL_DAILY_KWH = 10n;
+/** A hundred years. */
+const MAX_DAYS = 36_500n;
+const MONTH_DAYS = 31;
 /** Common interval lengths in minutes. */
 const USUAL_MINUTES = [15, 30, 60];
 const WHOLE_PERCENT = 100;
@@ -24,8 +35,8 @@ export function policyReviewLines(file: PolicyFile): readonly string[] {
   return [
     `${escapeControls(file.microgrid)}, from ${file.from} until ${file.to} (${file.timeZone}), intervals of ${file.intervalSeconds} s`,
     "",
-    ...tariffTable(weekendTariff === undefined ? "every day" : "Monday to Friday", tariff),
-    ...(weekendTariff === undefined ? [] : tariffTable("Saturday, Sunday", weekendTariff)),
+    ...tariffTable(file, weekendTariff === undefined ? "every day" : "Monday to Friday", tariff),
+    ...(weekendTariff === undefined ? [] : tariffTable(file, "Saturday, Sunday", weekendTariff)),
     ...textTable(["", ""], termRows(file))
       .slice(1)
       .map((line) => `  ${line}`),
@@ -36,7 +47,10 @@ export function policyReviewLines(file: PolicyFile): readonly string[] {
 /** Returns warnings about values that are allowed but are probably mistakes. */
 export function policyFileWarnings(file: PolicyFile): readonly string[] {
   const { intervalSeconds: seconds, mixTarget } = file;
-  const permille = Object.values(mixTarget).reduce<number>((sum, share = 0) => sum + share, 0);
+  const targets = [
+    { key: "mixTarget", target: mixTarget },
+    ...(file.mixByTime ?? []).map(({ from, target }) => ({ key: `mixByTime from ${from}`, target })),
+  ];
   const sums = [
     ...pricesOf(file),
     { path: ["standingCharge"], coins: file.standingCharge ?? "0" },
@@ -51,13 +65,13 @@ export function policyFileWarnings(file: PolicyFile): readonly string[] {
       .filter(({ coins }) => AMBIGUOUS_THOUSANDS.test(coins))
       .map(
         ({ path, coins }) =>
-          `${keyOf(path)} ${coins} is read as ${amountText(coins)}; if you meant thousands, write ${coins.replace(".", "")}`,
+          `${keyOf(path)} ${coins} is read as ${amountOf(file, coins)}; if you meant thousands, write ${coins.replace(".", "")}`,
       ),
     ...[...file.tariff, ...(file.weekendTariff ?? [])]
       .filter(({ supplierSells, supplierBuys }) => microCoinsOf(supplierSells) < microCoinsOf(supplierBuys))
       .map(
         ({ from, supplierSells }) =>
-          `from ${from} the supplier's selling price of ${amountText(supplierSells)} is lower than its buying price`,
+          `from ${from} the supplier's selling price of ${amountOf(file, supplierSells)} is lower than its buying price`,
       ),
     ...(/^Etc\/GMT[+-][1-9]/i.test(file.timeZone)
       ? [`${file.timeZone} has a reversed sign (+ is west of Greenwich); use a zone named after a city`]
@@ -65,37 +79,65 @@ export function policyFileWarnings(file: PolicyFile): readonly string[] {
     ...(USUAL_MINUTES.includes(seconds)
       ? [`intervalSeconds is in seconds; for ${seconds} minutes write ${seconds * 60}`]
       : []),
-    ...(permille > 0 && permille <= WHOLE_PERCENT
-      ? [`mixTarget adds up to only ${permille / 10} %; its values are thousandths, so for 40 % write 400`]
-      : []),
+    ...targets.flatMap(({ key, target }) => percentWarnings(key, target)),
+    ...creditWarnings(file),
   ];
 }
 
-function tariffTable(days: string, entries: readonly TariffEntry[]): readonly string[] {
+/**
+ * Returns on which day a typical home without generation reaches the credit limit, at the week's average price.
+ * Returns null if its energy costs nothing.
+ */
+export function creditDays(file: PolicyFile): number | null {
+  const week = weekOfFile(file);
+  const paysOwnSupplier = file.currency !== undefined && file.supplierPaidBy !== "street";
+  const priceMinutes = week.reduce((sum, { minute, trade, supplierSells }, index) => {
+    const shared = trade + microCoinsOf(file.fee);
+    const minutes = BigInt((week[index + 1]?.minute ?? MINUTES_PER_WEEK) - minute);
+    return sum + minutes * (paysOwnSupplier ? shared : greatest(shared, supplierSells));
+  }, 0n);
+  if (priceMinutes <= 0n) return null;
+  const limit = microCoinsOf(file.creditLimit) * BigInt(MINUTES_PER_WEEK);
+  return Number(least(MAX_DAYS, ceilDivided(limit, priceMinutes * TYPICAL_DAILY_KWH)));
+}
+
+function tariffTable(
+  { currency = "units" }: PolicyFile,
+  days: string,
+  entries: readonly TariffEntry[],
+): readonly string[] {
   const rows = entries.map(({ from, trade, supplierSells, supplierBuys }, index) => [
     `  ${from} to ${entries[index + 1]?.from ?? "24:00"}`,
     ...[trade, supplierSells, supplierBuys].map((coins) => shortCoins(microCoinsOf(coins))),
   ]);
-  return [...figureTable([`  ${days}, units per kWh`, "trade", "supplier sells", "supplier buys"], rows), ""];
+  return [
+    ...figureTable([`  ${days}, ${currency} per kWh`, "trade", "supplier sells", "supplier buys"], rows),
+    "",
+  ];
 }
 
-function termRows(file: PolicyFile): readonly (readonly string[])[] {
+function termRows(file: PolicyFile): Rows {
   const { feedInLimitWh } = file;
-  const mix = Object.entries(file.mixTarget).map(([fuel, permille = 0]) => `${fuel} ${permille / 10} %`);
+  const days = creditDays(file);
   const grams = Object.entries(file.carbonGrams).map(([fuel, perKwh]) => `${fuel} ${perKwh} g/kWh`);
   return [
-    ["trades", `by ${file.pricing}, from ${amountText(file.floor)} to ${amountText(file.cap)} per kWh`],
-    ["fee", `${amountText(file.fee)} per kWh`],
+    ...currencyRows(file),
+    [
+      "trades",
+      `by ${file.pricing}, from ${amountOf(file, file.floor)} to ${amountOf(file, file.cap)} per kWh`,
+    ],
+    ["fee", `${amountOf(file, file.fee)} per kWh`],
     ...(file.standingCharge
-      ? [["standing charge", `${amountText(file.standingCharge)} per flat per day`]]
+      ? [["standing charge", `${amountOf(file, file.standingCharge)} per flat per day`]]
       : []),
-    ["credit limit", amountText(file.creditLimit)],
-    ...Object.entries(file.creditLimits).map(([member, limit]) => ["", `${member} ${amountText(limit)}`]),
+    ["credit limit", amountOf(file, file.creditLimit)],
+    ...(days === null || days === 0 ? [] : [["", `lasts ${daysText(days)}`]]),
+    ...Object.entries(file.creditLimits).map(([member, limit]) => ["", `${member} ${amountOf(file, limit)}`]),
     ...(file.cutOff ? disconnectionTermRows(file.cutOff) : []),
     ["feed-in", feedInLimitWh === undefined ? "no limit" : `at most ${feedInLimitWh} Wh per interval`],
     ["supplier", file.supplierFuel],
-    ["mix", `${mix.join(", ") || "no target"}${file.reachMix ? "; the market follows this target" : ""}`],
-    ["carbon", `${amountText(file.carbonRate)} per kg; ${grams.join(", ") || "no emission factors"}`],
+    ...mixRows(file),
+    ["carbon", `${amountOf(file, file.carbonRate)} per kg; ${grams.join(", ") || "no emission factors"}`],
     ...Object.entries(file.connectionRatingsW).map(([member, ratingW]) => [
       "rating",
       `${member} ${ratingW} W`,
@@ -110,6 +152,46 @@ function termRows(file: PolicyFile): readonly (readonly string[])[] {
   ];
 }
 
-function amountText(coins: string): string {
-  return coinsWithUnit(microCoinsOf(coins));
+function currencyRows({ currency, supplierPaidBy = "homes", datedPrices }: PolicyFile): Rows {
+  if (currency === undefined) return [];
+  const dated = datedPrices === undefined ? [] : datedLines(datedTermsOf(datedPrices), String);
+  return [
+    [
+      "supplier paid by",
+      supplierPaidBy === "homes" ? "each home, unless this is a site" : "the street or site",
+    ],
+    ...dated.map((line, index) => [index === 0 ? "dated prices" : "", line]),
+  ];
+}
+
+function mixRows({ mixTarget, mixByTime, reachMix }: PolicyFile): Rows {
+  const textOf = (target: PolicyFile["mixTarget"]) =>
+    Object.entries(target)
+      .map(([fuel, permille = 0]) => `${fuel} ${permille / 10} %`)
+      .join(", ") || "no target";
+  const lines = mixByTime?.map(({ from, target }) => `from ${from} ${textOf(target)}`) ?? [textOf(mixTarget)];
+  const follows = reachMix ? "; the market follows this target" : "";
+  return lines.map((line, index) => [index === 0 ? "mix" : "", `${line}${follows}`]);
+}
+
+function percentWarnings(key: string, target: PolicyFile["mixTarget"]): readonly string[] {
+  const permille = Object.values(target).reduce<number>((sum, share = 0) => sum + share, 0);
+  if (permille === 0 || permille > WHOLE_PERCENT) return [];
+  return [`${key} adds up to only ${permille / 10} %; its values are thousandths, so for 40 % write 400`];
+}
+
+function creditWarnings(file: PolicyFile): readonly string[] {
+  const days = creditDays(file);
+  // Without a currency, balances may not be paid in money. A limit of 0 asks for payment in advance.
+  if (file.currency === undefined || days === null || days === 0 || days >= MONTH_DAYS) return [];
+  return [`creditLimit lasts only ${daysText(days)}; a home at its limit cannot buy from neighbours`];
+}
+
+function daysText(days: number): string {
+  return `about ${days} ${days === 1 ? "day" : "days"} if a home buys ${TYPICAL_DAILY_KWH} kWh a day`;
+}
+
+function amountOf({ currency }: PolicyFile, coins: string): string {
+  const micro = microCoinsOf(coins);
+  return currency === undefined ? coinsWithUnit(micro) : `${shortCoins(micro)} ${currency}`;
 }

@@ -28,7 +28,7 @@ import { MEMBER_NAME } from "../../core/membership/enrolment.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { encodeGenesisFile } from "../../core/membership/genesisFile.ts";
 import { labelOf } from "../../core/membership/label.ts";
-import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
+import type { Policy } from "../../core/membership/policy.ts";
 import { replaceDurably } from "../../files/durableFile.ts";
 import { encodeValidatedGenesis, SEED_BYTES, timingOf } from "../admin/genesis.ts";
 import type { MeterDependencies } from "../dependencies.ts";
@@ -38,10 +38,12 @@ import { checkedPolicy } from "../market/policyCheck.ts";
 import { CONFIG_FILE_NAME } from "../options/gatewayOption.ts";
 import { readEnrolmentFile } from "../options/signedInputFiles.ts";
 import { collect, portOption } from "../options/values.ts";
+import { firstTariff, NO_PRICES, signedBy } from "../tariff/firstTariff.ts";
+import { PRICE_FLAGS, type PriceFlags, withPriceOptions } from "../tariff/priceOptions.ts";
 import { wrapped } from "../terminal/text.ts";
 import { ADMIN_KEYS_OPTION, adminKeysOf } from "./stoppedGateway.ts";
 
-type Flags = {
+type Flags = PriceFlags & {
   readonly name: string;
   readonly data: string;
   readonly line?: readonly string[];
@@ -61,7 +63,7 @@ type Terms = Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "tim
 const FIRST_GATEWAY = "gateway";
 
 export function siteInitCommand(dependencies: MeterDependencies): Command {
-  return new Command("init")
+  const init = new Command("init")
     .description("create the keys, configuration and ledger of a new site")
     .requiredOption("--name <name>", "name of the site, or of this gateway with --join")
     .requiredOption("--data <dir>", "data directory to create")
@@ -74,10 +76,12 @@ export function siteInitCommand(dependencies: MeterDependencies): Command {
     .addOption(
       new Option("--parity <parity>", "parity of the buses").choices(["none", "even", "odd"]).default("none"),
     )
-    .option(
-      "--policy <file>",
-      "policy file in YAML with the prices; without it, energy is metered but not charged",
-    )
+    .addOption(
+      new Option("--policy <file>", "policy file in YAML, in place of the price options").conflicts([
+        ...PRICE_FLAGS,
+      ]),
+    );
+  return withPriceOptions(init, "site")
     .option("--island", "the site is off-grid, with no supplier and no main meter")
     .option(...ADMIN_KEYS_OPTION)
     .option("--interval-seconds <s>", "length of an interval in seconds", "900")
@@ -87,7 +91,7 @@ export function siteInitCommand(dependencies: MeterDependencies): Command {
       new Option(
         "--join <genesis>",
         "join the site of this genesis file as a witness or successor",
-      ).conflicts(["policy", "island", "intervalSeconds", "adminKeys"]),
+      ).conflicts(["policy", "island", "intervalSeconds", "adminKeys", ...PRICE_FLAGS]),
     )
     .action((flags: Flags) =>
       flags.join === undefined ? createSite(flags, dependencies) : joinSite(flags.join, flags, dependencies),
@@ -100,7 +104,14 @@ async function createSite(flags: Flags, dependencies: MeterDependencies): Promis
     throw usageError("a site needs at least one bus", "add --line a=/dev/serial/by-id/…");
   const plan = planOf(flags, { name: FIRST_GATEWAY, microgridId: flags.name }, dependencies);
   const terms = timingOf({ ...flags, firstInterval: "now", termMax: "96", timeLapse: "1" });
-  const prices = flags.policy === undefined ? [] : pricesIn(flags.policy, flags.name, terms, dependencies);
+  const mode = flags.island ? "islanded" : "grid-tied";
+  const first = await firstTariff(
+    flags,
+    { ...terms, microgridId: flags.name, mode, isSite: true },
+    dependencies,
+  );
+  const fromFile = flags.policy === undefined ? [] : pricesIn(flags.policy, flags.name, terms, dependencies);
+  const prices = first === null ? fromFile : [first.policy];
   const { files } = await createGatewayFiles(plan, dependencies, leftoversOf(plan));
   const keys = adminKeysOf(flags, plan.directory);
   if (!existsSync(keys)) await dependencies.createKeys(keys);
@@ -111,19 +122,19 @@ async function createSite(flags: Flags, dependencies: MeterDependencies): Promis
     gridAdminKey: admin.publicKey,
     regulatorKey: admin.publicKey,
     seed: Uint8Array.from(randomBytes(SEED_BYTES)),
-    mode: flags.island ? "islanded" : "grid-tied",
+    mode,
     members: [await readEnrolmentFile(files.enrolment, flags.name, dependencies.verify)],
     contracts: CONTRACTS,
-    policies: await Promise.all(
-      prices.map(async (policy) => ({ policy, signature: await admin.sign(policySignBytes(policy)) })),
-    ),
+    policies: await signedBy(admin, prices),
   };
   const genesis = await newGenesis(body, admin, randomBytes(DIRECTORY_KEY_BYTES));
   await finish(plan, encodeValidatedGenesis(genesis, dependencies), dependencies, [
-    `created site ${flags.name}, ${body.mode}, ${prices.length === 0 ? "WITHOUT PRICES: nothing will be charged" : `with the prices from ${flags.policy}`}`,
+    `created site ${flags.name}, ${body.mode}, ${prices.length === 0 ? "WITHOUT PRICES: nothing will be charged" : `with the prices from ${flags.policy ?? "the options"}`}`,
+    ...(first?.shown ?? []),
     "next:",
     `  1. copy ${keys} and ${GENESIS_FILE_NAME} off this computer; you need them to replace this gateway`,
     `  2. edso site import LIST.csv --data ${flags.data}${flags.adminKeys ? ` --admin-keys ${keys}` : ""}`,
+    ...(prices.length === 0 ? [NO_PRICES] : []),
   ]);
 }
 
@@ -201,9 +212,16 @@ function pricesIn(
       why: `${path} is for ${file.microgrid}, with intervals of ${file.intervalSeconds} s`,
       fix: `set microgrid: ${site} and intervalSeconds: ${intervalMs / 1_000} in the file`,
     });
+  if (file.supplierPaidBy === "homes")
+    throw new CliError("POLICY_REFUSED", {
+      why: `${path} lets each home pay the supplier, but the flats of a site share one connection`,
+      fix: "remove supplierPaidBy from the file",
+    });
   const late = compiled.every(({ from }) => from > firstInterval)
     ? [`nothing will be charged before ${file.from}`]
     : [];
   for (const warning of [...warnings, ...late]) terminal.error(`warning: ${warning}\n`);
-  return compiled;
+  return compiled.map(({ tariff, ...policy }) =>
+    tariff === undefined ? policy : { ...policy, tariff: { ...tariff, supplierPaidBy: "street" } },
+  );
 }

@@ -21,6 +21,17 @@ export function isTimeZone(name: string): boolean {
   }
 }
 
+/** Returns a valid time zone's name in its usual letter case. An alias stays as it is. */
+export function canonicalTimeZone(name: string): string {
+  const { timeZone } = new Intl.DateTimeFormat("en", { timeZone: name }).resolvedOptions();
+  return timeZone.toLowerCase() === name.toLowerCase() ? timeZone : name;
+}
+
+/** Returns whether `name` is a named time zone. Some systems also accept an offset, which a tariff cannot hold. */
+export function isNamedTimeZone(name: string): boolean {
+  return /^[A-Za-z]/.test(name) && isTimeZone(name);
+}
+
 /** Returns advice for an unknown time zone, suggesting the most similar name. */
 export function timeZoneFix(name: string): string {
   const meant = nearest(name.replaceAll(" ", "_"), Intl.supportedValuesOf("timeZone"));
@@ -37,6 +48,11 @@ export function machineTimeZone(env: Environment): string {
 export function minutesOf(time: string): number {
   const [hours = "0", minutes = "0"] = time.split(":");
   return Number(hours) * 60 + Number(minutes);
+}
+
+/** Formats minutes since midnight as a time such as `06:30`. The end of the day is `24:00`. */
+export function clockText(minutes: number): string {
+  return [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, "0")).join(":");
 }
 
 /** Converts times for one IANA time zone. */

@@ -4,12 +4,13 @@
  */
 
 import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
+import { shortCoins } from "../../core/market/coins.ts";
 import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import type { PolicyTariff, SupplierPayer } from "../../core/membership/tariff.ts";
 import { type IntervalIndex, intervalIndex, microCoins, pricePerKwh } from "../../core/units.ts";
 import { intervalFrom, isDate } from "./calendar.ts";
-import { isTimeZone, LocalTime, timeZoneFix } from "./localTime.ts";
+import { canonicalTimeZone, isNamedTimeZone, LocalTime, timeZoneFix } from "./localTime.ts";
 import { defaultCreditLimit, priceBounds } from "./tariffLimits.ts";
 import {
   type TariffRefusal,
@@ -18,20 +19,17 @@ import {
   type TariffStreet,
   typedCharge,
 } from "./tariffRequest.ts";
-import { type TariffChange, type TariffWarning, tariffWarnings } from "./tariffWarnings.ts";
-import { utcOffsets } from "./utcOffsets.ts";
+import { policyBefore, type TariffChange, type TariffWarning, tariffWarnings } from "./tariffWarnings.ts";
+import { TARIFF_PERIOD_MS, utcOffsets } from "./utcOffsets.ts";
 import { currentWeek, requestedWeek } from "./weeklyPrices.ts";
-import { isCurrency } from "./writtenAmount.ts";
+import { isCurrency, isUsualPrice } from "./writtenAmount.ts";
 
 /** An unsigned policy, and what its signer should know about it. */
-export type TariffPlan = {
+export type TariffPlan = Pick<TariffChange, "policy" | "before" | "weekBefore"> & {
   readonly kind: "planned";
-  readonly policy: TariffChange["policy"];
   readonly warnings: readonly TariffWarning[];
 };
 
-/** Prices apply until they are replaced. The period only limits the list of clock changes. */
-const PERIOD_MS = 3_653 * 86_400_000;
 /** The time that an administrator has for confirming and signing, at most. */
 const SIGNING_MS = 300_000;
 const SIGNING_INTERVALS = 6;
@@ -48,11 +46,16 @@ const FIRST_TERMS = {
   connectionRatings: [],
 } as const;
 
+/** Bills need complete blocks, so a site keeps them for a billing year and the year in which it is billed. */
+const SITE_KEEP_DAYS = 800;
+
 /** Plans the policy for a request. Every term that the request does not mention is kept. */
 export function planTariff(request: TariffRequest, street: TariffStreet): TariffPlan | TariffRefusal {
   try {
     const change = changeFor(request, street);
-    return { kind: "planned", policy: change.policy, warnings: tariffWarnings(change) };
+    refuseUnusualKept(change);
+    const { policy, before, weekBefore } = change;
+    return { kind: "planned", policy, before, weekBefore, warnings: tariffWarnings(change) };
   } catch (error) {
     if (error instanceof TariffRefused) return error.refusal;
     throw error;
@@ -71,14 +74,12 @@ function changeFor(request: TariffRequest, street: TariffStreet): TariffChange {
   const currency = currencyOf(request.currency ?? newest?.currency);
   const time = timeOf(request.timeZone ?? newest?.timeZone);
   const from = startOf(request, street, time);
-  const inOrder = sortedByStart(street.deployed.map((policy) => ({ policy })));
-  const before = inOrder.findLast((policy) => policy.from <= from) ?? inOrder[0];
-  // Disconnection terms list holidays only for their own period, so they must not be extended.
-  const termsEnd = Math.max(0, ...inOrder.map(({ cutOff, to }) => (cutOff === undefined ? 0 : to)));
-  const keepsCutOff = before?.cutOff !== undefined && termsEnd > from;
-  const to = intervalIndex(keepsCutOff ? termsEnd : from + Math.ceil(PERIOD_MS / street.intervalMs));
+  const before = policyBefore(street, from);
+  const termsEnd = before?.cutOff === undefined ? 0 : disconnectionTermsEnd(before, street);
+  const keepsCutOff = termsEnd > from;
+  const to = intervalIndex(keepsCutOff ? termsEnd : from + Math.ceil(TARIFF_PERIOD_MS / street.intervalMs));
   const offsets = utcOffsets(time, { from, to }, street.intervalMs);
-  const weekBefore = before === undefined ? [] : currentWeek(before, street, from, { offsets });
+  const weekBefore = before === undefined ? [] : currentWeek(before, from, time, street.intervalMs);
   const tariff: PolicyTariff = {
     currency,
     supplierPaidBy: payerOf(request, street, before),
@@ -89,10 +90,47 @@ function changeFor(request: TariffRequest, street: TariffStreet): TariffChange {
     dated: request.dated === undefined ? (before?.tariff?.dated ?? null) : request.dated,
   };
   const { cutOff, ...terms } = termsOf(request, tariff, before);
+  if (!street.isSite && request.standingCharge !== undefined && (terms.standingCharge ?? 0n) > 0n)
+    throw new TariffRefused("standingCharge", "unknown", "only the flats of a site pay a standing charge");
   const version = 1 + Math.max(0, ...street.deployed.map((policy) => policy.version));
   const identity = { microgridId: street.microgridId, version, from, to };
-  const policy = { ...terms, ...(keepsCutOff && cutOff && { cutOff }), ...identity, prices: [], tariff };
+  const forBills = street.isSite && before === undefined && { keepDays: SITE_KEEP_DAYS };
+  const policy = {
+    ...terms,
+    ...forBills,
+    ...(keepsCutOff && cutOff && { cutOff }),
+    ...identity,
+    prices: [],
+    tariff,
+  };
   return { request, street, policy, before, weekBefore };
+}
+
+/**
+ * Returns the interval until which a policy's disconnection terms may apply. They list holidays only for their
+ * own period, so they must not be extended. A long policy file compiles to several policies with equal terms.
+ */
+function disconnectionTermsEnd({ cutOff }: Policy, { deployed }: TariffStreet): number {
+  const inOrder = sortedByStart(deployed.map((policy) => ({ policy })));
+  const same = inOrder.filter((policy) => JSON.stringify(policy.cutOff) === JSON.stringify(cutOff));
+  return Math.max(...same.map(({ to }) => to));
+}
+
+/** Refuses to give a currency to kept prices that were evidently meant in another unit, such as cents. */
+function refuseUnusualKept({ request, policy, before }: TariffChange): void {
+  const { currency, week } = policy.tariff;
+  if (before === undefined || before.tariff?.currency === currency) return;
+  const periods = [request, ...(request.periods ?? []), ...(request.weekendPeriods ?? [])];
+  const kept = [
+    ...(["supplierSells", "supplierBuys", "trade"] as const)
+      .filter((name) => periods.every((typed) => typed[name] === undefined))
+      .flatMap((name) => week.map((entry) => [name, entry[name]] as const)),
+    ...(request.fee === undefined ? [["fee", policy.fee] as const] : []),
+  ];
+  const [name, price = 0n] = kept.find(([, one]) => !isUsualPrice(one, currency)) ?? [];
+  if (name === undefined) return;
+  const says = `the current price would become ${shortCoins(price)} ${currency} per kWh; give it in ${currency}`;
+  throw new TariffRefused(name, "too-high", says);
 }
 
 function termsOf(
@@ -123,8 +161,7 @@ function currencyOf(typed: string | undefined): string {
 
 function timeOf(zone: string | undefined): LocalTime {
   if (zone === undefined) throw new TariffRefused("timeZone", "missing", "the street has no time zone yet");
-  // Some systems accept an offset such as +01:00, which has no clock changes and cannot be encoded.
-  if (isTimeZone(zone) && /^[A-Za-z]/.test(zone)) return new LocalTime(zone);
+  if (isNamedTimeZone(zone.trim())) return new LocalTime(canonicalTimeZone(zone.trim()));
   throw new TariffRefused("timeZone", "unknown", `"${zone}" is not a time zone; ${timeZoneFix(zone)}`);
 }
 
@@ -133,7 +170,7 @@ function startOf(
   { earliest, intervalMs }: TariffStreet,
   time: LocalTime,
 ): IntervalIndex {
-  if (from === undefined) return earliest;
+  if (from === undefined || from.trim() === "now") return earliest;
   const [, date = "", clock = "00:00"] = LOCAL_START.exec(from.trim()) ?? [];
   if (!isDate(date))
     throw new TariffRefused(

@@ -3,12 +3,15 @@
  * key.
  */
 import { MAX_PRICE } from "../../core/codec.ts";
-import { coinsWithUnit, microCoinsOf } from "../../core/market/coins.ts";
+import { coinsWithUnit, microCoinsOf, shortCoins } from "../../core/market/coins.ts";
 import { isMemberId, validateMemberReference } from "../../core/membership/address.ts";
+import { MAX_WEEKLY_PRICES, PRICE_NAMES } from "../../core/membership/tariff.ts";
 import type { FileGrammar } from "../settings/yamlFile.ts";
 import { intervalFrom } from "./calendar.ts";
-import { LocalTime } from "./localTime.ts";
-import type { PolicyFile, TariffEntry } from "./policySchema.ts";
+import { weekOfFile } from "./compileTariff.ts";
+import { isNamedTimeZone, LocalTime, timeZoneFix } from "./localTime.ts";
+import type { PolicyFile } from "./policySchema.ts";
+import { isUsualPrice } from "./writtenAmount.ts";
 
 /**
  * Maximum length of a policy in intervals. It allows more than ten years of 15-minute intervals, or a month
@@ -16,6 +19,8 @@ import type { PolicyFile, TariffEntry } from "./policySchema.ts";
  */
 const MAX_INTERVALS = 3_000_000;
 const TARIFFS = ["tariff", "weekendTariff"] as const;
+const NEED_CURRENCY = ["supplierPaidBy", "mixByTime", "datedPrices"] as const;
+const WHOLE_PERMILLE = 1_000;
 
 type Faults = ReturnType<FileGrammar<PolicyFile>["rules"]>;
 
@@ -25,7 +30,9 @@ export type PlacedCoins = { readonly path: readonly PropertyKey[]; readonly coin
 export function policyFileFaults(file: PolicyFile): Faults {
   return [
     ...TARIFFS.flatMap((key) => tariffFaults(key, file[key] ?? [])),
-    ...pricesOf(file).flatMap(priceFaults),
+    ...tariffFaults("mixByTime", file.mixByTime ?? []),
+    ...pricesOf(file).flatMap((price) => priceFaults(price, file.currency)),
+    ...currencyFaults(file),
   ];
 }
 
@@ -34,7 +41,7 @@ export function policyFileFaults(file: PolicyFile): Faults {
  * errors.
  */
 export function compileFaults(file: PolicyFile): Faults {
-  return [...periodFaults(file), ...memberFaults(file)];
+  return [...periodFaults(file), ...memberFaults(file), ...publisherFaults(file)];
 }
 
 /** Returns the intervals `[from, to)` in which the policy applies. */
@@ -52,14 +59,19 @@ export function pricesOf(file: PolicyFile): readonly PlacedCoins[] {
     ),
   );
   const others = ["floor", "cap", "fee", "carbonRate"] as const;
-  return [...ofTariffs, ...others.map((key) => ({ path: [key], coins: file[key] }))];
+  const markups = PRICE_NAMES.flatMap((name) => {
+    const coins = file.datedPrices?.[name]?.markup;
+    return coins === undefined ? [] : [{ path: ["datedPrices", name, "markup"], coins }];
+  });
+  return [...ofTariffs, ...markups, ...others.map((key) => ({ path: [key], coins: file[key] }))];
 }
 
 function periodFaults(file: PolicyFile): Faults {
   const { from, to } = policyPeriod(file);
   if (to <= from)
     return fault(["to"], `leaves no interval after the start, ${file.from}`, "set it to a time after from");
-  if (to - from <= MAX_INTERVALS) return [];
+  // The limit bounds the work of listing price steps, which a policy with a currency does not have.
+  if (to - from <= MAX_INTERVALS || file.currency !== undefined) return [];
   return fault(
     ["to"],
     `makes the policy ${to - from} intervals long, but the maximum is ${MAX_INTERVALS}`,
@@ -68,7 +80,7 @@ function periodFaults(file: PolicyFile): Faults {
 }
 
 /** Checks that a tariff starts at midnight and that its times are strictly increasing. */
-function tariffFaults(key: string, entries: readonly TariffEntry[]): Faults {
+function tariffFaults(key: string, entries: readonly { readonly from: string }[]): Faults {
   return entries.flatMap(({ from }, index) => {
     const [path, previous] = [[key, index, "from"], entries[index - 1]?.from];
     if (previous === undefined)
@@ -81,8 +93,50 @@ function tariffFaults(key: string, entries: readonly TariffEntry[]): Faults {
   });
 }
 
-function priceFaults({ path, coins }: PlacedCoins): Faults {
+function currencyFaults(file: PolicyFile): Faults {
+  if (file.currency === undefined)
+    return NEED_CURRENCY.filter((key) => file[key] !== undefined).flatMap((key) =>
+      fault([key], "needs a currency", "add a line such as currency: EUR"),
+    );
+  const changes = weekOfFile(file).length;
+  const hasFormula = PRICE_NAMES.some((name) => file.datedPrices?.[name] !== undefined);
+  return [
+    ...(changes > MAX_WEEKLY_PRICES
+      ? fault(
+          ["tariff"],
+          `has ${changes} prices in a week, but the maximum is ${MAX_WEEKLY_PRICES}`,
+          "use at most 24 entries a day",
+        )
+      : []),
+    ...(isNamedTimeZone(file.timeZone)
+      ? []
+      : fault(["timeZone"], "is an offset", timeZoneFix(file.timeZone))),
+    ...(file.datedPrices === undefined || hasFormula
+      ? []
+      : fault(
+          ["datedPrices"],
+          "has no formula",
+          "add one, such as supplierSells: { factor: 1.2, markup: 0.15 }",
+        )),
+    ...(file.mixByTime ?? []).flatMap(({ target }, index) =>
+      Object.values(target).reduce<number>((sum, share = 0) => sum + share, 0) > WHOLE_PERMILLE
+        ? fault(["mixByTime", index, "target"], "adds up to more than 1000 thousandths", "lower the shares")
+        : [],
+    ),
+  ];
+}
+
+function priceFaults({ path, coins }: PlacedCoins, currency: string | undefined): Faults {
   const price = microCoinsOf(coins);
+  const isBound = path[0] === "floor" || path[0] === "cap";
+  if (currency !== undefined && !isBound && !isUsualPrice(price, currency))
+    return fault(
+      path,
+      `is ${coins} ${currency}, which is far above any usual price`,
+      path[0] === "carbonRate"
+        ? `write the price per kg: ${shortCoins(price / 1_000n)} for ${coins} per tonne`
+        : `write the price per kWh: ${shortCoins(price / 100n)} for ${coins} cents, or ${shortCoins(price / 1_000n)} for ${coins} per MWh`,
+    );
   if (price <= MAX_PRICE && -price <= MAX_PRICE) return [];
   return fault(
     path,
@@ -107,6 +161,13 @@ function memberFaults(file: PolicyFile): Faults {
       return why === null ? [] : fault([key, typed], why, "copy the address from `edso street-info`");
     }),
   );
+}
+
+function publisherFaults({ datedPrices, microgrid }: PolicyFile): Faults {
+  const why = datedPrices === undefined ? null : namingFault(datedPrices.publisher, [], microgrid);
+  return why === null
+    ? []
+    : fault(["datedPrices", "publisher"], why, "copy the address from `edso street-info`");
 }
 
 function fault(path: readonly PropertyKey[], message: string, fix: string): Faults {

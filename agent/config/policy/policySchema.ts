@@ -17,12 +17,14 @@ import {
   NETTING_HOURS,
   PRICINGS,
 } from "../../core/membership/policy.ts";
+import { MAX_DAILY_MIXES, MAX_FORMULA_PERMILLE, SUPPLIER_PAYERS } from "../../core/membership/tariff.ts";
 import { FOSSIL_FUELS } from "../../core/membership/validatePolicy.ts";
 import type { SettingSchema } from "../settings/schema.ts";
 import type { FaultAdvice } from "../text/configError.ts";
 import { isDate } from "./calendar.ts";
 import { disconnectionTermsSchema } from "./disconnectionTermsSchema.ts";
 import { isTimeZone, timeZoneFix } from "./localTime.ts";
+import { isCurrency } from "./writtenAmount.ts";
 
 const MONEY = /^\d{1,12}(\.\d{1,6})?$/;
 const PRICE = /^[-\u2212]?\d{1,12}(\.\d{1,6})?$/;
@@ -33,6 +35,10 @@ const DAY_FORM = "a local date such as 2027-01-01, or a date and time such as 20
 const NO_SUCH_DAY: FaultAdvice = {
   message: "is a day that does not exist in that month",
   fix: "use a valid date; to cover a whole month, end on the first day of the next month",
+};
+const NO_SUCH_CURRENCY: FaultAdvice = {
+  message: "is not a currency code",
+  fix: "use the three capital letters of ISO 4217, such as EUR",
 };
 const MEMBER_FORM = "a member's address (meter1…) as shown by `edso street-info`";
 const MAX_NAMED = 200;
@@ -54,17 +60,16 @@ export const money = (description: string, example: string, pattern = MONEY) =>
       examples: [example],
     });
 
+const timeOfDay = (description: string) =>
+  z
+    .string()
+    .regex(TIME)
+    .transform((time) => time.padStart("06:00".length, "0"))
+    .meta({ description, form: "a time from 00:00 to 23:59, such as 06:00", examples: ["06:00"] });
+
 const tariffSchema = z
   .strictObject({
-    from: z
-      .string()
-      .regex(TIME)
-      .transform((time) => time.padStart("06:00".length, "0"))
-      .meta({
-        description: "Local time of day from which these prices apply.",
-        form: "a time from 00:00 to 23:59, such as 06:00",
-        examples: ["06:00"],
-      }),
+    from: timeOfDay("Local time of day from which these prices apply."),
     trade: money("Price per kWh for trades between members.", "0.18", PRICE),
     supplierSells: money(
       "Price per kWh that members pay for energy from the base-load supplier.",
@@ -91,21 +96,48 @@ const local = (description: string) =>
 const byFuel = <Value extends z.ZodType>(fuels: readonly [string, ...string[]], value: Value) =>
   z.partialRecord(z.enum(fuels as [string, ...string[]]), value);
 
+const mixSchema = byFuel(
+  FUELS as unknown as [string, ...string[]],
+  z.int().min(0).max(1_000).meta({ unit: "thousandths (400 for 40 %)" }),
+);
+
+const memberSchema = z
+  .string()
+  .regex(/^meter1[0-9a-z]+(\.[0-9a-z.-]*)?$/)
+  .meta({ form: MEMBER_FORM });
+
+const formulaSchema = z
+  .strictObject({
+    factor: z
+      .number()
+      .min(0)
+      .max(MAX_FORMULA_PERMILLE / 1_000)
+      .multipleOf(0.001)
+      .default(1)
+      .meta({ description: "Factor by which the market price is multiplied." }),
+    markup: money("Amount per kWh that is added after the factor.", "0.15", PRICE),
+  })
+  .optional();
+
+const datedPricesSchema = z.strictObject({
+  publisher: memberSchema,
+  zone: z
+    .string()
+    .regex(/^[A-Za-z0-9-]{1,24}$/)
+    .optional()
+    .meta({ form: "a bidding zone such as DE-LU" }),
+  trade: formulaSchema,
+  supplierSells: formulaSchema,
+  supplierBuys: formulaSchema,
+});
+
 const byMember = <Value extends z.ZodType>(value: Value) =>
-  z
-    .record(
-      z
-        .string()
-        .regex(/^meter1[0-9a-z]+(\.[0-9a-z.-]*)?$/)
-        .meta({ form: MEMBER_FORM }),
-      value,
-    )
-    .refine((map) => Object.keys(map).length <= MAX_NAMED, {
-      params: {
-        message: `lists more than ${MAX_NAMED} members`,
-        fix: "remove some entries; a street cannot have more members",
-      },
-    });
+  z.record(memberSchema, value).refine((map) => Object.keys(map).length <= MAX_NAMED, {
+    params: {
+      message: `lists more than ${MAX_NAMED} members`,
+      fix: "remove some entries; a street cannot have more members",
+    },
+  });
 
 /** The schema of a whole policy file. */
 export const policyFileSchema = z.strictObject({
@@ -147,6 +179,18 @@ export const policyFileSchema = z.strictObject({
     }),
   from: local("Local date or time at which the policy starts."),
   to: local("Local date or time at which the policy ends. The end itself is not included."),
+  currency: z
+    .string()
+    .refine(isCurrency, { params: NO_SUCH_CURRENCY })
+    .optional()
+    .meta({
+      description: `Currency of all amounts, as an ISO 4217 code. If omitted, amounts are in ledger units. Requires protocol version ${SINCE.tariffs}.`,
+      examples: ["EUR"],
+    }),
+  supplierPaidBy: z.enum(SUPPLIER_PAYERS).optional().meta({
+    description:
+      "Who pays the supplier: each home under its own contract (homes, the default), or the street jointly (street). A site always pays jointly. Requires currency.",
+  }),
   pricing: z.enum(PRICINGS).default("schedule").meta({
     description:
       "How trades are priced: by the tariff (schedule), or by bids between floor and cap (auction).",
@@ -155,6 +199,10 @@ export const policyFileSchema = z.strictObject({
   weekendTariff: tariff(
     "Prices by time of day for Saturdays and Sundays. If omitted, tariff applies on those days too.",
   ).optional(),
+  datedPrices: datedPricesSchema.optional().meta({
+    description:
+      "The member that may publish market prices, and the formulas that derive prices from them. Requires currency.",
+  }),
   floor: money("Lowest allowed price per kWh for a trade.", "0.05", PRICE),
   cap: money("Highest allowed price per kWh for a trade.", "0.40", PRICE),
   feedInLimitWh: z.int().min(0).max(1_000_000_000).optional().meta({
@@ -164,7 +212,7 @@ export const policyFileSchema = z.strictObject({
   }),
   creditLimit: money(
     "How far a member's balance may fall below 0 before the member can no longer buy from other members.",
-    "10",
+    "1000",
   ),
   creditLimits: byMember(money("Credit limit of one member.", "0")).default({}).meta({
     description: "Credit limits of individual members, by address. They override creditLimit.",
@@ -175,12 +223,23 @@ export const policyFileSchema = z.strictObject({
     .enum(FUELS)
     .default("grid-mix")
     .meta({ description: "Energy source of the base-load supplier's electricity." }),
-  mixTarget: byFuel(
-    FUELS as unknown as [string, ...string[]],
-    z.int().min(0).max(1_000).meta({ unit: "thousandths (400 for 40 %)" }),
-  )
+  mixTarget: mixSchema
     .default({})
     .meta({ description: "Target energy mix of the street, in thousandths for each fuel." }),
+  mixByTime: z
+    .array(
+      z.strictObject({
+        from: timeOfDay("Local time of day from which this target applies."),
+        target: mixSchema,
+      }),
+    )
+    .min(1)
+    .max(MAX_DAILY_MIXES)
+    .optional()
+    .meta({
+      description:
+        "Target energy mix by time of day, in place of mixTarget. The first entry must start at 00:00. Requires currency.",
+    }),
   reachMix: z
     .boolean()
     .optional()

@@ -9,7 +9,7 @@ import type { DailyMix, DatedTerms, PriceName, SupplierPayer } from "../../core/
 import type { IntervalIndex } from "../../core/units.ts";
 import { type AmountFault, type ReadAmount, readAmount, readPrice } from "./writtenAmount.ts";
 
-/** Typed prices per kWh. */
+/** Typed prices per kWh. The trade price can also be `halfway`, between the supplier's two prices. */
 export type TypedPrices = { readonly [Name in PriceName]?: string | undefined };
 
 /** The prices from a local time of day, such as `06:00`, until the next entry. */
@@ -22,7 +22,7 @@ export type TariffRequest = TypedPrices & {
   readonly timeZone?: string | undefined;
   /** A local date, or date and time. By default the prices start as soon as the ledger allows. */
   readonly from?: string | undefined;
-  /** Prices by time of day. They replace the current pattern. A missing price is taken from the top level. */
+  /** Prices by time of day. A missing price is taken from the top level, or else keeps its current pattern. */
   readonly periods?: readonly TypedPeriod[] | undefined;
   /** The same for Saturday and Sunday. By default `periods` applies on those days too. */
   readonly weekendPeriods?: readonly TypedPeriod[] | undefined;

@@ -27,6 +27,7 @@ export type TariffChange = {
   readonly request: TariffRequest;
   readonly street: TariffStreet;
   readonly policy: Policy & { readonly tariff: PolicyTariff };
+  /** The policy whose terms are kept, or undefined if the street has no prices. */
   readonly before: Policy | undefined;
   readonly weekBefore: readonly WeeklyPrices[];
 };
@@ -37,6 +38,32 @@ const LOW_CREDIT_DIVISOR = 4n;
 /** Returns the warnings about a planned policy. */
 export function tariffWarnings(change: TariffChange): readonly TariffWarning[] {
   return [...priceWarnings(change), ...changeWarnings(change)].filter((warning) => warning !== false);
+}
+
+/** Returns the warnings about a policy that changes what a street's balances mean. */
+export function moneyWarnings({ tariff, from }: Policy, street: TariffStreet): readonly TariffWarning[] {
+  const before = policyBefore(street, from);
+  if (tariff === undefined || before === undefined) return [];
+  const { currency, supplierPaidBy } = tariff;
+  const hasChoice = street.mode === "grid-tied" && !street.isSite;
+  const warnings: readonly (TariffWarning | false)[] = [
+    before.tariff?.currency !== currency && {
+      kind: "other-currency",
+      says: `Existing balances keep their numbers and count as ${currency}. They are not converted.`,
+    },
+    hasChoice &&
+      (before.tariff?.supplierPaidBy ?? "street") !== supplierPaidBy && {
+        kind: "other-payer",
+        says: `Energy from and to the supplier ${supplierPaidBy === "homes" ? "no longer counts" : "now counts"} in the balances. Existing balances stay as they are.`,
+      },
+  ];
+  return warnings.filter((warning) => warning !== false);
+}
+
+/** Returns the policy that applies in an interval, or else the first scheduled one. */
+export function policyBefore({ deployed }: TariffStreet, at: number): Policy | undefined {
+  const inOrder = sortedByStart(deployed.map((policy) => ({ policy })));
+  return inOrder.findLast(({ from }) => from <= at) ?? inOrder[0];
 }
 
 function priceWarnings({ street, policy }: TariffChange): readonly (TariffWarning | false)[] {
@@ -63,39 +90,28 @@ function priceWarnings({ street, policy }: TariffChange): readonly (TariffWarnin
 }
 
 function changeWarnings({
-  request,
   street,
   policy,
   before,
   weekBefore,
 }: TariffChange): readonly (TariffWarning | false)[] {
   if (before === undefined) return [];
-  const { currency, supplierPaidBy } = policy.tariff;
   const scheduled = sortedByStart(street.deployed.map((one) => ({ policy: one })))
-    .filter(({ from }) => from >= policy.from)
+    .filter(({ from }) => from > policy.from)
     .map(({ version }) => version);
-  const constant = constantPrices(weekBefore);
+  const [constant, constantNow] = [constantPrices(weekBefore), constantPrices(policy.tariff.week)];
   return [
-    before.tariff?.currency !== currency && {
-      kind: "other-currency",
-      says: `Existing balances keep their numbers and count as ${currency}. They are not converted.`,
-    },
-    street.mode === "grid-tied" &&
-      (before.tariff?.supplierPaidBy ?? "street") !== supplierPaidBy && {
-        kind: "other-payer",
-        says: `Energy from and to the supplier ${supplierPaidBy === "homes" ? "no longer counts" : "now counts"} in the balances. Existing balances stay as they are.`,
-      },
+    ...moneyWarnings(policy, street),
     scheduled.length > 0 && {
       kind: "replaces-scheduled",
       says: `These prices also replace those that were scheduled for later (policy ${scheduled.join(", ")}).`,
     },
-    request.periods === undefined &&
-      weekBefore.length > 0 &&
-      PRICE_NAMES.some((name) => request[name] !== undefined && constant[name] === undefined) && {
+    weekBefore.length > 0 &&
+      PRICE_NAMES.some((name) => constant[name] === undefined && constantNow[name] !== undefined) && {
         kind: "ends-time-of-use",
         says: "A price that depended on the time of day will be the same at all hours.",
       },
-    before.cutOff !== undefined && {
+    policy.cutOff !== undefined && {
       kind: "disconnection-terms",
       says: "The disconnection terms keep their end date, because they list the holidays only until then. Renew them with a policy file.",
     },

@@ -4,6 +4,8 @@ import { MAX_UTC_OFFSETS, type UtcOffset } from "../../core/membership/tariff.ts
 import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
 import type { LocalTime } from "./localTime.ts";
 
+/** A tariff lists the clock changes of ten years. Its prices continue after that, with the last offset. */
+export const TARIFF_PERIOD_MS = 3_653 * 86_400_000;
 /** No time zone changes its clocks twice within a week. */
 const SEARCH_STEP_MS = 7 * 86_400_000;
 

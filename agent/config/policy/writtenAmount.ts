@@ -13,11 +13,23 @@ export type ReadAmount =
 
 const WRITTEN =
   /^([-+]?)([^\d.,/+-]*)([-+]?)(\d{0,12})(?:([.,])(\d{1,12}))?([^\d/]*?)(?:(?:\/|per|pro)(kwh|mwh))?$/;
-/** The names of a hundredth of a currency. */
-const CENTS = ["c", "ct", "cts", "cent", "cents", "¢", "p", "pence", "rp", "rp.", "öre", "øre", "gr"];
+/** The names of a hundredth that are accepted for any currency. */
+const CENTS = ["c", "ct", "ct.", "cts", "cent", "cents", "¢"];
+/** The names of a hundredth that belong to certain currencies. */
+const HUNDREDTHS: Readonly<Record<string, readonly string[]>> = {
+  p: ["GBP"],
+  pence: ["GBP"],
+  rp: ["CHF"],
+  "rp.": ["CHF"],
+  öre: ["SEK"],
+  øre: ["NOK", "DKK"],
+  gr: ["PLN"],
+};
 const SIGNS: Readonly<Record<string, readonly string[]>> = {
   "€": ["EUR"],
   euro: ["EUR"],
+  euros: ["EUR"],
+  fr: ["CHF"],
   "£": ["GBP"],
   $: ["USD", "CAD", "AUD", "NZD", "SGD", "MXN"],
   kr: ["SEK", "NOK", "DKK", "ISK"],
@@ -44,13 +56,18 @@ export function readPrice(typed: string, currency: string): ReadAmount {
   if (read.kind === "refused") return read;
   const size = read.micro < 0n ? -read.micro : read.micro;
   if (size > MAX_PRICE) return refused("too-high", `"${typed}" is too high for a price per kWh`);
-  const limit = USUAL_LIMITS.find(([, currencies]) => currencies.includes(currency))?.[0];
-  if (limit === undefined || size <= limit * MICRO || /wh\s*$/i.test(typed)) return read;
+  if (isUsualPrice(size, currency) || /wh\s*$/i.test(typed)) return read;
   const number = shortCoins(read.micro);
   return refused(
     "too-high",
-    `${number} ${currency} per kWh is far above any usual price. Name the unit: "${number} ct", "${number}/MWh" or "${number}/kWh"`,
+    `${number} ${currency} per kWh is far above any usual price. If it is in cents, write ${number}ct; if it is per MWh, write ${number}/MWh; if it is correct, write ${number}/kWh`,
   );
+}
+
+/** Returns false if a price in micro-units is so high that it is most likely in cents or per MWh. */
+export function isUsualPrice(price: bigint, currency: string): boolean {
+  const limit = USUAL_LIMITS.find(([, currencies]) => currencies.includes(currency))?.[0];
+  return limit === undefined || (price <= limit * MICRO && -price <= limit * MICRO);
 }
 
 /** Reads an amount of money, such as `250` or `0,30 €`. */
@@ -70,20 +87,28 @@ function readWritten(typed: string, currency: string, isPrice: boolean): ReadAmo
     .replace(/[\u2212\u2013]/, "-");
   // Spaces may surround the number, but "3 2" is not 32.
   const found =
-    text.length > MAX_LENGTH || /\d\s+[\d.,]/.test(text) ? null : WRITTEN.exec(text.replace(/\s/g, ""));
+    text.length > MAX_LENGTH || /[\d.,]\s+[\d.,]/.test(text) ? null : WRITTEN.exec(text.replace(/\s/g, ""));
   const [, sign = "", before = "", innerSign = "", whole = "", mark, part = "", after = "", per] =
     found ?? [];
+  const notANumber = refused(
+    "not-a-number",
+    `"${typed}" is not a number such as ${isPrice ? "0.32" : "250"}`,
+  );
   if (whole + part === "" || (sign !== "" && innerSign !== "") || (per !== undefined && !isPrice))
-    return refused("not-a-number", `"${typed}" is not a number such as ${isPrice ? "0.32" : "250"}`);
-  if (mark !== undefined && part.length === 3 && Number(whole) > 0 && isGrouped(mark, isPrice, after))
+    return notANumber;
+  const isCents = CENTS.includes(after) || isListed(HUNDREDTHS, after, currency);
+  // A mark before three digits may separate thousands, except in cents and in a price with a point.
+  const mayBeGrouped = !isCents && (mark === "," || !isPrice);
+  if (mayBeGrouped && part.length === 3 && Number(whole) > 0 && whole.length <= 3)
     return refused(
       "ambiguous",
       `"${typed}" can mean ${whole}${part} or ${whole}.${part}0; write one of these`,
     );
-  const isCents = CENTS.includes(after);
   const other = [before, isCents ? "" : after].find((unit) => unit !== "" && !namesCurrency(unit, currency));
   if (other !== undefined)
-    return refused("other-currency", `"${typed}" names "${other}", but the currency is ${currency}`);
+    return isMoneyUnit(other)
+      ? refused("other-currency", `"${typed}" names "${other}", but the currency is ${currency}`)
+      : notANumber;
   const divisor = 10n ** BigInt(part.length) * (isCents ? 100n : 1n) * (per === "mwh" ? 1_000n : 1n);
   const scaled = BigInt(whole + part) * MICRO;
   if (scaled % divisor !== 0n)
@@ -91,16 +116,20 @@ function readWritten(typed: string, currency: string, isPrice: boolean): ReadAmo
   return { kind: "read", micro: (sign + innerSign === "-" ? -scaled : scaled) / divisor };
 }
 
-/** Returns true if a mark before three digits may separate thousands. Prices in cents have three decimals. */
-function isGrouped(mark: string, isPrice: boolean, unit: string): boolean {
-  return !CENTS.includes(unit) && (mark === "," || !isPrice);
+function namesCurrency(unit: string, currency: string): boolean {
+  return unit === currency.toLowerCase() || isListed(SIGNS, unit, currency);
 }
 
-function namesCurrency(unit: string, currency: string): boolean {
-  return (
-    unit === currency.toLowerCase() ||
-    (Object.hasOwn(SIGNS, unit) && SIGNS[unit]?.includes(currency) === true)
-  );
+function isMoneyUnit(unit: string): boolean {
+  return Object.hasOwn(SIGNS, unit) || Object.hasOwn(HUNDREDTHS, unit) || isCurrency(unit.toUpperCase());
+}
+
+function isListed(
+  table: Readonly<Record<string, readonly string[]>>,
+  unit: string,
+  currency: string,
+): boolean {
+  return Object.hasOwn(table, unit) && table[unit]?.includes(currency) === true;
 }
 
 function refused(fault: AmountFault, says: string): ReadAmount {

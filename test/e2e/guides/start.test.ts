@@ -3,7 +3,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
-import { pricesOfManual, startHouse } from "../../rigs/site/simulatedHouse.ts";
+import { sitePolicyText, startHouse } from "../../rigs/site/simulatedHouse.ts";
 import { type GuideShell, outputWith, type Started, withGuideShell } from "../../support/guideShell.ts";
 
 const INTERVAL_SECONDS = 2;
@@ -182,7 +182,7 @@ test("a building is set up", async () => {
         answers: (text) => (text.includes("site import") ? "y\n" : ""),
         before: async (text) => {
           if (text.includes("site init"))
-            await writeFile(join(shell.directory, "prices.yaml"), await pricesOfManual(INTERVAL_SECONDS));
+            await writeFile(join(shell.directory, "prices.yaml"), sitePolicyText(INTERVAL_SECONDS));
           if (text.includes("systemctl stop")) await shell.stop(await startAgent(shell, "site"));
           if (text.includes("systemctl start")) await startAgent(shell, "site");
         },

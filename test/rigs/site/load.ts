@@ -13,7 +13,7 @@ import { buildProgram, edso } from "../../support/demoProcess.ts";
 import { inNetwork, logged } from "../../support/inNetwork.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { optionsOrExit, parseFlags, valueFlag, whole } from "../rig.ts";
-import { pricesOfManual, startHouse } from "./simulatedHouse.ts";
+import { sitePolicyText, startHouse } from "./simulatedHouse.ts";
 
 const METERS_A_LINE = 8;
 const MS_PER_TICK = 10;
@@ -56,7 +56,7 @@ async function setUp(root: string, house: Awaited<ReturnType<typeof startHouse>>
     if (code !== 0) throw new Error(stderr);
   };
   await writeFile(`${root}/flats.csv`, house.list);
-  await writeFile(`${root}/prices.yaml`, await pricesOfManual(intervalSeconds));
+  await writeFile(`${root}/prices.yaml`, sitePolicyText(intervalSeconds));
   const lines = house.lines.map(({ path }) => `--line ${path}`).join(" ");
   await run(
     `site init --name elm-house ${lines} --policy ${root}/prices.yaml --interval-seconds ${intervalSeconds} --listen /ip4/127.0.0.1/tcp/4001`,

@@ -3,8 +3,7 @@
  * W.
  */
 
-import { readFile } from "node:fs/promises";
-import { parse, stringify } from "yaml";
+import { stringify } from "yaml";
 import { eastronSdm120 } from "../../../drivers/definitions/eastronSdm120.ts";
 import { householdLoad, solarGeneration } from "../../../drivers/simulator/curve.ts";
 import { initialEnergies } from "../../../drivers/simulator/energyCounter.ts";
@@ -63,12 +62,21 @@ export async function startHouse({ flats, lines: count, timeLapse = 1, isInstant
   };
 }
 
-/**
- * Returns the policy file of docs/get-started/building.md for shorter intervals. It covers one day, and its prices
- * continue after that.
- */
-export async function pricesOfManual(intervalSeconds: number): Promise<string> {
-  const manual = await readFile(new URL("../../../docs/get-started/building.md", import.meta.url), "utf8");
-  const prices = parse(/```yaml\n(.*?)```/s.exec(manual)?.[1] ?? "");
-  return stringify({ ...prices, from: "2026-01-01", to: "2026-01-02", intervalSeconds });
+/** Returns a site's policy file in ledger units. It covers one day, and its prices continue after that. */
+export function sitePolicyText(intervalSeconds: number): string {
+  return stringify({
+    microgrid: "elm-house",
+    version: 1,
+    timeZone: "Europe/Vienna",
+    from: "2026-01-01",
+    to: "2026-01-02",
+    intervalSeconds,
+    tariff: [{ from: "00:00", trade: 0.22, supplierSells: 0.32, supplierBuys: 0.08 }],
+    floor: 0,
+    cap: 1,
+    creditLimit: 0,
+    fee: 0,
+    carbonRate: 0,
+    keepDays: 800,
+  });
 }

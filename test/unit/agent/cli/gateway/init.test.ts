@@ -5,6 +5,8 @@ import { dirname, join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { loadConfig } from "../../../../../agent/config/settings/load.ts";
+import { readGenesisFile } from "../../../../../agent/config/stored/genesisFile.ts";
+import { toHex } from "../../../../../agent/core/bytes.ts";
 import { decode, encode } from "../../../../../agent/core/codec.ts";
 import { resolveAliases } from "../../../../../agent/core/membership/aliases.ts";
 import { unpack } from "../../../../../agent/core/membership/enclosure.ts";
@@ -314,6 +316,43 @@ admin("refuses another microgrid's enrolment, the same one twice, and a missing 
     }
   });
 });
+
+admin("signs the prices of its options, asks who pays the supplier, and warns without prices", () =>
+  withTemporaryDirectory(async (root) => {
+    const enrolments = await twoEnrolments(root);
+    const prices = ["--currency", "EUR", "--supplier-sells", "32ct", "--supplier-buys", "0,08"];
+    const create = (name: string, options: readonly string[], overrides = {}) =>
+      edso(
+        [
+          ...genesisArgs(join(root, name), join(root, "admin")),
+          ...enrolments,
+          "--mode",
+          "grid-tied",
+          ...options,
+        ],
+        overrides,
+      );
+    const priced = await create("priced", prices, { isTerminal: true, answers: ["street"] });
+    assert.match(priced.out, /supplier paid by +the street.*trade +0\.20 EUR\/kWh/s);
+    assert.not.match(priced.error, "no prices");
+    const { genesis: body } = await readGenesisFile(join(root, "priced"), verifySignature);
+    const { from, tariff } = body.policies[0]?.policy ?? {};
+    assert.equal(
+      [from, tariff?.supplierPaidBy, tariff?.week[0]?.supplierSells],
+      [body.firstInterval, "street", 320_000n],
+    );
+    assert.match(`${(await create("json", [...prices, "--json"])).json().prices}`, "each home");
+    assert.match((await create("bare", [])).error, /warning: no prices.*edso tariff set/);
+    for (const [options, told] of [
+      [["--regulator", toHex(body.regulatorKey)], "only the Regulator can sign prices"],
+      [["--protocol-version", "4"], "need protocol version 5"],
+      [["--policy", "policy-1.cbor"], "both set prices"],
+      [["--trade", "20"], "TARIFF_REFUSED"],
+    ] as const)
+      assert.match((await create("refused", [...prices, ...options])).error, told);
+    assert.not(existsSync(join(root, "refused")));
+  }),
+);
 
 admin("never overwrites a genesis", async () => {
   await withTemporaryDirectory(async (root) => {

@@ -3,10 +3,13 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { compilePolicy } from "../../../../../agent/cli/market/compilePolicy.ts";
 import { parsePolicyFile } from "../../../../../agent/config/policy/policyFile.ts";
+import type { ConfigError } from "../../../../../agent/config/text/configError.ts";
 import { encode } from "../../../../../agent/core/codec.ts";
 import { MAX_TRANSACTION_BYTES } from "../../../../../agent/core/ledger/state/transaction.ts";
+import { policiesOver } from "../../../../../agent/core/market/runOn.ts";
 import { cborSignedPolicy } from "../../../../../agent/core/membership/policy.ts";
 import { policyFault } from "../../../../../agent/core/membership/validatePolicy.ts";
+import { intervalIndex } from "../../../../../agent/core/units.ts";
 import { failsWith } from "../../../../support/failure.ts";
 import { testMember } from "../../../../support/marketCases.ts";
 import { policyFileText } from "../../../../support/policyText.ts";
@@ -132,6 +135,77 @@ compiling("refuses an end before the beginning, too many intervals, and an inval
     { creditLimits: "{ meter1nobody: 5 }" },
   ])
     await failsWith(() => compiled(changes), "CLI_USAGE");
+});
+
+compiling("with a currency, is one weekly policy that keeps its local times, even after its end", () => {
+  const [policy, ...more] = compiled({ currency: "EUR", to: "2029-01-01" });
+  assert.equal([more, policy!.prices, policyFault(policy!)], [[], [], undefined]);
+  assert.equal([policy!.tariff?.currency, policy!.tariff?.supplierPaidBy], ["EUR", "homes"]);
+  const tradeAt = (time: string) => {
+    const at = intervalIndex(Date.parse(time) / QUARTER_MS);
+    return policiesOver([{ policy: policy! }], at, at, QUARTER_MS)[0]?.prices[0]?.trade;
+  };
+  for (const sixOClock of [
+    "2027-03-27T05:00Z",
+    "2027-03-28T04:00Z",
+    "2028-12-01T05:00Z",
+    "2030-07-01T04:00Z",
+  ]) {
+    const before = new Date(Date.parse(sixOClock) - QUARTER_MS).toJSON();
+    assert.equal([tradeAt(before), tradeAt(sixOClock)], [130_000n, 180_000n], sixOClock);
+  }
+});
+
+compiling("has the mix by time of day and the terms for dated prices", () => {
+  const publisher = testMember(1);
+  const [policy] = compiled({
+    currency: "EUR",
+    mixByTime:
+      '[{ from: "0:00", target: { wind: 500 } }, { from: "9:30", target: { wind: 100, solar: 700 } }]',
+    datedPrices: `{ publisher: ${publisher}, zone: AT, supplierSells: { factor: 1.19, markup: 0.15 }, trade: { markup: -0.01 } }`,
+  });
+  assert.is(policyFault(policy!), undefined);
+  assert.equal(policy!.tariff?.mix, [
+    { minute: 0, target: [["wind", 500]] },
+    {
+      minute: 570,
+      target: [
+        ["solar", 700],
+        ["wind", 100],
+      ],
+    },
+  ]);
+  assert.equal(policy!.tariff?.dated, {
+    publisher,
+    zone: "AT",
+    trade: { permille: 1_000, markup: -10_000n },
+    supplierSells: { permille: 1_190, markup: 150_000n },
+    supplierBuys: null,
+  });
+});
+
+compiling("names the key of each fault that concerns a currency", () => {
+  const entries = Array.from(
+    { length: 25 },
+    (_, at) =>
+      `{ from: "0:${`${at}`.padStart(2, "0")}", trade: 0.${10 + at}, supplierSells: 1, supplierBuys: 0 }`,
+  );
+  for (const [changes, told] of [
+    [{ currency: "Euro" }, /^currency is not a currency code/],
+    [{ currency: "", supplierPaidBy: "homes" }, /^supplierPaidBy needs a currency/],
+    [{ fee: "3" }, /^fee is 3 EUR.*0\.03 for 3 cents/],
+    [{ carbonRate: "50" }, /^carbonRate .*0\.05 for 50 per tonne/],
+    [{ tariff: `[${entries.join()}]` }, /^tariff has 175 prices/],
+    [{ mixByTime: '[{ from: "06:00", target: {} }]' }, /^mixByTime.*not the start of the day/],
+    [{ mixByTime: '[{ from: "00:00", target: { wind: 600, solar: 600 } }]' }, /^mixByTime.*more than 1000/],
+    [{ datedPrices: `{ publisher: ${testMember(1)} }` }, /^datedPrices has no formula/],
+  ] as const)
+    assert.throws(
+      () => compiled({ currency: "EUR", ...changes }),
+      ({ faults }: ConfigError) =>
+        told.test(faults.map(({ key, message, fix }) => `${key} ${message} ${fix}`).join()),
+      `${told}`,
+    );
 });
 
 compiling.run();

@@ -3,13 +3,16 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { nodeVerifier } from "../../../../../agent/adapters/signer/nodeVerifier.ts";
 import type { PacedReadOut } from "../../../../../agent/cli/dependencies.ts";
 import { loadConfig } from "../../../../../agent/config/settings/load.ts";
 import { meteringPointMeters } from "../../../../../agent/config/settings/meteringPointsInConfig.ts";
+import { readGenesisFile } from "../../../../../agent/config/stored/genesisFile.ts";
 import { readStoredMeteringPoints } from "../../../../../agent/config/stored/siteFiles.ts";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import { DriverError } from "../../../../../drivers/driverError.ts";
 import { type CliOverrides, edso, linesThatRead } from "../../../../support/cliWorld.ts";
+import { policyFileText } from "../../../../support/policyText.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
 const test = suite("edso site");
@@ -82,6 +85,40 @@ test(
     assert.match((await run("init --name elm --line a=/dev/ttyUSB0")).error, "CLI_FILE_EXISTS");
   }),
 );
+
+test("a new site pays the supplier jointly, with prices from options or from a file, or is warned", () =>
+  withTemporaryDirectory(async (root) => {
+    const init = (name: string, ...options: readonly string[]) =>
+      edso([
+        "site",
+        "init",
+        "--name",
+        "elm",
+        "--line",
+        "a=/dev/ttyUSB0",
+        "--data",
+        `${root}/${name}`,
+        ...options,
+      ]);
+    const policyOf = async (name: string) =>
+      (await readGenesisFile(`${root}/${name}/genesis.cbor`, nodeVerifier().verify)).genesis.policies[0]
+        ?.policy;
+    const prices = "--currency EUR --supplier-sells 0.32 --supplier-buys 0.08 --standing-charge 30ct".split(
+      " ",
+    );
+    assert.match((await init("options", ...prices)).out, /supplier paid by +the site/);
+    const first = await policyOf("options");
+    assert.equal([first?.tariff?.supplierPaidBy, first?.standingCharge], ["street", 300_000n]);
+    await writeFile(`${root}/p.yaml`, policyFileText({ microgrid: "elm", currency: "EUR" }));
+    await init("file", "--policy", `${root}/p.yaml`);
+    assert.is((await policyOf("file"))?.tariff?.supplierPaidBy, "street");
+    await writeFile(
+      `${root}/p.yaml`,
+      policyFileText({ microgrid: "elm", currency: "EUR", supplierPaidBy: "homes" }),
+    );
+    assert.match((await init("homes", "--policy", `${root}/p.yaml`)).error, "share one connection");
+    assert.match((await init("bare")).out, /warning: no prices.*edso tariff set/);
+  }));
 
 test(
   "reads a list as spreadsheets save it",

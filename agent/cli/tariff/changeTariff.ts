@@ -1,0 +1,84 @@
+/** Changes the tariff of a running street: plans the policy, shows it, asks, signs and submits it. */
+import type { Command } from "commander";
+import type { TariffRequest, TariffStreet } from "../../config/policy/tariffRequest.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
+import {
+  type ForwardingFlags,
+  forwarderOf,
+  REGULATOR_KEYS_HELP,
+  withForwarding,
+} from "../admin/forwarding.ts";
+import { regulatorOf, signDecision } from "../admin/signing.ts";
+import type { CliDependencies } from "../dependencies.ts";
+import { CliError } from "../failures/cliError.ts";
+import { MAX_POLICY_BYTES, signedBytes } from "../market/compilePolicy.ts";
+import { type Signing, signingOf } from "../options/authority.ts";
+import { withGateway } from "../options/gatewayOption.ts";
+import { plannedTariff } from "./priceOptions.ts";
+import { refuseOldProtocol, tariffStreetAt } from "./runningStreet.ts";
+import { planLines } from "./tariffLines.ts";
+
+/** Options that {@link withTariffSigning} adds. */
+export type TariffSigningFlags = ForwardingFlags & { readonly from?: string };
+
+/** Adds `--from`, and the options for signing a tariff through a gateway. */
+export function withTariffSigning(command: Command): Command {
+  command.option(
+    "--from <time>",
+    "local date or time of the change, such as 2027-01-01 or '2027-01-01 06:00' (default: as soon as possible)",
+  );
+  return withGateway(withForwarding(command, REGULATOR_KEYS_HELP)).option(
+    "--json",
+    "print the result as JSON",
+  );
+}
+
+/**
+ * Applies a request to the street's tariff. It checks the request before it asks for a passphrase.
+ *
+ * @param requestFor returns the request, given the street with its deployed and waiting policies
+ * @param outcome what happens after the transaction is submitted, as a clause in lower case
+ * @throws CliError `TARIFF_NEEDS_UPGRADE`, `TARIFF_REFUSED`, and the errors of {@link signDecision}
+ */
+export async function changeTariff(
+  flags: TariffSigningFlags,
+  dependencies: CliDependencies,
+  requestFor: (street: TariffStreet, signing: Signing) => TariffRequest,
+  outcome = "`edso tariff show` lists the current and the scheduled prices",
+): Promise<void> {
+  const signing = await signingOf(flags, dependencies);
+  const { gateway, charter } = signing;
+  if (gateway === null) throw new RangeError("a tariff command has no options for offline signing");
+  refuseOldProtocol(gateway);
+  const planNow = async () => {
+    const street = await tariffStreetAt(signing, gateway);
+    const plan = plannedTariff({ from: flags.from, ...requestFor(street, signing) }, street, dependencies);
+    refuseTooLarge(plan.policy);
+    return { plan, street };
+  };
+  await planNow();
+  const admin = await forwarderOf(signing, flags, "Regulator", dependencies);
+  const regulator = await regulatorOf(admin, flags.keys);
+  // Entering the passphrase takes time, so the earliest start may have moved.
+  const { plan, street } = await planNow();
+  const { policy } = plan;
+  const nameOf = (id: MemberId) => charter.members.find(({ address }) => address === id)?.name ?? id;
+  await signDecision(admin, {
+    content: async () => ({
+      kind: "policy",
+      signed: { policy, signature: await regulator.sign(policySignBytes(policy)) },
+    }),
+    what: `policy ${policy.version}`,
+    shown: planLines(plan, { ...street, nameOf }),
+    outcome,
+  });
+}
+
+function refuseTooLarge(policy: Policy): void {
+  if (signedBytes(policy) <= MAX_POLICY_BYTES) return;
+  throw new CliError("TARIFF_REFUSED", {
+    why: "with the individual credit limits and ratings that it keeps, the policy is too large for a transaction",
+    fix: "use fewer periods, or sign a policy file that lists fewer members",
+  });
+}

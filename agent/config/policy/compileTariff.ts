@@ -1,0 +1,78 @@
+/** Compiles the settings of a policy file that need a currency to the tariff of a policy. */
+
+import { microCoinsOf } from "../../core/market/coins.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { FUELS, type Fuel } from "../../core/membership/enrolment.ts";
+import type { DatedTerms, PolicyTariff, PriceName, WeeklyPrices } from "../../core/membership/tariff.ts";
+import { type IntervalIndex, intervalIndex, type PricePerKwh, pricePerKwh } from "../../core/units.ts";
+import { canonicalTimeZone, LocalTime, minutesOf } from "./localTime.ts";
+import type { PolicyFile, TariffEntry } from "./policySchema.ts";
+import { TARIFF_PERIOD_MS, utcOffsets } from "./utcOffsets.ts";
+import { overWeek, withoutRepeats } from "./weeklyPrices.ts";
+
+/** Returns the tariff of a valid file that has a currency, for the intervals `[from, to)`. */
+export function compileTariff(
+  file: PolicyFile,
+  currency: string,
+  { from, to }: { readonly from: IntervalIndex; readonly to: IntervalIndex },
+): PolicyTariff {
+  const intervalMs = file.intervalSeconds * 1_000;
+  // The prices continue after the policy's end, so the clock changes are listed beyond it.
+  const listedTo = intervalIndex(Math.max(to, from + Math.ceil(TARIFF_PERIOD_MS / intervalMs)));
+  return {
+    currency,
+    supplierPaidBy: file.supplierPaidBy ?? "homes",
+    timeZone: canonicalTimeZone(file.timeZone),
+    offsets: utcOffsets(new LocalTime(file.timeZone), { from, to: listedTo }, intervalMs),
+    week: weekOfFile(file),
+    mix: (file.mixByTime ?? []).map(({ from, target }) => ({
+      minute: minutesOf(from),
+      target: byFuel(target),
+    })),
+    dated: file.datedPrices === undefined ? null : datedTermsOf(file.datedPrices),
+  };
+}
+
+/** Returns the prices of a file over a week. */
+export function weekOfFile({ tariff, weekendTariff = tariff }: PolicyFile): readonly WeeklyPrices[] {
+  return withoutRepeats(overWeek(tariff.map(weeklyEntry), weekendTariff.map(weeklyEntry)));
+}
+
+/** Lists the values of a file's section by fuel, in the order that a policy requires. */
+export function byFuel(
+  entries: Readonly<Partial<Record<string, number>>>,
+): readonly (readonly [Fuel, number])[] {
+  return FUELS.flatMap((fuel) => {
+    const value = entries[fuel];
+    return value === undefined ? [] : [[fuel, value] as const];
+  });
+}
+
+/** Converts a price from a file to micro-units. */
+export function priceOf(coins: string): PricePerKwh {
+  return pricePerKwh(microCoinsOf(coins));
+}
+
+/** Compiles the `datedPrices` section. */
+export function datedTermsOf(written: NonNullable<PolicyFile["datedPrices"]>): DatedTerms {
+  const formula = (name: PriceName) => {
+    const given = written[name];
+    return given ? { permille: Math.round(given.factor * 1_000), markup: priceOf(given.markup) } : null;
+  };
+  return {
+    publisher: written.publisher.split(".")[0] as MemberId,
+    zone: written.zone ?? null,
+    trade: formula("trade"),
+    supplierSells: formula("supplierSells"),
+    supplierBuys: formula("supplierBuys"),
+  };
+}
+
+function weeklyEntry({ from, trade, supplierSells, supplierBuys }: TariffEntry): WeeklyPrices {
+  return {
+    minute: minutesOf(from),
+    trade: priceOf(trade),
+    supplierSells: priceOf(supplierSells),
+    supplierBuys: priceOf(supplierBuys),
+  };
+}

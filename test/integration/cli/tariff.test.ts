@@ -1,0 +1,152 @@
+/** `edso tariff set` and `show`, and policy files with a currency, against a street of real agents. */
+import { writeFile } from "node:fs/promises";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { agentClient } from "../../../agent/adapters/http/client.ts";
+import type { ShownTariffView } from "../../../agent/api/printed/tariff.ts";
+import { type CliOverrides, edso } from "../../support/cliWorld.ts";
+import { keys, type Office, withOffice } from "../../support/office.ts";
+import { policyFileText } from "../../support/policyText.ts";
+
+const test = suite("edso tariff");
+const KEYS = ["--admin-keys", keys("grid-admin"), "--keys", keys("regulator")];
+const FIRST = "--currency EUR --time-zone Europe/Vienna --supplier-sells 32ct --supplier-buys 0,08";
+/** The street's clock starts on Thursday, 2026-01-01 at 01:00 in Vienna. */
+const STREET = { mode: "grid-tied", intervalMs: 60_000 } as const;
+/** Enough intervals for prices to start. */
+const LEAD = 9;
+
+function run({ file }: Office, args: readonly string[], overrides: CliOverrides = {}) {
+  return edso([...args, "--data", file(".")], {
+    agentClient: () => agentClient(file("socket")),
+    ...overrides,
+  });
+}
+
+function set(office: Office, options: string, overrides: CliOverrides = { answers: "y" }) {
+  return run(office, ["tariff", "set", ...options.split(" "), ...KEYS], overrides);
+}
+
+async function shown(office: Office) {
+  return (await run(office, ["tariff", "show", "--json"])).json() as ShownTariffView;
+}
+
+/** Lets dep1 sell 1 kWh to dep2, which buys another from the supplier. Returns the change of dep2's balance. */
+async function costOfTwoKwh({ street, file }: Office): Promise<bigint> {
+  const balance = async () => {
+    const { accounts } = await agentClient(file("socket")).accounts();
+    return BigInt(accounts.find(({ name }) => name === "dep2")?.balance ?? "");
+  };
+  const before = await balance();
+  await street.pass(10, { dep1: [100, 0], dep2: [0, 200] });
+  await street.pass(2, {});
+  return before - (await balance());
+}
+
+test("sets first prices, corrects them while they wait for a block, and replaces them later", () =>
+  withOffice({ ...STREET, gateways: 2 }, async (office) => {
+    assert.match((await run(office, ["tariff", "show"])).out, /no prices now.*edso tariff set --currency/s);
+    const declined = await set(office, FIRST, { answers: "n" });
+    assert.match(declined.out, /policy 1, from 2026-01-01 01:1\d.*each home.*trade +0\.20 EUR\/kWh/s);
+    assert.match(declined.error, "SIGNING_UNCONFIRMED");
+    assert.is((await set(office, `${FIRST} --trade 0.12`)).error, "");
+    const corrected = await set(office, "--trade 0.21");
+    assert.match(
+      corrected.out,
+      /policy 2.*\n +supplier buys +0\.08 EUR\/kWh +0\.08 .*\* trade +0\.12 EUR\/kWh +0\.21 /s,
+    );
+    await office.street.pass(LEAD, {});
+    assert.is(await costOfTwoKwh(office), 210_000n);
+
+    assert.match((await set(office, "--supplier-paid-by street --fee 1ct")).out, /warning: .* now counts/);
+    await office.street.pass(2, {});
+    const { terms = [] } = await shown(office);
+    assert.equal(
+      terms.map(({ policyVersion, isInForce, fee }) => [policyVersion, isInForce, fee]),
+      [
+        [2, true, "0"],
+        [3, false, "10000"],
+      ],
+    );
+    await office.street.pass(LEAD - 2, {});
+    assert.is(await costOfTwoKwh(office), 210_000n + 10_000n + 320_000n);
+  }));
+
+test("sets prices by time of day and for the weekend, and shows them", () =>
+  withOffice(STREET, async (office) => {
+    const times =
+      "--supplier-sells 22-6=0,24 --supplier-sells weekend=20ct --supplier-buys weekdays,11:30-14:00=-0.02";
+    const { shown: lines } = (await set(office, `${FIRST} ${times} --from 2026-01-02 --json --yes`)).json();
+    assert.match(`${lines}`, /Mon-Fri:, +00:00-06:00 0\.24 [^:]*06:00-22:00 0\.32 .*Sat-Sun:, +0\.20 EUR/);
+    await office.street.pass(2, {});
+    const { starts, week = [] } = (await shown(office)).terms?.[0] ?? {};
+    assert.is(starts, "2026-01-01T23:00:00.000Z");
+    assert.equal(
+      week.slice(-5).map((entry) => Object.values(entry).join(" ")),
+      [
+        "Fri 06:00 200000 320000 80000",
+        "Fri 11:30 150000 320000 -20000",
+        "Fri 14:00 200000 320000 80000",
+        "Fri 22:00 160000 240000 80000",
+        "Sat 00:00 140000 200000 80000",
+      ],
+    );
+    const { out } = await run(office, ["tariff", "show", "--upcoming"]);
+    assert.match(out, /scheduled from 2026-01-02 00:00\n.*2026-01-02 11:30 +0\.15 +0\.32 +-0\.02/s);
+  }));
+
+test("names the option at fault before it asks for a key", () =>
+  withOffice(STREET, async (office) => {
+    for (const [options, told] of [
+      ["--supplier-sells 0.32", /no currency yet.*add --currency/s],
+      ["--currency EUR --supplier-sells 0.32", /add --supplier-buys/],
+      [`${FIRST} --trade 20`, /--trade: 20 EUR per kWh .*write 20ct/s],
+      [`${FIRST} --trade 6-22=20`, /20 EUR per kWh/],
+      [`${FIRST} --supplier-sells 0.24`, /both "32ct" and "0.24"/],
+      [`${FIRST} --trade 22:00=0.1`, /TIMES=PRICE/],
+      [`${FIRST} --trade =0.1`, /TIMES=PRICE/],
+      [`${FIRST} --trade 6-06:00=0.1`, /ends when it starts/],
+      [`${FIRST} --from 2026-01-01`, /--from: .*the earliest start is 2026-01-01 01:1/s],
+    ] as const) {
+      const { exit, error } = await run(office, ["tariff", "set", ...options.split(" ")]);
+      assert.match(error, told);
+      assert.equal([exit, error.includes("TARIFF_REFUSED")], [65, true], options);
+    }
+    assert.is((await run(office, ["tariff", "set"])).exit, 64);
+  }));
+
+test("says which step comes first on a street with an older protocol version", () =>
+  withOffice({ ...STREET, rules: 4 }, async (office) => {
+    assert.match(
+      (await set(office, FIRST)).error,
+      /version 4.*run `edso admin upgrade`.*TARIFF_NEEDS_UPGRADE/s,
+    );
+    assert.is((await run(office, ["admin", "upgrade", "--yes", ...KEYS.slice(0, 2)])).error, "");
+    const { error } = await set(office, FIRST);
+    assert.match(error, /the upgrade is signed.*repeat this command/s);
+    assert.not.match(error, "edso admin upgrade");
+  }));
+
+test("a policy file replaces those prices, and is told its version and the street's currency", () =>
+  withOffice(STREET, async (office) => {
+    const path = office.file("policy.yaml");
+    const write = (changes: Readonly<Record<string, string>>) =>
+      writeFile(path, policyFileText({ intervalSeconds: "60", ...changes }));
+    const sign = () => run(office, ["policy", "sign", path, ...KEYS, "--yes"]);
+    await set(office, FIRST);
+    await write({ currency: "EUR" });
+    assert.match((await sign()).error, "set version: 2");
+    await write({ version: "2" });
+    assert.match((await sign()).error, "add currency: EUR and supplierPaidBy: homes");
+    // The supplier's price is 0.27 on average, so 10 kWh a day use up 10 EUR on the fourth day.
+    await write({ version: "2", currency: "EUR", supplierPaidBy: "street" });
+    assert.is((await edso(["policy", "check", path, "--json"])).json().creditDays, 4);
+    assert.match((await sign()).out, /EUR per kWh.*only about 4 days.*replaces policy 1.*now counts/s);
+    await office.street.pass(2, {});
+    assert.match(
+      (await run(office, ["policy", "show", "--all"])).out,
+      /policy 2, priced by schedule, in EUR/,
+    );
+  }));
+
+test.run();
