@@ -35,6 +35,12 @@ export const tariffView = z.object({
     .describe(
       "The prices from 25 hours before the next interval to 49 hours after it, with dated prices and bylaws applied. Intervals without prices are left out.",
     ),
+  publishedUntil: z
+    .int()
+    .optional()
+    .describe(
+      "Present if the street uses dated prices. From this interval on, none are published yet, and `steps` has the weekly prices.",
+    ),
   policies: z
     .array(z.string())
     .describe(

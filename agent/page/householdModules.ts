@@ -31,6 +31,7 @@ export function householdModules(dependencies: HouseholdDependencies): Household
   const now = () => liveStatus.now();
   const api = serve({
     now,
+    prices: () => liveStatus.prices(),
     sums: (boundaries) => queries.sums(boundaries),
     street: (period) => queries.street(period),
     lines: (period) => queries.lines(period),

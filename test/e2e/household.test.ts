@@ -22,34 +22,37 @@ const test = suite("the dashboard");
 test.before(buildProgram);
 
 test("works in the demo: first run, live figures, the API, a verified line, a killed gateway, a lockout and its reset", () =>
-  withDemoPage((street) =>
-    householdTour(street, {
-      intervals: 2,
-      at: async (screen, tab) => {
-        const bytes = await tab.evaluate(LOADED_BYTES);
-        assert.ok(
-          bytes > 0 && bytes <= (screen === "now" ? FIRST_SCREEN_BYTES : EVERYTHING_BYTES),
-          `${bytes} bytes at ${screen}`,
-        );
-        assert.equal(await pageFlaws(tab), [], screen);
-        if (screen === "why") await askApi(street);
-      },
-    }),
+  withDemoPage(
+    (street) =>
+      householdTour(street, {
+        intervals: 2,
+        at: async (screen, tab) => {
+          const bytes = await tab.evaluate(LOADED_BYTES);
+          assert.ok(
+            bytes > 0 && bytes <= (screen === "now" ? FIRST_SCREEN_BYTES : EVERYTHING_BYTES),
+            `${bytes} bytes at ${screen}`,
+          );
+          assert.equal(await pageFlaws(tab), [], screen);
+          if (screen === "why") await askApi(street);
+        },
+      }),
+    2,
+    ["--showcase"],
   ));
 
 test.run();
 
-async function askApi({ url, data, demo }: DemoWithPage): Promise<void> {
+async function askApi({ url, data, demo, name }: DemoWithPage): Promise<void> {
   const key = (await edso("owner", "key", "test", "--change", "--data", data)).stdout.trim();
   const ask = async (call: string) =>
     (await fetch(`${url}/api/v1/household/${call}`, { headers: { authorization: `Bearer ${key}` } })).json();
   const { interval, height, trades } = demo.lines.find((line) =>
-    line.trades.some(({ from }) => from === "dep1"),
+    line.trades.some(({ from }) => from === name),
   )!;
   const [from, to] = [String(interval), String(interval + 1)];
   const { reference } = (await ask(`lines?from=${from}&to=${to}`)).lines[0];
   const { readings } = JSON.parse((await edso("explain", reference, "--json", "--data", data)).stdout);
-  const hash = readings.find(({ member }: { member: string }) => member === "dep1").framesHash;
+  const hash = readings.find(({ member }: { member: string }) => member === name).framesHash;
   const examples = {
     height: String(height),
     from,
@@ -57,7 +60,7 @@ async function askApi({ url, data, demo }: DemoWithPage): Promise<void> {
     edges: `${from},${to}`,
     reference,
     hash,
-    "/api/v1/ballot": '{"candidate":"dep2"}',
+    "/api/v1/ballot": '{"candidate":"hill-farm"}',
   };
   const statuses = await askAllDescribed(url, key, examples);
   const refused = Object.keys(statuses).filter((path) => statuses[path]! >= 300 && !NOT_IN_A_DEMO.test(path));

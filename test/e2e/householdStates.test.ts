@@ -4,9 +4,10 @@ import * as assert from "uvu/assert";
 import { networkApi } from "../../agent/adapters/http/networkApi.ts";
 import type { HouseholdApi } from "../../agent/api/household/endpoints.ts";
 import type { StatusView } from "../../agent/api/status.ts";
+import type { TariffView } from "../../agent/api/tariff.ts";
 import type { HouseholdDependencies } from "../../agent/page/householdModules.ts";
 import { Chromium, type Tab } from "../support/chromium.ts";
-import { ACCOUNTS, POLICIES, statusAt } from "../support/fakeAgentView.ts";
+import { ACCOUNTS, POLICIES, statusAt, TARIFF } from "../support/fakeAgentView.ts";
 import { MemoryStreet } from "../support/memoryStreet.ts";
 import { pageFlaws } from "../support/pageFlaws.ts";
 import { householdIn, withPage } from "../support/pageWorld.ts";
@@ -136,6 +137,49 @@ test("200 homes whose names have markup, right-to-left text or 60 letters appear
   });
 });
 
+test("a street without prices is a warning with a link to the form, and shows no amount", async () => {
+  const policies = async () => ({ ...POLICIES, policies: [] });
+  const act = async (tab: Tab) => {
+    await shows(tab, "No prices are set", "Warning");
+    assert.is(await tab.evaluate("document.querySelector('.notice a').hash"), "#/prices");
+    await tab.press("Warning");
+    await shows(tab, "No prices are set", "Set prices");
+  };
+  await withHome({}, "en-GB", act, { policies });
+});
+
+test("a day of 25 hours with negative prices has every hour in the chart and its table, in German", async () => {
+  const midnight = Date.parse("2027-10-30T22:00Z") / 900_000;
+  const steps = Array.from({ length: 196 }, (_, at) => ({
+    from: midnight + at,
+    to: midnight + at + 1,
+    policyVersion: 2,
+    trade: String(10_000 * (Math.floor(at / 4) - 5)),
+    supplierSells: "320000",
+    supplierBuys: "-60000",
+    fee: "0",
+  }));
+  const tariff = async (): Promise<TariffView> => ({ ...TARIFF, currency: "EUR", steps });
+  const act = async (tab: Tab) => {
+    await tab.press("Als Tabelle");
+    await shows(tab, "−0,02\u00a0€", "Aktueller Preis");
+    const hours = await tab.evaluate(
+      "[...document.querySelectorAll('.hours tbody th')].map((one) => one.innerText)",
+    );
+    assert.equal([hours.length, hours[2], hours[3]], [25, "02:00 MESZ–02:00 MEZ", "02:00 MEZ–03:00 MEZ"]);
+    await tab.press("Morgen");
+    await tab.evaluate(
+      "document.querySelector('.prices').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }))",
+    );
+    assert.is(
+      await tab.evaluate("document.querySelector('.prices').ariaValueText"),
+      "00:00–01:00, Unter Nachbarn 0,20\u00a0€",
+    );
+    assert.not.match(await tab.evaluate("document.body.innerText"), /Einheiten|Ersparnis/);
+  };
+  await withHome({ now: "2027-10-31T11:00:00.000Z" }, "de-DE", act, { tariff });
+});
+
 test.run();
 
 async function shows(tab: Tab, ...texts: readonly string[]): Promise<void> {
@@ -148,6 +192,7 @@ async function withHome(
   first: Partial<StatusView>,
   language: string,
   act: (tab: Tab, tell: (status: Partial<StatusView>) => void) => Promise<void>,
+  changed: Partial<Record<keyof HouseholdDependencies["agent"], () => Promise<unknown>>> = {},
 ): Promise<Tab> {
   const told = [first];
   const policies = POLICIES.policies.map((policy) => ({
@@ -159,10 +204,13 @@ async function withHome(
   const agent = {
     status: async () => ({ ...WELL, ...told.at(-1) }),
     policies: async () => ({ ...POLICIES, policies }),
+    tariff: async () => TARIFF,
     accounts: async () => ACCOUNTS,
+    ...changed,
   };
   const tab = await browser.open("about:blank", SMALL_PHONE);
   await tab.send("Emulation.setUserAgentOverride", { userAgent: "phone", acceptLanguage: language });
+  await tab.send("Emulation.setTimezoneOverride", { timezoneId: "Europe/Vienna" });
   await tab.send("Page.addScriptToEvaluateOnNewDocument", { source: AN_HOUR_AHEAD });
   await withTemporaryDirectory(async (directory) => {
     const household = householdIn(directory, {

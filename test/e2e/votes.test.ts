@@ -48,13 +48,13 @@ test("the GridAdmin only proposes, a stop is undone by phone, and a price from t
       assert.equal(await pageFlaws(tab), []);
       await tab.press("Vote no", "button");
       await tab.sees("Rejected.");
-      await tab.choose("Subject", "Price in units per kWh");
+      await tab.choose("Subject", "Price per kWh");
       for (const [typed, told] of [
         ["cheap", "Enter a number"],
         ["0.5", "outside the limits set by the Regulator"],
         ["0,12", "You voted yes."],
       ] as const) {
-        await tab.fill("Price in units per kWh", typed);
+        await tab.fill("Price per kWh (units)", typed);
         await tab.type("Enter");
         await tab.sees(told);
       }

@@ -10,13 +10,20 @@ import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 import { until } from "./until.ts";
 
 const PASSWORD = "teapot violin harbour";
-const PRINTED = /Live dashboard of \S+: (\S+) \(owner code (\S+)\)/;
+const PRINTED = /Live dashboard of (\S+?)(?:, which sells)?: (\S+) \(owner code (\S+)\)/;
+const BUYER_PRINTED = /Live dashboard of (\S+), which buys: (\S+)/;
+/** The simulated day starts at 09:00, which is this many intervals after midnight. */
+export const FIRST_QUARTER = 36;
+/** The number of intervals that the steps on one screen may take on a busy machine. */
+const SCREEN_INTERVALS = 8;
 
 export type DemoWithPage = {
   readonly demo: DemoProcess;
   readonly url: string;
   readonly code: string;
   readonly data: string;
+  /** The name of the household whose dashboard is at `url`. */
+  readonly name: string;
 };
 export type Tour = {
   /** The number of intervals that are settled before the tour opens the history. */
@@ -28,20 +35,14 @@ export type Tour = {
 export function withDemoPage(
   act: (street: DemoWithPage) => Promise<void>,
   intervalSeconds = 2,
+  flags: readonly string[] = ["--seed", "42", "--grid-tied"],
 ): Promise<void> {
   return withTemporaryDirectory(async (directory) => {
-    const demo = new DemoProcess(
-      directory,
-      "--interval-seconds",
-      String(intervalSeconds),
-      "--seed",
-      "42",
-      "--grid-tied",
-    );
+    const demo = new DemoProcess(directory, "--interval-seconds", String(intervalSeconds), ...flags);
     try {
       await until("the demo prints its page", () => PRINTED.test(demo.stderr), 120_000);
-      const [, url = "", code = ""] = PRINTED.exec(demo.stderr) ?? [];
-      await act({ demo, url, code, data: join(directory, "dep1") });
+      const [, name = "", url = "", code = ""] = PRINTED.exec(demo.stderr) ?? [];
+      await act({ demo, url, code, name, data: join(directory, name) });
     } finally {
       demo.kill("SIGTERM");
       await demo.ended();
@@ -49,8 +50,28 @@ export function withDemoPage(
   });
 }
 
+/** Returns the name and the dashboard of the household that only buys, in a demo with `--showcase`. */
+export function buyerOf(demo: DemoProcess): { readonly name: string; readonly url: string } {
+  const [, name = "", url = ""] = BUYER_PRINTED.exec(demo.stderr) ?? [];
+  return { name, url };
+}
+
+/**
+ * Shows the demo's first day on a screen. A simulated day lasts only minutes, so on a busy machine "today" may
+ * already be a later day without sales.
+ */
+export async function openFirstDay(tab: Tab, demo: DemoProcess, screen: "history" | "money"): Promise<void> {
+  const quarter = () => FIRST_QUARTER + demo.lines.length;
+  await until(
+    "the simulated midnight is over",
+    () => (quarter() + SCREEN_INTERVALS) % 96 > SCREEN_INTERVALS + 1,
+  );
+  await tab.evaluate(`location.hash = "#/${screen}/day/${Math.floor(quarter() / 96)}"`);
+}
+
+/** Tours the dashboard of a demo with `--showcase`. */
 export async function householdTour(street: DemoWithPage, { intervals, at }: Tour): Promise<void> {
-  const { demo, url, code } = street;
+  const { demo, url, code, name } = street;
   // Use a host name as on an SD card, because browsers trust loopback more than they trust a real gateway.
   const origin = url.replace("127.0.0.1", "edso.local");
   const browser = await Chromium.start("en-GB", { "edso.local": "127.0.0.1" });
@@ -62,20 +83,24 @@ export async function householdTour(street: DemoWithPage, { intervals, at }: Tou
       await at(screen, tab, street);
     };
     await tab.sees("Settled up to");
-    await shows("now", "Units");
+    await shows("now", "Saved");
     await changes(tab, ".headline .figure");
     await shows("start", "Enter your owner code", "My data", "Set password");
     await choosePassword(tab, code);
     await shows("compare", "kWh");
-    const traded = () => demo.lines.some(({ trades }) => trades.some(({ from }) => from === "dep1"));
+    const traded = () => demo.lines.some(({ trades }) => trades.some(({ from }) => from === name));
     await until("enough is settled", () => demo.lines.length >= intervals && traded());
     for (const text of ["Open dashboard", "History"]) await tab.press(text);
+    await openFirstDay(tab, demo, "history");
     const hours = Math.floor(intervals / 4);
     while ((await tab.evaluate("document.querySelectorAll('details tbody tr').length")) < hours)
       await sleep(50);
     await shows("history", "Consumption is shown above the line");
     await shows("neighbours", "All 4 homes", "Neighbours");
-    await shows("money", "Select an entry to see", "Money");
+    await tab.press("Money");
+    await openFirstDay(tab, demo, "money");
+    await shows("money", "Select an entry to see");
+    await openFirstDay(tab, demo, "money");
     await savesLines(tab, join(street.data, "../downloads"));
     while (
       !(await tab.evaluate(
@@ -92,7 +117,7 @@ export async function householdTour(street: DemoWithPage, { intervals, at }: Tou
     await tab.press("Now");
     await tab.sees("Measured");
     assert.equal(tab.faults, []);
-    process.kill((await demo.gateways()).get("dep1")!, "SIGKILL");
+    process.kill((await demo.gateways()).get(name)!, "SIGKILL");
     await tab.sees("This value is out of date");
     await changes(tab, ".old .age");
     await shows("killed", "Your gateway is not reading the meters");
@@ -122,12 +147,12 @@ export async function changes(tab: Tab, selector: string): Promise<void> {
 
 async function savesLines(tab: Tab, downloadPath: string): Promise<void> {
   await tab.send("Page.setDownloadBehavior", { behavior: "allow", downloadPath });
-  await tab.evaluate("document.querySelector('table + button').click()");
+  await tab.press("Download CSV");
   await tab.hasDownloaded();
   const [file = ""] = await readdir(downloadPath);
   assert.match(
     await readFile(join(downloadPath, file), "utf8"),
-    /^\d+-\d+-t\d+,[-\d]+ [:\d]+,sold,\w+,0,\d+,0\.180000,/m,
+    /^\d+-\d+-t\d+,[-\d]+ [:\d]+,sold,[\w-]+,0,\d+,0\.180000,/m,
   );
 }
 

@@ -76,6 +76,12 @@ const lineView = z.object({
   fee: microCoinsText,
   carbon: microCoinsText,
   change: microCoinsText,
+  direct: microCoinsText
+    .optional()
+    .describe("The estimated amount that the household settles with its own supplier, outside the balance."),
+  saved: microCoinsText
+    .optional()
+    .describe("The saving against the supplier alone, if the line is compared."),
 });
 export type LineView = InferReadonly<typeof lineView>;
 

@@ -13,7 +13,7 @@ import {
   streetView,
   sumsView,
 } from "./accounts.ts";
-import { type NowView, nowView } from "./now.ts";
+import { type DayPricesView, dayPricesView, type NowView, nowView } from "./now.ts";
 
 /** A range of intervals `[from, to)`. */
 export type IntervalRange = { readonly from: number; readonly to: number };
@@ -67,6 +67,12 @@ export const HOUSEHOLD_ENDPOINTS = {
     says: "Returns the household's current power, prices, balance and health.",
     asked: { in: "nothing" },
     answer: jsonResponse(nowView),
+  }),
+  prices: get<void, DayPricesView>({
+    path: "/api/v1/household/prices",
+    says: "Returns the prices of today and tomorrow.",
+    asked: { in: "nothing" },
+    answer: jsonResponse(dayPricesView),
   }),
   sums: get<readonly number[], SumsView>({
     path: "/api/v1/household/sums",

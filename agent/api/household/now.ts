@@ -5,6 +5,7 @@
 import * as z from "zod";
 import { type InferReadonly, microCoinsText } from "../commonSchemas.ts";
 import { curtailmentView } from "../status.ts";
+import { tariffView } from "../tariff.ts";
 import { ownVoteView } from "../votes.ts";
 
 const powerView = z.object({
@@ -19,7 +20,7 @@ const powerView = z.object({
 export type PowerView = InferReadonly<typeof powerView>;
 
 const findingView = z.object({
-  part: z.enum(["agent", "meters", "clock", "neighbours", "books", "disk", "software"]),
+  part: z.enum(["agent", "meters", "clock", "neighbours", "books", "disk", "software", "prices"]),
   state: z.enum(["well", "unusual", "bad"]).describe("`bad` means that someone needs to take action."),
   since: z.string().nullable(),
   causes: z.array(z.object({ code: z.string(), what: z.string().nullable(), next: z.string().nullable() })),
@@ -30,7 +31,9 @@ const pricesView = z.object({
   trade: microCoinsText.nullable().describe("The trade price per kWh, or null if an auction sets it."),
   supplierSells: microCoinsText,
   supplierBuys: microCoinsText,
-  until: z.int().describe("The first interval with different prices."),
+  until: z
+    .int()
+    .describe("The first interval with different prices. Weekly prices are searched for two days."),
 });
 
 const homeView = z.object({
@@ -49,6 +52,12 @@ const homeView = z.object({
   ownVote: ownVoteView.optional(),
   orders: z.array(curtailmentView),
   prices: pricesView.nullable().describe("The current prices, or null if no policy is in force."),
+  pricesFrom: z
+    .int()
+    .optional()
+    .describe("Present if there are no prices now but some start within two days."),
+  currency: tariffView.shape.currency,
+  supplierPaidBy: tariffView.shape.supplierPaidBy,
   account: z.object({ balance: microCoinsText, creditLimit: microCoinsText.nullable() }).nullable(),
 });
 export type HomeView = InferReadonly<typeof homeView>;
@@ -72,3 +81,9 @@ export const nowView = z.object({
   health: z.array(findingView).describe("Health findings, most severe first."),
 });
 export type NowView = InferReadonly<typeof nowView>;
+
+/** The response of `GET /api/v1/household/prices`. */
+export const dayPricesView = tariffView
+  .pick({ currency: true, steps: true, publishedUntil: true })
+  .extend({ schema: z.literal("edso.household-prices/1") });
+export type DayPricesView = InferReadonly<typeof dayPricesView>;

@@ -16,14 +16,18 @@ const PARTS: Readonly<Record<string, FindingView["part"]>> = {
   NEIGHBOUR: "neighbours",
   REACH: "neighbours",
   RULES: "software",
+  PRICES: "prices",
 };
 
 /**
  * Returns the state of every part, worst first. A part with a voting blocker or a notice is never shown as
  * healthy.
+ *
+ * @param hasPrices true if prices are in force or about to start
  */
-export function healthOf(status: StatusView): readonly FindingView[] {
-  const parts = [meters, clock, disk, neighbours, ledgerFinding, software].map((evaluate) => {
+export function healthOf(status: StatusView, hasPrices: boolean): readonly FindingView[] {
+  const prices = () => finding("prices", hasPrices ? "well" : "unusual");
+  const parts = [meters, clock, disk, neighbours, ledgerFinding, prices, software].map((evaluate) => {
     const { part, state, causes, since } = evaluate(status);
     const reported = reportedCodes(status, part);
     const isNoted = state === "well" && reported.length > 0;

@@ -3,14 +3,14 @@
  * responding.
  */
 import type { LocalApi } from "../../api/endpoints.ts";
-import type { HomeView, NowView, PowerView } from "../../api/household/now.ts";
-import type { AccountsView, PoliciesView } from "../../api/money.ts";
+import type { DayPricesView, HomeView, NowView, PowerView } from "../../api/household/now.ts";
 import type { StatusView } from "../../api/status.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerHead } from "../ledger/ownLedger.ts";
 import { codeOf } from "../pageError.ts";
 import { finding, healthOf } from "./health.ts";
 import { powerOf } from "./power.ts";
+import { type Money, termsOf } from "./terms.ts";
 
 /** How long a status is reused before the agent is polled again. */
 const FRESH_MS = 500;
@@ -25,7 +25,6 @@ export type LiveStatusModules = {
   street(): Promise<LedgerContext>;
 };
 
-type Money = { readonly policies: PoliciesView; readonly accounts: AccountsView };
 /** The agent's last response. `atMs` is a `performance.now()` time. */
 type AgentSnapshot = { readonly status: StatusView; readonly money: Money; readonly atMs: number };
 
@@ -47,6 +46,8 @@ export class LiveStatus {
     await this.#refresh();
     const [heard, genesis] = [this.#heard, this.#context?.genesis];
     const silence = () => finding("agent", "bad", [codeOf(this.#failure)], heard?.status.now);
+    const home = heard && homeOf(heard);
+    const hasPrices = home?.prices !== null || home.pricesFrom !== undefined;
     return {
       schema: "edso.household-now/1",
       nowMs:
@@ -54,9 +55,26 @@ export class LiveStatus {
           ? Date.now()
           : Math.round(Date.parse(heard.status.now) + performance.now() - heard.atMs),
       street: genesis === undefined ? null : streetOf(genesis),
-      home: heard && homeOf(heard),
+      home,
       power: this.#agedPower(),
-      health: heard === null || this.#failure !== null ? [silence()] : healthOf(heard.status),
+      health: heard === null || this.#failure !== null ? [silence()] : healthOf(heard.status, hasPrices),
+    };
+  }
+
+  /**
+   * Returns the last known prices of today and tomorrow.
+   *
+   * @throws AgentError if the agent has never responded
+   */
+  async prices(): Promise<DayPricesView> {
+    await this.#refresh();
+    if (this.#heard === null) throw this.#failure;
+    const { currency, steps, publishedUntil } = this.#heard.money.tariff;
+    return {
+      schema: "edso.household-prices/1",
+      currency,
+      steps,
+      ...(publishedUntil !== undefined && { publishedUntil }),
     };
   }
 
@@ -100,7 +118,7 @@ export class LiveStatus {
     const isSame = before?.status.ledger.head === status.ledger.head;
     const money = isSame
       ? before.money
-      : { policies: await agent.policies(), accounts: await agent.accounts() };
+      : { policies: await agent.policies(), tariff: await agent.tariff(), accounts: await agent.accounts() };
     this.#heard = { status, money, atMs };
     const power = powerOf(status.meters);
     if (power !== null) this.#power = { ...power, atMs };
@@ -131,26 +149,6 @@ function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
     orders: curtailment.orders,
     ...termsOf(status, money),
   };
-}
-
-function termsOf(
-  { name, now }: StatusView,
-  { policies, accounts }: Money,
-): Pick<HomeView, "prices" | "account"> {
-  const running = Math.max(policies.nextInterval, Math.floor(Date.parse(now) / policies.intervalMs));
-  const policy = [...(policies.underBylaws ?? []), ...policies.policies, ...(policies.runningOn ?? [])].find(
-    ({ from, to }) => from <= running && running < to,
-  );
-  const step = policy?.prices.findLast(({ from }) => from <= running);
-  const own = accounts.accounts.find((one) => one.name === name && one.mayBuy !== null);
-  const creditLimit =
-    policy?.creditLimits.find(({ member }) => member === name)?.limit ?? policy?.creditLimit ?? null;
-  const account = own === undefined ? null : { balance: own.balance, creditLimit };
-  if (policy === undefined || step === undefined) return { account, prices: null };
-  const changes = policy.prices.map(({ from }) => from).filter((from) => from > running);
-  const { supplierSells, supplierBuys } = step;
-  const trade = policy.pricing === "auction" ? null : step.trade;
-  return { account, prices: { trade, supplierSells, supplierBuys, until: Math.min(policy.to, ...changes) } };
 }
 
 function secondsSince(atMs: number): number {

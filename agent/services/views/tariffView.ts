@@ -8,10 +8,12 @@ import { policyInForce, supplierPayerUnder } from "../../core/ledger/state/polic
 import { protocolVersionInForce } from "../../core/ledger/state/protocolVersion.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { newestTariff } from "../../core/market/policy.ts";
+import { seriesEnd } from "../../core/market/priceSeries.ts";
 import { policiesUnder } from "../../core/market/runOn.ts";
 import { stepsIn } from "../../core/market/settleLate.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { cborSignedPolicy } from "../../core/membership/policy.ts";
+import type { DatedTerms } from "../../core/membership/tariff.ts";
 import { intervalIndex } from "../../core/units.ts";
 
 const HOUR_MS = 3_600_000;
@@ -33,8 +35,14 @@ export function tariffView({ genesis }: LedgerContext, state: LedgerState): Tari
     timeZone: tariff?.timeZone ?? null,
     supplierPaidBy: supplierPayerUnder(genesis, state, policyInForce(genesis, state, state.nextInterval)),
     steps: stepsAround(genesis, state),
+    ...(tariff?.dated && { publishedUntil: publishedUntil(state, tariff.dated) }),
     policies: state.policies.map((signed) => toHex(encode(cborSignedPolicy(signed)))),
   };
+}
+
+function publishedUntil({ series = [], nextInterval }: LedgerState, { publisher }: DatedTerms): number {
+  const own = series.filter((one) => one.publisher === publisher);
+  return Math.max(nextInterval, ...own.map(seriesEnd));
 }
 
 function stepsAround(genesis: GenesisBody, state: LedgerState): readonly TariffStepView[] {

@@ -10,7 +10,7 @@ import type { LineView, PeriodSums, ProofView } from "../../../agent/api/househo
 import { readGenesisFile } from "../../../agent/config/stored/genesisFile.ts";
 import { parseLineRef } from "../../../agent/core/ledger/reports/lineRef.ts";
 import { checkLine } from "../../../agent/page/client/home/check.ts";
-import { changeOf, mergeSums } from "../../../agent/page/client/home/sums.ts";
+import { mergeSums } from "../../../agent/page/client/home/sums.ts";
 import { LedgerQueries } from "../../../agent/page/ledger/ledgerQueries.ts";
 import type { LedgerApi } from "../../../agent/page/ledger/ownLedger.ts";
 import { codeOf } from "../../../agent/page/pageError.ts";
@@ -143,4 +143,8 @@ function withBooks(act: (world: World) => Promise<void>): Promise<void> {
     const [, ...rows] = (await readFile(join(data, "expected.csv"), "latin1")).trim().split(/\r?\n/);
     await act({ open, addUp, first, rows: rows.map((row) => row.split(",")) }).finally(close);
   });
+}
+
+function changeOf({ coins }: ReturnType<typeof mergeSums>): number {
+  return Object.values(coins).reduce((sum, micro) => sum + Number(micro), 0);
 }

@@ -2,20 +2,28 @@
  * Tours the dashboard against the demo, at phone and desktop sizes and in both colour schemes: `npm run rig -- page
  * [DIRECTORY]`. With a directory, the rig saves every screenshot there. Without one, it retakes those of
  * docs/guides/household/dashboard.md. With `--sizes` it takes none, and reports what the browser has loaded.
+ * The tour also compares the money of a seller and of a buyer with independent sums.
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pageAssets } from "../../../agent/page/assets.ts";
-import type { Tab } from "../../support/chromium.ts";
+import { Chromium, type Tab } from "../../support/chromium.ts";
 import { buildProgram } from "../../support/demoProcess.ts";
-import { changes, type DemoWithPage, householdTour, withDemoPage } from "../../support/householdTour.ts";
+import {
+  buyerOf,
+  changes,
+  type DemoWithPage,
+  householdTour,
+  withDemoPage,
+} from "../../support/householdTour.ts";
 import { DESK, PHONE, pageFlaws } from "../../support/pageFlaws.ts";
 import { until } from "../../support/until.ts";
 import { optionsOrExit, parseFlags } from "../rig.ts";
+import { wrongMoney } from "./moneyOnScreen.ts";
 
 const IN_DOCS =
-  /^(now-desk-light|history-desk-dark|(start|neighbours|money|why)-phone-light|(now|killed)-phone-dark)$/;
+  /^(now-desk-light|history-desk-dark|(start|neighbours|money|why)-phone-light|(now|killed)-phone-dark|(buyer|prices)-phone-light)$/;
 // The P14 benchmark looks for the text "--sizes" in this file to learn that the flag exists.
 const { directory, isSizesOnly, isFirstOnly } = optionsOrExit({
   name: "page",
@@ -38,6 +46,8 @@ const into = directory ?? "docs/pictures";
 const INTERVAL_SECONDS = isSizesOnly ? 2 : 5;
 /** The time allowed for a screen's API requests to be answered. */
 const SETTLE_MS = 400;
+/** A server's default font is unlike any phone's. Debian packages this font as fonts-inter. */
+const SET_FONT = "document.documentElement.style.setProperty('--font', 'Inter, system-ui')";
 /** Thrown from a screen to end the tour early. */
 const TOUR_ENDED = new Error("the tour was ended early");
 const flaws: string[] = [];
@@ -47,8 +57,9 @@ if (!isSizesOnly) await mkdir(into, { recursive: true });
 await buildProgram();
 const assets = pageAssets();
 await withDemoPage(
-  (street) => householdTour(street, { intervals: isSizesOnly ? 4 : 50, at }),
+  (street) => householdTour(street, { intervals: isSizesOnly ? 4 : 32, at }),
   INTERVAL_SECONDS,
+  ["--showcase"],
 ).catch((error: unknown) => {
   if (error !== TOUR_ENDED) throw error;
 });
@@ -56,9 +67,8 @@ console.log(`every file, with set-up and both languages: ${kilobytes(assets.map(
 console.log([...flaws, `${looks} looks, ${flaws.length} flaws`].join("\n"));
 process.exitCode = flaws.length === 0 ? 0 : 1;
 
-async function at(screen: string, tab: Tab, { demo }: DemoWithPage): Promise<void> {
-  // A server's default font is unlike any phone's. Debian packages this font as fonts-inter.
-  await tab.evaluate("document.documentElement.style.setProperty('--font', 'Inter, system-ui')");
+async function at(screen: string, tab: Tab, { demo, name }: DemoWithPage): Promise<void> {
+  await tab.evaluate(SET_FONT);
   await tab.evaluate("performance.setResourceTimingBufferSize(1e5)");
   if (screen === "now" && !isSizesOnly) await measureDelay(tab, demo);
   if (screen === "now" || screen === "locked") {
@@ -72,11 +82,36 @@ async function at(screen: string, tab: Tab, { demo }: DemoWithPage): Promise<voi
   if (isFirstOnly) throw TOUR_ENDED;
   if (isSizesOnly) return;
   if (screen === "locked") console.log(`console:\n${tab.faults.join("\n")}`);
+  await lookAt(screen, tab);
+  if (screen !== "money") return;
+  flaws.push(...(await wrongMoney(tab, demo, name)));
+  await visitBuyer(demo);
+}
+
+async function visitBuyer(demo: DemoWithPage["demo"]): Promise<void> {
+  const { name, url } = buyerOf(demo);
+  const browser = await Chromium.start("en-GB");
+  try {
+    const tab = await browser.open(url, PHONE);
+    await tab.sees("Tomorrow");
+    await tab.evaluate(SET_FONT);
+    await lookAt("prices", tab);
+    flaws.push(...(await wrongMoney(tab, demo, name)));
+    await lookAt("buyer", tab);
+    await tab.press("Year");
+    await tab.sees("Monthly totals");
+    await lookAt("year", tab);
+  } finally {
+    await browser.close();
+  }
+}
+
+async function lookAt(screen: string, tab: Tab): Promise<void> {
   for (const [size, look] of Object.entries({ desk: DESK, phone: PHONE }))
     for (const scheme of ["dark", "light"] as const) {
       const name = `${screen}-${size}-${scheme}`;
       await tab.look({ ...look, scheme });
-      await tab.evaluate(screen === "why" ? "scrollTo(0, 1e5)" : "scrollTo(0, 0)");
+      await tab.evaluate(screen === "why" || screen === "prices" ? "scrollTo(0, 1e5)" : "scrollTo(0, 0)");
       await sleep(SETTLE_MS);
       if (directory !== undefined || IN_DOCS.test(name))
         await writeFile(join(into, `home-${name}.png`), await tab.picture());

@@ -58,7 +58,8 @@ export function checkLine(proof: ProofView, isTampered = false): Checks {
     sum:
       line.price === null
         ? null
-        : line.amount === worthOf(line.given, line.price) - costOf(line.received, line.price),
+        : line.amount + (line.direct ?? 0n) ===
+          worthOf(line.given, line.price) - costOf(line.received, line.price),
     meter: reading && followsFromCounters(reading, facts, proof.meters),
     frames: measured && proof.frames && framesHashOf(proof.frames.map(fromHex)) === measured.framesHash,
     signature:

@@ -1,11 +1,12 @@
 /** Components that the dashboard's screens share. */
+import type { PeriodSums } from "../../../api/household/accounts.ts";
 import { type Child, h, type MarkupElement } from "../dom.ts";
 import { type FieldOptions, field, quiet } from "../formControls.ts";
 import { beginOf, startOf, type Unit } from "./calendar.ts";
 import type { Live } from "./live.ts";
-import { age, clock, day, energy, month, shortDay, t } from "./messages.ts";
+import { age, clock, day, energy, month, percent, shortDay, t } from "./messages.ts";
 import { isAnswering, type QueryState } from "./queries.ts";
-import type { Share } from "./sums.ts";
+import { type Share, supplyShares } from "./sums.ts";
 import { change, view } from "./view.ts";
 
 /**
@@ -47,7 +48,32 @@ export function section(heading: string, ...children: readonly Child[]): MarkupE
 }
 
 export function figure(value: string, unit: string): MarkupElement {
-  return h("p", { class: "figure" }, value, h("span", {}, unit));
+  return h("p", { class: "figure" }, value, unit !== "" && h("span", {}, unit));
+}
+
+/** Renders named values side by side. An entry that is false is left out. */
+export function facts(
+  ...entries: readonly (readonly [name: string, value: string] | false)[]
+): MarkupElement {
+  return h(
+    "dl",
+    { class: "trio" },
+    entries.map((entry) => entry && h("div", {}, h("dt", {}, entry[0]), h("dd", {}, entry[1]))),
+  );
+}
+
+/**
+ * Renders a period's generation, self-sufficiency and share from neighbours. The first two need a generation
+ * meter, because a grid meter does not see the energy that a home generates and uses itself.
+ */
+export function supplyFacts({ home }: Live, sums: PeriodSums): MarkupElement {
+  const [shares, { generated = 0, lateGenerated = 0 }] = [supplyShares(sums), sums.energyWh];
+  const hasGeneration = home.counters.some(({ role }) => role === "generation");
+  return facts(
+    hasGeneration && [t.supply.generated, energy(generated + lateGenerated)],
+    hasGeneration && shares !== null && [t.supply.own, percent(shares.own)],
+    shares !== null && [t.supply.neighbours, percent(shares.neighbours)],
+  );
 }
 
 /** Renders columns that appear side by side on a wide screen. */

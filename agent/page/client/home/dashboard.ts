@@ -6,12 +6,7 @@ import { head, icon } from "./components.ts";
 import { isLost, type LastEvent, lastEvent, liveOf, maintainStream } from "./live.ts";
 import { isolateName, loadTexts, number, t } from "./messages.ts";
 import { noticeOf } from "./notices.ts";
-import { data } from "./screens/data.ts";
 import { health } from "./screens/health.ts";
-import { history } from "./screens/history.ts";
-import { why } from "./screens/lineDetails.ts";
-import { money } from "./screens/money.ts";
-import { neighbours } from "./screens/neighbours.ts";
 import { now } from "./screens/now.ts";
 import { compare, firstRun, signIn } from "./screens/signIn.ts";
 import { change, refreshRights, rights, startView } from "./view.ts";
@@ -19,6 +14,8 @@ import { change, refreshRights, rights, startView } from "./view.ts";
 const TABS = ["now", "history", "neighbours", "money", "data", "health"] as const;
 /** The dashboard is redrawn every second to keep relative times current. */
 const TICK_MS = 1_000;
+
+let later: typeof import("./laterScreens.ts") | "loading" | "failed" | null = null;
 
 /** Loads the dashboard's styles and texts, and starts rendering. */
 export async function openDashboard(first: OwnerState): Promise<void> {
@@ -80,12 +77,24 @@ function screenOf(
   route: readonly string[],
   status: LastEvent | null,
 ): Child {
-  if (name === "data") return data(status);
-  if (name === "health" && status !== null) return health(status);
   const live = status && liveOf(status);
-  if (live === null || name === "health")
-    return [head(name === "why" ? "money" : name), quiet(status === null ? t.busy : t.notNow)];
-  return { now, history, neighbours, money, why }[name](live, route);
+  const waiting = (text = status === null ? t.busy : t.notNow) => [
+    head(name === "why" ? "money" : name),
+    quiet(text),
+  ];
+  if (name === "health") return status === null ? waiting() : health(status);
+  if (name === "now") return live === null ? waiting() : now(live);
+  if (later === null && !isLost) void loadLaterScreens();
+  if (later === null) return waiting(t.notNow);
+  if (typeof later === "string") return waiting(later === "failed" ? t.notLoaded : t.busy);
+  if (name === "data") return later.data(status);
+  return live === null ? waiting() : later[name](live, route);
+}
+
+async function loadLaterScreens(): Promise<void> {
+  later = "loading";
+  later = await import("./laterScreens.ts").catch(() => "failed" as const);
+  show();
 }
 
 function top(status: LastEvent | null): Child {

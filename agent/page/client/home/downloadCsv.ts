@@ -4,7 +4,7 @@ import type { IntervalRange } from "../../../api/household/endpoints.ts";
 import { csvText } from "../../../core/ledger/reports/csv.ts";
 import { askHousehold } from "../gateway.ts";
 import { type Street, startOf } from "./calendar.ts";
-import { number, t } from "./messages.ts";
+import { currency, number, t } from "./messages.ts";
 import { change, view } from "./view.ts";
 
 /** How long the file's URL stays valid, so that the browser has time to download it. */
@@ -25,11 +25,11 @@ export async function downloadCsv(street: Street, range: IntervalRange): Promise
       line.receivedWh,
       line.givenWh,
     ],
-    ...[line.price, line.amount, line.fee, line.carbon, line.change].map((coins) =>
-      coins === null ? "" : { coins },
-    ),
+    ...[line.price, line.amount, line.fee, line.carbon, line.change].map(cellOf),
+    ...(currency === null ? [] : [line.direct, line.saved].map(cellOf)),
   ]);
-  const text = csvText([t.money.csvHead, ...rows], number(0.5, 1).includes(",") ? ";" : ",");
+  const headings = [...t.money.csvHead(currency), ...(currency === null ? [] : t.money.csvMore)];
+  const text = csvText([headings, ...rows], number(0.5, 1).includes(",") ? ";" : ",");
   const href = URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/csv" }));
   const download = `edso-${localText(startOf(street, range.from)).slice(0, 10)}.csv`;
   Object.assign(document.createElement("a"), { href, download }).click();
@@ -50,6 +50,10 @@ async function allLines({ from, to }: IntervalRange): Promise<readonly LineView[
     before = answer.value.before;
   }
   return lines.reverse();
+}
+
+function cellOf(coins: string | null = null) {
+  return coins === null ? "" : { coins };
 }
 
 /** Formats a local time as `2027-01-05 14:15`, which spreadsheets in every language recognise. */

@@ -2,7 +2,7 @@
 import { type Child, h } from "../dom.ts";
 import { intervalText } from "./components.ts";
 import { isLost, type LastEvent, type Live, liveOf } from "./live.ts";
-import { coins, energy, t } from "./messages.ts";
+import { amount, energy, t, unitWord } from "./messages.ts";
 
 /** The fraction of the credit limit above which the user is warned. */
 const NEAR_LIMIT = 0.8;
@@ -11,7 +11,7 @@ const OF_RECORDS = ["RECORDS_ASKED_FOR", "RECORDS_READ_BY_REGULATOR", "RECORDS_I
 
 /**
  * Returns the notice for the current tab. The Health tab lists faults itself, and notices that are not faults
- * appear only on the Now tab.
+ * appear only on the Now tab. Missing prices are also reported on the Money tab.
  */
 export function noticeOf(status: LastEvent | null, tab: string): Child {
   if (isLost) return box("bad", t.notices.lost, t.notices.lostText);
@@ -22,11 +22,15 @@ export function noticeOf(status: LastEvent | null, tab: string): Child {
     return box("bad", bad, means, h("a", { href: "#/health" }, t.health.todo));
   }
   const live = liveOf(status);
-  return (
-    live !== null &&
-    tab === "now" &&
-    (order(live) ?? vote(live) ?? records(live) ?? credit(live) ?? calm(live))
-  );
+  if (live === null) return null;
+  if (tab !== "now") return tab === "money" && noPrices(live);
+  return order(live) ?? vote(live) ?? records(live) ?? noPrices(live) ?? credit(live) ?? calm(live);
+}
+
+function noPrices(live: Live): Child {
+  if (live.home.prices !== null || live.home.pricesFrom !== undefined) return null;
+  const { unusual, means } = t.parts.prices;
+  return box("ask", unusual, means, h("a", { href: "#/prices" }, t.prices.set));
 }
 
 function order(live: Live): Child {
@@ -56,7 +60,8 @@ function credit({ home: { account } }: Live): Child {
   if (account === null || account.creditLimit === null) return null;
   const [balance, limit] = [Number(account.balance), Number(account.creditLimit)];
   if (-balance <= NEAR_LIMIT * limit) return null;
-  return box("", t.notices.credit(coins(Math.max(0, balance + limit))), t.money.limit(coins(-limit)));
+  const left = `${amount(Math.max(0, balance + limit))} ${unitWord()}`.trim();
+  return box("", t.notices.credit(left), t.money.limit(amount(-limit)));
 }
 
 function calm({ health }: Live): Child {

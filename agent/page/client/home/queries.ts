@@ -8,6 +8,7 @@ import { LruCache } from "../../lruCache.ts";
 import { askHousehold } from "../gateway.ts";
 import { beginOf, boundariesOf, intervalFrom, type Unit } from "./calendar.ts";
 import { isLost, type Live } from "./live.ts";
+import { mergeSums } from "./sums.ts";
 import { redraw } from "./view.ts";
 
 /** More than any screen needs. It limits memory use when a page stays open for days. */
@@ -72,7 +73,7 @@ export function isAnswering({ health }: Pick<Live, "health">): boolean {
   return !isLost && health[0]?.part !== "agent";
 }
 
-/** Queries the sums for each hour of a day, or for each day of a longer period. */
+/** Queries the sums for each hour of a day, each day of a week or month, or each month of a year. */
 export function askBuckets(live: Live, unit: Unit, back = 0): QueryState<readonly Bucket[]> {
   const boundaries = boundariesOf(unit, live.todayMs, back);
   const { value, ...rest } = ask<SumsView>(
@@ -84,7 +85,7 @@ export function askBuckets(live: Live, unit: Unit, back = 0): QueryState<readonl
     toMs: boundaries[at + 1] ?? 0,
     sums,
   }));
-  return { ...rest, value: buckets ?? null };
+  return { ...rest, value: buckets === undefined ? null : unit === "year" ? byMonth(buckets) : buckets };
 }
 
 /** Queries the trades between homes, for the last settled interval or for today. */
@@ -97,4 +98,12 @@ export function askStreet(live: Live, period: "last" | "today"): QueryState<Stre
 export function rangeOf({ street, todayMs }: Live, unit: Unit, back = 0): IntervalRange {
   const boundary = (before: number) => intervalFrom(street, beginOf(unit, todayMs, before));
   return { from: boundary(back), to: boundary(back - 1) };
+}
+
+function byMonth(days: readonly Bucket[]): readonly Bucket[] {
+  return [...new Set(days.map(({ fromMs }) => beginOf("month", fromMs)))].map((fromMs) => {
+    const toMs = beginOf("month", fromMs, -1);
+    const within = days.filter((one) => fromMs <= one.fromMs && one.fromMs < toMs);
+    return { fromMs, toMs, sums: mergeSums(within.map(({ sums }) => sums)) };
+  });
 }

@@ -2,11 +2,21 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { beginOf, boundariesOf, intervalFrom, startOf } from "../../../../agent/page/client/home/calendar.ts";
-import { roundPreservingTotal, tradedCoins } from "../../../../agent/page/client/home/sums.ts";
+import { averagePrice, priceDay } from "../../../../agent/page/client/home/dayPrices.ts";
+import {
+  mergeSums,
+  moneyOf,
+  roundPreservingTotal,
+  supplyShares,
+} from "../../../../agent/page/client/home/sums.ts";
 import { isLanAddress } from "../../../../agent/page/hosts.ts";
 import { powerOf } from "../../../../agent/page/live/power.ts";
+import { termsOf } from "../../../../agent/page/live/terms.ts";
 import { LruCache } from "../../../../agent/page/lruCache.ts";
-import { statusAt } from "../../../support/fakeAgentView.ts";
+import { ACCOUNTS, POLICIES, statusAt, TARIFF } from "../../../support/fakeAgentView.ts";
+
+const NO_SUMS = { intervals: 1, missing: 0, energyWh: {}, coins: {} };
+const STEP = { policyVersion: 2, trade: "200000", supplierSells: "320000", supplierBuys: "80000", fee: "0" };
 
 process.env.TZ = "Europe/Vienna";
 const test = suite("the household's figures");
@@ -52,12 +62,79 @@ test("a street in time-lapse begins at nine, and has 60 intervals until midnight
   assert.is(intervalFrom(street, Date.parse("2027-01-05T23:00Z")), firstInterval + 60);
 });
 
-test("a column adds up as printed, and coins that were paid in are not earned", () => {
-  assert.equal(roundPreservingTotal([14_000, 14_500, 13_000, -1_000]), [10_000, 20_000, 10_000, 0]);
-  assert.is(
-    tradedCoins({ intervals: 1, missing: 0, energyWh: {}, coins: { sold: "9", fee: "-2", payment: "500" } }),
-    7,
-  );
+test("a column adds up as printed, and money that was paid in is not earned", () => {
+  assert.equal(roundPreservingTotal([14_000, 14_500, 13_000, -1_000], 10_000), [10_000, 20_000, 10_000, 0]);
+  const { earned, paid, saved } = moneyOf({ ...NO_SUMS, coins: { sold: "9", fee: "-2", payment: "500" } });
+  assert.equal([earned, paid, saved], [9, 2, null]);
+});
+
+test("the estimate for a home's own supplier counts as earned and paid, but stays out of the street's rows", () => {
+  const day = {
+    ...NO_SUMS,
+    coins: { bought: "-400000", "supplier-bought": "0", "supplier-fed-in": "0", correction: "0" },
+    offLedger: { saved: "244000", directBought: "-960000", directFedIn: "80000", directLate: "-30000" },
+  };
+  assert.equal(moneyOf(mergeSums([day, NO_SUMS, day]), 10_000), {
+    street: [["bought", -800_000]],
+    supplier: [
+      ["supplier-fed-in", 160_000],
+      ["supplier-bought", -1_920_000],
+      ["correction", -60_000],
+    ],
+    earned: 160_000,
+    paid: 2_780_000,
+    saved: 490_000,
+  });
+});
+
+test("shares of consumption are unknown without consumption", () => {
+  const energyWh = { consumed: 2_000, ownUse: 500, fromNeighbours: 1_000, lateConsumed: 9_000 };
+  assert.equal(supplyShares({ ...NO_SUMS, energyWh }), { own: 0.25, neighbours: 0.5 });
+  assert.is(supplyShares({ ...NO_SUMS, energyWh: { generated: 5 } }), null);
+});
+
+test("the repeated hour has its own average price, and tomorrow ends with the published prices", () => {
+  const at = (time: string) => Date.parse(`2027-${time}Z`) / 900_000;
+  const step = (from: string, to: string, trade: string) => ({ ...STEP, from: at(from), to: at(to), trade });
+  const steps = [
+    step("10-29T00:00", "10-31T01:00", "200000"),
+    step("10-31T01:00", "10-31T01:15", "-400000"),
+    step("10-31T01:15", "11-03T00:00", "0"),
+  ];
+  const street = { id: "", mode: "grid-tied", intervalMs: 900_000, timeLapse: 1, firstInterval: 0 } as const;
+  const hourly = (known: object, now: string, ahead: 0 | 1) => {
+    const day = priceDay(street, { steps, ...known }, at(now) * 900_000, ahead);
+    return day.hours.map((hour) => averagePrice(day.steps, "trade", hour));
+  };
+  const long = [200_000, 200_000, 200_000, -100_000, ...Array(21).fill(0)];
+  assert.equal(hourly({ publishedUntil: 0 }, "10-31T12:00", 0), long);
+  assert.equal(hourly({}, "10-30T12:00", 1), long);
+  assert.equal(hourly({ publishedUntil: at("10-30T23:00") }, "10-30T12:00", 1), [
+    200_000,
+    ...Array(24).fill(null),
+  ]);
+});
+
+test("prices last until a step differs, and prices that start later are announced", () => {
+  const steps = [
+    { ...STEP, from: 3_000, to: 3_010 },
+    { ...STEP, from: 3_010, to: 3_020, policyVersion: 3 },
+    { ...STEP, from: 3_020, to: 3_030, trade: "1" },
+    { ...STEP, from: 3_030, to: 3_040 },
+  ];
+  const money = { policies: POLICIES, accounts: ACCOUNTS, tariff: { ...TARIFF, currency: "EUR", steps } };
+  const at = (interval: number) => {
+    const { prices, pricesFrom } = termsOf(
+      { name: "", now: new Date(interval * 900_000).toISOString() },
+      money,
+    );
+    return [prices?.until, pricesFrom];
+  };
+  assert.equal([2_998, 3_005, 3_050].map(at), [
+    [undefined, 3_000],
+    [3_020, undefined],
+    [undefined, undefined],
+  ]);
 });
 
 test("the least recently used entry is evicted", () => {

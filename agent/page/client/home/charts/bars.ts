@@ -7,11 +7,11 @@ import { number, t } from "../messages.ts";
 import type { Bucket } from "../queries.ts";
 import { energyOf, type Share, type Side, sharesOf, total } from "../sums.ts";
 import { change, view } from "../view.ts";
+import { slider, tickStep } from "./axes.ts";
 
 const [HEIGHT, ABOVE, BELOW] = [300, 16, 28];
 const BAR_SHARE = 0.74;
 const MAX_TICKS = 7;
-const KEY_STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
 /** Pixels per Wh, the y position of zero, and the width of one bucket in percent. */
 type Axes = { readonly scale: number; readonly zero: number; readonly slot: number };
@@ -31,21 +31,13 @@ export function bars(
   const [up, down] = [Math.max(most("used"), 10), most("given")];
   const scale = (HEIGHT - ABOVE - BELOW) / (up + down);
   const axes = { scale, zero: ABOVE + up * scale, slot: 100 / buckets.length };
-  const onkeydown = (event: Event) => {
-    const step = KEY_STEPS[(event as KeyboardEvent).key];
-    if (step !== undefined)
-      change({ chosen: Math.max(-1, Math.min(buckets.length - 1, view.chosen + step)) });
-  };
-  const slider = {
-    role: "slider",
-    tabindex: 0,
-    "aria-label": t.history.chart,
-    "aria-valuemax": buckets.length,
-    "aria-valuenow": view.chosen + 1,
-    "aria-valuetext": said,
-  };
   const drawn = buckets.map((bucket, at) => bar(bucket, at, labelOf(bucket.fromMs, at), axes));
-  return h("svg", { class: "bars", height: HEIGHT, onkeydown, ...slider }, ticks(up, down, axes), drawn);
+  return h(
+    "svg",
+    { class: "bars", height: HEIGHT, ...slider(t.history.chart, buckets.length, said) },
+    ticks(up, down, axes),
+    drawn,
+  );
 }
 
 /** Renders one horizontal bar that is divided by source. */
@@ -83,11 +75,9 @@ function bar({ sums }: Bucket, at: number, label: string, { scale, zero, slot }:
   );
 }
 
-/** Renders grid lines in steps of 1, 2 or 5 times a power of ten, so that there are only a few. */
+/** Renders grid lines. */
 function ticks(up: number, down: number, { scale, zero }: Axes): Child {
-  const power = Math.floor(Math.log10((up + down) / MAX_TICKS));
-  const step =
-    10 ** power * ([1, 2, 5].find((factor) => factor * 10 ** power >= (up + down) / MAX_TICKS) ?? 10);
+  const step = tickStep(up + down, MAX_TICKS);
   const lines: Child[] = [];
   for (let wh = -Math.floor(down / step) * step; wh <= up; wh += step) {
     const y = zero - wh * scale;

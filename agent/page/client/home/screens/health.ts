@@ -5,6 +5,7 @@ import { quiet } from "../../formControls.ts";
 import { head, icon, lead, settledText } from "../components.ts";
 import { isLost, type LastEvent, liveOf } from "../live.ts";
 import { age, number, t } from "../messages.ts";
+import { noPricesText } from "./prices.ts";
 
 const GIGABYTE = 1e9;
 
@@ -32,10 +33,16 @@ function part({ part, state, since, causes }: FindingView, status: LastEvent): C
   const texts = t.parts[part];
   const began =
     since !== null && t.health.since(age((status.nowMs - Date.parse(since)) / 1_000 + status.seconds));
+  const isUnpriced = part === "prices" && status.home?.prices === null;
   const about = [
-    h("h2", {}, state === "unusual" && causes.length > 0 ? t.health.noted[part] : texts[state]),
+    h(
+      "h2",
+      {},
+      state === "unusual" && causes.length > 0 && !isUnpriced ? t.health.noted[part] : texts[state],
+    ),
     h("p", { class: "quiet" }, factOf(part, status), " ", began),
     state === "bad" && [h("p", {}, texts.means), h("p", {}, h("b", {}, `${t.health.todo}: `), texts.todo)],
+    part === "prices" && state !== "well" && h("a", { class: "button", href: "#/prices" }, t.prices.set),
     causes.map(({ code, what, next }) =>
       h("p", { class: "quiet", lang: "en" }, h("b", {}, code), what !== null && ` ${what}: ${next}`),
     ),
@@ -50,6 +57,7 @@ function factOf(part: FindingView["part"], status: LastEvent): Child {
   return {
     agent: null,
     clock: null,
+    prices: home.prices === null && noPricesText(live),
     meters: power && `${t.now.measured(age(power.ageSeconds + seconds))}.`,
     neighbours: t.health.reach(home.voters.connected, home.voters.total),
     books: settledText(live),

@@ -2,11 +2,11 @@
 import type { PeriodSums } from "../../../../api/household/accounts.ts";
 import { type Child, h } from "../../dom.ts";
 import { quiet } from "../../formControls.ts";
-import { beginOf, type Unit } from "../calendar.ts";
+import type { Unit } from "../calendar.ts";
 import { bars } from "../charts/bars.ts";
-import { head, lead, legend, periodIn, row, stepper, table, whenLoaded } from "../components.ts";
+import { head, lead, legend, periodIn, row, stepper, supplyFacts, table, whenLoaded } from "../components.ts";
 import type { Live } from "../live.ts";
-import { clock, dateText, day, energy, month, t } from "../messages.ts";
+import { clock, dateText, day, energy, hourText, month, t } from "../messages.ts";
 import { askBuckets, type Bucket } from "../queries.ts";
 import { energyOf, isKnown, mergeSums, type Side, sharesOf } from "../sums.ts";
 import { view } from "../view.ts";
@@ -26,17 +26,15 @@ export function history(live: Live, route: readonly string[]): Child {
   return [
     head("history", UNITS, unit),
     stepper(live, "history", unit, back),
-    whenLoaded(live, askBuckets(live, unit, back), (buckets, settled) =>
-      chart(settled, unit, unit === "year" ? byMonth(buckets) : buckets),
-    ),
+    whenLoaded(live, askBuckets(live, unit, back), (buckets, settled) => chart(live, settled, unit, buckets)),
   ];
 }
 
-export function sideText(sums: PeriodSums, side: Side): string {
+function sideText(sums: PeriodSums, side: Side): string {
   return isKnown(sums) ? energy(energyOf(sums, side)) : t.unknown;
 }
 
-function chart(settled: string, unit: Unit, buckets: readonly Bucket[]): Child {
+function chart(live: Live, settled: string, unit: Unit, buckets: readonly Bucket[]): Child {
   const whole = mergeSums(buckets.map(({ sums }) => sums));
   if (!isKnown(whole)) return lead(t.nothing);
   const chosen = buckets[view.chosen];
@@ -59,6 +57,7 @@ function chart(settled: string, unit: Unit, buckets: readonly Bucket[]): Child {
     bars(buckets, (ms, at) => (at % every === 0 ? text(ms) : ""), said),
     quiet(about),
     h("div", { class: "sides" }, sides),
+    isKnown(shown) && h("div", { class: "supply" }, supplyFacts(live, shown)),
     whole.missing > 0 && quiet(`○ ${t.history.missing(whole.missing)}`),
     quiet(settled),
     h("details", {}, h("summary", {}, t.history.table), table([t.period, t.sides.used, t.sides.given], rows)),
@@ -66,14 +65,6 @@ function chart(settled: string, unit: Unit, buckets: readonly Bucket[]): Child {
 }
 
 function nameOf(unit: Unit, { fromMs, toMs }: Bucket): string {
-  if (unit === "day") return `${clock(fromMs)}–${clock(toMs)}`;
+  if (unit === "day") return hourText(fromMs, toMs);
   return unit === "year" ? month(fromMs) : day(fromMs);
-}
-
-function byMonth(days: readonly Bucket[]): readonly Bucket[] {
-  return [...new Set(days.map(({ fromMs }) => beginOf("month", fromMs)))].map((fromMs) => {
-    const toMs = beginOf("month", fromMs, -1);
-    const within = days.filter((one) => fromMs <= one.fromMs && one.fromMs < toMs);
-    return { fromMs, toMs, sums: mergeSums(within.map(({ sums }) => sums)) };
-  });
 }

@@ -16,7 +16,7 @@ import {
   whenLoaded,
 } from "../components.ts";
 import type { Live } from "../live.ts";
-import { day, kwh, price, signedCoins, t } from "../messages.ts";
+import { amount, day, kwh, price, signedAmount, t, unitWord } from "../messages.ts";
 import { ask } from "../queries.ts";
 import { change, view } from "../view.ts";
 import { lineTitle } from "./money.ts";
@@ -30,8 +30,9 @@ export function why(live: Live, [reference = ""]: readonly string[]): Child {
       const { line, meters } = proof;
       const counted = meters.length > 0 && section(t.why.meters, meters.map(counters), quiet(t.why.compare));
       return [
-        figure(signedCoins(line.change, 4), t.coins),
+        figure(signedAmount(line.direct ?? line.change, 4), unitWord()),
         quiet(`${day(startOf(live.street, line.interval))}, ${intervalText(live, line.interval)}`),
+        line.direct !== undefined && quiet(t.money.estimateText),
         columns([section(t.why.sum, sum(line)), counted], check(proof)),
       ];
     }),
@@ -44,13 +45,20 @@ function sum(line: LineView): Child {
       ? lineTitle(line)
       : t.why.times(kwh(line.receivedWh + line.givenWh), price(line.price));
   const charges = (["fee", "carbon"] as const).map(
-    (kind) => line[kind] !== "0" && row(t.money.kinds[kind] ?? kind, signedCoins(-Number(line[kind]), 6)),
+    (kind) => line[kind] !== "0" && row(t.money.kinds[kind] ?? kind, signedAmount(-Number(line[kind]), 6)),
   );
-  return table(
-    [],
-    [row(what, signedCoins(line.amount, 6)), charges],
-    row(t.money.total, signedCoins(line.change, 6)),
-  );
+  const isTrade = line.kind === "bought" || line.kind === "sold";
+  return [
+    table(
+      [],
+      [row(what, signedAmount(line.direct ?? line.amount, 6)), charges],
+      row(
+        line.direct === undefined ? t.money.total : t.money.estimate,
+        signedAmount(line.direct ?? line.change, 6),
+      ),
+    ),
+    isTrade && line.saved !== undefined && table([], row(t.money.savedTitle, amount(line.saved, 6))),
+  ];
 }
 
 function counters({ role, startWh, endWh }: ProofView["meters"][number]): Child {

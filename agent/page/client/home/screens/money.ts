@@ -1,11 +1,12 @@
-/** The Money screen. It shows the total, its breakdown and the individual statement lines. */
+/** The Money screen. It shows what was earned, paid and saved, the breakdown and the individual statement lines. */
 import type { LinesView, LineView, PeriodSums } from "../../../../api/household/accounts.ts";
 import type { IntervalRange } from "../../../../api/household/endpoints.ts";
 import { type Child, h } from "../../dom.ts";
 import { button, faultText, quiet } from "../../formControls.ts";
-import { beginOf } from "../calendar.ts";
+import { beginOf, type Unit } from "../calendar.ts";
 import {
   columns,
+  facts,
   figure,
   head,
   icon,
@@ -21,14 +22,35 @@ import {
 } from "../components.ts";
 import { downloadCsv } from "../downloadCsv.ts";
 import type { Live } from "../live.ts";
-import { coins, energy, isolateName, shortDay, signedCoins, t } from "../messages.ts";
+import {
+  amount,
+  dateText,
+  energy,
+  isolateName,
+  minorUnit,
+  shortDay,
+  signedAmount,
+  t,
+  unitWord,
+} from "../messages.ts";
 import { ask, askBuckets, type Bucket, rangeOf } from "../queries.ts";
-import { changeOf, mergeSums, roundPreservingTotal, total, tradedCoins } from "../sums.ts";
+import {
+  isKnown,
+  isUnpriced,
+  type Money,
+  mergeSums,
+  moneyOf,
+  type Row,
+  roundPreservingTotal,
+  total,
+} from "../sums.ts";
 import { change, view } from "../view.ts";
-import { sideText } from "./history.ts";
+import { noPricesText } from "./prices.ts";
 
-const UNITS = ["day", "month"] as const;
-const DAY_MS = 86_400_000;
+const UNITS = ["day", "month", "year"] as const;
+/** The average length of a day and of a month. */
+const USUAL_MS = { day: 86_400_000, month: 2_629_746_000 };
+const monthName = dateText({ month: "short" });
 /** The colour and the energy field of each kind of line that involves energy. */
 const KINDS: Readonly<Record<string, readonly [source: string, field: string]>> = {
   sold: ["neighbours", "toNeighbours"],
@@ -47,19 +69,16 @@ export function money(live: Live, route: readonly string[]): Child {
     whenLoaded(live, askBuckets(live, unit, back), (buckets, settled) => {
       const sums = mergeSums(buckets.map((bucket) => bucket.sums));
       if (sums.intervals === 0) return [lead(t.nothing), columns(balance(live))];
-      const earned = tradedCoins(sums);
-      const sum = section(
-        earned >= 0 ? t.money.earned : t.money.cost,
-        figure(coins(Math.abs(earned)), t.coins),
-        quiet(settled),
-      );
-      const save = [
+      if (isUnpriced(live.home, sums)) return [lead(noPricesText(live)), columns(balance(live))];
+      const rounded = moneyOf(sums, minorUnit);
+      // A year has too many lines to fetch page by page.
+      const save = unit !== "year" && [
         button(view.isBusy ? t.busy : t.money.csv, () => void downloadCsv(live.street, range)),
         view.fault !== null && faultText(view.fault),
       ];
       return columns(
-        [sum, section(t.money.sources, kinds(sums), save), balance(live)],
-        unit === "day" ? lines(live, range) : days(live, buckets),
+        [result(rounded, buckets, settled), breakdown(rounded, sums, save), balance(live)],
+        unit === "day" ? lines(live, range) : parts(live, unit, buckets),
       );
     }),
   ];
@@ -74,31 +93,79 @@ export function lineTitle({ kind, counterparty, reason, isRestOfCondition }: Lin
     : (t.money.kinds[kind] ?? kind);
 }
 
-function kinds(sums: PeriodSums): Child {
-  const order = Object.keys(t.money.kinds);
-  const found = Object.entries(sums.coins).sort(
-    ([one], [other]) => order.indexOf(one) - order.indexOf(other),
+function result(
+  { earned, paid, saved, supplier }: Money,
+  buckets: readonly Bucket[],
+  settled: string,
+): Child {
+  const net = earned - paid;
+  const netName = net >= 0 ? t.money.netEarned : t.money.netCost;
+  const alone = net - (saved ?? 0);
+  const isPartial = buckets.some(
+    ({ sums }) => !sums.offLedger?.saved && Object.keys(KINDS).some((kind) => kind in sums.coins),
   );
-  const column = roundPreservingTotal(found.map(([, micro]) => Number(micro)));
-  const rows = found.map(([kind], at) => {
-    const [source = "", field] = KINDS[kind] ?? [];
-    return row(
-      withColourKey(source, t.money.kinds[kind] ?? kind),
-      field !== undefined && energy(sums.energyWh[field] ?? 0),
-      signedCoins(column[at] ?? 0),
-    );
-  });
-  return table([], rows, row(t.money.total, "", signedCoins(total(column))));
+  return section(
+    saved === null ? netName : t.money.savedTitle,
+    figure(amount(saved ?? Math.abs(net)), unitWord()),
+    saved !== null &&
+      quiet(
+        isPartial
+          ? t.money.partial
+          : (alone >= 0 ? t.money.aloneEarned : t.money.aloneCost)(amount(Math.abs(alone))),
+      ),
+    facts(
+      [t.money.earned, amount(earned)],
+      [t.money.paid, amount(paid)],
+      saved !== null && [netName, amount(Math.abs(net))],
+    ),
+    supplier.length > 0 && quiet(t.money.withEstimate),
+    quiet(settled),
+  );
 }
 
-function balance({ home: { account } }: Live): Child {
+function breakdown({ street, supplier }: Money, sums: PeriodSums, save: Child): Child {
+  if (supplier.length === 0) return section(t.money.sources, kinds(street, sums, t.money.total), save);
+  // Where the street paid the supplier for part of the period, neither list covers all of that energy.
+  const isShared = (kind: string) => [street, supplier].every((rows) => rows.some(([one]) => one === kind));
+  return [
+    section(t.money.inStreet, kinds(street, sums, t.money.change, isShared), save),
+    section(
+      t.money.withSupplier,
+      kinds(supplier, sums, t.money.estimate, isShared),
+      quiet(t.money.estimateText),
+    ),
+  ];
+}
+
+function kinds(
+  found: readonly Row[],
+  sums: PeriodSums,
+  totalName: string,
+  isShared = (_kind: string) => false,
+): Child {
+  const order = Object.keys(t.money.kinds);
+  const rows = [...found]
+    .sort(([one], [other]) => order.indexOf(one) - order.indexOf(other))
+    .map(([kind, micro]) => {
+      const [source = "", field] = KINDS[kind] ?? [];
+      return row(
+        withColourKey(source, t.money.kinds[kind] ?? kind),
+        field !== undefined && !isShared(kind) && energy(sums.energyWh[field] ?? 0),
+        signedAmount(micro),
+      );
+    });
+  return table([], rows, row(totalName, "", signedAmount(total(found.map(([, micro]) => micro)))));
+}
+
+function balance({ home: { account, supplierPaidBy } }: Live): Child {
   if (account === null) return section(t.money.balance, quiet(t.unknown));
   const isOwing = Number(account.balance) < 0;
   return section(
     t.money.balance,
-    figure(signedCoins(account.balance), t.coins),
+    figure(signedAmount(account.balance), unitWord()),
     quiet(isOwing ? t.money.owing : t.money.owed),
-    isOwing && account.creditLimit !== null && quiet(t.money.limit(coins(-Number(account.creditLimit)))),
+    supplierPaidBy === "homes" && quiet(t.money.withoutSupplier),
+    isOwing && account.creditLimit !== null && quiet(t.money.limit(amount(-Number(account.creditLimit)))),
   );
 }
 
@@ -110,11 +177,21 @@ function lines(live: Live, { from, to }: IntervalRange): Child {
       h(
         "a",
         { href: `#/why/${line.reference}` },
-        h("span", {}, lineTitle(line), h("small", {}, intervalText(live, line.interval))),
         h(
           "span",
           {},
-          h("b", {}, signedCoins(line.change, 4)),
+          lineTitle(line),
+          h(
+            "small",
+            {},
+            intervalText(live, line.interval),
+            line.direct !== undefined && ` · ${t.money.direct}`,
+          ),
+        ),
+        h(
+          "span",
+          {},
+          h(line.direct === undefined ? "b" : "span", {}, signedAmount(line.direct ?? line.change, 4)),
           h("small", {}, line.kind in KINDS && energy(line.receivedWh + line.givenWh)),
         ),
         icon("next"),
@@ -133,17 +210,29 @@ function lines(live: Live, { from, to }: IntervalRange): Child {
   return section(t.money.lines, quiet(t.money.linesText), whenLoaded(live, asked, list));
 }
 
-function days({ todayMs }: Live, buckets: readonly Bucket[]): Child {
+/** Lists the days of a month or the months of a year, newest first, each with a link to its own screen. */
+function parts({ todayMs }: Live, unit: Unit, buckets: readonly Bucket[]): Child {
   const settled = buckets.filter(({ sums }) => sums.intervals > 0).reverse();
-  const column = roundPreservingTotal(settled.map(({ sums }) => changeOf(sums)));
+  const exact = settled.map(({ sums }) => moneyOf(sums));
+  const names = (["earned", "paid", "saved"] as const).filter((name) =>
+    exact.some((one) => one[name] !== null),
+  );
+  const cells = names.map((name) =>
+    roundPreservingTotal(
+      exact.map((one) => one[name] ?? 0),
+      minorUnit,
+    ).map((micro, at) => (exact[at]?.[name] === null ? "–" : amount(micro))),
+  );
+  const part = unit === "year" ? "month" : "day";
   const rows = settled.map(({ fromMs, sums }, at) => {
-    const href = `#/money/day/${Math.round((beginOf("day", todayMs) - fromMs) / DAY_MS)}`;
-    return row(
-      h("a", { href }, shortDay(fromMs)),
-      sideText(sums, "used"),
-      sideText(sums, "given"),
-      signedCoins(column[at] ?? 0),
-    );
+    const href = `#/money/${part}/${Math.round((beginOf(part, todayMs) - fromMs) / USUAL_MS[part])}`;
+    const link = h("a", { href }, (part === "day" ? shortDay : monthName)(fromMs));
+    return isKnown(sums)
+      ? row(link, ...cells.map((column) => column[at] ?? ""))
+      : h("tr", {}, h("th", { scope: "row" }, link), h("td", { colspan: names.length }, t.unknown));
   });
-  return section(t.money.days, table([t.periods.day, t.sides.used, t.sides.given, t.coins], rows));
+  return section(
+    part === "day" ? t.money.days : t.money.months,
+    table([t.periods[part], ...names.map((name) => t.money[name])], rows),
+  );
 }

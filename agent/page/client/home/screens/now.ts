@@ -1,29 +1,29 @@
 /** The Now screen. It shows the current power, today's totals, the street's latest trades and the prices. */
+import type { PeriodSums } from "../../../../api/household/accounts.ts";
 import type { PowerView } from "../../../../api/household/now.ts";
 import { type Child, h } from "../../dom.ts";
 import { quiet } from "../../formControls.ts";
 import { powerText } from "../../locale.ts";
-import { beginOf, startOf } from "../calendar.ts";
 import { split } from "../charts/bars.ts";
 import { flow } from "../charts/flow.ts";
 import { tradeDiagram } from "../charts/tradeDiagram.ts";
 import {
   columns,
+  facts,
   figure,
   intervalText,
   lead,
   legend,
-  row,
   section,
-  table,
+  supplyFacts,
   title,
   whenLoaded,
-  withColourKey,
 } from "../components.ts";
 import { isLost, type Live } from "../live.ts";
-import { age, clock, coins, energy, price, shortDay, t } from "../messages.ts";
+import { age, amount, energy, minorUnit, t, unitWord } from "../messages.ts";
 import { askBuckets, askStreet, type Bucket } from "../queries.ts";
-import { energyOf, isKnown, mergeSums, sharesOf, tradedCoins } from "../sums.ts";
+import { energyOf, isKnown, isUnpriced, mergeSums, moneyOf, sharesOf } from "../sums.ts";
+import { prices } from "./prices.ts";
 
 /** A sample older than this is shown as out of date. */
 const OLD_SECONDS = 60;
@@ -40,7 +40,10 @@ export function now(live: Live): Child {
     columns(
       section(
         t.now.today,
-        whenLoaded(live, askBuckets(live, "day"), (buckets, settled) => [today(buckets), quiet(settled)]),
+        whenLoaded(live, askBuckets(live, "day"), (buckets, settled) => [
+          today(live, buckets),
+          quiet(settled),
+        ]),
       ),
       section(
         isSettled ? `${t.now.street}, ${intervalText(live, street.value.from)}` : t.now.street,
@@ -87,39 +90,32 @@ function rounded(power: PowerView): PowerView {
   return { ...power, generatedW, consumedW, spareW: generatedW - consumedW };
 }
 
-function today(buckets: readonly Bucket[]): Child {
+function today(live: Live, buckets: readonly Bucket[]): Child {
   const sums = mergeSums(buckets.map((bucket) => bucket.sums));
   if (!isKnown(sums)) return quiet(t.nothing);
-  const [used, earned] = [sharesOf(sums, "used"), tradedCoins(sums)];
-  const item = (name: string, value: string) => h("div", {}, h("dt", {}, name), h("dd", {}, value));
+  const used = sharesOf(sums, "used");
   return [
-    h(
-      "dl",
-      { class: "trio" },
-      item(t.sides.used, energy(energyOf(sums, "used"))),
-      item(t.sides.given, energy(energyOf(sums, "given"))),
-      item(earned >= 0 ? t.now.earned : t.now.spent, coins(Math.abs(earned))),
-    ),
+    money(live, sums),
+    supplyFacts(live, sums),
+    facts([t.sides.used, energy(energyOf(sums, "used"))], [t.sides.given, energy(energyOf(sums, "given"))]),
     split(used),
     legend(used),
     sums.missing > 0 && quiet(t.history.missing(sums.missing)),
   ];
 }
 
-function prices({ street, home: { prices }, todayMs }: Live): Child {
-  if (prices === null) return section(t.now.price, quiet(t.now.noPrice));
-  const untilMs = startOf(street, prices.until);
-  const rows = [
-    row(
-      withColourKey("neighbours", t.now.between),
-      prices.trade === null ? t.now.auction : price(prices.trade),
+function money({ home }: Live, sums: PeriodSums): Child {
+  if (isUnpriced(home, sums)) return null;
+  const { earned, paid, saved, supplier } = moneyOf(sums, minorUnit);
+  const text = (micro: number) => `${amount(micro)} ${unitWord()}`.trim();
+  return h(
+    "div",
+    { class: "money" },
+    facts(
+      [t.money.earned, text(earned)],
+      [t.money.paid, text(paid)],
+      saved !== null && [t.money.saved, text(saved)],
     ),
-    street.mode === "grid-tied" && [
-      row(withColourKey("grid", t.now.fromGrid), price(prices.supplierSells)),
-      row(withColourKey("grid", t.now.toGrid), price(prices.supplierBuys)),
-    ],
-  ];
-  const until =
-    untilMs <= beginOf("day", todayMs, -1) ? clock(untilMs) : `${shortDay(untilMs)}, ${clock(untilMs)}`;
-  return section(t.now.price, table([], rows), quiet(t.now.until(until)));
+    supplier.length > 0 && quiet(t.money.withEstimate),
+  );
 }

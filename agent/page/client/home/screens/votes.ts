@@ -11,7 +11,7 @@ import { language } from "../../locale.ts";
 import { startOf } from "../calendar.ts";
 import { columns, lead, section, submitButton, title, typedField } from "../components.ts";
 import type { Live } from "../live.ts";
-import { clock, price, shortDay, t } from "../messages.ts";
+import { clock, currency, price, shortDay, t } from "../messages.ts";
 import { ask } from "../queries.ts";
 import type { VoteTexts } from "../texts/enVotes.ts";
 import { change, rights, view } from "../view.ts";
@@ -115,7 +115,7 @@ function proposing(council: VotesView): Child {
         (chosen) => change({ typed: { what: chosen } }),
       ),
       offered === null
-        ? typedField({ id: "value", label: labelFor(what) })
+        ? typedField({ id: "value", label: `${labelFor(what)} (${currency ?? t.coins})` })
         : choice(
             "value",
             labelFor(what),

@@ -21,7 +21,7 @@ export const deVotes: VoteTexts = {
   proposeText: "Ihr Antrag zählt als Ihre Zustimmung. Eine Begründung wird nicht gespeichert.",
   what: "Thema",
   number: "Geben Sie eine Zahl ein, zum Beispiel 0,25.",
-  bylaws: { pricing: "Preisbildung", split: "Verteilung bei Knappheit", price: "Preis in Einheiten pro kWh", fee: "Gebühr in Einheiten pro kWh", credit: "Kreditlimit in Einheiten" },
+  bylaws: { pricing: "Preisbildung", split: "Verteilung bei Knappheit", price: "Preis pro kWh", fee: "Gebühr pro kWh", credit: "Kreditlimit" },
   values: { auction: "per Auktion", schedule: "nach Tarif", equal: "zu gleichen Teilen", "pro-rata": "anteilig nach Bedarf", policy: "nach Vorgabe der Regulierungsstelle" },
   kinds: { admit: "Haushalt aufnehmen", revoke: "Haushalt entfernen", rekey: "Schlüssel ersetzen", reinstate: "Gateway wieder zulassen", critical: "Vorrangige Versorgung", ordinary: "Vorrang aufheben", stop: "Gestohlenen Schlüssel sperren", resume: "Schlüssel entsperren" },
   outcomes: { carried: "Angenommen.", rejected: "Abgelehnt.", lapsed: "Frist abgelaufen.", void: "Hinfällig." },

@@ -19,7 +19,7 @@ export const enVotes = {
   proposeText: "Your proposal counts as your vote in favour. No reason is stored with it.",
   what: "Subject",
   number: "Enter a number, such as 0.25.",
-  bylaws: { pricing: "Pricing", split: "Allocation of scarce energy", price: "Price in units per kWh", fee: "Fee in units per kWh", credit: "Credit limit in units" },
+  bylaws: { pricing: "Pricing", split: "Allocation of scarce energy", price: "Price per kWh", fee: "Fee per kWh", credit: "Credit limit" },
   values: { auction: "by auction", schedule: "by tariff", equal: "in equal shares", "pro-rata": "in proportion to demand", policy: "as set by the Regulator" },
   kinds: { admit: "Add a home", revoke: "Remove a home", rekey: "Replace a key", reinstate: "Reinstate a gateway", critical: "Priority supply", ordinary: "End priority supply", stop: "Disable a stolen key", resume: "Re-enable a key" },
   outcomes: { carried: "Passed.", rejected: "Rejected.", lapsed: "Expired.", void: "No longer applicable." },
