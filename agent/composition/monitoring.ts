@@ -11,7 +11,7 @@ import type { StartedAgent } from "../services/startAgent.ts";
 /** Number of meter polls that may fail before the last value is too old to publish. */
 const MISSED_SAMPLES = 3;
 
-type Watched = Pick<AgentModules, "clock" | "logger"> & {
+type Watched = Pick<AgentModules, "clock" | "logger" | "self"> & {
   readonly agent: StartedAgent;
   readonly metrics: GatewayMetrics;
 };
@@ -40,17 +40,19 @@ function noteCommits({ agent: { view, ledger }, metrics, clock }: Watched): () =
 
 async function startHomeAssistant(
   { mqtt, name, dataDirectory, profile }: Config,
-  { agent, logger }: Watched,
+  { agent, logger, self }: Watched,
   closers: Closers,
 ): Promise<void> {
   if (mqtt === undefined) return;
   const { HomeAssistant } = await import("../adapters/homeAssistant/homeAssistant.ts");
+  const { MoneyCounter } = await import("../adapters/homeAssistant/moneyCounter.ts");
   const { microgridId, intervalMs } = agent.ledger.next.genesis;
   const inData = (path: string | undefined) => path && resolve(dataDirectory, path);
   const files = { passwordFile: inData(mqtt.passwordFile), caFile: inData(mqtt.caFile) };
   const maxAgeSeconds = MISSED_SAMPLES * (profile.everySeconds || intervalMs / 1000);
   const options = { ...mqtt, ...files, id: `${microgridId}_${name}`, maxAgeSeconds };
-  const homeAssistant = new HomeAssistant(options, { view: agent.view, logger });
+  const counter = new MoneyCounter(resolve(dataDirectory, "mqtt-totals.json"), self.id, agent.view);
+  const homeAssistant = new HomeAssistant(options, { view: agent.view, counter, logger });
   closers.push(async () => homeAssistant.stop());
   await homeAssistant.start();
 }

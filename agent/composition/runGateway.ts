@@ -138,7 +138,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   for (const submit of [submitMeteringPoints, submitWaiting])
     await submit(config.dataDirectory, agent.view, logger);
   closers.push(await startInvitationService(config, agent, { reception: visitorAccess, clock, logger }));
-  const expose = await startMonitoring(config, { agent, metrics, clock, logger }, closers);
+  const expose = await startMonitoring(config, { agent, metrics, clock, logger, self }, closers);
   await serveApi(config, { view: agent.view, lender: lenderOf(lines), expose, logger }, closers);
   return agent.view;
 }

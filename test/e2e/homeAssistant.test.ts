@@ -137,7 +137,11 @@ async function firstLine(login: { url: string; caFile?: string; passwordFile?: s
 
     maxAgeSeconds: 1,
   };
-  const homeAssistant = new HomeAssistant(options, { view: new FakeAgentView(0), logger });
+  const homeAssistant = new HomeAssistant(options, {
+    view: new FakeAgentView(0),
+    counter: { update: async () => null },
+    logger,
+  });
   await homeAssistant.start();
   await until("something is logged", () => lines.length > 0);
   homeAssistant.stop();

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { HomeAssistant } from "../../agent/adapters/homeAssistant/homeAssistant.ts";
 import type { IntervalView } from "../../agent/api/interval.ts";
 import type { MeterView } from "../../agent/api/status.ts";
-import { intervalAtHeight, statusAt } from "../support/fakeAgentView.ts";
+import { FakeAgentView, intervalAtHeight, statusAt } from "../support/fakeAgentView.ts";
 import type { Phrase, Surface } from "./surface.ts";
 
 /**
@@ -45,10 +45,14 @@ function adapterFor(url: string): HomeAssistant {
     (role) => ({ ...status.meters[0], role, serial: "A-1", importWh: 1, exportWh: 1 }) as MeterView,
   );
   const interval = { ...intervalAtHeight(1), settlement: { price: "1" } } as IntervalView;
-  const view = { status: async () => ({ ...status, meters }), intervals: async () => [interval] };
+  const view = {
+    status: async () => ({ ...status, meters }),
+    intervals: async () => [interval],
+    money: new FakeAgentView(1).money,
+  };
   const logger = { debug: () => {}, info: () => {}, warn: () => {}, error: console.error };
   const options = { url, discoveryPrefix: "PREFIX", id: "ID", everySeconds: 0.25, maxAgeSeconds: 60 };
-  return new HomeAssistant(options, { view, logger });
+  return new HomeAssistant(options, { view, counter: { update: async () => null }, logger });
 }
 
 /** The round is over when a topic comes for the second time. */

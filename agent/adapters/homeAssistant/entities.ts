@@ -5,15 +5,20 @@
  */
 import type { IntervalView } from "../../api/interval.ts";
 import type { MeterView, StatusView } from "../../api/status.ts";
+import type { TariffView } from "../../api/tariff.ts";
+import type { MoneyTotals } from "./moneyCounter.ts";
 
 /** One sensor. */
 export type Entity = {
   /** Used in the sensor's topic and in its unique id. */
   readonly id: string;
-  readonly described: Readonly<Record<string, string>>;
+  readonly described: Readonly<Record<string, string | number>>;
   /** Null while the value is unknown or stale. Nothing is published then, so the sensor's state expires. */
   readonly state: string | number | null;
 };
+
+/** The street's prices and the household's totals. The totals are null while they are unknown. */
+export type Money = { readonly tariff: TariffView; readonly totals: MoneyTotals | null };
 
 /**
  * The state class is not `total_increasing`. Home Assistant would treat a dip of the counter as a reset, and
@@ -21,12 +26,23 @@ export type Entity = {
  */
 const ENERGY = { device_class: "energy", state_class: "total", unit_of_measurement: "Wh" };
 const POWER = { device_class: "power", state_class: "measurement", unit_of_measurement: "W" };
+/**
+ * Home Assistant allows only `total` for money. A new `last_reset` tells it that the counter has started again
+ * from zero.
+ */
+const MONEY = {
+  device_class: "monetary",
+  state_class: "total",
+  suggested_display_precision: 2,
+  value_template: "{{ value_json.total }}",
+  last_reset_value_template: "{{ value_json.since }}",
+};
 const DIAGNOSTIC = { entity_category: "diagnostic" };
 const MICRO = 1e6;
 
 /**
- * Returns the gateway's entities with their current states. The set of entities does not depend on the
- * states.
+ * Returns the gateway's entities with their current states. The set of entities changes only when the
+ * street gets a currency.
  *
  * @param newest the last settled interval, or null if there is none yet
  */
@@ -34,6 +50,7 @@ export function entitiesOf(
   status: StatusView,
   newest: IntervalView | null,
   maxAgeSeconds: number,
+  money: Money,
 ): readonly Entity[] {
   const { meters, settlement, hindrances: blockers, clock, voters, ledger } = status;
   const isSettling = settlement.state === "settling";
@@ -53,9 +70,10 @@ export function entitiesOf(
     entity(
       "price",
       "Price of the last interval",
-      { unit_of_measurement: "coins/kWh" },
+      { unit_of_measurement: `${money.tariff.currency ?? "coins"}/kWh` },
       price && Number(price) / MICRO,
     ),
+    ...ofMoney(money, Date.parse(status.now)),
     entity("voters", "Voters online", { ...DIAGNOSTIC, state_class: "measurement" }, voters.connected),
     entity("height", "Ledger height", DIAGNOSTIC, ledger.height),
     entity(
@@ -64,6 +82,40 @@ export function entitiesOf(
       { ...DIAGNOSTIC, platform: "binary_sensor", device_class: "problem" },
       isHealthy ? "OFF" : "ON",
     ),
+  ];
+}
+
+/** Returns the totals and the current prices. A street without a currency has none of them. */
+function ofMoney({ tariff, totals }: Money, nowMs: number): readonly Entity[] {
+  const { currency, steps, intervalMs, mode } = tariff;
+  if (currency === null) return [];
+  const running = Math.floor(nowMs / intervalMs);
+  const step = steps.find(({ from, to }) => from <= running && running < to);
+  const total = (id: "cost" | "compensation" | "saved", name: string) =>
+    entity(
+      id,
+      name,
+      { ...MONEY, unit_of_measurement: currency },
+      totals && JSON.stringify({ total: Number(totals[id]) / MICRO, since: totals.since }),
+    );
+  // A price has no device class, because `monetary` is for amounts and does not allow `measurement`.
+  const price = (id: string, name: string, micro: string | null | undefined) =>
+    entity(
+      id,
+      name,
+      { state_class: "measurement", unit_of_measurement: `${currency}/kWh` },
+      micro && Number(micro) / MICRO,
+    );
+  const withSupplier = [
+    total("saved", "Saved by sharing"),
+    price("import_price", "Grid import price", step?.supplierSells),
+    price("export_price", "Grid export price", step?.supplierBuys),
+  ];
+  return [
+    total("cost", "Energy cost"),
+    total("compensation", "Energy compensation"),
+    price("trade_price", "Price between neighbours", step?.trade),
+    ...(mode === "grid-tied" ? withSupplier : []),
   ];
 }
 

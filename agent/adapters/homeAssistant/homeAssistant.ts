@@ -7,10 +7,12 @@ import { connect, type MqttClient } from "mqtt";
 import type { AgentView } from "../../api/agentView.ts";
 import type { IntervalView } from "../../api/interval.ts";
 import type { StatusView } from "../../api/status.ts";
+import type { TariffView } from "../../api/tariff.ts";
 import { AgentError } from "../../core/errors.ts";
 import { height } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { type Entity, entitiesOf } from "./entities.ts";
+import { type Entity, entitiesOf, type Money } from "./entities.ts";
+import type { MoneyCounter } from "./moneyCounter.ts";
 
 /** Number of missed updates after which a sensor becomes unavailable. */
 const MISSED_STATES = 3;
@@ -43,7 +45,8 @@ export type HomeAssistantOptions = {
 
 /** The source of the published values, and the logger for failures. */
 export type HomeAssistantModules = {
-  readonly view: Pick<AgentView, "status" | "intervals">;
+  readonly view: Pick<AgentView, "status" | "intervals" | "money">;
+  readonly counter: Pick<MoneyCounter, "update">;
   readonly logger: Logger;
 };
 
@@ -55,7 +58,12 @@ export class HomeAssistant {
   readonly #modules: HomeAssistantModules;
   #client: MqttClient | null = null;
   #timer: NodeJS.Timeout | undefined;
-  #isAnnounced = false;
+  /** The discovery message that Home Assistant has received, or null if it needs one. */
+  #announced: string | null = null;
+  #isPublishing = false;
+  #isCounterFailing = false;
+  /** The prices as of a block height. */
+  #prices: { readonly at: number; readonly tariff: TariffView } | null = null;
   #newest: IntervalView | null = null;
   /** The code of the last logged failure, so that a lasting failure is logged only once. */
   #loggedFailure: string | null = null;
@@ -104,14 +112,14 @@ export class HomeAssistant {
     client.on("connect", () => {
       this.#modules.logger.info("mqtt.connected", { url });
       this.#loggedFailure = null;
-      this.#isAnnounced = false;
+      this.#announced = null;
       client.subscribe(`${discoveryPrefix}/status`);
       this.#send(client);
     });
     // The announcement is repeated with the next regular update, so a flood of birth messages causes no extra
     // work.
     client.on("message", (_topic, payload) => {
-      if (payload.toString() === "online") this.#isAnnounced = false;
+      if (payload.toString() === "online") this.#announced = null;
     });
     client.on("error", (cause) => {
       const isRefused = "code" in cause && LOGIN_REFUSED_CODES.includes(cause.code);
@@ -124,8 +132,13 @@ export class HomeAssistant {
   }
 
   #send(client: MqttClient): void {
-    if (client.connected)
-      this.#publish(client).catch((error) => this.#modules.logger.error("mqtt.not-sent", error));
+    if (!client.connected || this.#isPublishing) return;
+    this.#isPublishing = true;
+    this.#publish(client)
+      .catch((error) => this.#modules.logger.error("mqtt.not-sent", error))
+      .finally(() => {
+        this.#isPublishing = false;
+      });
   }
 
   /**
@@ -138,17 +151,34 @@ export class HomeAssistant {
     const status = await view.status();
     const at = height(status.ledger.height);
     if (at > 0 && this.#newest?.height !== at) this.#newest = (await view.intervals(at))?.at(-1) ?? null;
+    const money = await this.#money(status);
     if (this.#client === null) return;
-    const entities = entitiesOf(status, this.#newest, this.#options.maxAgeSeconds);
-    if (!this.#isAnnounced) {
-      client.publish(`${discoveryPrefix}/device/edso_${id}/config`, this.#discovery(status, entities), {
-        retain: true,
-      });
+    const entities = entitiesOf(status, this.#newest, this.#options.maxAgeSeconds, money);
+    const discovery = this.#discovery(status, entities);
+    if (this.#announced !== discovery) {
+      client.publish(`${discoveryPrefix}/device/edso_${id}/config`, discovery, { retain: true });
       client.publish(this.#topic("availability"), "online", { retain: true });
-      this.#isAnnounced = true;
+      this.#announced = discovery;
     }
     for (const one of entities)
       if (one.state !== null) client.publish(this.#topic(one.id), String(one.state));
+  }
+
+  /** Returns the prices and the totals. If the totals cannot be stored, only their sensors become unavailable. */
+  async #money(status: StatusView): Promise<Money> {
+    const { view, counter, logger } = this.#modules;
+    const at = status.ledger.height;
+    if (this.#prices?.at !== at) this.#prices = { at, tariff: await view.money.tariff() };
+    const { tariff } = this.#prices;
+    try {
+      const totals = await counter.update(status, tariff);
+      this.#isCounterFailing = false;
+      return { tariff, totals };
+    } catch (error) {
+      if (!this.#isCounterFailing) logger.error("mqtt.not-sent", error);
+      this.#isCounterFailing = true;
+      return { tariff, totals: null };
+    }
   }
 
   #discovery({ name, version }: StatusView, entities: readonly Entity[]): string {

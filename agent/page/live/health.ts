@@ -16,6 +16,7 @@ const PARTS: Readonly<Record<string, FindingView["part"]>> = {
   NEIGHBOUR: "neighbours",
   REACH: "neighbours",
   RULES: "software",
+  POLICY: "prices",
   PRICES: "prices",
 };
 

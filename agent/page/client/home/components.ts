@@ -27,6 +27,9 @@ const ICONS = {
   back: "M15 5l-7 7 7 7",
 } as const;
 
+/** A named value, or false for one that is left out. */
+export type Fact = readonly [name: string, value: string] | false;
+
 export function icon(name: keyof typeof ICONS): MarkupElement {
   return h(
     "svg",
@@ -51,10 +54,8 @@ export function figure(value: string, unit: string): MarkupElement {
   return h("p", { class: "figure" }, value, unit !== "" && h("span", {}, unit));
 }
 
-/** Renders named values side by side. An entry that is false is left out. */
-export function facts(
-  ...entries: readonly (readonly [name: string, value: string] | false)[]
-): MarkupElement {
+/** Renders named values side by side. */
+export function facts(...entries: readonly Fact[]): MarkupElement {
   return h(
     "dl",
     { class: "trio" },
@@ -63,17 +64,17 @@ export function facts(
 }
 
 /**
- * Renders a period's generation, self-sufficiency and share from neighbours. The first two need a generation
+ * Returns a period's generation, self-sufficiency and share from neighbours. The first two need a generation
  * meter, because a grid meter does not see the energy that a home generates and uses itself.
  */
-export function supplyFacts({ home }: Live, sums: PeriodSums): MarkupElement {
+export function supplyFacts({ home }: Live, sums: PeriodSums): readonly [Fact, Fact, Fact] {
   const [shares, { generated = 0, lateGenerated = 0 }] = [supplyShares(sums), sums.energyWh];
   const hasGeneration = home.counters.some(({ role }) => role === "generation");
-  return facts(
+  return [
     hasGeneration && [t.supply.generated, energy(generated + lateGenerated)],
     hasGeneration && shares !== null && [t.supply.own, percent(shares.own)],
     shares !== null && [t.supply.neighbours, percent(shares.neighbours)],
-  );
+  ];
 }
 
 /** Renders columns that appear side by side on a wide screen. */

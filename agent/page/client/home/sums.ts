@@ -5,6 +5,8 @@ import type { HomeView } from "../../../api/household/now.ts";
 /** The kinds of line that count as earned and as paid. Late energy is counted by the sign of its sum. */
 const EARNED = ["sold", "supplier-fed-in", "call-reward"];
 const PAID = ["bought", "supplier-bought", "imbalance", "fee", "carbon"];
+/** The kinds of line that are compared with the supplier's prices. */
+const COMPARED = ["sold", "bought", "supplier-fed-in", "supplier-bought", "fee", "carbon"];
 /** The kind of line behind each amount that the household settles with its own supplier. */
 const DIRECT_KINDS = {
   directFedIn: "supplier-fed-in",
@@ -76,6 +78,14 @@ export function moneyOf({ coins, offLedger = {} }: PeriodSums, step = 1): Money 
     );
   const [saved = null] = "saved" in offLedger ? roundPreservingTotal([Number(offLedger.saved)], step) : [];
   return { street, supplier, earned: sumOf(EARNED, 1), paid: 0 - sumOf(PAID, -1), saved };
+}
+
+/** Returns true if some energy of a period was priced but not compared, because the street had no currency yet. */
+export function isPartlyCompared({ coins, offLedger = {} }: PeriodSums): boolean {
+  const sumOf = (amounts: Readonly<Record<string, string>>, names: readonly string[]) =>
+    total(names.map((name) => Number(amounts[name] ?? 0)));
+  const settled = sumOf(coins, COMPARED) + sumOf(offLedger, ["directBought", "directFedIn"]);
+  return settled !== sumOf(offLedger, ["alone", "saved"]);
 }
 
 /**

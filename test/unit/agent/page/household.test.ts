@@ -4,6 +4,7 @@ import * as assert from "uvu/assert";
 import { beginOf, boundariesOf, intervalFrom, startOf } from "../../../../agent/page/client/home/calendar.ts";
 import { averagePrice, priceDay } from "../../../../agent/page/client/home/dayPrices.ts";
 import {
+  isPartlyCompared,
   mergeSums,
   moneyOf,
   roundPreservingTotal,
@@ -85,6 +86,16 @@ test("the estimate for a home's own supplier counts as earned and paid, but stay
     paid: 2_780_000,
     saved: 490_000,
   });
+});
+
+test("a period is only partly compared if it has priced energy from before the currency", () => {
+  const before = { ...NO_SUMS, coins: { bought: "-200" } };
+  const after = {
+    ...NO_SUMS,
+    coins: { bought: "-200", fee: "-2", correction: "-7", payment: "50" },
+    offLedger: { alone: "-640", saved: "118", directBought: "-320" },
+  };
+  assert.equal([after, mergeSums([before, after])].map(isPartlyCompared), [false, true]);
 });
 
 test("shares of consumption are unknown without consumption", () => {

@@ -39,7 +39,7 @@ export function priceLines(day: PriceDay, names: readonly PriceName[], nowMs: nu
       onclick: () => change({ chosen: at === view.chosen ? -1 : at }),
     }),
     new Date(fromMs).getHours() % LABEL_EVERY_HOURS === 0 &&
-      h("text", { x: `${x(fromMs)}%`, y: HEIGHT - 4 }, clock(fromMs)),
+      h("text", { x: `${x(fromMs)}%`, y: HEIGHT - 4, "text-anchor": at > 0 && "middle" }, clock(fromMs)),
   ]);
   return h(
     "svg",

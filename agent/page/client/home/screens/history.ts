@@ -4,7 +4,18 @@ import { type Child, h } from "../../dom.ts";
 import { quiet } from "../../formControls.ts";
 import type { Unit } from "../calendar.ts";
 import { bars } from "../charts/bars.ts";
-import { head, lead, legend, periodIn, row, stepper, supplyFacts, table, whenLoaded } from "../components.ts";
+import {
+  facts,
+  head,
+  lead,
+  legend,
+  periodIn,
+  row,
+  stepper,
+  supplyFacts,
+  table,
+  whenLoaded,
+} from "../components.ts";
 import type { Live } from "../live.ts";
 import { clock, dateText, day, energy, hourText, month, t } from "../messages.ts";
 import { askBuckets, type Bucket } from "../queries.ts";
@@ -57,7 +68,7 @@ function chart(live: Live, settled: string, unit: Unit, buckets: readonly Bucket
     bars(buckets, (ms, at) => (at % every === 0 ? text(ms) : ""), said),
     quiet(about),
     h("div", { class: "sides" }, sides),
-    isKnown(shown) && h("div", { class: "supply" }, supplyFacts(live, shown)),
+    isKnown(shown) && h("div", { class: "supply" }, facts(...supplyFacts(live, shown))),
     whole.missing > 0 && quiet(`○ ${t.history.missing(whole.missing)}`),
     quiet(settled),
     h("details", {}, h("summary", {}, t.history.table), table([t.period, t.sides.used, t.sides.given], rows)),

@@ -36,6 +36,7 @@ import {
 import { ask, askBuckets, type Bucket, rangeOf } from "../queries.ts";
 import {
   isKnown,
+  isPartlyCompared,
   isUnpriced,
   type Money,
   mergeSums,
@@ -77,7 +78,7 @@ export function money(live: Live, route: readonly string[]): Child {
         view.fault !== null && faultText(view.fault),
       ];
       return columns(
-        [result(rounded, buckets, settled), breakdown(rounded, sums, save), balance(live)],
+        [result(rounded, isPartlyCompared(sums), settled), breakdown(rounded, sums, save), balance(live)],
         unit === "day" ? lines(live, range) : parts(live, unit, buckets),
       );
     }),
@@ -93,17 +94,10 @@ export function lineTitle({ kind, counterparty, reason, isRestOfCondition }: Lin
     : (t.money.kinds[kind] ?? kind);
 }
 
-function result(
-  { earned, paid, saved, supplier }: Money,
-  buckets: readonly Bucket[],
-  settled: string,
-): Child {
+function result({ earned, paid, saved, supplier }: Money, isPartial: boolean, settled: string): Child {
   const net = earned - paid;
   const netName = net >= 0 ? t.money.netEarned : t.money.netCost;
   const alone = net - (saved ?? 0);
-  const isPartial = buckets.some(
-    ({ sums }) => !sums.offLedger?.saved && Object.keys(KINDS).some((kind) => kind in sums.coins),
-  );
   return section(
     saved === null ? netName : t.money.savedTitle,
     figure(amount(saved ?? Math.abs(net)), unitWord()),
@@ -128,11 +122,12 @@ function breakdown({ street, supplier }: Money, sums: PeriodSums, save: Child): 
   // Where the street paid the supplier for part of the period, neither list covers all of that energy.
   const isShared = (kind: string) => [street, supplier].every((rows) => rows.some(([one]) => one === kind));
   return [
-    section(t.money.inStreet, kinds(street, sums, t.money.change, isShared), save),
+    section(t.money.inStreet, kinds(street, sums, t.money.change, isShared)),
     section(
       t.money.withSupplier,
       kinds(supplier, sums, t.money.estimate, isShared),
       quiet(t.money.estimateText),
+      h("div", { class: "buttons" }, save),
     ),
   ];
 }

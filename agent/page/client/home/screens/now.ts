@@ -94,12 +94,17 @@ function today(live: Live, buckets: readonly Bucket[]): Child {
   const sums = mergeSums(buckets.map((bucket) => bucket.sums));
   if (!isKnown(sums)) return quiet(t.nothing);
   const used = sharesOf(sums, "used");
+  const [generated, ...shares] = supplyFacts(live, sums);
   return [
     money(live, sums),
-    supplyFacts(live, sums),
-    facts([t.sides.used, energy(energyOf(sums, "used"))], [t.sides.given, energy(energyOf(sums, "given"))]),
+    facts(
+      generated,
+      [t.sides.used, energy(energyOf(sums, "used"))],
+      [t.sides.given, energy(energyOf(sums, "given"))],
+    ),
     split(used),
     legend(used),
+    facts(...shares),
     sums.missing > 0 && quiet(t.history.missing(sums.missing)),
   ];
 }

@@ -48,7 +48,7 @@ export function prices(live: Live): Child {
     Boolean(fee) && quiet(t.prices.fee(price(fee ?? 0, DIGITS))),
     currency === null && quiet(t.prices.inUnits),
     hasLines && byHour(day, names),
-    h("a", { class: "back", href: "#/prices" }, t.prices.change),
+    h("a", { class: "aside", href: "#/prices" }, t.prices.change),
   );
 }
 

@@ -2,13 +2,16 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { entitiesOf } from "../../../../../agent/adapters/homeAssistant/entities.ts";
-import { intervalAtHeight, statusAt } from "../../../../support/fakeAgentView.ts";
+import { intervalAtHeight, statusAt, TARIFF } from "../../../../support/fakeAgentView.ts";
 
 const entities = suite("entities");
 const meters = statusAt(3).meters.map((meter, at) => ({ ...meter, serial: at === 0 ? "a/#" : "7" }));
 const statesOf = (status = statusAt(3), maxAgeSeconds = 30) =>
   Object.fromEntries(
-    entitiesOf({ ...status, meters }, intervalAtHeight(3), maxAgeSeconds).map(({ id, state }) => [id, state]),
+    entitiesOf({ ...status, meters }, intervalAtHeight(3), maxAgeSeconds, {
+      tariff: TARIFF,
+      totals: null,
+    }).map(({ id, state }) => [id, state]),
   );
 
 entities(
@@ -36,5 +39,57 @@ entities("an old sample and the trades of a stalled street have no state", () =>
   );
   assert.equal([states["generation_a-2f-23_power"], states.sold], [null, null]);
 });
+
+entities(
+  "with a currency, money and prices have the classes and units that the Energy dashboard accepts",
+  () => {
+    const status = statusAt(3);
+    const from = Date.parse(status.now) / TARIFF.intervalMs;
+    const step = {
+      from,
+      to: from + 1,
+      policyVersion: 1,
+      trade: "0",
+      supplierSells: "320000",
+      supplierBuys: "-15000",
+      fee: "0",
+    };
+    const tariff = {
+      ...TARIFF,
+      currency: "CHF",
+      steps: [{ ...step, from: from - 1, to: from, trade: "1" }, step],
+    };
+    const totals = {
+      street: "",
+      currency: "CHF",
+      since: status.now,
+      height: 3,
+      cost: 1_250_001n,
+      compensation: 0n,
+      saved: -5n,
+    };
+    const found = (changes = {}) =>
+      entitiesOf(status, null, 30, { tariff: { ...tariff, ...changes }, totals })
+        .filter(({ described }) => String(described.unit_of_measurement).startsWith("CHF"))
+        .map(({ id, described: one, state }) => [
+          id,
+          one.device_class,
+          one.state_class,
+          one.unit_of_measurement,
+          state,
+        ]);
+    const total = (value: string) => `{"total":${value},"since":"2026-01-01T00:00:00.000Z"}`;
+    assert.equal(found(), [
+      ["price", undefined, undefined, "CHF/kWh", null],
+      ["cost", "monetary", "total", "CHF", total("1.250001")],
+      ["compensation", "monetary", "total", "CHF", total("0")],
+      ["trade_price", undefined, "measurement", "CHF/kWh", 0],
+      ["saved", "monetary", "total", "CHF", total("-0.000005")],
+      ["import_price", undefined, "measurement", "CHF/kWh", 0.32],
+      ["export_price", undefined, "measurement", "CHF/kWh", -0.015],
+    ]);
+    assert.equal(found({ mode: "islanded" }), found().slice(0, 4));
+  },
+);
 
 entities.run();

@@ -19,6 +19,7 @@ const MADE = [
   "votes.journal.damaged",
   "outbox.journal",
   "actuators.json",
+  "mqtt-totals.json",
   "addresses.cbor",
   "clock-set",
 ];

@@ -1,0 +1,95 @@
+/** The cumulative money for Home Assistant, which must never jump. */
+import { mkdir, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { MoneyCounter } from "../../../../../agent/adapters/homeAssistant/moneyCounter.ts";
+import type { StatusView } from "../../../../../agent/api/status.ts";
+import { encodeBlock } from "../../../../../agent/core/ledger/blocks/block.ts";
+import type { StoredBlock } from "../../../../../agent/ports/ledgerStore.ts";
+import { FIRST_INTERVAL } from "../../../../support/chainBuilder.ts";
+import { statusAt, TARIFF } from "../../../../support/fakeAgentView.ts";
+import { MeteredStreet } from "../../../../support/meteredStreet.ts";
+import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
+import { euroPolicy } from "../../../../support/testTariff.ts";
+
+const where = { microgridId: testPolicy(FIRST_INTERVAL).microgridId, earliest: FIRST_INTERVAL };
+const policies = [signPolicy(euroPolicy({ supplierPaidBy: "homes" }, where))];
+const street = await new MeteredStreet({ a: ["generation"], b: ["consumption"] }, { policies }).start();
+// In turn, b buys 100 Wh from a and 200 Wh from the supplier, and a sells 100 Wh to b and 200 Wh to the supplier.
+for (const [a, b] of [
+  [100, 300],
+  [300, 100],
+  [100, 300],
+  [300, 100],
+] as const)
+  await street.pass(1, { a: [a], b: [b] });
+
+const test = suite("the money counter");
+
+test("cost and compensation include the home's own supplier, at 0.20, 0.32 and 0.08 a kWh", () =>
+  withTemporaryDirectory(async (directory) => {
+    const [seller, buyer] = [counterOf(directory, "a"), counterOf(directory, "b")];
+    assert.equal(
+      [await seller(0), await buyer(0)],
+      [
+        [0n, 0n, 0n, 0],
+        [0n, 0n, 0n, 0],
+      ],
+    );
+    assert.equal(await seller(2), [0n, 56_000n, 24_000n, 0]);
+    assert.equal(await buyer(2), [104_000n, 0n, 24_000n, 0]);
+  }));
+
+test("a restart, pruning and a ledger that is downloaded again leave the totals as they were", () =>
+  withTemporaryDirectory(async (directory) => {
+    await counterOf(directory)(0);
+    const totals = await counterOf(directory)(2);
+    assert.equal(await counterOf(directory)(2, { base: 2 }), totals);
+    const again = counterOf(directory);
+    assert.equal([await again(1), await again(2)], [totals, totals]);
+    assert.equal(await again(4, { base: 3 }), [208_000n, 0n, 48_000n, 0]);
+  }));
+
+test("a damaged file or a new currency starts a new count, without the intervals that are already over", () =>
+  withTemporaryDirectory(async (directory) => {
+    await writeFile(join(directory, "b"), '{"height":');
+    const counter = counterOf(directory);
+    assert.is(await counter(1, { clock: "unsynchronised" }), null);
+    assert.equal(await counter(1, { after: 3 }), [0n, 0n, 0n, 3]);
+    assert.equal(await counter(4), [20_000n, 0n, 12_000n, 3]);
+    assert.equal(await counter(4, { currency: "CHF" }), [0n, 0n, 0n, 4]);
+    assert.is(await counter(4, { currency: null }), null);
+  }));
+
+test("totals that could not be stored are not reported, and are counted once later", () =>
+  withTemporaryDirectory(async (directory) => {
+    const counter = counterOf(directory);
+    await counter(0);
+    await mkdir(join(directory, "b.new"));
+    assert.is(await counter(2).catch(() => "failed"), "failed");
+    await rm(join(directory, "b.new"), { recursive: true });
+    assert.equal(await counter(2), [104_000n, 0n, 24_000n, 0]);
+  }));
+
+test.run();
+
+type Situation = { base?: number; after?: number; clock?: StatusView["clock"]; currency?: string | null };
+
+/** Starts a counter. Its updates return the three totals, and after how many intervals the count began. */
+function counterOf(directory: string, name = "b") {
+  let pruned = 0;
+  const block = async (at: number) =>
+    at < pruned ? null : ({ block: encodeBlock(street.blocks[at - 1]!) } as StoredBlock);
+  const counter = new MoneyCounter(join(directory, name), street.home(name).member.id, { block });
+  return async (height: number, situation: Situation = {}) => {
+    const { base = 0, after = height, clock = "synchronised", currency = "EUR" } = situation;
+    pruned = base;
+    const now = new Date((FIRST_INTERVAL + after) * TARIFF.intervalMs).toISOString();
+    const status = { ...statusAt(height), now, clock, ledger: { ...statusAt(height).ledger, base } };
+    const totals = await counter.update(status, { ...TARIFF, currency });
+    const began = Date.parse(totals?.since ?? "") / TARIFF.intervalMs - FIRST_INTERVAL;
+    return totals && [totals.cost, totals.compensation, totals.saved, began];
+  };
+}
