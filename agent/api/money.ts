@@ -84,7 +84,7 @@ export const policiesView = z.object({
   warning: z
     .object({ code: z.string(), says: z.string() })
     .optional()
-    .describe("Present from two weeks before the last policy ends."),
+    .describe("Present while the street has no prices, and from two weeks before the last policy ends."),
   policies: z
     .array(policyView)
     .describe("The policies that are in force, are scheduled, or have ended but still apply to corrections."),

@@ -3,8 +3,8 @@ import { DISK_ERROR_ADVICE } from "./advice.ts";
 
 const SET_CLOCK =
   "compare `date` with the actual time, and correct the clock that is wrong or its time server (see docs/guides/installer/clock.md)";
-const NEXT_POLICY =
-  "ask the Regulator to sign the next policy and the GridAdmin to deploy it (see docs/reference/policy-file.md)";
+const SET_PRICES =
+  "ask the administrator to set prices with `edso tariff set` or in the web UI (see docs/get-started/set-prices.md)";
 const OTHER_RELAY =
   "contact the relay's operator, or configure a different relay (see docs/guides/installer/networking.md)";
 
@@ -46,8 +46,9 @@ export const HEALTH = {
   PEER_SILENT: { what: "a neighbour's computer is not responding", next: "check its power and network cable, and any routers and firewalls in between" },
   PORT_NAME_UNSTABLE: { what: "the adapter's device name has a number that can change when it is plugged in again", next: "set `port` to the adapter's path under /dev/serial/by-id" },
   POWER_LOW: { what: "the board's supply voltage is too low, which corrupts bus traffic and damages SD cards", next: "use the power supply that the board's manufacturer recommends, with a short cable" },
-  POLICY_ENDED: { what: "The street's latest policy has expired.", next: NEXT_POLICY },
-  POLICY_ENDING: { what: "The street's latest policy expires within two weeks.", next: NEXT_POLICY },
+  POLICY_ENDED: { what: "The street's latest policy has expired.", next: SET_PRICES },
+  POLICY_ENDING: { what: "The street's latest policy expires within two weeks.", next: SET_PRICES },
+  PRICES_NOT_SET: { what: "The street has no prices, so energy is metered but not charged.", next: SET_PRICES },
   REACH_ALL: { what: "This gateway is connected to all of its neighbours.", next: "no action is needed" },
   REACH_NEAR: { what: "This gateway can only reach neighbours on its own LAN.", next: "open TCP port 4001 on the router of one home in the street, or set up a relay (see docs/guides/installer/networking.md)" },
   REACH_NOBODY: { what: "This gateway cannot reach any neighbour.", next: "check its internet connection; if no gateway in the street is publicly reachable, open TCP port 4001 on one home's router or set up a relay (see docs/guides/installer/networking.md)" },

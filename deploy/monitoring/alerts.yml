@@ -66,3 +66,10 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is running out of disk space"
           runbook: "edso doctor; edso codes DISK_FILLING"
+      - alert: EdsoNoPrices
+        expr: edso_notice{code="PRICES_NOT_SET"} == 1
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is in a street without prices, so energy is not charged"
+          runbook: "edso tariff set; edso codes PRICES_NOT_SET"

@@ -41,6 +41,7 @@ const TROUBLE = {
   edso_voters_quorum: "3x60",
   edso_unsettled_intervals: "3x60",
   edso_hindrance: "1x60",
+  'edso_notice{code="PRICES_NOT_SET"}': "1x60",
   edso_clock_trusted: "0x60",
   edso_clock_offset_seconds: "-25x60",
   edso_disk_free_bytes: "1e8x60",

@@ -48,7 +48,9 @@ test("find each other on their network or by the configuration, and all sides re
     await layOut(root, ports);
     await copyBert(root, ports);
     const statusOf = (name: string) => agentClient(join(root, name, "agent.sock")).status();
-    const codesOf = async (name: string) => (await statusOf(name)).notices?.map(({ code }) => code) ?? [];
+    const codesOf = async (name: string) =>
+      (await statusOf(name)).notices?.map(({ code }) => code).filter((code) => code !== "PRICES_NOT_SET") ??
+      [];
     const running = NAMES.map((name) => new SoloProcess(join(root, name)));
     try {
       for (const gateway of running) await gateway.logged("peer_connected", 1);

@@ -36,6 +36,11 @@ export const STATUS_METRICS: Readonly<Record<string, StatusMetric>> = {
   edso_meter_up: ofMeters("1 if the meter is delivering measurements.", ({ state }) =>
     Number(state === "measured"),
   ),
+  edso_notice: {
+    help: "1 for each code among the notices of `edso status`.",
+    labels: ["code"],
+    samples: ({ notices = [] }) => [...new Set(notices.map(({ code }) => code))].map((code) => [1, code]),
+  },
   edso_peers: {
     help: "Neighbours by state: connected directly, heard through other gateways, or away (offline).",
     labels: ["state"],

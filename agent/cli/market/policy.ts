@@ -2,6 +2,7 @@
 
 import { Command } from "commander";
 import type { AccountsView, PoliciesView, PolicyView } from "../../api/money.ts";
+import { CODES } from "../../codes/codes.ts";
 import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
 import { coinsText } from "../../core/market/coins.ts";
 import type { BaseDependencies, CliDependencies } from "../dependencies.ts";
@@ -60,12 +61,14 @@ async function show(flags: ShowFlags, dependencies: CliDependencies): Promise<vo
           kind: "interval",
           interval: wholeNumber("--interval", flags.interval, 0, Number.MAX_SAFE_INTEGER),
         };
-  print(
-    flags,
-    dependencies,
-    view,
-    () => `${policiesText(view, choice)}${view.warning ? `warning: ${view.warning.says}\n` : ""}`,
-  );
+  print(flags, dependencies, view, () => `${policiesText(view, choice)}${adviceText(view)}`);
+}
+
+function adviceText({ warning, policies }: PoliciesView): string {
+  if (warning !== undefined) return `warning: ${warning.says}\nnext: ${CODES.PRICES_NOT_SET.next}\n`;
+  return policies.some(({ currency }) => currency !== undefined)
+    ? ""
+    : "hint: amounts are in ledger units; to name a currency, run `edso tariff set --currency CODE`\n";
 }
 
 function isChosen(policy: PolicyView, view: PoliciesView, choice: Choice): boolean {

@@ -166,7 +166,7 @@ async function report(flags: Flags, dependencies: CliDependencies): Promise<void
   else terminal.out(reportText(view, time));
   const { warning } = street;
   if (warning !== null)
-    terminal.error(`edso: ${warning.says} Sign the next policy in time. (${warning.code})\n`);
+    terminal.error(`edso: ${warning.says} Set prices with \`edso tariff set\`. (${warning.code})\n`);
 }
 
 function mixTable(mix: StreetReportView["mix"]): readonly string[] {

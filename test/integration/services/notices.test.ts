@@ -1,6 +1,7 @@
 /** Tests what the log and the status say about a clock, an admission or a neighbour that needs attention. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { STATUS_METRICS } from "../../../agent/adapters/metrics/statusMetrics.ts";
 import { agentFindingsOf, checkClock } from "../../../agent/cli/field/checks/street.ts";
 import { statusText } from "../../../agent/cli/gateway/status.ts";
 import { MemoryStreet } from "../../support/memoryStreet.ts";
@@ -9,9 +10,28 @@ import { wrappedTransport } from "../../support/wrappedTransport.ts";
 const test = suite("notices");
 
 const codesOf = async (street: MemoryStreet, name: string) =>
-  (await street.gateway(name).agent.status()).notices?.map(({ code }) => code);
+  (await street.gateway(name).agent.status()).notices
+    ?.map(({ code }) => code)
+    .filter((code) => code !== "PRICES_NOT_SET");
 const logged = (street: MemoryStreet, name: string, prefix: string) =>
-  street.gateway(name).log.events.filter(({ event }) => event.startsWith(prefix));
+  street
+    .gateway(name)
+    .log.events.filter(({ event, fields }) => event.startsWith(prefix) && fields.code !== "PRICES_NOT_SET");
+
+test("a street without prices is reported by status, doctor, the log and the metrics", async () => {
+  const street = new MemoryStreet({ gateways: 1 });
+  await street.start();
+  const { agent, log } = street.gateway("dep1");
+  const status = await agent.status();
+  assert.match(statusText(status, false), /has no prices.*edso tariff set/s);
+  assert.equal(
+    agentFindingsOf(status).map(({ check, state, code }) => `${check} ${state} ${code}`),
+    ["ledger warn PRICES_NOT_SET"],
+  );
+  assert.is(log.events.find(({ event }) => event === "notice.begun")?.fields.code, "PRICES_NOT_SET");
+  assert.equal(STATUS_METRICS.edso_notice?.samples(status), [[1, "PRICES_NOT_SET"]]);
+  await street.stop();
+});
 
 test("a clock that is not set is reported once at the start, with what to do", async () => {
   const street = new MemoryStreet({ gateways: 1 });
@@ -42,7 +62,7 @@ test("a clock that jumps by days is reported by status, doctor and the log, with
   assert.match(statusText(status, false), /has jumped 3 days ahead.*edso clock confirm/s);
   assert.equal(
     [...agentFindingsOf(status), ...checkClock(status)].map(({ state, code }) => `${state} ${code}`),
-    ["fail CLOCK_JUMPED"],
+    ["fail CLOCK_JUMPED", "warn PRICES_NOT_SET"],
   );
   assert.is(logged(street, "dep1", "notice.")[0]?.fields?.code, "CLOCK_JUMPED");
   await street.stop();

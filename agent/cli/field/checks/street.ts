@@ -20,7 +20,7 @@ const CHECK_OF: readonly (readonly [RegExp, Finding["check"]])[] = [
   [/^(REACH|NEIGHBOUR)_/, "peers"],
   [/^KEY_/, "keys"],
   [/^METER_/, "meter"],
-  [/^(LEDGER|RULES|EPOCH|POLICY)_/, "ledger"],
+  [/^(LEDGER|RULES|EPOCH|POLICY|PRICES)_/, "ledger"],
 ];
 const PEERS = findingsOf("peers");
 

@@ -1,11 +1,11 @@
 /**
- * The warning that a street's policies are running out. The log, the status and the Regulator's commands
- * share its text.
+ * The warning that a street has no prices, or that its policies are running out. The log, the status and the
+ * Regulator's commands share its text.
  */
 
 import { sortedByStart } from "../../market/policy.ts";
 import { SINCE } from "../../membership/contracts.ts";
-import type { AfterEnd, Policy } from "../../membership/policy.ts";
+import { type AfterEnd, isWeekly, type Policy } from "../../membership/policy.ts";
 import type { IntervalIndex } from "../../units.ts";
 
 /** Describes what happens after a policy ends. */
@@ -15,16 +15,22 @@ export const AFTER_END_TEXTS: Readonly<Record<AfterEnd, string>> = {
   free: "all energy is free and cannot be charged later",
 };
 
+/** Says that a street has never had a policy. */
+export const NO_PRICES_TEXT = "The street has no prices, so energy is metered but not charged.";
+
 /** Long enough to agree on new prices and obtain both signatures. */
 const WARNING_DAYS = 14;
 const DAY_MS = 86_400_000;
 
-/** A warning about the end of a policy. Its text changes every day, so it is logged again each day. */
-export type PolicyWarning = { readonly code: "POLICY_ENDING" | "POLICY_ENDED"; readonly says: string };
+/** A warning about the street's prices. If its text changes every day, it is logged again each day. */
+export type PolicyWarning = {
+  readonly code: "PRICES_NOT_SET" | "POLICY_ENDING" | "POLICY_ENDED";
+  readonly says: string;
+};
 
 /**
- * Returns a warning if prices are set for two more weeks or less. Returns null otherwise, and if there is no
- * policy at all.
+ * Returns a warning if no prices apply within a day, or if they are set for two more weeks or less. Returns
+ * null otherwise.
  *
  * @param at the next interval
  * @param street the length and time-lapse factor of the intervals, and the protocol version in force
@@ -35,12 +41,40 @@ export function policyWarning(
   { intervalMs, timeLapse, edition }: Readonly<Record<"intervalMs" | "timeLapse" | "edition", number>>,
 ): PolicyWarning | null {
   const inOrder = sortedByStart(deployed);
-  const last = inOrder.find(({ to }, index) => (inOrder[index + 1]?.from ?? Infinity) > Math.max(to, at));
-  if (last === undefined || (last.to - at) * intervalMs * timeLapse > WARNING_DAYS * DAY_MS) return null;
-  const days = Math.floor((Math.abs(last.to - at) * intervalMs * timeLapse) / DAY_MS);
-  const duration = days === 0 ? "less than a day" : `${days} ${days === 1 ? "day" : "days"}`;
-  const follows = `Until the next policy starts, ${AFTER_END_TEXTS[edition < SINCE.policiesRunOn ? "free" : (last.afterEnd ?? "repeat")]}`;
+  const daysUntil = (interval: number) => ((interval - at) * intervalMs * timeLapse) / DAY_MS;
+  const [first] = inOrder;
+  if (first === undefined) return { code: "PRICES_NOT_SET", says: NO_PRICES_TEXT };
+  if (daysUntil(first.from) > 1) {
+    const starts = `Policy ${first.version} starts in ${daysText(daysUntil(first.from))}`;
+    return { code: "PRICES_NOT_SET", says: `${starts}. Until then, energy is metered but not charged.` };
+  }
+  const last = inOrder.find(
+    (policy, index) =>
+      (inOrder[index + 1]?.from ?? Infinity) > Math.max(policy.to, at) && !isTimeless(policy),
+  );
+  if (last === undefined || daysUntil(last.to) > WARNING_DAYS) return null;
+  const duration = daysText(daysUntil(last.to));
+  const follows = `Until the next policy starts, ${edition < SINCE.policiesRunOn ? AFTER_END_TEXTS.free : afterEndText(last)}`;
   return last.to > at
     ? { code: "POLICY_ENDING", says: `Policy ${last.version} ends in ${duration}. ${follows}.` }
     : { code: "POLICY_ENDED", says: `Policy ${last.version} ended ${duration} ago. ${follows}.` };
+}
+
+/** Describes what happens after a policy ends. A weekly policy lists UTC offsets only up to its end. */
+export function afterEndText(policy: Policy): string {
+  const { afterEnd = "repeat" } = policy;
+  return isWeekly(policy) && afterEnd === "repeat"
+    ? "its weekly prices continue, but no longer follow clock changes"
+    : AFTER_END_TEXTS[afterEnd];
+}
+
+/** Returns true if a policy's end changes nothing, because its terms continue and are the same at all hours. */
+function isTimeless(policy: Policy): boolean {
+  if (!isWeekly(policy) || policy.afterEnd === "free") return false;
+  return policy.tariff.week.length === 1 && policy.tariff.mix.length <= 1;
+}
+
+function daysText(signedDays: number): string {
+  const days = Math.floor(Math.abs(signedDays));
+  return days === 0 ? "less than a day" : `${days} ${days === 1 ? "day" : "days"}`;
 }

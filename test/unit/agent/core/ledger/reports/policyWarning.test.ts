@@ -1,8 +1,10 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { policyWarning } from "../../../../../../agent/core/ledger/reports/policyWarning.ts";
+import type { Policy } from "../../../../../../agent/core/membership/policy.ts";
 import { intervalIndex } from "../../../../../../agent/core/units.ts";
 import { testPolicy } from "../../../../../support/testPolicy.ts";
+import { euroPolicy, NEW_STREET } from "../../../../../support/testTariff.ts";
 
 const test = suite("the warning of a policy's end");
 const DAY = 96;
@@ -30,6 +32,42 @@ test("says what follows under the street's rules", () => {
     "Policy 2 ends in 3 days. Until the next policy starts, its last tariff repeats.",
   );
   assert.match(warned(27 * DAY, 2)?.says ?? "", "all energy is free");
+});
+
+const at = (day: number, ...policies: readonly Policy[]) =>
+  policyWarning(
+    policies.map((policy) => ({ policy })),
+    intervalIndex(NEW_STREET.earliest + day * DAY),
+    { intervalMs: 900_000, timeLapse: 1, edition: 5 },
+  );
+const until = (day: number, policy: Policy) => ({
+  ...policy,
+  to: intervalIndex(NEW_STREET.earliest + day * DAY),
+});
+
+test("a street is warned while it has no prices, unless they start within a day", () => {
+  assert.equal(
+    [at(0), at(-3, euroPolicy()), at(-1, euroPolicy())].map((warning) => warning?.code),
+    ["PRICES_NOT_SET", "PRICES_NOT_SET", undefined],
+  );
+  assert.match(at(-3, euroPolicy())?.says ?? "", "Policy 1 starts in 3 days");
+});
+
+test("the end of a weekly policy is reported only if it changes something", () => {
+  const flat = until(20, euroPolicy()) as ReturnType<typeof euroPolicy>;
+  const week = flat.tariff.week.flatMap((entry) => [entry, { ...entry, minute: 360 }]);
+  assert.equal([at(19, flat), at(21, flat)], [null, null]);
+  assert.match(at(19, { ...flat, afterEnd: "free" })?.says ?? "", "all energy is free");
+  assert.match(
+    at(19, { ...flat, tariff: { ...flat.tariff, week } })?.says ?? "",
+    "no longer follow clock changes",
+  );
+});
+
+test("a policy that was replaced before its end is not reported", () => {
+  const old = until(20, testPolicy(NEW_STREET.earliest));
+  const newer = { ...euroPolicy({}, { earliest: intervalIndex(old.from + 10 * DAY) }), version: 2 };
+  assert.equal([at(9, old)?.code, at(9, old, newer), at(19, old, newer)], ["POLICY_ENDING", null, null]);
 });
 
 test.run();
