@@ -17,6 +17,7 @@ import type { GridView, OfferRequest, RestrictionRequest } from "./grid.ts";
 import type { LedgerHistory } from "./history.ts";
 import type { IntervalView } from "./interval.ts";
 import type { AccountsView, PoliciesView } from "./money.ts";
+import type { PricesApi } from "./priceQueue.ts";
 import type { RecordsApi } from "./records.ts";
 import type { StatusView } from "./status.ts";
 import type { StreetInfoView } from "./streetInfo.ts";
@@ -47,6 +48,7 @@ export interface AgentView {
   readonly bids: BidApi;
   readonly votes: VotesApi;
   readonly money: MoneyApi;
+  readonly prices: PricesApi;
   /** Returns the records API, or a refusal if the street does not keep records. */
   records(): Promise<Verdict<RecordsApi>>;
   /** Calls `listener` with the height of each committed block. Returns a function that unsubscribes it. */

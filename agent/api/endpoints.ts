@@ -39,6 +39,7 @@ import { GRID_ENDPOINTS } from "./grid.ts";
 import { ARCHIVE_RANGES, cborResponse, STORED_CHANGE } from "./history.ts";
 import { type IntervalView, intervalView } from "./interval.ts";
 import { type AccountsView, accountsView, type PoliciesView, policiesView } from "./money.ts";
+import { QUEUE_PRICES } from "./priceQueue.ts";
 import { PROFILE, PROFILE_QUERY } from "./profile.ts";
 import { RECORD_ENDPOINTS } from "./recordEndpoints.ts";
 import { type StatusView, statusView } from "./status.ts";
@@ -259,6 +260,7 @@ export const ENDPOINTS = {
     asked: NOTHING,
     answer: jsonResponse(tariffView),
   }),
+  queuePrices: QUEUE_PRICES,
   accounts: get<void, AccountsView>({
     path: "/api/v1/accounts",
     says: "Returns the balance of every account.",

@@ -8,6 +8,7 @@ const REQUEST_STORED_DATA =
 // biome-ignore format: a row a code
 export const REQUESTS = {
   API_BAD_BALLOT: { what: "the request is not a valid DSO ballot", next: FIX_REQUEST },
+  API_BAD_PRICES: { what: "the request is not a valid list of market prices", next: FIX_REQUEST },
   API_BAD_BID: { what: "the request is not a valid bid", next: FIX_REQUEST },
   API_BAD_HASH: { what: "the request does not contain a valid hash", next: FIX_REQUEST },
   API_BAD_HEIGHT: { what: "the request does not contain a valid block height", next: FIX_REQUEST },

@@ -43,6 +43,7 @@ import { withLastUpdate } from "./lastUpdate.ts";
 import { actuatorsOf, meteredMeter, openLines, switchesOf } from "./lines.ts";
 import { openMetrics, startMonitoring } from "./monitoring.ts";
 import { directoryForGridAdmin, ownStreet } from "./ownStreet.ts";
+import { priceModulesOf } from "./prices.ts";
 import { publicPeerModulesOf, routesOf } from "./reachability.ts";
 import { releaseDevices } from "./releaseDevices.ts";
 import { pointMetersOf, submitMeteringPoints } from "./site.ts";
@@ -126,6 +127,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ...disk,
     transport,
     ...publicPeerModulesOf(config),
+    ...priceModulesOf(config, context.genesis.intervalMs, closers),
     inviter: await readInviter(config.dataDirectory),
     isUpdateProved: updateReport().isProved,
     openRecords: async () =>

@@ -12,6 +12,7 @@ import type { FrameStore } from "../ports/frameStore.ts";
 import type { LedgerStore } from "../ports/ledgerStore.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { Outbox } from "../ports/outbox.ts";
+import type { PriceQueueStore, PriceSource } from "../ports/prices.ts";
 import type { Random } from "../ports/random.ts";
 import type { Router } from "../ports/router.ts";
 import type { Signer } from "../ports/signer.ts";
@@ -64,6 +65,10 @@ export type AgentModules = OpenRecords & {
   readonly transport: Transport;
   /** Stores the neighbours' network addresses. Absent if nothing is persisted. */
   readonly addressStore?: AddressStore;
+  /** Stores the market prices that this gateway is to publish. Absent if nothing is persisted. */
+  readonly priceQueue?: PriceQueueStore;
+  /** The service for day-ahead prices. If absent, none are fetched. */
+  readonly priceSource?: PriceSource;
   /** The directory of plaintext names. If absent, no names are fetched. */
   readonly ownDirectory?: OwnDirectory;
   /** The members' network addresses from the configuration. */

@@ -14,6 +14,7 @@ import { releaseAll } from "./grid/releaseAll.ts";
 import { startDispatch } from "./grid/startDispatch.ts";
 import type { LedgerService } from "./ledger/ledger.ts";
 import { readingPool } from "./pools/readingPool.ts";
+import { startDatedPrices } from "./prices/datedPrices.ts";
 import { RecordsOnDemand } from "./records/onDemand.ts";
 import { type SharedServices, startSharedServices } from "./sharedServices.ts";
 import { startDisconnections } from "./site/startDisconnections.ts";
@@ -86,14 +87,12 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   const records = new RecordsOnDemand({ ...shared, duties });
   closers.push(() => records.stop());
   records.start();
-  const stopNotices = logNotices({ ...shared, ...metered, records, dispatch, cuts: disconnections });
+  const prices = await startDatedPrices({ ...shared, own: duties }, closers);
+  const reporting = { ...shared, ...metered, records, dispatch, prices, cuts: disconnections };
+  const stopNotices = logNotices(reporting);
   closers.push(async () => stopNotices());
-  const running = { votingRight, duties, agreement, ...metered, curtailment, dispatch, keeper, records };
-  return {
-    view: agentView({ ...shared, ...running, cuts: disconnections }),
-    ledger,
-    onFault: shared.onFault,
-  };
+  const view = agentView({ ...reporting, votingRight, duties, agreement, curtailment, keeper });
+  return { view, ledger, onFault: shared.onFault };
 }
 
 function logStart({ ledger, store, logger, self, enrolled }: SharedServices, votingRight: VotingRight): void {

@@ -141,6 +141,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("--intervals 3 --seed 1"),
   },
   {
+    name: "day-ahead",
+    description: "settles a month on imported day-ahead prices, and compares it with a calculation in Python",
+    module: "rigs/dayAhead/run.ts",
+    needs: ["python3"],
+    short: run("--from 2027-10-29 --days 3"),
+  },
+  {
     name: "mutation",
     description: "measures how many random code changes the quick tests catch",
     module: "rigs/mutation/run.ts",

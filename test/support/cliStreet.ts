@@ -115,6 +115,7 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     placeCondition: never,
     bids: never,
     placeBid: never,
+    queuePrices: never,
     votes: never,
     propose: never,
     vote: never,

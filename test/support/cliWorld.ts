@@ -213,6 +213,7 @@ function fakeDependencies(): Omit<MeterDependencies, "terminal" | "loadVerify" |
         placeCondition: unreachable,
         bids: unreachable,
         placeBid: unreachable,
+        queuePrices: unreachable,
         votes: unreachable,
         propose: unreachable,
         vote: unreachable,

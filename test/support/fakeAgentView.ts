@@ -316,6 +316,7 @@ export class FakeAgentView implements AgentView {
       return accept(transactionAt(this.placed.length, "dep1", "bid"));
     },
   };
+  readonly prices: AgentView["prices"] = { queuePrices: async () => reject("PRICES_NOT_PUBLISHER") };
   readonly money: MoneyApi = {
     policies: async () => POLICIES,
     tariff: async () => TARIFF,

@@ -92,7 +92,10 @@ export type StreetOptions = {
   /** This is called again at every restart. */
   readonly moreModules?: (
     name: string,
-  ) => Pick<AgentModules, "profile" | "openRecords" | "agePerBlock" | "clockNotes">;
+  ) => Pick<
+    AgentModules,
+    "profile" | "openRecords" | "agePerBlock" | "clockNotes" | "priceQueue" | "priceSource"
+  >;
   /** Gateways that are not in the genesis. */
   readonly newcomers?: readonly string[];
   /** The length of an interval. If it is set, the meters run at the pace of real ones. */

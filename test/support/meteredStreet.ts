@@ -201,14 +201,7 @@ export class MeteredStreet {
     const [{ member, run }, { role }] = [this.home(name), this.meter(name, place)];
     const settledOn = (both: readonly number[]) =>
       ({ generation: both.slice(1), consumption: both.slice(0, 1), grid: [...both] })[role];
-    const submit = async (content: TransactionContent) => {
-      const sequence = lastSequence(this.state, member.id) + 1;
-      this.#transactions.push({
-        transaction: { signer: member.id, sequence, content },
-        signature: NO_SIGNATURE,
-      });
-      return this.#transactions.at(-1)!;
-    };
+    const submit = async (content: TransactionContent) => this.submit(name, content);
     const modules = {
       self: member.id,
       ledger: this,
@@ -224,6 +217,20 @@ export class MeteredStreet {
       newStartWh: settledOn(newStart),
     });
     return told.kind === "accept" ? told.kind : told.code;
+  }
+
+  /** Adds a home's transaction to the next block. */
+  submit(name: string, content: TransactionContent): SignedTransaction {
+    const signer = this.home(name).member.id;
+    const earlier = this.waiting().filter(({ transaction }) => transaction.signer === signer);
+    const sequence = lastSequence(this.state, signer) + earlier.length + 1;
+    this.#transactions.push({ transaction: { signer, sequence, content }, signature: NO_SIGNATURE });
+    return this.#transactions.at(-1)!;
+  }
+
+  /** Returns the transactions for the next block. */
+  waiting(): readonly SignedTransaction[] {
+    return this.#transactions;
   }
 
   /** Returns the codes of the meter notices in a running home's status. */

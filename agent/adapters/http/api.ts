@@ -61,6 +61,9 @@ export function createApi(modules: ApiModules): Hono {
   serveGrid(api, view);
   serveView(api, view);
   serveHistory(api, view.history);
+  serveCall(api, ENDPOINTS.queuePrices, async (request) =>
+    accepted(await view.prices.queuePrices(request), "the prices were not queued"),
+  );
   serveRecords(api, view);
   serveVotes(api, view.votes);
   serveCall(api, ENDPOINTS.headers, (from) => headersFrom(view, from));

@@ -26,6 +26,7 @@ export class RefusedCall extends Error {
 const TEMPORARY_FAILURES: readonly string[] = [
   "TRANSACTIONS_WAITING",
   "TRANSACTION_NOT_DURABLE",
+  "PRICES_NOT_DURABLE",
   "DIRECTORY_CLOSED",
 ];
 /** A GET is answered immediately. A POST is only accepted, because it takes effect with a later block. */

@@ -28,7 +28,7 @@ import { lightView, ocmfView, provenView } from "./proof.ts";
 import { RECORDS_OUTPUTS } from "./records.ts";
 import * as statement from "./statement.ts";
 import * as street from "./street.ts";
-import { shownTariffView } from "./tariff.ts";
+import { importedPricesView, shownTariffView } from "./tariff.ts";
 
 /** The schemas, keyed by the value of each output's `schema` field. */
 export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
@@ -83,6 +83,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.profile-point/1": meter.profilePointView,
   ...RECORDS_OUTPUTS,
   "edso.proof/1": provenView,
+  "edso.queued-prices/1": importedPricesView,
   "edso.recovery/1": admin.recoveryView,
   "edso.regulator-key/1": admin.regulatorKeyView,
   "edso.relay/1": gateway.relayView,

@@ -1,8 +1,9 @@
-/** The schema of the output of `edso tariff show`. */
+/** The schemas of the output of `edso tariff show` and `edso tariff import`. */
 import * as z from "zod";
 import { PRICINGS } from "../../core/membership/policy.ts";
 import { SUPPLIER_PAYERS } from "../../core/membership/tariff.ts";
 import { type InferReadonly, microCoinsText } from "../commonSchemas.ts";
+import { queuedView } from "../priceQueue.ts";
 import { tariffView } from "../tariff.ts";
 
 const tariffTermsView = z.object({
@@ -42,3 +43,13 @@ export const shownTariffView = tariffView.extend({
     .describe("The policy in force and the scheduled ones, in order. Only `edso tariff show` includes it."),
 });
 export type ShownTariffView = InferReadonly<typeof shownTariffView>;
+
+/** The output of `edso tariff import`. */
+export const importedPricesView = queuedView.extend({
+  shown: z
+    .array(z.string())
+    .optional()
+    .describe(
+      "A description of the file and of the resulting prices. Only `edso tariff import` includes it.",
+    ),
+});

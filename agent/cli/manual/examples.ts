@@ -58,6 +58,11 @@ export const EXAMPLES: readonly Example[] = [
     "edso tariff set --supplier-sells 22:00-06:00=0.24 --trade halfway --from 2027-07-01 --admin-key ./street.key",
     "Add a night price from July, and keep the other terms.",
   ],
+  [
+    "edso tariff dated --zone AT --supplier-sells 'market * 1.2 + 0.15' --admin-key ./street.key",
+    "Follow Austria's day-ahead prices, with 20 % VAT and a markup.",
+  ],
+  ["edso tariff import prices.csv --unit MWh", "Publish the market prices in a file."],
   ["edso statement --summary", "Show today's energy and money."],
   [
     "edso statement --summary --from 2026-11 --to 2026-12 --csv",

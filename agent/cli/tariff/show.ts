@@ -5,6 +5,7 @@ import type { TariffStepView, TariffView } from "../../api/tariff.ts";
 import { clockText, LocalTime, machineTimeZone } from "../../config/policy/localTime.ts";
 import { tariffStreetOf } from "../../config/policy/tariffStreet.ts";
 import { currentWeek } from "../../config/policy/weeklyPrices.ts";
+import { ZONE_CREDIT } from "../../core/market/biddingZones.ts";
 import { shortCoins } from "../../core/market/coins.ts";
 import { sortedByStart } from "../../core/market/policy.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
@@ -47,6 +48,7 @@ async function show(flags: Flags, dependencies: BaseDependencies): Promise<void>
       ];
     }),
     ...(flags.upcoming === true && steps.length > 0 ? ["", ...stepLines(view, steps, zone)] : []),
+    ...(terms.some(({ policy }) => policy.tariff?.dated?.zone) ? ["", ZONE_CREDIT] : []),
     ...nextLines(view, terms),
   ];
   print(flags, dependencies, shown, () => lines.map((line) => `${escapeControls(line)}\n`).join(""));

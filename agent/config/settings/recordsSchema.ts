@@ -4,7 +4,8 @@ import * as z from "zod";
 /** The URL must not contain credentials or a query, because the configuration is displayed and logged. */
 const ADDRESS = /^https?:\/\/([\w.-]{1,253}|\[[\da-fA-F:]+\])(:\d+)?(\/[\w./-]{0,500})?$/;
 
-const address = (description: string, example: string) =>
+/** Returns the schema of a setting that holds an HTTP or HTTPS URL. */
+export const httpAddress = (description: string, example: string) =>
   z
     .string()
     .refine((url) => ADDRESS.test(url) && URL.canParse(url))
@@ -38,7 +39,7 @@ export const recordsSchema = z
 /** The `objectStore` section of the configuration. */
 export const objectStoreSchema = z
   .strictObject({
-    url: address("URL of the S3 bucket, optionally followed by a folder.", "https://nas.local:9000/edso"),
+    url: httpAddress("URL of the S3 bucket, optionally followed by a folder.", "https://nas.local:9000/edso"),
     region: identifier.default("us-east-1").meta({ description: "S3 region used to sign requests.", form }),
     accessKeyId: identifier.meta({ description: "S3 access key id.", form, examples: ["edso"] }),
     secretFile: z
@@ -58,7 +59,7 @@ export const objectStoreSchema = z
 
 /** The `ipfs` section of the configuration. */
 export const ipfsSchema = z
-  .strictObject({ url: address("URL of the IPFS node's RPC API.", "http://127.0.0.1:5001") })
+  .strictObject({ url: httpAddress("URL of the IPFS node's RPC API.", "http://127.0.0.1:5001") })
   .optional()
   .meta({
     description:

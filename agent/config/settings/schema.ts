@@ -16,6 +16,7 @@ import { mqttSchema } from "./mqttSchema.ts";
 import { isListenAddress, isRelayAddress, LISTEN_FORM, RELAY_FORM } from "./multiaddress.ts";
 import { neighboursSchema } from "./neighboursSchema.ts";
 import { pageSchema } from "./pageSchema.ts";
+import { priceServiceSchema } from "./priceServiceSchema.ts";
 import { profileSchema } from "./profileSchema.ts";
 import { ipfsSchema, objectStoreSchema, recordsSchema } from "./recordsSchema.ts";
 
@@ -206,6 +207,7 @@ export const configSchema = z.strictObject({
     .prefault({})
     .meta({ description: "The event log, which is written to stdout." }),
   mqtt: mqttSchema,
+  priceService: priceServiceSchema,
   records: recordsSchema,
   objectStore: objectStoreSchema,
   ipfs: ipfsSchema,

@@ -21,6 +21,7 @@ import { isLedgerDamage } from "../ledger/ledgerOpening.ts";
 import type { MeteringService } from "../metering/metering.ts";
 import type { MeteringPoints } from "../metering/meteringPoints.ts";
 import type { Profile } from "../metering/profile.ts";
+import type { DatedPrices } from "../prices/datedPrices.ts";
 import type { RecordsOnDemand } from "../records/onDemand.ts";
 import type { VotingRight } from "../voting/votingRight.ts";
 import { bidApi } from "./bidApi.ts";
@@ -60,6 +61,7 @@ export type AgentViewModules = Pick<
     readonly keeper: Pick<LedgerKeeper, "room">;
     readonly duties: Duties;
     readonly records: RecordsOnDemand;
+    readonly prices: DatedPrices;
     readonly curtailment: CurtailmentService;
     readonly dispatch: Pick<DispatchService, "views"> | null;
     readonly publisher: Publisher;
@@ -77,6 +79,7 @@ export function agentView(modules: AgentViewModules): AgentView {
     bids: bidApi({ ...modules, submit }),
     votes: councilApi({ ...modules, submit }),
     money: moneyApi(() => ({ context, state: ledger.state })),
+    prices: modules.prices,
     records: () => modules.records.opened(),
     status: async () => ({
       ...statusOf(modules),

@@ -22,6 +22,7 @@ import type { Logger } from "../../ports/logger.ts";
 import type { NamedAddress } from "../../ports/transport.ts";
 import type { DispatchService } from "../grid/dispatch.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { DatedPrices } from "../prices/datedPrices.ts";
 import type { RecordsOnDemand } from "../records/onDemand.ts";
 import type { ClockJump, GuardedClock } from "../time/guardedClock.ts";
 import { type OwnVoteFacts, ownVoteOf } from "./councilOwnVote.ts";
@@ -38,6 +39,7 @@ export type NoticeFacts = MeteringPointFacts &
   NeighbourFacts & {
     readonly clock: Clock & Partial<Pick<GuardedClock, "jump">>;
     readonly records?: Pick<RecordsOnDemand, "notices">;
+    readonly prices?: Pick<DatedPrices, "notices">;
     readonly dispatch?: Pick<DispatchService, "views"> | null;
     readonly neighbours?: readonly NamedAddress[];
   };
@@ -62,6 +64,7 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
     ...meterNotices(facts),
     ...meteringPointNotices(facts),
     ...policyNotices(facts),
+    ...(facts.prices?.notices() ?? []).map(({ code, says }) => notice(code, says)),
     ...switchFaults(facts).map(([code, points]) =>
       notice(code, `${points.join(", ")}: ${CODES[code].what}.`),
     ),

@@ -18,6 +18,15 @@ testShortRuns([
   { rig: "grid", does: "checks random intervals", prints: [/^10 passed, 0 failed$/m] },
   { rig: "campaign", does: "checks each property", prints: [/^8 passed, 0 failed$/m] },
   { rig: "second-market", does: "finds that both markets agree", prints: [/^12 passed, 0 failed$/m] },
+  {
+    rig: "day-ahead",
+    does: "finds the same balances as Python across a clock change and a missing day",
+    prints: [
+      /^ +100 {2}market prices on 2027-10-31$/m,
+      /^ +0 {2}refused/m,
+      /^14 balances passed, 0 failed$/m,
+    ],
+  },
   { rig: "mutation", does: "finds that the tests catch its mutations", prints: [/^total: 3 of 3 caught/m] },
   { rig: "site-sim", does: "checks the accounts of one site", prints: [/^1 seeds, 0 failed$/m] },
   {

@@ -21,6 +21,7 @@ const MADE = [
   "actuators.json",
   "mqtt-totals.json",
   "addresses.cbor",
+  "prices.queue",
   "clock-set",
 ];
 const FOLDERS = ["keys", "ledger", "ledger.damaged-1766174400000", "frames", "profile", "definitions"];

@@ -66,6 +66,7 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     placeCondition: never,
     bids: never,
     placeBid: never,
+    queuePrices: never,
     votes: never,
     propose: never,
     vote: never,

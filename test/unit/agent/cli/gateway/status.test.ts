@@ -234,6 +234,7 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       placeCondition: never,
       bids: never,
       placeBid: never,
+      queuePrices: never,
       votes: never,
       propose: never,
       vote: never,

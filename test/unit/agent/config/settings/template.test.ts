@@ -87,6 +87,7 @@ test("has a variable for every setting outside the lines", () => {
       "EDSO_MQTT_CA_FILE",
       "EDSO_MQTT_DISCOVERY_PREFIX",
       "EDSO_MQTT_EVERY_SECONDS",
+      "EDSO_PRICE_SERVICE_URL",
       "EDSO_RECORDS_MAKE",
       "EDSO_RECORDS_MAX_MEBIBYTES",
       "EDSO_OBJECT_STORE_URL",

@@ -1,0 +1,22 @@
+/** Assembles the queue file and the price service for dated prices. */
+import { join } from "node:path";
+import { energyCharts } from "../adapters/prices/energyCharts.ts";
+import { priceQueueFile } from "../adapters/prices/queueFile.ts";
+import { priceServiceUrl } from "../config/settings/priceServiceSchema.ts";
+import type { Config } from "../config/settings/schema.ts";
+import type { AgentModules } from "../services/agentModules.ts";
+import type { Closers } from "../services/base/closers.ts";
+
+/** Returns the modules for dated prices. They send no request unless the policy asks this gateway to. */
+export function priceModulesOf(
+  config: Config,
+  intervalMs: number,
+  closers: Closers,
+): Pick<AgentModules, "priceQueue" | "priceSource"> {
+  const priceQueue = priceQueueFile(join(config.dataDirectory, "prices.queue"));
+  const url = priceServiceUrl(config, intervalMs);
+  if (url === null) return { priceQueue };
+  const stopping = new AbortController();
+  closers.push(async () => stopping.abort());
+  return { priceQueue, priceSource: energyCharts({ url, stopped: stopping.signal }) };
+}

@@ -1,0 +1,196 @@
+/** The samples have the layouts of the portals' exports, with made-up prices. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import {
+  type PriceFileOptions,
+  readPriceFile,
+} from "../../../../../agent/cli/tariff/priceFile/readPriceFile.ts";
+import { ConfigError, faultText } from "../../../../../agent/config/text/configError.ts";
+import { fixedZone } from "../../../../../agent/estimate/meterData/timestamps.ts";
+import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+
+const test = suite("file of market prices");
+const STREET = { currency: "EUR", timeZone: "Europe/Vienna", usualPrice: 320_000n };
+const HEADER = "start;price EUR/MWh";
+/** 106.45 and −5.10 EUR/MWh, in the two quarter hours from 18:00 in Vienna on 2 January 2027. */
+const TWO = ["01-02T17:00 15 106450", "01-02T17:15 15 -5100"];
+
+/** Returns each price as its UTC start, its minutes and its millionths per kWh, or else the error message. */
+function read(lines: readonly string[], options: Partial<PriceFileOptions> = {}): Promise<readonly string[]> {
+  return withTemporaryDirectory(async (directory) => {
+    await writeFile(join(directory, "p.csv"), `${lines.join("\r\n")}\r\n`);
+    const { prices } = await readPriceFile(join(directory, "p.csv"), { ...STREET, ...options });
+    return prices.map(
+      ({ startMs, endMs, price }) =>
+        `${new Date(startMs).toJSON().slice(5, 16)} ${(endMs - startMs) / 60_000} ${price}`,
+    );
+  }).catch((error) => {
+    if (!(error instanceof ConfigError)) throw error;
+    return error.faults.map((fault) => faultText(fault, error.code));
+  });
+}
+
+/** Returns the rows of a local day, in which each hour of `hours` has four prices that count up from 50. */
+function quarterHours(day: string, hours: readonly number[]): readonly string[] {
+  const times = hours.flatMap((hour) =>
+    ["00", "15", "30", "45"].map((minute) => `${day} ${`${hour}`.padStart(2, "0")}:${minute}`),
+  );
+  return times.map((time, at) => `${time};${50 + at}`);
+}
+const HOURS = Array.from({ length: 24 }, (_, hour) => hour);
+
+const LAYOUTS: Readonly<Record<string, readonly [readonly string[], Partial<PriceFileOptions>?]>> = {
+  "SMARD in German": [
+    [
+      "\ufeffDatum von;Datum bis;Deutschland/Luxemburg [€/MWh] Originalauflösungen;Österreich [€/MWh] Originalauflösungen",
+      "02.01.2027 18:00;02.01.2027 18:15;1.099,00;106,45",
+      "02.01.2027 18:15;02.01.2027 18:30;98,00;-5,10",
+      "02.01.2027 18:30;02.01.2027 18:45;-;-",
+    ],
+    { column: "österreich" },
+  ],
+  "SMARD in English": [
+    [
+      "Start date;End date;Austria [€/MWh] Original resolutions;DE/AT/LU [€/MWh] Original resolutions",
+      "Jan 2, 2027 6:00 PM;Jan 2, 2027 6:15 PM;106.45;-",
+      "Jan 2, 2027 6:15 PM;Jan 2, 2027 6:30 PM;-5.10;-",
+    ],
+  ],
+  "SMARD with separate times": [
+    ["Datum;Anfang;Ende;Österreich [€/MWh]", "02.01.2027;18:00;18:15;106,45", "02.01.2027;18:15;18:30;-5,1"],
+  ],
+  "ENTSO-E with two auctions": [
+    [
+      '"MTU (CET/CEST)","Area","Sequence","Day-ahead Price (EUR/MWh)","Intraday Period (CET/CEST)","Intraday Price (EUR/MWh)"',
+      '"02/01/2027 18:00:00 - 02/01/2027 18:15:00","BZN|AT","Sequence 2","99.00","",""',
+      '"02/01/2027 18:00:00 - 02/01/2027 18:15:00","BZN|AT","Sequence 1","106.45","","7"',
+      '"02/01/2027 18:15:00 - 02/01/2027 18:30:00","BZN|AT","Sequence 1","-5.10","",""',
+    ],
+    { timeZone: "Europe/Lisbon" },
+  ],
+  "ENTSO-E in UTC": [
+    [
+      '"MTU (UTC)","Day-ahead Price [EUR/MWh]","Currency","BZN|AT"',
+      '"02.01.2027 17:00 - 02.01.2027 17:15","106.45","EUR"',
+      '"02.01.2027 17:15 - 02.01.2027 17:30","-5.10","EUR"',
+      '"02.01.2027 17:30 - 02.01.2027 17:45","n/e",""',
+    ],
+  ],
+  "Energy-Charts": [
+    [
+      "Datum (MEZ),Erneuerbar,Day Ahead Auktion (AT)",
+      ',Leistung (MW),"Preis (EUR/MWh, EUR/tCO2)"',
+      "2027-01-02T17:45+01:00,4100.2,",
+      "2027-01-02T18:00+01:00,4100.2,106.45",
+      "2027-01-02T18:15+01:00,4090.7,-5.1",
+    ],
+  ],
+  "cents with three decimals, a title and a total": [
+    [
+      "Prices for 2 January",
+      "",
+      "Zeit;ct/kWh",
+      "2.1.2027 18:00;10,645",
+      "2.1.2027 18:15;\u22120,510",
+      "Mittel;5,068",
+    ],
+  ],
+  "per kWh, newest first, with rounding noise": [
+    ["time\tprice_eur_per_kwh", "2027-01-02T17:15:00Z\t-5.1e-3", "2027-01-02T17:00:00Z\t0.10645000000000002"],
+  ],
+  "Unix times without a header": [["1798909200,106.45", "1798910100,-5.10"], { unit: "MWh" }],
+  "a repeated row": [
+    [HEADER, "2027-01-02 18:00;106,45 €", "2027-01-02 18:15;-5,10 €", HEADER, "2027-01-02 18:15;-5,10 €"],
+  ],
+};
+
+for (const [name, [lines, options]] of Object.entries(LAYOUTS))
+  test(`reads ${name}`, async () => assert.equal(await read(lines, options), TWO));
+
+test("a day of 100 quarter hours has its doubled hour first in summer time, in either order of rows", async () => {
+  const rows = quarterHours("2027-10-31", HOURS.toSpliced(2, 0, 2));
+  const prices = await read([HEADER, ...rows]);
+  assert.equal(
+    [prices.length, prices[0], prices[8], prices[12], prices[99]],
+    [100, "10-30T22:00 15 50000", "10-31T00:00 15 58000", "10-31T01:00 15 62000", "10-31T22:45 15 149000"],
+  );
+  assert.equal(await read([HEADER, ...rows.toReversed()]), prices);
+});
+
+test("the labels of ENTSO-E decide which pass of the doubled hour is meant", async () => {
+  const prices = await read([
+    "MTU (CET/CEST),Price (EUR/MWh)",
+    "31/10/2027 02:00:00 (CET) - 31/10/2027 02:15:00 (CET),70",
+    "31/10/2027 02:15:00 (CET) - 31/10/2027 02:30:00 (CET),80",
+  ]);
+  assert.equal(prices, ["10-31T01:00 15 70000", "10-31T01:15 15 80000"]);
+});
+
+test("a day of 92 quarter hours has no gap, and a price in the skipped hour is refused", async () => {
+  const rows = quarterHours("2027-03-28", HOURS.toSpliced(2, 1));
+  const prices = await read([HEADER, ...rows.toSpliced(8, 0, "2027-03-28 02:00;")]);
+  assert.equal([prices.length, prices[7], prices[8]], [92, "03-28T00:45 15 57000", "03-28T01:00 15 58000"]);
+  const all = [HEADER, ...quarterHours("2027-03-28", HOURS)];
+  assert.match(
+    (await read(all)).join(),
+    /:10:1 .*02:00, which does not exist in Europe\/Vienna.*--file-time-zone/,
+  );
+  assert.is((await read(all, { fileZone: fixedZone("+01:00")! })).at(-1), "03-28T22:45 15 145000");
+});
+
+test("a missing row stays a gap, and a market may change from hours to quarter hours", async () => {
+  const hourly = quarterHours("2027-01-01", HOURS).filter((_, at) => at % 4 === 0);
+  const prices = await read([HEADER, ...hourly, ...quarterHours("2027-01-02", HOURS).toSpliced(1, 3)]);
+  assert.equal(prices.slice(23, 26), [
+    "01-01T22:00 60 142000",
+    "01-01T23:00 15 50000",
+    "01-02T00:00 15 54000",
+  ]);
+});
+
+test("names the cause and the line of what it cannot read", async () => {
+  const rows = (header: string, ...prices: readonly string[]) => [
+    header,
+    ...prices.map((price, at) => `2027-01-02 1${at}:00;${price}`),
+  ];
+  const cases: readonly (readonly [readonly string[], RegExp, Partial<PriceFileOptions>?])[] = [
+    [rows("start;price", "106", "99"), /names no unit .* add --unit/],
+    [rows("start;Wind [MWh]", "106", "99"), /names no unit/],
+    [rows("start;EUR/kWh", "10,6", "9,9"), /about 10\.60 EUR\/kWh when read as EUR\/kWh/],
+    [
+      rows("start;price", "0.106", "0.099"),
+      /at most 0\.000106 EUR\/kWh when read as EUR\/MWh/,
+      { unit: "MWh" },
+    ],
+    [rows("start;Price [PLN/MWh]", "406", "399"), /prices in PLN, but .* EUR/],
+    [rows(HEADER, "406 CHF", "399 CHF"), /prices in CHF/],
+    [rows("start;AT €/MWh;BE €/MWh", "1;2", "3;4"), /several columns .* 2 "AT €\/MWh", 3 "BE €\/MWh"/],
+    [rows(HEADER, "106", "99"), /no prices under "Spain"/, { column: "Spain" }],
+    [rows(HEADER, "106,45", "99,10", "98.5"), /:4:1 .*invalid price "98.5"/],
+    [rows(HEADER, "106", "1O4"), /:3:1 .*invalid price "1O4"/],
+    [rows(HEADER, "106", "1.234", "99"), /:3:1 .*decimals or thousands/],
+    [rows(HEADER, "106", "1e30"), /impossibly high/],
+    [rows(HEADER, "-", "-"), /no column of prices/],
+    [rows(HEADER, "106"), /only one time/],
+    [rows("end;EUR/MWh", "106", "99"), /only the time at which each price ends/],
+    [[HEADER, "2027-01-02 23:00;1", "2027-01-02 24:00;2"], /:3:1 .*mark the end/],
+    [["start,EUR/MWh", "2027-01-02 18:00,106,45"], /more cells than the header .* decimal comma/],
+    [[...rows(HEADER, "106", "99"), "2027-01-02 11:00;98"], /:4:1 .*second price .* line 3/],
+    [[...rows(HEADER, "106", "99", "98"), "2027-01-02 13:20;98"], /:5:1 .*80 minutes after/],
+    [[...rows(HEADER, "106"), "2027-01-02 25:00;98"], /:3:1 .*invalid time/],
+    [[...rows(HEADER, "106"), "2027-02-30 11:00;98"], /:3:1 .*not a valid date/],
+    [[HEADER, "2027-01-02;106", "2027-01-03;99"], /1440 minutes apart/],
+    [[HEADER, "02/01/2027 18:00;106", "02/01/2027 19:00;99"], /add --dates/],
+    [[...rows(HEADER, "106", "99"), '"2027-01-02 12:00;98'], /unclosed quote/],
+    [['{"price":[106.45]}'], /no row with a time and a price/],
+  ];
+  for (const [lines, message, options] of cases) {
+    const text = (await read(lines, options)).join();
+    assert.match(text, "TABLE_INVALID", lines.join("|"));
+    assert.match(text, message);
+  }
+});
+
+test.run();
