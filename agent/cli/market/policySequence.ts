@@ -1,10 +1,10 @@
 /** Checks how the policies of a file follow those of a running street, before anything is signed. */
 import type { PolicyFile } from "../../config/policy/policySchema.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
-import { moneyWarnings } from "../../config/policy/tariffWarnings.ts";
+import { moneyWarnings, policyBefore } from "../../config/policy/tariffWarnings.ts";
 import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
-import type { Policy } from "../../core/membership/policy.ts";
+import { KEEP_DAYS, type Policy } from "../../core/membership/policy.ts";
 import { CliError } from "../failures/cliError.ts";
 import type { Signing } from "../options/authority.ts";
 import { refuseOldProtocol, tariffStreetAt } from "../tariff/runningStreet.ts";
@@ -45,9 +45,14 @@ export async function replacementLines(
     ({ from, to }) => from < last.to && first.from < to,
   );
   const endsDated = overlapped.some(({ tariff }) => tariff?.dated) && !first.tariff?.dated;
+  const keepDays = first.keepDays ?? KEEP_DAYS.usual;
+  const keptBefore = policyBefore(street, first.from)?.keepDays ?? KEEP_DAYS.usual;
   return [
     ...overlapped.map(({ version }) => `This replaces policy ${version}, which does not resume afterwards.`),
     ...moneyWarnings(first, street).map(({ says }) => says),
+    ...(keepDays < keptBefore
+      ? [`Complete blocks will be kept for ${keepDays} days instead of ${keptBefore}; see keepDays.`]
+      : []),
     ...(endsDated ? ["The new policy has no terms for dated prices, so they end."] : []),
   ];
 }

@@ -61,16 +61,15 @@ test("a street from `edso street create` gets prices, payments and grid instruct
     await startGateway(shell);
     const until = (command: string, wanted: RegExp) => shell.until(`edso ${command} --data gateway`, wanted);
 
-    await shell.follow("docs/get-started/set-prices.md", {
-      // The start is cut to a whole minute, so it is 30 to 90 seconds away.
-      adapt: (text) => onGateway(text).replace("+2 hours", "+90 seconds").replace("+3 months", "+2 days"),
-      answers: () => PASSPHRASE,
-      before: (text) => text.includes("policy show") && until("policy show", /policy 1, in force/),
-    });
-    assert.match(shell.printed, /in force[\s\S]* 0\.180000 +0\.300000 +0\.080000/);
-
-    // The remaining guides also have commands that are typed on the gateway.
+    // The guides have commands that are typed on the gateway.
     shell.env.EDSO_CONFIG = join(shell.directory, "gateway/edso.yaml");
+    await shell.follow("docs/get-started/set-prices.md", {
+      adapt: onGateway,
+      answers: () => CONFIRMED,
+      before: (text) => text.includes("tariff show") && until("tariff show", /policy 1, in force/),
+    });
+    assert.match(shell.printed, "in EUR/kWh: trade 0.20, supplier sells 0.32, supplier buys 0.08");
+
     await shell.run("edso admin unseal oak-road-key.edso --out grid-admin", PASSPHRASE);
     await shell.follow("docs/guides/administrator/transactions.md", {
       adapt: (text) => withNextSequence(shell, onGateway(text)),
@@ -80,8 +79,12 @@ test("a street from `edso street create` gets prices, payments and grid instruct
       adapt: (text) =>
         withNextSequence(
           shell,
-          onGateway(text).replace("2027-02-01", dayIn(4)).replace("2027-05-01", dayIn(5)),
+          onGateway(text)
+            .replace("2027-02-01", dayIn(4))
+            .replace("2027-03-01", dayIn(5))
+            .replace("2030-01-01", dayIn(400)),
         ),
+      answers: () => CONFIRMED,
       before: (text) => text.includes("bid list") && until("bid list", /sell/),
     });
     await shell.follow("docs/guides/administrator/payments.md", {

@@ -1,9 +1,8 @@
 // time limit: 600 s
 /** Follows the guides that a newcomer reads first. The test does what systemd and the other homes would do. */
-import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
-import { sitePolicyText, startHouse } from "../../rigs/site/simulatedHouse.ts";
+import { startHouse } from "../../rigs/site/simulatedHouse.ts";
 import { type GuideShell, outputWith, type Started, withGuideShell } from "../../support/guideShell.ts";
 
 const INTERVAL_SECONDS = 2;
@@ -175,14 +174,12 @@ test("a building is set up", async () => {
         ...localPaths("site"),
         "./site-bus": house.lines[0]?.path ?? "",
         SDM630: "SDM120",
-        "--policy": `${SHORT_INTERVALS} --policy`,
+        "--currency": `${SHORT_INTERVALS} --currency`,
       };
       await shell.follow("docs/get-started/building.md", {
         adapt: (text) => replaced(text, values),
         answers: (text) => (text.includes("site import") ? "y\n" : ""),
         before: async (text) => {
-          if (text.includes("site init"))
-            await writeFile(join(shell.directory, "prices.yaml"), sitePolicyText(INTERVAL_SECONDS));
           if (text.includes("systemctl stop")) await shell.stop(await startAgent(shell, "site"));
           if (text.includes("systemctl start")) await startAgent(shell, "site");
         },

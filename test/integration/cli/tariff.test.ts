@@ -139,9 +139,12 @@ test("a policy file replaces those prices, and is told its version and the stree
     await write({ version: "2" });
     assert.match((await sign()).error, "add currency: EUR and supplierPaidBy: homes");
     // The supplier's price is 0.27 on average, so 10 kWh a day use up 10 EUR on the fourth day.
-    await write({ version: "2", currency: "EUR", supplierPaidBy: "street" });
+    await write({ version: "2", currency: "EUR", supplierPaidBy: "street", keepDays: "60" });
     assert.is((await edso(["policy", "check", path, "--json"])).json().creditDays, 4);
-    assert.match((await sign()).out, /EUR per kWh.*only about 4 days.*replaces policy 1.*now counts/s);
+    assert.match(
+      (await sign()).out,
+      /EUR per kWh.*only about 4 days.*replaces policy 1.*now counts.*60 days instead of 400/s,
+    );
     await office.street.pass(2, {});
     assert.match(
       (await run(office, ["policy", "show", "--all"])).out,
