@@ -40,7 +40,7 @@ released("goes on under protocol version 4, moves to the newest, and gets a curr
 released.run();
 
 function setTariff(street: MixedStreet, options: readonly string[]) {
-  const keys = ["--admin-keys", street.keysOf("grid-admin-2"), "--keys", street.keysOf("regulator-2")];
+  const keys = ["--admin-keys", street.keysOf("grid-admin-2"), "--keys", street.keysOf("regulator")];
   return street.edso(["tariff", "set", ...options, ...keys, "--yes", "--wait", ...street.data(WITNESS)]);
 }
 
