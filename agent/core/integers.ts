@@ -2,14 +2,26 @@
 
 /** Returns the smallest of one or more values. */
 export function least(...values: readonly bigint[]): bigint {
+  return leastOf(values);
+}
+
+/** Returns the largest of one or more values. */
+export function greatest(...values: readonly bigint[]): bigint {
+  return greatestOf(values);
+}
+
+/** Like {@link least}, for a list that may be too long to pass as arguments. */
+export function leastOf(values: readonly bigint[]): bigint {
   let found = values[0] ?? 0n;
   for (const value of values) if (value < found) found = value;
   return found;
 }
 
-/** Returns the largest of one or more values. */
-export function greatest(...values: readonly bigint[]): bigint {
-  return -least(...values.map((value) => -value));
+/** Like {@link greatest}, for a list that may be too long to pass as arguments. */
+export function greatestOf(values: readonly bigint[]): bigint {
+  let found = values[0] ?? 0n;
+  for (const value of values) if (value > found) found = value;
+  return found;
 }
 
 /** Divides by a positive number and rounds towards −∞. */

@@ -85,7 +85,7 @@ async function fromLedger(
   if (head === null || head.height === first.height)
     return {
       genesis,
-      report: streetReport([], opened),
+      report: streetReport([], opened, genesis.intervalMs),
       prunedBefore: null,
       warning: warningOf(genesis, opened, null),
     };
@@ -95,7 +95,7 @@ async function fromLedger(
   const last = wanted.to === null ? head.height : await heightOf(wanted.to - 1);
   const begin = (await snapshotBefore(ledger, await heightOf(wanted.from ?? 0), first)) ?? first;
   const task = { label: "Reading", total: last - begin.height, unit: "blocks" };
-  const report = openReport();
+  const report = openReport(genesis.intervalMs);
   let book = openStreetHistory(genesis, begin, epochs);
   for await (const { block } of withProgressOver(
     terminal,
@@ -168,7 +168,7 @@ async function fromExport(
   }
   return {
     genesis,
-    report: streetReport(intervals, book),
+    report: streetReport(intervals, book, genesis.intervalMs),
     prunedBefore: prunedBefore(genesis, wanted, oldest?.from ?? 0),
     warning: warningOf(genesis, book, newest ?? null),
   };

@@ -4,10 +4,23 @@
  *
  * @source docs/reference/protocol/dispatch.md, "Encoding"
  */
-import { bytes, type Cbor, count, energy, interval, list, nullable, oneOf, tuple } from "../codec.ts";
+import {
+  bytes,
+  type Cbor,
+  count,
+  energy,
+  extensibleTuple,
+  interval,
+  list,
+  nullable,
+  oneOf,
+  tuple,
+  withOptionalFields,
+} from "../codec.ts";
 import { PROVENANCES } from "../market/provenance.ts";
 import { byMemberId } from "../market/tieOrder.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../membership/address.ts";
+import { MAX_DAILY_MIXES } from "../membership/tariff.ts";
 import { PUBLIC_KEY_BYTES } from "../signature.ts";
 import { type Height, height, type IntervalIndex, type Wh } from "../units.ts";
 import {
@@ -127,7 +140,7 @@ export function cborGridState(grid: GridState): Cbor {
     grid.conditions.map((restriction) => [memberIdBytes(restriction.member), cborRestriction(restriction)]),
     grid.plans.map((plan) => [plan.interval, plan.givenAt, plan.promised, plan.dispatches.map(cborDispatch)]),
     grid.misses.map((misses) => [memberIdBytes(misses.member), misses.count, misses.last]),
-    grid.mix && [grid.mix.policyVersion, grid.mix.fuels],
+    grid.mix && withOptionalFields([grid.mix.policyVersion, grid.mix.fuels], grid.mix.later ?? null),
   ];
 }
 
@@ -142,7 +155,7 @@ export function gridStateDecoder(value: unknown): GridState {
     list(tuple(memberDecoder, restrictionDecoder), MAX_GRID_ENTRIES),
     list(planDecoder, MAX_PLANS),
     list(tuple(memberDecoder, count(), interval), MAX_GRID_ENTRIES),
-    nullable(tuple(count(), list(tuple(oneOf(PROVENANCES), energy), PROVENANCES.length))),
+    nullable(tallyDecoder),
   )(value);
   return {
     supplierKey,
@@ -153,8 +166,19 @@ export function gridStateDecoder(value: unknown): GridState {
     conditions: conditions.map(([member, restriction]) => ({ member, ...restriction })),
     plans,
     misses: misses.map(([member, times, last]) => ({ member, count: times, last })),
-    mix: mix && { policyVersion: mix[0], fuels: mix[1] },
+    mix,
   };
+}
+
+function tallyDecoder(value: unknown): MixTally {
+  const amounts = list(tuple(oneOf(PROVENANCES), energy), PROVENANCES.length);
+  const [policyVersion, fuels, later] = extensibleTuple(
+    2,
+    count(),
+    amounts,
+    nullable(list(amounts, MAX_DAILY_MIXES - 1)),
+  )(value);
+  return { policyVersion, fuels, ...(later && { later }) };
 }
 
 function planDecoder(value: unknown): StandingPlan {

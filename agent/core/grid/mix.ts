@@ -1,6 +1,6 @@
 /**
  * Steers the market towards the policy's mix target. It tallies the fuels delivered under the policy so far,
- * and ranks the fuels by how far they lag behind the target.
+ * and ranks the fuels by how far they lag behind the target. A mix by time has a separate tally for each target.
  *
  * @source docs/reference/protocol/allocation.md, "Target mix"
  */
@@ -20,7 +20,13 @@ import { FOSSIL_FUELS } from "../membership/validatePolicy.ts";
 const PERMILLE = 1_000n;
 
 /** The fuels of the street's totals, summed over the intervals of one policy. */
-export type MixTally = { readonly policyVersion: number; readonly fuels: FuelAmounts };
+export type MixTally = {
+  readonly policyVersion: number;
+  /** The tally for the policy's only target, or for the first entry of its mix by time. */
+  readonly fuels: FuelAmounts;
+  /** The tallies for the other entries of the mix by time. Absent if there are no other entries. */
+  readonly later?: readonly FuelAmounts[];
+};
 
 /** The ranking of the fuels for one interval. */
 export type MixOrder = {
@@ -62,13 +68,29 @@ export function placeIn(mix: MixOrder | null, fuel: Provenance): number {
 export function tallied(policy: Policy | null, tally: MixTally | null, fuels: FuelAmounts): MixTally | null {
   if (policy?.reachMix !== true) return null;
   const before = deliveredUnder(policy, tally);
-  return {
-    policyVersion: policy.version,
-    fuels: fuelAmountsOf((fuel) => least(amountOf(before, fuel) + amountOf(fuels, fuel), MAX_WH)),
-  };
+  const sum = fuelAmountsOf((fuel) => least(amountOf(before, fuel) + amountOf(fuels, fuel), MAX_WH));
+  const [kept, current] = [talliesOf(policy, tally), entryOf(policy)];
+  const [first = sum, ...later] = (policy.tariff?.mix ?? []).map((_, entry) =>
+    entry === current ? sum : (kept[entry] ?? []),
+  );
+  return { policyVersion: policy.version, fuels: first, ...(later.length > 0 && { later }) };
 }
 
-/** Returns the tallied fuels, or none if the tally belongs to another policy version. */
-export function deliveredUnder({ version }: Policy, tally: MixTally | null): FuelAmounts {
-  return tally?.policyVersion === version ? tally.fuels : [];
+/**
+ * Returns the fuels that were delivered while the policy's current target applied, or none if the tally belongs
+ * to another policy version.
+ *
+ * @param policy the result of `policyInForce`, whose `mixTarget` is that of the interval
+ */
+export function deliveredUnder(policy: Policy, tally: MixTally | null): FuelAmounts {
+  return talliesOf(policy, tally)[entryOf(policy)] ?? [];
+}
+
+function talliesOf({ version }: Policy, tally: MixTally | null): readonly FuelAmounts[] {
+  return tally?.policyVersion === version ? [tally.fuels, ...(tally.later ?? [])] : [];
+}
+
+/** Returns the first entry with the current target, so that a night has one tally before and after midnight. */
+function entryOf({ tariff, mixTarget }: Policy): number {
+  return Math.max(0, tariff?.mix.findIndex(({ target }) => target.join() === mixTarget.join()) ?? 0);
 }

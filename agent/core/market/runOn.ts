@@ -10,7 +10,7 @@ import { isWeekly, type Policy, type SignedPolicy } from "../membership/policy.t
 import { type IntervalIndex, intervalIndex } from "../units.ts";
 import { sortedByStart, stepAt } from "./policy.ts";
 import type { PublishedSeries } from "./priceSeries.ts";
-import { type TariffRange, weeklySteps, withTariffApplied } from "./tariffSteps.ts";
+import { splitForListing, type TariffRange, weeklySteps, withTariffApplied } from "./tariffSteps.ts";
 
 /** A tariff repeats weekly or, if the policy is shorter than a week, daily. */
 export const TARIFF_CYCLES_MS = [7 * 86_400_000, 86_400_000] as const;
@@ -18,7 +18,8 @@ export const TARIFF_CYCLES_MS = [7 * 86_400_000, 86_400_000] as const;
 /**
  * Returns the policies that apply in the intervals `[from, to]`, oldest first. Where a policy runs on, a copy
  * that covers those intervals is included. A policy with a tariff is always returned as a copy for its part of
- * the range, with its weekly and dated prices as price steps.
+ * the range, with its weekly and dated prices as price steps. Weekly prices over more than 42 days are
+ * returned as two copies, of which the earlier lists only its first 42 days.
  *
  * @param series the published market prices
  */
@@ -36,8 +37,8 @@ export function policiesOver(
     const held = { from: Math.max(from, policy.from), to: Math.min(to + 1, policy.to), intervalMs };
     const later = { from: first, to: end, intervalMs };
     return [
-      ...(policy.from <= to && from < policy.to ? [priced(withinPeriod(policy, held), series, held)] : []),
-      ...(runsOn ? [priced(afterPeriod(policy, later), series, later)] : []),
+      ...(policy.from <= to && from < policy.to ? priced(policy, withinPeriod, series, held) : []),
+      ...(runsOn ? priced(policy, afterPeriod, series, later) : []),
     ];
   });
 }
@@ -68,8 +69,16 @@ export function policiesUnder(
   );
 }
 
-function priced(policy: Policy, series: readonly PublishedSeries[], range: TariffRange): Policy {
-  return policy.tariff === undefined ? policy : withTariffApplied(policy, policy.tariff, series, range);
+function priced(
+  policy: Policy,
+  withSteps: (policy: Policy, range: TariffRange) => Policy,
+  series: readonly PublishedSeries[],
+  range: TariffRange,
+): readonly Policy[] {
+  const { tariff } = policy;
+  if (tariff === undefined) return [withSteps(policy, range)];
+  const parts = isWeekly(policy) ? splitForListing(range) : [range];
+  return parts.map((part) => withTariffApplied(withSteps(policy, part), tariff, series, part));
 }
 
 function withinPeriod(policy: Policy, range: TariffRange): Policy {

@@ -6,7 +6,7 @@
  */
 
 import type { DatedBylaws } from "../council/bylaws.ts";
-import { ceilDivided, greatest, least } from "../integers.ts";
+import { ceilDivided, greatest, greatestOf, least, leastOf } from "../integers.ts";
 import type { Fuel } from "../membership/enrolment.ts";
 import type { GenesisBody } from "../membership/genesis.ts";
 import type { Policy, PriceStep, SignedPolicy } from "../membership/policy.ts";
@@ -96,7 +96,7 @@ export function settleNettedLate(
     const mayBeFree = mode === "islanded" || priced <= to - first;
     // If the energy was used at home, it saved no more than the supplier's selling price.
     const saved = held.map((one) => {
-      const price = pricePerKwh(least(...stepsIn(one, first, to).map((step) => step.supplierSells)));
+      const price = pricePerKwh(leastOf(stepsIn(one, first, to).map((step) => step.supplierSells)));
       return { consumed: price, generated: price };
     });
     return worstPrices(held, first, to, [...saved, ...(mayBeFree ? [NO_LATE_MONEY.prices] : [])]);
@@ -121,8 +121,8 @@ export function settleNettedLate(
 export function withReversalPrices(money: LateMoney, held: readonly Policy[], late: LateEnergy): LateMoney {
   const steps = held.flatMap((policy) => stepsIn(policy, late.from, late.to));
   if (steps.length === 0) return money;
-  const earned = pricePerKwh(greatest(...steps.map(({ supplierBuys }) => supplierBuys)));
-  const paid = pricePerKwh(least(...steps.map(({ supplierSells }) => supplierSells)));
+  const earned = pricePerKwh(greatestOf(steps.map(({ supplierBuys }) => supplierBuys)));
+  const paid = pricePerKwh(leastOf(steps.map(({ supplierSells }) => supplierSells)));
   const prices = {
     generated: late.generated < 0n ? earned : money.prices.generated,
     consumed: late.consumed < 0n ? paid : money.prices.consumed,
@@ -145,16 +145,16 @@ export function latePrices(policy: Policy, from: IntervalIndex, to: IntervalInde
   const mostTraded = policy.fee + greatest(0n, ...premiums);
   return {
     consumed: pricePerKwh(
-      greatest(
-        ...steps.flatMap(({ trade, supplierSells }) => [
+      greatestOf(
+        steps.flatMap(({ trade, supplierSells }) => [
           supplierSells + bought,
           (policy.pricing === "auction" ? policy.cap : trade) + mostTraded,
         ]),
       ),
     ),
     generated: pricePerKwh(
-      least(
-        ...steps.flatMap(({ trade, supplierBuys }) => [
+      leastOf(
+        steps.flatMap(({ trade, supplierBuys }) => [
           supplierBuys,
           policy.pricing === "auction" ? policy.floor : trade,
         ]),

@@ -132,8 +132,8 @@ function sumOverPolicies(policiesOver: PoliciesOver, from: number, to: number, p
     const [first, end] = [Math.max(next, policy.from), Math.min(policy.to, to + 1)];
     const steps = stepsIn(policy, intervalIndex(first), intervalIndex(end - 1));
     const isFlat = new Set(steps.map((step) => priceOf(step, policy))).size === 1;
-    // A policy that runs on lists only one cycle of steps, so the end of its last step is known only in the
-    // next iteration.
+    // A policy that runs on or has weekly prices may list only its first steps, so the end of the last one is
+    // known only in the next iteration.
     next = isFlat ? end : (steps.at(-1)?.from ?? end);
     for (const [place, step] of steps.entries()) {
       const length = (steps[place + 1]?.from ?? next) - Math.max(step.from, first);

@@ -23,8 +23,8 @@ const MINUTE_MS = 60_000;
 /** Unix time began on a Thursday, three days after a Monday. */
 const EPOCH_MINUTE_OF_WEEK = 3 * MINUTES_PER_DAY;
 /**
- * Weekly prices are listed for at most this long before the end of a range, which bounds the work for a meter
- * that was unread for years. It exceeds the 35 days in which energy can be reported late.
+ * Weekly prices are listed for at most this long at a time, which bounds the work for a meter that was unread
+ * for years. It exceeds the 39 days for which the state holds dated prices.
  */
 const MAX_LISTED_MS = 42 * MINUTES_PER_DAY * MINUTE_MS;
 
@@ -39,22 +39,51 @@ export function minuteOfWeek(
   return minute % MINUTES_PER_WEEK;
 }
 
-/** Returns the price steps of a weekly tariff in a range. The first step starts with the range. */
+/** Returns the target mix that a policy has for an interval. */
+export function mixTargetAt(
+  { tariff, mixTarget }: Policy,
+  at: number,
+  intervalMs: number,
+): Policy["mixTarget"] {
+  if (tariff === undefined) return mixTarget;
+  const minute = minuteOfWeek(tariff, at, intervalMs) % MINUTES_PER_DAY;
+  return tariff.mix.findLast((entry) => entry.minute <= minute)?.target ?? mixTarget;
+}
+
+/**
+ * Splits off the last 42 days of a longer range. {@link weeklySteps} lists that part in full, which dated
+ * prices need.
+ */
+export function splitForListing(range: TariffRange): readonly TariffRange[] {
+  const recent = range.to - Math.ceil(MAX_LISTED_MS / range.intervalMs);
+  if (recent <= range.from) return [range];
+  return [
+    { ...range, to: recent },
+    { ...range, from: recent },
+  ];
+}
+
+/**
+ * Returns the price steps of a weekly tariff in a range. The first step starts with the range. Only the first
+ * 42 days are listed, because later ones repeat the same prices.
+ */
 export function weeklySteps(
   tariff: PolicyTariff,
   { from, to, intervalMs }: TariffRange,
 ): readonly PriceStep[] {
   const steps: PriceStep[] = [];
-  for (let at = Math.max(from, to - Math.ceil(MAX_LISTED_MS / intervalMs)); at < to; ) {
+  const end = Math.min(to, from + Math.ceil(MAX_LISTED_MS / intervalMs));
+  for (let at = from; at < end; ) {
     const minute = minuteOfWeek(tariff, at, intervalMs);
     const index = tariff.week.findLastIndex((entry) => entry.minute <= minute);
     const entry = tariff.week[index];
     if (entry === undefined) throw new RangeError("a weekly tariff must start at minute 0");
-    addStep(steps, steps.length === 0 ? from : at, entry);
+    addStep(steps, at, entry);
     const minutesLeft = (tariff.week[index + 1]?.minute ?? MINUTES_PER_WEEK) - minute;
     const entryEndMs = (Math.floor((at * intervalMs) / MINUTE_MS) + minutesLeft) * MINUTE_MS;
     const clockChange = tariff.offsets.find((offset) => offset.from > at)?.from ?? to;
-    at = Math.min(Math.ceil(entryEndMs / intervalMs), clockChange);
+    // Beyond 2⁵³ ms the arithmetic is inexact, and the loop must still advance.
+    at = Math.max(at + 1, Math.min(Math.ceil(entryEndMs / intervalMs), clockChange));
   }
   return steps;
 }
@@ -67,16 +96,17 @@ export function weeklySteps(
  */
 export function withTariffApplied(
   policy: Policy,
-  tariff: PolicyTariff,
+  { dated }: PolicyTariff,
   series: readonly PublishedSeries[],
   range: TariffRange,
 ): Policy {
-  const minute = minuteOfWeek(tariff, range.from, range.intervalMs) % MINUTES_PER_DAY;
-  const { dated } = tariff;
+  const published = series.filter(
+    (one) => one.publisher === dated?.publisher && one.from < range.to && seriesEnd(one) > range.from,
+  );
   const prices: PriceStep[] = [];
-  for (const at of changesIn(policy, dated === null ? [] : series, range)) {
+  for (const at of changesIn(policy, published, range)) {
     const usual = stepAt(policy, intervalIndex(at));
-    const market = dated && marketPriceAt(series, dated.publisher, at);
+    const market = dated && marketPriceAt(published, dated.publisher, at);
     addStep(
       prices,
       at,
@@ -88,7 +118,7 @@ export function withTariffApplied(
     from: intervalIndex(range.from),
     to: intervalIndex(range.to),
     prices,
-    mixTarget: tariff.mix.findLast((entry) => entry.minute <= minute)?.target ?? policy.mixTarget,
+    mixTarget: mixTargetAt(policy, range.from, range.intervalMs),
   };
 }
 
@@ -99,9 +129,10 @@ function changesIn(
   { from, to }: TariffRange,
 ): readonly number[] {
   if (to - from === 1) return [from];
-  const dated = series
-    .filter((one) => one.from < to && seriesEnd(one) > from)
-    .flatMap((one) => [...one.prices.map((_, index) => one.from + index * one.step), seriesEnd(one)]);
+  const dated = series.flatMap((one) => [
+    ...one.prices.map((_, index) => one.from + index * one.step),
+    seriesEnd(one),
+  ]);
   const inside = [...prices.map((step) => step.from), ...dated].filter((at) => from < at && at < to);
   return [from, ...new Set(inside.sort((one, other) => one - other))];
 }

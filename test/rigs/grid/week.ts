@@ -70,7 +70,8 @@ export function week(isReached: boolean): StreetReport {
     );
     assert.deepEqual(street.refusals.filter(Boolean), []);
   }
-  return streetReport(settled, openStreetHistory(street.chain.context.genesis, street.chain.state));
+  const { genesis } = street.chain.context;
+  return streetReport(settled, openStreetHistory(genesis, street.chain.state), genesis.intervalMs);
 }
 
 /** In the night before a request, the supplier states its deficit and the Regulator requests that amount. */

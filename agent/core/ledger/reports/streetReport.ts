@@ -8,6 +8,7 @@
 import { type ReportedFeedInResponse, reportedFeedInResponse } from "../../grid/feedInResponse.ts";
 import { addTo } from "../../integers.ts";
 import { PROVENANCES, type Provenance } from "../../market/provenance.ts";
+import { mixTargetAt } from "../../market/tariffSteps.ts";
 import type { Policy } from "../../membership/policy.ts";
 import { type IntervalIndex, type Wh, wh } from "../../units.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
@@ -26,7 +27,7 @@ export type MixShare = {
   readonly wh: Wh;
   /** The share in thousandths, rounded down. */
   readonly permille: number;
-  /** The policy's target for this fuel, or null if it has none. */
+  /** The target for this fuel, or null if it has none. A mix by time gives the mean of its targets. */
   readonly targetPermille: number | null;
 };
 
@@ -39,9 +40,12 @@ export type StreetReport = {
 
 /** A report that is still being built. It keeps only the totals of its intervals. */
 export type OpenReport = {
+  readonly intervalMs: number;
   readonly intervals: ReportedInterval[];
   /** Wh by fuel. */
   readonly fuels: Map<Provenance, bigint>;
+  /** By fuel, the sum of each interval's Wh multiplied by the fuel's target in that interval. */
+  readonly targets: Map<Provenance, bigint>;
   /** The newest policy under which any of the intervals was settled. */
   newest: { readonly version: number; readonly policy: Policy | null };
 };
@@ -52,15 +56,25 @@ const PERMILLE = 1_000n;
  * Builds the report for the settled intervals of a period. `history` provides the members' meters and the
  * policies.
  */
-export function streetReport(intervals: readonly SettledInterval[], history: StreetHistory): StreetReport {
-  const report = openReport();
+export function streetReport(
+  intervals: readonly SettledInterval[],
+  history: StreetHistory,
+  intervalMs: number,
+): StreetReport {
+  const report = openReport(intervalMs);
   for (const settled of intervals) addToReport(report, settled, history);
   return closeReport(report);
 }
 
 /** Creates an empty report. */
-export function openReport(): OpenReport {
-  return { intervals: [], fuels: new Map(), newest: { version: 0, policy: null } };
+export function openReport(intervalMs: number): OpenReport {
+  return {
+    intervalMs,
+    intervals: [],
+    fuels: new Map(),
+    targets: new Map(),
+    newest: { version: 0, policy: null },
+  };
 }
 
 /**
@@ -75,17 +89,22 @@ export function addToReport(
   const version = settled.settlement?.policyVersion ?? 0;
   const policy = policies.get(version) ?? null;
   report.intervals.push(reported(settled));
-  for (const [fuel, amount] of fuelMix(settled, households, policy)) addTo(report.fuels, fuel, amount);
+  const fuels = fuelMix(settled, households, policy);
+  for (const [fuel, amount] of fuels) addTo(report.fuels, fuel, amount);
+  const all = fuels.reduce((sum, [, amount]) => sum + amount, 0n);
+  for (const [fuel, share] of policy === null ? [] : mixTargetAt(policy, settled.interval, report.intervalMs))
+    addTo(report.targets, fuel, BigInt(share) * all);
   if (version > report.newest.version) report.newest = { version, policy };
 }
 
 /**
  * Finishes a report. The mix targets are those of the newest policy under which any of its intervals was
- * settled.
+ * settled. If that policy has a mix by time, they are the mean of the intervals' targets, weighted by energy.
  */
-export function closeReport({ intervals, fuels, newest }: OpenReport): StreetReport {
+export function closeReport(report: OpenReport): StreetReport {
+  const { intervals, fuels } = report;
   const all = [...fuels.values()].reduce((sum, amount) => sum + amount, 0n);
-  const targets = new Map<Provenance, number>(newest.policy?.mixTarget ?? []);
+  const targets = targetsOf(report, all);
   const mix = PROVENANCES.flatMap((fuel): MixShare[] => {
     const amount = fuels.get(fuel) ?? 0n;
     const targetPermille = targets.get(fuel) ?? null;
@@ -94,6 +113,14 @@ export function closeReport({ intervals, fuels, newest }: OpenReport): StreetRep
     return [{ fuel, wh: wh(amount), permille, targetPermille }];
   });
   return { intervals, mix };
+}
+
+function targetsOf(
+  { newest: { policy }, targets }: OpenReport,
+  all: bigint,
+): ReadonlyMap<Provenance, number> {
+  if ((policy?.tariff?.mix ?? []).length === 0) return new Map(policy?.mixTarget);
+  return new Map(all === 0n ? [] : [...targets].map(([fuel, sum]) => [fuel, Number(sum / all)]));
 }
 
 function reported(settled: SettledInterval): ReportedInterval {

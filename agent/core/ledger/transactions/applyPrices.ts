@@ -15,7 +15,8 @@ import { POLICY_LEAD_INTERVALS } from "./applyPolicy.ts";
 export type PricesRefusal = "PRICES_NOT_PUBLISHER" | "PRICES_PAST" | "PRICES_TOO_FAR" | "PRICES_TOO_MANY";
 
 /**
- * Publishes market prices. They replace earlier ones for the same intervals, none of which has begun.
+ * Publishes market prices. They replace the publisher's earlier ones for the same intervals, none of which has
+ * begun.
  *
  * @param state the state after the block's intervals
  */
@@ -34,7 +35,9 @@ export function applyPrices(
   if ((end - state.nextInterval) * genesis.intervalMs > SERIES_HORIZON_MS) return reject("PRICES_TOO_FAR");
   const publisher = regulatorsPolicy(genesis, state, series.from)?.tariff?.dated?.publisher;
   if (publisher === undefined || publisher !== signer) return reject("PRICES_NOT_PUBLISHER");
-  const kept = (state.series ?? []).filter((one) => one.from < series.from || seriesEnd(one) > end);
+  const kept = (state.series ?? []).filter(
+    (one) => one.publisher !== publisher || one.from < series.from || seriesEnd(one) > end,
+  );
   if (kept.length >= MAX_SERIES) return reject("PRICES_TOO_MANY");
   return accept({ ...state, series: [...kept, { ...series, publisher }] });
 }

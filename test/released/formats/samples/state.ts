@@ -228,6 +228,13 @@ export const STATES: Samples<LedgerState> = {
   "rules with none coming": { ...EMPTY, rules: { ...RELEASED_PARTS.rules, coming: null } },
   "accounts without a cashier": { ...EMPTY, accounts: { ...ACCOUNTS, cashier: null } },
   "grid without supplier and mix": { ...EMPTY, grid: { ...GRID_STATE, supplierKey: null, mix: null } },
+  "grid with a mix by time": {
+    ...EMPTY,
+    grid: {
+      ...GRID_STATE,
+      mix: { policyVersion: 94, fuels: [["wind", wh(195n)]], later: [[], [["solar", wh(196n)]]] },
+    },
+  },
   "cuts with empty lists": { ...EMPTY, cuts: { protectedPoints: [], watched: [], orders: [] } },
 };
 

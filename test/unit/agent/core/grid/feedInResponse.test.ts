@@ -28,7 +28,8 @@ function answered(version: number, did: Readonly<Record<string, Did>>, policy: P
   return {
     rewards: settled.grid?.rewards.map(({ wh, rate }) => `${wh} at ${rate}`),
     earned: balanceOf(state.money, street.idOf("store")),
-    answer: streetReport([settled], openStreetHistory(context.genesis, state)).intervals[0]?.answer,
+    answer: streetReport([settled], openStreetHistory(context.genesis, state), context.genesis.intervalMs)
+      .intervals[0]?.answer,
   };
 }
 
