@@ -15,6 +15,7 @@ import {
   drawIntervals,
   drawLate,
   readable,
+  tariffCases,
 } from "../../rigs/secondMarket/compare.ts";
 import { claimsOfFirst, type DrawnClaims, lineOfClaims } from "../../rigs/secondMarket/drawClaims.ts";
 import { drawGridIntervals } from "../../rigs/secondMarket/drawGrid.ts";
@@ -28,6 +29,7 @@ import {
   lackingForSecond,
   PLANTED_FAULTS,
   settleSecond,
+  TARIFF_FAULTS,
 } from "../../rigs/secondMarket/settleSecond.ts";
 import { whatWasSeen, whatWasSeenLate } from "../../rigs/secondMarket/whatWasSeen.ts";
 import { leaveOut } from "../../support/leaveOut.ts";
@@ -73,6 +75,7 @@ if (lacking === null) {
   const late = drawLate(2 * FIXED.count, FIXED.seed);
   const cases = [...intervals.map(caseOf), ...late.map(caseOfLate)];
   const withGrid = drawGridIntervals(FIXED.count / 2, FIXED.seed).map(caseOf);
+  const withTariffs = tariffCases(FIXED.count / 4, FIXED.seed);
 
   second("the second market settles them the same", () => {
     const settled = settleSecond(BY_HAND.map(exampleInterval).map(lineOf));
@@ -107,7 +110,10 @@ if (lacking === null) {
 
   second("both produce the same bytes on random intervals that cover every case", () => {
     const fresh = [...drawIntervals(FRESH, seed).map(caseOf), ...drawLate(FRESH, seed).map(caseOfLate)];
-    assert.equal(compare([...cases, ...withGrid, ...fresh, ...claimCases(2 * FRESH, seed)]), []);
+    assert.equal(
+      compare([...cases, ...withGrid, ...withTariffs, ...fresh, ...claimCases(2 * FRESH, seed)]),
+      [],
+    );
     const seen = [...whatWasSeen(intervals), ...whatWasSeenLate(late)];
     assert.equal(
       seen.filter(([, times]) => times === 0),
@@ -118,7 +124,9 @@ if (lacking === null) {
 
   for (const fault of PLANTED_FAULTS) {
     second(`a second market with ${fault} is found`, () => {
-      assert.ok(compare(GRID_FAULTS.some((one) => one === fault) ? withGrid : cases, fault).length > 0);
+      const isIn = (faults: readonly string[]) => faults.includes(fault);
+      const detecting = isIn(TARIFF_FAULTS) ? withTariffs : isIn(GRID_FAULTS) ? withGrid : cases;
+      assert.ok(compare(detecting, fault).length > 0);
     });
   }
 

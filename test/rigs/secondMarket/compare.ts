@@ -7,6 +7,7 @@ import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contract
 import { claimsOfFirst, drawnClaims, lineOfClaims } from "./drawClaims.ts";
 import { type DrawnInterval, drawnInterval } from "./drawInterval.ts";
 import { type DrawnLate, drawnLate } from "./drawLate.ts";
+import { drawTariffIntervals, drawTariffLate } from "./drawTariff.ts";
 import { lineOf, lineOfLate } from "./line.ts";
 import { settleFirst } from "./settleFirst.ts";
 import { settleLateFirst } from "./settleLateFirst.ts";
@@ -35,6 +36,11 @@ export function caseOf(drawn: DrawnInterval): Case {
 /** Returns the case of a late reading. */
 export function caseOfLate(drawn: DrawnLate): Case {
   return { line: lineOfLate(drawn), first: settleLateFirst(drawn) };
+}
+
+/** Draws the cases of about `count` intervals and as many late readings under tariffs. */
+export function tariffCases(count: number, seed: number): readonly Case[] {
+  return [...drawTariffIntervals(count, seed).map(caseOf), ...drawTariffLate(count, seed).map(caseOfLate)];
 }
 
 /** Draws the cases of `count` sellers, which are the same for the same count and seed. */

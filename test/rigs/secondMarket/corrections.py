@@ -6,6 +6,7 @@ from counts import Counted
 from energy import advances, carried_at_most, energy_of, is_plausible, measured_energy
 from plants import is_planted
 from policy import ceil_div, policy_at, rating_at, step_at
+from tariffs import supplier_payer
 
 WH_PER_KWH = 1_000
 GRAMS_PER_KG = 1_000
@@ -31,7 +32,7 @@ def settled_late(given):
         priced = priced_from(given, (counted.priced_from, first), [wh - met for wh in energy])
         basis, edges = [counted.basis(met)], [counted.remembered()] if last < gap["to"] else []
     correction, money = booked(given, member, energy, priced, money)
-    return encode([correction + basis, money.layout(), *edges])
+    return encode([correction + basis + direct_mark(given), money.layout(), *edges])
 
 
 def adjustment_of(given, counted, money):
@@ -39,12 +40,19 @@ def adjustment_of(given, counted, money):
     energy = [counted.arrears, 0]
     priced = priced_from(given, (counted.priced_from, counted.first), energy)
     entry, money = booked(given, counted.member, energy, priced, money)
-    return [*entry, counted.basis(0)], money
+    return [*entry, counted.basis(0), *direct_mark(given)], money
+
+
+def direct_mark(given):
+    """Returns [True] if the member settles the reading's energy with its own supplier, and otherwise []."""
+    return [True] if supplier_payer(given, policy_at(given, given["interval"])) == "homes" else []
 
 
 def booked(given, member, energy, priced, money):
     """Returns (correction without its basis, money after it). No money moves if an amount exceeds 64 bits."""
     owner, against = bytes.fromhex(member["id"]), "imbalance" if given["mode"] == "islanded" else "supplier"
+    if direct_mark(given):
+        return [owner, against, *energy, *priced[:-1], 0], money
     amount = priced[-1]
     after = money.after({owner: amount, against: -amount}) if abs(amount) <= MOST_COINS else None
     return [owner, against, *energy, *(NOTHING if after is None else priced)], after or money

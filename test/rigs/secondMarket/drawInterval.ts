@@ -6,6 +6,7 @@ import fc from "fast-check";
 import type { GridState } from "../../../agent/core/grid/gridState.ts";
 import { hashOf } from "../../../agent/core/hash.ts";
 import type { OrderKind } from "../../../agent/core/market/curtail.ts";
+import type { SeriesFacts } from "../../../agent/core/market/priceSeries.ts";
 import { type MemberId, memberIdFromBytes } from "../../../agent/core/membership/address.ts";
 import { SINCE } from "../../../agent/core/membership/contracts.ts";
 import type { EnrolledMeter, Fuel, MeterRole } from "../../../agent/core/membership/enrolment.ts";
@@ -47,6 +48,7 @@ export type DrawnOrder = {
 
 /** All inputs of one interval's settlement. Members and orders may be in any order. */
 export type DrawnInterval = DrawnTerms &
+  SeriesFacts &
   Omit<PaperStreet, "members"> & {
     readonly interval: IntervalIndex;
     readonly members: readonly DrawnMember[];

@@ -4,6 +4,7 @@
  */
 import fc from "fast-check";
 import type { Money } from "../../../agent/core/market/accounts.ts";
+import type { SeriesFacts } from "../../../agent/core/market/priceSeries.ts";
 import { type MemberId, memberIdFromBytes } from "../../../agent/core/membership/address.ts";
 import { SINCE } from "../../../agent/core/membership/contracts.ts";
 import type { Policy } from "../../../agent/core/membership/policy.ts";
@@ -17,15 +18,16 @@ import { drawnMoney } from "./drawTerms.ts";
 import type { PaperStreet } from "./paperStreet.ts";
 
 /** A late reading and the inputs of its settlement. Its member is the only one in the street. */
-export type DrawnLate = PaperStreet & {
-  readonly member: MemberId;
-  /** The reading's last interval. */
-  readonly interval: IntervalIndex;
-  readonly content: Reading["content"];
-  readonly gap: Gap;
-  readonly policies: readonly Policy[];
-  readonly money: Money;
-};
+export type DrawnLate = SeriesFacts &
+  PaperStreet & {
+    readonly member: MemberId;
+    /** The reading's last interval. */
+    readonly interval: IntervalIndex;
+    readonly content: Reading["content"];
+    readonly gap: Gap;
+    readonly policies: readonly Policy[];
+    readonly money: Money;
+  };
 
 /** The random values of a late reading. */
 type LateDraw = {

@@ -49,7 +49,7 @@ class GridInterval(Interval):
         self.ineligible = [member for member in self.ineligible if member not in self.critical]
         self.chosen_split = (self.policy or {}).get("split")
         self.way = way_of(self.chosen_split)
-        self.mix = Mix(self.policy, self.grid["mix"])
+        self.mix = Mix(self.given, self.policy, self.grid["mix"])
         self.stated = {bytes.fromhex(one["member"]): (one["fuels"], one["area"]) for one in self.grid["conditions"]}
 
     def takes_anything(self, member):
@@ -193,7 +193,9 @@ class GridInterval(Interval):
 
         devices = self.devices
         tally = Counter(self.mix.tally) + Counter(dict(street_totals(self)[-1]))
-        tallied = listed({fuel: min(wh, MOST_TALLIED) for fuel, wh in tally.items()})
+        tallies = [listed(kept) for kept in self.mix.tallies]
+        tallies[self.mix.entry] = listed({fuel: min(wh, MOST_TALLIED) for fuel, wh in tally.items()})
+        first, *later = tallies
         return [
             None,
             [0, 0],
@@ -203,5 +205,5 @@ class GridInterval(Interval):
             by_text(self.stated.items()),
             [(at, *plan) for at, plan in sorted(devices.plans.items()) if at > self.at],
             by_text((member, *misses) for member, misses in devices.misses.items()),
-            [self.policy["version"], tallied] if self.mix.holds else None,
+            [self.policy["version"], first, *([later] if later else [])] if self.mix.holds else None,
         ]

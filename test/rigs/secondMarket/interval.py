@@ -19,6 +19,7 @@ from policy import is_eligible, policy_at, step_at
 from provenance import excess_by_fuel, fuels_of_trades
 from settlement import fee_of, imbalance_entry, residual_entry, trade_entry
 from split import split, tie_order
+from tariffs import supplier_payer
 from totals import street_totals
 
 
@@ -151,6 +152,9 @@ class Interval:
             imbalance_entry(price + fees[member], wh) if self.charges_all else residual_entry(self.policy, self.step, kind, wh)
             for member, kind, wh in self.residuals()
         ]
+        payer = supplier_payer(self.given, self.policy)
+        if payer == "homes":
+            residuals = [[price_per_kwh, 0, 0] for price_per_kwh, _, _ in residuals]
         if not is_within_bounds(trades, residuals):
             return
         money = self.money.after(postings(self.trades, trades, self.residuals(), residuals))
@@ -159,6 +163,8 @@ class Interval:
         self.money = money
         ineligible = [member for member, in by_text((member,) for member in self.ineligible)]
         self.settlement = [self.policy["version"], self.price, ineligible, trades, residuals]
+        if payer is not None:
+            self.settlement.append([self.step["supplierSells"], self.step["supplierBuys"], payer])
 
     def counted(self):
         """Returns each (member, counted energy), sorted by member. The list is empty before protocol version 3."""

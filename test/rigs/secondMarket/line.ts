@@ -31,6 +31,7 @@ export function lineOf(drawn: DrawnInterval): string {
     })),
     orders: drawn.orders.map(({ member, ...order }) => ({ member: hexOf(member), ...texts(order) })),
     policies: drawn.policies.map(policyOf),
+    series: plainOf(drawn.series ?? []),
     money: moneyOf(drawn.money),
     bids: drawn.bids.map(({ member, bid: { wish, ...bid } }) => ({
       member: hexOf(member),
@@ -59,17 +60,23 @@ export function lineOfLate(drawn: DrawnLate): string {
     member: { ...enrolledOf(member), stated: statedOf(content) },
     gap: gapOf(gap),
     policies: drawn.policies.map(policyOf),
+    series: plainOf(drawn.series ?? []),
     money: moneyOf(drawn.money),
   });
 }
 
 function gridOf({ grid, critical = [] }: DrawnInterval): object {
   if (grid === undefined) return {};
-  const plain = JSON.stringify(grid, (name, value) => {
-    if (name === "member") return hexOf(value);
+  return { height: HEIGHT, critical: critical.map(hexOf), grid: plainOf(grid) };
+}
+
+/** Converts the members and big integers at every depth of a value. */
+function plainOf(nested: object): object {
+  const text = JSON.stringify(nested, (name, value) => {
+    if (name === "member" || name === "publisher") return hexOf(value);
     return typeof value === "bigint" ? String(value) : value;
   });
-  return { height: HEIGHT, critical: critical.map(hexOf), grid: JSON.parse(plain) };
+  return JSON.parse(text);
 }
 
 function gapOf({ from, to, before, after }: Gap): object {
@@ -110,9 +117,10 @@ function registersOf({ meters }: Extract<Reading["content"], { meters: unknown }
 }
 
 function policyOf(policy: Policy): object {
-  const { prices, creditLimits, carbon, connectionRatings, ...rest } = policy;
+  const { prices, creditLimits, carbon, connectionRatings, tariff, ...rest } = policy;
   return {
     ...texts(rest),
+    ...(tariff && { tariff: plainOf(tariff) }),
     prices: prices.map(texts),
     creditLimits: creditLimits.map(([member, limit]) => [hexOf(member), String(limit)]),
     carbon: texts(carbon),

@@ -3,7 +3,7 @@
  * sellers' fuels. It prints each disagreement with its input and both results.
  */
 import { drawnSeed, leftOut, oneOf, parseFlags, runRig, type Totals, whole } from "../rig.ts";
-import { caseOf, caseOfLate, claimCases, compare, drawIntervals, drawLate } from "./compare.ts";
+import { caseOf, caseOfLate, claimCases, compare, drawIntervals, drawLate, tariffCases } from "./compare.ts";
 import { drawGridIntervals } from "./drawGrid.ts";
 import { lackingForSecond, PLANTED_FAULTS, type PlantedFault } from "./settleSecond.ts";
 import { whatWasSeen, whatWasSeenLate } from "./whatWasSeen.ts";
@@ -41,16 +41,16 @@ function run({ count, seed, plant }: Options): Totals | number {
   if (lacking !== null) return leftOut("the second market", lacking);
   const planted = plant === undefined ? "" : `, planted ${plant}`;
   console.log(
-    `second-market: ${count} intervals, as many with a grid, late readings and sellers' fuels, --seed ${seed}${planted}`,
+    `second-market: ${count} intervals, as many with a grid, with tariffs, late readings and sellers' fuels, --seed ${seed}${planted}`,
   );
   const seen = new Map<string, number>();
   let failed = 0;
   for (let first = 0; first < count; first += BATCH) {
     const size = Math.min(BATCH, count - first);
     const [intervals, late] = [drawIntervals(size, seed + first), drawLate(size, seed + first)];
-    const claims = claimCases(size, seed + first);
+    const others = [...claimCases(size, seed + first), ...tariffCases(size, seed + first)];
     const withGrid = drawGridIntervals(size, seed + first).map(caseOf);
-    const found = compare([...intervals.map(caseOf), ...withGrid, ...late.map(caseOfLate), ...claims], plant);
+    const found = compare([...intervals.map(caseOf), ...withGrid, ...late.map(caseOfLate), ...others], plant);
     for (const text of found.slice(0, Math.max(0, MOST_PRINTED - failed)))
       console.log(`disagreement\n${text}`);
     failed += found.length;

@@ -1,13 +1,14 @@
 """Finds the policy of an interval and its terms. See docs/reference/protocol/settlement.md, "Policy"."""
 
 from plants import is_planted
+from tariffs import unreplaced, weekly_prices
 
 MS_PER_DAY = 86_400_000
 
 
 def policy_at(given, interval):
     """Returns the policy whose window [from, to) contains the interval, an expired one that continues, or None."""
-    begun = [policy for policy in given["policies"] if policy["from"] <= interval]
+    begun = [policy for policy in unreplaced(given["policies"]) if policy["from"] <= interval]
     last = max(begun, key=lambda policy: policy["from"], default=None)
     if last is None or interval < last["to"]:
         return last
@@ -24,7 +25,9 @@ def cycle_of(policy, interval_ms):
 
 
 def step_at(given, policy, interval):
-    """Returns an interval's prices in µcoin per kWh, from the last step that has begun."""
+    """Returns an interval's prices in µcoin per kWh, from the weekly prices or the last step that has begun."""
+    if weekly := weekly_prices(given, policy, interval):
+        return weekly
     if interval >= policy["to"]:
         cycle = cycle_of(policy, given["intervalMs"])
         interval = policy["to"] - cycle + (interval - policy["to"]) % cycle

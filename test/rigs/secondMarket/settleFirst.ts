@@ -67,7 +67,7 @@ function standingOrder(
 }
 
 function stateBefore(drawn: DrawnInterval): LedgerState {
-  const { interval, members, orders, policies, money, bids, grid = null, critical } = drawn;
+  const { interval, members, orders, policies, money, bids, grid = null, critical, series } = drawn;
   return {
     ...emptyState([], interval),
     members: new Map(
@@ -76,6 +76,7 @@ function stateBefore(drawn: DrawnInterval): LedgerState {
     height: HEIGHT,
     orders: orders.map((order) => standingOrder(order, interval)),
     policies: policies.map((policy) => ({ policy, signature: NO_SIGNATURE })),
+    ...(series && { series }),
     money,
     bids,
     grid,

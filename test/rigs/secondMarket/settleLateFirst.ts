@@ -28,12 +28,13 @@ function settledOf(drawn: DrawnLate): ReturnType<typeof settleLate> {
   return settleLate(paperContext(drawn), stateBefore(drawn), { reading, signature: NO_SIGNATURE });
 }
 
-function stateBefore({ member, gap, policies, money }: DrawnLate): LedgerState {
+function stateBefore({ member, gap, policies, series, money }: DrawnLate): LedgerState {
   const coverage = { edge: null, gaps: [gap], swaps: [] };
   return {
     ...emptyState([member], intervalIndex(gap.to + 1)),
     members: new Map([[member, { ...NEW_MEMBER, coverage }]]),
     policies: policies.map((policy) => ({ policy, signature: NO_SIGNATURE })),
+    ...(series && { series }),
     money,
   };
 }

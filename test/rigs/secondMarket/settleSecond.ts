@@ -20,6 +20,9 @@ export const GRID_FAULTS = [
   "least-ignored",
 ] as const;
 
+/** The {@link PLANTED_FAULTS} that only a case with a tariff can detect. */
+export const TARIFF_FAULTS = ["street-always-pays", "oldest-series", "one-tally"] as const;
+
 /** The faults that the program can plant on request, to show that the comparison detects them. */
 export const PLANTED_FAULTS = [
   "unrotated-ties",
@@ -37,6 +40,7 @@ export const PLANTED_FAULTS = [
   "price-towards-zero",
   "last-price-always",
   ...GRID_FAULTS,
+  ...TARIFF_FAULTS,
 ] as const;
 export type PlantedFault = (typeof PLANTED_FAULTS)[number];
 

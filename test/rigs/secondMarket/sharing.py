@@ -6,6 +6,7 @@ See docs/reference/protocol/allocation.md, "Split methods" and "Target mix".
 from plants import is_planted
 from provenance import FUELS
 from split import split
+from tariffs import mix_entry
 
 FOSSIL = ("diesel", "grid-mix")
 
@@ -38,11 +39,13 @@ def serve(total, amounts, way, order, tier_of=lambda _: 0):
 class Mix:
     """Returns the rank of each fuel in an interval."""
 
-    def __init__(self, policy, kept):
+    def __init__(self, given, policy, kept):
         self.holds = bool(policy and policy.get("reachMix"))
         is_own = self.holds and kept and kept["policyVersion"] == policy["version"]
-        self.tally = {fuel: int(wh) for fuel, wh in kept["fuels"]} if is_own else {}
-        target = dict(policy["mixTarget"]) if self.holds else {}
+        shares, self.entry, count = mix_entry(given, policy) if self.holds else ([], 0, 1)
+        tallies = [kept["fuels"], *kept.get("later", [])] if is_own else [[]] * count
+        self.tallies = [{fuel: int(wh) for fuel, wh in tally} for tally in tallies]
+        self.tally, target = self.tallies[self.entry], dict(shares)
         whole = sum(self.tally.values())
         lag = {fuel: int(target.get(fuel, 0)) * whole - 1_000 * self.tally.get(fuel, 0) for fuel in FUELS}
         self.behind = {fuel for fuel in FUELS if lag[fuel] > 0}

@@ -15,6 +15,7 @@ import { ROSTER_BUGS } from "./bugs/rosterBugs.ts";
 import { RULES_BUGS } from "./bugs/rulesBugs.ts";
 import { SETTLEMENT_BUGS } from "./bugs/settlementBugs.ts";
 import { SUSPENSION_BUGS } from "./bugs/suspensionBugs.ts";
+import { TARIFF_BUGS } from "./bugs/tariffBugs.ts";
 import { VERSION_3_BUGS } from "./bugs/version3Bugs.ts";
 import { VOTES_BUGS } from "./bugs/votesBugs.ts";
 import type { PlantedBug } from "./plantedBugSpec.ts";
@@ -37,6 +38,7 @@ export const BUGS: readonly PlantedBug[] = [
   ...MONEY_BUGS,
   ...AUCTION_BUGS,
   ...GRID_BUGS,
+  ...TARIFF_BUGS,
   ...ROSTER_BUGS,
   ...RECOVERY_BUGS,
   ...SUSPENSION_BUGS,

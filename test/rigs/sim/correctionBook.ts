@@ -87,7 +87,17 @@ export class CorrectionBook {
     const { consumed, since, met, apart, overRating } = count;
     const [against, generated] = [this.#against, count.generated + count.arrears];
     const amount = this.#modules.money.payLate(member, against, { ...count, generated });
-    return { member, against, generated, consumed, amount, basis: { since, met, apart, overRating } };
+    const isDirect = this.#modules.money.isDirect(count.to) || undefined;
+    this.#modules.counts["direct corrections"] += Number(isDirect === true);
+    return {
+      member,
+      against,
+      generated,
+      consumed,
+      amount,
+      isDirect,
+      basis: { since, met, apart, overRating },
+    };
   }
 
   #bookWhole(reading: Reading, energy: Energy): object {

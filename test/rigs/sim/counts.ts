@@ -37,6 +37,17 @@ export const GRID_CASES = [
   "calls paid",
 ] as const;
 
+/** The cases that mode "tariffs" is meant to produce. */
+export const TARIFF_CASES = [
+  "policies that replace others",
+  "series taken",
+  "series refused",
+  "intervals with weekly prices",
+  "intervals with dated prices",
+  "residuals that homes pay",
+  "direct corrections",
+] as const;
+
 /** The cases that protocol version 3 handles, in any mode. */
 export const VERSION_3_CASES = [
   "dips",
@@ -66,7 +77,7 @@ export const VOTES_CASES = [
   "words without effect",
 ] as const;
 
-const CASES = [...GRID_CASES, ...VOTES_CASES, ...RULES_CASES, ...VERSION_3_CASES];
+const CASES = [...GRID_CASES, ...TARIFF_CASES, ...VOTES_CASES, ...RULES_CASES, ...VERSION_3_CASES];
 type CaseCounts = Record<(typeof CASES)[number], number>;
 
 /** Event counts, with which a campaign shows that its faults really occurred. */

@@ -27,6 +27,7 @@ const CI_SEEDS = {
   rules: 60,
   votes: 10,
   restart: 5,
+  tariffs: 10,
 } as const satisfies Record<Mode, number>;
 const FAILURES_SHOWN = 3;
 const LINES_SHOWN = 60;

@@ -9,6 +9,7 @@ import { SimRules } from "./rules/simRules.ts";
 import { type Scenario, type SeedSpec, scenarioOf } from "./scenario.ts";
 import { forgetSharedWork } from "./shared/sharedWork.ts";
 import type { SimRecovery } from "./simRecovery.ts";
+import { startTariffWishes } from "./tariffs/simTariffs.ts";
 import { startVotes } from "./votes/simVotes.ts";
 import { World } from "./world.ts";
 
@@ -51,6 +52,7 @@ export function playSeed(spec: SeedSpec): { readonly result: SeedResult; readonl
   const unexpected: string[] = [];
   try {
     if (spec.mode === "grid") startGridWishes(world);
+    if (spec.mode === "tariffs") startTariffWishes(world);
     play(world);
   } catch (error) {
     unexpected.push(`thrown: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);

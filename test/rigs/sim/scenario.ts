@@ -15,6 +15,7 @@ import { type RulesPlan, withRules } from "./rules/rulesPlan.ts";
 import { hasReturns, homesOf, withRareFaults } from "./scenarioApart.ts";
 import { clockStepsOf, crashesOf, cutsOf } from "./scenarioFaults.ts";
 import { type SuspensionPlan, withSuspension } from "./suspensionPlan.ts";
+import { withTariffs } from "./tariffs/tariffPlan.ts";
 import { type VotesPlan, withVotes } from "./votes/votesPlan.ts";
 
 /**
@@ -32,6 +33,7 @@ import { type VotesPlan, withVotes } from "./votes/votesPlan.ts";
  * - votes: a liveness or recovery seed with member voting.
  * - grid: a liveness seed with grid instructions, offers and source restrictions.
  * - restart: one gateway loses its votes twice, and another restarts with its clock set back.
+ * - tariffs: a liveness seed with weekly and dated prices, and policies that replace each other.
  */
 export const MODES = [
   "safety",
@@ -45,6 +47,7 @@ export const MODES = [
   "rules",
   "votes",
   "restart",
+  "tariffs",
 ] as const;
 export type Mode = (typeof MODES)[number];
 
@@ -146,6 +149,8 @@ const LONGEST_ROUND_MS = 60_000;
 const INTERVALS_FOR_RULES = 6;
 /** The time to name a supplier, plan for a feed-in request, and answer it. */
 const INTERVALS_FOR_GRID = 8;
+/** The time for a tariff to start, and for its publisher's prices to apply. */
+const INTERVALS_FOR_TARIFFS = 8;
 /** The time for the stop of a key to expire, and then a proposal that waited for it. */
 const INTERVALS_FOR_VOTES = 10;
 const RULES_RECOVERY_SHARE = 0.2;
@@ -155,6 +160,8 @@ const RULES_ROSTER_SHARE = 0.5;
 export function scenarioOf(spec: SeedSpec): Scenario {
   if (spec.mode === "grid")
     return withGrid(planOf({ ...spec, mode: "liveness" }, INTERVALS_FOR_GRID, RULES_ROSTER_SHARE));
+  if (spec.mode === "tariffs")
+    return withTariffs(planOf({ ...spec, mode: "liveness" }, INTERVALS_FOR_TARIFFS, RULES_ROSTER_SHARE));
   if (spec.mode !== "rules" && spec.mode !== "votes") return planOf(spec);
   const isLost = spec.members >= 4 && drawFor(spec.seed, "rules faults").chance(RULES_RECOVERY_SHARE);
   const longer = (intervals: number) =>

@@ -1,6 +1,13 @@
 /** Sums the results of many seeds by mode and street size. Tallies can be merged. */
 
-import { type Counts, GRID_CASES, RULES_CASES, VERSION_3_CASES, VOTES_CASES } from "./counts.ts";
+import {
+  type Counts,
+  GRID_CASES,
+  RULES_CASES,
+  TARIFF_CASES,
+  VERSION_3_CASES,
+  VOTES_CASES,
+} from "./counts.ts";
 import type { SeedResult } from "./runSeed.ts";
 import type { Mode } from "./scenario.ts";
 
@@ -92,6 +99,11 @@ export function tallyLines(tallies: readonly Tally[]): readonly string[] {
       "grid",
       GRID_CASES,
       tallies.filter(({ mode }) => mode === "grid"),
+    ),
+    ...caseLines(
+      "tariffs",
+      TARIFF_CASES,
+      tallies.filter(({ mode }) => mode === "tariffs"),
     ),
     ...caseLines("edition 3", VERSION_3_CASES, tallies),
     ...caseLines("rules", RULES_CASES, ofRules),

@@ -84,7 +84,7 @@ const TABLE = [
     0,
   ],
   ["a policy runs on though it says free", RUN_ON, ' && policy.afterEnd !== "free"', "", 0],
-  ["every policy runs on at its last price", RUN_ON, 'afterEnd === "last-price"', "true", 0],
+  ["every policy runs on at its last price", RUN_ON, 'if (afterEnd === "last-price")', "if (true)", 0],
   ["a payment is booked back twice", PAYMENT, "open.filter((one) => one !== undone)", "open", 0],
   ["a payment is booked back by another amount", PAYMENT, " || undone.amount !== -amount", "", 0],
   ["a stranger's payment is booked", PAYMENT, "!state.members.has(account)", "false", 0],

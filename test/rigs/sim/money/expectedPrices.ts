@@ -1,14 +1,18 @@
 /** Computes each interval's terms and the value of late energy from the specification, one interval at a time. */
 
 import type { Bylaws } from "../../../../agent/core/council/bylaws.ts";
+import type { PublishedSeries } from "../../../../agent/core/market/priceSeries.ts";
 import type { Policy, PriceStep } from "../../../../agent/core/membership/policy.ts";
 import { pricePerKwh } from "../../../../agent/core/units.ts";
 import { down, highest, lowest, up } from "../integers.ts";
+import { marketPrice, weeklyStep, withMarketPrice } from "../tariffs/expectedTariff.ts";
 
 /** The pricing inputs at the start of a block. */
 export type PriceFacts = {
   readonly policies: readonly Policy[];
   readonly bylaws: readonly { readonly from: number; readonly decided: Partial<Bylaws> }[];
+  readonly series: readonly PublishedSeries[];
+  readonly intervalMs: number;
   readonly edition: number;
   readonly isIslanded: boolean;
 };
@@ -21,7 +25,8 @@ export type LateEnergy = Readonly<
 type Terms = { readonly policy: Policy; readonly step: PriceStep };
 
 /** Returns the terms of an interval. No simulated policy lasts a day, so a repeating policy repeats in full. */
-export function termsAt({ policies, edition, bylaws }: PriceFacts, interval: number): Terms | undefined {
+export function termsAt(facts: PriceFacts, interval: number): Terms | undefined {
+  const { policies, edition, bylaws, series, intervalMs } = facts;
   const [policy] = policies
     .filter(({ from }) => from <= interval)
     .sort((one, other) => other.from - one.from);
@@ -29,7 +34,8 @@ export function termsAt({ policies, edition, bylaws }: PriceFacts, interval: num
   if (interval >= policy.to && (edition < 3 || policy.afterEnd === "free")) return undefined;
   const repeated = policy.from + ((interval - policy.from) % (policy.to - policy.from));
   const at = policy.afterEnd === "last-price" ? interval : repeated;
-  const step = policy.prices.findLast(({ from }) => from <= at)!;
+  const usual = weeklyStep(policy, interval, intervalMs) ?? policy.prices.findLast(({ from }) => from <= at)!;
+  const step = withMarketPrice(policy, usual, marketPrice(policy, series, interval));
   const { pricing, split, price, fee, credit } =
     bylaws.findLast(({ from }) => from <= interval)?.decided ?? {};
   return {

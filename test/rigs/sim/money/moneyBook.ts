@@ -12,41 +12,29 @@ import type { Trade } from "../../../../agent/core/market/pairing.ts";
 import type { Settlement } from "../../../../agent/core/market/settle.ts";
 import type { MemberId } from "../../../../agent/core/membership/address.ts";
 import type { EnrolmentBody } from "../../../../agent/core/membership/enrolment.ts";
-import {
-  type Policy,
-  type PriceStep,
-  policySignBytes,
-  type SignedPolicy,
-} from "../../../../agent/core/membership/policy.ts";
-import type { Verify } from "../../../../agent/core/signature.ts";
+import type { Policy, PriceStep } from "../../../../agent/core/membership/policy.ts";
 import type { Wh } from "../../../../agent/core/units.ts";
-import type { Counts } from "../counts.ts";
 import { type Fuels, tradeFuels } from "../expectedFuels.ts";
 import type { GridBook } from "../grid/gridBook.ts";
 import { down, up } from "../integers.ts";
 import type { ExpectedRoster } from "../rosterBook.ts";
 import type { CouncilBook } from "../votes/councilBook.ts";
-import { gramsOf, type LateEnergy, lateAmount, type PriceFacts, termsAt } from "./expectedPrices.ts";
+import { gramsOf, type LateEnergy, lateAmount, termsAt } from "./expectedPrices.ts";
 import { PaymentBook } from "./paymentBook.ts";
+import { PriceBook, type PriceBookModules } from "./priceBook.ts";
 
 /** The street's signing keys, and the members of the block that is being checked. */
-export type MoneyBookModules = {
-  readonly regulatorKey: () => Uint8Array;
-  readonly verify: Verify;
+export type MoneyBookModules = PriceBookModules & {
   readonly present: () => ExpectedRoster;
-  readonly edition: () => number;
-  readonly mode: string;
-  readonly council: Pick<CouncilBook, "bylaws" | "critical">;
-  readonly counts: Counts;
+  readonly council: Pick<CouncilBook, "critical">;
   readonly grid: Pick<GridBook, "withTariff">;
-  readonly policies: readonly SignedPolicy[];
   readonly enrolledOf: (member: MemberId) => Pick<EnrolmentBody, "meters">;
 };
 
 /** Checks the money of one run. */
 export class MoneyBook {
   readonly #modules: MoneyBookModules;
-  readonly #policies: Policy[];
+  readonly #prices: PriceBook;
   readonly #accounts = new Map<string, bigint>();
   readonly #payments = new PaymentBook();
   /** The balances at the start of the block. */
@@ -55,7 +43,7 @@ export class MoneyBook {
 
   constructor(modules: MoneyBookModules) {
     this.#modules = modules;
-    this.#policies = modules.policies.map(({ policy }) => policy);
+    this.#prices = new PriceBook(modules);
   }
 
   /** Transfers a household's balance and debts to the key that it uses from the next block on. */
@@ -72,15 +60,15 @@ export class MoneyBook {
 
   /** Returns the policy that applies to an interval, which may be an expired policy that continues. */
   policyAt(interval: number): Policy | undefined {
-    return termsAt(this.#priceFacts, interval)?.policy;
+    return termsAt(this.#prices.facts, interval)?.policy;
   }
 
   /** Returns the Regulator's own policy for an interval, or else its next one. */
   boundsAt(interval: number): Policy | undefined {
-    const coming = this.#policies
+    const coming = this.#prices.facts.policies
       .filter(({ from }) => from > interval)
       .sort((one, other) => one.from - other.from);
-    return termsAt({ ...this.#priceFacts, bylaws: [] }, interval)?.policy ?? coming[0];
+    return termsAt({ ...this.#prices.facts, bylaws: [] }, interval)?.policy ?? coming[0];
   }
 
   /**
@@ -100,6 +88,11 @@ export class MoneyBook {
   ratingOf(member: MemberId, interval: number, enrolledW: number): number {
     const named = this.policyAt(interval)?.connectionRatings.filter(([id]) => id === member) ?? [];
     return named[0]?.[1] ?? enrolledW;
+  }
+
+  /** Returns true if each home settles an interval's energy with its own supplier. */
+  isDirect(interval: number): boolean {
+    return this.#prices.payerAt(interval) === "homes";
   }
 
   /** Returns the members with a deficit that are not allowed to buy. */
@@ -122,13 +115,16 @@ export class MoneyBook {
       return (policy === undefined) === (settlement === null)
         ? []
         : [`settled by ${settlement?.policyVersion}`];
-    const step = this.#modules.grid.withTariff(termsAt(this.#priceFacts, interval)!.step, interval);
+    const step = this.#modules.grid.withTariff(termsAt(this.#prices.facts, interval)!.step, interval);
     this.#payRewards(settled, step);
     // `BidBook` checks the auction price. This code only checks that it is paid.
     const traded = policy.pricing === "auction" ? settlement.price : step.trade;
     this.#modules.counts["intervals after a policy's end"] += Number(interval >= policy.to);
     this.#modules.counts["trades below zero"] += (traded ?? 0n) < 0n ? outcome.trades.length : 0;
-    return this.#payEntries(settled, settlement, { policy, step, traded });
+    return [
+      ...this.#prices.enterInterval(settled, step),
+      ...this.#payEntries(settled, settlement, { policy, step, traded }),
+    ];
   }
 
   #payEntries(
@@ -166,7 +162,8 @@ export class MoneyBook {
       const { amount, carbon } = settlement.residuals[index]!;
       const isAsTrade = residual.kind === "imbalance" && this.#modules.edition() >= 5;
       const prices = isAsTrade ? { ...step, supplierSells: going + feeOf(residual.member) } : step;
-      check(`residual ${index}`, [amount, carbon], this.#payResidual(residual, policy, prices));
+      const right = this.isDirect(settled.interval) ? [0n, 0n] : this.#payResidual(residual, policy, prices);
+      check(`residual ${index}`, [amount, carbon], right);
     }
     return faults;
   }
@@ -193,16 +190,17 @@ export class MoneyBook {
    * @returns the change in the member's balance
    */
   payLate(member: MemberId, against: string, energy: LateEnergy): bigint {
-    const amount = lateAmount(this.#priceFacts, energy);
+    const amount = this.isDirect(energy.to) ? 0n : lateAmount(this.#prices.facts, energy);
     this.#move(against, member, amount);
     return amount;
   }
 
   /**
-   * Checks the result of a GridAdmin transaction and returns the errors. `nextInterval` follows the block's last
+   * Checks the result of a transaction about money or prices, and returns the errors. `nextInterval` follows the block's last
    * interval.
    */
-  enterTransaction({ signed, refusal }: SettledTransaction, nextInterval: number): readonly string[] {
+  enterTransaction(settled: SettledTransaction, nextInterval: number): readonly string[] {
+    const { signed, refusal } = settled;
     const { signer, sequence, content } = signed.transaction;
     const isAdmin = signer === GRID_ADMIN;
     if (content.kind === "issue") {
@@ -217,17 +215,7 @@ export class MoneyBook {
       this.#modules.counts[isDue ? booked : "payments refused"] += 1;
       return isDue === (refusal === null) ? [] : [`payment ${refusal ?? "taken"}`];
     }
-    if (content.kind !== "policy") return [];
-    const { policy, signature } = content.signed;
-    const isDue =
-      isAdmin &&
-      this.#modules.verify(this.#modules.regulatorKey(), policySignBytes(policy), signature) &&
-      policy.version === this.#policies.reduce((most, { version }) => Math.max(most, version), 0) + 1 &&
-      (policy.keepDays === undefined || policy.keepDays >= 60) &&
-      policy.from >= nextInterval + 2 &&
-      this.#policies.every(({ from, to }) => to <= policy.from || policy.to <= from);
-    if (isDue) this.#policies.push(policy);
-    return isDue === (refusal === null) ? [] : [`policy ${policy.version} ${refusal ?? "taken"}`];
+    return this.#prices.enter(settled, nextInterval);
   }
 
   /** Lists the differences between the money in the state and the expected accounts. */
@@ -242,16 +230,6 @@ export class MoneyBook {
       if (claimed !== right) faults.push(`${account} holds ${claimed} µcoin, not ${right}`);
     }
     return faults;
-  }
-
-  get #priceFacts(): PriceFacts {
-    const { edition, mode, council } = this.#modules;
-    return {
-      policies: this.#policies,
-      bylaws: council.bylaws,
-      edition: edition(),
-      isIslanded: mode === "islanded",
-    };
   }
 
   /** Posts a trade, and returns the amounts paid and received, the fee, the carbon amount, and the Wh of each fuel. */

@@ -15,6 +15,7 @@ import type { Said } from "../gatewayWorld.ts";
 /** Returns the oldest release that can read a transaction. */
 export function releaseForTransaction({ transaction: { content } }: SignedTransaction): number {
   if (content.kind === "policy") return releaseForPolicy(content.signed.policy);
+  if (content.kind === "prices") return 5;
   if (content.kind === "records") return 4;
   if (content.kind === "payment" || (content.kind === "bid" && content.bid.limit < 0n)) return 3;
   if (content.kind === "grid") return 4;
@@ -61,6 +62,7 @@ export function offendsOldestRelease(
 }
 
 function releaseForPolicy(policy: Policy): number {
+  if ("tariff" in policy) return 5;
   const prices = [policy.floor, ...policy.prices.flatMap((step) => [step.supplierSells, step.supplierBuys])];
   if ("afterEnd" in policy || "nettingHours" in policy || prices.some((price) => price < 0n)) return 3;
   return "keepDays" in policy ? 2 : 0;

@@ -12,6 +12,7 @@ import type { runStreetLife } from "../../../rigs/life/streetLife.ts";
 import { catchBug } from "../../../rigs/sim/bugRunner.ts";
 import { GRID_BUGS } from "../../../rigs/sim/bugs/gridBugs.ts";
 import { RULES_BUGS } from "../../../rigs/sim/bugs/rulesBugs.ts";
+import { TARIFF_BUGS } from "../../../rigs/sim/bugs/tariffBugs.ts";
 import { SITE_BUGS } from "../../../rigs/site/siteBugs.ts";
 import { withPlantedBug } from "../../../support/plantedBug.ts";
 
@@ -22,7 +23,7 @@ const SEEDS = 100;
 
 caught("have a planted bug for each rule of a later protocol version", () => {
   const broken = [
-    ...[...RULES_BUGS, ...GRID_BUGS].flatMap(({ patches }) => patches),
+    ...[...RULES_BUGS, ...GRID_BUGS, ...TARIFF_BUGS].flatMap(({ patches }) => patches),
     ...SITE_BUGS,
     ...LIFE_BUGS,
   ].map(({ from }) => from);

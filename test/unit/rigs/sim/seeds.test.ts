@@ -10,7 +10,7 @@ const seeds = suite("simulated seeds");
 
 const SEEDS = 20;
 /** The seeds of these modes are long, so `sim:ci` runs them. `suspension.test.ts` also runs a few of its mode. */
-const LONG_MODES: readonly Mode[] = ["suspension", "grid", "votes", "restart"];
+const LONG_MODES: readonly Mode[] = ["suspension", "grid", "votes", "restart", "tariffs"];
 const SHORT_MODES = MODES.filter((mode) => !LONG_MODES.includes(mode));
 
 for (const mode of SHORT_MODES) {

@@ -15,8 +15,11 @@ import { withPlantedBug } from "../../../support/plantedBug.ts";
 const work = suite("shared work");
 
 const SEEDS = [0, 1, 2, 3, 4];
-/** A seed of mode "suspension" or "votes" takes as long as all others together. Those of "grid" are long too, and left to `sim:ci`. */
-const SHORT_MODES = MODES.filter((mode) => mode !== "suspension" && mode !== "grid" && mode !== "votes");
+/**
+ * A seed of mode "suspension" or "votes" takes as long as all others together. Those of "grid" and
+ * "tariffs" are long too, and left to `sim:ci`.
+ */
+const SHORT_MODES = MODES.filter((mode) => !["suspension", "grid", "tariffs", "votes"].includes(mode));
 
 work("is done once for the same objects and for bytes of the same content", () => {
   let times = 0;
