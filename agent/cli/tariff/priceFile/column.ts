@@ -54,7 +54,12 @@ export function priceColumn(table: PriceTable, wanted: string | undefined): numb
 /** Returns the unit that a heading names, or null. A heading such as `Wind [MWh]` names no price. */
 export function unitIn(heading: string): PriceUnit | null {
   const isMoney = /(\/|per|pro)[\s_]*[km]wh|\p{Sc}/iu.test(heading) || PRICE_WORD.test(heading);
-  const energies = ["mwh", "kwh"].filter((unit) => heading.toLowerCase().includes(unit));
+  const energies = ["mwh", "kwh"].filter((unit) =>
+    heading
+      .toLowerCase()
+      .replace(/(?<=\b[km]) wh/, "wh")
+      .includes(unit),
+  );
   const isCents = CENTS.test(heading);
   if (energies.length !== 1 || !(isMoney || isCents || currenciesIn(heading).length > 0)) return null;
   if (energies[0] === "mwh") return "MWh";

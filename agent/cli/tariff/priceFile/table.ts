@@ -55,7 +55,7 @@ export function priceTableOf(path: string, text: string): PriceTable {
   const lines = text.split("\n");
   for (const separator of SEPARATORS) {
     const top = linesOf(path, lines.slice(0, MAX_TITLE_ROWS), separator, "skip");
-    const first = top.findIndex(({ cells }) => hasTimeAndPrice(cells));
+    const first = firstRowOf(top);
     const sample = top[first];
     if (sample === undefined) continue;
     const above = top.slice(0, first).filter(({ cells }) => cells.length > 1 && !cells.some(isDated));
@@ -104,6 +104,14 @@ function linesOf(
     at += row?.lineCount ?? 1;
   }
   return found;
+}
+
+/** Returns the index of the first row of data, or -1. That row may have an invalid price, or none. */
+function firstRowOf(top: readonly Line[]): number {
+  const priced = top.findIndex(({ cells }) => hasTimeAndPrice(cells));
+  const timeAt = top[priced]?.cells.findIndex(isDated);
+  if (timeAt === undefined) return -1;
+  return top.slice(0, priced).findLastIndex(({ cells }) => !isDated(cells[timeAt] ?? "")) + 1;
 }
 
 function hasTimeAndPrice(cells: readonly string[]): boolean {

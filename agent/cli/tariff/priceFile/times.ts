@@ -16,8 +16,10 @@ type WallRow = { readonly row: PriceRow; readonly wallMs: number; readonly price
 type PlacedRow = WallRow & { readonly startMs: number };
 
 const MINUTE_MS = 60_000;
+const HOUR_MS = 3_600_000;
 const DAY_MS = 86_400_000;
 const STEP_MINUTES = [5, 10, 15, 20, 30, 60];
+const MAX_ROWS_AN_HOUR = 12;
 
 /**
  * Returns the prices of a table in order of time.
@@ -69,12 +71,16 @@ function wallRows({ path, rows }: PriceTable, { dates, priceOf }: RowRules): rea
 /** Converts the times to instants. A local time that occurs twice is first in summer time, and then in winter time. */
 function placedRows(path: string, walls: readonly WallRow[], zone: Zone): readonly PlacedRow[] {
   const seenOnce = new Set<number>();
-  return walls.flatMap((one) => {
+  return walls.flatMap((one, at) => {
     const { wallMs, row, price } = one;
     if (row.start.offsetMinutes !== null)
       return { ...one, startMs: wallMs - row.start.offsetMinutes * MINUTE_MS };
     const { first, second, isSkipped } = zone.instantsOf(wallMs);
-    if (isSkipped && price === null) return [];
+    if (
+      isSkipped &&
+      (price === null || repeatsHourBefore(one, walls.slice(Math.max(0, at - MAX_ROWS_AN_HOUR), at)))
+    )
+      return [];
     if (isSkipped)
       throw fileFault(
         path,
@@ -89,6 +95,11 @@ function placedRows(path: string, walls: readonly WallRow[], zone: Zone): readon
   });
 }
 
+/** Some exports fill the hour that the clocks skip with a copy of the hour before it. */
+function repeatsHourBefore({ wallMs, price }: WallRow, before: readonly WallRow[]): boolean {
+  return before.some((one) => one.wallMs === wallMs - HOUR_MS && one.price === price);
+}
+
 function withoutRepeats(path: string, placed: readonly PlacedRow[], zone: Zone): readonly PlacedRow[] {
   const kept: PlacedRow[] = [];
   for (const next of placed.toSorted((one, other) => one.startMs - other.startMs)) {
@@ -100,7 +111,9 @@ function withoutRepeats(path: string, placed: readonly PlacedRow[], zone: Zone):
         path,
         next.row.line,
         `has a second price for ${wallText(next.wallMs)}, which is also in line ${last.row.line}`,
-        `give each price its own time of day; if the clocks went back then, the times are not in ${zone.name}, so add --file-time-zone`,
+        next.row.start.offsetMinutes !== null
+          ? "check the times and their UTC offsets"
+          : `give each price its own time of day; if the clocks went back then, the times are not in ${zone.name}, so add --file-time-zone`,
       );
   }
   return kept;

@@ -132,6 +132,8 @@ test("a day of 92 quarter hours has no gap, and a price in the skipped hour is r
   const rows = quarterHours("2027-03-28", HOURS.toSpliced(2, 1));
   const prices = await read([HEADER, ...rows.toSpliced(8, 0, "2027-03-28 02:00;")]);
   assert.equal([prices.length, prices[7], prices[8]], [92, "03-28T00:45 15 57000", "03-28T01:00 15 58000"]);
+  const copied = rows.slice(4, 8).map((row) => row.replace(" 01:", " 02:"));
+  assert.equal(await read([HEADER, ...rows.toSpliced(8, 0, ...copied)]), prices);
   const all = [HEADER, ...quarterHours("2027-03-28", HOURS)];
   assert.match(
     (await read(all)).join(),
@@ -169,6 +171,8 @@ test("names the cause and the line of what it cannot read", async () => {
     [rows("start;AT €/MWh;BE €/MWh", "1;2", "3;4"), /several columns .* 2 "AT €\/MWh", 3 "BE €\/MWh"/],
     [rows(HEADER, "106", "99"), /no prices under "Spain"/, { column: "Spain" }],
     [rows(HEADER, "106,45", "99,10", "98.5"), /:4:1 .*invalid price "98.5"/],
+    [rows(HEADER, "about 106", "104", "99"), /:2:1 .*invalid price "about 106"/],
+    [[HEADER, "2027-01-02T11:00+01:00;1", "2027-01-02T10:00Z;2"], /second price .* UTC offsets/],
     [rows(HEADER, "106", "1O4"), /:3:1 .*invalid price "1O4"/],
     [rows(HEADER, "106", "1.234", "99"), /:3:1 .*decimals or thousands/],
     [rows(HEADER, "106", "1e30"), /impossibly high/],
