@@ -41,6 +41,12 @@ export const tariffView = z.object({
     .describe(
       "Present if the street uses dated prices. From this interval on, none are published yet, and `steps` has the weekly prices.",
     ),
+  credit: z
+    .string()
+    .optional()
+    .describe(
+      "Present if prices in `steps` are derived from a bidding zone's day-ahead prices. It names their source and licence, and must be shown with them.",
+    ),
   policies: z
     .array(z.string())
     .describe(

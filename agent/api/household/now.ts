@@ -84,6 +84,6 @@ export type NowView = InferReadonly<typeof nowView>;
 
 /** The response of `GET /api/v1/household/prices`. */
 export const dayPricesView = tariffView
-  .pick({ currency: true, steps: true, publishedUntil: true })
+  .pick({ currency: true, steps: true, publishedUntil: true, credit: true })
   .extend({ schema: z.literal("edso.household-prices/1") });
 export type DayPricesView = InferReadonly<typeof dayPricesView>;

@@ -5,7 +5,6 @@ import type { TariffStepView, TariffView } from "../../api/tariff.ts";
 import { clockText, LocalTime, machineTimeZone } from "../../config/policy/localTime.ts";
 import { tariffStreetOf } from "../../config/policy/tariffStreet.ts";
 import { currentWeek } from "../../config/policy/weeklyPrices.ts";
-import { ZONE_CREDIT } from "../../core/market/biddingZones.ts";
 import { shortCoins } from "../../core/market/coins.ts";
 import { sortedByStart } from "../../core/market/policy.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
@@ -48,7 +47,7 @@ async function show(flags: Flags, dependencies: BaseDependencies): Promise<void>
       ];
     }),
     ...(flags.upcoming === true && steps.length > 0 ? ["", ...stepLines(view, steps, zone)] : []),
-    ...(terms.some(({ policy }) => policy.tariff?.dated?.zone) ? ["", ZONE_CREDIT] : []),
+    ...(view.credit === undefined ? [] : ["", `Source of the day-ahead prices: ${view.credit}`]),
     ...nextLines(view, terms),
   ];
   print(flags, dependencies, shown, () => lines.map((line) => `${escapeControls(line)}\n`).join(""));

@@ -29,7 +29,7 @@ export const ZONE_CURRENCY = "EUR";
 
 /** The attribution that the licence requires wherever prices from a zone are shown. */
 export const ZONE_CREDIT =
-  "Derived from day-ahead prices by Bundesnetzagentur | SMARD.de, via Energy-Charts.info, CC BY 4.0 (creativecommons.org/licenses/by/4.0)";
+  "Bundesnetzagentur | SMARD.de, Energy-Charts.info, CC BY 4.0 (creativecommons.org/licenses/by/4.0)";
 
 /** Returns why the prices of a zone cannot be fetched for a street, or null if they can. */
 export function zoneFault(zone: string, currency: string): string | null {

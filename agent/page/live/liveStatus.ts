@@ -69,12 +69,13 @@ export class LiveStatus {
   async prices(): Promise<DayPricesView> {
     await this.#refresh();
     if (this.#heard === null) throw this.#failure;
-    const { currency, steps, publishedUntil } = this.#heard.money.tariff;
+    const { currency, steps, publishedUntil, credit } = this.#heard.money.tariff;
     return {
       schema: "edso.household-prices/1",
       currency,
       steps,
       ...(publishedUntil !== undefined && { publishedUntil }),
+      ...(credit !== undefined && { credit }),
     };
   }
 

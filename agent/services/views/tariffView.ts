@@ -7,6 +7,7 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { policyInForce, supplierPayerUnder } from "../../core/ledger/state/policyInForce.ts";
 import { protocolVersionInForce } from "../../core/ledger/state/protocolVersion.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { ZONE_CREDIT } from "../../core/market/biddingZones.ts";
 import { newestTariff } from "../../core/market/policy.ts";
 import { seriesEnd } from "../../core/market/priceSeries.ts";
 import { policiesUnder } from "../../core/market/runOn.ts";
@@ -23,6 +24,10 @@ const HOURS = { before: 25, after: 49 } as const;
 /** Returns the body of `GET /api/v1/tariff`. */
 export function tariffView({ genesis }: LedgerContext, state: LedgerState): TariffView {
   const tariff = newestTariff(state.policies.map(({ policy }) => policy));
+  const steps = stepsAround(genesis, state);
+  const hasZone = state.policies.some(
+    ({ policy }) => policy.tariff?.dated?.zone && steps.some((step) => step.policyVersion === policy.version),
+  );
   return {
     schema: "edso.tariff/1",
     street: genesis.microgridId,
@@ -34,8 +39,9 @@ export function tariffView({ genesis }: LedgerContext, state: LedgerState): Tari
     currency: tariff?.currency ?? null,
     timeZone: tariff?.timeZone ?? null,
     supplierPaidBy: supplierPayerUnder(genesis, state, policyInForce(genesis, state, state.nextInterval)),
-    steps: stepsAround(genesis, state),
+    steps,
     ...(tariff?.dated && { publishedUntil: publishedUntil(state, tariff.dated) }),
+    ...(hasZone && { credit: ZONE_CREDIT }),
     policies: state.policies.map((signed) => toHex(encode(cborSignedPolicy(signed)))),
   };
 }

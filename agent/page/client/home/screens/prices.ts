@@ -20,7 +20,7 @@ export function prices(live: Live): Child {
   if (home.prices === null) return section(t.prices.title, quiet(noPricesText(live)));
   const names: readonly PriceName[] =
     street.mode === "grid-tied" ? ["trade", "supplierSells", "supplierBuys"] : ["trade"];
-  const known = ask<DayPricesView>(live, "prices").value ?? { steps: [] };
+  const known = ask<DayPricesView>(live, "prices").value ?? { steps: [], credit: undefined };
   const [today, tomorrow] = [priceDay(street, known, todayMs, 0), priceDay(street, known, todayMs, 1)];
   const day = view.isOn && tomorrow.steps.length > 0 ? tomorrow : today;
   const span = day.hours[view.chosen] ?? (day === today ? null : day);
@@ -46,6 +46,7 @@ export function prices(live: Live): Child {
       shown.map(([name, text]) => row(withColourKey(name, t.prices[name]), text)),
     ),
     Boolean(fee) && quiet(t.prices.fee(price(fee ?? 0, DIGITS))),
+    known.credit !== undefined && quiet(t.prices.credit(known.credit)),
     currency === null && quiet(t.prices.inUnits),
     hasLines && byHour(day, names),
     h("a", { class: "aside", href: "#/prices" }, t.prices.change),
