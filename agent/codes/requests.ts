@@ -62,6 +62,8 @@ export const REQUESTS = {
   PAGE_PASSWORD_WRONG: { what: "the owner's password is incorrect", next: "enter it again, or set a new one with the owner code from `edso owner code`" },
   PAGE_PORT_FORBIDDEN: { exit: 77, what: "listening on this port requires root privileges", next: "choose a port of 1024 or higher with --port, or let systemd open the port with `systemctl start edso-page.socket`" },
   PAGE_PORT_TAKEN: { exit: 75, what: "another program is already listening on the port", next: "choose a different port with --port" },
+  PAGE_PRICES_INVALID: { what: "a price or another setting of the tariff cannot be used", next: "correct the field that the web UI marks" },
+  PAGE_PRICES_OUTDATED: { what: "the start is too close or the street's prices have changed since the review, so nothing was signed", next: "check the updated summary, then sign again" },
   PAGE_STARTED_ANEW: { what: "the web UI has restarted in the meantime", next: "reload the page" },
   PAGE_TOO_LONG: { what: "the request is too large for the web UI", next: FIX_REQUEST },
   PAGE_TOO_OFTEN: { what: "this device is sending too many requests", next: "wait a second, then try again" },

@@ -1,4 +1,4 @@
-/** Assembles the household and site modules of the web UI from a gateway's paths. */
+/** Assembles the household, site and price modules of the web UI from a gateway's paths. */
 
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -13,12 +13,14 @@ import { OwnerFiles } from "../config/stored/ownerFiles.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import { MAX_GENESIS_FILE_BYTES } from "../core/membership/genesisFile.ts";
 import { readInputFile } from "../files/inputFile.ts";
+import { currentGridAdmin } from "../founding/gridAdminSuccession.ts";
 import { genesisPath } from "../founding/ownGateway.ts";
 import {
   type HouseholdDependencies,
   type HouseholdModules,
   householdModules,
 } from "../page/householdModules.ts";
+import type { PriceModules } from "../page/prices/streetPrices.ts";
 import type { SiteModules } from "../page/site/siteQueries.ts";
 import { TotalsFiles } from "../totals/totalsFiles.ts";
 import { configIn } from "./founding.ts";
@@ -70,6 +72,23 @@ export function openSite(dataDirectory: string, configFile: string | null): Site
     street: () => readOwnStreet({ ...places(), dataDirectory }, nodeVerifier().verify),
     disconnections: async () => (await client().status()).cuts ?? [],
     genesisFile: () => readInputFile(places().genesisFile, MAX_GENESIS_FILE_BYTES),
+  };
+}
+
+/** Like {@link openHousehold}, but for the form that changes prices. */
+export function openPrices(dataDirectory: string, configFile: string | null): PriceModules {
+  const places = placesOf(dataDirectory, configFile);
+  const agent = () => agentClient(places().api.socket);
+  const street = () => readOwnStreet({ ...places(), dataDirectory }, nodeVerifier().verify);
+  return {
+    dataDirectory,
+    agent,
+    street,
+    openAdmin: async (sealedKey, passphrase) => {
+      // Identities need libp2p's key code, which the web UI otherwise does not load.
+      const admin = await (await import("./gridAdminKeys.ts")).openAdmin(sealedKey, passphrase);
+      return currentGridAdmin(admin, (await street()).genesis, agent());
+    },
   };
 }
 

@@ -18,7 +18,7 @@ import type { AgentState } from "../page/pageState.ts";
 import { serialPorts } from "../page/serialPorts.ts";
 import type { MeterReadOut } from "../ports/meter.ts";
 import { memberNames, socketOf, startFounding } from "./founding.ts";
-import { openHousehold, openSite } from "./household.ts";
+import { openHousehold, openPrices, openSite } from "./household.ts";
 import { announce } from "./offerPage.ts";
 
 /** The `FileDescriptorName=` in systemd/edso-page.socket. */
@@ -47,6 +47,7 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
     dataDirectory,
     household: openHousehold(dataDirectory, run.configFile),
     site: openSite(dataDirectory, run.configFile),
+    prices: openPrices(dataDirectory, run.configFile),
     hostname: hostname(),
     bench: benchTools(() => socketOf(dataDirectory), lines, dependencies),
     gateway: dependencies,
@@ -140,6 +141,12 @@ async function agentState(socketPath: string): Promise<AgentState | null> {
     homes: await memberNames(socketPath).catch(() => undefined),
     height: status.ledger.height,
     isClockSet: status.clock !== "unsynchronised",
+    hasPrices: await agentClient(socketPath)
+      .tariff()
+      .then(
+        ({ policies }) => policies.length > 0,
+        () => undefined,
+      ),
     meters: status.meters.map(({ role, activePowerW: powerW, sampleAgeSeconds: ageSeconds }) => ({
       role,
       powerW,

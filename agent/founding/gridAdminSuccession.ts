@@ -7,6 +7,7 @@ import { CODES } from "../codes/codes.ts";
 import { equalBytes, fromHex } from "../core/bytes.ts";
 import type { GenesisBody } from "../core/membership/genesis.ts";
 import type { SuccessionStatement } from "../core/membership/successionStatement.ts";
+import type { Identity } from "../ports/signer.ts";
 import { FoundingError } from "./foundingError.ts";
 
 /**
@@ -22,6 +23,20 @@ export async function gridAdminLine(
     sequence,
     signature: fromHex(signature),
   }));
+}
+
+/**
+ * Returns `admin` if it has the GridAdmin's current key.
+ *
+ * @throws FoundingError `FOUNDING_KEY_FORMER`, `FOUNDING_KEY_OTHER`; ApiError
+ */
+export async function currentGridAdmin(
+  admin: Identity,
+  genesis: GenesisBody,
+  agent: Pick<LocalApi, "charter">,
+): Promise<Identity> {
+  refuseOtherKey(admin.publicKey, genesis, await gridAdminLine(agent));
+  return admin;
 }
 
 /**

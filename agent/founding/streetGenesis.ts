@@ -1,6 +1,6 @@
 /**
- * Builds the genesis of a street that is created with setup codes. The GridAdmin is also the Regulator, and
- * there is no policy yet.
+ * Builds the genesis of a street that is created with setup codes. The GridAdmin is also the Regulator, so
+ * its key signs the first policy too.
  */
 
 import { newGenesis } from "../config/stored/newGenesis.ts";
@@ -9,6 +9,7 @@ import { periodRange } from "../core/membership/constitution.ts";
 import { CONTRACTS } from "../core/membership/contracts.ts";
 import type { Enrolment } from "../core/membership/enrolment.ts";
 import { encodeGenesis, type GenesisBody, INTERVAL_RANGE_MS } from "../core/membership/genesis.ts";
+import { policySignBytes } from "../core/membership/policy.ts";
 import { readGenesis } from "../core/membership/readGenesis.ts";
 import { intervalAt, laterInterval } from "../core/metering/interval.ts";
 import type { Verify } from "../core/signature.ts";
@@ -41,31 +42,26 @@ const TERM_MAX = 96;
  */
 export async function signStreetGenesis(order: GenesisInputs): Promise<Uint8Array> {
   const { terms, members, admin, seed, nowMs, verify } = order;
-  const intervalMs = (terms.intervalSeconds ?? DEFAULT_INTERVAL_SECONDS) * 1000;
-  if (
-    !Number.isSafeInteger(intervalMs) ||
-    intervalMs < INTERVAL_RANGE_MS.min ||
-    intervalMs > INTERVAL_RANGE_MS.max
-  )
-    throw new FoundingError(
-      "FOUNDING_INTERVAL",
-      `${terms.intervalSeconds} seconds is not a valid interval length`,
-      `specify whole seconds from ${INTERVAL_RANGE_MS.min / 1000} to ${INTERVAL_RANGE_MS.max / 1000}; the usual value is 900`,
-    );
+  const intervalMs = intervalMsOf(terms);
+  const { microgridId, mode } = terms;
+  // The next interval is the first one that can be measured from its start.
+  const street = {
+    microgridId,
+    mode,
+    intervalMs,
+    firstInterval: laterInterval(intervalAt(nowMs, intervalMs), 1),
+  };
+  const policy = terms.firstPolicy?.(street);
   const body: GenesisBody = {
-    microgridId: terms.microgridId,
+    ...street,
     gridAdminKey: admin.publicKey,
     regulatorKey: admin.publicKey,
     seed,
-    intervalMs,
     timeLapse: 1,
-    // The next interval is the first one that can be measured from its start.
-    firstInterval: laterInterval(intervalAt(nowMs, intervalMs), 1),
-    mode: terms.mode,
     termMax: TERM_MAX,
     members,
     contracts: CONTRACTS,
-    policies: [],
+    policies: policy === undefined ? [] : [{ policy, signature: await admin.sign(policySignBytes(policy)) }],
     ...constitutionOf(terms, intervalMs),
   };
   const signed = await newGenesis(body, admin, order.directoryKey);
@@ -77,6 +73,21 @@ export async function signStreetGenesis(order: GenesisInputs): Promise<Uint8Arra
     `the genesis would be rejected: ${verdict.code} ${resolveAliases(signed.body, verdict.detail ?? "")}`.trim(),
     "two households share a value that must be unique; set up one of them again",
   );
+}
+
+function intervalMsOf(terms: StreetTerms): number {
+  const intervalMs = (terms.intervalSeconds ?? DEFAULT_INTERVAL_SECONDS) * 1000;
+  if (
+    !Number.isSafeInteger(intervalMs) ||
+    intervalMs < INTERVAL_RANGE_MS.min ||
+    intervalMs > INTERVAL_RANGE_MS.max
+  )
+    throw new FoundingError(
+      "FOUNDING_INTERVAL",
+      `${terms.intervalSeconds} seconds is not a valid interval length`,
+      `specify whole seconds from ${INTERVAL_RANGE_MS.min / 1000} to ${INTERVAL_RANGE_MS.max / 1000}; the usual value is 900`,
+    );
+  return intervalMs;
 }
 
 function constitutionOf(

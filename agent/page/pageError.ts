@@ -14,7 +14,11 @@ export type PageErrorCode =
   /** A selected meter is no longer in the scan results. */
   | "PAGE_METERS_CHANGED"
   /** Meters on the same bus have different serial settings. */
-  | "PAGE_METERS_UNLIKE";
+  | "PAGE_METERS_UNLIKE"
+  /** A typed price or another field of a tariff cannot be used. */
+  | "PAGE_PRICES_INVALID"
+  /** The policy that would be signed now is not the one that the preview showed. */
+  | "PAGE_PRICES_OUTDATED";
 
 /** An error in starting the web server, or a rejected setup action. */
 export class PageError extends AgentError<PageErrorCode> {}

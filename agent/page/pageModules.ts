@@ -9,11 +9,13 @@ import type { Logger } from "../ports/logger.ts";
 import type { HouseholdModules } from "./householdModules.ts";
 import type { ScannerTools } from "./meterScanner.ts";
 import type { AgentState } from "./pageState.ts";
+import type { PriceModules } from "./prices/streetPrices.ts";
 import type { SiteModules } from "./site/siteQueries.ts";
 
 export type PageModules = {
   readonly household: HouseholdModules;
   readonly site: SiteModules;
+  readonly prices: PriceModules;
   readonly dataDirectory: string;
   readonly hostname: string;
   readonly bench: ScannerTools;

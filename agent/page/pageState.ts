@@ -1,7 +1,9 @@
 /** The setup state that is sent to the browser. Every device receives the same state. */
 import type { SignFinding } from "../core/metering/signCheck.ts";
 import type { CharacterSettings } from "../ports/commissioning.ts";
-import type { FoundingState, Neighbour, StreetTerms } from "../ports/founding.ts";
+import type { FoundingState, Neighbour } from "../ports/founding.ts";
+import type { PricePreview } from "./prices/priceViews.ts";
+import type { TermsRequest } from "./requestSchemas.ts";
 
 /** The extent of a scan: common settings and addresses only, or all of them. */
 export type Sweep = "short" | "full";
@@ -49,6 +51,7 @@ export type AgentState = {
   /** The number of blocks in the ledger. */
   readonly height: number;
   readonly isClockSet: boolean;
+  readonly hasPrices?: boolean | undefined;
   readonly meters: readonly {
     readonly role: string;
     readonly powerW: number | null;
@@ -72,7 +75,9 @@ export type PageState = {
   readonly scan: ScanState;
   readonly meters: readonly FoundMeter[];
   /** The settings of the street that is being created here, or null if none have been chosen. */
-  readonly terms: StreetTerms | null;
+  readonly terms: TermsRequest | null;
+  /** The prices that follow from `terms`. Null if there are none, and once the street exists. */
+  readonly firstPrices: PricePreview | null;
   readonly neighbours: readonly Neighbour[];
   /** True while the encrypted admin key is on the gateway, until the installer confirms that it is saved. */
   readonly hasUnsavedKey: boolean;

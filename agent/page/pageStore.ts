@@ -8,9 +8,8 @@ import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod";
 import { removeDurably, replaceDurably } from "../files/durableFile.ts";
-import type { StreetTerms } from "../ports/founding.ts";
 import { PageError } from "./pageError.ts";
-import { termsRequest } from "./requestSchemas.ts";
+import { type TermsRequest, termsRequest } from "./requestSchemas.ts";
 
 /** The state file in the data directory. */
 export const PAGE_STORE_FILE = "page.json";
@@ -58,11 +57,11 @@ export class PageStore {
     return Buffer.from(this.#state.sessionKey, "hex");
   }
 
-  get terms(): StreetTerms | null {
+  get terms(): TermsRequest | null {
     return this.#state.terms;
   }
 
-  async decide(terms: StreetTerms | null): Promise<void> {
+  async decide(terms: TermsRequest | null): Promise<void> {
     this.#state = { ...this.#state, terms };
     await this.#write();
   }

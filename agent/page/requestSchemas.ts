@@ -5,6 +5,7 @@ import { KEY_NAME } from "../config/stored/ownerFiles.ts";
 import { isMicrogridId } from "../core/membership/address.ts";
 import { isMajority } from "../core/membership/constitution.ts";
 import { FUELS, MAX_METERS, MEMBER_NAME, METER_ROLES, METER_SERIAL } from "../core/membership/enrolment.ts";
+import { SUPPLIER_PAYERS } from "../core/membership/tariff.ts";
 
 /** Upper bound for an encrypted passphrase, which always has the same length. */
 const MAX_PASSPHRASE = 2_048;
@@ -14,6 +15,8 @@ const MAX_CODE = 64;
 /** An encrypted admin key is smaller than one kilobyte. */
 const MAX_SEALED_KEY = 16_384;
 const MAX_CONNECTION_W = 1_000_000;
+/** Long enough for any amount, date or time zone name, so that a typing error gets its own message. */
+const MAX_TYPED = 80;
 
 const code = z.string().max(MAX_CODE);
 /** A passphrase, encrypted for the state's `wordKey`, because others on the network can read plain HTTP. */
@@ -51,23 +54,53 @@ export const householdRequest = z.strictObject({
 });
 export type HouseholdRequest = z.infer<typeof householdRequest>;
 
+const typed = z.string().max(MAX_TYPED).optional();
+/** Prices as they were typed. A field that is absent keeps its current value, or takes its default. */
+export const typedTariff = z.strictObject({
+  currency: typed,
+  timeZone: typed,
+  supplierPaidBy: z.enum(SUPPLIER_PAYERS).optional(),
+  supplierSells: typed,
+  supplierBuys: typed,
+  trade: typed,
+  fee: typed,
+  creditLimit: typed,
+  from: typed,
+});
+export type TypedTariff = z.infer<typeof typedTariff>;
+
+const streetTerms = z.strictObject({
+  microgridId: z.string().refine(isMicrogridId),
+  mode: z.enum(["islanded", "grid-tied"]),
+  share: z.tuple([z.int(), z.int()]).readonly().refine(isMajority).optional(),
+  tariff: typedTariff.omit({ from: true }).optional(),
+});
+export type TermsRequest = z.infer<typeof streetTerms>;
 /** The settings of a new street. Null withdraws them, as long as no home has been added. */
-export const termsRequest = z
-  .strictObject({
-    microgridId: z.string().refine(isMicrogridId),
-    mode: z.enum(["islanded", "grid-tied"]),
-    share: z.tuple([z.int(), z.int()]).readonly().refine(isMajority).optional(),
-  })
-  .nullable();
+export const termsRequest = streetTerms.nullable();
 
 export const confirmRequest = z.strictObject({ name: memberName, code });
-export const createStreetRequest = z.strictObject({ passphrase, mayBeAlone: z.boolean().optional() });
+export const createStreetRequest = z.strictObject({
+  passphrase,
+  mayBeAlone: z.boolean().optional(),
+  /** The settings and the added homes that the summary showed. */
+  shown: z.strictObject({ terms: streetTerms, homes: z.array(memberName) }).optional(),
+});
+export type CreateStreetRequest = z.infer<typeof createStreetRequest>;
 export const admitRequest = z.strictObject({
   name: memberName,
   code,
   passphrase,
   sealedKey: z.base64().max(MAX_SEALED_KEY),
 });
+
+/** A request to sign the prices of a preview. `start` and `hash` are those of the preview. */
+export const signPricesRequest = admitRequest.pick({ passphrase: true, sealedKey: true }).extend({
+  tariff: typedTariff,
+  start: z.int().min(0),
+  hash: z.string().regex(/^[0-9a-f]{64}$/),
+});
+export type SignPricesRequest = z.infer<typeof signPricesRequest>;
 
 const addresses = z.array(z.string().max(MAX_PORT)).max(1);
 export const inviteRequest = admitRequest

@@ -27,6 +27,7 @@ import { codeOf } from "./pageError.ts";
 import type { PageParts } from "./pageParts.ts";
 import type { PageState } from "./pageState.ts";
 import type { PageStore } from "./pageStore.ts";
+import { priceRoutes } from "./prices/priceRoutes.ts";
 import {
   admitRequest,
   confirmRequest,
@@ -56,6 +57,7 @@ export function pageRoutes(parts: PageParts): Hono {
   );
   app.use(`${API}/*`, ownPageOnly(), limitBody());
   app.route(`${API}/owner`, ownerRoutes(parts));
+  app.route(`${API}/prices`, priceRoutes(parts));
   serveSite(app, parts);
   app.post(`${API}/session`, sessionRoute(parts));
   // Having no session yet is normal, so respond with null instead of an error that the browser would log.
@@ -104,8 +106,8 @@ function serveActions(app: Hono, installer: SetupActions): void {
   serve("household", householdRequest, (asked) => installer.make(asked));
   serve("street/terms", termsRequest, (terms) => installer.decide(terms));
   serve("street/confirm", confirmRequest, ({ name, code }) => installer.confirm(name, code));
-  serve("street/begin", createStreetRequest, ({ passphrase, mayBeAlone = false }) =>
-    installer.begin(bytesOf(passphrase), mayBeAlone),
+  serve("street/begin", createStreetRequest, ({ passphrase, mayBeAlone = false, shown }) =>
+    installer.begin(bytesOf(passphrase), mayBeAlone, shown),
   );
   serve("street/key/saved", emptyRequest, () => installer.forgetSealedKey());
   serve("street/invite", inviteRequest, async (asked) => ({

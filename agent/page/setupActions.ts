@@ -4,6 +4,7 @@
  */
 
 import { randomBytes } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import { fromHex, toHex } from "../core/bytes.ts";
 import { INVITATION_DAYS } from "../core/membership/invitationCode.ts";
 import {
@@ -12,7 +13,7 @@ import {
   PASSPHRASE_SECRET_BYTES,
   passphraseKeyOf,
 } from "../core/membership/sealedPassphrase.ts";
-import type { StreetTerms } from "../ports/founding.ts";
+import type { NewStreet } from "../ports/founding.ts";
 import { Turns } from "../turns.ts";
 import { makeHousehold } from "./household.ts";
 import { MeterScanner } from "./meterScanner.ts";
@@ -20,7 +21,9 @@ import { PageError } from "./pageError.ts";
 import type { PageModules } from "./pageModules.ts";
 import type { PageState, SealedInvitation, Sweep } from "./pageState.ts";
 import type { PageStore } from "./pageStore.ts";
-import type { HouseholdRequest, InviteRequest } from "./requestSchemas.ts";
+import { planFirstPrices, previewFirstPrices } from "./prices/planPrices.ts";
+import type { PricePreview } from "./prices/priceViews.ts";
+import type { CreateStreetRequest, HouseholdRequest, InviteRequest, TermsRequest } from "./requestSchemas.ts";
 
 const VALID_SECONDS = INVITATION_DAYS.usual * 86_400;
 
@@ -36,6 +39,8 @@ export class SetupActions {
   readonly passphraseKey = toHex(passphraseKeyOf(this.#passphraseSecret));
   /** Runs state-changing actions one at a time. */
   readonly #turns = new Turns();
+  /** Phones ask for the state every second, and planning prices is too slow for that on a small board. */
+  readonly #previews = new WeakMap<TermsRequest, PricePreview | null>();
 
   constructor(modules: PageModules, memory: PageStore) {
     this.#modules = modules;
@@ -54,6 +59,7 @@ export class SetupActions {
       scan: this.#bench.scan,
       meters: isMember || this.#bench.scan.kind === "idle" ? [] : this.#bench.watch(),
       terms: this.#memory.terms,
+      firstPrices: isMember ? null : this.#previewOf(this.#memory.terms),
       neighbours: place.kind === "new" ? [] : await founding.neighbours(),
       hasUnsavedKey: isMember && (await this.#memory.sealedKey()) !== null,
       agent: isMember ? await agentState() : null,
@@ -97,10 +103,13 @@ export class SetupActions {
   /**
    * Saves or clears the new street's settings. Homes are added for a particular street name, so changing the
    * name removes them.
+   *
+   * @throws PageError `PAGE_PRICES_INVALID`, before anything is changed
    */
-  decide(terms: StreetTerms | null): Promise<void> {
+  decide(terms: TermsRequest | null): Promise<void> {
     return this.#turns.take(async () => {
       await this.#expect("waiting");
+      this.#previewOf(terms);
       const { terms: before } = this.#memory;
       if (before !== null && before.microgridId !== terms?.microgridId) await this.#modules.founding.forget();
       await this.#memory.decide(terms);
@@ -118,12 +127,19 @@ export class SetupActions {
    * Creates the street and its admin key.
    *
    * @param sealed the encrypted passphrase for the new key
+   * @param shown what the browser's summary showed; nothing is signed if another device has changed it
    */
-  begin(sealed: Uint8Array, mayBeAlone: boolean): Promise<void> {
-    return this.#turns.take(async () => {
-      const passphrase = this.decrypt(sealed);
+  begin(sealed: Uint8Array, mayBeAlone: boolean, shown: CreateStreetRequest["shown"]): Promise<void> {
+    return this.withSecret(sealed, async (passphrase) => {
+      const { founding } = this.#modules;
+      const terms = await this.#terms();
+      const homes = (await founding.neighbours()).filter((home) => home.isConfirmed).map(({ name }) => name);
+      if (shown !== undefined && !isDeepStrictEqual(shown, { terms, homes }))
+        throw new PageError("PAGE_NOT_NOW", { place: "changed" });
+      const { tariff, ...street } = terms;
+      const firstPolicy = tariff && ((planned: NewStreet) => planFirstPrices(tariff, planned).policy);
       const keep = (sealed: Uint8Array) => this.#memory.keepSealedKey(sealed);
-      await this.#modules.founding.createStreet({ ...(await this.#terms()), mayBeAlone }, passphrase, keep);
+      await founding.createStreet({ ...street, mayBeAlone, firstPolicy }, passphrase, keep);
     });
   }
 
@@ -134,8 +150,7 @@ export class SetupActions {
    * @param sealed its encrypted passphrase
    */
   admit(name: string, code: string, sealedKey: Uint8Array, sealed: Uint8Array): Promise<void> {
-    return this.#turns.take(async () => {
-      const passphrase = this.decrypt(sealed);
+    return this.withSecret(sealed, async (passphrase) => {
       await this.#expect("member");
       await this.#modules.founding.admit(name, code, sealedKey, passphrase);
     });
@@ -150,8 +165,7 @@ export class SetupActions {
     sealedKey: Uint8Array,
     sealed: Uint8Array,
   ): Promise<SealedInvitation> {
-    return this.#turns.take(async () => {
-      const passphrase = this.decrypt(sealed);
+    return this.withSecret(sealed, async (passphrase) => {
       await this.#expect("member");
       const order = { name, addresses, validSeconds: VALID_SECONDS };
       const { code, validUntil } = await this.#modules.invitations.invite(order, sealedKey, passphrase);
@@ -169,8 +183,7 @@ export class SetupActions {
    * @param addresses addresses to connect to instead of those in the invitation
    */
   join(sealed: Uint8Array, addresses: readonly string[]): Promise<void> {
-    return this.#turns.take(async () => {
-      const code = this.decrypt(sealed);
+    return this.withSecret(sealed, async (code) => {
       await this.#expect("waiting");
       await this.#modules.invitations.join(code, addresses);
     });
@@ -210,7 +223,21 @@ export class SetupActions {
     return plaintext;
   }
 
-  async #terms(): Promise<StreetTerms> {
+  /**
+   * Runs an action with a decrypted secret, after all earlier actions. Only one key file is therefore decrypted
+   * at a time, and no two of the GridAdmin's transactions get the same sequence number.
+   */
+  withSecret<Result>(sealed: Uint8Array, act: (secret: string) => Promise<Result>): Promise<Result> {
+    return this.#turns.take(async () => act(this.decrypt(sealed)));
+  }
+
+  #previewOf(terms: TermsRequest | null): PricePreview | null {
+    if (terms === null) return null;
+    if (!this.#previews.has(terms)) this.#previews.set(terms, previewFirstPrices(terms));
+    return this.#previews.get(terms) ?? null;
+  }
+
+  async #terms(): Promise<TermsRequest> {
     await this.#expect("waiting");
     const { terms } = this.#memory;
     if (terms === null) throw new PageError("PAGE_NOT_NOW", { place: "undecided" });

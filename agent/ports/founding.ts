@@ -4,7 +4,8 @@
  */
 import type { MemberId } from "../core/membership/address.ts";
 import type { Majority } from "../core/membership/constitution.ts";
-import type { GridMode } from "../core/membership/genesis.ts";
+import type { GenesisBody, GridMode } from "../core/membership/genesis.ts";
+import type { Policy } from "../core/membership/policy.ts";
 
 /** This gateway's stage in the founding. */
 export type FoundingState =
@@ -64,7 +65,15 @@ export type StreetTerms = {
   readonly period?: number;
   /** Allows the street to be created without any confirmed neighbour. The other homes are invited later. */
   readonly mayBeAlone?: boolean;
+  /**
+   * Plans the prices that apply from the street's first interval, which is known only when the genesis is
+   * built. The new key signs them as the Regulator. Without this function, the street has no prices.
+   */
+  readonly firstPolicy?: ((street: NewStreet) => Policy) | undefined;
 };
+
+/** The parts of a genesis on which its first policy depends. */
+export type NewStreet = Pick<GenesisBody, "microgridId" | "mode" | "intervalMs" | "firstInterval">;
 
 /** A newly created street. */
 export type CreatedStreet = {

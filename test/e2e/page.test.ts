@@ -25,6 +25,7 @@ import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const { verify } = nodeVerifier();
 const PASSPHRASE = "teapot violin harbour moss";
+const PRICES = { minute: 0, trade: 200_000n, supplierSells: 320_000n, supplierBuys: 80_000n };
 const PHONE = { width: 390, height: 844 };
 
 /** One home while its setup wizard is running. */
@@ -47,7 +48,9 @@ test("two homes with meters found a street, with no browser error and no request
           const tabs = [await setUp(browser, one, "Haus 5"), await setUp(browser, other, "Haus 7")] as const;
           await foundStreet(...tabs);
           for (const { directory } of [one, other]) {
-            const { roster } = await streetAt(directory);
+            const { roster, genesis } = await streetAt(directory);
+            const { currency, supplierPaidBy, week } = genesis.policies[0]?.policy.tariff ?? {};
+            assert.equal([currency, supplierPaidBy, week], ["EUR", "street", [PRICES]]);
             assert.equal(roster.members.map(({ name }) => name).sort(), ["haus-5", "haus-7"]);
           }
           const renewed = (await readFile(join(other.directory, "claim-code"), "utf8")).trim();
@@ -113,6 +116,18 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.press("Add");
   await neighbour.sees("haus-5 has added this home");
   await founder.press("Continue with 2 homes");
+  await founder.choose("Currency", "EUR");
+  await founder.fill("Supplier’s price", "32");
+  await founder.fill("Feed-in tariff", "0,08");
+  await founder.press("Continue");
+  await founder.sees("For 32 cents, enter 0.32.");
+  assert.is(await founder.evaluate("document.activeElement.id"), "supplierSells");
+  // Chromium logs every refused request.
+  assert.match(founder.faults.pop() ?? "", "status of 409");
+  await founder.fill("Supplier’s price", "32 ct");
+  await founder.press("The street pays one bill");
+  await founder.press("Continue");
+  await founder.sees("€0.20/kWh");
   await founder.fill("Passphrase", PASSPHRASE);
   await founder.fill("Confirm passphrase", PASSPHRASE);
   await founder.press("Create the street");

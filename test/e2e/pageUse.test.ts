@@ -3,6 +3,7 @@
  * Tests the usability of the setup wizard: small phones, gloves, a keyboard, two phones at once, no JavaScript and a
  * gateway that goes offline.
  */
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -13,6 +14,7 @@ import { Chromium, type Tab } from "../support/chromium.ts";
 import { fakeBench } from "../support/fakeBench.ts";
 import { fakeHome } from "../support/fakeFounding.ts";
 import { OWN_CODE, withPage } from "../support/pageWorld.ts";
+import { KEY_PASSPHRASE, keyFileOf, withPrices } from "../support/pricesWorld.ts";
 
 /** The narrowest phone in use. @source WCAG 2.2, 1.4.10 */
 const SMALL_PHONE = { width: 320, height: 568 };
@@ -59,6 +61,10 @@ test("on each screen every control is large enough, has a name, and fits the nar
     await tab.fill("Setup code of haus-7", "H7CD-4MNP");
     await tab.press("Add");
     await tab.press("Continue with 2 homes");
+    await shows("Choose what homes pay each other");
+    assert.not.match(await tab.evaluate("document.body.innerText"), /supplier/i);
+    await tab.fill("Price between neighbours", "0.25");
+    await tab.press("Continue");
     await tab.fill("Passphrase", PASSPHRASE);
     await tab.fill("Confirm passphrase", PASSPHRASE);
     await shows("This passphrase is strong enough.");
@@ -89,6 +95,10 @@ test("a home allows a port, founds a street alone and invites another, and the c
     assert.is(loadReach(join(directory, "edso.yaml"), {}).openPort, true);
     await tab.fill("Name of the street", "Lindenweg");
     for (const text of ["Continue", "Skip and invite later"]) await tab.press(text);
+    await tab.sees("Who pays the supplier?");
+    assert.equal(await flawsOf(tab), []);
+    await tab.press("Set prices later");
+    await tab.sees("The street will have no prices");
     for (const label of ["Passphrase", "Confirm passphrase"]) await tab.fill(label, PASSPHRASE);
     for (const text of ["Create the street", "I have saved the key file", "Delete key", "Invite a home"])
       await tab.press(text);
@@ -104,6 +114,41 @@ test("a home allows a port, founds a street alone and invites another, and the c
     assert.equal([await flawsOf(tab), tab.faults], [[], []]);
   });
 });
+
+test("the form for prices asks for a sign-in, shows errors at their fields, and reports when prices start", () =>
+  withPrices({}, async ({ url }, { street, file }) => {
+    await writeFile(file("key.edso"), await keyFileOf("grid-admin"));
+    const tab = await browser.open(`${url}/#/prices`, SMALL_PHONE);
+    const shows = async (text: string, focus?: string) => {
+      await tab.sees(text);
+      assert.equal(await flawsOf(tab), [], text);
+      if (focus !== undefined) assert.is(await tab.evaluate("document.activeElement.id"), focus);
+    };
+    await tab.fill("Setup code", OWN_CODE);
+    await tab.press("Sign in");
+    await shows("This street has no prices");
+    await tab.choose("Currency", "CHF");
+    await tab.fill("Supplier’s price", "0.30");
+    await tab.press("Review new prices");
+    await shows("Enter this price.", "supplierBuys");
+    await tab.fill("Feed-in tariff", "0.10");
+    await tab.fill("Price between neighbours", "0.35");
+    await tab.press("Review new prices");
+    await shows("costs more than energy from the supplier");
+    await tab.selectFile("Admin key file", file("key.edso"));
+    await tab.fill("Passphrase", "another passphrase");
+    await tab.press("Sign and submit");
+    await shows("The passphrase is incorrect", "passphrase");
+    await tab.fill("Passphrase", KEY_PASSPHRASE);
+    await street.pass(6, {});
+    await tab.press("Sign and submit");
+    await shows("Nothing was signed, because the start time");
+    await tab.press("Sign and submit");
+    await shows("The street confirms them in its next block.");
+    await street.pass(2, {});
+    await shows("The street has confirmed them.");
+    await shows("The new prices start on 1 January 2026");
+  }));
 
 test("an invitation is read from its file, its refusal is explained, and no port is opened without consent", () => {
   const codes: string[] = [];

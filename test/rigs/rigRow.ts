@@ -4,7 +4,7 @@
 export type ShortRun =
   /** A test in test/integration/rigs/short runs it with these arguments. `TMP` stands for a temporary directory. */
   | { readonly kind: "run"; readonly args: readonly string[] }
-  /** The rig boots an image, so a test only loads its modules and prints its usage. */
+  /** Even the smallest run of the rig takes minutes, so a test only loads its modules and prints its usage. */
   | { readonly kind: "load" }
   /** CI runs it through this npm script. */
   | { readonly kind: "script"; readonly script: string };

@@ -184,10 +184,17 @@ export const RIGS: readonly RigRow[] = [
   },
   {
     name: "page-pictures",
-    description: "takes the screenshots of the setup wizard",
+    description: "shows the setup wizard's screens in any language, colour scheme and width",
     module: "rigs/page/pictures.ts",
     needs: ["chromium"],
     short: run("TMP"),
+  },
+  {
+    name: "page-setup",
+    description: "follows the SD card guide to a dashboard with money, and takes the guide's screenshots",
+    module: "rigs/page/setup.ts",
+    needs: ["chromium"],
+    short: { kind: "load" },
   },
   {
     name: "site-sim",

@@ -184,7 +184,7 @@ export class Tab {
     if (point === null) return false;
     for (const type of ["mousePressed", "mouseReleased"])
       await this.send("Input.dispatchMouseEvent", { type, ...point, button: "left", clickCount: 1 });
-    return this.evaluate(FINISH_CLICK_CHECK);
+    return this.evaluate(FINISH_CLICK_CHECK).catch(onNavigation(true));
   }
 
   /** Replaces the content of the field with this label by typing. */
@@ -193,6 +193,14 @@ export class Tab {
     await this.#until(`${field} != null`, `no field is called "${label}"`);
     await this.evaluate(`${field}.focus(), ${field}.select?.()`);
     await this.send("Input.insertText", { text });
+  }
+
+  /** Selects a file on disk in the field with this label. */
+  async selectFile(label: string, path: string): Promise<void> {
+    const field = `[...document.querySelectorAll("label")].find((each) => each.innerText.includes(${JSON.stringify(label)}))?.control`;
+    await this.#until(`${field} != null`, `no field is called "${label}"`);
+    const { result } = await this.send("Runtime.evaluate", { expression: field });
+    await this.send("DOM.setFileInputFiles", { objectId: result.objectId, files: [path] });
   }
 
   /** Types wherever the focus is. Each input is text or the name of a key, such as Tab or Enter. */
@@ -218,7 +226,9 @@ export class Tab {
 
   async #until(holds: string | (() => boolean | Promise<boolean>), otherwise: string): Promise<void> {
     const endsAtMs = performance.now() + this.patienceMs;
-    while ((await (typeof holds === "string" ? this.evaluate(holds) : holds())) !== true) {
+    while (
+      (await (typeof holds === "string" ? this.evaluate(holds).catch(onNavigation(false)) : holds())) !== true
+    ) {
       if (performance.now() > endsAtMs)
         throw new Error(`${otherwise}:\n${await this.evaluate("document.body.innerText")}`);
       await sleep(this.patienceMs / LOOKS);
@@ -233,4 +243,12 @@ export class Tab {
     });
     return Buffer.from(data, "base64");
   }
+}
+
+/** Returns an error handler that gives `result` if the page loaded another document while a script was running. */
+function onNavigation(result: boolean): (error: Error) => boolean {
+  return (error) => {
+    if (/target navigated|context was destroyed/.test(error.message)) return result;
+    throw error;
+  };
 }

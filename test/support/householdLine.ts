@@ -11,11 +11,13 @@ import { constantCurve } from "../../drivers/simulator/curve.ts";
 import { startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import { SETTINGS, systemNowMs } from "./simulatedLine.ts";
 
-const SOLAR_W = -1_300;
-const HOME_W = 430;
+const USUAL_POWER: HouseholdPower = { solarW: 1_300, homeW: 430 };
 const KETTLE_W = 2_000;
 /** A curve may change every virtual minute, which is every second at this speed. */
 const TIME_LAPSE = 60;
+
+/** What a home generates and uses. A home whose `solarW` is null has no solar meter. */
+export type HouseholdPower = { readonly solarW: number | null; readonly homeW: number };
 
 export type HouseholdLine = {
   readonly path: string;
@@ -27,9 +29,12 @@ export type HouseholdLine = {
 let lastSerial = 20_239_780;
 
 /** Starts a separate bus whose meters have their own serial numbers. */
-export async function startHouseholdLine(): Promise<HouseholdLine> {
+export async function startHouseholdLine(
+  { solarW, homeW } = USUAL_POWER,
+  timeLapse = TIME_LAPSE,
+): Promise<HouseholdLine> {
   let kettleW = 0;
-  const common = { startedAtMs: systemNowMs(), startMinute: 0, timeLapse: TIME_LAPSE };
+  const common = { startedAtMs: systemNowMs(), startMinute: 0, timeLapse };
   const line = await startSimulatedLine({
     ...common,
     settings: SETTINGS,
@@ -37,18 +42,12 @@ export async function startHouseholdLine(): Promise<HouseholdLine> {
     thinkTimeMs: 0,
     hasWireTime: false,
     meters: [
-      {
-        definition: eastronSdm120,
-        unitId: 1,
-        serial: ++lastSerial,
-        curve: constantCurve(SOLAR_W),
-        initial: { importWh: 0n, exportWh: 5_000_000n },
-      },
+      ...(solarW === null ? [] : [solarMeter(solarW)]),
       {
         definition: eastronSdm630,
         unitId: 2,
         serial: ++lastSerial,
-        curve: { wattsInMinute: () => HOME_W + kettleW },
+        curve: { wattsInMinute: () => homeW + kettleW },
         initial: { importWh: 7_000_000n, exportWh: 0n },
       },
     ],
@@ -82,4 +81,15 @@ export async function readMeters(meters: readonly ScannedMeter[]): Promise<reado
     await line.close();
   }
   return readOuts;
+}
+
+function solarMeter(watts: number) {
+  const initial = { importWh: 0n, exportWh: 5_000_000n };
+  return {
+    definition: eastronSdm120,
+    unitId: 1,
+    serial: ++lastSerial,
+    curve: constantCurve(-watts),
+    initial,
+  };
 }

@@ -107,6 +107,7 @@ function madeUp(directory: string, founding: FakeFounding): PageModules {
     dataDirectory: directory,
     household: householdIn(directory),
     site: {} as PageModules["site"],
+    prices: {} as PageModules["prices"],
     hostname: "edso",
     bench: fakeBench(),
     gateway: { ...REAL_DISK, verify: nodeVerifier().verify },

@@ -51,10 +51,10 @@ export class SoloProcess {
   readonly #child: ChildProcess;
   readonly #ended: Promise<unknown[]>;
 
-  /** Starts the gateway that was set up in the data directory. */
-  constructor(data: string) {
+  /** Starts the gateway that was set up in the data directory. `settings` are further environment variables. */
+  constructor(data: string, settings: Readonly<Record<string, string>> = {}) {
     this.#child = spawn(process.execPath, [PROGRAM, "start", "--data", data], {
-      env: { ...process.env, EDSO_CLOCK_TRUST: "assume" },
+      env: { ...process.env, EDSO_CLOCK_TRUST: "assume", ...settings },
       stdio: ["ignore", "pipe", "inherit"],
     });
     this.#ended = once(this.#child, "close");

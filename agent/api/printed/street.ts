@@ -40,6 +40,10 @@ export const createdStreetView = z.object({
   members: z.array(z.string()),
   adminKey: z.string().describe("The path of the encrypted GridAdmin key file."),
   waiting: z.array(z.string()),
+  currency: z
+    .string()
+    .nullable()
+    .describe("The currency of the street's prices, or null if it has no prices."),
 });
 
 /** The output of `edso street invite`. */

@@ -1,13 +1,15 @@
 /**
- * `edso street create`: signs the genesis for all confirmed neighbours, and writes the GridAdmin's key to an
+ * `edso street create`: signs the genesis for all confirmed neighbours, with the first prices, and writes the GridAdmin's key to an
  * encrypted file.
  */
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { Command, Option } from "commander";
 import { GRID_MODES, type GridMode } from "../../core/membership/genesis.ts";
+import type { Policy } from "../../core/membership/policy.ts";
+import { intervalIndex } from "../../core/units.ts";
 import { syncDirectory } from "../../files/durableFile.ts";
-import type { CreatedStreet, Neighbour } from "../../ports/founding.ts";
+import type { CreatedStreet, Neighbour, NewStreet } from "../../ports/founding.ts";
 import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
@@ -18,12 +20,16 @@ import {
   OPEN_FOR_OPTION,
 } from "../options/councilOptions.ts";
 import { wholeNumber } from "../options/values.ts";
+import { firstTariff, NO_PRICES } from "../tariff/firstTariff.ts";
+import { type PriceFlags, plannedTariff, requestOf, withPriceOptions } from "../tariff/priceOptions.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { print } from "../terminal/print.ts";
+import { wrapped } from "../terminal/text.ts";
 import { type StreetFlags, withFounding, withStreetCommandOptions } from "./withFounding.ts";
 
 type Flags = StreetFlags &
   CouncilFlags &
+  PriceFlags &
   PassphraseFlags & {
     readonly street: string;
     readonly mode?: GridMode;
@@ -39,7 +45,7 @@ const MAX_INTERVAL_SECONDS = 86_400;
 const ADMIN_KEY = "the GridAdmin's key";
 
 export function createStreetCommand(dependencies: BaseDependencies): Command {
-  return withStreetCommandOptions(
+  const command = withStreetCommandOptions(
     new Command("create").alias("begin"),
     "create the street with all confirmed neighbours",
   )
@@ -54,8 +60,8 @@ export function createStreetCommand(dependencies: BaseDependencies): Command {
     .option(...MAJORITY_OPTION)
     .option(...OPEN_FOR_OPTION)
     .option("--alone", "start without neighbours; add them later with `edso street invite`")
-    .option(...PASSPHRASE_OPTION)
-    .action((flags: Flags) => createStreet(flags, dependencies));
+    .option(...PASSPHRASE_OPTION);
+  return withPriceOptions(command, "street").action((flags: Flags) => createStreet(flags, dependencies));
 }
 
 async function createStreet(flags: Flags, dependencies: BaseDependencies): Promise<void> {
@@ -65,25 +71,62 @@ async function createStreet(flags: Flags, dependencies: BaseDependencies): Promi
   const intervalSeconds = wholeNumber("--interval-seconds", flags.intervalSeconds, 1, MAX_INTERVAL_SECONDS);
   const council = councilInGenesis(flags, intervalSeconds * 1_000);
   const mode = flags.mode ?? (await askedMode(dependencies));
+  const prices = await shownPrices(
+    flags,
+    { microgridId, mode, intervalMs: intervalSeconds * 1_000 },
+    dependencies,
+  );
+  const terms = {
+    microgridId,
+    mode,
+    intervalSeconds,
+    mayBeAlone: flags.alone === true,
+    ...council.constitution,
+  };
   const passphrase = await newPassphrase(flags, terminal, microgridId, ADMIN_KEY);
   const keep = async (sealed: Uint8Array): Promise<void> => {
     await writeNewFile(path, sealed, FILE_MODE);
     await syncDirectory(dirname(path));
   };
   const { begun, neighbours } = await withFounding(flags, dependencies, async (founding) => ({
-    begun: await founding.createStreet(
-      { microgridId, mode, intervalSeconds, mayBeAlone: flags.alone === true, ...council.constitution },
-      passphrase,
-      keep,
-    ),
+    begun: await founding.createStreet({ ...terms, firstPolicy: prices?.policyFor }, passphrase, keep),
     neighbours: await founding.neighbours(),
   }));
   const waiting = neighbours.filter(({ isConfirmed, hasGenesis }) => isConfirmed && hasGenesis === false);
   const { members } = begun;
   const output = { schema: "edso.street/1", microgridId, mode, intervalSeconds, members, adminKey: path };
-  print(flags, dependencies, { ...output, waiting: waiting.map(({ name }) => name) }, () =>
-    createdText(begun, path, waiting),
+  print(
+    flags,
+    dependencies,
+    { ...output, waiting: waiting.map(({ name }) => name), currency: prices?.currency ?? null },
+    () => createdText(begun, path, waiting),
   );
+  if (prices === null && flags.json !== true) terminal.error(wrapped(`${NO_PRICES}\n`, terminal.columns));
+}
+
+/**
+ * Checks and shows the prices before the passphrase is asked. Returns null if no price option was given. The
+ * first interval is known only when the genesis is built, so `policyFor` plans the same prices from there.
+ */
+async function shownPrices(
+  flags: Flags,
+  street: Omit<NewStreet, "firstInterval">,
+  dependencies: BaseDependencies,
+): Promise<{ readonly currency: string; policyFor(street: NewStreet): Policy } | null> {
+  const { terminal } = dependencies;
+  const firstInterval = intervalIndex(Math.ceil(Date.now() / street.intervalMs));
+  const first = await firstTariff(flags, { ...street, firstInterval, isSite: false }, dependencies);
+  if (first === null) return null;
+  const [, ...terms] = first.shown;
+  const lines = ["prices from the street's first interval until they are replaced", ...terms];
+  if (flags.json !== true) terminal.out(wrapped(`${lines.join("\n")}\n`, terminal.columns));
+  const { currency, supplierPaidBy } = first.policy.tariff;
+  const request = { ...requestOf(flags), supplierPaidBy };
+  return {
+    currency,
+    policyFor: ({ firstInterval: earliest }) =>
+      plannedTariff(request, { ...street, earliest, isSite: false, deployed: [] }, dependencies).policy,
+  };
 }
 
 /** Asks for the grid mode. There is no default, because a running street cannot change its mode. */
@@ -116,7 +159,7 @@ function createdText(
     `created the street ${microgridId}: ${members.join(", ")}`,
     `wrote ${path}: the GridAdmin's encrypted key; this is the only copy`,
     "next:",
-    `  1. move ${path} off this gateway, and keep it and its passphrase safe: without them no home can join later`,
+    `  1. move ${path} off this gateway, and keep it and its passphrase safe: without them nobody can change prices or add a home`,
     ...(waiting.length === 0
       ? []
       : [

@@ -12,6 +12,8 @@ export type FieldOptions = {
   readonly class?: string;
   readonly autocomplete?: string;
   readonly maxlength?: number;
+  /** The kind of keyboard that a phone shows. */
+  readonly inputmode?: "decimal" | "text";
   onInput(text: string): void;
 };
 
@@ -29,6 +31,7 @@ export function field(options: FieldOptions): MarkupElement {
   const input = h("input", {
     ...{ id, name: id, type, value, autocomplete, maxlength, spellcheck: "false", class: options.class },
     autocapitalize: "off",
+    inputmode: options.inputmode,
     "aria-describedby": `${id}-hint`,
     "aria-invalid": fault !== null && "true",
     oninput: (event) => options.onInput((event.target as HTMLInputElement).value),
@@ -64,6 +67,18 @@ export function choice(
     h("label", { for: id }, label),
     h("select", { id, value: chosen, onchange }, ...listed),
   );
+}
+
+/** Renders one answer to a question, as a radio button with a title and an explanation. */
+export function radioOption(
+  option: Readonly<Record<"name" | "value" | "title" | "text", string>> & {
+    readonly isChosen: boolean;
+    onChoose(): void;
+  },
+): MarkupElement {
+  const { name, value, title, text, isChosen: checked, onChoose: onchange } = option;
+  const input = h("input", { type: "radio", name, value, checked, onchange });
+  return h("label", { class: "option" }, input, h("span", {}, h("b", {}, title), h("small", {}, text)));
 }
 
 export function faultText(text: string, id?: string): MarkupElement {

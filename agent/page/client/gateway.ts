@@ -1,6 +1,7 @@
 /** Sends requests to the gateway that served this page. The web UI contacts no other host. */
 import type { OwnerState } from "../owner/ownerState.ts";
 import type { PageState } from "../pageState.ts";
+import type { PricesState } from "../prices/priceViews.ts";
 
 /** The error code and details with which the gateway rejected a request. */
 export type Refusal = { readonly code: string; readonly detail: Readonly<Record<string, unknown>> };
@@ -28,6 +29,11 @@ export function askState(): Promise<Answer<PageState | null>> {
 
 export function askOwnerState(): Promise<Answer<OwnerState>> {
   return ask(`${API}/owner`, {}, SILENCE_MS);
+}
+
+/** Fetches the street's prices. A street that has no time zone is shown in `timeZone`. */
+export function askPrices(timeZone: string): Promise<Answer<PricesState>> {
+  return ask(`${API}/prices?${new URLSearchParams({ timeZone })}`, {}, SILENCE_MS);
 }
 
 /**

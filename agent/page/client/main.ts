@@ -1,10 +1,12 @@
 /**
  * The web UI's entry point. It loads the setup wizard for an installer or a gateway that has no street yet,
- * and the dashboard otherwise.
+ * the form for changing prices at `#/prices`, and the dashboard otherwise.
  */
 import type { OwnerState } from "../owner/ownerState.ts";
 import { askOwnerState } from "./gateway.ts";
 import { language } from "./locale.ts";
+
+type Part = "wizard" | "prices" | "dashboard";
 
 const RETRY_MS = 2_000;
 
@@ -14,20 +16,23 @@ void open();
 async function open(): Promise<void> {
   const answer = await askOwnerState();
   if (answer.kind !== "done") return void setTimeout(open, RETRY_MS);
-  const isSetUp = wantsSetUp(answer.value);
+  const part = partOf(answer.value);
   addEventListener("hashchange", () => {
-    if (location.hash !== "" && isSetUp === isOfHousehold()) location.reload();
+    if ((location.hash !== "" || part === "prices") && linkedPart() !== part) location.reload();
   });
-  if (isSetUp) await import("./setupWizard.ts");
+  if (part === "wizard") await import("./setupWizard.ts");
+  else if (part === "prices") (await import("./prices/changePrices.ts")).openPrices(answer.value);
   else await (await import("./home/dashboard.ts")).openDashboard(answer.value);
 }
 
-function wantsSetUp({ isInStreet, isInstaller, right }: OwnerState): boolean {
-  if (!isInStreet) return true;
-  return location.hash === "" ? isInstaller && right !== "change" : !isOfHousehold();
+function partOf({ isInStreet, isInstaller, right }: OwnerState): Part {
+  if (!isInStreet) return "wizard";
+  if (location.hash !== "") return linkedPart();
+  return isInstaller && right !== "change" ? "wizard" : "dashboard";
 }
 
-/** Returns true for a dashboard route. Any other URL fragment is a setup code. */
-function isOfHousehold(): boolean {
-  return location.hash.startsWith("#/");
+/** Returns the part that the URL fragment names. A fragment that is not a route is a setup code. */
+function linkedPart(): Part {
+  if (location.hash === "#/prices") return "prices";
+  return location.hash.startsWith("#/") ? "dashboard" : "wizard";
 }

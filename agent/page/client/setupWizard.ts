@@ -1,5 +1,5 @@
 /** The setup wizard's entry point. The gateway's state determines which screen is shown. */
-import { type Child, draw } from "./dom.ts";
+import type { Child } from "./dom.ts";
 import { notice } from "./formControls.ts";
 import { t } from "./messages.ts";
 import { saveKey } from "./screens/adminKey.ts";
@@ -7,10 +7,8 @@ import { meters } from "./screens/meters.ts";
 import { code, openWith } from "./screens/setupCode.ts";
 import { setupComplete } from "./screens/setupComplete.ts";
 import { confirmed, street } from "./screens/street.ts";
+import { drawScreen } from "./stepParts.ts";
 import { start, type Ui } from "./ui.ts";
-
-const main = document.querySelector("main") ?? document.body;
-let title = "";
 
 document.title = t.title;
 start(show);
@@ -18,12 +16,7 @@ void openByLink();
 
 function show(ui: Ui): void {
   if (ui.phase === "opening" && !ui.isLost) return;
-  draw(main, ui.isLost && notice(t.lost, t.lostText), screenOf(ui));
-  const heading = main.querySelector("h1");
-  if (heading === null || heading.textContent === title) return;
-  // Move the focus to each new heading, except on the first screen, where it belongs to the input field.
-  if (title !== "") heading.focus();
-  title = heading.textContent;
+  drawScreen(ui.isLost && notice(t.lost, t.lostText), screenOf(ui));
 }
 
 function screenOf(ui: Ui): Child {

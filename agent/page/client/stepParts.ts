@@ -1,8 +1,22 @@
 /** Components that the setup wizard's steps share. */
-import { type Child, h, type MarkupElement } from "./dom.ts";
+import { type Child, draw, h, type MarkupElement } from "./dom.ts";
 import { faultText } from "./formControls.ts";
 import { t } from "./messages.ts";
 import type { Ui } from "./ui.ts";
+
+let shownTitle = "";
+
+/** Draws a screen. A new screen opens at its top, with the focus on its heading. */
+export function drawScreen(...children: readonly Child[]): void {
+  const main = document.querySelector("main") ?? document.body;
+  draw(main, ...children);
+  const title = main.querySelector("h1");
+  if (title === null || title.textContent === shownTitle) return;
+  // On the first screen, the focus belongs to the input field.
+  if (shownTitle !== "") title.focus();
+  scrollTo(0, 0);
+  shownTitle = title.textContent;
+}
 
 /**
  * Renders the step indicator and the heading. The heading receives the focus so that screen readers announce

@@ -3,9 +3,10 @@
 import { suggestedHome } from "../../core/membership/label.ts";
 import type { PageState } from "../pageState.ts";
 import { type PowerObservation, watched } from "./directionCheck.ts";
-import { type Answer, act, askState, type Refusal } from "./gateway.ts";
-import { t } from "./messages.ts";
+import { type Answer, act, askState } from "./gateway.ts";
 import type { ShownInvitation } from "./openInvitation.ts";
+import type { PriceTexts } from "./prices/priceInput.ts";
+import { type Fault, faultFor } from "./refusals.ts";
 
 /** The installer's settings for one meter. The wizard's suggestion applies where a field is absent. */
 export type MeterDraft = {
@@ -33,6 +34,10 @@ export type Draft = {
   readonly share: string;
   /** True once the installer has finished adding homes. */
   readonly isEverybodyIn: boolean;
+  /** The price fields that were edited, or null if none has been edited on this device. */
+  readonly prices: PriceTexts | null;
+  /** True once the gateway has accepted the prices, or the installer has put them off. */
+  readonly arePricesChosen: boolean;
 };
 
 export type Ui = {
@@ -42,7 +47,7 @@ export type Ui = {
   /** The action in progress. */
   readonly busy: string | null;
   /** The last action that failed, and its error message. */
-  readonly fault: { readonly action: string; readonly text: string } | null;
+  readonly fault: (Fault & { readonly action: string }) | null;
   readonly draft: Draft;
   /** Input that is never stored, such as codes and passphrases, by field name. */
   readonly typed: Readonly<Record<string, string>>;
@@ -66,6 +71,8 @@ const NOTHING_DECIDED: Draft = {
   mode: null,
   share: "",
   isEverybodyIn: false,
+  prices: null,
+  arePricesChosen: false,
 };
 const POLL_MS = 1_000;
 /** The polling interval after setup is complete, when the state rarely changes. */
@@ -97,6 +104,11 @@ export function start(show: (ui: Ui) => void): void {
   onChange = show;
   void poll();
   document.addEventListener("visibilitychange", () => void refresh());
+}
+
+/** Returns the latest state, for a handler that continues after an action. */
+export function currentUi(): Ui {
+  return ui;
 }
 
 export function change(part: Partial<Ui>): void {
@@ -134,7 +146,7 @@ export async function perform(
   change({ busy: subject, fault: null });
   const answer = await act(action, facts);
   asked += 1;
-  const fault = answer.kind === "refused" ? { action: subject, text: refusalText(answer.refusal) } : null;
+  const fault = answer.kind === "refused" ? { action: subject, ...faultFor(answer.refusal) } : null;
   change({ busy: null, fault });
   take(answer);
   if (answer.kind === "done") onDone?.(answer.value);
@@ -189,12 +201,6 @@ function seenIn({ meters }: PageState): Ui["watched"] {
     return [[id, watched(ui.watched[id] ?? null, nowW)] as const];
   });
   return Object.fromEntries(shown);
-}
-
-function refusalText({ code, detail }: Refusal): string {
-  if (code === "PAGE_CODE_WRONG") return t.code.wrong(Number(detail.triesLeft));
-  if (code === "PAGE_DOOR_CLOSED") return t.code.closed(Number(detail.seconds));
-  return t.refusals[code]?.replace("%", () => String(detail.fact)) ?? t.refused(code);
 }
 
 function storedDraft(): Partial<Draft> {

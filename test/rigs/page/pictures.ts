@@ -1,8 +1,9 @@
 /**
- * Retakes the screenshots of docs/reference/web-ui.md: `npm run rig -- page-pictures [DIRECTORY] [LANGUAGE] [dark]
- * [WIDTH]`.
+ * Shows the setup wizard's screens in any language, colour scheme and width, with a fake gateway: `npm run rig --
+ * page-pictures [DIRECTORY] [LANGUAGE] [dark] [WIDTH]`. The screenshots of the manual come from the `page-setup` rig.
  */
 import { mkdir, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { de } from "../../../agent/page/client/texts/de.ts";
 import { en } from "../../../agent/page/client/texts/en.ts";
@@ -12,7 +13,8 @@ import { fakeHome } from "../../support/fakeFounding.ts";
 import { OWN_CODE, type PageWorld, withPage } from "../../support/pageWorld.ts";
 import { optionsOrExit, positionalsOf } from "../rig.ts";
 
-const [directory = "docs/pictures", language = "en-GB", scheme = "light", width = "390"] = optionsOrExit({
+const USUAL_DIRECTORY = join(tmpdir(), "edso-pictures");
+const [directory = USUAL_DIRECTORY, language = "en-GB", scheme = "light", width = "390"] = optionsOrExit({
   name: "page-pictures",
   usage: "npm run rig -- page-pictures [DIRECTORY] [LANGUAGE] [dark] [WIDTH]",
   read: (args) => positionalsOf(args, 4),
@@ -28,6 +30,7 @@ const PASSPHRASE = "teapot violin harbour moss";
 
 const into = resolve(directory);
 await mkdir(into, { recursive: true });
+console.log(`writing to ${into}`);
 const bench = fakeBench();
 const agentState = async () => ({
   height: 12,
@@ -83,6 +86,10 @@ async function joinAndBegin(tab: Tab, { founding }: PageWorld): Promise<void> {
   await take(tab, "neighbours");
   await tab.press(t.neighbours.confirm);
   await tab.press(t.neighbours.done(3));
+  await tab.fill(t.prices.labels.supplierSells, "0.32");
+  await tab.fill(t.prices.labels.supplierBuys, "0.08");
+  await take(tab, "prices");
+  await tab.press(t.next);
   await tab.fill(t.key.first, PASSPHRASE);
   await tab.fill(t.key.second, PASSPHRASE);
   await take(tab, "key");
@@ -98,7 +105,7 @@ async function joinAndBegin(tab: Tab, { founding }: PageWorld): Promise<void> {
 /** Takes a screenshot without the blinking caret, so that the same screen always gives the same picture. */
 async function take(tab: Tab, name: string): Promise<void> {
   await tab.evaluate("document.activeElement?.blur(), scrollTo(0, 0)");
-  const picture = await tab.picture();
+  const picture = await tab.picture(true);
   await writeFile(join(into, `page-${name}.png`), picture);
   console.log(`page-${name}.png ${picture.length} bytes`);
 }

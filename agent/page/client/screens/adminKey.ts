@@ -1,52 +1,43 @@
-/** The screens for the admin key: choosing its passphrase, and downloading the key file once it exists. */
+/**
+ * The screens for the admin key. The first shows what the key will sign and asks for its passphrase, and the
+ * second downloads the key file.
+ */
 import { MIN_PASSPHRASE, passphraseWeakness } from "../../../config/stored/passphraseWeakness.ts";
+import type { PricePreview } from "../../prices/priceViews.ts";
+import type { TermsRequest } from "../../requestSchemas.ts";
 import { type Child, h } from "../dom.ts";
-import { button, field, form, quiet } from "../formControls.ts";
+import { button, field, form, notice, quiet } from "../formControls.ts";
 import { encryptForGateway, SEALED_KEY_URL } from "../gateway.ts";
 import { t } from "../messages.ts";
+import { summaryList, termRows, warningList } from "../prices/priceSummary.ts";
 import { faultOf, heading, submit } from "../stepParts.ts";
 import { change, perform, type, type Ui, updateDraft } from "../ui.ts";
 
-export function key(ui: Ui): Child {
+/** Renders the summary and the passphrase fields. `own` is the name of this home. */
+export function key(ui: Ui, terms: TermsRequest, own: string): Child {
   const { first = "", second = "" } = ui.typed;
-  const weakness = passphraseWeakness(first, ui.state?.terms?.microgridId ?? "");
+  const weakness = passphraseWeakness(first, terms.microgridId);
+  const homes = (ui.state?.neighbours ?? []).filter(({ isConfirmed }) => isConfirmed).map(({ name }) => name);
   const begin = async () => {
     if (weakness !== null || first !== second) return;
     const passphrase = await encryptForGateway(first, ui.state?.wordKey ?? "");
-    if (await perform("street/begin", { passphrase, mayBeAlone: true })) change({ typed: {} });
+    const asked = { passphrase, mayBeAlone: true, shown: { terms, homes } };
+    if (await perform("street/begin", asked)) change({ typed: {} });
   };
-  const passphrase = (id: string, label: string, value: string, hint: string, fault: string | null = null) =>
-    field({
-      ...{ id, label, value, hint, fault, maxlength: 256 },
-      type: ui.isShown ? "text" : "password",
-      autocomplete: "new-password",
-      onInput: (text) => type(id, text),
-    });
   return form(
     () => void begin(),
-    heading(2, t.key.title),
-    h("p", { class: "lead" }, t.key.lead),
-    passphrase("first", t.key.first, first, strengthText(first, weakness)),
-    passphrase(
-      "second",
-      t.key.second,
-      second,
-      "",
-      second !== "" && !first.startsWith(second) ? t.key.differ : null,
-    ),
-    h(
-      "label",
-      { class: "tick" },
-      h("input", { type: "checkbox", checked: ui.isShown, onchange: () => change({ isShown: !ui.isShown }) }),
-      t.key.show,
-    ),
+    heading(2, t.summary.title),
+    h("p", { class: "lead" }, t.summary.lead),
+    summary(terms, [own, ...homes], ui.state?.firstPrices ?? null),
+    h("section", {}, h("h2", {}, t.key.title), quiet(t.key.lead)),
+    passphraseFields(ui, weakness),
     faultOf(ui, "street/begin"),
     ui.busy === "street/begin" && h("p", { role: "status" }, t.key.beginning),
     h(
       "p",
       { class: "buttons" },
       weakness === null && first === second && submit(ui, t.key.begin, "street/begin"),
-      button(t.back, () => updateDraft({ isEverybodyIn: false })),
+      button(t.back, () => updateDraft({ arePricesChosen: false })),
     ),
   );
 }
@@ -62,6 +53,48 @@ export function saveKey(ui: Ui): Child {
     h("label", { class: "tick" }, h("input", { type: "checkbox", checked: hasSaved, onchange }), t.key.saved),
     hasSaved ? button(t.key.savedDone, () => void perform("street/key/saved")) : quiet(""),
     faultOf(ui, "street/key/saved"),
+  ];
+}
+
+function summary(terms: TermsRequest, homes: readonly string[], preview: PricePreview | null): Child {
+  const { microgridId, mode, share } = terms;
+  const majority = share?.join("/") ?? "";
+  const shares: Readonly<Record<string, string>> = t.terms.shares;
+  return h(
+    "div",
+    {},
+    preview === null
+      ? notice(t.prices.noneNew, h("p", {}, t.prices.noneText))
+      : warningList(preview.warnings),
+    summaryList([
+      [t.summary.name, [microgridId]],
+      [t.summary.mode, [mode === "islanded" ? t.terms.islanded : t.terms.gridTied]],
+      [t.summary.homes, [homes.join(", ")]],
+      [t.summary.who, [shares[majority] ?? majority]],
+      ...(preview === null ? [] : termRows(preview.prices, { mode, isSite: false })),
+    ]),
+  );
+}
+
+function passphraseFields(ui: Ui, weakness: ReturnType<typeof passphraseWeakness>): Child {
+  const { first = "", second = "" } = ui.typed;
+  const passphrase = (id: string, label: string, value: string, hint: string, fault: string | null = null) =>
+    field({
+      ...{ id, label, value, hint, fault, maxlength: 256 },
+      type: ui.isShown ? "text" : "password",
+      autocomplete: "new-password",
+      onInput: (text) => type(id, text),
+    });
+  const differs = second !== "" && !first.startsWith(second);
+  return [
+    passphrase("first", t.key.first, first, strengthText(first, weakness)),
+    passphrase("second", t.key.second, second, "", differs ? t.key.differ : null),
+    h(
+      "label",
+      { class: "tick" },
+      h("input", { type: "checkbox", checked: ui.isShown, onchange: () => change({ isShown: !ui.isShown }) }),
+      t.key.show,
+    ),
   ];
 }
 

@@ -27,6 +27,8 @@ export function setupComplete(
     heading(3, t.settled.title),
     h("p", { class: "lead" }, t.settled.street(place.microgridId, homes.length)),
     !homes.includes(place.name) && notice(t.invited.soon),
+    agent?.hasPrices === false &&
+      notice(t.prices.none, h("p", {}, t.prices.noneText), pricesLink(t.prices.set)),
     agent === null ? notice(t.settled.noAgent) : agentPart(agent),
     handOver(state.ownerCode),
     h("section", {}, h("h2", {}, t.settled.code(place.code)), quiet(t.settled.codeText)),
@@ -37,9 +39,14 @@ export function setupComplete(
       h("ul", { class: "rows" }, ...homes.map((name) => homeRow(name, place.name, neighbours))),
       waiting.length > 0 && quiet(t.settled.hasNotText),
     ),
+    agent?.hasPrices !== false && pricesLink(t.change.title),
     admission(ui, place.members),
     invite(ui),
   ];
+}
+
+function pricesLink(text: string): Child {
+  return h("p", { class: "buttons" }, h("a", { class: "button", href: "#/prices" }, text));
 }
 
 function handOver(code: string | null): Child {

@@ -7,13 +7,16 @@ import { t } from "../messages.ts";
 import { heading } from "../stepParts.ts";
 import { perform, type Ui, updateDraft } from "../ui.ts";
 import { key } from "./adminKey.ts";
+import { firstPrices } from "./firstPrices.ts";
 import { joinByInvitation } from "./joinByInvitation.ts";
 import { neighbours } from "./neighbours.ts";
 import { streetSettings } from "./streetSettings.ts";
 
 export function street(ui: Ui, place: Extract<FoundingState, { kind: "waiting" }>): Child {
   // The street's settings are stored on the gateway, so they apply on every device.
-  if (ui.state?.terms) return ui.draft.isEverybodyIn ? key(ui) : neighbours(ui);
+  const terms = ui.state?.terms;
+  if (terms && !ui.draft.isEverybodyIn) return neighbours(ui);
+  if (terms) return ui.draft.arePricesChosen ? key(ui, terms, place.name) : firstPrices(ui, terms);
   switch (ui.draft.street) {
     case "begin":
       return streetSettings(ui);

@@ -2,7 +2,7 @@
 import type { GridMode } from "../../../core/membership/genesis.ts";
 import { labelOf } from "../../../core/membership/label.ts";
 import { type Child, h } from "../dom.ts";
-import { button, choice, field, form, quiet } from "../formControls.ts";
+import { button, choice, field, form, quiet, radioOption } from "../formControls.ts";
 import { t } from "../messages.ts";
 import { faultOf, heading, submit } from "../stepParts.ts";
 import { perform, type Ui, updateDraft } from "../ui.ts";
@@ -50,13 +50,6 @@ function nameHint(typed: string, label: string): string {
 }
 
 function modeOption(ui: Ui, mode: GridMode, title: string, text: string): Child {
-  const onchange = () => updateDraft({ mode });
-  const input = h("input", {
-    type: "radio",
-    name: "mode",
-    value: mode,
-    checked: ui.draft.mode === mode,
-    onchange,
-  });
-  return h("label", { class: "option" }, input, h("span", {}, h("b", {}, title), h("small", {}, text)));
+  const onChoose = () => updateDraft({ mode });
+  return radioOption({ name: "mode", value: mode, title, text, isChosen: ui.draft.mode === mode, onChoose });
 }

@@ -1,5 +1,6 @@
 /** The setup wizard's German texts. They address the user as "Sie" and call a street a "Gemeinschaft". */
 import { deInvitations } from "./deInvitations.ts";
+import { dePrices } from "./dePrices.ts";
 import type { Texts } from "./en.ts";
 
 const homes = (count: number) => (count === 1 ? "1 Haushalt" : `${count} Haushalte`);
@@ -174,7 +175,7 @@ export const de: Texts = {
   },
   key: {
     title: "Admin-Schlüssel schützen",
-    lead: "Mit dem Admin-Schlüssel fügen Sie später neue Haushalte hinzu. Wählen Sie eine Passphrase, um die Schlüsseldatei zu verschlüsseln.",
+    lead: "Mit dem Admin-Schlüssel ändern Sie später die Preise und fügen Haushalte hinzu. Wählen Sie eine Passphrase, um die Schlüsseldatei zu verschlüsseln.",
     first: "Passphrase",
     second: "Passphrase bestätigen",
     show: "Passphrase anzeigen",
@@ -188,7 +189,7 @@ export const de: Texts = {
     beginning: "Die Gemeinschaft wird angelegt. Das dauert einige Sekunden.",
     saveTitle: "Admin-Schlüssel jetzt sichern",
     saveText:
-      "Das Gateway behält keine Kopie. Wenn Sie die Schlüsseldatei oder die Passphrase verlieren, können Sie keine Haushalte mehr hinzufügen.",
+      "Das Gateway behält keine Kopie. Wenn Sie die Schlüsseldatei oder die Passphrase verlieren, können Sie weder Preise ändern noch Haushalte hinzufügen.",
     save: "Datei herunterladen",
     saved: "Ich habe Schlüsseldatei und Passphrase gesichert",
     savedDone: "Vom Gateway löschen",
@@ -227,8 +228,12 @@ export const de: Texts = {
   roles: { consumption: "Verbrauch", generation: "Erzeugung", grid: "Netzzähler" },
   invite: deInvitations.invite,
   invited: deInvitations.invited,
+  prices: dePrices.prices,
+  summary: dePrices.summary,
+  change: dePrices.change,
   refusals: {
     ...deInvitations.refusals,
+    ...dePrices.refusals,
     PAGE_NOT_NOW:
       "Die Einrichtung wurde auf einem anderen Gerät geändert. Die Seite zeigt jetzt den aktuellen Stand.",
     PAGE_STARTED_ANEW: "Das Gateway wurde neu gestartet. Bitte versuchen Sie es erneut.",

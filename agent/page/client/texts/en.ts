@@ -1,5 +1,6 @@
 /** The setup wizard's English texts. To add a language, translate a copy of this file. */
 import { enInvitations } from "./enInvitations.ts";
+import { enPrices } from "./enPrices.ts";
 
 const homes = (count: number) => (count === 1 ? "1 home" : `${count} homes`);
 
@@ -167,7 +168,7 @@ export const en = {
   },
   key: {
     title: "Protect the admin key",
-    lead: "You need the street’s admin key to add new homes. Choose a passphrase to encrypt the key file.",
+    lead: "You need the street’s admin key to change prices and to add homes. Choose a passphrase to encrypt the key file.",
     first: "Passphrase",
     second: "Confirm passphrase",
     show: "Show passphrase",
@@ -181,7 +182,7 @@ export const en = {
     beginning: "Creating the street. This takes a few seconds.",
     saveTitle: "Save the admin key now",
     saveText:
-      "The gateway will not keep a copy. If you lose the key file or its passphrase, you will not be able to add new homes.",
+      "The gateway will not keep a copy. If you lose the key file or its passphrase, you will not be able to change prices or add homes.",
     save: "Download file",
     saved: "I have saved the key file and the passphrase",
     savedDone: "Delete key from gateway",
@@ -220,8 +221,12 @@ export const en = {
   roles: { consumption: "Consumption", generation: "Generation", grid: "Grid meter" },
   invite: enInvitations.invite,
   invited: enInvitations.invited,
+  prices: enPrices.prices,
+  summary: enPrices.summary,
+  change: enPrices.change,
   refusals: {
     ...enInvitations.refusals,
+    ...enPrices.refusals,
     PAGE_NOT_NOW: "The setup was changed from another device. The page now shows the current state.",
     PAGE_STARTED_ANEW: "The gateway has restarted. Please try again.",
     PAGE_METERS_CHANGED: "The meters have changed since the last scan. Scan again.",

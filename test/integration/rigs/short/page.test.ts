@@ -7,5 +7,6 @@ testShortRuns([
     does: "takes a screenshot of each step",
     prints: [/^page-code.png \d+ bytes/m, /^page-settled.png \d+ bytes/m],
   },
+  { rig: "page-setup", does: "loads and prints its usage", prints: [/^npm run rig -- page-setup/] },
   { rig: "page-load", does: "measures commits while phones ask", prints: [/^and a flood\n +commit after/m] },
 ]);

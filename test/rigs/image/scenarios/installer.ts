@@ -130,6 +130,7 @@ async function beginStreet(tab: Tab, hands: Hands, downloads: string): Promise<v
     "Continue",
   );
   await hands.on(tab, [`Setup code of ${name}`, code], "Add", "Continue with 2 homes");
+  await hands.on(tab, ["Supplier’s price", "0.32"], ["Feed-in tariff", "0.08"], "Continue");
   await hands.on(tab, ["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE], "Create the street");
   await tab.send("Page.setDownloadBehavior", { behavior: "allow", downloadPath: downloads });
   await hands.on(tab, "Download file");

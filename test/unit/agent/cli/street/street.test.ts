@@ -14,6 +14,7 @@ import {
   startPage,
   type WaitingGateway,
 } from "../../../../support/foundingStreet.ts";
+import { streetAt } from "../../../../support/streetAt.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
 const test = suite("edso street");
@@ -66,10 +67,28 @@ test("leads from a code to a street, and asks for the mode", () =>
       "hidden confirm passphrase: ",
     ]);
     assert.match(begun.out, "created the street lindenweg: haus1, haus2");
+    assert.match(begun.error, /warning: no prices were given/);
     assert.is((await stat(file)).mode & 0o777, 0o600);
     assert.is((await openAdminKey(await readFile(file), PASSPHRASE)).ledger.length, 32);
     assert.match((await street(["find"])).out, /haus2 {4}in the street/);
     assert.match((await street(["code"])).out, "haus1 is in the street lindenweg");
+  }));
+
+test("checks and shows prices before the passphrase, and every home gets them from the first interval", () =>
+  withNeighbour(async ({ root, neighbour, street }) => {
+    await street(["confirm", "haus2", await neighbour.code(), "--street", "lindenweg"]);
+    const options =
+      "--street lindenweg --mode grid-tied --currency EUR --time-zone Europe/Vienna --supplier-buys 0,08";
+    const create = ["create", ...options.split(" "), "--admin-key", join(root, "admin.sealed")];
+    const onQuestion = (question: string) => assert.unreachable(question);
+    const inCents = await street([...create, "--supplier-sells", "32"], { onQuestion });
+    assert.match(inCents.error, /TARIFF_REFUSED/);
+    const created = await street([...create, "--supplier-sells", "32ct"], { answers: PASSPHRASE });
+    assert.match(created.out, /trade +0\.20 EUR.*created the street/s);
+    assert.not.match(created.error, "warning");
+    const { policies, firstInterval } = (await streetAt(neighbour.directory)).genesis;
+    const { from, tariff } = policies[0]?.policy ?? {};
+    assert.equal([from, tariff?.supplierPaidBy, tariff?.week[0]?.trade], [firstInterval, "homes", 200_000n]);
   }));
 
 test("signs nothing without a mode, with a weak passphrase, or over a file", () =>

@@ -1,0 +1,163 @@
+/** The German texts for prices, in the setup wizard and in the form that changes them. */
+import type { enPrices } from "./enPrices.ts";
+
+export const dePrices: typeof enPrices = {
+  prices: {
+    title: "Preise festlegen",
+    lead: "Die Preise des Versorgers finden Sie auf der Stromrechnung. Sie können alles später ändern.",
+    leadIslanded:
+      "Legen Sie fest, was die Haushalte einander für Strom zahlen. Sie können das später ändern.",
+    later: "Preise später festlegen",
+    select: "Bitte wählen …",
+    perKwh: (currency) => `${currency} pro kWh`,
+    labels: {
+      currency: "Währung",
+      timeZone: "Zeitzone",
+      supplierSells: "Arbeitspreis des Versorgers",
+      supplierBuys: "Einspeisevergütung",
+      trade: "Preis unter Nachbarn",
+      supplierPaidBy: "Den Versorger bezahlt",
+      fee: "Entgelt auf geteilten Strom",
+      creditLimit: "Kreditlimit je Haushalt",
+      standingCharge: "Grundpreis pro Tag",
+      bounds: "Mindest- und Höchstpreis",
+      from: "Gültig ab",
+    },
+    hints: {
+      supplierSells: "So viel zahlt ein Haushalt für Strom aus dem Netz, einschließlich Steuern.",
+      supplierBuys:
+        "So viel erhält ein Haushalt für eingespeisten Strom. Geben Sie 0 ein, wenn er nichts erhält.",
+      trade: (halfway) =>
+        halfway === null
+          ? "In der Mitte zwischen den beiden Preisen des Versorgers gewinnen Käufer und Verkäufer gleich viel."
+          : `Bei ${halfway}, der Mitte zwischen den beiden Preisen des Versorgers, gewinnen Käufer und Verkäufer gleich viel.`,
+      islanded:
+        "Diesen Preis zahlt der Haushalt, der den Strom verbraucht, an den Haushalt, der ihn erzeugt hat.",
+      timeOfUse:
+        "Dieser Preis hängt von der Tageszeit ab. Lassen Sie das Feld leer, um das beizubehalten, oder geben Sie einen Preis für den ganzen Tag ein.",
+      dated: "Dieser Preis folgt dem Börsenpreis. Der Wert hier gilt nur, wenn kein Börsenpreis vorliegt.",
+      fee: "Käufer zahlen diesen Betrag zusätzlich zum Preis unter Nachbarn, zum Beispiel als Netzentgelt.",
+      creditLimit:
+        "Ein Haushalt, der so viel schuldet, kann erst nach einer Zahlung wieder bei Nachbarn kaufen.",
+      from: "Lassen Sie das Feld leer, wenn die Preise so bald wie möglich gelten sollen.",
+    },
+    payer: "Wer bezahlt den Stromversorger?",
+    payers: {
+      homes: {
+        title: "Jeder Haushalt selbst",
+        text: "Jeder Haushalt behält seinen eigenen Stromvertrag. Die Nachbarn schulden einander nur den geteilten Strom. Das ist der Normalfall.",
+        short: "Jeder Haushalt",
+      },
+      street: {
+        title: "Die Gemeinschaft für alle",
+        text: "Die Haushalte teilen sich einen Netzanschluss und einen Vertrag. Jeder Haushalt schuldet der Gemeinschaft auch seinen Netzstrom.",
+        short: "Die Gemeinschaft",
+      },
+    },
+    faults: {
+      missing: "Geben Sie diesen Preis ein.",
+      "currency missing": "Wählen Sie eine Währung.",
+      "currency unknown": "Das Gateway kennt diese Währung nicht. Wählen Sie eine andere.",
+      "timeZone missing": "Wählen Sie eine Zeitzone.",
+      "timeZone unknown": "Das Gateway kennt diese Zeitzone nicht. Wählen Sie eine Stadt in der Nähe.",
+      "from unknown": "Wählen Sie ein Datum.",
+      "not-a-number": "Geben Sie eine Zahl ein, zum Beispiel 0,32.",
+      "creditLimit not-a-number": "Geben Sie eine Zahl ein, zum Beispiel 500.",
+      ambiguous:
+        "Das Trennzeichen kann Tausender oder Nachkommastellen bedeuten. Lassen Sie es weg oder hängen Sie eine 0 an.",
+      "other-currency": "Die Einheit passt nicht zur gewählten Währung. Geben Sie nur die Zahl ein.",
+      "too-precise": "Geben Sie höchstens sechs Nachkommastellen ein.",
+      "too-high":
+        "Das liegt weit über üblichen Preisen. Geben Sie für 32 Cent 0,32 ein. Wenn der Preis stimmt, hängen Sie /kWh an.",
+      negative: "Dieser Betrag darf nicht negativ sein.",
+      past: "Preise lassen sich nicht rückwirkend ändern. Wählen Sie ein späteres Datum oder lassen Sie das Feld leer.",
+    },
+    check: "Bitte vor dem Signieren prüfen",
+    warnings: {
+      "buyers-lose": "Strom von Nachbarn kostet einschließlich Entgelt mehr als Strom vom Versorger.",
+      "sellers-lose": "Der Verkauf an Nachbarn bringt weniger als die Einspeisevergütung.",
+      "low-credit":
+        "Ein Haushalt kann das Kreditlimit innerhalb eines Monats erreichen und dann nicht mehr bei Nachbarn kaufen.",
+      "other-currency":
+        "Bestehende Kontostände behalten ihren Zahlenwert und gelten in der neuen Währung. Sie werden nicht umgerechnet.",
+      "other-payer":
+        "Mit den neuen Preisen ändert sich, wer den Versorger bezahlt. Bestehende Kontostände bleiben unverändert.",
+      "replaces-scheduled": "Diese Preise ersetzen auch die Preise, die für später geplant waren.",
+      "ends-time-of-use": "Ein Preis, der von der Tageszeit abhing, ist künftig den ganzen Tag gleich.",
+      "disconnection-terms":
+        "Die Regeln für Stromsperren behalten ihr Enddatum. Verlängern Sie sie mit einer Policy-Datei.",
+      bylaw:
+        "Die Haushalte haben über Preis, Entgelt oder Kreditlimit abgestimmt. Ihr Beschluss gilt weiterhin.",
+    },
+    was: (value) => `Bisher: ${value}`,
+    between: (floor, cap) => `${floor} bis ${cap}`,
+    units: (amount) => `${amount} Einheiten`,
+    noCurrency: "Keine",
+    auction: "Per Auktion",
+    dated: "Börsenpreis, ersatzweise",
+    days: ["Mo", "Di", "Mi", "Do", "Fr", "Sa", "So"],
+    none: "Diese Gemeinschaft hat keine Preise",
+    noneText: "Strom wird gemessen und geteilt, aber alle Beträge sind null, bis Sie Preise festlegen.",
+    noneNew: "Die Gemeinschaft startet ohne Preise",
+    set: "Preise festlegen",
+  },
+  summary: {
+    title: "Angaben prüfen und gründen",
+    lead: "Der neue Admin-Schlüssel signiert diese Angaben.",
+    name: "Gemeinschaft",
+    mode: "Öffentliches Netz",
+    homes: "Haushalte",
+    who: "Entscheidungen",
+  },
+  change: {
+    title: "Preise ändern",
+    leave: "← Zur Startseite",
+    unavailable: "Die Preise können nicht geladen werden",
+    signInLead:
+      "Melden Sie sich zuerst an diesem Gateway an. Zum Ändern der Preise benötigen Sie außerdem die Datei mit dem Admin-Schlüssel.",
+    password: "Passwort der Übersicht",
+    byCode: "Stattdessen den Einrichtungscode verwenden",
+    signIn: "Anmelden",
+    wrongPassword: (tries) =>
+      `Das Passwort ist falsch. Noch ${tries === 1 ? "1 Versuch" : `${tries} Versuche`} bis zu einer Sperre.`,
+    impossible: "Die Preise lassen sich hier nicht ändern",
+    obstacles: {
+      "needs-upgrade":
+        "Dieses Formular benötigt Protokollversion 5, die Gemeinschaft verwendet eine ältere. Aktualisieren Sie edso auf allen Gateways. Wer den Admin-Schlüssel hat, führt dann auf einem davon „edso admin upgrade“ aus.",
+      "upgrade-waiting":
+        "Der Wechsel auf Protokollversion 5 ist signiert, gilt aber noch nicht. Er wird wirksam, sobald genügend Gateways aktualisiert sind. Dann öffnet sich dieses Formular automatisch.",
+      "separate-regulator":
+        "In dieser Gemeinschaft signiert ein eigener Regulator-Schlüssel die Preise, dieses Formular nimmt aber nur den Admin-Schlüssel an. Verwenden Sie den Befehl „edso tariff set“ mit beiden Schlüsseln.",
+    },
+    current: "Aktuelle Preise",
+    scheduled: (start) => `Ab ${start}`,
+    unconfirmed: "Diese Preise sind signiert und warten auf den nächsten Block.",
+    fresh: "Neue Preise",
+    noCurrency:
+      "Diese Gemeinschaft hat noch keine Währung. Wählen Sie eine und prüfen Sie, ob die Preise in dieser Währung stimmen.",
+    more: "Startdatum und weitere Einstellungen",
+    review: "Neue Preise prüfen",
+    reviewTitle: "Prüfen Sie die neuen Preise",
+    starts: (start) => `Die neuen Preise gelten ab ${start}.`,
+    kept: "Die übrigen Konditionen bleiben unverändert. Für Strom aus der Zeit davor gelten die bisherigen Preise.",
+    signTitle: "Mit dem Admin-Schlüssel signieren",
+    keyText:
+      "Verwenden Sie die Schlüsseldatei, die bei der Gründung gesichert wurde. Das Gateway behält sie nicht.",
+    siteKey:
+      "Bei einem Gebäude liegt der Admin-Schlüssel auf dem Gateway. Der Befehl „edso admin seal“ erstellt daraus eine Schlüsseldatei.",
+    keyMissing: "Wählen Sie die Datei mit dem Admin-Schlüssel und geben Sie die Passphrase ein.",
+    sign: "Signieren und senden",
+    signed: "Die neuen Preise sind signiert",
+    waiting: "Die Gemeinschaft bestätigt sie mit dem nächsten Block. Sie können diese Seite schließen.",
+    confirmed: "Die Gemeinschaft hat sie bestätigt.",
+    failed: "Diese Preise werden nicht gelten",
+    failedText:
+      "Sie haben keinen Block rechtzeitig erreicht oder wurden durch andere Preise ersetzt. Prüfen Sie die aktuellen Preise.",
+    again: "Aktuelle Preise anzeigen",
+  },
+  refusals: {
+    PAGE_PRICES_INVALID: "Diese Preise sind nicht verwendbar. Prüfen Sie Ihre Eingaben.",
+    PAGE_PRICES_OUTDATED:
+      "Es wurde nichts signiert, weil sich der Beginn oder die Preise der Gemeinschaft geändert haben. Prüfen Sie die aktualisierte Übersicht und signieren Sie erneut.",
+  },
+};

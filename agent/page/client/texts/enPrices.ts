@@ -1,0 +1,153 @@
+/** The English texts for prices, in the setup wizard and in the form that changes them. */
+
+type TextTable = Readonly<Record<string, string>>;
+
+export const enPrices = {
+  prices: {
+    title: "Set the prices",
+    lead: "Take the supplier’s prices from an electricity bill. You can change all of this later.",
+    leadIslanded: "Choose what homes pay each other for energy. You can change this later.",
+    later: "Set prices later",
+    select: "Select …",
+    perKwh: (currency: string) => `${currency} per kWh`,
+    labels: {
+      currency: "Currency",
+      timeZone: "Time zone",
+      supplierSells: "Supplier’s price",
+      supplierBuys: "Feed-in tariff",
+      trade: "Price between neighbours",
+      supplierPaidBy: "Supplier paid by",
+      fee: "Fee on shared energy",
+      creditLimit: "Credit limit per home",
+      standingCharge: "Standing charge per day",
+      bounds: "Price floor and cap",
+      from: "Start date",
+    },
+    hints: {
+      supplierSells: "What a home pays for energy from the grid, including taxes.",
+      supplierBuys: "What the supplier pays for exported energy. Enter 0 if it pays nothing.",
+      trade: (halfway: string | null) =>
+        halfway === null
+          ? "Halfway between the supplier’s two prices, buyers and sellers gain the same."
+          : `At ${halfway}, halfway between the supplier’s two prices, buyers and sellers gain the same.`,
+      islanded: "The home that uses the energy pays this to the home that generated it.",
+      timeOfUse:
+        "This price depends on the time of day. Leave it empty to keep that, or enter one price for all hours.",
+      dated: "This price follows the market. The value here applies only when no market price is published.",
+      fee: "A buyer pays this in addition to the price between neighbours, for example as a network charge.",
+      creditLimit: "A home that owes this much cannot buy from its neighbours until it pays.",
+      from: "Leave this empty to start as soon as possible.",
+    },
+    payer: "Who pays the supplier?",
+    payers: {
+      homes: {
+        title: "Each home pays its own bill",
+        text: "Every home keeps its own supplier contract. Neighbours owe each other only for the energy that they share. This is the usual case.",
+        short: "Each home",
+      },
+      street: {
+        title: "The street pays one bill",
+        text: "The homes share one grid connection and one contract. Each home also owes the street for its energy from the grid.",
+        short: "The street",
+      },
+    },
+    faults: {
+      missing: "Enter this price.",
+      "currency missing": "Select a currency.",
+      "currency unknown": "The gateway does not know this currency. Select another one.",
+      "timeZone missing": "Select a time zone.",
+      "timeZone unknown": "The gateway does not know this time zone. Select a nearby city.",
+      "from unknown": "Select a date.",
+      "not-a-number": "Enter a number, such as 0.32.",
+      "creditLimit not-a-number": "Enter a number, such as 500.",
+      ambiguous: "This could mean thousands or decimals. Leave out the separator, or add a 0 at the end.",
+      "other-currency": "The unit does not match the selected currency. Enter the number only.",
+      "too-precise": "Enter at most six decimal places.",
+      "too-high":
+        "This is far above any usual price. For 32 cents, enter 0.32. If the price is correct, add /kWh.",
+      negative: "This amount must not be negative.",
+      past: "Prices cannot change backwards. Select a later date, or leave this empty.",
+    } as TextTable,
+    check: "Check before you sign",
+    warnings: {
+      "buyers-lose": "Energy from neighbours, including the fee, costs more than energy from the supplier.",
+      "sellers-lose": "Selling to neighbours earns less than the feed-in tariff.",
+      "low-credit":
+        "A home can reach the credit limit within a month, and then cannot buy from its neighbours.",
+      "other-currency":
+        "Existing balances keep their numbers and count in the new currency. They are not converted.",
+      "other-payer": "Who pays the supplier changes with the new prices. Existing balances stay as they are.",
+      "replaces-scheduled": "These prices also replace the prices that were scheduled for later.",
+      "ends-time-of-use": "A price that depended on the time of day will be the same at all hours.",
+      "disconnection-terms": "The disconnection terms keep their end date. Renew them with a policy file.",
+      bylaw: "The homes have voted on a price, a fee or a credit limit. Their decision still applies.",
+    } as TextTable,
+    was: (value: string) => `Before: ${value}`,
+    between: (floor: string, cap: string) => `${floor} to ${cap}`,
+    units: (amount: string) => `${amount} units`,
+    noCurrency: "None",
+    auction: "Set by auction",
+    dated: "Market price, or else",
+    days: ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"],
+    none: "This street has no prices",
+    noneText: "Energy is measured and shared, but every amount is zero until you set prices.",
+    noneNew: "The street will have no prices",
+    set: "Set prices",
+  },
+  summary: {
+    title: "Check and create the street",
+    lead: "The new admin key signs these settings.",
+    name: "Street",
+    mode: "Public grid",
+    homes: "Homes",
+    who: "Decisions",
+  },
+  change: {
+    title: "Change prices",
+    leave: "← Back to the start page",
+    unavailable: "The prices cannot be loaded",
+    signInLead: "Sign in to this gateway first. To change prices, you also need the street’s admin key file.",
+    password: "Dashboard password",
+    byCode: "Use the setup code instead",
+    signIn: "Sign in",
+    wrongPassword: (tries: number) =>
+      `Incorrect password. ${tries === 1 ? "1 attempt" : `${tries} attempts`} left before a lockout.`,
+    impossible: "Prices cannot be changed here",
+    obstacles: {
+      "needs-upgrade":
+        "This form needs protocol version 5, and the street uses an older one. Update edso on every gateway. The holder of the admin key then runs “edso admin upgrade” on one of them.",
+      "upgrade-waiting":
+        "The upgrade to protocol version 5 is signed, but not in force yet. It takes effect once enough gateways are updated. This form then opens automatically.",
+      "separate-regulator":
+        "In this street, a separate Regulator key signs the prices, and this form takes only the admin key. Use the command “edso tariff set” with both keys.",
+    },
+    current: "Current prices",
+    scheduled: (start: string) => `From ${start}`,
+    unconfirmed: "These prices are signed, and are waiting for the next block.",
+    fresh: "New prices",
+    noCurrency: "This street has no currency yet. Select one, and check that the prices are correct in it.",
+    more: "Start date and more settings",
+    review: "Review new prices",
+    reviewTitle: "Check the new prices",
+    starts: (start: string) => `The new prices start on ${start}.`,
+    kept: "The street’s other terms stay as they are. Energy from before the start keeps its price.",
+    signTitle: "Sign with the admin key",
+    keyText: "Use the key file that was saved when the street was created. The gateway does not keep it.",
+    siteKey:
+      "A site has its admin key on the gateway. The command “edso admin seal” creates a key file from it.",
+    keyMissing: "Select the admin key file and enter its passphrase.",
+    sign: "Sign and submit",
+    signed: "The new prices are signed",
+    waiting: "The street confirms them in its next block. You can close this page.",
+    confirmed: "The street has confirmed them.",
+    failed: "These prices will not apply",
+    failedText:
+      "They did not reach a block in time, or other prices have replaced them. Check the current prices.",
+    again: "Show current prices",
+  },
+  refusals: {
+    PAGE_PRICES_INVALID: "These prices cannot be used. Check your input.",
+    PAGE_PRICES_OUTDATED:
+      "Nothing was signed, because the start time or the street’s prices have changed. Check the updated summary, and sign again.",
+  },
+};

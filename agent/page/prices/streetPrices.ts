@@ -1,0 +1,111 @@
+/** Reads from the agent what a change of prices depends on. */
+import type { LocalApi } from "../../api/endpoints.ts";
+import type { StreetInfoView } from "../../api/streetInfo.ts";
+import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
+import { tariffStreetOf } from "../../config/policy/tariffStreet.ts";
+import { fromHex } from "../../core/bytes.ts";
+import { decode } from "../../core/codec.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import {
+  MAX_TRANSACTION_BYTES,
+  signedTransaction,
+  type TransactionContent,
+} from "../../core/ledger/state/transaction.ts";
+import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
+import { SINCE } from "../../core/membership/contracts.ts";
+import type { Policy } from "../../core/membership/policy.ts";
+import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
+import type { Identity } from "../../ports/signer.ts";
+import type { PriceObstacle } from "./priceViews.ts";
+
+/** The dependencies of the form for changing prices. */
+export type PriceModules = {
+  readonly dataDirectory: string;
+  agent(): Pick<LocalApi, "charter" | "tariff" | "status" | "votes" | "submit">;
+  street(): Promise<LedgerContext>;
+  /**
+   * Decrypts a key file, and checks that it holds the GridAdmin's current key.
+   *
+   * @throws CliError `ADMIN_KEY_…`; FoundingError `FOUNDING_KEY_…`
+   */
+  openAdmin(sealedKey: Uint8Array, passphrase: string): Promise<Identity>;
+};
+
+/** A running street at one moment. */
+export type StreetPrices = {
+  readonly context: LedgerContext;
+  /** Its policies include those that are waiting for a block. */
+  readonly street: TariffStreet;
+  readonly waiting: readonly Policy[];
+  /** The interval that is being measured. */
+  readonly now: IntervalIndex;
+  /** A policy that is submitted now must not start before this interval. */
+  readonly soonest: IntervalIndex;
+  /** The GridAdmin's first sequence number that is neither used nor waiting. */
+  readonly sequence: number;
+  readonly obstacle: PriceObstacle | null;
+  readonly isOnlyVoter: boolean;
+};
+
+/** A transaction that is submitted this shortly before an interval ends may miss that interval's block. */
+const DELIVERY_MS = 2_000;
+
+/**
+ * Reads the street.
+ *
+ * @throws ApiError if the agent is not running
+ */
+export async function readStreetPrices(modules: PriceModules): Promise<StreetPrices> {
+  const agent = modules.agent();
+  // The waiting transactions are read first, so that a block between the requests cannot hide a policy.
+  const info = await agent.charter();
+  const [tariff, status, context] = await Promise.all([agent.tariff(), agent.status(), modules.street()]);
+  const nowMs = Date.parse(status.now);
+  const street = tariffStreetOf(tariff, nowMs);
+  const contents = waitingContents(info);
+  const waiting = waitingPolicies(contents, street.deployed);
+  const intervalAt = (atMs: number) => Math.max(tariff.nextInterval, Math.floor(atMs / street.intervalMs));
+  // A new site has no metering points yet, but its first gateway has no meters of its own.
+  const isSite = street.isSite || context.genesis.members.every(({ body }) => body.meters.length === 0);
+  return {
+    context,
+    street: { ...street, isSite, deployed: [...street.deployed, ...waiting] },
+    waiting,
+    now: intervalIndex(intervalAt(nowMs)),
+    soonest: intervalIndex(intervalAt(nowMs + DELIVERY_MS) + 1 + POLICY_LEAD_INTERVALS),
+    sequence: info.nextAdminSequence + contents.length,
+    obstacle: obstacleOf(info, contents),
+    isOnlyVoter: !(status.neighbours ?? []).some(({ isVoter }) => isVoter),
+  };
+}
+
+function waitingContents({ waitingAdminTransactions = [] }: StreetInfoView): readonly TransactionContent[] {
+  return waitingAdminTransactions.flatMap((hex) => {
+    const read = decode(fromHex(hex), signedTransaction, MAX_TRANSACTION_BYTES);
+    return read.kind === "accept" ? [read.value.transaction.content] : [];
+  });
+}
+
+function waitingPolicies(
+  contents: readonly TransactionContent[],
+  deployed: readonly Policy[],
+): readonly Policy[] {
+  const newest = Math.max(0, ...deployed.map(({ version }) => version));
+  const waiting: Policy[] = [];
+  for (const content of contents)
+    if (content.kind === "policy" && content.signed.policy.version === newest + waiting.length + 1)
+      waiting.push(content.signed.policy);
+  return waiting;
+}
+
+function obstacleOf(
+  { rules, gridAdmin, regulator }: StreetInfoView,
+  waiting: readonly TransactionContent[],
+): PriceObstacle | null {
+  if (gridAdmin.key !== regulator.key) return "separate-regulator";
+  if (rules.inForce.edition >= SINCE.tariffs) return null;
+  const isSigned =
+    (rules.coming?.edition ?? 0) >= SINCE.tariffs ||
+    waiting.some((content) => content.kind === "rules" && content.edition >= SINCE.tariffs);
+  return isSigned ? "upgrade-waiting" : "needs-upgrade";
+}
