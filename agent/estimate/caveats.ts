@@ -8,8 +8,8 @@ import { type HomeTallies, type Street, sumOf, type Tallies, type Tally } from "
 
 /** A shorter period does not contain every season. */
 const FULL_YEAR_DAYS = 360;
-/** No household averages more, so the unit is probably incorrect. */
-const MOST_AVERAGE_W = 30_000;
+/** A household averages a power in this range. Outside it, the unit of the data is probably incorrect. */
+const AVERAGE_W = { least: 5, most: 30_000 } as const;
 /** A home that lacks a larger share of the intervals gets a warning. */
 const MOST_MISSING = 0.05;
 const MAX_NAMES = 6;
@@ -83,7 +83,8 @@ export function namesText(names: readonly string[]): string {
 
 function dataChecks({ period, intervalMs }: Basis, homes: readonly HomeResult[]): readonly HomeCheck[] {
   const intervals = period.to - period.from;
-  const mostWh = (MOST_AVERAGE_W * intervals * intervalMs) / HOUR_MS;
+  const averageW = ({ used, made }: Tally) =>
+    (Math.max(Number(used), Number(made)) * HOUR_MS) / (intervals * intervalMs);
   const isSame = (one: Tally, other: Tally) =>
     one !== other && one.used === other.used && one.made === other.made && one.excess === other.excess;
   return [
@@ -97,9 +98,9 @@ function dataChecks({ period, intervalMs }: Basis, homes: readonly HomeResult[])
       warning: (names) => `Some homes have identical totals: ${names}. Check that no meter was given twice.`,
     },
     {
-      applies: ({ total }) => Math.max(Number(total.used), Number(total.made)) > mostWh,
+      applies: ({ total }) => averageW(total) < AVERAGE_W.least || averageW(total) > AVERAGE_W.most,
       warning: (names) =>
-        `The average power of ${names} exceeds ${MOST_AVERAGE_W / 1_000} kW. Check the unit of the data.`,
+        `The average power of ${names} is below ${AVERAGE_W.least} W or above ${AVERAGE_W.most / 1_000} kW. Check the unit of the data.`,
     },
     {
       applies: (home) => missingIntervals(home) > MOST_MISSING * intervals,
@@ -129,6 +130,7 @@ function policyAssumptions({ prices, policyPath }: Basis): readonly (string | fa
   if (policyPath === null) return [];
   const unused = [
     prices.feedInLimitWh !== undefined && "feedInLimitWh",
+    prices.datedPrices !== undefined && "datedPrices",
     prices.reachMix === true && "reachMix",
     prices.standingCharge !== undefined && "standingCharge",
     Object.keys(prices.connectionRatingsW).length > 0 && "connectionRatingsW",

@@ -21,6 +21,11 @@ export function invalidData({ path, line }: Place, why: string, fix: string): Es
   });
 }
 
+/** Creates the error for a file that has more than `what`. */
+export function tooMany(path: string, what: string): EstimateError {
+  return new EstimateError("ESTIMATE_TOO_LARGE", { path, why: `${path} has more than ${what}` });
+}
+
 /** Quotes the text of a cell for a message. */
 export function quoted(text: string): string {
   return JSON.stringify(text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text);

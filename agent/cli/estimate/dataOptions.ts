@@ -7,7 +7,7 @@ import { EstimateError, quoted } from "../../estimate/estimateError.ts";
 import { UNITS, unitNamed } from "../../estimate/meterData/energyValues.ts";
 import type { NamedFile } from "../../estimate/meterData/homes.ts";
 import { columnsNamed, type NamedColumns } from "../../estimate/meterData/layouts.ts";
-import type { ReadOptions } from "../../estimate/meterData/meterFile.ts";
+import { MAX_VALUES, type ReadOptions } from "../../estimate/meterData/meterFile.ts";
 import { readMeterFile } from "../../estimate/meterData/readMeterFile.ts";
 import { fixedZone, type Zone, zoneNamed } from "../../estimate/meterData/timestamps.ts";
 import { usageError } from "../failures/cliError.ts";
@@ -16,8 +16,6 @@ import { type Display, withProgress } from "../terminal/progress.ts";
 
 /** Twelve monthly files in each direction for 200 homes fit. */
 const MAX_FILES = 5_000;
-/** Each value takes 8 bytes. Three years of quarter hours in both directions for 200 homes fit. */
-const MAX_VALUES = 50_000_000;
 
 export type DataFlags = Partial<
   Record<"importColumn" | "exportColumn" | "netColumn" | "unit" | "fileTimeZone", string>

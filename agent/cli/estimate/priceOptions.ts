@@ -1,12 +1,13 @@
 /** The options that give `edso estimate` its prices: a policy file, or three prices. */
 import { type Command, Option } from "commander";
 import { type PolicyFile, policyFileSchema } from "../../config/policy/policySchema.ts";
-import { MAX_PRICE } from "../../core/codec.ts";
+import { isCurrency, isUsualPrice, readPrice } from "../../config/policy/writtenAmount.ts";
+import { floorDivided } from "../../core/integers.ts";
 import { coinsText, microCoinsOf, shortCoins } from "../../core/market/coins.ts";
+import { PRICE_NAMES, type PriceName } from "../../core/membership/tariff.ts";
 import { HOUR_MS } from "../../estimate/meterData/series.ts";
 import { usageError } from "../failures/cliError.ts";
 import { checkedPolicy } from "../market/policyCheck.ts";
-import { coinsOption } from "../options/values.ts";
 
 const PRICE_FLAGS = {
   trade: "--trade",
@@ -15,13 +16,8 @@ const PRICE_FLAGS = {
 } as const;
 /** Shorter intervals occur only in demonstrations, and a year of them would take hours to settle. */
 const LEAST_INTERVAL_MS = 300_000;
-/** In these currencies, no supplier charges {@link MOST_USUAL_PRICE} for a kWh. */
-const DOLLAR_SIZED = ["EUR", "USD", "GBP", "CHF", "AUD", "CAD", "NZD"];
-const MOST_USUAL_PRICE = 3_000_000n;
 
-export type PriceFlags = Partial<
-  Record<keyof typeof PRICE_FLAGS | "policy" | "fee" | "networkCharge" | "currency", string>
->;
+export type PriceFlags = Partial<Record<PriceName | "policy" | "fee" | "networkCharge" | "currency", string>>;
 
 /** The prices of an estimate. Without a policy file, the dates and the time zone of `file` have no meaning. */
 export type Prices = {
@@ -37,8 +33,12 @@ export function withPriceOptions(command: Command): Command {
   return command
     .optionsGroup("Prices:")
     .option("--policy <file>", "policy file with the tariff; its dates are ignored")
-    .addOption(price("--trade <price>", "price per kWh between neighbours"))
-    .addOption(price("--supplier-sells <price>", "price per kWh that a home pays the supplier"))
+    .addOption(
+      price("--trade <price>", "price per kWh between neighbours, or halfway between the supplier's prices"),
+    )
+    .addOption(
+      price("--supplier-sells <price>", "price per kWh that a home pays the supplier, such as 0.32 or 32ct"),
+    )
     .addOption(price("--supplier-buys <price>", "price per kWh that a home receives for feeding in"))
     .addOption(price("--fee <price>", "the street's fee per shared kWh (default: 0)"))
     .option(
@@ -54,19 +54,16 @@ export function withPriceOptions(command: Command): Command {
  * @throws CliError `CLI_USAGE`, `POLICY_REFUSED`; ConfigError `POLICY_FILE_…`
  */
 export function pricesOf(flags: PriceFlags): Prices {
-  const checked = flags.policy === undefined ? null : checkedPolicy(flags.policy);
-  const file = checked?.file ?? policyFromFlags(flags);
+  const policy = flags.policy === undefined ? null : checkedPolicy(flags.policy).file;
+  const currency = currencyOf(flags.currency, policy?.currency ?? null);
+  const file = policy ?? policyFromFlags(flags, currency);
   const intervalMs = file.intervalSeconds * 1_000;
   if (intervalMs < LEAST_INTERVAL_MS || HOUR_MS % intervalMs !== 0)
     throw usageError(
       `the policy has intervals of ${file.intervalSeconds} s`,
       "for an estimate, set intervalSeconds to 300, 900, 1800 or 3600",
     );
-  const networkCharge = coinsOption("--network-charge", flags.networkCharge ?? "0", {
-    least: 0n,
-    most: MAX_PRICE,
-  });
-  const currency = currencyOf(flags.currency, checked?.compiled[0]?.tariff?.currency ?? null);
+  const networkCharge = chargeOption("--network-charge", flags.networkCharge, currency);
   return {
     file,
     policyPath: flags.policy ?? null,
@@ -76,41 +73,57 @@ export function pricesOf(flags: PriceFlags): Prices {
   };
 }
 
-function policyFromFlags(flags: PriceFlags): PolicyFile {
-  const entries = Object.entries(PRICE_FLAGS).map(
-    ([name, flag]) => [name, flag, flags[name as keyof typeof PRICE_FLAGS]] as const,
-  );
-  const missing = entries.filter(([, , text]) => text === undefined).map(([, flag]) => flag);
+function policyFromFlags(flags: PriceFlags, currency: string | null): PolicyFile {
+  const missing = PRICE_NAMES.filter((name) => flags[name] === undefined).map((name) => PRICE_FLAGS[name]);
   if (missing.length > 0)
     throw usageError(
-      missing.length === entries.length ? "no prices were given" : `missing ${missing.join(" and ")}`,
+      missing.length === PRICE_NAMES.length ? "no prices were given" : `missing ${missing.join(" and ")}`,
       "give --policy FILE, or three prices per kWh, such as --trade 0.18 --supplier-sells 0.30 --supplier-buys 0.08",
     );
-  const prices = Object.fromEntries(
-    entries.map(([name, flag, text = ""]) => [
-      name,
-      coinsText(coinsOption(flag, text, { least: -MAX_PRICE, most: MAX_PRICE })),
-    ]),
-  );
+  const price = (name: PriceName) => priceOption(PRICE_FLAGS[name], flags[name] ?? "", currency);
+  const [sells, buys] = [price("supplierSells"), price("supplierBuys")];
+  const trade = coinsText(flags.trade === "halfway" ? floorDivided(sells + buys, 2n) : price("trade"));
   return policyFileSchema.parse({
     microgrid: "estimate",
     version: 1,
     timeZone: "UTC",
     from: "2000-01-01",
     to: "2000-01-02",
-    tariff: [{ from: "00:00", ...prices }],
-    floor: prices.trade,
-    cap: prices.trade,
+    tariff: [{ from: "00:00", trade, supplierSells: coinsText(sells), supplierBuys: coinsText(buys) }],
+    floor: trade,
+    cap: trade,
     creditLimit: 0,
-    fee: coinsText(coinsOption("--fee", flags.fee ?? "0", { least: 0n, most: MAX_PRICE })),
+    fee: coinsText(chargeOption("--fee", flags.fee, currency)),
     carbonRate: 0,
   });
+}
+
+function priceOption(option: string, text: string, currency: string | null): bigint {
+  const read = readPrice(text, currency ?? "");
+  if (read.kind === "read") return read.micro;
+  if (read.fault === "other-currency" && currency === null)
+    throw usageError(
+      `${option} names a currency, but --currency is missing`,
+      "add --currency with a code such as EUR",
+    );
+  throw usageError(
+    `${option}: ${read.says}`,
+    text.includes("=")
+      ? "for prices by time of day, use --policy"
+      : "give a price per kWh, such as 0.32 or 32ct",
+  );
+}
+
+function chargeOption(option: string, text: string | undefined, currency: string | null): bigint {
+  const charge = priceOption(option, text ?? "0", currency);
+  if (charge < 0n) throw usageError(`${option} is negative`, "give a price per kWh of 0 or more");
+  return charge;
 }
 
 function currencyOf(flag: string | undefined, ofPolicy: string | null): string | null {
   if (flag === undefined) return ofPolicy;
   const code = flag.toUpperCase();
-  if (!Intl.supportedValuesOf("currency").includes(code))
+  if (!isCurrency(code))
     throw usageError(
       `invalid --currency ${JSON.stringify(flag)}`,
       "use an ISO 4217 code, such as EUR, GBP or USD",
@@ -120,7 +133,10 @@ function currencyOf(flag: string | undefined, ofPolicy: string | null): string |
   return code;
 }
 
-/** Warns of prices that are probably in cents, per MWh, or given to the wrong option. */
+/**
+ * Warns of prices that are probably in cents, per MWh, or given to the wrong option.
+ * Without a currency, it assumes one of the size of the euro.
+ */
 function priceWarnings(file: PolicyFile, networkCharge: bigint, currency: string | null): readonly string[] {
   const entries = [...file.tariff, ...(file.weekendTariff ?? [])];
   const all = entries.flatMap(({ trade, supplierSells, supplierBuys }) => [
@@ -129,11 +145,10 @@ function priceWarnings(file: PolicyFile, networkCharge: bigint, currency: string
     supplierBuys,
   ]);
   const high = [...all.map(microCoinsOf), microCoinsOf(file.fee), networkCharge].find(
-    (price) => price >= MOST_USUAL_PRICE,
+    (price) => !isUsualPrice(price, currency ?? "EUR"),
   );
   return [
     high !== undefined &&
-      (currency === null || DOLLAR_SIZED.includes(currency)) &&
       `A price of ${shortCoins(high)} per kWh is unusually high. If it is in cents, divide it by 100, and if it is per MWh, by 1000.`,
     entries.some(
       ({ supplierSells, supplierBuys }) => microCoinsOf(supplierSells) < microCoinsOf(supplierBuys),

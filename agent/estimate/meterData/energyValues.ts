@@ -9,21 +9,22 @@ export type Unit = (typeof UNITS)[number];
 const MILLI: Readonly<Record<Unit, number>> = { Wh: 1e3, kWh: 1e6, MWh: 1e9, W: 1e3, kW: 1e6 };
 /** No member of a street draws 20 MW. The bound also keeps every sum of mWh an exact integer. */
 const MAX_MILLIWATTS = 2e10;
-const UNIT_IN_HEADING = /(?:^|[\s_([])(k?wh?|mwh)(?=$|[\s_)\]])/i;
+const UNIT_IN_HEADING = /(?:^|[\s_([])((?:k ?)?w(?: ?h)?|m ?wh)(?=$|[\s_)\]])/i;
 const WHOLE = /^\d{1,15}$/;
 const DECIMAL = /^[-+]?(\d{0,15})([.,]?)(\d{0,20})(e[-+]?\d{1,2})?$/i;
 const GROUPED = /^([-+]?[1-9]\d{0,2}([.,' ’])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](\d+))?$/;
+const WITH_UNIT = /^(.*\d) ?([a-z]{1,3})$/i;
 const NO_VALUE = /^(|-+|–|—|\?|#?n\/?a|nan|null|none)$/i;
 
-/** Returns the unit that a text consists of, in any case. */
+/** Returns the unit that a text consists of, in any case and spacing. */
 export function unitNamed(text: string): Unit | undefined {
-  const name = text.toLowerCase();
+  const name = text.toLowerCase().replaceAll(" ", "");
   return UNITS.find((unit) => unit.toLowerCase() === name);
 }
 
 /** Returns the unit in a heading such as `Verbrauch (kWh)`. */
 export function unitInHeading(heading: string): Unit | undefined {
-  return unitNamed(UNIT_IN_HEADING.exec(heading)?.[1] ?? "");
+  return unitNamed(UNIT_IN_HEADING.exec(heading.normalize("NFKC"))?.[1] ?? "");
 }
 
 /** Converts the value of a reading of `lengthMs` to whole mWh. */
@@ -56,7 +57,10 @@ export function numberReader(path: string): NumberReader {
   const read = (text: string, unit: Unit, line: number): number => {
     if (WHOLE.test(text)) return Number(text);
     const [, whole = "", mark = "", part = "", exponent] = DECIMAL.exec(text) ?? [];
-    if (whole + part === "") return unusualNumber(text, { path, line });
+    if (whole + part === "") {
+      const [, number = "", suffix = ""] = WITH_UNIT.exec(text) ?? [];
+      return unitNamed(suffix) === unit ? read(number, unit, line) : unusualNumber(text, { path, line });
+    }
     const looksGrouped = part.length === 3 && exponent === undefined && /^[1-9]\d{0,2}$/.test(whole);
     if (!looksGrouped) decimalMarks.add(mark);
     else if (MILLI[unit] === MILLI.Wh && mark !== "" && !doubtful.has(mark))

@@ -18,6 +18,8 @@ import {
 export const MAX_HOMES = 200;
 /** The name of a downloaded file fits. */
 const MAX_NAME_CHARACTERS = 128;
+/** A file with a longer name was named by the utility, so the id of its meter is the better name. */
+const MAX_CHOSEN_CHARACTERS = 32;
 /** Two downloads of the same reading may be rounded differently. */
 const TOLERANCE_MILLI_WH = 1_000;
 /** The words by which the names of a home's import file and export file differ. */
@@ -89,7 +91,11 @@ function homeName(
   owners: number,
   all: readonly NamedFile[],
 ): string {
-  const own = file.format === "plain" || owners > 1 ? owner : nameOfFile(file.path, all);
+  const ofFile = () => {
+    const stem = nameOfFile(file.path, all);
+    return stem.length > MAX_CHOSEN_CHARACTERS && /^[\dA-Z]+$/.test(owner) ? owner : stem;
+  };
+  const own = name !== null || file.format === "plain" || owners > 1 ? owner : ofFile();
   const full = name === null ? own : owners > 1 ? `${name} ${owner}` : name;
   const characters = [
     ...full

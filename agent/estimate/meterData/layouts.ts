@@ -52,9 +52,11 @@ export type Layout = {
   readonly dateOrder?: DateOrder;
   /** A column that tells whether the utility estimated a value, or whether an empty value means zero. */
   readonly statusAt?: number;
+  /** A column that tells whether a row is for electricity or for gas. */
+  readonly serviceAt?: number;
 };
 
-const PLAIN_COLUMN = /^(.+?)[\s_-]+(used|made)(?:[\s_]*[([]?(k?wh?)[)\]]?)?$/i;
+const PLAIN_COLUMN = /^(.+?)[\s_-]+(used|made)(?:[\s_]*[([]?((?:k ?)?wh?)[)\]]?)?$/i;
 
 /** Returns the layout that has these headings, or undefined. The columns that the user named come first. */
 export function layoutOf(headings: readonly string[], named: NamedColumns | null): Layout | undefined {
@@ -202,7 +204,15 @@ function esb(find: Find): Layout {
 }
 
 function pge(headings: readonly string[], find: Find): Layout {
-  const importAt = find(/^importkwh$/);
+  const [importAt, unitAt] = [find(/^importkwh$/), find(/^units$/)];
+  // Older downloads have the unit in a column of its own.
+  const withUnitColumn: Values = {
+    kind: "registers",
+    at: find(/^usage$/),
+    meterAt: -1,
+    registerAt: [unitAt],
+    quantityOf: ([unit = ""]) => ({ heading: "USAGE", flow: "net", unit: unitNamed(unit) }),
+  };
   return {
     format: "pge",
     timeAt: [find(/^date$/), find(/^starttime$/)],
@@ -210,14 +220,18 @@ function pge(headings: readonly string[], find: Find): Layout {
     timeZone: "America/Los_Angeles",
     dateOrder: "mdy",
     statusAt: find(/^notes$/),
-    values: columnsOf(
-      headings,
-      importAt < 0
-        ? [{ at: find(/^usagekwh$/), flow: "net" }]
-        : [
-            { at: importAt, flow: "used" },
-            { at: find(/^exportkwh$/), flow: "made" },
-          ],
-    ),
+    serviceAt: find(/^type$/),
+    values:
+      unitAt >= 0 && withUnitColumn.at >= 0
+        ? withUnitColumn
+        : columnsOf(
+            headings,
+            importAt < 0
+              ? [{ at: find(/^usagekwh$/), flow: "net" }]
+              : [
+                  { at: importAt, flow: "used" },
+                  { at: find(/^exportkwh$/), flow: "made" },
+                ],
+          ),
   };
 }

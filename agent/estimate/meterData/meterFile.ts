@@ -1,10 +1,13 @@
 /** What the readers of meter data take and return, and the checks that they share. */
 import type { DateOrder } from "../../billing/payments/valueParsers.ts";
-import { invalidData, type Place } from "../estimateError.ts";
+import { invalidData, type Place, tooMany } from "../estimateError.ts";
 import { isImplausible, milliWhOf, type Unit } from "./energyValues.ts";
 import type { Layout, NamedColumns } from "./layouts.ts";
 import type { Flow, Series } from "./series.ts";
 import type { Zone } from "./timestamps.ts";
+
+/** Each value takes 8 bytes. Three years of quarter hours in both directions for 200 homes fit. */
+export const MAX_VALUES = 50_000_000;
 
 /** What the user said about the files. */
 export type ReadOptions = {
@@ -44,6 +47,17 @@ export type MeterFile = {
   /** Sentences about what the reader found and how it handled that. */
   readonly notes: readonly string[];
 };
+
+/**
+ * Checks the memory that a file's columns need before it is allocated. A few rows can span years.
+ *
+ * @param spansMs the time from the first to the last reading of each column
+ * @throws EstimateError `ESTIMATE_TOO_LARGE`
+ */
+export function checkSize(path: string, spansMs: readonly number[], intervalMs: number): void {
+  if (spansMs.reduce((sum, spanMs) => sum + spanMs / intervalMs, 0) > MAX_VALUES)
+    throw tooMany(path, `${MAX_VALUES} values, including its gaps`);
+}
 
 /**
  * Converts the value of a reading to mWh.

@@ -7,11 +7,11 @@
 
 import { isDate } from "../../config/policy/calendar.ts";
 import { cellsOf } from "../../config/text/tableFile.ts";
-import { counted, invalidData, type Place, quoted } from "../estimateError.ts";
+import { counted, invalidData, type Place, quoted, tooMany } from "../estimateError.ts";
 import { type NumberReader, numberReader, type Unit, unitNamed } from "./energyValues.ts";
-import { type Channel, checkedMilliWh, type MeterFile } from "./meterFile.ts";
+import { type Channel, checkedMilliWh, checkSize, type MeterFile } from "./meterFile.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS, resample } from "./series.ts";
-import { MAX_REGISTERS, tooMany } from "./tableRows.ts";
+import { MAX_REGISTERS } from "./tableRows.ts";
 
 /** The market's time is UTC+10 all year. */
 const MARKET_TIME = { name: "+10:00", offsetMs: 10 * HOUR_MS } as const;
@@ -66,7 +66,12 @@ export function readNem12(
     else if (!/^(100|400|500|900)$/.test(record) && cells.filter((cell) => cell !== "").length > 1)
       throw invalidData(place, `${quoted(record)} is not a NEM12 record`, AGAIN);
   }
-  return fileOf(path, parsed, intervalMs);
+  if (parsed.streams.size > 0) return fileOf(path, parsed, intervalMs);
+  throw invalidData(
+    { path, line: firstAt + 1 },
+    `the file has no import or export, only the channels ${[...parsed.ignored].join(", ")}`,
+    "ask for the channels whose suffix begins with E or B",
+  );
 }
 
 function headerOf(
@@ -152,6 +157,8 @@ function fileOf(
   intervalMs: number,
 ): MeterFile {
   const days = [...streams.values()].flatMap((stream) => [...stream.days.values()]);
+  const spanMs = (stream: Stream) => Math.max(...stream.days.keys()) - Math.min(...stream.days.keys());
+  checkSize(path, [...streams.values()].filter((stream) => stream.days.size > 0).map(spanMs), intervalMs);
   const estimated = days.filter(({ isEstimated }) => isEstimated).length;
   return {
     path,

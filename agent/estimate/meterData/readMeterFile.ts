@@ -1,12 +1,11 @@
 /** Opens a file of meter data, recognises its format and reads it. */
 import { cellsOf, MAX_TITLE_ROWS, SEPARATORS, tableText } from "../../config/text/tableFile.ts";
 import { readInputFile } from "../../files/inputFile.ts";
-import { EstimateError, invalidData, quoted } from "../estimateError.ts";
+import { EstimateError, invalidData, quoted, tooMany } from "../estimateError.ts";
 import { layoutOf } from "./layouts.ts";
 import type { MeterFile, ReadOptions } from "./meterFile.ts";
 import { isNem12Channel, readNem12 } from "./nem12.ts";
 import { readTable } from "./readTable.ts";
-import { tooMany } from "./tableRows.ts";
 
 /** A year of quarter hours for 200 homes takes about 60 MB. */
 const MAX_FILE_BYTES = 134_217_728;
@@ -14,6 +13,8 @@ const MAX_FILE_BYTES = 134_217_728;
 const MAX_LINES = 3_000_000;
 /** A header with 800 long names fits. */
 const MAX_LINE_CHARACTERS = 65_536;
+/** A row with a longer cell is not a header. This bounds the work of the patterns that match headings. */
+const MAX_HEADING_CHARACTERS = 256;
 const MAX_HEADINGS_SHOWN = 12;
 const NAME_COLUMNS =
   "name the columns with --start-column or --end-column, and --import-column or --export-column; docs/reference/meter-data.md lists the formats";
@@ -31,6 +32,12 @@ const OTHER_FILES: readonly (readonly [begin: RegExp, what: string, fix: string]
     "a NEM13 file, which has only the meter's counters",
     "ask for the interval data in NEM12 format",
   ],
+];
+
+/** Tables that cannot be read by naming their columns, recognised by one of their cells. */
+const OTHER_TABLES: typeof OTHER_FILES = [
+  [/therms|m³/i, "a download for gas", "use the file for electricity"],
+  [/^NEM12$/i, "a NEM12 file without a 200 record", "download the file again"],
 ];
 
 /**
@@ -79,6 +86,7 @@ function recognise(path: string, lines: readonly string[], options: ReadOptions)
     for (const separator of SEPARATORS) {
       const cells = cellsOf(lines, headerAt, separator)?.cells ?? [];
       if (isNem12Channel(cells)) return readNem12({ path, lines, separator }, headerAt, options.intervalMs);
+      if (cells.some((cell) => cell.length > MAX_HEADING_CHARACTERS)) continue;
       const headings = cells
         .slice(0, cells.findLastIndex((cell) => cell !== "") + 1)
         .map((cell) => cell.normalize());
@@ -90,10 +98,12 @@ function recognise(path: string, lines: readonly string[], options: ReadOptions)
     }
   const shown = widest.slice(0, MAX_HEADINGS_SHOWN).map(quoted).join(", ");
   const found = shown === "" ? "it has no header" : `its headings are ${shown}`;
-  const isGas = widest.some((heading) => /therms|m³/i.test(heading));
+  const [, what, fix = ""] = OTHER_TABLES.find(([heading]) => widest.some((one) => heading.test(one))) ?? [];
+  if (what !== undefined)
+    throw new EstimateError("ESTIMATE_FORMAT_UNKNOWN", { path, why: `${path} is ${what}`, fix });
   throw new EstimateError("ESTIMATE_FORMAT_UNKNOWN", {
     path,
     why: `${path} ${options.named === null ? "is in no known format" : "does not have the named columns"}: ${found}`,
-    fix: isGas ? "this file is for gas; use the file for electricity" : NAME_COLUMNS,
+    fix: NAME_COLUMNS,
   });
 }

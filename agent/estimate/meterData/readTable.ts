@@ -1,8 +1,8 @@
 /** Reads a table of meter data: a plain file, a utility's download, or columns that the user named. */
-import { counted, invalidData, quoted } from "../estimateError.ts";
+import { counted, invalidData, quoted, tooMany } from "../estimateError.ts";
 import { milliWhOf } from "./energyValues.ts";
 import { columnsNamed } from "./layouts.ts";
-import { type Channel, checkedMilliWh, type MeterFile, type ReadOptions } from "./meterFile.ts";
+import { type Channel, checkedMilliWh, checkSize, type MeterFile, type ReadOptions } from "./meterFile.ts";
 import { FLOWS, HOUR_MS, resample } from "./series.ts";
 import {
   type Column,
@@ -11,7 +11,6 @@ import {
   type Table,
   type TableRows,
   tableRows,
-  tooMany,
 } from "./tableRows.ts";
 import { type Timeline, timelineOf } from "./timeline.ts";
 import { midnightsOf } from "./timestamps.ts";
@@ -41,6 +40,7 @@ export function readTable(table: Table, options: ReadOptions): MeterFile {
     if (group.timestamps.length > 0)
       timed.push({ group, timeline: timelineOf(group, rules, timed[0]?.timeline.slots[0]?.lengthMs) });
   if (options.unit === undefined) for (const one of timed) checkAssumedUnit(table, one);
+  checkSize(path, timed.flatMap(spansMs), options.intervalMs);
   const columns = timed.flatMap(({ group }) => group.columns);
   const isLocal = timed.some(({ group }) =>
     group.timestamps.some(({ offsetMinutes }) => offsetMinutes === null),
@@ -69,6 +69,10 @@ export function readTable(table: Table, options: ReadOptions): MeterFile {
       ...columnNotes(table, options),
     ],
   };
+}
+
+function spansMs({ group, timeline: { slots } }: Timed): readonly number[] {
+  return group.columns.map(() => (slots.at(-1)?.startMs ?? 0) - (slots[0]?.startMs ?? 0));
 }
 
 function checkHeadings({ path, headerAt, headings, layout }: Table, { named, unit }: ReadOptions): void {
@@ -175,7 +179,8 @@ function rowNotes({ estimated, skipped }: TableRows, timelines: readonly Timelin
       `The clocks went back on ${listed(doubled)}, and both readings of the doubled hour count.`,
     duplicates > 0 && `Repeated rows count once (${counted(duplicates, "row")}).`,
     estimated > 0 && `The utility estimated the values in ${counted(estimated, "row")}.`,
-    skipped.length > 0 && `Rows without a time were not read (line ${listed(skipped.map(String))}).`,
+    skipped.length > 0 &&
+      `Rows that are not readings of electricity were skipped (line ${listed(skipped.map(String))}).`,
   ].filter((note) => note !== false);
 }
 

@@ -1,6 +1,6 @@
 /** Collects the timestamps and the numbers below the header of a table of meter data. */
 import { cellsOf, plainHeading } from "../../config/text/tableFile.ts";
-import { EstimateError, invalidData, quoted } from "../estimateError.ts";
+import { type EstimateError, invalidData, quoted, tooMany } from "../estimateError.ts";
 import { type NumberReader, numberReader, type Unit } from "./energyValues.ts";
 import type { Layout, Quantity, Values } from "./layouts.ts";
 import { type Timestamp, timestampOf } from "./timestamps.ts";
@@ -9,7 +9,10 @@ import { type Timestamp, timestampOf } from "./timestamps.ts";
 export const MAX_REGISTERS = 800;
 /** Far more than the days in the longest period, so that only a column without dates reaches it. */
 const MAX_DATES = 10_000;
+/** Longer than any date or time. Cutting a cell here bounds the work of the patterns that parse it. */
+const MAX_TIME_CHARACTERS = 64;
 const ESTIMATED = /geschat|estimated/i;
+const OTHER_SERVICE = /gas|water/i;
 const NO_CONSUMPTION = /geen verbruik|no consumption/i;
 
 /** A table whose header was found. */
@@ -39,7 +42,7 @@ export type TableRows = {
   readonly rows: number;
   /** The number of rows in which the utility estimated the value. */
   readonly estimated: number;
-  /** The lines that have no time, such as a total. */
+  /** The lines that are not readings of electricity, such as a total. */
   readonly skipped: readonly number[];
 };
 
@@ -78,6 +81,10 @@ export function tableRows(table: Table, unit: Unit): TableRows {
       skipped.push(line);
       continue;
     }
+    if (OTHER_SERVICE.test(cells[layout.serviceAt ?? -1] ?? "")) {
+      skipped.push(line);
+      continue;
+    }
     if (withoutTime !== undefined) throw withoutTime;
     checkWidth(table, cells, line);
     if (!dates.has(timestamp.date)) dates.set(timestamp.date, line);
@@ -88,11 +95,6 @@ export function tableRows(table: Table, unit: Unit): TableRows {
   if (rows === 0 && withoutTime !== undefined) throw withoutTime;
   numbers.finish();
   return { groups, dates, rows, estimated, skipped };
-}
-
-/** Creates the error for a file that has more than `what`. */
-export function tooMany(path: string, what: string): EstimateError {
-  return new EstimateError("ESTIMATE_TOO_LARGE", { path, why: `${path} has more than ${what}` });
 }
 
 /** Yields the rows below the header, except empty rows and repetitions of the header. */
@@ -116,11 +118,11 @@ function* dataRows({ path, lines, separator, headerAt, headings, layout }: Table
 }
 
 function timeText(cells: readonly string[], [dateAt = 0, timeAt]: readonly number[]): string {
-  const date = cells[dateAt] ?? "";
+  const date = (cells[dateAt] ?? "").slice(0, MAX_TIME_CHARACTERS);
   if (timeAt === undefined) return date;
   // A spreadsheet may add midnight to a column of dates.
   const day = date.includes(":") ? date.replace(/[T ]+(00?|12):00.*$/, "") : date;
-  return cells[timeAt] ? `${day} ${cells[timeAt]}` : day && `${day} ?:??`;
+  return cells[timeAt] ? `${day} ${cells[timeAt].slice(0, MAX_TIME_CHARACTERS)}` : day && `${day} ?:??`;
 }
 
 /** Recognises a line of text that happens to end in a digit, such as `Exported on 31.01.2026`. */
@@ -138,7 +140,7 @@ function checkWidth({ path, headings }: Table, cells: readonly string[], line: n
   throw invalidData(
     { path, line },
     "the row has more cells than the header",
-    "if the numbers have a decimal comma, save the file with semicolons between the cells",
+    "remove the extra cells; if they come from decimal commas, save the file with semicolons as separators",
   );
 }
 

@@ -6,6 +6,8 @@ import { DAY_MS, MINUTE_MS } from "./series.ts";
 
 const TIME =
   /(?:^|[T ,]+)(\d{1,2}):([0-5]\d)(?::([0-5]\d)(?:[.,]\d+)?)? ?(?:([ap])\.?m\.?)? ?(?:(Z|UTC|GMT)|(?:UTC|GMT)?([+-])(\d\d):?(\d\d)?)?$/i;
+/** In a date with points, the day comes first. */
+const DOTTED_DATE = /^\d\d?\. ?\d\d?\./;
 const UNIX_TIME = /^\d{10}(\d{3})?$/;
 /** A spreadsheet writes a date that has lost its format as the days since 30 December 1899. */
 const SPREADSHEET_TIME = /^[3-6]\d{4}([.,]\d+)?$/;
@@ -39,7 +41,9 @@ export function timestampOf(text: string, line: number): Timestamp | null {
   if (minuteOfDay > 24 * 60) return null;
   const offset = (sign === "-" ? -1 : 1) * (Number(offsetHours) * 60 + Number(offsetPart));
   const offsetMinutes = utc !== undefined ? 0 : sign === undefined ? null : offset;
-  return { line, date: text.slice(0, found.index), minuteOfDay, offsetMinutes };
+  const written = text.slice(0, found.index);
+  const date = SPREADSHEET_TIME.test(written) ? (withoutTimeOfDay(written, line)?.date ?? written) : written;
+  return { line, date, minuteOfDay, offsetMinutes };
 }
 
 /**
@@ -55,7 +59,8 @@ export function midnightsOf(
   { given, usual }: { readonly given: DateOrder | undefined; readonly usual: DateOrder | undefined },
 ): ReadonlyMap<string, number> {
   const dates = [...lines.keys()];
-  const readings = (given === undefined ? DATE_ORDERS : [given]).map((order) => {
+  const known = given ?? (dates.some((date) => DOTTED_DATE.test(date)) ? "dmy" : undefined);
+  const readings = (known === undefined ? DATE_ORDERS : [known]).map((order) => {
     const days = dates.map(dateReader([], order)).map((day) => ("value" in day ? day.value : ""));
     const midnights = days.map((day) => (YEARS.test(day) ? Date.parse(day) : Number.NaN));
     return { order, midnights, invalid: midnights.findIndex(Number.isNaN) };

@@ -80,6 +80,54 @@ test("a policy's tariff applies by local time, whatever its dates", async () => 
   assert.equal(costs(await withPolicy(POLICY, "--time-zone", "UTC"))[0], ["a", -1.1, -0.7]);
 });
 
+test("prices may have a decimal comma or a unit, and the trade price may be halfway", async () => {
+  const typed = [
+    "--trade",
+    "halfway",
+    "--supplier-sells",
+    "30ct",
+    "--supplier-buys",
+    "0,10 €",
+    "--currency",
+    "EUR",
+  ];
+  assert.equal(costs(await estimateOf(HOMES, ...typed)), costs(await estimateOf(HOMES)));
+});
+
+test("a policy's currency is used, and who pays the supplier does not change the costs", async () => {
+  const inEuros = (payer: string) =>
+    `${POLICY.replace("creditLimit: 100", "creditLimit: 0.9")}currency: EUR\nsupplierPaidBy: ${payer}\n`;
+  const [homes, street] = [await withPolicy(inEuros("homes")), await withPolicy(inEuros("street"))];
+  assert.is(homes.currency, "EUR");
+  for (const view of [homes, street]) assert.equal(costs(view), costs(await withPolicy(POLICY)));
+  assert.not.match(homes.warnings.join(), "credit limit");
+  assert.match(street.warnings.join(), "b and c would owe the street more than the credit limit of 0.90");
+  const files = { ...HOMES, "policy.yaml": inEuros("homes") };
+  assert.match(
+    await refusalOf(files, "--policy", "policy.yaml", "--currency", "USD"),
+    /^CLI_USAGE the policy's prices are in EUR/,
+  );
+});
+
+test("a weekly tariff follows the clock change, with or without a currency", async () => {
+  const rows = Array.from(
+    { length: 96 },
+    (_, hour) => `${new Date(Date.UTC(2026, 2, 27, hour)).toISOString()},1000`,
+  );
+  const weekend = `${POLICY}weekendTariff:\n  - { from: "00:00", trade: 0.1, supplierSells: 0.1, supplierBuys: 0 }\n`;
+  for (const policy of [weekend, `${weekend}currency: EUR\n`]) {
+    const view = await estimateOf(
+      { "a.csv": csv("start,a_used", rows), "policy.yaml": policy },
+      "--policy",
+      "policy.yaml",
+    );
+    assert.equal(
+      view.days.map(({ costAlone }) => costAlone),
+      [8.1, 2.4, 2.3, 8.4, 0.6],
+    );
+  }
+});
+
 test("an auction without bids trades halfway between floor and cap", async () => {
   const view = await withPolicy(`${POLICY}pricing: auction\n`);
   assert.equal([view.homes[0]?.cost, view.prices.tariff[0]?.trade], [-1.15, 0.25]);
@@ -146,8 +194,10 @@ test("homes that cover different periods are compared where they overlap, unless
 test("faulty options are refused, and doubtful prices are named", async () => {
   const cases = [
     [["--trade", "0.2"], "missing --supplier-sells and --supplier-buys"],
-    [PRICES.with(1, "0,20"), "decimal comma"],
-    [["--network-charge", "-0.1"], "invalid --network-charge"],
+    [[...PRICES.with(3, "30"), "--currency", "EUR"], "If it is in cents, write 30ct"],
+    [PRICES.with(3, "€0.30"), "--currency is missing"],
+    [PRICES.with(3, "22:00-06:00=0.24"), "use --policy"],
+    [["--network-charge", "-0.1"], "--network-charge is negative"],
     [["--currency", "euro"], "ISO 4217"],
     [["--time-zone", "Europe/Viena"], "Europe/Vienna"],
     [["--unit", "kVA"], "invalid --unit"],

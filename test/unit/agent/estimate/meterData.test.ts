@@ -140,6 +140,19 @@ test("files with the same name in different folders are different homes", async 
   assert.match(view.warnings.join(), "identical totals");
 });
 
+test("downloads that still have the utility's file names are joined by the id of their meter", async () => {
+  const download = (...times: readonly string[]) =>
+    csv(
+      FLUVIUS,
+      times.map((time) => fluviusRow(`13-06-2026 ${time}`, "Afname Dag", "0,1")),
+    );
+  const files = {
+    "Verbruikshistoriek_elektriciteit_kwartiertotalen.csv": download("12:00", "12:15"),
+    "Verbruikshistoriek_elektriciteit_kwartiertotalen (1).csv": download("12:30", "12:45"),
+  };
+  assert.is(await read(files), "2026-06-13 12:00 to 2026-06-13 13:00: 541400000000000001 400/0");
+});
+
 test("Fluvius's day and night registers are added, and its doubled hour counts twice", async () => {
   const rows = ["02:00", "02:00", "02:15", "02:15", "02:30", "02:30", "02:45", "02:45", "03:00"].flatMap(
     (time, at) => [
@@ -196,8 +209,15 @@ test("PG&E's title rows are skipped, and its net column is divided by sign", asy
     "TYPE,DATE,START TIME,END TIME,USAGE (kWh),COST,NOTES",
     "Electric usage,7/6/2026,12:00,12:59,0.50,$0.1",
     "Electric usage,7/6/2026,13:00,13:59,-1.25,-$0.1",
+    "Natural gas usage,7/6/2026,14:00,14:59,2.08,$5",
   ];
-  for (const rows of [both, net])
+  const older = [
+    "TYPE,DATE,START TIME,END TIME,USAGE,UNITS,COST",
+    "Electric usage,46209,12:00,12:59,0.50,kWh,$0",
+    "Electric usage,46209,13:00,13:59,-1.25,kWh,$0",
+  ];
+  const spaced = net.map((row) => row.replace("(kWh)", "(k Wh)").replace("0.50", "0.50 kWh"));
+  for (const rows of [both, net, older, spaced])
     assert.is(await read(one(PGE_TITLE, rows), ...UTC), "2026-07-06 19:00 to 2026-07-06 21:00: a 500/1250");
 });
 
@@ -313,6 +333,10 @@ test("the order of day and month follows from consecutive days, or from --dates"
   assert.is(await read(twoDays), "2026-02-01 23:00 to 2026-02-02 01:00: a 100/0");
   const oneDay = one("start,a_used", "01/02/2026 10:00,50", "01/02/2026 11:00,50");
   assert.match(await refusalOf(oneDay), /line 2: in "01\/02\/2026", the day or the month could come first/);
+  assert.match(
+    await read(one("start,a_used", "01.02.2026 10:00,50", "01.02.2026 11:00,50")),
+    "2026-02-01 10:00",
+  );
   assert.match(await read(oneDay, "--dates", "mdy"), "2026-01-02 10:00");
 });
 
@@ -332,6 +356,7 @@ test("values in kWh under a plain heading are refused until the unit is given", 
   const file = one("start,a_used", "2026-06-13 12:00,0.25", "2026-06-13 12:15,0.5");
   assert.match(await refusalOf(file), /^ESTIMATE_DATA_INVALID .*probably in kWh or kW; add --unit/);
   assert.match(await read(file, "--unit", "kwh"), "a 750/0");
+  assert.match((await estimateOf(file, "--unit", "Wh")).warnings.join(), "Check the unit of the data");
 });
 
 test("a faulty row is refused with its line and its cause", async () => {
@@ -375,6 +400,10 @@ test("a faulty row is refused with its line and its cause", async () => {
       one(nem12Channel("E1"), nem12Day("20260601", "1", "V"), "400,1,96,A,,"),
       /line 3: the 400 record names intervals outside/,
     ],
+    [
+      one(nem12Channel("Q1", "kVArh"), nem12Day("20260601", "1")),
+      /no import or export, only the channels Q1/,
+    ],
     [one("x".repeat(70_000)), /line 1: the line has more than/],
   ];
   for (const [files, cause] of cases)
@@ -404,6 +433,14 @@ test("too many homes and too long a period are refused", async () => {
   assert.match(
     await refusalOf(one(PLAIN, "2062-06-13 12:45,1,1")),
     /^ESTIMATE_TOO_LARGE the readings run from 2026-06-13 to 2062-06-13/,
+  );
+  const wide = names.flatMap((name) => [name, name.replace("used", "made")]);
+  const sparse = ["2022-06-13 12:00", "2022-06-13 12:15", "2026-06-13 12:00"].map(
+    (time) => `${time}${",50".repeat(wide.length)}`,
+  );
+  assert.match(
+    await refusalOf(one(`start,${wide}`, sparse)),
+    /^ESTIMATE_TOO_LARGE a.csv has more than 50000000 values/,
   );
 });
 
