@@ -24,3 +24,9 @@ export const fact = z.union([z.string(), z.number(), z.boolean(), z.null()]);
 
 /** Whether the wall clock is trusted enough to sign readings with. */
 export const clockTrust: z.ZodType<ClockTrust> = z.enum(["synchronised", "peers", "unsynchronised"]);
+
+/** The street's currency, in a response that has amounts of money. */
+export const currencyField = z
+  .string()
+  .optional()
+  .describe("The street's currency as an ISO 4217 code. Absent if the street counts in ledger units.");

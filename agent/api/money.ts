@@ -1,7 +1,7 @@
 /** Schemas for the street's policies and account balances. */
 import * as z from "zod";
 import { AFTER_ENDS, METER_DIFFERENCE_RULES } from "../core/membership/policy.ts";
-import { type InferReadonly, microCoinsText } from "./commonSchemas.ts";
+import { currencyField, type InferReadonly, microCoinsText } from "./commonSchemas.ts";
 
 /** One policy, with members identified by name. */
 export const policyView = z.object({
@@ -110,6 +110,7 @@ export type AccountView = InferReadonly<typeof accountView>;
 /** The response of `GET /api/v1/accounts`. */
 export const accountsView = z.object({
   schema: z.literal("edso.accounts/1"),
+  currency: currencyField,
   height: z.int(),
   issued: microCoinsText.describe("The sum of all account balances."),
   accounts: z

@@ -5,7 +5,7 @@
 import * as z from "zod";
 import { PUBLIC_KEY_HEX } from "../core/signature.ts";
 import type { InferReadonly } from "./commonSchemas.ts";
-import { hash } from "./commonSchemas.ts";
+import { currencyField, hash } from "./commonSchemas.ts";
 
 const protocolVersionAt = z.object({ edition: z.int(), fromHeight: z.int() });
 const publicKey = z.string().regex(PUBLIC_KEY_HEX);
@@ -66,6 +66,7 @@ export const streetInfoView = z.object({
     .string()
     .optional()
     .describe("The key of the street's name directory, encrypted for the GridAdmin and its successor."),
+  currency: currencyField,
   nextAdminSequence: z.int(),
   waitingAdminTransactions: z
     .array(z.hex())

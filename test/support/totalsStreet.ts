@@ -146,7 +146,7 @@ export class TotalsGateway {
     const partsOf = (period: Period) => periodsBy(by, calendar.time, period, calendar.intervalMs);
     const request = { member: this.#name, period: { from, to } as Period, partsOf, totals: this.files };
     const read = await readStatement({ source, context }, request, {} as Terminal);
-    return JSON.stringify([summaryView(read, this.#name, calendar), read.isPartial]);
+    return JSON.stringify([summaryView(read, { member: this.#name }, calendar), read.isPartial]);
   }
 
   /** Returns all the data that `edso dues` prints, in its order. */

@@ -61,6 +61,7 @@ export function entitiesOf(
   const isHealthy =
     isSettling &&
     blockers.length === 0 &&
+    !status.notices?.some(({ code }) => code === "PRICES_NOT_SET") &&
     clock !== "unsynchronised" &&
     meters.every(({ role, state }) => state !== "missing" || role === "generation");
   return [

@@ -4,7 +4,7 @@
  */
 import * as z from "zod";
 import { METER_DIFFERENCE_RULES } from "../../core/membership/policy.ts";
-import { hash, type InferReadonly, microCoinsText } from "../commonSchemas.ts";
+import { currencyField, hash, type InferReadonly, microCoinsText } from "../commonSchemas.ts";
 import { orderView } from "../interval.ts";
 import { decisionView } from "../votes.ts";
 import { gridRecordView } from "./grid.ts";
@@ -229,6 +229,7 @@ export type OrderRow = InferReadonly<typeof orderRow>;
 /** The output of `edso trades`. */
 export const tradesView = z.object({
   schema: z.literal("edso.trades/2"),
+  currency: currencyField,
   fromHeight: z.int(),
   toHeight: z.int(),
   trades: z.array(tradeRow),

@@ -5,7 +5,7 @@ import { FUELS } from "../../core/membership/meterRoles.ts";
 import { AFTER_ENDS, METER_DIFFERENCE_RULES, PRICINGS } from "../../core/membership/policy.ts";
 import { AUTHORITIES, SUCCESSION_STEPS } from "../../core/membership/successionStatement.ts";
 import { SUPPLIER_PAYERS } from "../../core/membership/tariff.ts";
-import { type InferReadonly, microCoinsText } from "../commonSchemas.ts";
+import { currencyField, type InferReadonly, microCoinsText } from "../commonSchemas.ts";
 import { feedInResponseView } from "./grid.ts";
 import { totalsView } from "./ledger.ts";
 import { payment } from "./statement.ts";
@@ -15,6 +15,13 @@ export const duesView = z.object({
   schema: z.literal("edso.dues/1"),
   month: z.string(),
   timeZone: z.string(),
+  currency: currencyField,
+  supplierPaidBy: z
+    .array(z.enum(SUPPLIER_PAYERS))
+    .optional()
+    .describe(
+      "Who paid the supplier in the month, which is both if that changed. Absent without a currency, and empty without a supplier.",
+    ),
   isWhole: z.boolean().describe("False while some of the month's intervals are not settled yet."),
   accounts: z
     .array(
@@ -25,6 +32,9 @@ export const duesView = z.object({
         energy: microCoinsText,
         booked: microCoinsText,
         closing: microCoinsText.describe("`before` + `energy` + `booked`. A negative amount is owed."),
+        payable: microCoinsText
+          .optional()
+          .describe("`closing`, rounded to the currency's smallest unit. Absent without a currency."),
       }),
     )
     .describe("The households ordered by name, followed by the street's own accounts."),
@@ -40,6 +50,7 @@ export const intervalRow = totalsView
 /** The output of `edso regulator report`. */
 export const streetReportView = z.object({
   schema: z.literal("edso.street-report/1"),
+  currency: currencyField,
   microgrid: z.string(),
   mode: z.enum(GRID_MODES),
   mix: z.array(

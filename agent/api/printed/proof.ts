@@ -36,6 +36,7 @@ const line = placed.extend({
 /** A valid proof. An invalid proof is reported as an error instead. */
 export const provenView = z.object({
   schema: z.literal("edso.proof/1"),
+  currency: z.string().optional().describe("The currency that the genesis names, if it names one."),
   isProven: z.literal(true),
   steps: z.array(step),
   height: z.int(),

@@ -1,6 +1,8 @@
 /** Schemas for the --json output of `edso statement` and `edso explain`. */
+
 import * as z from "zod";
-import { hash, type InferReadonly, microCoinsText } from "../commonSchemas.ts";
+import { OFF_LEDGER_NAMES } from "../../core/ledger/reports/statementSums.ts";
+import { currencyField, hash, type InferReadonly, microCoinsText } from "../commonSchemas.ts";
 import { correctionView, frameView, fuelShares, readingView } from "./ledger.ts";
 
 /** A payment that the GridAdmin has posted. */
@@ -26,6 +28,12 @@ export const statementLineView = z.object({
   carbonMicroCoins: microCoinsText,
   changeMicroCoins: microCoinsText,
   balanceMicroCoins: microCoinsText,
+  savedMicroCoins: microCoinsText
+    .optional()
+    .describe("How much better the line is than the supplier alone. Absent if it cannot be compared."),
+  directMicroCoins: microCoinsText
+    .optional()
+    .describe("The estimated amount with the household's own supplier, which is not part of the balance."),
   isRestOfCondition: z
     .literal(true)
     .optional()
@@ -70,10 +78,16 @@ export const periodView = z.object({
     lateConsumed: z.int(),
   }),
   missingIntervals: z.int(),
+  offLedger: z
+    .partialRecord(z.enum(OFF_LEDGER_NAMES), microCoinsText)
+    .optional()
+    .describe(
+      "Sums that are not part of the balance, with costs negative. `alone` is the amount with the supplier alone, `saved` is how much better the household did, and the others are settled with its own supplier.",
+    ),
 });
 export type PeriodView = InferReadonly<typeof periodView>;
 
-const household = { member: z.string(), neighbours: z.array(neighbourView) };
+const household = { member: z.string(), currency: currencyField, neighbours: z.array(neighbourView) };
 
 /** The output of `edso statement`. */
 export const statementView = periodView.extend({
@@ -148,6 +162,7 @@ export type ReadingProof = InferReadonly<typeof readingProof>;
 export const explainedLine = z.object({
   schema: z.literal("edso.explain/1"),
   reference: z.string(),
+  currency: currencyField,
   block: z.object({
     height: z.int(),
     blockHash: z.string(),

@@ -16,9 +16,11 @@ import {
 import { type LedgerState, readState } from "../../core/ledger/state/state.ts";
 import { balanceOf } from "../../core/market/accounts.ts";
 import { coinsText } from "../../core/market/coins.ts";
+import { newestTariff } from "../../core/market/policy.ts";
 import { isSiteAccount } from "../../core/market/siteAccount.ts";
 import { type ListedMeteringPoint, meteringPointIdOf } from "../../core/membership/meteringPoints.ts";
 import { rosterOf } from "../../core/membership/roster.ts";
+import type { PolicyTariff } from "../../core/membership/tariff.ts";
 import { height, type IntervalIndex } from "../../core/units.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import { type BlockReader, storedBlocks } from "../../storedBlocks.ts";
@@ -46,6 +48,12 @@ type ReadBlock = { readonly stored: StoredBlock; readonly block: Block };
 /** Reading the head's state is retried, because a new block can be committed between the two requests. */
 const HEAD_TRIES = 5;
 
+/** Returns the tariff of the site's newest policy, which has its currency and time zone, or null. */
+export async function siteTariff(ledger: SiteLedger, context: LedgerContext): Promise<PolicyTariff | null> {
+  const { state } = await headOf(ledger, context);
+  return newestTariff(state.policies.map(({ policy }) => policy));
+}
+
 /**
  * Builds, caches and splits the daily summaries. Only one caller may use it at a time. Methods that read the
  * ledger throw a `BillingError` with a `BOOKS_…` code.
@@ -68,7 +76,8 @@ export class Bookkeeper {
    * @param onSummary reports progress after each complete day; it may throw to leave the rest for a later call
    */
   async read(onSummary: (height: number, head: number) => void = () => {}): Promise<SiteAccounts> {
-    const state = await this.#headState();
+    const { state, base } = await headOf(this.ledger, this.place.context);
+    this.#base = base;
     if (rosterWithPendingChange(state).points === undefined && state.accounts === undefined)
       throw new BillingError("BOOKS_NO_SITE", { height: state.height });
     if (state.head !== this.#state?.head) {
@@ -111,21 +120,6 @@ export class Bookkeeper {
     if (next <= last) throw new BillingError("BOOKS_UNREADABLE", { height: next });
   }
 
-  async #headState(triesLeft = HEAD_TRIES): Promise<LedgerState> {
-    const { height: at = 0, base = 0 } = (await this.ledger.head()) ?? {};
-    this.#base = base;
-    return this.#stateAfter(at).catch((error) =>
-      triesLeft > 1 ? this.#headState(triesLeft - 1) : Promise.reject(error),
-    );
-  }
-
-  async #stateAfter(at: number): Promise<LedgerState> {
-    if (at === 0) return genesisState(this.place.context);
-    const read = readState((await this.ledger.history.stateAfter(height(at))) ?? new Uint8Array());
-    if (read.kind !== "accept") throw new BillingError("BOOKS_UNREADABLE", { height: at });
-    return read.value;
-  }
-
   /**
    * Discards summaries that may be out of date: the unfinished day, days that a recovery has undone, and all
    * of them if the ledger now reaches further back than they do.
@@ -143,7 +137,7 @@ export class Bookkeeper {
 
   async #readUpTo(head: LedgerState, onSummary: (height: number, head: number) => void): Promise<void> {
     const { context, time } = this.place;
-    const begin = await this.#stateAfter(this.#base);
+    const begin = await stateAfter(this.ledger, context, this.#base);
     const opening: Opening = {
       balances: [...begin.money.accounts].filter(([account]) => isSiteAccount(account)),
       tenancies: begin.accounts?.tenancies ?? [],
@@ -222,4 +216,24 @@ function assertBalancesMatch(siteAccounts: SiteAccounts): void {
         why: `account ${account} adds up to ${coinsText(here)}, but its ledger balance is ${coinsText(there)}`,
       });
   }
+}
+
+/** Returns the newest state, and the height at which the ledger starts. */
+async function headOf(
+  ledger: SiteLedger,
+  context: LedgerContext,
+  triesLeft = HEAD_TRIES,
+): Promise<{ readonly state: LedgerState; readonly base: number }> {
+  const { height: at = 0, base = 0 } = (await ledger.head()) ?? {};
+  return stateAfter(ledger, context, at).then(
+    (state) => ({ state, base }),
+    (error) => (triesLeft > 1 ? headOf(ledger, context, triesLeft - 1) : Promise.reject(error)),
+  );
+}
+
+async function stateAfter(ledger: SiteLedger, context: LedgerContext, at: number): Promise<LedgerState> {
+  if (at === 0) return genesisState(context);
+  const read = readState((await ledger.history.stateAfter(height(at))) ?? new Uint8Array());
+  if (read.kind !== "accept") throw new BillingError("BOOKS_UNREADABLE", { height: at });
+  return read.value;
 }

@@ -105,7 +105,7 @@ function waitingLines({ gateway, charter, context }: Submitter): readonly string
   const nameOf = (id: string) => charter.members.find(({ address }) => address === id)?.name ?? id;
   return gateway.waiting.map(
     ({ sequence, content }) =>
-      `Transaction ${sequence} is already waiting for a block: ${resolveAliases(context.genesis, transactionText(content, nameOf))}.`,
+      `Transaction ${sequence} is already waiting for a block: ${resolveAliases(context.genesis, transactionText(content, nameOf, charter.currency))}.`,
   );
 }
 

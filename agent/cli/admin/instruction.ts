@@ -2,6 +2,7 @@
  * `edso admin instruction`: wraps a grid instruction in a transaction. The Regulator or the supplier has
  * signed the instruction, so the GridAdmin cannot change it.
  */
+
 import { Command } from "commander";
 import type { TableClock } from "../../config/policy/instructionTable.ts";
 import { readSignedFile } from "../../config/stored/signedFile.ts";
@@ -13,6 +14,7 @@ import {
   signedInstructionDecoder,
 } from "../../core/grid/instruction.ts";
 import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
+import type { Currency } from "../../core/market/coins.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { timeOf } from "../options/period.ts";
 import { instructionLines } from "../terminal/instructionLines.ts";
@@ -39,7 +41,7 @@ export function instructionCommand(dependencies: CliDependencies): Command {
       };
       await signDecision(
         signing,
-        instructionDecision(signed.word, clock, async () => signed),
+        instructionDecision(signed.word, clock, signing.charter.currency, async () => signed),
       );
     });
 }
@@ -48,12 +50,13 @@ export function instructionCommand(dependencies: CliDependencies): Command {
 export function instructionDecision(
   instruction: Instruction,
   clock: TableClock,
+  currency: Currency,
   signed: () => Promise<SignedInstruction>,
 ): Decision {
   return {
     content: async () => ({ kind: "grid", request: { kind: "word", signed: await signed() } }),
     what: `instruction ${instruction.number} of the ${partyOf(instruction)}`,
-    shown: instructionLines(instruction, clock),
+    shown: instructionLines(instruction, clock, currency),
     outcome: "`edso grid` shows the instructions in force",
   };
 }

@@ -4,7 +4,7 @@ import { Command } from "commander";
 import { fromHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
 import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
-import { coinsText, coinsWithUnit } from "../../core/market/coins.ts";
+import { coinsText, coinsWithUnit, unitName } from "../../core/market/coins.ts";
 import { cborSignedPolicy, isWeekly, type Policy, policyHash } from "../../core/membership/policy.ts";
 import { validatePolicyForm } from "../../core/membership/validatePolicy.ts";
 import { microCoins } from "../../core/units.ts";
@@ -30,9 +30,9 @@ export function deployCommand(dependencies: CliDependencies): Command {
 
 export function issueCommand(dependencies: CliDependencies): Command {
   const command = new Command("issue")
-    .description("issue ledger units to a member's account")
+    .description("credit new money to a member's account")
     .requiredOption("--to <member>", "name or address")
-    .requiredOption("--coins <n>", "amount in ledger units, with at most six decimal places");
+    .requiredOption("--coins <n>", "amount, with at most six decimal places");
   return withSigning(command).action((flags: IssueFlags) => issue(flags, dependencies));
 }
 
@@ -80,7 +80,7 @@ export function policyDecision({ context }: Signing, policy: Policy, content: De
     shown: [
       `policy     ${version}, ${policyHash(policy)}`,
       `valid      ${at(from)} to ${at(to)}`,
-      `per kWh    ${coinsText(`${floor}`)} to ${coinsText(`${cap}`)} ${tariff?.currency ?? "units"}, plus a fee of ${coinsText(`${fee}`)}`,
+      `per kWh    ${coinsText(`${floor}`)} to ${coinsText(`${cap}`)} ${unitName(tariff?.currency)}, plus a fee of ${coinsText(`${fee}`)}`,
     ],
     outcome: OUTCOME,
   };
@@ -89,11 +89,12 @@ export function policyDecision({ context }: Signing, policy: Policy, content: De
 async function issue(flags: IssueFlags, dependencies: CliDependencies): Promise<void> {
   const amount = coinsOption("--coins", flags.coins, { least: 1n });
   const signing = await adminOf(flags, dependencies);
+  const { currency } = signing.charter;
   const to = memberOf(signing.charter, flags.to);
   await signDecision(signing, {
     content: { kind: "issue", to: to.id, amount: microCoins(amount) },
-    what: `issue ${coinsWithUnit(amount)} to ${flags.to}`,
-    shown: [`issue      ${coinsText(`${amount}`)} units`, `to         ${to.shown}`],
+    what: `issue ${coinsWithUnit(amount, currency)} to ${flags.to}`,
+    shown: [`issue      ${coinsText(amount)} ${unitName(currency)}`, `to         ${to.shown}`],
     outcome: OUTCOME,
   });
 }

@@ -42,10 +42,10 @@ async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
   const content = { kind: "payment", account: account.id, amount, reason, booksBack } as const;
   await signDecision(signing, {
     content,
-    what: transactionText(content, () => flags.account),
+    what: transactionText(content, () => flags.account, signing.charter.currency),
     shown: [
       `account    ${account.shown}`,
-      `change     ${coinsWithUnit(amount)}`,
+      `change     ${coinsWithUnit(amount, signing.charter.currency)}`,
       paymentText(content, amount),
     ],
     outcome: "it then appears in `edso dues` and in the household's statement",

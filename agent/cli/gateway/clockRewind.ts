@@ -1,11 +1,13 @@
 /**
  * `edso clock rewind`: rolls back the blocks that a site's only voter committed while its clock was ahead.
  */
+
 import { statSync } from "node:fs";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
+import { currencyOf } from "../../core/market/policy.ts";
 import type { UnixMs } from "../../core/units.ts";
 import type { LedgerEnd, RewindPlan } from "../../ports/rewind.ts";
 import type { CliDependencies } from "../dependencies.ts";
@@ -63,10 +65,10 @@ function refuseOtherUser(dataDirectory: string): void {
     );
 }
 
-function planText(plan: RewindPlan, { roster }: LedgerContext): string {
+function planText(plan: RewindPlan, { roster, genesis }: LedgerContext): string {
   const { from, to, isPruned, repeated, undone, unreadable, witnesses } = plan;
   const lineOf = ({ transaction: { content } }: SignedTransaction) =>
-    `  ${transactionText(content, (id) => roster.byId.get(id)?.name ?? id)}`;
+    `  ${transactionText(content, (id) => roster.byId.get(id)?.name ?? id, currencyOf(genesis))}`;
   const listed = (title: string, all: readonly SignedTransaction[]) =>
     all.length === 0 ? [] : [title, ...all.map(lineOf)];
   const endText = ({ height, endMs }: LedgerEnd) =>

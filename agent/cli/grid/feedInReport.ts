@@ -3,7 +3,7 @@
  * the rewards paid.
  */
 import type { FeedInResponseView } from "../../api/printed/grid.ts";
-import { coinsText } from "../../core/market/coins.ts";
+import { type Currency, coinsText } from "../../core/market/coins.ts";
 import { figureTable } from "../terminal/text.ts";
 
 type Row = { readonly interval: number; readonly call?: FeedInResponseView | undefined };
@@ -13,7 +13,7 @@ const HEADINGS = ["requested Wh", "promised Wh", "delivered Wh", "rewards", "rew
 const CSV_HEADINGS = ["asked (Wh)", "promised (Wh)", "given (Wh)", "rewards (coins)", "rewarded (Wh)"];
 
 /** Formats the table of feed-in requests. It has no lines if there was no request. */
-export function feedInTable(intervals: readonly Row[]): readonly string[] {
+export function feedInTable(intervals: readonly Row[], currency: Currency): readonly string[] {
   const requests = intervals.flatMap(({ interval, call }) =>
     call === undefined ? [] : [{ interval, ...call }],
   );
@@ -37,7 +37,8 @@ export function feedInTable(intervals: readonly Row[]): readonly string[] {
     coinsText(sum("paid")),
     sum("rewardedWh"),
   ];
-  return ["  Feed-in requests", ...figureTable(["  interval", ...HEADINGS, ""], [...rows, totalRow]), ""];
+  const title = `  Feed-in requests${currency === null ? "" : `, with rewards in ${currency}`}`;
+  return [title, ...figureTable(["  interval", ...HEADINGS, ""], [...rows, totalRow]), ""];
 }
 
 /** Returns the additional CSV columns for feed-in requests. There are none if there was no request. */

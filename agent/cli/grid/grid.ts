@@ -1,11 +1,13 @@
 /** `edso grid`: shows the grid's requests to the street, and the offers and dispatches that can meet them. */
+
 import { Command } from "commander";
 import type { GridView } from "../../api/grid.ts";
 import type { TableClock } from "../../config/policy/instructionTable.ts";
 import { offerText, restrictionText } from "../../core/ledger/reports/gridText.ts";
-import { shortCoins } from "../../core/market/coins.ts";
+import { type Currency, shortCoins, unitName } from "../../core/market/coins.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { planLines } from "../ledger/gridRecordView.ts";
+import { agentCurrency } from "../options/agentCurrency.ts";
 import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
 import { type PeriodFlags, timeOf } from "../options/period.ts";
 import { beginText, periodTable, tariffCells } from "../terminal/instructionLines.ts";
@@ -17,23 +19,24 @@ export function gridCommand(dependencies: BaseDependencies): Command {
     .option("--time-zone <zone>", "time zone of the displayed times (default: this computer's)")
     .action(async (flags: AgentFlags & PeriodFlags) => {
       const time = timeOf(flags, dependencies, "local");
-      const view = await agentOf(flags, dependencies).grid();
-      print(flags, dependencies, view, () => gridText(view, { time, intervalMs: view.intervalMs }));
+      const agent = agentOf(flags, dependencies);
+      const [view, currency] = [await agent.grid(), await agentCurrency(agent)];
+      print(flags, dependencies, view, () => gridText(view, { time, intervalMs: view.intervalMs }, currency));
     });
 }
 
-function gridText(view: GridView, clock: TableClock): string {
+function gridText(view: GridView, clock: TableClock, currency: Currency): string {
   const { nextInterval, nextNumbers, plans, offers, barred, conditions, mix } = view;
   return [
     `next to settle  interval ${nextInterval}, starting ${beginText(nextInterval, clock)}`,
     `supplier key    ${view.supplierKey ?? "not set"}`,
     `next --number   ${nextNumbers.regulator} for the Regulator, ${nextNumbers.supplier} for the supplier`,
-    ...periodSections(view, clock),
+    ...periodSections(view, clock, currency),
     ...section("Planned", plans, plans.flatMap(planLines)),
     ...section(
       "Offers",
       offers,
-      offers.map((offer) => offerLine(offer, nextInterval, clock)),
+      offers.map((offer) => offerLine(offer, nextInterval, clock, currency)),
     ),
     ...section(
       "Suspended for failing to deliver dispatches",
@@ -50,7 +53,11 @@ function gridText(view: GridView, clock: TableClock): string {
   ].join("\n");
 }
 
-function periodSections({ supply, calls }: GridView, clock: TableClock): readonly string[] {
+function periodSections(
+  { supply, calls }: GridView,
+  clock: TableClock,
+  currency: Currency,
+): readonly string[] {
   return [
     ...section(
       "Supplier's deficit and tariff, per interval",
@@ -63,7 +70,7 @@ function periodSections({ supply, calls }: GridView, clock: TableClock): readonl
     ...section(
       "Feed-in requests, per interval",
       calls,
-      periodTable(calls, clock, ["requested Wh", "units/kWh", "offered Wh"], (call) => [
+      periodTable(calls, clock, ["requested Wh", `${unitName(currency)}/kWh`, "offered Wh"], (call) => [
         `${call.wh}`,
         shortCoins(call.price),
         `${call.offeredWh}`,
@@ -76,10 +83,15 @@ function section(title: string, entries: readonly unknown[], lines: readonly str
   return entries.length === 0 ? [] : ["", title, ...lines.map((line) => `  ${line}`)];
 }
 
-function offerLine(offer: GridView["offers"][number], nextInterval: number, clock: TableClock): string {
+function offerLine(
+  offer: GridView["offers"][number],
+  nextInterval: number,
+  clock: TableClock,
+  currency: Currency,
+): string {
   const { member, totalWh, from, to } = offer;
   return [
-    `${member}: ${offerText(offer)}`,
+    `${member}: ${offerText(offer, currency)}`,
     ...(totalWh === null ? [] : [`${totalWh} Wh left`]),
     ...(from === null || from <= nextInterval ? [] : [`from ${beginText(from, clock)}`]),
     ...(to === null ? [] : [`until ${beginText(to, clock)}`]),

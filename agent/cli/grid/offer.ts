@@ -1,4 +1,5 @@
 /** `edso offer`: offers this household's battery or generator to the street, with a quantity and a price. */
+
 import { Argument, Command, Option } from "commander";
 import type { OfferRequest } from "../../api/grid.ts";
 import { MAX_PRICE } from "../../core/codec.ts";
@@ -9,6 +10,7 @@ import { FUELS, type Fuel } from "../../core/membership/meterRoles.ts";
 import { intervalIndex } from "../../core/units.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { usageError } from "../failures/cliError.ts";
+import { agentCurrency } from "../options/agentCurrency.ts";
 import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
 import { type PeriodFlags, timeOf, wantedPeriod } from "../options/period.ts";
 import { coinsOption, wholeNumber } from "../options/values.ts";
@@ -46,7 +48,7 @@ export function offerCommand(dependencies: BaseDependencies): Command {
 function placeOfferCommand(action: DeviceAction, dependencies: BaseDependencies): Command {
   const command = withAgentOptions(new Command(action), DESCRIPTIONS[action])
     .requiredOption("--wh <wh>", "maximum Wh per interval")
-    .requiredOption("--price <price>", "price in ledger units per kWh, with up to six decimals")
+    .requiredOption("--price <price>", "price per kWh, with up to six decimals")
     .option(
       "--minimum, --least <wh>",
       "minimum Wh per interval, such as a generator's shortest run (default: no minimum)",
@@ -94,6 +96,12 @@ async function place(
   dependencies: BaseDependencies,
   request: OfferRequest,
 ): Promise<void> {
-  const view = await agentOf(flags, dependencies).placeOffer(request);
-  print(flags, dependencies, view, () => `${waitingText({ ...view, kind: "offer" })}${offerText(request)}\n`);
+  const agent = agentOf(flags, dependencies);
+  const [view, currency] = [await agent.placeOffer(request), await agentCurrency(agent)];
+  print(
+    flags,
+    dependencies,
+    view,
+    () => `${waitingText({ ...view, kind: "offer" })}${offerText(request, currency)}\n`,
+  );
 }

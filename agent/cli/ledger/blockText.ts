@@ -7,7 +7,7 @@ import type {
   ReadingView,
   SettledView,
 } from "../../api/printed/ledger.ts";
-import { coinsText } from "../../core/market/coins.ts";
+import { type Currency, coinsText } from "../../core/market/coins.ts";
 import { paint } from "../terminal/terminal.ts";
 import { spentOn, textTable } from "../terminal/text.ts";
 import { adjustmentLines, overRatingLines } from "./correctionView.ts";
@@ -18,7 +18,7 @@ import { decisionLine, transactionLine } from "./transactionView.ts";
 
 const RIGHT = ["left", "right", "right", "right", "left"] as const;
 
-export function blockText(view: BlockView, hasColour: boolean): string {
+export function blockText(view: BlockView, hasColour: boolean, currency: Currency = null): string {
   const range = view.from === view.to ? `interval ${view.from}` : `intervals ${view.from} to ${view.to}`;
   return [
     paint(`block ${view.height}, ${range}`, "bold", hasColour),
@@ -28,6 +28,7 @@ export function blockText(view: BlockView, hasColour: boolean): string {
     `  protocol version ${view.rules}`,
     `  body     ${view.bodyRoot}`,
     `  state    ${view.stateRoot}`,
+    ...(currency === null ? [] : [`  amounts  in ${currency}`]),
     ...view.late.flatMap((late) => [
       lateLine(late),
       ...overRatingLines(late).map((text) => `           ${text}`),

@@ -1,4 +1,5 @@
 /** Converts a block to its JSON view, which has names instead of keys and energy as whole numbers of Wh. */
+
 import type {
   BlockTradeView,
   BlockView,
@@ -10,6 +11,7 @@ import type { Block } from "../../core/ledger/blocks/block.ts";
 import type { LateEntry } from "../../core/ledger/settlement/lateSection.ts";
 import type { MeterDifference } from "../../core/ledger/settlement/meterDifference.ts";
 import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
+import type { Currency } from "../../core/market/coins.ts";
 import { curtailedWh, maxOf } from "../../core/market/curtail.ts";
 import type { ResidualEntry, TradeEntry } from "../../core/market/settle.ts";
 import type { MemberId } from "../../core/membership/address.ts";
@@ -24,7 +26,12 @@ import { settledTransactionView } from "./transactionView.ts";
 
 type NameOf = (id: MemberId) => string;
 
-export function blockView({ blockHash }: StoredBlock, { header, body }: Block, nameOf: NameOf): BlockView {
+export function blockView(
+  { blockHash }: StoredBlock,
+  { header, body }: Block,
+  nameOf: NameOf,
+  currency: Currency = null,
+): BlockView {
   return {
     schema: "edso.block/2",
     height: header.height,
@@ -47,7 +54,7 @@ export function blockView({ blockHash }: StoredBlock, { header, body }: Block, n
       ...(settled.cuts && { cuts: settled.cuts.map((event) => disconnectionEventView(event, nameOf)) }),
       ...(settled.main && { main: mainView(settled.main, nameOf) }),
     })),
-    transactions: body.transactions.map((settled) => settledTransactionView(settled, nameOf)),
+    transactions: body.transactions.map((settled) => settledTransactionView(settled, nameOf, currency)),
   };
 }
 

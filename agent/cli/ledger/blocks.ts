@@ -15,6 +15,7 @@ import {
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { genesisState } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
+import type { Currency } from "../../core/market/coins.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { resolveAliases } from "../../core/membership/aliases.ts";
 import { height } from "../../core/units.ts";
@@ -167,18 +168,19 @@ export async function* namedBlocks(
   context: LedgerContext,
   from: number,
   to: number,
+  currency: Currency = null,
 ): AsyncGenerator<NamedBlock, void> {
   const { genesis, roster } = context;
   const later = await laterHouseholds(source, context, to).catch(nullForOlderAgent);
   const nameOf = (id: MemberId) =>
     resolveAliases(genesis, (roster.byId.get(id) ?? later?.get(id))?.name ?? id);
   for await (const { stored, block } of readBlocks(source, from, to)) {
-    const view = blockView(stored, block, nameOf);
+    const view = blockView(stored, block, nameOf, currency);
     const transactions = view.transactions.map((one) => ({
       ...one,
       what: resolveAliases(genesis, one.what),
     }));
-    const decisions = block.body.decisions?.map((one) => decisionFacts(one, nameOf, genesis));
+    const decisions = block.body.decisions?.map((one) => decisionFacts(one, nameOf, genesis, currency));
     yield { stored, view: { ...view, transactions, ...(decisions && { decisions }) } };
   }
 }

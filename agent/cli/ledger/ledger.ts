@@ -19,6 +19,7 @@ import { exportBytes } from "./exportBytes.ts";
 import { framesText, ownFrames, ownMember } from "./frames.ts";
 import { prunedDetail } from "./prunedHistory.ts";
 import { type LedgerSource, openLedgerSource, type SourceOrder } from "./source.ts";
+import { streetTerms } from "./streetTerms.ts";
 import { verifyLedger } from "./verify.ts";
 import { totalsText, verifyTotals } from "./verifyTotals.ts";
 
@@ -91,11 +92,12 @@ async function show(height: string | undefined, flags: Flags, dependencies: CliD
     const newest = await newestHeight(source);
     const at = wanted ?? newest;
     if (at === 0 || at > newest) throw new CliError("LEDGER_NO_BLOCK", { height: at, newestHeight: newest });
-    for await (const { view } of namedBlocks(source, context, at, at)) {
+    const { currency } = await streetTerms({ source, context });
+    for await (const { view } of namedBlocks(source, context, at, at, currency)) {
       terminal.out(
         flags.json === true
           ? `${JSON.stringify(view)}\n`
-          : wrapped(blockText(view, terminal.hasColour), terminal.columns),
+          : wrapped(blockText(view, terminal.hasColour, currency), terminal.columns),
       );
     }
   });

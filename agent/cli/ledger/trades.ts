@@ -5,7 +5,7 @@
 
 import { Command } from "commander";
 import type { OrderRow, TradeRow } from "../../api/printed/ledger.ts";
-import { coinsText } from "../../core/market/coins.ts";
+import { type Currency, coinsText } from "../../core/market/coins.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
 import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
@@ -14,6 +14,7 @@ import { spentOn, textTable } from "../terminal/text.ts";
 import { heightOfInterval, namedBlocks } from "./blocks.ts";
 import { newestHeight, withLedger } from "./ledger.ts";
 import type { LedgerSource } from "./source.ts";
+import { streetTerms } from "./streetTerms.ts";
 
 const DEFAULT_BLOCKS = "10";
 const MAX_BLOCKS = 100_000;
@@ -44,6 +45,7 @@ async function printTrades(flags: Flags, dependencies: CliDependencies): Promise
   const wanted = wantedOf(flags);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const [from, to] = await rangeOf(wanted, source);
+    const { currency } = await streetTerms({ source, context });
     const trades: TradeRow[] = [];
     const orders: OrderRow[] = [];
     for await (const { view } of namedBlocks(source, context, from, to)) {
@@ -55,13 +57,12 @@ async function printTrades(flags: Flags, dependencies: CliDependencies): Promise
       }
     }
     if (flags.json === true) {
-      terminal.out(
-        `${JSON.stringify({ schema: "edso.trades/2", fromHeight: from, toHeight: to, trades, orders })}\n`,
-      );
+      const view = { schema: "edso.trades/2", fromHeight: from, toHeight: to, trades, orders };
+      terminal.out(`${JSON.stringify({ ...view, ...(currency !== null && { currency }) })}\n`);
     } else if ("interval" in wanted) {
       terminal.out(intervalText(trades, wanted.interval));
     } else {
-      terminal.out(tradesText(trades, from, to) + ordersText(orders));
+      terminal.out(tradesText(trades, from, to, currency) + ordersText(orders));
     }
   });
 }
@@ -95,7 +96,7 @@ function intervalText(trades: readonly TradeRow[], interval: number): string {
   return `${textTable(["from", "to", "Wh"], rows, ["left", "left", "right"]).join("\n")}\n`;
 }
 
-function tradesText(trades: readonly TradeRow[], from: number, to: number): string {
+function tradesText(trades: readonly TradeRow[], from: number, to: number, currency: Currency): string {
   if (to < from) return "no block has been committed yet\n";
   if (trades.length === 0) return `no trades in blocks ${from} to ${to}\n`;
   const rows = trades.map(({ height, interval, from: seller, to: buyer, wh, money }) => [
@@ -108,7 +109,11 @@ function tradesText(trades: readonly TradeRow[], from: number, to: number): stri
       ? ["-", "-", "-"]
       : [coinsText(money.price), coinsText(spentOn(money)), coinsText(money.received)]),
   ]);
-  const columns = ["height", "interval", "from", "to", "Wh", "price/kWh", "paid", "received"];
+  const money =
+    currency === null
+      ? ["price/kWh", "paid", "received"]
+      : [`${currency}/kWh`, `paid ${currency}`, `received ${currency}`];
+  const columns = ["height", "interval", "from", "to", "Wh", ...money];
   const lines = textTable(columns, rows, [
     "right",
     "right",

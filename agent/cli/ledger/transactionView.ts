@@ -1,4 +1,5 @@
 /** Converts a block's transactions and their outcomes to their JSON view and to text. */
+
 import type { SettledTransactionView } from "../../api/printed/ledger.ts";
 import type { DecisionView } from "../../api/votes.ts";
 import { codeText } from "../../codes/codes.ts";
@@ -6,12 +7,14 @@ import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import type { SettledTransaction } from "../../core/ledger/settlement/settledTransaction.ts";
 import { GRID_ADMIN, transactionId } from "../../core/ledger/state/transaction.ts";
 import { PUT_TO_VOTE } from "../../core/ledger/transactions/council/applyCouncilAct.ts";
+import type { Currency } from "../../core/market/coins.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
 
 export function settledTransactionView(
   { signed: { transaction }, refusal }: SettledTransaction,
   nameOf: (id: MemberId) => string,
+  currency: Currency,
 ): SettledTransactionView {
   const { signer, sequence, content } = transaction;
   return {
@@ -19,7 +22,7 @@ export function settledTransactionView(
     signer: signer === GRID_ADMIN ? signer : nameOf(signer),
     sequence,
     kind: content.kind,
-    what: transactionText(content, nameOf),
+    what: transactionText(content, nameOf, currency),
     refusal,
   };
 }

@@ -5,10 +5,11 @@ import type { BidRequest, BidsView } from "../../api/bids.ts";
 import type { TransactionView } from "../../api/governance.ts";
 import { MAX_PRICE } from "../../core/codec.ts";
 import { isAgentError } from "../../core/errors.ts";
-import { coinsText, coinsWithUnit } from "../../core/market/coins.ts";
+import { type Currency, coinsText, coinsWithUnit, unitName } from "../../core/market/coins.ts";
 import { FUELS, MEMBER_NAME } from "../../core/membership/enrolment.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
+import { agentCurrency } from "../options/agentCurrency.ts";
 import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
 import { coinsOption, wholeNumber } from "../options/values.ts";
 import { print, waitingText } from "../terminal/print.ts";
@@ -39,7 +40,9 @@ export function bidCommand(dependencies: BaseDependencies): Command {
   bid.addCommand(
     withAgentOptions(new Command("list"), "list the active bids and the allowed price range").action(
       async (flags: AgentFlags) => {
-        print(flags, dependencies, await agentOf(flags, dependencies).bids(), bidsText);
+        const agent = agentOf(flags, dependencies);
+        const [view, currency] = [await agent.bids(), await agentCurrency(agent)];
+        print(flags, dependencies, view, () => bidsText(view, unitName(currency)));
       },
     ),
   );
@@ -60,7 +63,7 @@ export function bidCommand(dependencies: BaseDependencies): Command {
 function placeBidCommand(side: BidRequest["side"], dependencies: BaseDependencies): Command {
   const [atLeast, most] = side === "sell" ? ["or above", "sold"] : ["or below", "bought"];
   const command = withAgentOptions(new Command(side), `bid to ${side} at your price limit ${atLeast}`)
-    .requiredOption("--limit <price>", "price limit in ledger units per kWh, with up to six decimals")
+    .requiredOption("--limit <price>", "price limit per kWh, with up to six decimals")
     .requiredOption("--cap <wh>", `maximum Wh ${most} per interval`)
     .option("--from <interval>", "first interval of the bid (default: the next one)")
     .option("--to <interval>", "end before this interval (default: until withdrawn)");
@@ -71,7 +74,8 @@ function placeBidCommand(side: BidRequest["side"], dependencies: BaseDependencie
   return command.action(async (flags: BidFlags) => {
     const request = requestOf(side, flags);
     const view = await place(flags, dependencies, request);
-    print(flags, dependencies, view, () => waitingText(view) + requestText(request));
+    const currency = await agentCurrency(agentOf(flags, dependencies));
+    print(flags, dependencies, view, () => waitingText(view) + requestText(request, currency));
   });
 }
 
@@ -107,12 +111,12 @@ function requestOf(side: BidRequest["side"], { limit, cap, from, to, near, fuel 
 }
 
 /** Repeats the bid as it was understood, so that the user notices a quantity in Wh that was meant as kWh. */
-function requestText({ side, limit, capWh }: BidRequest): string {
-  const price = `${coinsWithUnit(limit)} per kWh or ${side === "sell" ? "more" : "less"}`;
+function requestText({ side, limit, capWh }: BidRequest, currency: Currency): string {
+  const price = `${coinsWithUnit(limit, currency)} per kWh or ${side === "sell" ? "more" : "less"}`;
   return `${side} up to ${capWh} Wh (${capWh / 1_000} kWh) per interval, for ${price}\n`;
 }
 
-function bidsText({ own, nextInterval, pricing, bids }: BidsView): string {
+function bidsText({ own, nextInterval, pricing, bids }: BidsView, unit: string): string {
   const rows = bids.map(({ member, side, limit, capWh, from, to, area, fuel }) => [
     member === own ? `${member} (own)` : member,
     side,
@@ -122,7 +126,7 @@ function bidsText({ own, nextInterval, pricing, bids }: BidsView): string {
     to === null ? "-" : `${to}`,
     [area, fuel].filter((preference) => preference !== null).join(", ") || "-",
   ]);
-  const table = textTable(["member", "side", "units/kWh", "Wh", "from", "to", "prefers"], rows, [
+  const table = textTable(["member", "side", `${unit}/kWh`, "Wh", "from", "to", "prefers"], rows, [
     "left",
     "left",
     "right",
@@ -131,13 +135,13 @@ function bidsText({ own, nextInterval, pricing, bids }: BidsView): string {
     "right",
     "left",
   ]);
-  return `${[pricingText(pricing, nextInterval), "", ...(rows.length === 0 ? ["no active bids"] : table)].join("\n")}\n`;
+  return `${[pricingText(pricing, nextInterval, unit), "", ...(rows.length === 0 ? ["no active bids"] : table)].join("\n")}\n`;
 }
 
-function pricingText(pricing: BidsView["pricing"], nextInterval: number): string {
+function pricingText(pricing: BidsView["pricing"], nextInterval: number, unit: string): string {
   const where = `interval ${nextInterval}`;
   if (pricing === null) return `${where}: no policy is in force, so bids have no effect`;
   if (pricing.kind === "schedule")
     return `${where}: prices follow the tariff schedule, so bids have no effect`;
-  return `${where}: auction between ${coinsText(pricing.floor)} and ${coinsText(pricing.cap)} units/kWh`;
+  return `${where}: auction between ${coinsText(pricing.floor)} and ${coinsText(pricing.cap)} ${unit}/kWh`;
 }

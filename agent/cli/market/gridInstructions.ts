@@ -134,7 +134,9 @@ async function signInstruction(
       : await regulatorOf(signing, flags.keys);
   await signDecision(
     signing,
-    instructionDecision(instruction, clock, () => signed(instruction, signer, street)),
+    instructionDecision(instruction, clock, street.charter.currency, () =>
+      signed(instruction, signer, street),
+    ),
   );
 }
 
@@ -178,7 +180,7 @@ async function writeInstruction(
     kind,
     number,
     file,
-    shown: instructionLines(instruction, clock),
+    shown: instructionLines(instruction, clock, street.charter.currency),
   };
   print(flags, dependencies, view, ({ shown }) =>
     [

@@ -4,10 +4,11 @@ import { Command } from "commander";
 import type { AccountsView, PoliciesView, PolicyView } from "../../api/money.ts";
 import { CODES } from "../../codes/codes.ts";
 import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
-import { coinsText } from "../../core/market/coins.ts";
+import { coinsText, unitName } from "../../core/market/coins.ts";
 import type { BaseDependencies, CliDependencies } from "../dependencies.ts";
 import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
 import { wholeNumber } from "../options/values.ts";
+import { sumText } from "../terminal/money.ts";
 import { print } from "../terminal/print.ts";
 import { textTable } from "../terminal/text.ts";
 import { checkCommand, signCommand } from "./policyCheck.ts";
@@ -42,14 +43,20 @@ function policiesText(view: PoliciesView, choice: Choice): string {
   return shown.map((policy) => policyText(policy, view)).join("\n");
 }
 
-function accountsText({ accounts, issued, height }: AccountsView): string {
+function accountsText(view: AccountsView): string {
+  const { accounts, issued, height, currency = null } = view;
   const rows = accounts.map(({ name, balance, mayBuy }) => [
     name,
-    coinsText(balance),
+    sumText(balance, currency),
     mayBuy === null ? "" : mayBuy ? "may buy" : "over its credit limit: pays at least the supplier's price",
   ]);
-  const lines = textTable(["account", "units", ""], rows, ["left", "right", "left"]);
-  return [...lines, "", `as of block ${height}; ${coinsText(issued)} units issued`, ""].join("\n");
+  const lines = textTable(["account", unitName(currency), ""], rows, ["left", "right", "left"]);
+  return [
+    ...lines,
+    "",
+    `as of block ${height}; ${sumText(issued, currency)} ${unitName(currency)} issued`,
+    "",
+  ].join("\n");
 }
 
 async function show(flags: ShowFlags, dependencies: CliDependencies): Promise<void> {

@@ -146,7 +146,7 @@ function reportText(view: StreetReportView, time: LocalTime): string {
       ["left", "left", ...ENERGIES.map(() => "right" as const), "right", "right", "right", "right"],
     ),
     "",
-    ...feedInTable(intervals),
+    ...feedInTable(intervals, view.currency ?? null),
     ...mixTable(mix),
     "",
   ].join("\n");
@@ -160,7 +160,8 @@ async function report(flags: Flags, dependencies: CliDependencies): Promise<void
     terminal.error(
       `edso: the report leaves out the blocks before interval ${street.prunedBefore}, which are no longer stored\n`,
     );
-  const view = reportView(street.report, street.genesis);
+  const { currency } = street;
+  const view = { ...reportView(street.report, street.genesis), ...(currency !== null && { currency }) };
   if (flags.json === true) terminal.out(`${JSON.stringify(view)}\n`);
   else if (flags.csv === true) await terminal.write(reportCsv(view, separatorOf(flags)));
   else terminal.out(reportText(view, time));

@@ -2,6 +2,7 @@
  * Reads the data for the Regulator's report. It reads only the period's blocks from a gateway, but all blocks
  * from an export.
  */
+
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import type { BlockHeader } from "../../core/ledger/blocks/block.ts";
 import { type PolicyWarning, policyWarning } from "../../core/ledger/reports/policyWarning.ts";
@@ -22,6 +23,8 @@ import type { SettledInterval } from "../../core/ledger/settlement/settledInterv
 import { genesisState } from "../../core/ledger/state/context.ts";
 import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
+import type { Currency } from "../../core/market/coins.ts";
+import { newestTariff } from "../../core/market/policy.ts";
 import { protocolVersionOf } from "../../core/membership/contracts.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { nextVersion } from "../../core/membership/validatePolicy.ts";
@@ -47,6 +50,7 @@ export type ReportedStreet = {
   readonly prunedBefore: number | null;
   /** A warning about the policies as of the newest block, regardless of the period. */
   readonly warning: PolicyWarning | null;
+  readonly currency: Currency;
 };
 
 type Flags = GatewayFlags & { readonly blocks?: string; readonly genesis?: string };
@@ -87,7 +91,7 @@ async function fromLedger(
       genesis,
       report: streetReport([], opened, genesis.intervalMs),
       prunedBefore: null,
-      warning: warningOf(genesis, opened, null),
+      ...newestTerms(genesis, opened, null),
     };
   const { households } = await withLaterHouseholds(ledger, opened, first, head.height);
   const heightOf = async (interval: number) =>
@@ -110,7 +114,7 @@ async function fromLedger(
     genesis,
     report: closeReport(report),
     prunedBefore: prunedBefore(genesis, wanted, first.nextInterval),
-    warning: warningOf(
+    ...newestTerms(
       genesis,
       await newestBook(ledger, first, head.height),
       await headerAt(source, head.height),
@@ -170,7 +174,7 @@ async function fromExport(
     genesis,
     report: streetReport(intervals, book, genesis.intervalMs),
     prunedBefore: prunedBefore(genesis, wanted, oldest?.from ?? 0),
-    warning: warningOf(genesis, book, newest ?? null),
+    ...newestTerms(genesis, book, newest ?? null),
   };
 }
 
@@ -185,15 +189,16 @@ function prunedBefore({ firstInterval }: GenesisBody, { from }: WantedPeriod, fi
   return Math.max(from ?? 0, firstInterval) < first ? first : null;
 }
 
-function warningOf(
+function newestTerms(
   genesis: GenesisBody,
   { policies }: StreetHistory,
   newest: BlockHeader | null,
-): PolicyWarning | null {
+): Pick<ReportedStreet, "warning" | "currency"> {
   const deployed = [...policies.values()].map((policy) => ({ policy }));
   const next = laterInterval(newest?.to ?? genesis.firstInterval, 1);
-  return policyWarning(deployed, next, {
+  const warning = policyWarning(deployed, next, {
     ...genesis,
     edition: newest?.rules ?? protocolVersionOf(genesis.contracts),
   });
+  return { warning, currency: newestTariff(policies.values())?.currency ?? null };
 }

@@ -44,23 +44,29 @@ export function withPeriod(command: Command): Command {
 }
 
 /**
- * Returns the time zone for a report. It prints a note if a day is interpreted in UTC although this computer
- * uses another zone.
+ * Returns the time zone for a report. It prints a note if a day is interpreted in UTC although local time
+ * differs.
  *
  * @param usual the zone to use without `--time-zone`
+ * @param streetZone the street's time zone, if it has one. It is the local time, unless `--time-zone local`
+ *   asks for this computer's.
  * @throws CliError `CLI_USAGE`
  */
 export function timeOf(
   { from = "", to = "", timeZone }: PeriodFlags,
   { env, terminal }: Pick<CliDependencies, "env" | "terminal">,
   usual: "local" | "UTC",
+  streetZone: string | null = null,
 ): LocalTime {
-  const local = machineTimeZone(env);
+  const isOfStreet = timeZone === undefined && streetZone !== null && isTimeZone(streetZone);
+  const local = isOfStreet ? streetZone : machineTimeZone(env);
   const named = timeZone ?? ([from, to].some((text) => DAYS_FROM_TODAY.has(text)) ? "local" : usual);
   const zone = named === "local" ? local : named;
   if (!isTimeZone(zone)) throw usageError(`invalid --time-zone ${JSON.stringify(zone)}`, timeZoneFix(zone));
   if (timeZone === undefined && zone !== local && !local.endsWith("UTC") && [from, to].some(isDate))
-    terminal.error(`edso: days are in UTC; add --time-zone local to use ${local}\n`);
+    terminal.error(
+      `edso: days are in UTC; add --time-zone ${isOfStreet ? `${local} for local days` : `local to use ${local}`}\n`,
+    );
   return new LocalTime(zone);
 }
 

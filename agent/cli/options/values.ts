@@ -13,6 +13,8 @@ import { usageError } from "../failures/cliError.ts";
 const LEAST_BARE_RATING_W = 500;
 const UNIT_SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600, d: 86_400 };
 const KILOWATTS = /^(\d{1,6}(?:\.\d{1,3})?) ?kW$/i;
+/** The comma in `1,500` separates thousands in some countries, so such an amount is refused. */
+const MAYBE_THOUSANDS = /^[-\u2212]?[1-9]\d{0,2}(,\d{3})+$/;
 
 const WH_DIGITS = 3;
 
@@ -33,7 +35,7 @@ export function wholeNumber(option: string, text: string, min: number, max: numb
 }
 
 /**
- * Parses an amount in ledger units. The result and the bounds are in millionths of a unit. `option` names the
+ * Parses an amount with a decimal point or comma. The result and the bounds are in millionths of a unit. `option` names the
  * value in the error message.
  *
  * @throws CliError `CLI_USAGE`
@@ -43,9 +45,10 @@ export function coinsOption(
   text: string,
   { least, most }: { readonly least: bigint; readonly most?: bigint },
 ): bigint {
-  const amount = isCoins(text) ? microCoinsOf(text) : null;
+  const pointed = MAYBE_THOUSANDS.test(text) ? text : text.replace(",", ".");
+  const amount = isCoins(pointed) ? microCoinsOf(pointed) : null;
   if (amount !== null && amount >= least && amount <= (most ?? amount)) return amount;
-  const typo = amount === null ? numberTypo(text, false, "ledger units") : undefined;
+  const typo = amount === null ? numberTypo(text, false) : undefined;
   if (typo !== undefined) throw usageError(`${option} ${typo.message}`, typo.fix);
   const range = `from ${shortCoins(least)} ${most === undefined ? "upwards" : `to ${shortCoins(most)}`}`;
   throw usageError(

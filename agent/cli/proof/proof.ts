@@ -14,6 +14,7 @@ import { laterInterval } from "../../core/metering/interval.ts";
 import type { MeterDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
 import { withLedger } from "../ledger/ledger.ts";
+import { streetTerms } from "../ledger/streetTerms.ts";
 import { type GatewayFlags, nameOf, withGateway } from "../options/gatewayOption.ts";
 import {
   intervalOption,
@@ -110,11 +111,12 @@ async function write(
     if (!checked.isProven)
       throw new CliError("LEDGER_DAMAGED", { reason: checked.code, why: `${checked.code}: ${checked.why}` });
     await writeNewFile(flags.out, proof, PROOF_MODE);
+    const { currency } = await streetTerms(ledger);
     terminal.out(
       flags.json === true
         ? checkedJson(checked)
         : wrapped(
-            `${factsText(checked)}\nWrote ${flags.out} (${proof.length} bytes). Anyone who has this file can see the data above.\n`,
+            `${factsText({ ...checked, ...(currency !== null && { currency }) })}\nWrote ${flags.out} (${proof.length} bytes). Anyone who has this file can see the data above.\n`,
             terminal.columns,
           ),
     );

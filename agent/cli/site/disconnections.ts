@@ -17,7 +17,7 @@ import {
   transactionSignBytes,
 } from "../../core/ledger/state/transaction.ts";
 import { balanceOf } from "../../core/market/accounts.ts";
-import { coinsText } from "../../core/market/coins.ts";
+import type { Currency } from "../../core/market/coins.ts";
 import { isMemberId, shortName } from "../../core/membership/address.ts";
 import { labelOf } from "../../core/membership/label.ts";
 import { disconnectionActText } from "../../core/site/disconnectionRecord.ts";
@@ -25,7 +25,9 @@ import { holderAt } from "../../core/site/tenancy.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { usageError } from "../failures/cliError.ts";
 import { stageText } from "../ledger/disconnectionEventView.ts";
+import { agentCurrency } from "../options/agentCurrency.ts";
 import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
+import { sumText } from "../terminal/money.ts";
 import { textTable } from "../terminal/text.ts";
 import {
   type AccountsFlags,
@@ -44,12 +46,13 @@ export function disconnectionsCommand(dependencies: CliDependencies): Command {
     new Command("disconnections").alias("cuts"),
     "list low-credit, warned, disconnected and protected flats",
   ).action(async (flags: AgentFlags) => {
-    const { cuts = [] } = await agentOf(flags, dependencies).status();
+    const agent = agentOf(flags, dependencies);
+    const [{ cuts = [] }, currency] = [await agent.status(), await agentCurrency(agent)];
     const time = new LocalTime(machineTimeZone(dependencies.env));
     const lines =
       cuts.length === 0
         ? ["no flat is low on credit, warned, disconnected or protected"]
-        : disconnectionTable(cuts, time);
+        : disconnectionTable(cuts, time, currency);
     dependencies.terminal.out(
       `${flags.json === true ? JSON.stringify({ schema: "edso.cuts/1", cuts }) : lines.join("\n")}\n`,
     );
@@ -111,7 +114,11 @@ async function signAct(
   );
 }
 
-function disconnectionTable(cuts: readonly DisconnectionView[], time: LocalTime): readonly string[] {
+function disconnectionTable(
+  cuts: readonly DisconnectionView[],
+  time: LocalTime,
+  currency: Currency,
+): readonly string[] {
   const rows = cuts.map(({ point, account, creditMicroCoins: credit, stage, ...cut }) => {
     const remarks = [
       cut.isProtected && "protected",
@@ -122,7 +129,7 @@ function disconnectionTable(cuts: readonly DisconnectionView[], time: LocalTime)
     return [
       point,
       account ?? "–",
-      credit === null ? "–" : coinsText(credit),
+      credit === null ? "–" : `${sumText(credit, currency)} ${currency ?? ""}`.trim(),
       stageText(stage),
       remarks.filter(Boolean).join(", "),
     ];

@@ -31,6 +31,7 @@ import { withLaterHouseholds } from "../ledger/laterHouseholds.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import { archiveError, archivesUpTo, firstState, readArchive } from "../ledger/prunedHistory.ts";
 import type { LedgerSource } from "../ledger/source.ts";
+import { streetTerms } from "../ledger/streetTerms.ts";
 import { type GatewayFlags, nameOf, withGateway } from "../options/gatewayOption.ts";
 import { timeOf } from "../options/period.ts";
 import { wrapped } from "../terminal/text.ts";
@@ -54,7 +55,10 @@ type Found = Pick<ExplainedLine["block"], "isBound" | "isDropped"> & {
 export function explainCommand(dependencies: CliDependencies): Command {
   return withGateway(new Command())
     .argument("<reference>", "reference of a line in `edso statement`")
-    .option("--time-zone <zone>", "time zone of the tariff times (default: this computer's)")
+    .option(
+      "--time-zone <zone>",
+      "time zone of the tariff times (default: the street's, or else this computer's)",
+    )
     .option("--json", "print as JSON")
     .action((reference: string, flags: Flags) => explainLine(reference, flags, dependencies));
 }
@@ -66,9 +70,10 @@ async function explainLine(text: string, flags: Flags, dependencies: CliDependen
       `${text} is not a valid line reference`,
       "use a reference from `edso statement`, such as 12-359083579-t0",
     );
-  const time = timeOf(flags, dependencies, "local");
   const self = nameOf(flags, dependencies);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
+    const { currency, timeZone } = await streetTerms({ source, context });
+    const time = timeOf(flags, dependencies, "local", timeZone);
     const found = await blockAt(source, context, ref);
     const { book } = found;
     const fact = factOf(found.block, found.ref);
@@ -76,7 +81,11 @@ async function explainLine(text: string, flags: Flags, dependencies: CliDependen
     const proofs = fact.readings.map((signed) =>
       readingProof({ source, verify: dependencies.verify, book, self }, found.block.header, signed),
     );
-    const explained = explainedLine(text, found, fact, await Promise.all(proofs), { ...context, time });
+    const explained = explainedLine(text, found, fact, await Promise.all(proofs), {
+      ...context,
+      time,
+      currency,
+    });
     dependencies.terminal.out(
       flags.json === true
         ? `${JSON.stringify(explained)}\n`
@@ -178,7 +187,7 @@ function explainedLine(
   { block, ref, book, ...status }: Found,
   { members }: Fact,
   readings: readonly ReadingProof[],
-  { genesis, time }: Omit<PricingTerms, "book">,
+  { genesis, time, currency }: Omit<PricingTerms, "book">,
 ): ExplainedLine {
   const nameOf = (member: MemberId) => book.households.get(member)?.name ?? member;
   const lines = members.flatMap((member) =>
@@ -194,9 +203,10 @@ function explainedLine(
   return {
     schema: "edso.explain/1",
     reference,
+    ...(currency !== null && { currency }),
     block: { height, blockHash: blockHash(block.header), dso: nameOf(dso), term, ...status },
     lines,
-    pricing: pricingOf(block, ref, { book, genesis, time }),
+    pricing: pricingOf(block, ref, { book, genesis, time, currency }),
     readings,
   };
 }

@@ -1,7 +1,7 @@
 /** Formats the result of `edso explain` as text. */
 
 import type { ExplainedLine, FramesVerdict, MeterProof, ReadingProof } from "../../api/printed/statement.ts";
-import { coinsText } from "../../core/market/coins.ts";
+import { coinsText, unitName } from "../../core/market/coins.ts";
 import { paymentText } from "../../core/market/payment.ts";
 import { isNeverRead } from "../../core/metering/generatorBase.ts";
 import { wh } from "../../core/units.ts";
@@ -16,7 +16,14 @@ const FRAMES: Readonly<Record<FramesVerdict, string>> = {
   none: "none: this reading is derived from the registers of the adjacent readings",
 };
 
-export function explainedText({ reference, block, lines, pricing, readings }: ExplainedLine): string {
+export function explainedText({
+  reference,
+  currency,
+  block,
+  lines,
+  pricing,
+  readings,
+}: ExplainedLine): string {
   return [
     `${reference}`,
     `  block    ${block.height}, proposed by ${block.dso} in term ${block.term}, hash ${block.blockHash}`,
@@ -26,21 +33,21 @@ export function explainedText({ reference, block, lines, pricing, readings }: Ex
           "           the block was pruned: only this household's part and its proof remain, without the neighbours' readings",
         ]
       : []),
-    ...lines.flatMap(lineText),
+    ...lines.flatMap((line) => lineText(line, unitName(currency))),
     ...(pricing?.why ?? []).map((text, index) => `  ${index === 0 ? "why" : "   "}      ${text}`),
     ...readings.flatMap(readingText),
     "",
   ].join("\n");
 }
 
-function lineText(line: ExplainedLine["lines"][number]): readonly string[] {
+function lineText(line: ExplainedLine["lines"][number], unit: string): readonly string[] {
   const energy = [
     ...(line.receivedWh === 0 ? [] : [`${line.receivedWh} Wh in`]),
     ...(line.givenWh === 0 ? [] : [`${line.givenWh} Wh out`]),
   ].join(", ");
   const fuels = line.fuels.map(({ fuel, wh }) => `${fuel} ${wh} Wh`).join(", ");
   const price =
-    line.priceMicroCoinsPerKwh === null ? "" : `${coinsText(line.priceMicroCoinsPerKwh)} units/kWh`;
+    line.priceMicroCoinsPerKwh === null ? "" : `${coinsText(line.priceMicroCoinsPerKwh)} ${unit}/kWh`;
   const parts = [
     `amount ${coinsText(line.amountMicroCoins)}`,
     ...(line.feeMicroCoins === "0" ? [] : [`fee ${coinsText(line.feeMicroCoins)}`]),
@@ -49,7 +56,13 @@ function lineText(line: ExplainedLine["lines"][number]): readonly string[] {
   return [
     `  ${line.member}: ${line.kind}${line.counterparty === null ? "" : `, ${line.counterparty}`}; interval ${line.interval}, starting ${line.start}`,
     `           ${[energy, fuels, price, line.payment ? paymentText(line.payment, BigInt(line.amountMicroCoins)) : ""].filter((part) => part !== "").join("; ")}`,
-    `           balance change ${coinsText(line.changeMicroCoins)} units: ${parts}`,
+    `           balance change ${coinsText(line.changeMicroCoins)} ${unit}: ${parts}`,
+    line.directMicroCoins === undefined
+      ? ""
+      : `           with the household's own supplier about ${coinsText(line.directMicroCoins)} ${unit}, which is not part of the balance`,
+    (line.savedMicroCoins ?? "0") === "0"
+      ? ""
+      : `           saved ${coinsText(line.savedMicroCoins ?? "0")} ${unit} compared with the supplier alone`,
   ].filter((text) => text.trim() !== "");
 }
 

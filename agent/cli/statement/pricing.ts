@@ -6,18 +6,20 @@ import { adoptedBylaws, bylawsAt } from "../../core/council/bylaws.ts";
 import { least } from "../../core/integers.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import { type LineRef, SECTIONS } from "../../core/ledger/reports/lineRef.ts";
-import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
+import { afterEndText } from "../../core/ledger/reports/policyWarning.ts";
 import type { StreetHistory } from "../../core/ledger/reports/streetHistory.ts";
 import { isPointIn } from "../../core/ledger/reports/streetHistory.ts";
 import { bylawsText } from "../../core/ledger/reports/transactionText.ts";
 import type { Correction } from "../../core/ledger/settlement/correction.ts";
 import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
 import { type ClosingEntry, closingsIn } from "../../core/ledger/settlement/settledTransaction.ts";
-import { coinsText } from "../../core/market/coins.ts";
+import { type Currency, coinsText, shortCoins, unitName } from "../../core/market/coins.ts";
 import { stepAt } from "../../core/market/policy.ts";
 import { policiesUnder } from "../../core/market/runOn.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { MAIN_METERING_POINT } from "../../core/membership/meteringPoints.ts";
+import { isWeekly, type Policy } from "../../core/membership/policy.ts";
+import type { PriceName, Prices } from "../../core/membership/tariff.ts";
 import type { IntervalIndex } from "../../core/units.ts";
 import { correctionView, overRatingLines } from "../ledger/correctionView.ts";
 
@@ -26,6 +28,7 @@ export type PricingTerms = {
   readonly book: StreetHistory;
   readonly genesis: GenesisBody;
   readonly time: LocalTime;
+  readonly currency: Currency;
 };
 
 const NO_POLICY = "no policy was in force, so nothing was charged or paid";
@@ -52,12 +55,21 @@ export function pricingOf({ body }: Block, ref: LineRef, terms: PricingTerms): P
   const adjustment = ref.section === SECTIONS.adjustment ? settled?.adjustments?.[ref.place] : undefined;
   if (adjustment !== undefined) return latePricing(adjustment, ref.interval, ref.interval, terms);
   const policyVersion = settled?.settlement?.policyVersion ?? null;
-  const why = policyVersion === null ? [NO_POLICY] : timelyWhy(policyVersion, ref, terms);
-  const more = settled ? [...islandWhy(settled, ref), ...gridWhy(settled, ref)] : [];
+  const why =
+    settled === undefined || policyVersion === null
+      ? [NO_POLICY]
+      : timelyWhy(policyVersion, settled, ref, terms);
+  const more = settled ? [...islandWhy(settled, ref), ...gridWhy(settled, ref, terms)] : [];
   return { policyVersion, correction: null, why: [...why, ...more] };
 }
 
-function timelyWhy(version: number, { interval, section }: LineRef, terms: PricingTerms): readonly string[] {
+function timelyWhy(
+  version: number,
+  settled: SettledInterval,
+  ref: LineRef,
+  terms: PricingTerms,
+): readonly string[] {
+  const { interval, section } = ref;
   const signed = terms.book.policies.get(version);
   const [policy] = policiesUnder(
     terms.book.bylaws,
@@ -67,23 +79,60 @@ function timelyWhy(version: number, { interval, section }: LineRef, terms: Prici
     terms.genesis.intervalMs,
   );
   if (signed === undefined || policy === undefined) return [`policy ${version}`];
-  const step = stepAt(policy, interval);
-  const bylaws = bylawsText(adoptedBylaws(bylawsAt(terms.book.bylaws, interval)));
+  const usual = stepAt(policy, interval);
+  const step = { ...usual, ...recordedPrices(policy, settled, ref) };
+  const bylaws = bylawsText(adoptedBylaws(bylawsAt(terms.book.bylaws, interval)), terms.currency);
   const traded =
     policy.pricing === "auction"
-      ? `the price was set by this interval's auction, between ${coinsText(policy.floor)} and ${perKwh(policy.cap)}`
-      : `neighbours trade at ${perKwh(step.trade)}`;
+      ? `the price was set by this interval's auction, between ${coinsText(policy.floor)} and ${perKwh(policy.cap, terms)}`
+      : `neighbours trade at ${perKwh(step.trade, terms)}`;
   return [
-    `policy ${version}, prices in effect from ${local(step.from, terms)} (${terms.time.zone})`,
+    `policy ${version}, prices ${signed.tariff === undefined ? "in effect from" : "at"} ${local(step.from, terms)} (${terms.time.zone})`,
     ...(interval < signed.to
       ? []
-      : [
-          `the policy ended at ${local(signed.to, terms)}, and ${AFTER_END_TEXTS[signed.afterEnd ?? "repeat"]}`,
-        ]),
+      : [`the policy ended at ${local(signed.to, terms)}, and ${afterEndText(signed)}`]),
     ...(bylaws === "" ? [] : [`bylaws decided by member vote: ${bylaws}`]),
     section === SECTIONS.trade
-      ? `${traded}; the buyer's fee is ${perKwh(policy.fee)}`
-      : `the supplier sells at ${coinsText(step.supplierSells)} and buys at ${perKwh(step.supplierBuys)}`,
+      ? `${traded}; the buyer's fee is ${perKwh(policy.fee, terms)}`
+      : signed.tariff !== undefined && terms.genesis.mode === "islanded"
+        ? `the fee is ${perKwh(policy.fee, terms)}`
+        : `the supplier sells at ${coinsText(step.supplierSells)} and buys at ${perKwh(step.supplierBuys, terms)}`,
+    ...datedWhy(policy, pricedBy(settled, ref), { usual, step }, terms),
+  ];
+}
+
+/**
+ * Returns the prices that the block records for a policy with a tariff. They cannot be computed again, because
+ * dated prices leave the state.
+ */
+function recordedPrices(policy: Policy, settled: SettledInterval, ref: LineRef): Partial<Prices> {
+  const { settlement } = settled;
+  if (!isWeekly(policy) || settlement === null) return {};
+  const trade = ref.section === SECTIONS.trade ? settlement.trades[ref.place]?.price : undefined;
+  return { ...settlement.supplier, ...(trade !== undefined && { trade }) };
+}
+
+/** Returns the price of the policy that a line was settled at, or null if something else set its price. */
+function pricedBy({ outcome, grid }: SettledInterval, { section, place }: LineRef): PriceName | null {
+  if (section === SECTIONS.trade) return "trade";
+  const kind = section === SECTIONS.residual && !grid?.tariff ? outcome.residuals[place]?.kind : undefined;
+  if (kind === "bought") return "supplierSells";
+  return kind === "fed-in" ? "supplierBuys" : null;
+}
+
+/** Says whether a price that has a formula came from the market or from the weekly prices. */
+function datedWhy(
+  { tariff, pricing, floor, cap }: Policy,
+  name: PriceName | null,
+  { usual, step }: Readonly<Record<"usual" | "step", Prices>>,
+  terms: PricingTerms,
+): readonly string[] {
+  const formula = name === null ? null : tariff?.dated?.[name];
+  if (name === null || !formula || (name === "trade" && pricing === "auction")) return [];
+  if (step[name] === usual[name]) return ["no market price applied, so this is the usual price"];
+  const markup = `${formula.markup < 0n ? "-" : "+"} ${shortCoins(formula.markup).replace("-", "")}`;
+  return [
+    `this is a dated price: the market price × ${formula.permille / 1_000} ${markup}, kept between ${coinsText(floor)} and ${perKwh(cap, terms)}`,
   ];
 }
 
@@ -107,7 +156,11 @@ function islandWhy({ outcome, settlement }: SettledInterval, { section, place }:
       ];
 }
 
-function gridWhy({ grid, outcome }: SettledInterval, { section, place }: LineRef): readonly string[] {
+function gridWhy(
+  { grid, outcome }: SettledInterval,
+  { section, place }: LineRef,
+  terms: PricingTerms,
+): readonly string[] {
   if (grid === undefined || (section !== SECTIONS.residual && section !== SECTIONS.reward)) return [];
   const { tariff, rewards, conditions } = grid;
   const reward = section === SECTIONS.reward && rewards[place];
@@ -115,9 +168,9 @@ function gridWhy({ grid, outcome }: SettledInterval, { section, place }: LineRef
   const kept = residual?.kind === "bought" && conditions.find(({ member }) => member === residual.member);
   return [
     tariff &&
-      `the supplier's own tariff was better and applied instead: ${coinsText(tariff.supplierSells)} and ${perKwh(tariff.supplierBuys)}`,
+      `the supplier's own tariff was better and applied instead: ${coinsText(tariff.supplierSells)} and ${perKwh(tariff.supplierBuys, terms)}`,
     reward &&
-      `${reward.wh} Wh were delivered for a feed-in request; the reward adds ${perKwh(reward.rate)} to the market price`,
+      `${reward.wh} Wh were delivered for a feed-in request; the reward adds ${perKwh(reward.rate, terms)} to the market price`,
     kept &&
       `${kept.met} Wh from neighbours met the household's source restriction; the remaining ${kept.rest} Wh came from the supplier, to which the restriction does not apply`,
   ].filter((text) => typeof text === "string");
@@ -164,7 +217,7 @@ function lateWhy(
     return [
       period,
       ofSite,
-      `${consumed - met} Wh imported at ${perKwh(prices.consumed)}, ${generated - met} Wh exported at ${perKwh(prices.generated)}`,
+      `${consumed - met} Wh imported at ${perKwh(prices.consumed, terms)}, ${generated - met} Wh exported at ${perKwh(prices.generated, terms)}`,
     ];
   const lowest = isUnsold
     ? "without a supplier, it might have remained unsold"
@@ -176,11 +229,11 @@ function lateWhy(
     ...(consumed === met
       ? []
       : [
-          `${consumed - met} Wh consumed at ${perKwh(prices.consumed)}: the highest price that the supplier or neighbours charged in that period, including fee and carbon`,
+          `${consumed - met} Wh consumed at ${perKwh(prices.consumed, terms)}: the highest price that the supplier or neighbours charged in that period, including fee and carbon`,
         ]),
     ...(generated === met
       ? []
-      : [`${generated - met} Wh generated at ${perKwh(prices.generated)}: ${lowest}`]),
+      : [`${generated - met} Wh generated at ${perKwh(prices.generated, terms)}: ${lowest}`]),
   ];
 }
 
@@ -188,8 +241,8 @@ function local(interval: number, { time, genesis }: PricingTerms): string {
   return time.textOf(interval * genesis.intervalMs).replace(/:00$/, "");
 }
 
-function perKwh(price: bigint): string {
-  return `${coinsText(price)} units/kWh`;
+function perKwh(price: bigint, { currency }: PricingTerms): string {
+  return `${coinsText(price)} ${unitName(currency)}/kWh`;
 }
 
 function siteWhy({ member, against }: Correction, { book }: PricingTerms): string | null {

@@ -2,6 +2,7 @@
  * `edso statement`: shows where a household's energy came from and went to and what it cost, with a ledger
  * reference for each line.
  */
+
 import { Command, Option } from "commander";
 import type { SummaryView } from "../../api/printed/statement.ts";
 import { type CalendarUnit, dateAt, periodOfDate, periodsBy } from "../../config/policy/calendar.ts";
@@ -11,6 +12,7 @@ import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { TotalsFiles } from "../../totals/totalsFiles.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { withLedger } from "../ledger/ledger.ts";
+import { streetTerms, warnOfNoPrices } from "../ledger/streetTerms.ts";
 import { type CsvFlags, separatorOf, withCsv } from "../options/csvOption.ts";
 import { type GatewayFlags, nameOf, placesOf, withGateway } from "../options/gatewayOption.ts";
 import { type PeriodFlags, timeOf, type WantedPeriod, wantedPeriod, withPeriod } from "../options/period.ts";
@@ -46,16 +48,18 @@ export function statementCommand(dependencies: CliDependencies): Command {
 async function print(flags: Flags, dependencies: CliDependencies): Promise<void> {
   const { terminal } = dependencies;
   const member = flags.member ?? nameOf(flags, dependencies);
-  const time = timeOf(flags, dependencies, flags.summary === true ? "local" : "UTC");
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const { intervalMs } = context.genesis;
+    const terms = await streetTerms({ source, context });
+    const time = timeOf(flags, dependencies, flags.summary === true ? "local" : "UTC", terms.timeZone);
+    const household = { member, ...(terms.currency !== null && { currency: terms.currency }) };
     const by = flags.by ?? "day";
     const partsOf =
       flags.summary === true ? (period: Period) => periodsBy(by, time, period, intervalMs) : null;
     const period = periodOf(flags, time, context.genesis);
     const totals = new TotalsFiles(placesOf(flags, dependencies).dataDirectory);
     const read = await readStatement({ source, context }, { member, period, partsOf, totals }, terminal);
-    const view = statementView(read, member, intervalMs);
+    const view = statementView(read, household, intervalMs);
     if (read.isPartial)
       terminal.error(
         `edso: the statement covers only ${view.from} to ${view.to}, because this gateway has neither the other blocks nor archived lines for ${member}\n`,
@@ -63,8 +67,9 @@ async function print(flags: Flags, dependencies: CliDependencies): Promise<void>
     const pieces =
       partsOf === null
         ? linesAs(flags, view, time, terminal.columns)
-        : [summaryAs(flags, summaryView(read, member, { by, time, intervalMs }), time)];
+        : [summaryAs(flags, summaryView(read, household, { by, time, intervalMs }), time)];
     for (const piece of pieces) await terminal.write(piece);
+    warnOfNoPrices(terms, terminal);
   });
 }
 

@@ -3,13 +3,15 @@
  * per day or month.
  */
 
-import type { SummaryView } from "../../api/printed/statement.ts";
+import type { SummaryView, Sums } from "../../api/printed/statement.ts";
 import type { LocalTime } from "../../config/policy/localTime.ts";
-import { type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
+import { type CsvCell, type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
 import type { SumKind } from "../../core/ledger/reports/statementSums.ts";
-import { coinsText } from "../../core/market/coins.ts";
-import { figureTable, NARROW_COLUMNS, signedCoins, wrapped } from "../terminal/text.ts";
-import { ENERGIES, energyLines, neighbourTable } from "./text.ts";
+import { unitName } from "../../core/market/coins.ts";
+import { signedSumText, sumText } from "../terminal/money.ts";
+import { figureTable, NARROW_COLUMNS, wrapped } from "../terminal/text.ts";
+import { directSum, savingsLines } from "./savingsText.ts";
+import { CURRENCY_COLUMNS, ENERGIES, energyLines, neighbourTable } from "./text.ts";
 
 /** The label of each sum, in the order in which they are printed. */
 const SUMS: Readonly<Record<Exclude<SumKind, "beyond-rating">, string>> = {
@@ -63,17 +65,20 @@ export function summaryText(view: SummaryView, time: LocalTime): string {
           "",
           ...moneyTable(view),
           "",
+          ...savingsLines(view, view.currency ?? null),
           ...energyLines(view),
           ...partTable(view),
           ...neighbourTable(view, NARROW_COLUMNS),
-          "Amounts are in ledger units. The street's members agree on what one is worth.",
+          view.currency === undefined
+            ? "Amounts are in ledger units. The street's members agree on what one is worth."
+            : `Amounts are in ${view.currency}, each rounded separately. --csv has the exact amounts.`,
           "",
         ];
   const title = `${view.member}, ${local(view.from)} to ${local(view.to)} (${view.timeZone})`;
   return wrapped([title, ...settled].join("\n"), NARROW_COLUMNS);
 }
 
-export function summaryCsv({ by, timeZone, parts }: SummaryView, separator: CsvSeparator): string {
+export function summaryCsv({ by, timeZone, currency, parts }: SummaryView, separator: CsvSeparator): string {
   const usual = Object.entries(SUMS).filter(([kind]) => !RARE.includes(kind));
   const rare = Object.entries(SUMS).filter(
     ([kind]) => RARE.includes(kind) && parts.some(({ microCoins }) => kind in microCoins),
@@ -88,6 +93,7 @@ export function summaryCsv({ by, timeZone, parts }: SummaryView, separator: CsvS
       "closing balance",
       ...rare.map(([kind, name]) => CSV_NAMES[kind] ?? name),
     ].map((name) => `${name} (coins)`),
+    ...(currency === undefined ? [] : CURRENCY_COLUMNS),
   ];
   const rows = parts.map((part) => [
     part.date,
@@ -97,32 +103,42 @@ export function summaryCsv({ by, timeZone, parts }: SummaryView, separator: CsvS
     ...usual.map(([kind]) => ({ coins: part.microCoins[kind] ?? 0n })),
     { coins: part.closingMicroCoins },
     ...rare.map(([kind]) => ({ coins: part.microCoins[kind] ?? 0n })),
+    ...(currency === undefined ? [] : [currency, { coins: directSum(part) }, savedCell(part)]),
   ]);
   return csvText([header, ...rows], separator);
 }
 
-function moneyTable({ openingMicroCoins, microCoins, closingMicroCoins }: SummaryView): readonly string[] {
+function savedCell({ offLedger }: Sums): CsvCell {
+  return offLedger?.saved === undefined ? "" : { coins: offLedger.saved };
+}
+
+function moneyTable(view: SummaryView): readonly string[] {
+  const { openingMicroCoins, microCoins, closingMicroCoins, currency = null } = view;
   const sums = Object.entries(SUMS).flatMap(([kind, name]) => {
     const sum = microCoins[kind];
-    return sum === undefined ? [] : [[`    ${name}`, signedCoins(sum)]];
+    const isDirect = sum === "0" && kind.startsWith("supplier-") && view.offLedger !== undefined;
+    return sum === undefined || isDirect ? [] : [[`    ${name}`, signedSumText(sum, currency)]];
   });
   return figureTable(
-    ["  opening balance", coinsText(openingMicroCoins), "units"],
-    [...sums, ["  closing balance", coinsText(closingMicroCoins), "units"]],
+    ["  opening balance", sumText(openingMicroCoins, currency), unitName(currency)],
+    [...sums, ["  closing balance", sumText(closingMicroCoins, currency), unitName(currency)]],
   );
 }
 
 /**
  * Formats the table of days or months. It is left out for a single row, which would only repeat the totals.
  */
-function partTable({ by, parts }: SummaryView): readonly string[] {
+function partTable({ by, parts, offLedger, currency }: SummaryView): readonly string[] {
   if (parts.length < 2) return [];
-  const rows = parts.map(({ date, energyWh, changeMicroCoins, closingMicroCoins }) => [
+  const [unit, hasSaved] = [currency ?? null, offLedger?.saved !== undefined];
+  const rows = parts.map(({ date, energyWh, changeMicroCoins, closingMicroCoins, offLedger: own }) => [
     `  ${date}`,
     String(energyWh.consumed),
     String(energyWh.generated),
-    signedCoins(changeMicroCoins),
-    coinsText(closingMicroCoins),
+    signedSumText(changeMicroCoins, unit),
+    sumText(closingMicroCoins, unit),
+    ...(own?.saved === undefined ? [] : [sumText(own.saved, unit)]),
   ]);
-  return [...figureTable([`  ${by}`, "consumed Wh", "generated Wh", "change", "balance"], rows), ""];
+  const headings = [`  ${by}`, "consumed Wh", "generated Wh", "change", "balance"];
+  return [...figureTable(hasSaved ? [...headings, "saved"] : headings, rows), ""];
 }

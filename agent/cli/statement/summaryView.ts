@@ -7,19 +7,19 @@ import type { CalendarUnit } from "../../config/policy/calendar.ts";
 import type { LocalTime } from "../../config/policy/localTime.ts";
 import { balanceChange } from "../../core/ledger/reports/statementSums.ts";
 import type { ReadStatement } from "./readStatement.ts";
-import { periodView, type SummedPeriod } from "./view.ts";
+import { type Addressee, periodView, type SummedPeriod } from "./view.ts";
 
 type Calendar = { readonly by: CalendarUnit; readonly time: LocalTime; readonly intervalMs: number };
 
 export function summaryView(
   read: ReadStatement,
-  member: string,
+  household: Addressee,
   { by, time, intervalMs }: Calendar,
 ): SummaryView {
   let balance = read.opening;
   return {
     schema: "edso.statement-summary/1",
-    member,
+    ...household,
     timeZone: time.zone,
     by,
     ...sumsOf(read, intervalMs),

@@ -3,31 +3,13 @@
 import type { PeriodView, StatementLineView, StatementView } from "../../api/printed/statement.ts";
 import type { LocalTime } from "../../config/policy/localTime.ts";
 import { type CsvCell, type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
-import { coinsText } from "../../core/market/coins.ts";
+import { lineKindText } from "../../core/ledger/reports/lineKindText.ts";
+import { coinsText, unitName } from "../../core/market/coins.ts";
 import { paymentText } from "../../core/market/payment.ts";
+import { sumText } from "../terminal/money.ts";
 import { figureTable, fits, signedCoins, wrapped } from "../terminal/text.ts";
+import { savingsLines } from "./savingsText.ts";
 import type { StreamedStatement } from "./view.ts";
-
-/** The label for each kind of line. The counterparty's name follows it. */
-const KINDS: Readonly<Record<string, string>> = {
-  bought: "bought from",
-  sold: "sold to",
-  "supplier-bought": "bought from",
-  "supplier-fed-in": "exported to",
-  "call-reward": "feed-in reward from",
-  imbalance: "imported from",
-  correction: "reported late",
-  "passed-on": "balance transfer with",
-  standing: "standing charge with",
-  booked: "transfer with",
-  issued: "units issued",
-  "beyond-rating": "above the connection's rating",
-};
-
-/** Returns the label for a kind of line. */
-export function lineKindText(kind: string): string {
-  return KINDS[kind] ?? kind;
-}
 
 /** The label of each energy total. An indented total is a part of the one above it. */
 export const ENERGIES = [
@@ -44,6 +26,8 @@ export const ENERGIES = [
   ["reported late, consumed", "lateConsumed"],
   ["reported late, generated", "lateGenerated"],
 ] as const;
+/** The columns that a CSV file has after the released ones if the street has a currency. */
+export const CURRENCY_COLUMNS = ["currency", "own supplier (coins)", "saved (coins)"];
 const REST = "remainder of source restriction";
 /** Spreadsheets may filter on this value, so the CSV keeps the released wording. */
 const CSV_REST = "rest of the condition";
@@ -60,7 +44,7 @@ export function* statementText(
   time: LocalTime,
   columns?: number,
 ): Generator<string, void> {
-  const coins = (amount: string) => `${coinsText(amount)} units`;
+  const coins = (amount: string) => `${coinsText(amount)} ${unitName(view.currency)}`;
   const period =
     time.zone === "UTC"
       ? `${view.from} to ${view.to}`
@@ -79,6 +63,7 @@ export function* statementText(
     "",
     `  closing balance ${coins(view.closingMicroCoins)}`,
     "",
+    ...savingsLines(view, view.currency ?? null),
     "Run `edso explain REFERENCE` to trace a line back to the raw Modbus frames.",
   ]);
 }
@@ -98,11 +83,12 @@ export function* statementCsv(
     ["fee (microcoins)", "carbon (microcoins)", "change (microcoins)", "balance (microcoins)"],
     [`local start (${time.zone})`, "price (coins/kWh)", "amount (coins)", "fee (coins)", "carbon (coins)"],
     ["change (coins)", "balance (coins)", "reason"],
+    view.currency === undefined ? [] : CURRENCY_COLUMNS,
   ].flat();
   yield csvText([header], separator);
   for (const lines of view.batches())
     yield csvText(
-      lines.map((line) => csvRow(line, time)),
+      lines.map((line) => [...csvRow(line, time), ...currencyCells(line, view)]),
       separator,
     );
 }
@@ -128,18 +114,18 @@ export function energyLines({ energyWh, missingIntervals }: PeriodView): readonl
  * @param columns the available width. If the table does not fit, the area and the fuels are left out.
  */
 export function neighbourTable(
-  { neighbours }: Pick<StatementView, "neighbours">,
+  { neighbours, currency }: Pick<StatementView, "neighbours" | "currency">,
   columns?: number,
 ): readonly string[] {
   if (neighbours.length === 0) return [];
-  const headings = ["  neighbour", "area", "fuels", "bought Wh", "sold Wh", "units"];
+  const headings = ["  neighbour", "area", "fuels", "bought Wh", "sold Wh", unitName(currency)];
   const rows = neighbours.map(({ name, area, fuels, receivedWh, givenWh, changeMicroCoins }) => [
     `  ${name}`,
     area,
     fuels.join(", "),
     String(receivedWh),
     String(givenWh),
-    coinsText(changeMicroCoins),
+    sumText(changeMicroCoins, currency ?? null),
   ]);
   const whole = figureTable(headings, rows, 3);
   const short = (row: readonly string[]) => row.toSpliced(1, 2);
@@ -171,27 +157,51 @@ function csvRow(line: StatementLineView, time: LocalTime): readonly CsvCell[] {
   ];
 }
 
+function currencyCells(line: StatementLineView, { currency }: StreamedStatement): readonly CsvCell[] {
+  const amounts = [line.directMicroCoins, line.savedMicroCoins];
+  return currency === undefined
+    ? []
+    : [currency, ...amounts.map((coins) => (coins === undefined ? "" : { coins }))];
+}
+
+/** Returns the columns for the amounts outside the balance that occur in a statement. */
+function offLedgerColumns({ offLedger = {} }: StreamedStatement) {
+  const names = Object.keys(offLedger);
+  return [
+    ...(names.some((name) => name.startsWith("direct"))
+      ? [["own supplier", "directMicroCoins"] as const]
+      : []),
+    ...(names.includes("saved") ? [["saved", "savedMicroCoins"] as const] : []),
+  ];
+}
+
 /**
  * Yields the table of statement lines. It reads the lines twice, because the widest cell of a column may be
  * the last.
  */
-function* lineTable({ batches }: StreamedStatement, time: LocalTime, columns?: number) {
+function* lineTable(view: StreamedStatement, time: LocalTime, columns?: number) {
+  const [{ batches }, unit, more] = [view, unitName(view.currency), offLedgerColumns(view)];
+  const rowOf = (line: StatementLineView) => [
+    ...tableRow(line, time),
+    ...more.map(([, key]) => (line[key] === undefined ? "" : coinsText(line[key]))),
+  ];
   const textHeadings = ["  reference", `start (${time.zone})`, "description", "fuel"];
-  const headings = [...textHeadings, "in Wh", "out Wh", "units/kWh", "amount", "fee", "carbon", "balance"];
+  const headings = [...textHeadings, "in Wh", "out Wh", `${unit}/kWh`, "amount", "fee", "carbon", "balance"];
+  headings.push(...more.map(([heading]) => heading));
   const widest: string[] = [];
   for (const lines of batches())
     for (const line of lines)
-      for (const [column, cell] of tableRow(line, time).entries())
+      for (const [column, cell] of rowOf(line).entries())
         if (cell.length >= (widest[column]?.length ?? 0)) widest[column] = cell;
   // The row of widest cells gives every batch the same column widths, and is not printed.
   const table = (lines: readonly StatementLineView[]) =>
-    figureTable(headings, [widest, ...lines.map((line) => tableRow(line, time))], textHeadings.length);
+    figureTable(headings, [widest, ...lines.map(rowOf)], textHeadings.length);
   const top =
     widest.length === 0 ? ["  no energy or money was posted in this period"] : table([]).slice(0, 1);
   const isWideEnough = fits(top, columns);
   if (isWideEnough) yield top;
   for (const lines of batches())
-    yield isWideEnough ? table(lines).slice(2) : lines.flatMap((line) => shortLines(line, time));
+    yield isWideEnough ? table(lines).slice(2) : lines.flatMap((line) => shortLines(line, time, unit));
 }
 
 function tableRow(line: StatementLineView, time: LocalTime): readonly string[] {
@@ -208,13 +218,13 @@ function tableRow(line: StatementLineView, time: LocalTime): readonly string[] {
   ];
 }
 
-function shortLines(line: StatementLineView, time: LocalTime): readonly string[] {
+function shortLines(line: StatementLineView, time: LocalTime, unit: string): readonly string[] {
   const [amount, fee, carbon] = termsOf(line);
   const energy = [
     line.receivedWh === 0 ? "" : `${line.receivedWh} Wh in`,
     line.givenWh === 0 ? "" : `${line.givenWh} Wh out`,
     fuelsText(line),
-    line.priceMicroCoinsPerKwh === null ? "" : `${coinsText(line.priceMicroCoinsPerKwh)} units/kWh`,
+    line.priceMicroCoinsPerKwh === null ? "" : `${coinsText(line.priceMicroCoinsPerKwh)} ${unit}/kWh`,
   ];
   const money = [
     signedCoins(amount),
@@ -222,7 +232,11 @@ function shortLines(line: StatementLineView, time: LocalTime): readonly string[]
     carbon === 0n ? "" : `carbon ${signedCoins(carbon)}`,
     `balance ${coinsText(line.balanceMicroCoins)}`,
   ];
-  const details = [energy, money].map((parts) => parts.filter(Boolean).join(", ")).filter(Boolean);
+  const offLedger = [
+    line.directMicroCoins === undefined ? "" : `own supplier ${signedCoins(line.directMicroCoins)}`,
+    (line.savedMicroCoins ?? "0") === "0" ? "" : `saved ${coinsText(line.savedMicroCoins ?? "0")}`,
+  ];
+  const details = [energy, money, offLedger].map((parts) => parts.filter(Boolean).join(", ")).filter(Boolean);
   return [
     `  ${time.textOf(Date.parse(line.start))}  ${line.reference}  ${whatText(line)}`,
     ...details.map((text) => `    ${text}`),

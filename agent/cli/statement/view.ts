@@ -2,8 +2,10 @@
  * Builds the JSON view of a statement. It has names instead of keys, energy in whole Wh, and money in whole
  * millionths of a ledger unit.
  */
+
 import type { PeriodView, StatementLineView, StatementView } from "../../api/printed/statement.ts";
 import { formatLineRef } from "../../core/ledger/reports/lineRef.ts";
+import { savedBy } from "../../core/ledger/reports/savings.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { changeOf, type StatementLine } from "../../core/ledger/reports/statementLine.ts";
 import { balanceChange, energyOf, type RunningSums } from "../../core/ledger/reports/statementSums.ts";
@@ -17,6 +19,9 @@ export type StreamedStatement = Omit<StatementView, "lines"> & {
   /** Returns the batches, starting from the first line on each call. No batch is empty. */
   readonly batches: () => Iterable<readonly StatementLineView[]>;
 };
+
+/** The household whose statement it is, and the currency of its amounts. */
+export type Addressee = Pick<StatementView, "member" | "currency">;
 
 /** A period with its sums and its opening balance, in millionths of a ledger unit. */
 export type SummedPeriod = { readonly period: Period; readonly opening: bigint; readonly sums: RunningSums };
@@ -34,13 +39,20 @@ export function periodView({ period, opening, sums }: SummedPeriod, intervalMs: 
     closingMicroCoins: String(opening + balanceChange(sums)),
     energyWh: Object.fromEntries(energies) as StatementView["energyWh"],
     missingIntervals: sums.missingIntervals,
+    ...(sums.offLedger.size > 0 && {
+      offLedger: Object.fromEntries([...sums.offLedger].map(([name, amount]) => [name, String(amount)])),
+    }),
   };
 }
 
-export function statementView(read: ReadStatement, member: string, intervalMs: number): StreamedStatement {
+export function statementView(
+  read: ReadStatement,
+  household: Addressee,
+  intervalMs: number,
+): StreamedStatement {
   return {
     schema: "edso.statement/1",
-    member,
+    ...household,
     ...periodView(read, intervalMs),
     neighbours: read.neighbours,
     batches: () => lineViews(read, intervalMs),
@@ -81,6 +93,8 @@ export function statementLineView(
     feeMicroCoins: String(line.fee),
     carbonMicroCoins: String(line.carbon),
     changeMicroCoins: String(changeOf(line)),
+    ...(line.alone !== undefined && { savedMicroCoins: String(savedBy(line)) }),
+    ...(line.direct !== undefined && { directMicroCoins: String(line.direct) }),
     ...(line.isRestOfCondition && { isRestOfCondition: true }),
     ...(line.payment && { payment: line.payment }),
   };

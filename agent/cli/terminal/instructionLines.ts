@@ -2,13 +2,17 @@
 import type { TableClock } from "../../config/policy/instructionTable.ts";
 import type { Instruction } from "../../core/grid/instruction.ts";
 import { instructionText } from "../../core/ledger/reports/gridText.ts";
-import { shortCoins } from "../../core/market/coins.ts";
+import { type Currency, shortCoins, unitName } from "../../core/market/coins.ts";
 import { figureTable } from "./text.ts";
 
 /** Later times are not formatted as dates, because their year may have five digits. */
 const LATEST_MS = Date.UTC(9999, 0);
 
-export function instructionLines(instruction: Instruction, clock: TableClock): readonly string[] {
+export function instructionLines(
+  instruction: Instruction,
+  clock: TableClock,
+  currency: Currency,
+): readonly string[] {
   const title = `instruction ${instruction.number}: ${instructionText(instruction)}`;
   switch (instruction.kind) {
     case "supplier":
@@ -24,10 +28,12 @@ export function instructionLines(instruction: Instruction, clock: TableClock): r
     case "call":
       return [
         title,
-        ...periodTable(instruction.spans, clock, ["Wh/interval", "units/kWh"], ({ wh, price }) => [
-          `${wh}`,
-          shortCoins(price),
-        ]),
+        ...periodTable(
+          instruction.spans,
+          clock,
+          ["Wh/interval", `${unitName(currency)}/kWh`],
+          ({ wh, price }) => [`${wh}`, shortCoins(price)],
+        ),
       ];
     default:
       return instruction satisfies never;

@@ -6,6 +6,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
+import type { PolicyTariff } from "../../core/membership/tariff.ts";
 import { similarNameFix } from "../../files/inputFile.ts";
 import type { Environment } from "../settings/environment.ts";
 import type { SettingSchema } from "../settings/schema.ts";
@@ -13,6 +14,7 @@ import { parseFile } from "../settings/yamlFile.ts";
 import { readBounded } from "../text/boundedFile.ts";
 import { isTimeZone, machineTimeZone, timeZoneFix } from "./localTime.ts";
 import { money } from "./policySchema.ts";
+import { minorDigits } from "./writtenAmount.ts";
 
 export const BILL_FILE_NAME = "bill.yaml";
 
@@ -54,6 +56,7 @@ const schema = z.strictObject({
   price: money("Price per kWh including tax. Used only with `basis: registers`.", "0.30").optional(),
 });
 type BillFile = z.infer<typeof schema>;
+type SiteTariff = Pick<PolicyTariff, "currency" | "timeZone"> | null;
 
 /**
  * The contents of `bill.yaml` with defaults applied. One ledger unit equals one unit of the currency, which
@@ -66,33 +69,45 @@ export type BillSettings = Readonly<
 /**
  * Reads the bill settings, or returns the defaults if the file does not exist.
  *
- * @throws ConfigError if the file cannot be read or is invalid
+ * @param tariff the site's newest tariff, whose currency and time zone are the defaults
+ * @throws ConfigError if the file cannot be read, is invalid, or names another currency than the tariff
  */
-export function readBillSettings(dataDirectory: string, env: Environment): BillSettings {
+export function readBillSettings(
+  dataDirectory: string,
+  env: Environment,
+  tariff: SiteTariff = null,
+): BillSettings {
   const path = join(dataDirectory, BILL_FILE_NAME);
   const jsonSchema = z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as SettingSchema;
   const isMeant = existsSync(path) || similarNameFix(path).fix !== undefined;
   const file = parseFile(
     isMeant ? readBounded(path, "CONFIG") : "{}",
     path,
-    { schema, jsonSchema, rules },
+    { schema, jsonSchema, rules: (read) => rules(read, tariff) },
     "CONFIG",
   );
-  const { currency = null, timeZone = machineTimeZone(env) } = file;
-  const format = currency === null ? null : new Intl.NumberFormat("en", { style: "currency", currency });
+  const usualZone = tariff !== null && isTimeZone(tariff.timeZone) ? tariff.timeZone : machineTimeZone(env);
+  const { currency = tariff?.currency ?? null, timeZone = usualZone } = file;
   return {
     ...file,
     currency,
     timeZone,
-    digits: format?.resolvedOptions().maximumFractionDigits ?? COIN_DIGITS,
+    digits: currency === null ? COIN_DIGITS : minorDigits(currency),
   };
 }
 
-function rules({ timeZone, basis, price }: BillFile) {
+function rules({ currency, timeZone, basis, price }: BillFile, tariff: SiteTariff) {
   const fault = (key: string, message: string, fix: string) => [
     { path: [key], code: "CONFIG_FORM" as const, message, fix },
   ];
   return [
+    ...(currency === undefined || tariff === null || currency === tariff.currency
+      ? []
+      : fault(
+          "currency",
+          `is ${currency}, but the site's prices are in ${tariff.currency}`,
+          "remove the line, because amounts are never converted",
+        )),
     ...(timeZone === undefined || isTimeZone(timeZone)
       ? []
       : fault("timeZone", "is not a known time zone", timeZoneFix(timeZone))),

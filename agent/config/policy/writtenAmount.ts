@@ -80,6 +80,12 @@ export function isCurrency(code: string): boolean {
   return Intl.supportedValuesOf("currency").includes(code);
 }
 
+/** Returns the number of decimal places of a currency's smallest unit: 2 for EUR, 0 for JPY. */
+export function minorDigits(currency: string): number {
+  const format = new Intl.NumberFormat("en", { style: "currency", currency });
+  return format.resolvedOptions().maximumFractionDigits ?? 2;
+}
+
 function readWritten(typed: string, currency: string, isPrice: boolean): ReadAmount {
   const text = typed
     .trim()

@@ -2,14 +2,18 @@
  * Reads a street's current names and keys, either from the genesis or from a street info file that `edso
  * street-info --json` printed on a gateway.
  */
+
 import * as z from "zod";
 import { fromHex, toHex } from "../../core/bytes.ts";
 import type { OpenGap } from "../../core/ledger/reports/openGaps.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { Currency } from "../../core/market/coins.ts";
+import { currencyOf } from "../../core/market/policy.ts";
 import { type AddressedStreet, isMemberId, type MemberId } from "../../core/membership/address.ts";
 import { MEMBER_NAME } from "../../core/membership/enrolment.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import type { Authority } from "../../core/membership/successionStatement.ts";
+import { CURRENCY_CODE } from "../../core/membership/tariff.ts";
 import { MAX_GAPS } from "../../core/metering/coverage.ts";
 import { PUBLIC_KEY_HEX } from "../../core/signature.ts";
 import { FileError } from "../../files/fileError.ts";
@@ -20,6 +24,7 @@ export type StreetInfo = {
   /** Where the facts come from, for use in messages: the genesis, or the street info at a given height. */
   readonly source: string;
   readonly street: AddressedStreet;
+  readonly currency: Currency;
   /** The directory key, encrypted for the current GridAdmin and its successor. */
   readonly directoryKey?: Uint8Array;
   /** Compressed P-256 keys in hex. */
@@ -65,6 +70,7 @@ const printed = z.object({
     .string()
     .regex(/^([0-9a-f]{2})*$/)
     .default(""),
+  currency: z.string().regex(CURRENCY_CODE).optional(),
   members: z.array(
     z.object({
       name: z.string().regex(MEMBER_NAME),
@@ -91,6 +97,7 @@ export async function readStreetInfo(
     return {
       source: "the genesis",
       hasGaps: false,
+      currency: currencyOf(genesis),
       street: genesis,
       keys: { "grid-admin": first(genesis.gridAdminKey), regulator: first(genesis.regulatorKey) },
       // This is a getter because the names are known only after the signer's key has decrypted the directory.
@@ -117,6 +124,7 @@ export function parseStreetInfo(genesis: LedgerContext["genesis"], json: unknown
   return {
     source: `the street info at height ${height}`,
     street: genesis,
+    currency: data.currency ?? null,
     directoryKey: fromHex(data.directoryKey),
     keys: { "grid-admin": gridAdmin, regulator },
     members,

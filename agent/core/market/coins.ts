@@ -3,6 +3,9 @@
  * point.
  */
 
+/** The street's ISO 4217 code, or null if it counts in ledger units. One unit is one unit of the currency. */
+export type Currency = string | null;
+
 /** The number of decimal places of a ledger unit. */
 const COIN_DIGITS = 6;
 /** Also accepts the minus sign U+2212, which word processors and spreadsheets write. */
@@ -42,8 +45,19 @@ export function shortCoins(microCoins: string | bigint): string {
   return `${whole}.${looksGrouped ? `${part}0` : part.padEnd(MIN_DECIMALS, "0")}`;
 }
 
-/** Formats micro-units for use in a sentence: `1 unit`, `0.30 units`. */
-export function coinsWithUnit(microCoins: string | bigint): string {
+/** Formats micro-units for use in a sentence: `0.30 EUR`, `1 unit`, `0.30 units`. */
+export function coinsWithUnit(microCoins: string | bigint, currency: Currency = null): string {
   const coins = shortCoins(microCoins);
-  return `${coins} ${coins === "1" || coins === "-1" ? "unit" : "units"}`;
+  return `${coins} ${currency ?? (coins === "1" || coins === "-1" ? "unit" : "units")}`;
+}
+
+/** Returns the word that follows an amount or heads a column of amounts: `EUR` or `units`. */
+export function unitName(currency: Currency | undefined): string {
+  return currency ?? "units";
+}
+
+/** Rounds micro-units to `digits` decimal places, with halves away from zero. The result is in micro-units. */
+export function roundedCoins(microCoins: bigint, digits: number): bigint {
+  const step = 10n ** BigInt(COIN_DIGITS - digits);
+  return ((2n * microCoins + (microCoins < 0n ? -step : step)) / (2n * step)) * step;
 }

@@ -13,6 +13,7 @@ import type { PolicyTariff } from "../membership/tariff.ts";
 import type { ConnectionBounds } from "../metering/countEnergy.ts";
 import { plausibleWh } from "../metering/energy.ts";
 import { type IntervalIndex, intervalIndex, type MicroCoins, microCoins, type Wh, wh } from "../units.ts";
+import type { Currency } from "./coins.ts";
 import type { Provenance } from "./provenance.ts";
 
 /**
@@ -44,6 +45,11 @@ export function policyAt(deployed: readonly SignedPolicy[], interval: IntervalIn
 export function newestTariff(policies: Iterable<Policy>): PolicyTariff | null {
   const [newest] = [...policies].sort((one, other) => other.version - one.version);
   return newest?.tariff ?? null;
+}
+
+/** Returns the currency of the newest policy, which is the street's. */
+export function currencyOf({ policies }: { readonly policies: readonly SignedPolicy[] }): Currency {
+  return newestTariff(policies.map(({ policy }) => policy))?.currency ?? null;
 }
 
 /** Returns a policy's prices for an interval in which it is in force. */

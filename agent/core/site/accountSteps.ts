@@ -21,7 +21,7 @@ import {
 } from "../codec.ts";
 import type { Hash } from "../hash.ts";
 import { cborAccount, NAMED_ACCOUNTS, type NamedAccount, type Posting } from "../market/accounts.ts";
-import { coinsWithUnit } from "../market/coins.ts";
+import { type Currency, coinsWithUnit } from "../market/coins.ts";
 import { accountNumber, type SiteAccount, siteAccountDecoder } from "../market/siteAccount.ts";
 import type { MemberId } from "../membership/address.ts";
 import { PUBLIC_KEY_BYTES } from "../signature.ts";
@@ -100,7 +100,8 @@ export function bookingPostings({ from, to, amount }: Booking): readonly Posting
 export function accountStepText(
   step: AccountStep,
   nameOf: (id: MemberId) => string,
-  amountText: (amount: bigint) => string = coinsWithUnit,
+  currency: Currency,
+  amountText = (amount: bigint) => coinsWithUnit(amount, currency),
 ): string {
   switch (step.kind) {
     case "tenancy":
@@ -112,7 +113,7 @@ export function accountStepText(
     case "cashier":
       return step.cashier === null
         ? "cashier removed"
-        : `cashier ${toHex(step.cashier.key)} with a daily limit of ${coinsWithUnit(step.cashier.daily)}`;
+        : `cashier ${toHex(step.cashier.key)} with a daily limit of ${coinsWithUnit(step.cashier.daily, currency)}`;
     default:
       return step satisfies never;
   }

@@ -4,7 +4,7 @@
  */
 
 import type { DisconnectionView } from "../../api/disconnections.ts";
-import { Bookkeeper, type SiteLedger } from "../../billing/accounts/bookkeeper.ts";
+import { Bookkeeper, type SiteLedger, siteTariff } from "../../billing/accounts/bookkeeper.ts";
 import {
   ALL_TIME,
   accountsOf,
@@ -71,7 +71,8 @@ export class SiteQueries {
     const dataDirectory = this.#dataDirectory;
     return this.#turns.take(async () => {
       const { ledger, street, disconnections } = this.#modules;
-      const [settings, context] = [readBillSettings(dataDirectory, process.env), await street()];
+      const context = await street();
+      const settings = readBillSettings(dataDirectory, process.env, await siteTariff(ledger, context));
       const place = this.#keeper?.place;
       const isSame =
         place?.time.zone === settings.timeZone && place.context.epochs.length === context.epochs.length;

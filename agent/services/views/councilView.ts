@@ -7,6 +7,8 @@ import type { Motion } from "../../core/council/motion.ts";
 import { bylawFacts, decisionFacts, motionFacts } from "../../core/ledger/reports/decisionFacts.ts";
 import { openGapsText } from "../../core/ledger/reports/openGaps.ts";
 import { bylawsText } from "../../core/ledger/reports/transactionText.ts";
+import type { Currency } from "../../core/market/coins.ts";
+import { currencyOf } from "../../core/market/policy.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { votesNeeded } from "../../core/membership/constitution.ts";
 import { memberNames } from "../../core/membership/memberNames.ts";
@@ -27,7 +29,7 @@ export function councilView(facts: OwnVoteFacts, council: Council): VotesView {
     constitution: council.constitution,
     households: households.map(nameOf).sort(),
     needed: votesNeeded(council.constitution.share, households.length),
-    bylaws: bylawsFrom(council, state.nextInterval),
+    bylaws: bylawsFrom(council, state.nextInterval, currencyOf(state)),
     critical: council.critical.map(nameOf),
     mostCritical: maxCriticalMembers(next.roster.members.length),
     stopped: council.stops.flatMap(([id, stop]) =>
@@ -45,7 +47,9 @@ export function councilView(facts: OwnVoteFacts, council: Council): VotesView {
       needed: neededVotes(next.roster, council, one),
       own: ownVoteOn(facts, one),
     })),
-    decided: council.recent.map((one) => decisionFacts(one, nameOf, next.genesis)).reverse(),
+    decided: council.recent
+      .map((one) => decisionFacts(one, nameOf, next.genesis, currencyOf(state)))
+      .reverse(),
   };
 }
 
@@ -58,21 +62,25 @@ function withOpenGaps(
   motion: Motion,
   nameOf: (id: MemberId) => string,
 ): MotionView {
-  const view = motionFacts(motion, nameOf, ledger.next.genesis);
+  const view = motionFacts(motion, nameOf, ledger.next.genesis, currencyOf(ledger.state));
   const change = motion.kind === "roster" ? motion.change : null;
   if (change?.kind !== "revoke" && change?.kind !== "rekey") return view;
   const gaps = openGapsIn(ledger, change.member);
   return gaps.length === 0 ? view : { ...view, what: `${view.what} (${openGapsText(gaps)})` };
 }
 
-function bylawsFrom({ bylaws: history }: Council, at: IntervalIndex): VotesView["bylaws"] {
+function bylawsFrom(
+  { bylaws: history }: Council,
+  at: IntervalIndex,
+  currency: Currency,
+): VotesView["bylaws"] {
   const inForce = Math.max(
     0,
     history.findLastIndex(({ from }) => from <= at),
   );
   return history.slice(inForce).map(({ from, bylaws }) => ({
     from,
-    what: bylawsText(adoptedBylaws(bylaws)),
+    what: bylawsText(adoptedBylaws(bylaws), currency),
     bylaws: bylawFacts(adoptedBylaws(bylaws)),
   }));
 }

@@ -4,6 +4,7 @@ import type { GovernanceApi } from "../../api/agentView.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { SignedTransaction, TransactionContent } from "../../core/ledger/state/transaction.ts";
+import { currencyOf } from "../../core/market/policy.ts";
 import { type MemberId, shortName } from "../../core/membership/address.ts";
 import { refusalWithPlainNames, resolveAliases } from "../../core/membership/aliases.ts";
 import { learnSealed } from "../../core/membership/sealedDirectory.ts";
@@ -59,7 +60,10 @@ export function governanceApi(modules: GovernanceApiModules): GovernanceApi {
       if (taken.kind !== "accept") return refusalWithPlainNames(context.genesis, taken);
       publish(signed);
       const nameOf = namesOf(ledger.next);
-      const what = resolveAliases(context.genesis, transactionText(signed.transaction.content, nameOf));
+      const what = resolveAliases(
+        context.genesis,
+        transactionText(signed.transaction.content, nameOf, currencyOf(ledger.state)),
+      );
       return accept({ ...transactionView(signed, nameOf), what });
     },
   };

@@ -12,7 +12,7 @@ import { protocolVersionInForce } from "../../core/ledger/state/protocolVersion.
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { holderOf } from "../../core/ledger/state/successions.ts";
 import { balanceOf, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
-import { mayBuy, sortedByStart } from "../../core/market/policy.ts";
+import { currencyOf, mayBuy, sortedByStart } from "../../core/market/policy.ts";
 import { policiesOver, policiesUnder } from "../../core/market/runOn.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { isWeekly, type Policy, policyHash } from "../../core/membership/policy.ts";
@@ -79,8 +79,10 @@ export function accountsView(anyContext: LedgerContext, state: LedgerState): Acc
   });
   const known = new Set<string>([...context.roster.byId.keys(), ...NAMED_ACCOUNTS]);
   const left = [...state.money.accounts.keys()].filter((account) => !known.has(account));
+  const currency = currencyOf(state);
   return {
     schema: "edso.accounts/1",
+    ...(currency !== null && { currency }),
     height: state.height,
     issued: `${state.money.issued}`,
     accounts: [
@@ -127,7 +129,7 @@ function bylawsPart(
     underBylaws: policiesUnder(council.bylaws, policies, nextInterval, tomorrow, intervalMs, series).map(
       (policy) => policyView(policy, namesOf(context)),
     ),
-    bylaws: bylawsText(adoptedBylaws(bylawsAt(council.bylaws, nextInterval))),
+    bylaws: bylawsText(adoptedBylaws(bylawsAt(council.bylaws, nextInterval)), currencyOf({ policies })),
   };
 }
 

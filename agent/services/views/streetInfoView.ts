@@ -14,6 +14,7 @@ import {
 } from "../../core/ledger/state/transaction.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
+import { currencyOf } from "../../core/market/policy.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
@@ -43,6 +44,7 @@ export function streetInfoOf(facts: StreetInfoFacts, waiting: readonly SignedTra
     const { named } = successionsOf(state)[authority];
     return { key: toHex(holderOf(genesis, state, authority)), successor: named && toHex(named.successor) };
   };
+  const currency = currencyOf(state);
   return {
     schema: "edso.charter/1",
     chainId: chainIdOf(genesis),
@@ -56,6 +58,7 @@ export function streetInfoOf(facts: StreetInfoFacts, waiting: readonly SignedTra
       signature: toHex(signature),
     })),
     ...directoryKeyOf(facts.ledger),
+    ...(currency !== null && { currency }),
     nextAdminSequence: lastSequence(state, GRID_ADMIN) + 1,
     ...waitingOfGridAdmin(waiting),
     members: contextAt(next, state, height(state.height + ACTIVE_AFTER))

@@ -64,7 +64,7 @@ test("a month's dues are paid, the payment bounces, and statement, block and due
     for (const words of [
       ["--reason", "x"],
       ["--paid-in", "1", "--reason", "\u001b[2J"],
-      ["--paid-in", "1,5", "--reason", "x"],
+      ["--paid-in", "1,500", "--reason", "x"],
     ])
       assert.is((await pay(...words)).exit, 64, words.join(" "));
     assert.is((await read("dues", "--month", "2027-13")).exit, 64);

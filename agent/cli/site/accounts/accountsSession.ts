@@ -6,11 +6,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Command } from "commander";
 import type { SiteStepsView } from "../../../api/printed/bills.ts";
-import { Bookkeeper } from "../../../billing/accounts/bookkeeper.ts";
+import { Bookkeeper, siteTariff } from "../../../billing/accounts/bookkeeper.ts";
 import { pointName, type SiteAccounts, withSteps } from "../../../billing/accounts/siteAccounts.ts";
 import { BillingError } from "../../../billing/billingError.ts";
 import { centsOf } from "../../../billing/bills/figures.ts";
-import { type BillSettings, readBillSettings } from "../../../config/policy/billSettings.ts";
+import { BILL_FILE_NAME, type BillSettings, readBillSettings } from "../../../config/policy/billSettings.ts";
 import { LocalTime } from "../../../config/policy/localTime.ts";
 import { readTenants, type Tenants } from "../../../config/stored/tenantsFile.ts";
 import { equalBytes } from "../../../core/bytes.ts";
@@ -23,6 +23,7 @@ import {
   transactionSignBytes,
 } from "../../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../../core/ledger/transactions/validateTransaction.ts";
+import { currencyOf } from "../../../core/market/policy.ts";
 import { isSiteAccount } from "../../../core/market/siteAccount.ts";
 import { type AccountStep, accountStepText, MAX_STEPS } from "../../../core/site/accountSteps.ts";
 import type { Identity } from "../../../ports/signer.ts";
@@ -85,8 +86,13 @@ export function withAccountsSession(
 ): Promise<void> {
   const { terminal, env } = dependencies;
   const { dataDirectory } = placesOf(flags, dependencies);
-  const settings = readBillSettings(dataDirectory, env);
   return withLedger(flags, "agent-first", dependencies, async (source, context) => {
+    const tariff = await siteTariff(source, context);
+    const settings = readBillSettings(dataDirectory, env, tariff);
+    if (tariff !== null && tariff.timeZone !== settings.timeZone)
+      terminal.error(
+        `edso: warning: days are counted in ${settings.timeZone}, but the prices follow ${tariff.timeZone}; check \`timeZone\` in ${BILL_FILE_NAME}\n`,
+      );
     const keeper = new Bookkeeper(source, { context, dataDirectory, time: new LocalTime(settings.timeZone) });
     const read = await readSiteAccounts(keeper, flags, terminal);
     const waiting = new PendingTransactions(dataDirectory, agentOf(flags, dependencies), terminal);
@@ -136,7 +142,13 @@ export async function confirmAndSubmit(
   const sequences = (await signAndSubmit(session, steps, onConsent)).map(({ sequence }) => sequence);
   const view: SiteStepsView = {
     schema: "edso.site-steps/1",
-    steps: steps.map((step) => accountStepText(step, (id) => pointName(session.siteAccounts, id))),
+    steps: steps.map((step) =>
+      accountStepText(
+        step,
+        (id) => pointName(session.siteAccounts, id),
+        currencyOf(session.siteAccounts.state),
+      ),
+    ),
     sequences,
   };
   print(session.flags, session.dependencies, view, () =>

@@ -22,6 +22,7 @@ import {
   type Transaction,
 } from "../../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../../core/ledger/transactions/validateTransaction.ts";
+import { currencyOf } from "../../../core/market/policy.ts";
 import { type AccountStep, cborAccountStep } from "../../../core/site/accountSteps.ts";
 import { createDurably, removeDurably } from "../../../files/durableFile.ts";
 import { TRANSACTION_FILE } from "../../terminal/files.ts";
@@ -92,7 +93,7 @@ export class PendingTransactions {
     const { sequence, content } = transaction;
     if (content.kind === "accounts" && !isApplied(siteAccounts, transaction))
       this.#terminal.error(
-        `edso: transaction ${sequence} had no effect; enter it again: ${transactionText(content, (id) => pointName(siteAccounts, id))}\n`,
+        `edso: transaction ${sequence} had no effect; enter it again: ${transactionText(content, (id) => pointName(siteAccounts, id), currencyOf(siteAccounts.state))}\n`,
       );
     await removeDurably(this.#pathOf(sequence));
   }

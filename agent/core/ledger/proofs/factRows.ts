@@ -1,21 +1,33 @@
 /** Formats the facts of a proof as tables for the terminal and the web UI. */
-import { coinsText } from "../../market/coins.ts";
+import { coinsText, unitName } from "../../market/coins.ts";
+import { lineKindText } from "../reports/lineKindText.ts";
+import type { LineKind } from "../reports/statementLine.ts";
 import type { ProvenFacts } from "./provenFacts.ts";
 
 /** The column headings of each table. */
-export const FACT_HEADINGS = {
-  readings: ["reading from (UTC)", "to", "registers Wh", "generated Wh", "consumed Wh"],
-  lines: ["time (UTC)", "what", "with", "in Wh", "out Wh", "units/kWh", "units"],
-  records: ["record from (UTC)", "to", "CID", "bytes"],
-} as const;
+export type FactHeadings = Readonly<Record<"readings" | "lines" | "records", readonly string[]>>;
 
 /** The rows of each table. */
-export type FactRows = Readonly<Record<keyof typeof FACT_HEADINGS, readonly (readonly string[])[]>>;
+export type FactRows = Readonly<Record<keyof FactHeadings, readonly (readonly string[])[]>>;
 
 const UNKNOWN = "–";
 
+/** Returns the column headings in English. */
+export function factHeadings({ currency }: Pick<ProvenFacts, "currency">): FactHeadings {
+  const unit = unitName(currency);
+  return {
+    readings: ["reading from (UTC)", "to", "registers Wh", "generated Wh", "consumed Wh"],
+    lines: ["time (UTC)", "what", "with", "in Wh", "out Wh", `${unit}/kWh`, unit],
+    records: ["record from (UTC)", "to", "CID", "bytes"],
+  };
+}
+
 /** Returns the table rows for the proven facts. `isoTime` formats Unix milliseconds as ISO 8601. */
-export function factRows(facts: ProvenFacts, isoTime: (unixMs: number) => string): FactRows {
+export function factRows(
+  facts: ProvenFacts,
+  isoTime: (unixMs: number) => string,
+  kindText: (kind: LineKind) => string = lineKindText,
+): FactRows {
   const time = (unixMs: number) => isoTime(unixMs).slice(0, 19).replace("T", " ");
   const money = (microCoins: string | null) => (microCoins === null ? UNKNOWN : coinsText(microCoins));
   return {
@@ -28,7 +40,7 @@ export function factRows(facts: ProvenFacts, isoTime: (unixMs: number) => string
     ]),
     lines: facts.lines.map((line) => [
       time(line.fromMs),
-      line.kind,
+      kindText(line.kind),
       line.counterparty ?? UNKNOWN,
       String(line.receivedWh),
       String(line.givenWh),

@@ -2,7 +2,9 @@
  * The facts of a proof in JSON form. Energy is in Wh, money is a string of micro-coins, and members are given
  * by address.
  */
+
 import { type Hash, ZERO_HASH } from "../../hash.ts";
+import { currencyOf } from "../../market/policy.ts";
 import { formatAddress, gridAdminIdOf } from "../../membership/address.ts";
 import type { GenesisBody } from "../../membership/genesis.ts";
 import type { Reading } from "../../metering/reading.ts";
@@ -44,6 +46,8 @@ export type ProvenFacts = {
   /** The height of the last block. The other blocks are its ancestors. */
   readonly height: number;
   readonly blockHash: Hash;
+  /** The currency that the genesis names. Absent if it names none, although the street may have one by now. */
+  readonly currency?: string;
   readonly addresses: readonly string[];
   readonly readings: readonly ProvenReading[];
   readonly lines: readonly ProvenLine[];
@@ -61,9 +65,11 @@ export function provenFacts(genesis: GenesisBody, { keys, inclusionProofs }: Pro
   const gridAdminId = gridAdminIdOf(gridAdminKey);
   const blocks = inclusionProofs.map(({ block }) => block);
   const last = blocks.at(-1)?.header;
+  const currency = currencyOf(genesis);
   return {
     height: last?.height ?? 0,
     blockHash: last === undefined ? ZERO_HASH : blockHash(last),
+    ...(currency !== null && { currency }),
     addresses: [...keys].map((member) => formatAddress({ member, microgridId, gridAdminId })),
     readings: blocks.flatMap(({ header, body }) =>
       readingsIn(body).map(({ reading }) => provenReading(header.height, reading, intervalMs)),

@@ -6,6 +6,7 @@
 import type { Bylaws } from "../../council/bylaws.ts";
 import type { Resolution } from "../../council/council.ts";
 import { type Motion, subjectOf } from "../../council/motion.ts";
+import type { Currency } from "../../market/coins.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { resolveAliases, type WithDirectory } from "../../membership/aliases.ts";
 import { enrolledMember } from "../../membership/enrolment.ts";
@@ -18,13 +19,13 @@ type NameOf = (id: MemberId) => string;
  *
  * @param street resolves the name of a household that is to be admitted
  */
-export function motionFacts(motion: Motion, nameOf: NameOf, street: WithDirectory) {
+export function motionFacts(motion: Motion, nameOf: NameOf, street: WithDirectory, currency: Currency) {
   const asked = motion.kind === "roster" ? motion.change : motion;
   const subject = subjectOf(motion);
   const body = "enrolment" in asked ? asked.enrolment.body : null;
   return {
     kind: asked.kind,
-    what: resolveAliases(street, motionText(motion, nameOf)),
+    what: resolveAliases(street, motionText(motion, nameOf, currency)),
     member: subject && nameOf(subject),
     enrolment: body && {
       name: resolveAliases(street, body.name),
@@ -41,8 +42,13 @@ export function decisionFacts(
   { proposer, motion, enacted: _, ...counted }: Resolution,
   nameOf: NameOf,
   street: WithDirectory,
+  currency: Currency,
 ) {
-  return { ...counted, proposer: proposer && nameOf(proposer), motion: motionFacts(motion, nameOf, street) };
+  return {
+    ...counted,
+    proposer: proposer && nameOf(proposer),
+    motion: motionFacts(motion, nameOf, street, currency),
+  };
 }
 
 /** Returns the bylaws with their amounts as decimal strings. */

@@ -6,16 +6,16 @@ import type { Plan } from "../../grid/gridState.ts";
 import type { Instruction } from "../../grid/instruction.ts";
 import type { GridPeriod } from "../../grid/periods.ts";
 import { namesNothing, type Restriction } from "../../grid/restriction.ts";
-import { coinsWithUnit } from "../../market/coins.ts";
+import { type Currency, coinsWithUnit } from "../../market/coins.ts";
 import type { MemberId } from "../../membership/address.ts";
 
 /** Describes the content of a `grid` transaction in one line. */
-export function gridRequestText(request: GridRequest): string {
+export function gridRequestText(request: GridRequest, currency: Currency): string {
   switch (request.kind) {
     case "word":
       return instructionText(request.signed.word);
     case "offer":
-      return offerText({ ...request.offer, leastWh: request.offer.least });
+      return offerText({ ...request.offer, leastWh: request.offer.least }, currency);
     case "condition":
       return restrictionText(request.condition);
     default:
@@ -77,9 +77,10 @@ export function offerText(
     readonly leastWh?: bigint | number | undefined;
     readonly price: bigint | string;
   },
+  currency: Currency,
 ): string {
   if (Number(offer.wh) === 0) return `offer to ${actionText(offer)} withdrawn`;
-  const price = `${coinsWithUnit(offer.price)} per kWh or ${suppliesEnergy(offer) ? "more" : "less"}`;
+  const price = `${coinsWithUnit(offer.price, currency)} per kWh or ${suppliesEnergy(offer) ? "more" : "less"}`;
   const from = Number(offer.leastWh ?? 0) === 0 ? "" : `from ${offer.leastWh} `;
   return `offer to ${actionText(offer)} ${from}up to ${offer.wh} Wh per interval at ${price}`;
 }

@@ -2,7 +2,7 @@
 
 import { BYLAW_NAMES, type Bylaws } from "../../council/bylaws.ts";
 import type { CouncilAct, Motion } from "../../council/motion.ts";
-import { coinsWithUnit, shortCoins } from "../../market/coins.ts";
+import { type Currency, coinsWithUnit, shortCoins } from "../../market/coins.ts";
 import { paymentText } from "../../market/payment.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { Constitution } from "../../membership/constitution.ts";
@@ -17,7 +17,7 @@ import { gridRequestText } from "./gridText.ts";
 type NameOf = (id: MemberId) => string;
 
 /** Describes a transaction in one line. The result may contain text that a user has typed. */
-export function transactionText(content: TransactionContent, nameOf: NameOf): string {
+export function transactionText(content: TransactionContent, nameOf: NameOf, currency: Currency): string {
   switch (content.kind) {
     case "ballot":
       return content.candidate === null
@@ -38,15 +38,15 @@ export function transactionText(content: TransactionContent, nameOf: NameOf): st
     case "cut":
       return disconnectionActText(content.act, nameOf);
     case "bid":
-      return `bid to ${content.bid.side} up to ${content.bid.cap} Wh, limit ${coinsWithUnit(content.bid.limit)} per kWh`;
+      return `bid to ${content.bid.side} up to ${content.bid.cap} Wh, limit ${coinsWithUnit(content.bid.limit, currency)} per kWh`;
     case "grid":
-      return gridRequestText(content.request);
+      return gridRequestText(content.request, currency);
     case "meter-swap":
       return `meter ${content.oldSerial} replaced by ${content.newSerial}`;
     case "acknowledge":
       return `will limit ${content.order} to ${content.max} Wh in interval ${content.interval}`;
     case "council":
-      return actText(content.act, nameOf);
+      return actText(content.act, nameOf, currency);
     case "rules":
       return `protocol version ${content.edition} from height ${content.from}`;
     case "succession":
@@ -54,7 +54,7 @@ export function transactionText(content: TransactionContent, nameOf: NameOf): st
     case "records":
       return recordsActText(content.act, nameOf);
     default:
-      return moneyText(content, nameOf);
+      return moneyText(content, nameOf, currency);
   }
 }
 
@@ -77,10 +77,10 @@ export function changeText(change: RosterChange, nameOf: (id: MemberId) => strin
 }
 
 /** Describes the motion of a proposal in one line. */
-export function motionText(motion: Motion, nameOf: NameOf): string {
+export function motionText(motion: Motion, nameOf: NameOf, currency: Currency): string {
   switch (motion.kind) {
     case "bylaws":
-      return bylawsText(motion.changes);
+      return bylawsText(motion.changes, currency);
     case "roster":
       return changeText(motion.change, nameOf);
     case "critical":
@@ -98,23 +98,27 @@ export function motionText(motion: Motion, nameOf: NameOf): string {
 }
 
 /** Describes a change of bylaws in one line. */
-export function bylawsText(changes: Partial<Bylaws>): string {
+export function bylawsText(changes: Partial<Bylaws>, currency: Currency): string {
   return BYLAW_NAMES.flatMap((name) => {
     const value = changes[name];
     if (value === undefined) return [];
     if (typeof value !== "bigint") return `${name} ${value ?? "as set by the policy"}`;
-    return `${name} ${coinsWithUnit(value)}${name === "credit" ? "" : " a kWh"}`;
+    return `${name} ${coinsWithUnit(value, currency)}${name === "credit" ? "" : " a kWh"}`;
   }).join(", ");
 }
 
-function moneyText(content: ContentOf<"issue" | "accounts" | "payment" | "closing">, nameOf: NameOf): string {
+function moneyText(
+  content: ContentOf<"issue" | "accounts" | "payment" | "closing">,
+  nameOf: NameOf,
+  currency: Currency,
+): string {
   switch (content.kind) {
     case "issue":
-      return `issue ${coinsWithUnit(content.amount)} to ${nameOf(content.to)}`;
+      return `issue ${coinsWithUnit(content.amount, currency)} to ${nameOf(content.to)}`;
     case "accounts":
-      return `${content.byCashier ? "by the cashier: " : ""}${content.steps.map((step) => accountStepText(step, nameOf, releasedAmountText)).join("; ")}`;
+      return `${content.byCashier ? "by the cashier: " : ""}${content.steps.map((step) => accountStepText(step, nameOf, currency, currency === null ? releasedAmountText : undefined)).join("; ")}`;
     case "payment":
-      return `${coinsWithUnit(content.amount)} for ${nameOf(content.account as MemberId)}, ${paymentText(content, content.amount)}`;
+      return `${coinsWithUnit(content.amount, currency)} for ${nameOf(content.account as MemberId)}, ${paymentText(content, content.amount)}`;
     case "closing":
       return `closing readings for ${nameOf(content.member)}, up to interval ${content.to}`;
     default:
@@ -128,10 +132,10 @@ function releasedAmountText(amount: bigint): string {
   return `${coins} ${coins === "1" || coins === "-1" ? "coin" : "coins"}`;
 }
 
-function actText(act: CouncilAct, nameOf: NameOf): string {
+function actText(act: CouncilAct, nameOf: NameOf, currency: Currency): string {
   switch (act.kind) {
     case "propose":
-      return `proposes: ${motionText(act.motion, nameOf)}`;
+      return `proposes: ${motionText(act.motion, nameOf, currency)}`;
     case "vote":
       return `votes ${act.isYes ? "yes" : "no"} on proposal ${act.number}`;
     case "constitute":

@@ -5,8 +5,9 @@
  */
 
 import { isNamedAccount, issueMoney } from "../../market/accounts.ts";
-import { coinsText } from "../../market/coins.ts";
+import { coinsText, unitName } from "../../market/coins.ts";
 import { MAX_OPEN_PAYMENTS, type Payment, REVERSAL_DAYS } from "../../market/payment.ts";
+import { currencyOf } from "../../market/policy.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import type { LedgerContext } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
@@ -46,7 +47,7 @@ export function applyPayment(
   if (undone.account !== account || undone.amount !== -amount)
     return reject(
       "PAYMENT_DIFFERS",
-      `payment ${booksBack} was ${coinsText(`${undone.amount}`)} units for ${undone.account}`,
+      `payment ${booksBack} was ${coinsText(`${undone.amount}`)} ${unitName(currencyOf(state))} for ${undone.account}`,
     );
   return accept({ ...state, money, payments: open.filter((one) => one !== undone) });
 }

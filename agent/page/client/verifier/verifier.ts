@@ -78,7 +78,7 @@ function outcome(checked: CheckedProof): Child {
       h("p", {}, messages.refusal(checked.code)),
       h("p", {}, h("code", {}, `${checked.code}: ${checked.why}`)),
     ];
-  const rows = factRows(checked, (unixMs) => new Date(unixMs).toISOString());
+  const rows = factRows(checked, (unixMs) => new Date(unixMs).toISOString(), messages.kind);
   return [
     h("h2", { class: "proven" }, messages.proven),
     steps,
@@ -88,7 +88,7 @@ function outcome(checked: CheckedProof): Child {
       checked.readings.length > 0 &&
       h("p", {}, messages.omission(checked.untradedWh)),
     (["readings", "lines", "records"] as const).map(
-      (name) => rows[name].length > 0 && table(messages.headings[name], rows[name]),
+      (name) => rows[name].length > 0 && table(messages.headings(checked)[name], rows[name]),
     ),
   ];
 }

@@ -1,8 +1,10 @@
 /** The proof verifier's texts in English and German. */
 
 import type { ProofRefusal, ProofStep } from "../../../core/ledger/proofs/checkProof.ts";
-import { FACT_HEADINGS, type FactRows, omissionText } from "../../../core/ledger/proofs/factRows.ts";
+import { factHeadings, omissionText } from "../../../core/ledger/proofs/factRows.ts";
 import { stepText } from "../../../core/ledger/proofs/stepText.ts";
+import { lineKindText } from "../../../core/ledger/reports/lineKindText.ts";
+import type { LineKind } from "../../../core/ledger/reports/statementLine.ts";
 
 const en = {
   title: "Verify a proof",
@@ -13,7 +15,8 @@ const en = {
   proven: "Proof verified",
   refused: "Verification failed",
   household: "Household: ",
-  headings: FACT_HEADINGS as Readonly<Record<keyof FactRows, readonly string[]>>,
+  headings: factHeadings,
+  kind: (kind: LineKind) => lineKindText(kind),
   step: stepText,
   omission: omissionText,
   refusal: (code: ProofRefusal): string => {
@@ -22,6 +25,22 @@ const en = {
       return "The proof does not match this genesis file. Get the latest genesis file of the street that issued the proof.";
     return "The proof file is invalid, has been altered, or needs a newer version of this page. Do not rely on its contents. Ask for a new copy.";
   },
+};
+
+const GERMAN_KINDS: Readonly<Record<LineKind, string>> = {
+  bought: "Kauf",
+  sold: "Verkauf",
+  "supplier-bought": "Netzbezug",
+  "supplier-fed-in": "Einspeisung",
+  "call-reward": "Einspeiseprämie",
+  imbalance: "Bezug ohne Verkäufer",
+  correction: "Nachmeldung",
+  "passed-on": "Saldoübertrag",
+  standing: "Grundpreis",
+  booked: "Umbuchung",
+  issued: "Gutschrift",
+  payment: "Zahlung",
+  "beyond-rating": "Über der Anschlussleistung",
 };
 
 const de: typeof en = {
@@ -33,7 +52,7 @@ const de: typeof en = {
   proven: "Der Nachweis ist gültig",
   refused: "Prüfung fehlgeschlagen",
   household: "Haushalt: ",
-  headings: {
+  headings: ({ currency = "Einheiten" }) => ({
     readings: ["Messung ab (UTC)", "bis", "Zählerstände (Wh)", "Erzeugung (Wh)", "Verbrauch (Wh)"],
     lines: [
       "Zeitpunkt (UTC)",
@@ -41,11 +60,12 @@ const de: typeof en = {
       "Gegenpartei",
       "Bezug (Wh)",
       "Lieferung (Wh)",
-      "Einheiten/kWh",
-      "Einheiten",
+      `${currency}/kWh`,
+      currency,
     ],
     records: ["Lastprofil ab (UTC)", "bis", "CID", "Bytes"],
-  },
+  }),
+  kind: (kind) => GERMAN_KINDS[kind],
   step: germanStep,
   omission: (untradedWh) =>
     `Die Käufe und Verkäufe decken die Energie dieser Messwerte ${untradedWh === 0 ? "vollständig" : `bis auf ${untradedWh} Wh`} ab. Der Nachweis schließt weitere Zahlungen oder Korrekturen nicht aus.`,

@@ -16,7 +16,7 @@ import {
   withStop,
 } from "../../../council/council.ts";
 import { type Motion, subjectOf } from "../../../council/motion.ts";
-import { shortCoins } from "../../../market/coins.ts";
+import { shortCoins, unitName } from "../../../market/coins.ts";
 import { sortedByStart } from "../../../market/policy.ts";
 import type { MemberId } from "../../../membership/address.ts";
 import { validateConstitution } from "../../../membership/constitution.ts";
@@ -120,10 +120,11 @@ function withBylaws({ genesis }: LedgerContext, state: SelfGoverned, changes: Pa
 
 function beyondBounds(policy: Policy, { price = null, fee = null }: Partial<Bylaws>): string | null {
   const { floor, cap, version } = policy;
+  const unit = unitName(policy.tariff?.currency);
   if (price !== null && (price < floor || price > cap))
-    return `policy ${version} allows prices from ${shortCoins(floor)} to ${shortCoins(cap)} units per kWh`;
+    return `policy ${version} allows prices from ${shortCoins(floor)} to ${shortCoins(cap)} ${unit} per kWh`;
   if (fee !== null && fee > highestFee(policy))
-    return `policy ${version} allows a fee up to ${shortCoins(highestFee(policy))} units per kWh`;
+    return `policy ${version} allows a fee up to ${shortCoins(highestFee(policy))} ${unit} per kWh`;
   return null;
 }
 

@@ -6,6 +6,7 @@
 
 import { issueMoney, type Money } from "../../../market/accounts.ts";
 import { coinsWithUnit, shortCoins } from "../../../market/coins.ts";
+import { currencyOf } from "../../../market/policy.ts";
 import { HOUSE, isSiteAccount, isTenant, MAX_SITE_ACCOUNTS } from "../../../market/siteAccount.ts";
 import type { MemberId } from "../../../membership/address.ts";
 import { meteringPointIdOf } from "../../../membership/meteringPoints.ts";
@@ -90,7 +91,8 @@ function withTakings(state: WithAccounts, steps: readonly AccountStep[], interva
     taken += step.amount;
   }
   const daily = state.accounts.cashier?.daily ?? 0n;
-  if (taken > daily) return reject("CASHIER_OVER_DAILY", `${shortCoins(taken)} of ${coinsWithUnit(daily)}`);
+  if (taken > daily)
+    return reject("CASHIER_OVER_DAILY", `${shortCoins(taken)} of ${coinsWithUnit(daily, currencyOf(state))}`);
   return changed(state, { till: { ...till, taken: microCoins(taken) } });
 }
 

@@ -82,7 +82,7 @@ const MISUSED: readonly (readonly string[])[] = [
   ["sell", "--limit", "0.1234567", "--cap", "5"],
   ["sell", "--limit", "-1000001", "--cap", "5"],
   ["sell", "--limit", "1000000.000001", "--cap", "5"],
-  ["sell", "--limit", "0,15", "--cap", "5"],
+  ["sell", "--limit", "1,500", "--cap", "5"],
   ["sell", "--limit", "0.15", "--cap", "0"],
   ["sell", "--limit", "0.15", "--cap", "5", "--fuel", "solar"],
   ["buy", "--limit", "0.15", "--cap", "5", "--fuel", "coal"],

@@ -75,12 +75,10 @@ test("a short sum has no trailing zeros beyond cents, and never looks like thous
 });
 
 test("only exactly one coin is singular", () => {
-  assert.equal([1_000_000n, -1_000_000n, 2_000_000n, 300_000n].map(coinsWithUnit), [
-    "1 unit",
-    "-1 unit",
-    "2 units",
-    "0.30 units",
-  ]);
+  assert.equal(
+    [1_000_000n, -1_000_000n, 2_000_000n, 300_000n].map((amount) => coinsWithUnit(amount)),
+    ["1 unit", "-1 unit", "2 units", "0.30 units"],
+  );
 });
 
 test("a site's account is the house or a number of at least four digits", () => {

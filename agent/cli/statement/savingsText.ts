@@ -1,0 +1,37 @@
+/** Formats the amounts of a period that are not part of the balance. */
+import type { PeriodView } from "../../api/printed/statement.ts";
+import type { Currency } from "../../core/market/coins.ts";
+import { signedSumText, sumText } from "../terminal/money.ts";
+import { figureTable } from "../terminal/text.ts";
+
+const DIRECT = [
+  ["directBought", "bought"],
+  ["directFedIn", "exported"],
+  ["directLate", "reported late"],
+] as const;
+
+/** Returns the lines on what the household settles with its own supplier and what it saved, if there are any. */
+export function savingsLines({ offLedger = {} }: PeriodView, currency: Currency): readonly string[] {
+  const direct = DIRECT.flatMap(([name, label]) => {
+    const amount = offLedger[name];
+    return amount === undefined ? [] : [[`    ${label}`, `${signedSumText(amount, currency)} ${currency}`]];
+  });
+  const { saved } = offLedger;
+  return [
+    ...(direct.length === 0
+      ? []
+      : [
+          "  with your own supplier (estimated, and not part of the balance)",
+          ...figureTable(["", ""], direct).slice(1),
+          "",
+        ]),
+    ...(saved === undefined
+      ? []
+      : [`  saved compared with the supplier alone  ${sumText(saved, currency)} ${currency}`, ""]),
+  ];
+}
+
+/** Returns the net amount of a period that the household settles with its own supplier, in micro-units. */
+export function directSum({ offLedger = {} }: PeriodView): bigint {
+  return DIRECT.reduce((sum, [name]) => sum + BigInt(offLedger[name] ?? 0), 0n);
+}
