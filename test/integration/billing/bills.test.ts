@@ -9,10 +9,13 @@ import { Bookkeeper, type SiteLedger } from "../../../agent/billing/accounts/boo
 import { loadDailySummaries, saveDailySummary } from "../../../agent/billing/accounts/dailySummaryFiles.ts";
 import { billHash, billJson } from "../../../agent/billing/bills/billFiles.ts";
 import { encodeState } from "../../../agent/core/ledger/state/state.ts";
+import { policySignBytes } from "../../../agent/core/membership/policy.ts";
+import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import type { HistoryMeter } from "../../../agent/siteDemo/historyMeter.ts";
 import { meterOf } from "../../../agent/siteDemo/scenario.ts";
 import { type BilledHouse, HOUSE_TIME, houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
 import { failsWith } from "../../support/failure.ts";
+import { euroPolicy } from "../../support/testTariff.ts";
 
 const test = suite("bills");
 const DAY = "--from 2025-03-29 --to 2025-03-30";
@@ -140,6 +143,35 @@ test("a bill that is based on registers has one price, which the ledger follows,
       { percent: 25, netCents: 4, taxCents: 1 },
     ]);
     assert.equal([dueCents, house.balance(1)], [119 * meteredWh + 5, -10_000n * BigInt(dueCents)]);
+  }));
+
+test("the policy's currency and time zone are the defaults, and a conflict with bill.yaml is named", () =>
+  withBilledHouse(async ({ past, directory, until, run }) => {
+    const { context, admin } = past.modules;
+    const policy = euroPolicy(
+      { currency: "CHF", timeZone: "Europe/Zurich" },
+      {
+        ...context.genesis,
+        isSite: true,
+        earliest: laterInterval(past.state.nextInterval, 200),
+        deployed: past.state.policies.map((signed) => signed.policy),
+      },
+    );
+    await past.submit({
+      kind: "policy",
+      signed: { policy, signature: await admin.sign(policySignBytes(policy)) },
+    });
+    await until("2025-03-29 10:00");
+    const drafted = async (yaml: string) => {
+      await writeFile(join(directory, "bill.yaml"), yaml);
+      return run(`bill 1 --draft ${MORNING} --json --out ${join(directory, "out")}`);
+    };
+    const plain = await drafted("language: en");
+    assert.match(plain.out, '"currency":"CHF"');
+    assert.match(plain.out, '"timeZone":"Europe/Zurich"');
+    assert.is(plain.error, "");
+    assert.match((await drafted("currency: EUR")).error, "is EUR, but the site's prices are in CHF");
+    assert.match((await drafted("timeZone: Europe/Berlin")).error, "but the prices follow Europe/Zurich");
   }));
 
 test("daily summaries are rebuilt when damaged, refused when false, and outlive their blocks", () =>

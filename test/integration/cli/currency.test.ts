@@ -117,9 +117,9 @@ test("each line is explained by the prices of its time, which may be replaced or
     await tariff("set", "--supplier-paid-by", "street", "--supplier-sells", "0.40", ...SIGNERS);
     await tariff("dated", "--supplier-sells", "market * 1.2 + 0.15", "--cap", "0.60", ...SIGNERS);
     await trade(office);
-    await writeFile(file("prices.csv"), "time,EUR/MWh\n2026-01-01T10:00Z,100\n2026-01-01T11:00Z,100\n");
+    await writeFile(file("prices.csv"), "time,EUR/MWh\n2026-01-01T08:00Z,100\n2026-01-01T09:00Z,100\n");
     await tariff("import", file("prices.csv"), "--yes");
-    while (street.clock.nowMs() < Date.UTC(2026, 0, 1, 10, 15)) await street.pass(1, {});
+    while (street.clock.nowMs() < Date.UTC(2026, 0, 1, 8, 15)) await street.pass(1, {});
     await trade(office);
     const [, first = "", , weekly = "", , dated = ""] = await explained(office);
     assert.match(first, /policy 1,.*sells at 0\.320000/s);

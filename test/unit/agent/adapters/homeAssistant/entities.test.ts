@@ -32,6 +32,20 @@ entities(
   },
 );
 
+entities("a street without prices is a problem", () => {
+  const problemWith = (code: string) =>
+    entitiesOf(
+      { ...statusAt(3), meters: [], hindrances: [], notices: [{ code, says: "", next: "" }] },
+      null,
+      30,
+      {
+        tariff: TARIFF,
+        totals: null,
+      },
+    ).find(({ id }) => id === "problem")?.state;
+  assert.equal([problemWith("PRICES_NOT_SET"), problemWith("VOTE_DUE")], ["ON", "OFF"]);
+});
+
 entities("an old sample and the trades of a stalled street have no state", () => {
   const states = statesOf(
     { ...statusAt(3), settlement: { state: "no-quorum", since: "", unsettledIntervals: 5 } },

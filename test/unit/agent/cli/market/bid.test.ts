@@ -11,6 +11,7 @@ const test = suite("edso bid");
 async function ran(args: readonly string[], placed: BidRequest[] = [], view: BidsView = BIDS) {
   const client: Partial<LocalApi> = {
     bids: async () => view,
+    tariff: async () => TARIFF,
     placeBid: async (request) => {
       placed.push(request);
       return { schema: "edso.transaction/1", id: hashAt(9), signer: "dep1", sequence: 4, kind: "bid" };
