@@ -14,7 +14,7 @@ const DISCONNECTION = "docs/guides/administrator/disconnection.md";
 const INTERVAL_SECONDS = 2;
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
-/** The time zone of the guide's `bill.yaml`. */
+/** The time zone of the site's prices. */
 const time = new LocalTime("Europe/Berlin");
 
 const minuteAt = (atMs: number) => time.textOf(atMs).slice(0, "2027-01-01 00:00".length);
@@ -27,6 +27,8 @@ async function policyText(): Promise<string> {
     microgrid: "elm-house",
     version: 1,
     timeZone: time.zone,
+    currency: "EUR",
+    supplierPaidBy: "street",
     from: dayIn(-1),
     to: dayIn(2),
     intervalSeconds: INTERVAL_SECONDS,

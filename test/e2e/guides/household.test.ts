@@ -17,7 +17,9 @@ const dayIn = (days: number) => new Date(STARTED_MS + days * DAY_MS).toISOString
 
 const POLICY = `microgrid: oak-road
 version: 1
-timeZone: UTC
+timeZone: ${zoneAtNoon()}
+currency: EUR
+supplierPaidBy: homes
 from: ${dayIn(-1)}
 to: ${dayIn(2)}
 intervalSeconds: ${INTERVAL_SECONDS}

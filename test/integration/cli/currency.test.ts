@@ -36,7 +36,7 @@ async function trade({ street }: Office): Promise<void> {
 
 /** Returns the explanation of each line of dep1's statement, oldest first. */
 async function explained({ read }: Office): Promise<readonly string[]> {
-  const { lines }: StatementView = (await read("statement", "--json")).json();
+  const { lines }: StatementView = JSON.parse((await read("statement", "--json")).out);
   return Promise.all(lines.map(async ({ reference }) => (await read("explain", reference)).out));
 }
 
@@ -52,7 +52,7 @@ test("a statement shows the saving, and keeps the home's own supplier out of the
   withOffice(street({ supplierPaidBy: "homes" }), async (office) => {
     const { read } = office;
     await trade(office);
-    const view: StatementView = (await read("statement", "--json")).json();
+    const view: StatementView = JSON.parse((await read("statement", "--json")).out);
     assert.equal(
       [view.currency, view.closingMicroCoins, view.offLedger],
       ["EUR", "-80000", { alone: "-320000", saved: "48000", directBought: "-192000" }],

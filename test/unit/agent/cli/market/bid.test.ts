@@ -4,7 +4,7 @@ import { ApiError } from "../../../../../agent/adapters/http/apiError.ts";
 import type { BidRequest, BidsView } from "../../../../../agent/api/bids.ts";
 import type { LocalApi } from "../../../../../agent/api/endpoints.ts";
 import { edso } from "../../../../support/cliWorld.ts";
-import { BIDS, hashAt } from "../../../../support/fakeAgentView.ts";
+import { BIDS, hashAt, TARIFF } from "../../../../support/fakeAgentView.ts";
 
 const test = suite("edso bid");
 
