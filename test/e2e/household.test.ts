@@ -16,7 +16,7 @@ const LOADED_BYTES = `performance.getEntries().filter(({ name, encodedBodySize }
  * against the API document.
  */
 const NOT_IN_A_DEMO =
-  /\/(states|trail|volumes)\/|\/(profile|bid|offer|condition|swap|votes?|proposal|access)$|\/(transactions|records)/;
+  /\/(states|trail|volumes)\/|\/(profile|bid|offer|condition|swap|votes?|proposal|access)$|\/(transactions|records)|v1\/prices$/;
 
 const test = suite("the dashboard");
 test.before(buildProgram);

@@ -38,8 +38,9 @@ export function priceLines(day: PriceDay, names: readonly PriceName[], nowMs: nu
       height: HEIGHT - BELOW + 4,
       onclick: () => change({ chosen: at === view.chosen ? -1 : at }),
     }),
-    new Date(fromMs).getHours() % LABEL_EVERY_HOURS === 0 &&
-      h("text", { x: `${x(fromMs)}%`, y: HEIGHT - 4, "text-anchor": at > 0 && "middle" }, clock(fromMs)),
+    at > 0 &&
+      new Date(fromMs).getHours() % LABEL_EVERY_HOURS === 0 &&
+      h("text", { x: `${x(fromMs)}%`, y: HEIGHT - 4, "text-anchor": "middle" }, clock(fromMs)),
   ]);
   return h(
     "svg",
