@@ -102,6 +102,14 @@ test("drops the queue when dated prices end, but not while the ledger is catchin
   }
 });
 
+test("signs nothing while the clock is not trusted, or the street has made no block for hours", async () => {
+  const [untrusted, stalled] = [await publisher(), await publisher()];
+  untrusted.clock.setTrust("unsynchronised");
+  await stalled.clock.advance(3 * 3_600_000);
+  for (const gateway of [untrusted, stalled])
+    assert.equal([await gateway.queue(20, 4), gateway.waiting], ["20..24", []]);
+});
+
 test("reports a ledger that is full instead of signing in vain", async () => {
   const gateway = await publisher();
   const series = Array.from({ length: MAX_SERIES }, (_, index) => ({
