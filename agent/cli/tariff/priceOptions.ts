@@ -97,9 +97,18 @@ export function plannedTariff(
   street: TariffStreet,
   { env }: Pick<BaseDependencies, "env">,
 ): TariffPlan {
-  const timeZone = request.timeZone ?? newestTariff(street.deployed)?.timeZone ?? machineTimeZone(env);
+  const chosen = request.timeZone ?? newestTariff(street.deployed)?.timeZone;
+  const timeZone = chosen ?? machineTimeZone(env);
   const plan = planTariff({ ...request, timeZone }, street);
-  if (plan.kind === "planned") return plan;
+  if (plan.kind === "planned") {
+    // Many gateways are set to UTC, in which the prices would not follow the local clock changes.
+    if (chosen !== undefined || plan.policy.tariff.week.length === 1 || !/^(Etc\/)?UTC$/.test(timeZone))
+      return plan;
+    throw new CliError("TARIFF_REFUSED", {
+      why: "the prices depend on the time of day, but this computer has no local time zone",
+      fix: "add --time-zone, such as --time-zone Europe/Vienna or --time-zone UTC",
+    });
+  }
   const { field, fault, says } = plan;
   const option = field === "periods" || field === "weekendPeriods" ? null : optionOf(field);
   throw new CliError("TARIFF_REFUSED", {

@@ -16,7 +16,7 @@ import {
   type PriceName,
   type WeeklyPrices,
 } from "../../core/membership/tariff.ts";
-import { textTable } from "../terminal/text.ts";
+import { fits, NARROW_COLUMNS, textTable } from "../terminal/text.ts";
 
 /** A policy with its weekly prices. Those of a policy with price steps come from `currentWeek`. */
 export type TariffTerms = { readonly policy: Policy; readonly week: readonly WeeklyPrices[] };
@@ -39,6 +39,9 @@ export const PRICE_LABELS: Readonly<Record<PriceName, string>> = {
 /** The days of a tariff's week, which starts on Monday. */
 export const DAY_NAMES = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"] as const;
 
+/** A signing command indents what it shows. */
+const SIGNING_INDENT = 2;
+
 /** Returns what the signer must see of a plan: its start, the old and the new terms, and the warnings. */
 export function planLines(plan: TariffPlan, street: DescribedStreet): readonly string[] {
   const { policy, before, weekBefore, warnings } = plan;
@@ -48,7 +51,10 @@ export function planLines(plan: TariffPlan, street: DescribedStreet): readonly s
     `policy ${policy.version}, from ${start} until it is replaced`,
     ...(before === undefined
       ? termLines(terms, street)
-      : comparedLines(rowsOf({ policy: before, week: weekBefore }, street), rowsOf(terms, street))),
+      : comparedLines(
+          rowsOf({ policy: before, week: weekBefore }, street, policy.tariff.currency),
+          rowsOf(terms, street),
+        )),
     ...warnings.map(({ says }) => `warning: ${says}`),
   ];
 }
@@ -83,22 +89,41 @@ export function mixText(target: DailyMix["target"]): string {
   return target.map(([fuel, permille]) => `${fuel} ${permille / 10} %`).join(", ") || "no target";
 }
 
+/** Lists old and new terms side by side, or the new below the old if a terminal is too narrow for that. */
 function comparedLines(before: Rows, after: Rows): readonly string[] {
-  const rows = Object.entries(after).flatMap(([label, lines]) => {
-    const old = before[label] ?? [];
-    const mark = old.join("\n") === lines.join("\n") ? " " : "*";
-    return Array.from({ length: Math.max(old.length, lines.length) }, (_, index) =>
-      index === 0
-        ? [`${mark} ${label}`, old[0] ?? "none", lines[0] ?? "none"]
-        : ["", old[index] ?? "", lines[index] ?? ""],
-    );
-  });
-  return textTable(["* = changed", "before", "new"], rows);
+  const terms = Object.entries(after)
+    .map(([label, lines]) => ({ label, lines, old: before[label] ?? [] }))
+    .filter(({ lines, old }) => lines.length + old.length > 0)
+    .map(({ label, lines, old }) => ({
+      label: `${old.join() === lines.join() ? " " : "*"} ${label}`,
+      isSame: old.join() === lines.join(),
+      old: old.length === 0 ? ["none"] : old,
+      lines: lines.length === 0 ? ["none"] : lines,
+    }));
+  const sideBySide = textTable(
+    ["* = changed", "before", "new"],
+    terms.flatMap(({ label, old, lines }) => rowsBeside([[label], old, lines])),
+  );
+  if (fits(sideBySide, NARROW_COLUMNS - SIGNING_INDENT)) return sideBySide;
+  return textTable(
+    ["* = changed", "", ""],
+    terms.flatMap(({ label, isSame, old, lines }) =>
+      isSame
+        ? rowsBeside([[label], [], lines])
+        : [...rowsBeside([[label], ["before"], old]), ...rowsBeside([[], ["new"], lines])],
+    ),
+  );
 }
 
-function rowsOf({ policy, week }: TariffTerms, street: DescribedStreet): Rows {
+function rowsBeside(columns: readonly (readonly string[])[]): readonly (readonly string[])[] {
+  const length = Math.max(...columns.map((column) => column.length));
+  return Array.from({ length }, (_, index) => columns.map((column) => column[index] ?? ""));
+}
+
+/** Lists the terms of a policy. `ledgerUnit` is the name of the unit if the policy has no currency. */
+function rowsOf({ policy, week }: TariffTerms, street: DescribedStreet, ledgerUnit = "units"): Rows {
   const { tariff, standingCharge = 0n } = policy;
-  const unit = tariff?.currency ?? "units";
+  const unit = tariff?.currency ?? ledgerUnit;
   const perKwh = (price: bigint) => `${shortCoins(price)} ${unit}/kWh`;
   const amount = (micro: bigint) => `${shortCoins(micro)} ${unit}`;
   const hasSupplier = street.mode === "grid-tied";

@@ -173,7 +173,7 @@ test("a zone is credited, and later changes keep the terms that they leave out",
     await dated(office, "--supplier-buys", "weekly", "--zone", "none");
     assert.match(
       await dated(office, "--cap", "1"),
-      /from files +from files.*trade: market \+ 0\.10 +trade: market \+ 0\.10/s,
+      /\* floor and cap .*\n {4}dated prices +published by .*from files.*trade: market \+ 0\.10/s,
     );
   }));
 

@@ -5,6 +5,7 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { ShownTariffView } from "../../../agent/api/printed/tariff.ts";
 import { type CliOverrides, edso } from "../../support/cliWorld.ts";
+import { testMember } from "../../support/marketCases.ts";
 import { keys, type Office, withOffice } from "../../support/office.ts";
 import { policyFileText } from "../../support/policyText.ts";
 
@@ -112,6 +113,9 @@ test("names the option at fault before it asks for a key", () =>
       assert.match(error, told);
       assert.equal([exit, error.includes("TARIFF_REFUSED")], [65, true], options);
     }
+    const byTime = "--currency EUR --supplier-sells 0.32 --supplier-buys 0.08 --trade 22-6=0.1";
+    assert.match((await set(office, byTime, { env: { TZ: "UTC" } })).error, "add --time-zone");
+    assert.match((await set(office, byTime, { env: { TZ: "Europe/Rome" } })).out, "Europe/Rome");
     assert.is((await run(office, ["tariff", "set"])).exit, 64);
   }));
 
@@ -150,6 +154,19 @@ test("a policy file replaces those prices, and is told its version and the stree
       (await run(office, ["policy", "show", "--all"])).out,
       /policy 2, priced by schedule, in EUR/,
     );
+  }));
+
+test("keeps the terms of a policy file, fits a terminal, and refuses a policy that is too large to send", () =>
+  withOffice(STREET, async (office) => {
+    const limits = Array.from({ length: 200 }, (_, index) => `${testMember(index)}: 5`);
+    const file = { intervalSeconds: "60", creditLimits: `{ ${limits.join()} }` };
+    await writeFile(office.file("p.yaml"), policyFileText(file));
+    assert.is((await run(office, ["policy", "sign", office.file("p.yaml"), ...KEYS, "--yes"])).error, "");
+    const named = "--currency EUR --time-zone Europe/Vienna";
+    const { out } = await set(office, `${named} --fee 0`, { answers: "n" });
+    assert.match(out, /\n {4}trade +00:00-06:00 0\.13 EUR.*\* fee +before +0\.003 EUR\/kWh\n +new +0 EUR/s);
+    const hourly = Array.from({ length: 24 }, (_, hour) => `--trade ${hour}-${hour + 1}=0.${10 + hour}`);
+    assert.match((await set(office, `${named} ${hourly.join(" ")}`)).error, "too large for a transaction");
   }));
 
 test.run();
