@@ -47,8 +47,8 @@ export function proofCommand(dependencies: MeterDependencies): Command {
   const reading = proofSubcommand("reading", "prove the signed reading of one interval")
     .argument("<time>", "start time or number of the interval")
     .action((time: string, flags: Flags) =>
-      write(flags, dependencies, (genesis) => {
-        const interval = intervalOption("the time", time, timeOf(flags, dependencies, "UTC"), genesis);
+      write(flags, dependencies, (genesis, zone) => {
+        const interval = intervalOption("the time", time, timeOf(flags, dependencies, "UTC", zone), genesis);
         return { from: interval, to: laterInterval(interval, 1), subject: { kind: "reading", interval } };
       }),
     );
@@ -58,7 +58,9 @@ export function proofCommand(dependencies: MeterDependencies): Command {
   const statement = withPeriod(
     proofSubcommand("statement", "prove the readings and statement lines of a period"),
   ).action((flags: Flags) =>
-    write(flags, dependencies, (genesis) => wantedPeriod(flags, timeOf(flags, dependencies, "UTC"), genesis)),
+    write(flags, dependencies, (genesis, zone) =>
+      wantedPeriod(flags, timeOf(flags, dependencies, "UTC", zone), genesis),
+    ),
   );
   const record = proofSubcommand("record", "prove that a record exists, without revealing its content")
     .argument("<cid>", "CID of the record, from `edso records list`")
@@ -96,12 +98,14 @@ function wantedTrade(reference: string): Wanted {
 async function write(
   flags: Flags,
   dependencies: MeterDependencies,
-  want: (genesis: GenesisBody) => Wanted,
+  want: (genesis: GenesisBody, streetZone: string | null) => Wanted,
 ): Promise<void> {
   const { terminal } = dependencies;
   const member = flags.member ?? nameOf(flags, dependencies);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
-    const [ledger, wanted] = [{ source, context }, want(context.genesis)];
+    const ledger = { source, context };
+    const { currency, timeZone } = await streetTerms(ledger);
+    const wanted = want(context.genesis, timeZone);
     const { keys, period, isPartial } = await householdLedger(ledger, member, wanted);
     const subject = wanted.subject ?? { kind: "statement", period };
     const proof = await gatherProof(ledger, keys, subject, period.from);
@@ -111,7 +115,6 @@ async function write(
     if (!checked.isProven)
       throw new CliError("LEDGER_DAMAGED", { reason: checked.code, why: `${checked.code}: ${checked.why}` });
     await writeNewFile(flags.out, proof, PROOF_MODE);
-    const { currency } = await streetTerms(ledger);
     terminal.out(
       flags.json === true
         ? checkedJson(checked)
