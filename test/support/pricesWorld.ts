@@ -1,6 +1,9 @@
 /** Runs the web UI's price routes against a street of real agents. */
 import { agentClient } from "../../agent/adapters/http/client.ts";
+import { nodeVerifier } from "../../agent/adapters/signer/nodeVerifier.ts";
 import { sealAdminKey } from "../../agent/cli/street/sealedAdminKey.ts";
+import { readGenesisLayers } from "../../agent/config/stored/genesisFile.ts";
+import { chainContext } from "../../agent/core/ledger/state/context.ts";
 import { publicKeyOf } from "../../agent/core/signature.ts";
 import { currentGridAdmin } from "../../agent/founding/gridAdminSuccession.ts";
 import type { PriceModules } from "../../agent/page/prices/streetPrices.ts";
@@ -8,7 +11,8 @@ import { SEALED_KEYS } from "./foundingStreet.ts";
 import { type StreetOptions, secretKeyOf } from "./memoryStreet.ts";
 import { type Office, withOffice } from "./office.ts";
 import { householdIn, type PageWorld, withPage } from "./pageWorld.ts";
-import { streetAt } from "./streetAt.ts";
+
+const { verify } = nodeVerifier();
 
 export const KEY_PASSPHRASE = "teapot violin harbour moss";
 
@@ -36,7 +40,7 @@ export function withPrices(
     const prices: PriceModules = {
       dataDirectory: directory,
       agent: () => agent,
-      street: () => streetAt(directory),
+      street: async () => chainContext(await readGenesisLayers(office.file("genesis.cbor"), verify), verify),
       openAdmin: async (...key) =>
         currentGridAdmin(await SEALED_KEYS.openAdmin(...key), office.street.genesis.body, agent),
     };

@@ -24,8 +24,8 @@ export const EXAMPLES: readonly Example[] = [
   ["edso street find", "List the gateways on this network that are waiting to join a street."],
   ["edso street confirm oak-2 K7QM-2X9F --street oak-road", "Confirm a neighbour by its setup code."],
   [
-    "edso street create --street oak-road --admin-key ./grid-admin.sealed",
-    "Create the street with the confirmed neighbours.",
+    "edso street create --street oak-road --admin-key ./grid-admin.sealed --currency EUR --supplier-sells 0.32 --supplier-buys 0.08",
+    "Create the street with the confirmed neighbours and its first prices.",
   ],
   ["edso street invite oak-5 --admin-key ./grid-admin.sealed", "Invite a home on another network."],
   ["edso site demo", "Run a simulated building with tenants."],

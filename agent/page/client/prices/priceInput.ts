@@ -37,9 +37,12 @@ export function initialTexts(before: PriceSummary | null, browser: BrowserSettin
   const { timeZone, language, locale } = browser;
   const currency = before?.currency ?? suggestedCurrency(timeZone, language);
   if (before === null) return { currency, timeZone, supplierPaidBy: "homes" };
-  const constant = PRICE_NAMES.filter((name) => !isTimeOfUse(before, name));
+  const constant = before.week
+    .slice(0, 1)
+    .flatMap((entry) => PRICE_NAMES.map((name) => [name, amountText(entry[name], locale)] as const))
+    .filter(([name]) => !isTimeOfUse(before, name));
   return {
-    ...Object.fromEntries(constant.map((name) => [name, amountText(before.week[0]?.[name] ?? "0", locale)])),
+    ...Object.fromEntries(constant),
     currency,
     timeZone: before.timeZone,
     supplierPaidBy: before.supplierPaidBy,
@@ -85,7 +88,8 @@ export function requestOf(input: PriceInput): TypedTariff {
   const payer = hasPayerChoice(input) ? (["supplierPaidBy"] as const) : [];
   const fields = ["currency", "timeZone", "creditLimit", "from", ...payer, ...perKwh] as const;
   const entries = fields.flatMap((field) => {
-    const text = fieldText(input, field).trim();
+    // The suggested price between neighbours is the gateway's default, so it is not sent.
+    const text = (input.typed[field] ?? input.initial[field] ?? "").trim();
     if (text === "") return [];
     // A price that the form filled in is known to be per kWh, however high it is.
     const isKnown = input.typed[field] === undefined && perKwh.some((name) => name === field);

@@ -51,7 +51,7 @@ export class GuideReader {
   /** Returns one line for each task, with its number of actions. */
   countLines(): readonly string[] {
     return [...this.#counts].map(
-      ([task, { taps, fields }]) => `${task}: ${taps + fields} actions (${taps} taps, ${fields} fields)`,
+      ([task, { taps, fields }]) => `${task}: ${taps + fields} actions (taps: ${taps}, fields: ${fields})`,
     );
   }
 }
