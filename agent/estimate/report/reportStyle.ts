@@ -3,7 +3,7 @@ import { BILL_STYLE } from "../../billing/bills/billStyle.ts";
 
 export const REPORT_STYLE = `${BILL_STYLE}
 article { max-width: 60em; overflow-wrap: anywhere; }
-h1 { margin: 0.15em 0 0.3em; }
+h1 { margin: 0.15em 0 0.3em; font-size: 1.7em; text-wrap: balance; }
 h2 + p { color: var(--quiet); margin-bottom: 0.5em; }
 ul { padding-left: 1.2em; }
 li + li { margin-top: 0.25em; }
@@ -19,7 +19,7 @@ section.long { break-inside: auto; }
 i { display: block; background: var(--source); }
 .scroll { overflow-x: auto; }
 thead th { vertical-align: bottom; overflow-wrap: normal; }
-tbody th { min-width: 5em; }
+tbody th { min-width: 6.2em; }
 td i { height: 0.9em; margin-top: 0.25em; border-radius: 2px; }
 .gauge { width: 18%; }
 .pair { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(20em, 100%), 1fr)); gap: 0 2.5em; }
