@@ -49,12 +49,10 @@ export async function startGateways(
   });
 }
 
-/** Stops each gateway and then its meters. */
+/** Stops all gateways at once, so that the last ones commit no further block, and then their meters. */
 export async function stopGateways(gateways: readonly StoredGateway[]): Promise<void> {
-  for (const gateway of gateways) {
-    await stopAgent(gateway);
-    await gateway.line.stop();
-  }
+  await Promise.all(gateways.map(stopAgent));
+  for (const { line } of gateways) await line.stop();
 }
 
 /** Asks an agent to stop, and waits until it has exited. */

@@ -1,5 +1,6 @@
 /**
- * Stores the next stage of the street: `npx tsx test/released/writeStreet.ts FROM TO PROGRAM [--upgrade]`.
+ * Stores the next stage of the street:
+ * `npx tsx test/released/writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs]`.
  * It runs the street of the folder FROM with PROGRAM for a few blocks, and writes the folder TO.
  */
 import { execFileSync } from "node:child_process";
@@ -10,15 +11,16 @@ import type { StreetInfoView } from "../../agent/api/streetInfo.ts";
 import { MixedStreet, WITNESS } from "../rigs/releases/mixedStreet.ts";
 import { agree, upgradeByCommand } from "../rigs/releases/steps.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { setTariffs } from "./setTariffs.ts";
 import { startGateways } from "./storedGateway.ts";
 import { QUESTIONS, type StoredStreet, unpackStreet } from "./storedStreet.ts";
 
 const BLOCKS = 4;
 const INTERVAL_MS = 5_000;
 
-const [from, to, program, upgrade] = process.argv.slice(2);
+const [from, to, program, ...options] = process.argv.slice(2);
 if (from === undefined || to === undefined || program === undefined)
-  throw new Error("usage: writeStreet.ts FROM TO PROGRAM [--upgrade]");
+  throw new Error("usage: writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs]");
 const folder = join(import.meta.dirname, to);
 
 await withTemporaryDirectory(async (directory) => {
@@ -42,7 +44,9 @@ await withTemporaryDirectory(async (directory) => {
 
 /** Returns the facts of the street right after a block that holds a measured reading of every member. */
 async function runOn(street: MixedStreet, stored: StoredStreet) {
-  if (upgrade === "--upgrade") await upgradeByCommand(street);
+  if (options.includes("--upgrade")) await upgradeByCommand(street);
+  if (options.includes("--tariffs"))
+    await withTemporaryDirectory((directory) => setTariffs(street, directory));
   await agree(street, BLOCKS);
   const { members } = await street.ask<StreetInfoView>(WITNESS, "charter");
   const nextBlock = async () => street.block((await street.height()) + 1, stored.members);
