@@ -1,9 +1,6 @@
 /** Runs the web UI's price routes against a street of real agents. */
 import { agentClient } from "../../agent/adapters/http/client.ts";
-import { nodeVerifier } from "../../agent/adapters/signer/nodeVerifier.ts";
 import { sealAdminKey } from "../../agent/cli/street/sealedAdminKey.ts";
-import { readGenesisLayers } from "../../agent/config/stored/genesisFile.ts";
-import { chainContext } from "../../agent/core/ledger/state/context.ts";
 import { publicKeyOf } from "../../agent/core/signature.ts";
 import { currentGridAdmin } from "../../agent/founding/gridAdminSuccession.ts";
 import type { PriceModules } from "../../agent/page/prices/streetPrices.ts";
@@ -11,8 +8,6 @@ import { SEALED_KEYS } from "./foundingStreet.ts";
 import { type StreetOptions, secretKeyOf } from "./memoryStreet.ts";
 import { type Office, withOffice } from "./office.ts";
 import { householdIn, type PageWorld, withPage } from "./pageWorld.ts";
-
-const { verify } = nodeVerifier();
 
 export const KEY_PASSPHRASE = "teapot violin harbour moss";
 
@@ -40,7 +35,7 @@ export function withPrices(
     const prices: PriceModules = {
       dataDirectory: directory,
       agent: () => agent,
-      street: async () => chainContext(await readGenesisLayers(office.file("genesis.cbor"), verify), verify),
+      street: async () => office.street.context,
       openAdmin: async (...key) =>
         currentGridAdmin(await SEALED_KEYS.openAdmin(...key), office.street.genesis.body, agent),
     };

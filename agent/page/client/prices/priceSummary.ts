@@ -64,7 +64,7 @@ export function startText({ startsAtMs, timeZone }: PriceSummary): string {
 function priceLines(prices: PriceSummary, name: PriceName): readonly string[] {
   if (name === "trade" && prices.isAuction) return [t.prices.auction];
   const lines = weekLines(prices.week, name).map((line) =>
-    [daysText(line), line.hours, `${moneyText(line.micro, prices.currency)}/kWh`].filter(Boolean).join(" "),
+    [daysText(line), line.hours, `${moneyText(line.micro, prices.currency)}/kWh`].filter(Boolean).join(" · "),
   );
   return prices.dated.includes(name) ? [t.prices.dated, ...lines] : lines;
 }

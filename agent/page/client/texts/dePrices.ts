@@ -64,7 +64,7 @@ export const dePrices: typeof enPrices = {
       "not-a-number": "Geben Sie eine Zahl ein, zum Beispiel 0,32.",
       "creditLimit not-a-number": "Geben Sie eine Zahl ein, zum Beispiel 500.",
       ambiguous:
-        "Das Trennzeichen kann Tausender oder Nachkommastellen bedeuten. Lassen Sie es weg oder hängen Sie eine 0 an.",
+        "Das ist mehrdeutig. Lassen Sie bei Tausendern das Trennzeichen weg. Hängen Sie bei Nachkommastellen eine 0 an.",
       "other-currency": "Die Einheit passt nicht zur gewählten Währung. Geben Sie nur die Zahl ein.",
       "too-precise": "Geben Sie höchstens sechs Nachkommastellen ein.",
       "too-high":

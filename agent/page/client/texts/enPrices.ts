@@ -60,7 +60,8 @@ export const enPrices = {
       "from unknown": "Select a date.",
       "not-a-number": "Enter a number, such as 0.32.",
       "creditLimit not-a-number": "Enter a number, such as 500.",
-      ambiguous: "This could mean thousands or decimals. Leave out the separator, or add a 0 at the end.",
+      ambiguous:
+        "This can be read in two ways. For thousands, leave out the separator. For decimals, add a 0 at the end.",
       "other-currency": "The unit does not match the selected currency. Enter the number only.",
       "too-precise": "Enter at most six decimal places.",
       "too-high":
