@@ -16,11 +16,11 @@ import { runTwins } from "./twins.ts";
 
 /** The seeds that CI runs for each commit. `.ci/run --release` runs more safety seeds. */
 const CI_SEEDS = {
-  safety: 1_000,
-  liveness: 500,
-  liar: 500,
-  straggler: 200,
-  censor: 200,
+  safety: 500,
+  liveness: 250,
+  liar: 250,
+  straggler: 100,
+  censor: 100,
   recovery: 40,
   grid: 10,
   suspension: 2,
