@@ -87,12 +87,14 @@ export function requestOf(input: PriceInput): TypedTariff {
   const perKwh = [...priceNames(input), "fee"] as const;
   const payer = hasPayerChoice(input) ? (["supplierPaidBy"] as const) : [];
   const fields = ["currency", "timeZone", "creditLimit", "from", ...payer, ...perKwh] as const;
+  const keepsCurrency = fieldText(input, "currency") === input.before?.currency;
   const entries = fields.flatMap((field) => {
     // The suggested price between neighbours is the gateway's default, so it is not sent.
     const text = (input.typed[field] ?? input.initial[field] ?? "").trim();
     if (text === "") return [];
-    // A price that the form filled in is known to be per kWh, however high it is.
-    const isKnown = input.typed[field] === undefined && perKwh.some((name) => name === field);
+    // A price that the form filled in is known to be per kWh, however high it is, but only in its own currency.
+    const isKnown =
+      keepsCurrency && input.typed[field] === undefined && perKwh.some((name) => name === field);
     return [[field, isKnown && !/wh$/i.test(text) ? `${text}/kWh` : text]];
   });
   return Object.fromEntries(entries);

@@ -63,6 +63,13 @@ test("a form that is sent untouched changes no price, whether it is by time of d
   assert.equal({ ...again, version: 1 }, policy);
 });
 
+test("prices that the form filled in are checked again if they get a currency or another one", () => {
+  const forints = euroPolicy({ currency: "HUF", supplierSells: "70", supplierBuys: "5" });
+  const inCents = { ...summary(forints), currency: null };
+  for (const input of [inputOf(inCents, {}), inputOf(summary(forints), { currency: "EUR" })])
+    assert.throws(() => euroPolicy(requestOf(input), { deployed: [forints] }), /far above any usual price/);
+});
+
 test("days with the same prices share their lines", () => {
   const { week } = summary(
     euroPolicy({ periods: NIGHTS, weekendPeriods: [{ from: "00:00", supplierSells: "0.24" }] }),
