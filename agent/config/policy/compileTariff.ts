@@ -4,26 +4,23 @@ import { microCoinsOf } from "../../core/market/coins.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { FUELS, type Fuel } from "../../core/membership/enrolment.ts";
 import type { DatedTerms, PolicyTariff, PriceName, WeeklyPrices } from "../../core/membership/tariff.ts";
-import { type IntervalIndex, intervalIndex, type PricePerKwh, pricePerKwh } from "../../core/units.ts";
+import { type IntervalIndex, type PricePerKwh, pricePerKwh } from "../../core/units.ts";
 import { canonicalTimeZone, LocalTime, minutesOf } from "./localTime.ts";
 import type { PolicyFile, TariffEntry } from "./policySchema.ts";
-import { TARIFF_PERIOD_MS, utcOffsets } from "./utcOffsets.ts";
+import { tariffOffsets } from "./utcOffsets.ts";
 import { overWeek, withoutRepeats } from "./weeklyPrices.ts";
 
 /** Returns the tariff of a valid file that has a currency, for the intervals `[from, to)`. */
 export function compileTariff(
   file: PolicyFile,
   currency: string,
-  { from, to }: { readonly from: IntervalIndex; readonly to: IntervalIndex },
+  period: { readonly from: IntervalIndex; readonly to: IntervalIndex },
 ): PolicyTariff {
-  const intervalMs = file.intervalSeconds * 1_000;
-  // The prices continue after the policy's end, so the clock changes are listed beyond it.
-  const listedTo = intervalIndex(Math.max(to, from + Math.ceil(TARIFF_PERIOD_MS / intervalMs)));
   return {
     currency,
     supplierPaidBy: file.supplierPaidBy ?? "homes",
     timeZone: canonicalTimeZone(file.timeZone),
-    offsets: utcOffsets(new LocalTime(file.timeZone), { from, to: listedTo }, intervalMs),
+    offsets: tariffOffsets(new LocalTime(file.timeZone), period, file.intervalSeconds * 1_000),
     week: weekOfFile(file),
     mix: (file.mixByTime ?? []).map(({ from, target }) => ({
       minute: minutesOf(from),

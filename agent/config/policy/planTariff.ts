@@ -20,7 +20,7 @@ import {
   typedCharge,
 } from "./tariffRequest.ts";
 import { policyBefore, type TariffChange, type TariffWarning, tariffWarnings } from "./tariffWarnings.ts";
-import { TARIFF_PERIOD_MS, utcOffsets } from "./utcOffsets.ts";
+import { TARIFF_PERIOD_MS, tariffOffsets } from "./utcOffsets.ts";
 import { currentWeek, requestedWeek } from "./weeklyPrices.ts";
 import { isCurrency, isUsualPrice } from "./writtenAmount.ts";
 
@@ -77,8 +77,9 @@ function changeFor(request: TariffRequest, street: TariffStreet): TariffChange {
   const before = policyBefore(street, from);
   const termsEnd = before?.cutOff === undefined ? 0 : disconnectionTermsEnd(before, street);
   const keepsCutOff = termsEnd > from;
-  const to = intervalIndex(keepsCutOff ? termsEnd : from + Math.ceil(TARIFF_PERIOD_MS / street.intervalMs));
-  const offsets = utcOffsets(time, { from, to }, street.intervalMs);
+  const usualEnd = from + Math.ceil(TARIFF_PERIOD_MS / street.intervalMs);
+  const to = intervalIndex(keepsCutOff ? termsEnd : usualEnd);
+  const offsets = tariffOffsets(time, { from, to }, street.intervalMs);
   const weekBefore = before === undefined ? [] : currentWeek(before, from, time, street.intervalMs);
   const tariff: PolicyTariff = {
     currency,

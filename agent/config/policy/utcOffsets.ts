@@ -9,12 +9,20 @@ export const TARIFF_PERIOD_MS = 3_653 * 86_400_000;
 /** No time zone changes its clocks twice within a week. */
 const SEARCH_STEP_MS = 7 * 86_400_000;
 
-/** Returns the offsets in the intervals `[from, to)`, up to the number that a tariff can hold. */
-export function utcOffsets(
+type Period = { readonly from: IntervalIndex; readonly to: IntervalIndex };
+
+/** Returns the offsets for a policy's period and beyond, because its prices continue after its end. */
+export function tariffOffsets(
   time: LocalTime,
-  { from, to }: { readonly from: IntervalIndex; readonly to: IntervalIndex },
+  { from, to }: Period,
   intervalMs: number,
 ): readonly UtcOffset[] {
+  const listedTo = intervalIndex(Math.max(to, from + Math.ceil(TARIFF_PERIOD_MS / intervalMs)));
+  return utcOffsets(time, { from, to: listedTo }, intervalMs);
+}
+
+/** Returns the offsets in the intervals `[from, to)`, up to the number that a tariff can hold. */
+export function utcOffsets(time: LocalTime, { from, to }: Period, intervalMs: number): readonly UtcOffset[] {
   const minutesAt = (at: number) => time.offsetMinutesAt(at * intervalMs);
   const step = Math.ceil(SEARCH_STEP_MS / intervalMs);
   const offsets = [{ from, minutes: minutesAt(from) }];

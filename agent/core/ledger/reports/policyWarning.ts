@@ -60,10 +60,12 @@ export function policyWarning(
     : { code: "POLICY_ENDED", says: `Policy ${last.version} ended ${duration} ago. ${follows}.` };
 }
 
-/** Describes what happens after a policy ends. A weekly policy lists UTC offsets only up to its end. */
+/** Describes what happens after a policy ends. Weekly prices follow only the clock changes that it lists. */
 export function afterEndText(policy: Policy): string {
   const { afterEnd = "repeat" } = policy;
-  return isWeekly(policy) && afterEnd === "repeat"
+  return isWeekly(policy) &&
+    afterEnd === "repeat" &&
+    policy.tariff.offsets.every(({ from }) => from < policy.to)
     ? "its weekly prices continue, but no longer follow clock changes"
     : AFTER_END_TEXTS[afterEnd];
 }

@@ -1,6 +1,6 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { policyWarning } from "../../../../../../agent/core/ledger/reports/policyWarning.ts";
+import { AFTER_END_TEXTS, policyWarning } from "../../../../../../agent/core/ledger/reports/policyWarning.ts";
 import type { Policy } from "../../../../../../agent/core/membership/policy.ts";
 import { intervalIndex } from "../../../../../../agent/core/units.ts";
 import { testPolicy } from "../../../../../support/testPolicy.ts";
@@ -58,10 +58,10 @@ test("the end of a weekly policy is reported only if it changes something", () =
   const week = flat.tariff.week.flatMap((entry) => [entry, { ...entry, minute: 360 }]);
   assert.equal([at(19, flat), at(21, flat)], [null, null]);
   assert.match(at(19, { ...flat, afterEnd: "free" })?.says ?? "", "all energy is free");
-  assert.match(
-    at(19, { ...flat, tariff: { ...flat.tariff, week } })?.says ?? "",
-    "no longer follow clock changes",
-  );
+  const endingWith = (offsets: typeof flat.tariff.offsets) =>
+    at(19, { ...flat, tariff: { ...flat.tariff, week, offsets } })?.says ?? "";
+  assert.match(endingWith(flat.tariff.offsets.slice(0, 1)), "no longer follow clock changes");
+  assert.match(endingWith(flat.tariff.offsets), AFTER_END_TEXTS.repeat);
 });
 
 test("a policy that was replaced before its end is not reported", () => {
