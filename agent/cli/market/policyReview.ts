@@ -10,6 +10,7 @@ import { keyOf } from "../../config/text/configError.ts";
 import { AMBIGUOUS_THOUSANDS } from "../../config/text/writtenNumbers.ts";
 import { ceilDivided, greatest, least } from "../../core/integers.ts";
 import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
+import { zoneFault } from "../../core/market/biddingZones.ts";
 import { coinsWithUnit, microCoinsOf, shortCoins } from "../../core/market/coins.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import { KEEP_DAYS, NETTING_HOURS } from "../../core/membership/policy.ts";
@@ -81,6 +82,7 @@ export function policyFileWarnings(file: PolicyFile): readonly string[] {
       : []),
     ...targets.flatMap(({ key, target }) => percentWarnings(key, target)),
     ...creditWarnings(file),
+    ...zoneWarnings(file),
   ];
 }
 
@@ -185,6 +187,11 @@ function creditWarnings(file: PolicyFile): readonly string[] {
   // Without a currency, balances may not be paid in money. A limit of 0 asks for payment in advance.
   if (file.currency === undefined || days === null || days === 0 || days >= MONTH_DAYS) return [];
   return [`creditLimit lasts only ${daysText(days)}; a home at its limit cannot buy from neighbours`];
+}
+
+function zoneWarnings({ currency = "", datedPrices }: PolicyFile): readonly string[] {
+  const fault = datedPrices?.zone === undefined ? null : zoneFault(datedPrices.zone, currency);
+  return fault === null ? [] : [`market prices cannot be fetched, because ${fault}`];
 }
 
 function daysText(days: number): string {

@@ -1,7 +1,7 @@
 /** Checks how the policies of a file follow those of a running street, before anything is signed. */
 import type { PolicyFile } from "../../config/policy/policySchema.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
-import { moneyWarnings, policyBefore } from "../../config/policy/tariffWarnings.ts";
+import { followerWarnings, moneyWarnings, policyBefore } from "../../config/policy/tariffWarnings.ts";
 import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import { KEEP_DAYS, type Policy } from "../../core/membership/policy.ts";
@@ -49,7 +49,7 @@ export async function replacementLines(
   const keptBefore = policyBefore(street, first.from)?.keepDays ?? KEEP_DAYS.usual;
   return [
     ...overlapped.map(({ version }) => `This replaces policy ${version}, which does not resume afterwards.`),
-    ...moneyWarnings(first, street).map(({ says }) => says),
+    ...[...moneyWarnings(first, street), ...followerWarnings(last, street)].map(({ says }) => says),
     ...(keepDays < keptBefore
       ? [`Complete blocks will be kept for ${keepDays} days instead of ${keptBefore}; see keepDays.`]
       : []),

@@ -1,6 +1,7 @@
 /** Changes the tariff of a running street: plans the policy, shows it, asks, signs and submits it. */
 import type { Command } from "commander";
 import type { TariffRequest, TariffStreet } from "../../config/policy/tariffRequest.ts";
+import { bylawWarnings } from "../../config/policy/tariffWarnings.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
 import {
@@ -63,6 +64,7 @@ export async function changeTariff(
   // Entering the passphrase takes time, so the earliest start may have moved.
   const { plan, street } = await planNow();
   const { policy } = plan;
+  const warnings = [...plan.warnings, ...(await bylawWarnings(gateway.agent))];
   const nameOf = (id: MemberId) => charter.members.find(({ address }) => address === id)?.name ?? id;
   await signDecision(admin, {
     content: async () => ({
@@ -70,7 +72,7 @@ export async function changeTariff(
       signed: { policy, signature: await regulator.sign(policySignBytes(policy)) },
     }),
     what: `policy ${policy.version}`,
-    shown: planLines(plan, { ...street, nameOf }),
+    shown: planLines({ ...plan, warnings }, { ...street, nameOf }),
     outcome,
   });
 }

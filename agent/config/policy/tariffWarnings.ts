@@ -1,9 +1,15 @@
 /** Lists the consequences of new prices that the administrator should see before signing them. */
 
+import { zoneFault } from "../../core/market/biddingZones.ts";
 import { shortCoins } from "../../core/market/coins.ts";
 import { sortedByStart } from "../../core/market/policy.ts";
 import type { Policy } from "../../core/membership/policy.ts";
-import { type PolicyTariff, PRICE_NAMES, type WeeklyPrices } from "../../core/membership/tariff.ts";
+import {
+  type PolicyTariff,
+  PRICE_NAMES,
+  type PriceName,
+  type WeeklyPrices,
+} from "../../core/membership/tariff.ts";
 import { defaultCreditLimit } from "./tariffLimits.ts";
 import type { TariffRequest, TariffStreet } from "./tariffRequest.ts";
 import { constantPrices } from "./weeklyPrices.ts";
@@ -17,7 +23,12 @@ export type TariffWarning = {
     | "other-currency"
     | "other-payer"
     | "replaces-scheduled"
+    | "scheduled-follows"
     | "ends-time-of-use"
+    | "dated-applies"
+    | "auction-applies"
+    | "not-fetched"
+    | "bylaw"
     | "disconnection-terms";
   readonly says: string;
 };
@@ -32,12 +43,35 @@ export type TariffChange = {
   readonly weekBefore: readonly WeeklyPrices[];
 };
 
+type VotedTerms = { readonly [Name in "pricing" | "price" | "fee" | "credit"]?: unknown };
+
 /** A credit limit below this part of the default lasts a large household less than a month. */
 const LOW_CREDIT_DIVISOR = 4n;
 
 /** Returns the warnings about a planned policy. */
 export function tariffWarnings(change: TariffChange): readonly TariffWarning[] {
-  return [...priceWarnings(change), ...changeWarnings(change)].filter((warning) => warning !== false);
+  const warnings = [...priceWarnings(change), ...changeWarnings(change), ...overrideWarnings(change)];
+  return warnings.filter((warning) => warning !== false);
+}
+
+/** Warns if the homes have voted on a term of the tariff. A street without member voting refuses the request. */
+export async function bylawWarnings(agent: {
+  votes(): Promise<{ readonly bylaws: readonly { readonly bylaws: VotedTerms }[] }>;
+}): Promise<readonly TariffWarning[]> {
+  const { bylaws } = await agent.votes().catch(() => ({ bylaws: [] }));
+  const overrides = bylaws.some(({ bylaws: { pricing, price, fee, credit } }) =>
+    [pricing, price, fee, credit].some((value) => value !== undefined && value !== null),
+  );
+  const says = "The homes have voted on a price, a fee or a credit limit. Their decision still applies.";
+  return overrides ? [{ kind: "bylaw", says }] : [];
+}
+
+/** Warns of a scheduled policy that starts after a new one ends, and is therefore not replaced. */
+export function followerWarnings({ to }: Policy, { deployed }: TariffStreet): readonly TariffWarning[] {
+  const next = sortedByStart(deployed.map((policy) => ({ policy }))).find(({ from }) => from >= to);
+  if (next === undefined) return [];
+  const says = `Policy ${next.version} stays scheduled. Its prices replace these when it starts.`;
+  return [{ kind: "scheduled-follows", says }];
 }
 
 /** Returns the warnings about a policy that changes what a street's balances mean. */
@@ -97,7 +131,7 @@ function changeWarnings({
 }: TariffChange): readonly (TariffWarning | false)[] {
   if (before === undefined) return [];
   const scheduled = sortedByStart(street.deployed.map((one) => ({ policy: one })))
-    .filter(({ from }) => from > policy.from)
+    .filter(({ from }) => from > policy.from && from < policy.to)
     .map(({ version }) => version);
   const [constant, constantNow] = [constantPrices(weekBefore), constantPrices(policy.tariff.week)];
   return [
@@ -106,6 +140,7 @@ function changeWarnings({
       kind: "replaces-scheduled",
       says: `These prices also replace those that were scheduled for later (policy ${scheduled.join(", ")}).`,
     },
+    ...followerWarnings(policy, street),
     weekBefore.length > 0 &&
       PRICE_NAMES.some((name) => constant[name] === undefined && constantNow[name] !== undefined) && {
         kind: "ends-time-of-use",
@@ -114,6 +149,35 @@ function changeWarnings({
     policy.cutOff !== undefined && {
       kind: "disconnection-terms",
       says: "The disconnection terms keep their end date, because they list the holidays only until then. Renew them with a policy file.",
+    },
+  ];
+}
+
+/** Warns of a new price that something else overrides, and of market prices that can no longer be fetched. */
+function overrideWarnings({ request, policy, weekBefore }: TariffChange): readonly (TariffWarning | false)[] {
+  const { week, dated, currency } = policy.tariff;
+  const priceAt = (entries: readonly WeeklyPrices[], name: PriceName, at: number) =>
+    entries.findLast(({ minute }) => minute <= at)?.[name];
+  const isChanged = (name: PriceName) =>
+    weekBefore.length > 0 &&
+    [...week, ...weekBefore].some(
+      ({ minute }) => priceAt(week, name, minute) !== priceAt(weekBefore, name, minute),
+    );
+  const typed = [request, ...(request.periods ?? []), ...(request.weekendPeriods ?? [])];
+  const unfetched = dated?.zone ? zoneFault(dated.zone, currency) : null;
+  return [
+    PRICE_NAMES.some((name) => dated?.[name] && isChanged(name)) && {
+      kind: "dated-applies",
+      says: "A changed price follows the market, so its new value applies only when a market price is missing. `edso tariff dated` changes its formula.",
+    },
+    policy.pricing === "auction" &&
+      typed.some(({ trade }) => trade !== undefined) && {
+        kind: "auction-applies",
+        says: "An auction sets the price between neighbours, so the given one does not apply.",
+      },
+    unfetched !== null && {
+      kind: "not-fetched",
+      says: `Market prices cannot be fetched, because ${unfetched}.`,
     },
   ];
 }

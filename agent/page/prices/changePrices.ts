@@ -1,6 +1,7 @@
 /** The server side of the form for changing prices. It shows the prices, previews a change, and signs it. */
 import { isTimeZone, LocalTime } from "../../config/policy/localTime.ts";
 import { planTariff } from "../../config/policy/planTariff.ts";
+import { bylawWarnings } from "../../config/policy/tariffWarnings.ts";
 import { currentWeek } from "../../config/policy/weeklyPrices.ts";
 import { storePendingTransaction } from "../../config/stored/pendingTransactions.ts";
 import {
@@ -17,7 +18,7 @@ import { PageError } from "../pageError.ts";
 import type { SignPricesRequest, TypedTariff } from "../requestSchemas.ts";
 import { passphraseFor } from "./boundPassphrase.ts";
 import { planPrices, previewOf, summaryOf } from "./planPrices.ts";
-import type { ChangePreview, PricesState, PriceWarning } from "./priceViews.ts";
+import type { ChangePreview, PricesState } from "./priceViews.ts";
 import { type PriceModules, readStreetPrices, type StreetPrices } from "./streetPrices.ts";
 
 /**
@@ -68,7 +69,7 @@ export async function previewChange(modules: PriceModules, typed: TypedTariff): 
   const { prices, warnings } = previewOf(plan, street.intervalMs);
   return {
     prices,
-    warnings: [...warnings, ...(await bylawWarnings(modules))],
+    warnings: [...warnings, ...(await bylawWarnings(modules.agent()))],
     before: before === undefined ? null : summaryOf(before, weekBefore, prices.timeZone, street.intervalMs),
     start: policy.from,
     hash: policyHash(policy),
@@ -100,19 +101,6 @@ export async function signChange(
 function withoutObstacle(read: StreetPrices): StreetPrices {
   if (read.obstacle !== null) throw new PageError("PAGE_NOT_NOW", { obstacle: read.obstacle });
   return read;
-}
-
-async function bylawWarnings(modules: PriceModules): Promise<readonly PriceWarning[]> {
-  // The agent refuses this request in a street without member voting.
-  const { bylaws } = await modules
-    .agent()
-    .votes()
-    .catch(() => ({ bylaws: [] }));
-  const overrides = bylaws.some(({ bylaws: { pricing, price, fee, credit } }) =>
-    [pricing, price, fee, credit].some((value) => value !== undefined && value !== null),
-  );
-  const says = "The homes have voted on a price, a fee or a credit limit. Their decision still applies.";
-  return overrides ? [{ kind: "bylaw", says }] : [];
 }
 
 async function submitPolicy(

@@ -27,7 +27,7 @@ export type PriceSummary = {
 };
 
 /** A consequence of new prices. `says` is the English text, for a kind that the browser does not know. */
-export type PriceWarning = { readonly kind: TariffWarning["kind"] | "bylaw"; readonly says: string };
+export type PriceWarning = { readonly kind: TariffWarning["kind"]; readonly says: string };
 
 /** Prices that are not signed yet. */
 export type PricePreview = {

@@ -96,6 +96,17 @@ test("sets prices by time of day and for the weekend, and shows them", () =>
     assert.match(out, /scheduled from 2026-01-02 00:00\n.*2026-01-02 11:30 +0\.15 +0\.32 +-0\.02/s);
   }));
 
+test("warns that a price on which the homes have voted still applies", () =>
+  withOffice(STREET, async (office) => {
+    assert.not.match((await set(office, FIRST)).out, "have voted");
+    await office.street.pass(2, {});
+    assert.is((await run(office, ["admin", "majority", "2/3", ...KEYS.slice(0, 2), "--yes"])).error, "");
+    await office.street.pass(LEAD, {});
+    await agentClient(office.file("socket")).propose({ kind: "bylaws", bylaws: { price: "150000" } });
+    await office.street.pass(2, {});
+    assert.match((await set(office, "--trade 0.18", { answers: "n" })).out, "warning: The homes have voted");
+  }));
+
 test("names the option at fault before it asks for a key", () =>
   withOffice(STREET, async (office) => {
     for (const [options, told] of [
@@ -154,6 +165,16 @@ test("a policy file replaces those prices, and is told its version and the stree
       (await run(office, ["policy", "show", "--all"])).out,
       /policy 2, priced by schedule, in EUR/,
     );
+  }));
+
+test("a policy file is warned of a bidding zone that is never fetched, and of a policy that follows it", () =>
+  withOffice(STREET, async (office) => {
+    await set(office, `${FIRST} --from 2030-01-01`);
+    const datedPrices = `{ publisher: ${testMember(1)}, zone: ES, trade: { markup: 0.1 } }`;
+    const file = { intervalSeconds: "60", version: "2", currency: "EUR", datedPrices };
+    await writeFile(office.file("p.yaml"), policyFileText(file));
+    const { out } = await run(office, ["policy", "sign", office.file("p.yaml"), ...KEYS], { answers: "n" });
+    assert.match(out, /cannot be fetched, because "ES".*Policy 1 stays scheduled/s);
   }));
 
 test("keeps the terms of a policy file, fits a terminal, and refuses a policy that is too large to send", () =>

@@ -83,6 +83,11 @@ export const dePrices: typeof enPrices = {
       "other-payer":
         "Mit den neuen Preisen ändert sich, wer den Versorger bezahlt. Bestehende Kontostände bleiben unverändert.",
       "replaces-scheduled": "Diese Preise ersetzen auch die Preise, die für später geplant waren.",
+      "scheduled-follows":
+        "Für später bleiben andere Preise geplant. Ab ihrem Beginn ersetzen sie diese Preise.",
+      "dated-applies":
+        "Ein geänderter Preis folgt der Börse. Sein neuer Wert gilt nur, wenn ein Börsenpreis fehlt.",
+      "not-fetched": "Für diese Gebotszone können keine Börsenpreise in dieser Währung abgerufen werden.",
       "ends-time-of-use": "Ein Preis, der von der Tageszeit abhing, ist künftig den ganzen Tag gleich.",
       "disconnection-terms":
         "Die Regeln für Stromsperren behalten ihr Enddatum. Verlängern Sie sie mit einer Policy-Datei.",

@@ -79,6 +79,10 @@ export const enPrices = {
         "Existing balances keep their numbers and count in the new currency. They are not converted.",
       "other-payer": "Who pays the supplier changes with the new prices. Existing balances stay as they are.",
       "replaces-scheduled": "These prices also replace the prices that were scheduled for later.",
+      "scheduled-follows": "Other prices stay scheduled for later. They replace these when they start.",
+      "dated-applies":
+        "A changed price follows the market, so its new value applies only when a market price is missing.",
+      "not-fetched": "Market prices cannot be fetched for this bidding zone in this currency.",
       "ends-time-of-use": "A price that depended on the time of day will be the same at all hours.",
       "disconnection-terms": "The disconnection terms keep their end date. Renew them with a policy file.",
       bylaw: "The homes have voted on a price, a fee or a credit limit. Their decision still applies.",

@@ -6,8 +6,12 @@ import { clockText } from "../../../../../agent/config/policy/localTime.ts";
 import { earliestStart, planTariff } from "../../../../../agent/config/policy/planTariff.ts";
 import { parsePolicyFile } from "../../../../../agent/config/policy/policyFile.ts";
 import type { TariffRequest, TariffStreet } from "../../../../../agent/config/policy/tariffRequest.ts";
+import { AFTER_END_TEXTS, afterEndText } from "../../../../../agent/core/ledger/reports/policyWarning.ts";
+import { minuteOfWeek } from "../../../../../agent/core/market/tariffSteps.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { policyFault } from "../../../../../agent/core/membership/validatePolicy.ts";
+import { pricePerKwh } from "../../../../../agent/core/units.ts";
+import { testMember } from "../../../../support/marketCases.ts";
 import { policyFileText } from "../../../../support/policyText.ts";
 import { EURO_REQUEST, euroPolicy, NEW_STREET } from "../../../../support/testTariff.ts";
 
@@ -153,14 +157,30 @@ test("disconnection terms are kept until their own end, and never extended", () 
   ];
   const kept = planned(NAMES_CURRENCY, deployed, { isSite: true });
   assert.equal([kept.cutOff?.noticeHours, kept.to], [48, intervalOf("2027-01-31T23:00Z")]);
-  assert.ok(kept.warnings.includes("disconnection-terms"));
+  assert.equal(kept.warnings, ["other-currency", "scheduled-follows", "disconnection-terms"]);
   const later = planned({ ...NAMES_CURRENCY, from: "2027-04-01" }, deployed, { isSite: true });
   assert.equal([later.cutOff, later.warnings], [undefined, ["other-currency"]]);
 });
 
+test("prices that continue after the disconnection terms still follow clock changes", () => {
+  const policy = planned(NAMES_CURRENCY, filed({ cutOff: "{ noticeHours: 48 }" }), { isSite: true });
+  const minuteAt = (time: string) => minuteOfWeek(policy.tariff, intervalOf(time), 900_000);
+  assert.equal([minuteAt("2027-03-01T05:00Z"), minuteAt("2027-07-05T04:00Z")], [360, 360]);
+  assert.is(afterEndText(policy), AFTER_END_TEXTS.repeat);
+});
+
 test("warns of each change that is allowed but can surprise", () => {
   const night = euroPolicy({ periods: [{ from: "06:00" }, { from: "22:00", supplierSells: "0.24" }] });
+  const supplierSells = { permille: 1_200, markup: pricePerKwh(150_000n) };
+  const terms = { publisher: testMember(1), zone: "AT", trade: null, supplierSells, supplierBuys: null };
+  const dated = euroPolicy({ dated: terms });
+  const auction = { ...EURO, pricing: "auction" } as const;
   const cases: readonly (readonly [TariffRequest, Policy, ...string[]])[] = [
+    [{ supplierSells: "0.35" }, dated, "dated-applies"],
+    [{ supplierSells: "0.32", supplierBuys: "0.07" }, dated],
+    [{ currency: "CHF" }, dated, "other-currency", "not-fetched"],
+    [{ trade: "0.18" }, auction, "auction-applies"],
+    [{ fee: "0.01" }, auction],
     [{ fee: "0.12" }, EURO],
     [{ fee: "0.13" }, EURO, "buyers-lose"],
     [{ trade: "0.07" }, EURO, "sellers-lose"],
