@@ -6,16 +6,12 @@
 import type { Command } from "commander";
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
+import { waitingTransactions } from "../../config/policy/tariffStreet.ts";
 import { readGenesisLayers } from "../../config/stored/genesisFile.ts";
 import { parseStreetInfo, readStreetInfo, type StreetInfo } from "../../config/stored/streetInfoFile.ts";
 import { fromHex, toHex } from "../../core/bytes.ts";
-import { decode } from "../../core/codec.ts";
 import { chainContext, type LedgerContext } from "../../core/ledger/state/context.ts";
-import {
-  MAX_TRANSACTION_BYTES,
-  signedTransaction,
-  type Transaction,
-} from "../../core/ledger/state/transaction.ts";
+import type { Transaction } from "../../core/ledger/state/transaction.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import {
   type Authority,
@@ -229,12 +225,8 @@ async function gatewayStreet(flags: SigningFlags, dependencies: CliDependencies)
   const context = chainContext(file, dependencies.verify);
   const streetInfo = await agent.charter();
   const charter = parseStreetInfo(context.genesis, streetInfo, socket);
-  const waiting = (streetInfo.waitingAdminTransactions ?? []).flatMap((hex) => {
-    const read = decode(fromHex(hex), signedTransaction, MAX_TRANSACTION_BYTES);
-    return read.kind === "accept" ? [read.value.transaction] : [];
-  });
   const hasConfiguration = flags.socket === undefined || flags.genesis === undefined;
   const dataDirectory = hasConfiguration ? places().dataDirectory : null;
-  const gateway = { agent, streetInfo, waiting, dataDirectory };
+  const gateway = { agent, streetInfo, waiting: waitingTransactions(streetInfo), dataDirectory };
   return { context, charter, sealed: [charter.directoryKey, file.genesis.enclosure], gateway };
 }

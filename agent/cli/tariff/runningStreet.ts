@@ -1,6 +1,6 @@
 /** Reads from a running gateway what a new policy must fit: the street's policies and its protocol version. */
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
-import { tariffStreetOf } from "../../config/policy/tariffStreet.ts";
+import { expectedStreet, isUpgradeSigned, tariffStreetOf } from "../../config/policy/tariffStreet.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import { CliError } from "../failures/cliError.ts";
 import type { Signing, SigningGateway } from "../options/authority.ts";
@@ -11,15 +11,7 @@ export async function tariffStreetAt(
   { agent, waiting }: SigningGateway,
 ): Promise<TariffStreet> {
   const street = tariffStreetOf(await agent.tariff(), Date.parse((await agent.status()).now));
-  const deployed = [...street.deployed];
-  for (const { content } of waiting) {
-    const next = 1 + Math.max(0, ...deployed.map(({ version }) => version));
-    if (content.kind === "policy" && content.signed.policy.version === next)
-      deployed.push(content.signed.policy);
-  }
-  // A new site has no metering points yet, but its first gateway has no meters of its own.
-  const isNewSite = context.genesis.members.every(({ body }) => body.meters.length === 0);
-  return { ...street, isSite: street.isSite || isNewSite, deployed };
+  return expectedStreet(street, context.genesis, waiting);
 }
 
 /**
@@ -30,9 +22,7 @@ export async function tariffStreetAt(
 export function refuseOldProtocol({ streetInfo: { rules }, waiting }: SigningGateway): void {
   if (rules.inForce.edition >= SINCE.tariffs) return;
   const why = `the street uses protocol version ${rules.inForce.edition}`;
-  const isScheduled =
-    (rules.coming?.edition ?? 0) >= SINCE.tariffs ||
-    waiting.some(({ content }) => content.kind === "rules" && content.edition >= SINCE.tariffs);
+  const isScheduled = isUpgradeSigned(rules.coming, waiting);
   const outdated = [...(rules.known < SINCE.tariffs ? ["this gateway"] : []), ...rules.outdated];
   const update = outdated.length === 0 ? "" : `update edso on ${outdated.join(", ")} and restart it; then `;
   const upgrade = isScheduled ? "" : "run `edso admin upgrade` with the same gateway and key options; then ";

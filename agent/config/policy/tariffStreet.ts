@@ -1,8 +1,15 @@
-/** Reads what planning needs from a gateway's answer to `GET /api/v1/tariff`. */
+/** Reads what planning needs from a gateway's answers about its tariff and its waiting transactions. */
 
 import { fromHex } from "../../core/bytes.ts";
 import { decode } from "../../core/codec.ts";
 import { MAX_KEPT_STATE_BYTES } from "../../core/ledger/state/state.ts";
+import {
+  MAX_TRANSACTION_BYTES,
+  signedTransaction,
+  type Transaction,
+} from "../../core/ledger/state/transaction.ts";
+import { SINCE } from "../../core/membership/contracts.ts";
+import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { signedPolicy } from "../../core/membership/policy.ts";
 import { earliestStart } from "./planTariff.ts";
 import type { TariffStreet } from "./tariffRequest.ts";
@@ -28,4 +35,42 @@ export function tariffStreetOf(facts: TariffFacts, nowMs: number): TariffStreet 
   });
   const earliest = earliestStart(facts.nextInterval, nowMs, intervalMs);
   return { microgridId: facts.street, mode, isSite, intervalMs, earliest, deployed };
+}
+
+/** Decodes the GridAdmin's transactions that are waiting for a block. */
+export function waitingTransactions(info: {
+  readonly waitingAdminTransactions?: readonly string[] | undefined;
+}): readonly Transaction[] {
+  return (info.waitingAdminTransactions ?? []).flatMap((hex) => {
+    const read = decode(fromHex(hex), signedTransaction, MAX_TRANSACTION_BYTES);
+    return read.kind === "accept" ? [read.value.transaction] : [];
+  });
+}
+
+/** Returns the street as it will be once the waiting policies are in a block. */
+export function expectedStreet(
+  street: TariffStreet,
+  genesis: GenesisBody,
+  waiting: readonly Transaction[],
+): TariffStreet {
+  const deployed = [...street.deployed];
+  for (const { content } of waiting) {
+    const next = 1 + Math.max(0, ...deployed.map(({ version }) => version));
+    if (content.kind === "policy" && content.signed.policy.version === next)
+      deployed.push(content.signed.policy);
+  }
+  // A new site has no metering points yet, but its first gateway has no meters of its own.
+  const isNewSite = genesis.members.every(({ body }) => body.meters.length === 0);
+  return { ...street, isSite: street.isSite || isNewSite, deployed };
+}
+
+/** Returns true if an upgrade to a protocol version with tariffs is scheduled or waiting for a block. */
+export function isUpgradeSigned(
+  coming: { readonly edition: number } | null,
+  waiting: readonly Transaction[],
+): boolean {
+  return (
+    (coming?.edition ?? 0) >= SINCE.tariffs ||
+    waiting.some(({ content }) => content.kind === "rules" && content.edition >= SINCE.tariffs)
+  );
 }

@@ -2,15 +2,14 @@
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
-import { tariffStreetOf } from "../../config/policy/tariffStreet.ts";
-import { fromHex } from "../../core/bytes.ts";
-import { decode } from "../../core/codec.ts";
-import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import {
-  MAX_TRANSACTION_BYTES,
-  signedTransaction,
-  type TransactionContent,
-} from "../../core/ledger/state/transaction.ts";
+  expectedStreet,
+  isUpgradeSigned,
+  tariffStreetOf,
+  waitingTransactions,
+} from "../../config/policy/tariffStreet.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { Transaction } from "../../core/ledger/state/transaction.ts";
 import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import type { Policy } from "../../core/membership/policy.ts";
@@ -62,50 +61,26 @@ export async function readStreetPrices(modules: PriceModules): Promise<StreetPri
   const [tariff, status, context] = await Promise.all([agent.tariff(), agent.status(), modules.street()]);
   const nowMs = Date.parse(status.now);
   const street = tariffStreetOf(tariff, nowMs);
-  const contents = waitingContents(info);
-  const waiting = waitingPolicies(contents, street.deployed);
+  const transactions = waitingTransactions(info);
+  const expected = expectedStreet(street, context.genesis, transactions);
   const intervalAt = (atMs: number) => Math.max(tariff.nextInterval, Math.floor(atMs / street.intervalMs));
-  // A new site has no metering points yet, but its first gateway has no meters of its own.
-  const isSite = street.isSite || context.genesis.members.every(({ body }) => body.meters.length === 0);
   return {
     context,
-    street: { ...street, isSite, deployed: [...street.deployed, ...waiting] },
-    waiting,
+    street: expected,
+    waiting: expected.deployed.slice(street.deployed.length),
     now: intervalIndex(intervalAt(nowMs)),
     soonest: intervalIndex(intervalAt(nowMs + DELIVERY_MS) + 1 + POLICY_LEAD_INTERVALS),
-    sequence: info.nextAdminSequence + contents.length,
-    obstacle: obstacleOf(info, contents),
+    sequence: info.nextAdminSequence + transactions.length,
+    obstacle: obstacleOf(info, transactions),
     isOnlyVoter: !(status.neighbours ?? []).some(({ isVoter }) => isVoter),
   };
 }
 
-function waitingContents({ waitingAdminTransactions = [] }: StreetInfoView): readonly TransactionContent[] {
-  return waitingAdminTransactions.flatMap((hex) => {
-    const read = decode(fromHex(hex), signedTransaction, MAX_TRANSACTION_BYTES);
-    return read.kind === "accept" ? [read.value.transaction.content] : [];
-  });
-}
-
-function waitingPolicies(
-  contents: readonly TransactionContent[],
-  deployed: readonly Policy[],
-): readonly Policy[] {
-  const newest = Math.max(0, ...deployed.map(({ version }) => version));
-  const waiting: Policy[] = [];
-  for (const content of contents)
-    if (content.kind === "policy" && content.signed.policy.version === newest + waiting.length + 1)
-      waiting.push(content.signed.policy);
-  return waiting;
-}
-
 function obstacleOf(
   { rules, gridAdmin, regulator }: StreetInfoView,
-  waiting: readonly TransactionContent[],
+  waiting: readonly Transaction[],
 ): PriceObstacle | null {
   if (gridAdmin.key !== regulator.key) return "separate-regulator";
   if (rules.inForce.edition >= SINCE.tariffs) return null;
-  const isSigned =
-    (rules.coming?.edition ?? 0) >= SINCE.tariffs ||
-    waiting.some((content) => content.kind === "rules" && content.edition >= SINCE.tariffs);
-  return isSigned ? "upgrade-waiting" : "needs-upgrade";
+  return isUpgradeSigned(rules.coming, waiting) ? "upgrade-waiting" : "needs-upgrade";
 }
