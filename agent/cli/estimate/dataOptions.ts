@@ -92,7 +92,14 @@ export function readOptionsOf(flags: DataFlags, intervalMs: number, streetZone: 
     zones.set(name, zone);
     return zone;
   };
-  return { intervalMs, named: namedColumns(flags), unit, dateOrder: flags.dates, zoneOf };
+  return {
+    intervalMs,
+    named: namedColumns(flags),
+    unit,
+    dateOrder: flags.dates,
+    hasGivenZone: given !== null,
+    zoneOf,
+  };
 }
 
 /**

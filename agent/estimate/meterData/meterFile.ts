@@ -17,6 +17,8 @@ export type ReadOptions = {
   /** The unit of the columns whose heading names none. */
   readonly unit: Unit | undefined;
   readonly dateOrder: DateOrder | undefined;
+  /** True if the user named the zone of the files. */
+  readonly hasGivenZone: boolean;
   /** Returns the zone of a file's local times, given the zone that its format normally has. */
   readonly zoneOf: (usual: string | undefined) => Zone;
 };

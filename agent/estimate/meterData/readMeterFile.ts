@@ -58,7 +58,17 @@ export async function readMeterFile(path: string, options: ReadOptions): Promise
   const notes = empty.map(
     ({ owner, flow }) => `The file has no values for what ${owner || "the home"} ${flow}.`,
   );
-  return { ...file, channels, notes: [...file.notes, ...notes] };
+  return { ...file, channels, notes: [...file.notes, ...notes, ...optionNotes(file, options)] };
+}
+
+/** Names the options that were given but do not apply to a file. */
+function optionNotes({ format, units }: MeterFile, { unit, hasGivenZone }: ReadOptions): readonly string[] {
+  return [
+    format === "nem12" && hasGivenZone && "NEM12 has a fixed time zone, so --file-time-zone does not apply.",
+    unit !== undefined &&
+      units.some((one) => one !== unit) &&
+      `The unit in the file takes precedence over --unit ${unit}.`,
+  ].filter((note) => note !== false);
 }
 
 function linesOf(path: string, bytes: Uint8Array): readonly string[] {

@@ -66,7 +66,7 @@ export function readTable(table: Table, options: ReadOptions): MeterFile {
         read,
         timed.map(({ timeline }) => timeline),
       ),
-      ...columnNotes(table, options),
+      ...columnNotes(table),
     ],
   };
 }
@@ -184,18 +184,13 @@ function rowNotes({ estimated, skipped }: TableRows, timelines: readonly Timelin
   ].filter((note) => note !== false);
 }
 
-function columnNotes({ headings, layout }: Table, { unit }: ReadOptions): readonly string[] {
+function columnNotes({ headings, layout }: Table): readonly string[] {
   if (layout.values.kind !== "columns") return [];
   const { columns } = layout.values;
   const used = new Set([...layout.timeAt, ...columns.map(({ at }) => at)]);
   const unused = headings.filter((heading, at) => heading !== "" && !used.has(at)).map(quoted);
   const isOwnTable = layout.format === "plain" || layout.format === "named";
-  return [
-    isOwnTable && unused.length > 0 && `These columns were not read: ${listed(unused)}.`,
-    unit !== undefined &&
-      columns.some((column) => (column.unit ?? unit) !== unit) &&
-      `The unit in a heading takes precedence over --unit ${unit}.`,
-  ].filter((note) => note !== false);
+  return isOwnTable && unused.length > 0 ? [`These columns were not read: ${listed(unused)}.`] : [];
 }
 
 function listed(items: readonly string[]): string {

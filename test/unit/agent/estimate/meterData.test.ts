@@ -236,6 +236,22 @@ test("NEM12 adds a meter's channels, ignores reactive energy, and treats null da
   );
 });
 
+test("a file says which options its format overrides", async () => {
+  const notes = async (file: Files, ...args: readonly string[]) =>
+    (await estimateOf(file, ...UTC, ...args)).files[0]?.notes.join(" ");
+  const nem12 = one([nem12Channel("E1"), nem12Day("20260601", "0.5")]);
+  assert.is(await notes(nem12, "--unit", "kWh"), "");
+  assert.match(
+    (await notes(nem12, "--file-time-zone", "+08:00", "--unit", "Wh")) ?? "",
+    /zone does not.*over --unit Wh/,
+  );
+  const esb = one(
+    ESB,
+    ["00:30", "01:00"].map((end) => `1,2,0.5,Active Import Interval (kW),13-06-2026 ${end}`),
+  );
+  assert.match((await notes(esb, "--unit", "kWh")) ?? "", "takes precedence over --unit kWh");
+});
+
 test("named columns are found by a part of their heading", async () => {
   const file = one(
     "Datum;Zeit von;Zähler 7 - Bezug [kWh];Lieferung",
