@@ -97,6 +97,11 @@ export function plannedTariff(
   street: TariffStreet,
   { env }: Pick<BaseDependencies, "env">,
 ): TariffPlan {
+  if (street.mode === "islanded" && request.supplierPaidBy !== undefined)
+    throw new CliError("TARIFF_REFUSED", {
+      why: "an islanded street has no supplier",
+      fix: "leave out --supplier-paid-by",
+    });
   const chosen = request.timeZone ?? newestTariff(street.deployed)?.timeZone;
   const timeZone = chosen ?? machineTimeZone(env);
   const plan = planTariff({ ...request, timeZone }, street);
