@@ -1,8 +1,9 @@
 /** `edso admin payment`: records a payment to or from the street, or reverses an earlier one. */
 import { Command, Option } from "commander";
+import { minorDigits } from "../../config/policy/writtenAmount.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import { isNamedAccount, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
-import { coinsWithUnit } from "../../core/market/coins.ts";
+import { coinsWithUnit, shortCoins } from "../../core/market/coins.ts";
 import { MAX_REASON_CHARACTERS, PAYMENT_REASON, paymentText } from "../../core/market/payment.ts";
 import { type MicroCoins, microCoins } from "../../core/units.ts";
 import type { CliDependencies } from "../dependencies.ts";
@@ -17,6 +18,10 @@ type Flags = AdminFlags & {
   readonly reason: string;
   readonly booksBack?: string;
 };
+
+/** An amount such as `1.200`, which means 1200 in many countries. */
+const MAYBE_GROUPED = /^[1-9]\d{0,2}\.\d{3}$/;
+const GROUP_DIGITS = 3;
 
 export function paymentCommand(dependencies: CliDependencies): Command {
   const command = new Command("payment")
@@ -36,6 +41,7 @@ async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
       ? null
       : wholeNumber("--reverses", flags.booksBack, 1, Number.MAX_SAFE_INTEGER);
   const signing = await adminOf(flags, dependencies);
+  refuseGrouped(flags, amount, signing.charter.currency ?? null);
   const account = isNamedAccount(flags.account)
     ? { id: flags.account, shown: `${flags.account}, an account of the street` }
     : memberOf(signing.charter, flags.account);
@@ -56,6 +62,16 @@ function amountOf({ paidIn, paidOut }: Flags): MicroCoins {
   if (paidIn !== undefined) return microCoins(coinsOption("--paid-in", paidIn, { least: 1n }));
   if (paidOut !== undefined) return microCoins(-coinsOption("--paid-out", paidOut, { least: 1n }));
   throw usageError("no amount was given", "add --paid-in AMOUNT or --paid-out AMOUNT");
+}
+
+/** Refuses a point that probably separates thousands, because the currency has fewer than three decimals. */
+function refuseGrouped({ paidIn, paidOut = "" }: Flags, amount: MicroCoins, currency: string | null): void {
+  const [option, typed] = paidIn === undefined ? ["--paid-out", paidOut] : ["--paid-in", paidIn];
+  if (currency === null || minorDigits(currency) >= GROUP_DIGITS || !MAYBE_GROUPED.test(typed)) return;
+  throw usageError(
+    `${option} is ${typed}, which is ambiguous`,
+    `write ${typed.replace(".", "")} or ${shortCoins(amount < 0n ? -amount : amount)}`,
+  );
 }
 
 function reasonOf(flags: Flags): string {

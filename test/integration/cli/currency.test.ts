@@ -80,6 +80,18 @@ test("a statement shows the saving, and keeps the home's own supplier out of the
     assert.match(supplied, "own supplier about -0.192000 EUR");
   }));
 
+test("a payment in euros is refused if its point could separate thousands", () =>
+  withOffice(street({}), async ({ admin, settle }) => {
+    const pay = (...amount: string[]) =>
+      admin("grid-admin", "payment", "--account", "dep1", ...amount, "--reason", "January");
+    for (const option of ["--paid-in", "--paid-out"]) {
+      const { error } = await pay(option, "1.200");
+      assert.match(error, `${option} is 1.200, which is ambiguous`);
+      assert.match(error, "write 1200 or 1.20\n");
+    }
+    assert.match(await settle(pay("--paid-in", "1.2340")), "change     1.2340 EUR");
+  }));
+
 test("dues are whole cents that add up and say what they include, and a payment names its currency", () =>
   withOffice(street({ supplierPaidBy: "street" }), async (office) => {
     const { read, ask, admin, settle, file } = office;
