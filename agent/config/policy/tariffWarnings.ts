@@ -1,5 +1,6 @@
 /** Lists the consequences of new prices that the administrator should see before signing them. */
 
+import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
 import { zoneFault } from "../../core/market/biddingZones.ts";
 import { shortCoins } from "../../core/market/coins.ts";
 import { sortedByStart } from "../../core/market/policy.ts";
@@ -24,6 +25,7 @@ export type TariffWarning = {
     | "other-payer"
     | "replaces-scheduled"
     | "scheduled-follows"
+    | "scheduled-precedes"
     | "ends-time-of-use"
     | "dated-applies"
     | "auction-applies"
@@ -141,6 +143,10 @@ function changeWarnings({
       says: `These prices also replace those that were scheduled for later (policy ${scheduled.join(", ")}).`,
     },
     ...followerWarnings(policy, street),
+    startsTooSoonToReplace(before, policy, street) && {
+      kind: "scheduled-precedes",
+      says: `Policy ${before.version} starts too soon to be replaced. Its prices apply until these start.`,
+    },
     weekBefore.length > 0 &&
       PRICE_NAMES.some((name) => constant[name] === undefined && constantNow[name] !== undefined) && {
         kind: "ends-time-of-use",
@@ -151,6 +157,14 @@ function changeWarnings({
       says: "The disconnection terms keep their end date, because they list the holidays only until then. Renew them with a policy file.",
     },
   ];
+}
+
+/**
+ * Returns true if `before` has not started yet, but starts before even the earliest new policy. This happens
+ * when the administrator corrects a mistake in a later interval than the one in which it was signed.
+ */
+function startsTooSoonToReplace(before: Policy, { from }: Policy, { earliest }: TariffStreet): boolean {
+  return from === earliest && before.from < earliest && before.from >= earliest - POLICY_LEAD_INTERVALS;
 }
 
 /** Warns of a new price that something else overrides, and of market prices that can no longer be fetched. */

@@ -83,6 +83,8 @@ export const dePrices: typeof enPrices = {
       "other-payer":
         "Mit den neuen Preisen ändert sich, wer den Versorger bezahlt. Bestehende Kontostände bleiben unverändert.",
       "replaces-scheduled": "Diese Preise ersetzen auch die Preise, die für später geplant waren.",
+      "scheduled-precedes":
+        "Die zuvor signierten Preise beginnen zu bald, um noch ersetzt zu werden. Sie gelten, bis diese Preise beginnen.",
       "scheduled-follows":
         "Für später bleiben andere Preise geplant. Ab ihrem Beginn ersetzen sie diese Preise.",
       "dated-applies":

@@ -79,6 +79,8 @@ export const enPrices = {
         "Existing balances keep their numbers and count in the new currency. They are not converted.",
       "other-payer": "Who pays the supplier changes with the new prices. Existing balances stay as they are.",
       "replaces-scheduled": "These prices also replace the prices that were scheduled for later.",
+      "scheduled-precedes":
+        "The prices that were signed earlier start too soon to be replaced. They apply until these start.",
       "scheduled-follows": "Other prices stay scheduled for later. They replace these when they start.",
       "dated-applies":
         "A changed price follows the market, so its new value applies only when a market price is missing.",

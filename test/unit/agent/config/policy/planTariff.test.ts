@@ -10,7 +10,7 @@ import { AFTER_END_TEXTS, afterEndText } from "../../../../../agent/core/ledger/
 import { minuteOfWeek } from "../../../../../agent/core/market/tariffSteps.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { policyFault } from "../../../../../agent/core/membership/validatePolicy.ts";
-import { pricePerKwh } from "../../../../../agent/core/units.ts";
+import { intervalIndex, pricePerKwh } from "../../../../../agent/core/units.ts";
 import { testMember } from "../../../../support/marketCases.ts";
 import { policyFileText } from "../../../../support/policyText.ts";
 import { EURO_REQUEST, euroPolicy, NEW_STREET } from "../../../../support/testTariff.ts";
@@ -148,6 +148,15 @@ test("a change builds on the policy that applies at its start", () => {
   };
   assert.equal(outcome("2027-06-01"), [3, 0n, ["replaces-scheduled"]]);
   assert.equal(outcome("2027-07-01"), [3, 10_000n, []]);
+});
+
+test("a correction warns if the mistaken policy still starts before it", () => {
+  const warningsAfter = (intervals: number, from?: string) =>
+    planned({ trade: "0.21", from }, [EURO], { earliest: intervalIndex(EURO.from + intervals) }).warnings;
+  assert.equal(warningsAfter(0), [], "it is replaced completely");
+  assert.equal([warningsAfter(1), warningsAfter(2)], [["scheduled-precedes"], ["scheduled-precedes"]]);
+  assert.equal(warningsAfter(3), [], "it is in force");
+  assert.equal(warningsAfter(1, "2027-07-01"), [], "the change is meant for later");
 });
 
 test("disconnection terms are kept until their own end, and never extended", () => {
