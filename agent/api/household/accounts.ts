@@ -63,6 +63,7 @@ const lineView = z.object({
   kind: z.string(),
   counterparty: z.string().nullable(),
   reason: z.string().nullable().describe("The reason that the GridAdmin gave for a payment."),
+  isReversal: z.literal(true).optional().describe("Present if the payment reverses an earlier one."),
   isRestOfCondition: z
     .literal(true)
     .optional()

@@ -49,6 +49,7 @@ export function lineFigures(line: StatementLine): Omit<LineView, "counterparty">
     interval: line.interval,
     kind: line.kind,
     reason: line.payment?.reason ?? null,
+    ...(typeof line.payment?.booksBack === "number" && { isReversal: true }),
     ...(line.isRestOfCondition && { isRestOfCondition: true }),
     receivedWh: Number(line.received),
     givenWh: Number(line.given),

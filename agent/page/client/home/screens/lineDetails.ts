@@ -19,7 +19,7 @@ import type { Live } from "../live.ts";
 import { amount, day, kwh, price, signedAmount, t, unitWord } from "../messages.ts";
 import { ask } from "../queries.ts";
 import { change, view } from "../view.ts";
-import { lineTitle } from "./money.ts";
+import { lineAmount, lineTitle } from "./money.ts";
 
 export function why(live: Live, [reference = ""]: readonly string[]): Child {
   const asked = ask<ProofView>(live, `proofs/${encodeURIComponent(reference)}`);
@@ -30,7 +30,7 @@ export function why(live: Live, [reference = ""]: readonly string[]): Child {
       const { line, meters } = proof;
       const counted = meters.length > 0 && section(t.why.meters, meters.map(counters), quiet(t.why.compare));
       return [
-        figure(signedAmount(line.direct ?? line.change, 4), unitWord()),
+        figure(lineAmount(line), unitWord()),
         quiet(`${day(startOf(live.street, line.interval))}, ${intervalText(live, line.interval)}`),
         line.direct !== undefined && quiet(t.money.estimateText),
         columns([section(t.why.sum, sum(line)), counted], check(proof)),

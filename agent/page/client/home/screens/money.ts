@@ -85,9 +85,16 @@ export function money(live: Live, route: readonly string[]): Child {
   ];
 }
 
-export function lineTitle({ kind, counterparty, reason, isRestOfCondition }: LineView): string {
+/** Formats a line's amount. An interval's energy needs four decimal places, but a payment of whole cents does not. */
+export function lineAmount({ kind, direct, change }: LineView): string {
+  const isWholePayment = (kind === "payment" || kind === "issued") && Number(change) % minorUnit === 0;
+  return signedAmount(direct ?? change, isWholePayment ? undefined : 4);
+}
+
+export function lineTitle({ kind, counterparty, reason, isReversal, isRestOfCondition }: LineView): string {
   if (isRestOfCondition) return t.money.rest;
-  if (reason !== null) return `${t.money.kinds.payment}: ${isolateName(reason)}`;
+  if (reason !== null)
+    return `${isReversal ? t.money.reversal : t.money.kinds.payment}: ${isolateName(reason)}`;
   if (kind === "sold") return t.money.soldTo(isolateName(counterparty ?? ""));
   return kind === "bought"
     ? t.money.boughtFrom(isolateName(counterparty ?? ""))
@@ -186,7 +193,7 @@ function lines(live: Live, { from, to }: IntervalRange): Child {
         h(
           "span",
           {},
-          h(line.direct === undefined ? "b" : "span", {}, signedAmount(line.direct ?? line.change, 4)),
+          h(line.direct === undefined ? "b" : "span", {}, lineAmount(line)),
           h("small", {}, line.kind in KINDS && energy(line.receivedWh + line.givenWh)),
         ),
         icon("next"),

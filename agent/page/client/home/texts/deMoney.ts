@@ -64,6 +64,7 @@ export const deMoney: typeof enMoney = {
     limit: (limit) => `Fällt Ihr Kontostand unter ${limit}, können Sie nicht mehr von Nachbarn kaufen und zahlen den Preis für Netzbezug.`,
     lines: "Kontoauszug",
     linesText: "Wählen Sie eine Buchung aus, um ihre Berechnung zu sehen.",
+    reversal: "Zahlung storniert",
     rest: "Netzbezug (wegen Herkunftsbeschränkung)",
     soldTo: (name) => `Verkauft an ${name}`,
     boughtFrom: (name) => `Gekauft von ${name}`,

@@ -63,6 +63,7 @@ export const enMoney = {
     limit: (limit: string) => `If your balance falls below ${limit}, you can no longer buy from neighbours and pay the grid price instead.`,
     lines: "Statement",
     linesText: "Select an entry to see how it was calculated.",
+    reversal: "Payment reversed",
     rest: "Bought from the grid (source restriction)",
     soldTo: (name: string) => `Sold to ${name}`,
     boughtFrom: (name: string) => `Bought from ${name}`,
