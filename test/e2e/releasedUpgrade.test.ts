@@ -8,7 +8,7 @@ import { ALL, agree, upgradeByCommand } from "../rigs/releases/steps.ts";
 import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
 
 const IN_EUROS = ["--currency", "EUR", "--trade", "0.21"];
-/** Prices start about ten blocks after they are signed, and not every interval has a trade. */
+/** Prices start about ten blocks after they are signed, and a reading can miss its block. */
 const MAX_BLOCKS = 40;
 
 const released = suite("the street that b4f8edfa left");
@@ -34,6 +34,7 @@ released("goes on under protocol version 4, moves to the newest, and gets a curr
       await agree(street, 1);
     },
     "b4f8edfa",
+    "dep1",
   ),
 );
 

@@ -23,6 +23,8 @@ const KINDS = {
 } as const;
 /** The rating of the connection, and therefore of the limiter that obeys curtailment orders. */
 const RATED_W = 17_250;
+/** More than the whole street consumes, and less than the meter can measure. */
+const SOLE_PRODUCER_W = 9_000;
 
 const FACTS_FILE = "street.json";
 
@@ -76,7 +78,11 @@ export function streetVersions(): readonly string[] {
  * Unpacks a release's street into an empty directory. It keeps the archive's file modes, because the agent refuses keys
  * that other users can read.
  */
-export async function unpackStreet(version: string, directory: string): Promise<StoredStreet> {
+export async function unpackStreet(
+  version: string,
+  directory: string,
+  soleProducer?: string,
+): Promise<StoredStreet> {
   const kept = join(import.meta.dirname, version);
   await run("tar", ["-xpzf", join(kept, "street.tar.gz"), "--no-same-owner", "-C", directory]);
   const { height, until, meters }: Facts = JSON.parse(readFileSync(join(kept, FACTS_FILE), "utf8"));
@@ -94,7 +100,10 @@ export async function unpackStreet(version: string, directory: string): Promise<
     directoryOf,
     expected: (member, question) => readFile(join(kept, "expected", `${member}.${question}.json`), "utf8"),
     startMeters: async (member) => {
-      const line = await startLine(meters.filter((meter) => meter.member === member));
+      const line = await startLine(
+        meters.filter((meter) => meter.member === member),
+        plantW(member, soleProducer),
+      );
       const config = join(directoryOf(member), "edso.yaml");
       const text = await readFile(config, "utf8");
       await writeFile(config, text.replace(/^( +port: ).*$/m, `$1${JSON.stringify(line.path)}`));
@@ -103,7 +112,13 @@ export async function unpackStreet(version: string, directory: string): Promise<
   };
 }
 
-function startLine(meters: readonly StoredMeter[]): Promise<SimulatedLine> {
+/** Homes with equal plants rarely trade. A sole producer sells to the others in every interval. */
+function plantW(member: string, soleProducer: string | undefined): number {
+  if (soleProducer === undefined) return KINDS[1].curve.ratedW;
+  return member === soleProducer ? SOLE_PRODUCER_W : 0;
+}
+
+function startLine(meters: readonly StoredMeter[], ratedW: number): Promise<SimulatedLine> {
   const { nowMs } = systemClock({ trust: "assume" });
   const time = { startedAtMs: nowMs(), startMinute: NOON, timeLapse: TIME_LAPSE };
   return startSimulatedLine({
@@ -114,7 +129,8 @@ function startLine(meters: readonly StoredMeter[]): Promise<SimulatedLine> {
     hasWireTime: true,
     meters: meters.map(({ unitId, serial, importWh, exportWh }) => {
       const limiter = unitId === 2 ? { ratedW: RATED_W, isObeyed: true } : null;
-      const plan = { ...KINDS[unitId], unitId, serial, limiter, registerSeed: 0 };
+      const curve = unitId === 1 ? { ...KINDS[1].curve, ratedW } : KINDS[2].curve;
+      const plan = { ...KINDS[unitId], curve, unitId, serial, limiter, registerSeed: 0 };
       const initial = { importWh: BigInt(importWh), exportWh: BigInt(exportWh) };
       return { ...plannedMeter(plan, time), initial };
     }),

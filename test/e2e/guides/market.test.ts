@@ -19,7 +19,9 @@ test("the GridAdmin closes the gap of an offline home, and then revokes it", () 
     for (const name of ONLINE) shell.start(`edso start --data street/${name}`);
     shell.env.EDSO_CONFIG = join(shell.directory, "street/dep1/edso.yaml");
     await shell.until("edso street-info", new RegExp(`${OFFLINE}: energy is not yet settled`));
-    const options = (await lastReadMeters(shell))
+    // On a busy computer, some of the demo's own readings are late too.
+    const { lines, energyWh } = JSON.parse(await shell.run(`edso statement --member ${OFFLINE} --json`));
+    const options = (await lastReadMeters(shell, lines))
       .map(({ serial, endWh: [endWh = 0] }) => `--meter ${serial}=${(endWh + GAP_WH) / 1000} `)
       .join("");
 
@@ -32,17 +34,17 @@ test("the GridAdmin closes the gap of an offline home, and then revokes it", () 
       answers: () => `${PASSPHRASE}y\n`,
     });
 
-    assert.match(shell.printed, new RegExp(`reported late, consumed +${GAP_WH} Wh`));
+    assert.match(shell.printed, new RegExp(`reported late, consumed +${energyWh.lateConsumed + GAP_WH} Wh`));
   }));
 
 test.run();
 
 /** Returns the offline home's meters as of its last settled reading. */
-async function lastReadMeters(shell: GuideShell): Promise<readonly MeterProof[]> {
-  const statement = await shell.run(`edso statement --member ${OFFLINE} --json`);
-  const lines: readonly StatementLineView[] = JSON.parse(statement).lines;
-  const { readings }: ExplainedLine = JSON.parse(
-    await shell.run(`edso explain ${lines.at(-1)?.reference} --json`),
-  );
+async function lastReadMeters(
+  shell: GuideShell,
+  lines: readonly StatementLineView[],
+): Promise<readonly MeterProof[]> {
+  const last = lines.toSorted((one, other) => one.interval - other.interval).at(-1);
+  const { readings }: ExplainedLine = JSON.parse(await shell.run(`edso explain ${last?.reference} --json`));
   return readings.find(({ member }) => member === OFFLINE)?.meters ?? [];
 }

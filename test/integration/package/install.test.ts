@@ -14,7 +14,7 @@ const run = promisify(execFile);
 const ROOT = resolve(import.meta.dirname, "../../..");
 /** All that may be in the package. */
 const PACKED =
-  /^(package\.json|LICENSE|[A-Z]+\.md|docs\/.+\.(md|svg|png)|dist\/(edso\.js(\.parts)?|THIRD-PARTY-NOTICES))$/;
+  /^(package\.json|LICENSE|[A-Z]+\.md|docs\/.+\.(md|svg|png|csv)|dist\/(edso\.js(\.parts)?|THIRD-PARTY-NOTICES))$/;
 const REGISTRY_LIMIT_MS = 20_000;
 const lack = await run("npm", ["view", "classic-level", "version"], {
   cwd: ROOT,

@@ -147,15 +147,17 @@ export class MixedStreet {
  *
  * @param programOf gives the program that each gateway starts with
  * @param release names the folder of test/released that holds the street; the default is the first release
+ * @param soleProducer the only home that generates; by default all homes generate the same
  */
 export function withMixedStreet(
   programOf: (name: string) => string,
   today: string,
   use: (street: MixedStreet) => Promise<void>,
   release = "a8c1630",
+  soleProducer?: string,
 ): Promise<void> {
   return withTemporaryDirectory(async (directory) => {
-    const stored = await unpackStreet(release, directory);
+    const stored = await unpackStreet(release, directory, soleProducer);
     const street = new MixedStreet(stored, today, await startGateways(stored, stored.members, programOf));
     try {
       await use(street);
