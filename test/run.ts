@@ -19,6 +19,7 @@ npm test -- WORD …    the files whose path contains one of the words, quick or
   --rest          every test that is not in the quick part
   --waiting       of the chosen files, only those that start processes or open ports
   --computing     of the chosen files, only the others
+  --without WORD  leave out the files whose path contains the word; may be repeated
   --record-times  store how long the slow files took, so that later runs start them first
   --sum FILE      add this run's counts to those in FILE, and close with the sum
   --help          this text
@@ -31,6 +32,7 @@ const FLAGS = {
   rest: { type: "boolean", default: false },
   waiting: { type: "boolean", default: false },
   computing: { type: "boolean", default: false },
+  without: { type: "string", multiple: true },
   "record-times": { type: "boolean", default: false },
   sum: { type: "string" },
   help: { type: "boolean", default: false },
@@ -53,7 +55,7 @@ async function main(args: readonly string[]): Promise<boolean> {
   }
   const own = await runSelected(words, values["record-times"], (file) => {
     const isOtherGroup = isWaiting(relative(TEST_DIR, file)) ? values.computing : values.waiting;
-    if (isOtherGroup) return false;
+    if (isOtherGroup || values.without?.some((word) => file.includes(word))) return false;
     if (values.all || (words.length > 0 && !values.rest)) return true;
     return isQuick(relative(TEST_DIR, file), readFileSync(file, "utf8")) !== values.rest;
   });

@@ -16,6 +16,8 @@ export const IN_OWN_NETWORK = [
 
 /** This gives a process about nine times the CPU share of one with the default niceness. */
 const NICENESS = -10;
+/** This gives about three times the share, so that the long package tests stay well within their time limit. */
+export const PACKAGE_NICENESS = -5;
 
 /** Returns true when a test file declares that it installs packages. Such a file keeps the machine's network. */
 export function needsRegistry(source: string): boolean {
@@ -43,10 +45,10 @@ export function canIsolate(): boolean {
  *
  * @source sched(7), "The autogroup feature": where it is on, only the niceness of the session's group counts
  */
-export function raisePriority(pid: number): void {
+export function raisePriority(pid: number, niceness = NICENESS): void {
   try {
-    setPriority(pid, NICENESS);
-    writeFileSync(`/proc/${pid}/autogroup`, `${NICENESS}`);
+    setPriority(pid, niceness);
+    writeFileSync(`/proc/${pid}/autogroup`, `${niceness}`);
   } catch {
     // The priority only makes a busy run steadier, and no test depends on it.
   }

@@ -8,7 +8,13 @@ import { fileURLToPath } from "node:url";
 import { boundedText } from "./boundedText.ts";
 import type { TestBundle } from "./bundleTests.ts";
 import { type FileVerdict, fileVerdict, type ProcessEnd } from "./fileVerdict.ts";
-import { environmentOf, IN_OWN_NETWORK, raisePriority } from "./isolation.ts";
+import {
+  environmentOf,
+  IN_OWN_NETWORK,
+  needsRegistry,
+  PACKAGE_NICENESS,
+  raisePriority,
+} from "./isolation.ts";
 import { killGroup, livingProcesses } from "./processGroup.ts";
 import { readEvents } from "./testEvents.ts";
 import { timeLimitSeconds } from "./timeLimit.ts";
@@ -57,7 +63,10 @@ export async function runTestFile(
     const source = readFileSync(file, "utf8");
     const limitSeconds = options.limitSeconds ?? timeLimitSeconds(source);
     const command = [process.execPath, ...(await bundle.programOf(file)), file, report];
-    const end = await runProcess(command, environmentOf(source), limitSeconds, output.append, options);
+    const end = await runProcess(command, environmentOf(source), limitSeconds, output.append, {
+      ...options,
+      isPackageTest: needsRegistry(source),
+    });
     const events = readEvents(report);
     return {
       ...fileVerdict(events, end),
@@ -84,7 +93,7 @@ async function runProcess(
   env: NodeJS.ProcessEnv,
   limitSeconds: number,
   append: (text: string) => void,
-  { signal, isIsolated = false }: RunOptions,
+  { signal, isIsolated = false, isPackageTest }: RunOptions & { readonly isPackageTest: boolean },
 ): Promise<ProcessEnd> {
   const [program = "", ...args] = isIsolated ? [...IN_OWN_NETWORK, ...command] : command;
   const child = spawn(program, args, {
@@ -94,6 +103,7 @@ async function runProcess(
     stdio: ["ignore", "pipe", "pipe"],
   });
   if (isIsolated && child.pid !== undefined) raisePriority(child.pid);
+  else if (isPackageTest && child.pid !== undefined) raisePriority(child.pid, PACKAGE_NICENESS);
   const closed = new Promise<void>((resolve) => child.once("close", () => resolve()));
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", append);
   let timeLimit: number | null = null;

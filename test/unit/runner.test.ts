@@ -197,10 +197,11 @@ closing("npm's command closes with the sum of several runs, and fails when an ea
 );
 
 closing("npm's command splits the chosen files into those that wait and those that compute", () => {
-  const filesOf = (flag: string) =>
-    npmTest(flag, "core/units.test", "contract/verifier.test").stdout.match(/\S+\.test\.ts/g);
+  const filesOf = (...flags: string[]) =>
+    npmTest(...flags, "core/units.test", "contract/verifier.test").stdout.match(/\S+\.test\.ts/g);
   assert.equal(filesOf("--computing"), ["test/unit/agent/core/units.test.ts"]);
   assert.equal(filesOf("--waiting"), ["test/contract/verifier.test.ts"]);
+  assert.equal(filesOf("--without", "contract/"), ["test/unit/agent/core/units.test.ts"]);
 });
 
 closing("npm's command lists each of its flags, and refuses others", () => {
@@ -211,6 +212,7 @@ closing("npm's command lists each of its flags, and refuses others", () => {
     "--rest",
     "--waiting",
     "--computing",
+    "--without WORD",
     "--record-times",
     "--sum FILE",
     "--help",
