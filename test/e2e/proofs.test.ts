@@ -30,7 +30,12 @@ if (hasPrograms("proofs in a browser", "chromium"))
           loadGatewayPaths(join(street.data, "edso.yaml"), {}).genesisFile,
           join(cwd, "genesis.cbor"),
         );
-        await until("two blocks", () => street.demo.lines.length >= 2, 120_000);
+        // On a busy computer, the first intervals have no readings.
+        const measured = () =>
+          street.demo.lines.filter(({ members }) =>
+            members.some(({ name, missing }) => name === street.name && !missing),
+          );
+        await until("two blocks have the home's reading", () => measured().length >= 2, 120_000);
         program("proof", "statement", "--data", street.data, "--out", "proof");
         assert.match(program("verify", "proof", "--genesis", "genesis.cbor"), "Proven");
         assert.match(program("proof", "ocmf", "--data", street.data), '"MS":"');

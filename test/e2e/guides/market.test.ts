@@ -5,16 +5,26 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { ExplainedLine, MeterProof, StatementLineView } from "../../../agent/api/printed/statement.ts";
 import { type GuideShell, withGuideShell } from "../../support/guideShell.ts";
+import { until } from "../../support/until.ts";
 
 const PASSPHRASE = "kettle orbit velvet sandal\n";
 const OFFLINE = "home4";
+/** Matches the offline home's row in the demo's table if its reading is in the block. */
+const MEASURED = new RegExp(`^ +${OFFLINE} +\\d`, "gm");
 const ONLINE = ["dep1", "dep2", "dep3"];
 /** What each meter of the offline home has counted during the gap. */
 const GAP_WH = 500;
 
 test("the GridAdmin closes the gap of an offline home, and then revokes it", () =>
   withGuideShell(async (shell) => {
-    await shell.run("edso demo --grid-tied --seed guide --intervals 3 --interval-seconds 2 --data street");
+    const demo = shell.start("edso demo --grid-tied --seed guide --interval-seconds 2 --data street");
+    // On a busy computer, the first intervals have no readings, and a gap needs a reading before it.
+    await until(
+      "the home has three readings",
+      () => (demo.output.match(MEASURED) ?? []).length >= 3,
+      120_000,
+    );
+    await shell.stop(demo);
     await shell.run("edso admin seal street/grid-admin/keys --out admin.key", PASSPHRASE);
     for (const name of ONLINE) shell.start(`edso start --data street/${name}`);
     shell.env.EDSO_CONFIG = join(shell.directory, "street/dep1/edso.yaml");
