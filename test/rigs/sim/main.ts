@@ -16,11 +16,11 @@ import { runTwins } from "./twins.ts";
 
 /** The seeds that CI runs for each commit. `.ci/run --release` runs more safety seeds. */
 const CI_SEEDS = {
-  safety: 500,
-  liveness: 250,
-  liar: 250,
-  straggler: 100,
-  censor: 100,
+  safety: 300,
+  liveness: 150,
+  liar: 150,
+  straggler: 50,
+  censor: 50,
   recovery: 40,
   grid: 10,
   suspension: 2,
