@@ -120,7 +120,7 @@ function priceWarnings({ street, policy }: TariffChange): readonly (TariffWarnin
     !street.isSite &&
       policy.creditLimit < usualCredit / LOW_CREDIT_DIVISOR && {
         kind: "low-credit",
-        says: `A home can reach the credit limit of ${shortCoins(policy.creditLimit)} ${currency} within a month, and then cannot buy from neighbours. ${shortCoins(usualCredit)} ${currency} suits monthly payments.`,
+        says: `A home can reach the credit limit of ${shortCoins(policy.creditLimit)} ${currency} within a month, and then cannot buy from neighbours. If homes pay once a month, use ${shortCoins(usualCredit)} ${currency}.`,
       },
   ];
 }

@@ -116,23 +116,6 @@ export function balanceChange({ money }: RunningSums): bigint {
   return [...money.values()].reduce((sum, amount) => sum + amount, 0n);
 }
 
-/**
- * Returns what the household saved against the supplier alone, in micro-coins. It is null if no line could be
- * compared, as in an islanded street or before the street had a currency.
- */
-export function savedOf({ offLedger }: RunningSums): bigint | null {
-  return offLedger.get("saved") ?? null;
-}
-
-/**
- * Returns the net amount that the household settles with its own supplier, in micro-coins and negative for a
- * cost. It is null if no such energy flowed, as when the street pays the supplier.
- */
-export function directOf({ offLedger }: RunningSums): bigint | null {
-  const amounts = [...offLedger].filter(([name]) => name.startsWith("direct"));
-  return amounts.length === 0 ? null : amounts.reduce((sum, [, amount]) => sum + amount, 0n);
-}
-
 /** Returns where the energy came from and went to. */
 export function energyOf(sums: RunningSums): StatementEnergy {
   const received = (kind: LineKind) => sums.received.get(kind) ?? 0n;
