@@ -14,6 +14,7 @@ import type { BidRequest, BidsView } from "./bids.ts";
 import type { BlockRange } from "./blocks.ts";
 import type { DsoView, EvidenceView, SwapRequest, TransactionView } from "./governance.ts";
 import type { GridView, OfferRequest, RestrictionRequest } from "./grid.ts";
+import type { HealthChange } from "./health.ts";
 import type { LedgerHistory } from "./history.ts";
 import type { IntervalView } from "./interval.ts";
 import type { AccountsView, PoliciesView } from "./money.ts";
@@ -53,6 +54,11 @@ export interface AgentView {
   records(): Promise<Verdict<RecordsApi>>;
   /** Calls `listener` with the height of each committed block. Returns a function that unsubscribes it. */
   onCommit(listener: (height: Height) => void): () => void;
+  /**
+   * Calls `listener` when a fault begins or ends, and at once for each current fault. Returns a function that
+   * unsubscribes it.
+   */
+  onHealthChange(listener: (change: HealthChange) => void): () => void;
 }
 
 /** The agent's operations for membership, voters and the election of the DSO. */

@@ -7,6 +7,7 @@ import { clockTrust, hash, type InferReadonly } from "./commonSchemas.ts";
 import { disconnectionView } from "./disconnections.ts";
 import { dispatchableView } from "./dispatchables.ts";
 import { mandateView } from "./governance.ts";
+import { healthView } from "./health.ts";
 import { diskUsageView } from "./history.ts";
 import { STATUS_SCHEMA } from "./statusEndpoint.ts";
 import { protocolVersionView } from "./streetInfo.ts";
@@ -199,6 +200,7 @@ export const statusView = z.object({
   microgrid: z.object({ id: z.string(), chainId: hash, mode: z.enum(["islanded", "grid-tied"]) }),
   epoch: epochView,
   now: z.string(),
+  health: healthView.optional().describe("The verdict and all current faults. Absent in older versions."),
   clock: clockTrust,
   keepsRecords: z.boolean().optional().describe("True if load profile records are enabled in the street."),
   clockAheadMs: z

@@ -12,6 +12,7 @@ import { Duties } from "./duties/duties.ts";
 import { LedgerKeeper } from "./duties/ledgerKeeper.ts";
 import { releaseAll } from "./grid/releaseAll.ts";
 import { startDispatch } from "./grid/startDispatch.ts";
+import { HealthMonitor } from "./health/healthMonitor.ts";
 import type { LedgerService } from "./ledger/ledger.ts";
 import { readingPool } from "./pools/readingPool.ts";
 import { startDatedPrices } from "./prices/datedPrices.ts";
@@ -21,7 +22,7 @@ import { startDisconnections } from "./site/startDisconnections.ts";
 import { startAgreement } from "./startAgreement.ts";
 import { startMetering } from "./startMetering.ts";
 import { agentView } from "./views/agentView.ts";
-import { logNotices } from "./views/notices.ts";
+import { noticeFaults } from "./views/notices.ts";
 import { VotingRight } from "./voting/votingRight.ts";
 
 /** A running agent. */
@@ -89,9 +90,10 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   records.start();
   const prices = await startDatedPrices({ ...shared, own: duties }, closers);
   const reporting = { ...shared, ...metered, records, dispatch, prices, cuts: disconnections };
-  const stopNotices = logNotices(reporting);
-  closers.push(async () => stopNotices());
-  const view = agentView({ ...reporting, votingRight, duties, agreement, curtailment, keeper });
+  const health = new HealthMonitor({ ...shared, find: () => noticeFaults(reporting) });
+  closers.push(async () => health.stop());
+  health.start();
+  const view = agentView({ ...reporting, votingRight, duties, agreement, curtailment, keeper, health });
   return { view, ledger, onFault: shared.onFault };
 }
 

@@ -386,6 +386,10 @@ export class FakeAgentView implements AgentView {
     return () => this.#listeners.delete(listener);
   }
 
+  onHealthChange(): () => void {
+    return () => {};
+  }
+
   #has(at: Height): boolean {
     return at >= 1 && at <= this.#head;
   }

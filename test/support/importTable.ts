@@ -301,6 +301,7 @@ export const LAYER_ORDERS: readonly LayerOrder[] = [
       ["exchange", "duties"],
       ["time"],
       ["records"],
+      ["health"],
       ["views"],
       [
         "agentModules",

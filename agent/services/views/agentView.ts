@@ -16,6 +16,7 @@ import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
 import type { CatchUpReport } from "../exchange/catchUpReport.ts";
 import type { Publisher } from "../exchange/publisher.ts";
 import type { DispatchService } from "../grid/dispatch.ts";
+import type { HealthMonitor } from "../health/healthMonitor.ts";
 import { ledgerHistory } from "../ledger/ledgerHistory.ts";
 import { isLedgerDamage } from "../ledger/ledgerOpening.ts";
 import type { MeteringService } from "../metering/metering.ts";
@@ -64,6 +65,7 @@ export type AgentViewModules = Pick<
     readonly prices: DatedPrices;
     readonly curtailment: CurtailmentService;
     readonly dispatch: Pick<DispatchService, "views"> | null;
+    readonly health: HealthMonitor;
     readonly publisher: Publisher;
     readonly onFault: (error: unknown) => void;
   };
@@ -88,6 +90,7 @@ export function agentView(modules: AgentViewModules): AgentView {
       room: modules.keeper.room,
       ...(modules.dispatch && { dispatchables: modules.dispatch.views() }),
       ...ownVoteOf(modules),
+      health: modules.health.current(),
       notices: notices(modules),
       neighbours: neighbourViews(modules),
       keepsRecords: registerOf(context.genesis, ledger.state) !== null,
@@ -105,6 +108,7 @@ export function agentView(modules: AgentViewModules): AgentView {
     },
     frames: (framesHash) => frames.find(framesHash),
     profile: async (query) => profile?.find(query) ?? null,
+    onHealthChange: (listener) => modules.health.onChange(listener),
     onCommit: (listener) => ledger.onCommit((committed) => listener(committed.block.header.height)),
   };
 }

@@ -17,10 +17,10 @@ import { aliasOf } from "../../core/membership/directory.ts";
 import type { EnrolmentBody } from "../../core/membership/enrolment.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";
-import type { Cancel, Clock } from "../../ports/clock.ts";
-import type { Logger } from "../../ports/logger.ts";
+import type { Clock } from "../../ports/clock.ts";
 import type { NamedAddress } from "../../ports/transport.ts";
 import type { DispatchService } from "../grid/dispatch.ts";
+import type { FoundFault } from "../health/healthMonitor.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { DatedPrices } from "../prices/datedPrices.ts";
 import type { RecordsOnDemand } from "../records/onDemand.ts";
@@ -47,7 +47,6 @@ export type NoticeFacts = MeteringPointFacts &
 /** Two clocks that an installer has confirmed differ by less than this. */
 const APART_MS = 20_000;
 const HOUR_MS = 3_600_000;
-const LOG_EVERY_MS = 30_000;
 
 /** Returns the current notices, most important first. The list is empty if there are no problems. */
 export function notices(facts: NoticeFacts): readonly NoticeView[] {
@@ -73,33 +72,13 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
   ];
 }
 
-/** Logs each notice when it appears and when it ends. Returns a function that stops the logging. */
-export function logNotices(facts: NoticeFacts & { readonly logger: Logger }): Cancel {
-  const { clock, logger } = facts;
-  let before: readonly NoticeView[] = [];
-  let cancel: Cancel = () => {};
-  const check = () => {
-    const now = notices(facts);
-    for (const begun of without(now, before)) logger.warn("notice.begun", begun);
-    for (const { code } of without(before, now)) logger.info("notice.ended", { code });
-    before = now;
-    cancel = clock.after(LOG_EVERY_MS, check);
-  };
-  check();
-  return () => cancel();
+/** Returns the current notices as faults. */
+export function noticeFaults(facts: NoticeFacts): readonly FoundFault[] {
+  return notices(facts).map((one) => ({ ...one, severity: "warning", part: "books", subject: null }));
 }
 
 function notice(code: Code, says: string = CODES[code].what): NoticeView {
   return { code, says, next: CODES[code].next };
-}
-
-/**
- * Returns the notices in `all` that are not in `others`. Clock notices are compared by code, so that further
- * drift does not count as a new notice.
- */
-function without(all: readonly NoticeView[], others: readonly NoticeView[]): readonly NoticeView[] {
-  const keyOf = ({ code, says }: NoticeView) => (code.startsWith("CLOCK_") ? code : says);
-  return all.filter((one) => !others.map(keyOf).includes(keyOf(one)));
 }
 
 /**
