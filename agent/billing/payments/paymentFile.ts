@@ -146,9 +146,9 @@ function tableIn(path: string, currency: string) {
     credit: withUnit("credit"),
     debit: withUnit("debit"),
   };
-  return readTable(path, headings, ["date", "amount"]).catch((first) =>
-    readTable(path, headings, ["date", "credit"]).catch(() => Promise.reject(first)),
-  );
+  return readTable(path, headings, ["date", "amount"])
+    .catch((first) => readTable(path, headings, ["date", "credit"]).catch(() => Promise.reject(first)))
+    .then(({ rows }) => rows);
 }
 
 /**

@@ -5,6 +5,7 @@
 import { Command } from "commander";
 import type { InstructionView } from "../../api/printed/grid.ts";
 import {
+  type PeriodTable,
   readFeedInRequestTable,
   readSupplyTable,
   type TableClock,
@@ -19,6 +20,7 @@ import {
   partyOf,
   type SignedInstruction,
 } from "../../core/grid/instruction.ts";
+import type { GridPeriod } from "../../core/grid/periods.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import type { Identity } from "../../ports/signer.ts";
 import {
@@ -45,6 +47,7 @@ import { wholeNumber } from "../options/values.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { instructionLines } from "../terminal/instructionLines.ts";
 import { print } from "../terminal/print.ts";
+import { printColumns } from "../terminal/printColumns.ts";
 
 type Flags = ForwardingFlags & { readonly number?: string; readonly timeZone?: string };
 
@@ -71,7 +74,7 @@ export function regulatorInstructionCommands(dependencies: CliDependencies): rea
       .action((path: string, flags: Flags) =>
         signInstruction(flags, dependencies, async (clock) => ({
           kind: "call",
-          spans: await readFeedInRequestTable(path, clock),
+          spans: reported(await readFeedInRequestTable(path, clock), dependencies),
         })),
       ),
   ];
@@ -89,10 +92,19 @@ export function supplierCommand(dependencies: CliDependencies): Command {
       .action((path: string, flags: Flags) =>
         signInstruction(flags, dependencies, async (clock) => ({
           kind: "supply",
-          spans: await readSupplyTable(path, clock),
+          spans: reported(await readSupplyTable(path, clock), dependencies),
         })),
       ),
   );
+}
+
+/** Shows how the table's columns were understood, and returns its periods. */
+function reported<Some extends GridPeriod>(
+  table: PeriodTable<Some>,
+  { terminal }: CliDependencies,
+): readonly Some[] {
+  printColumns(terminal, table);
+  return table.spans;
 }
 
 function withSigningOptions(command: Command, party: "Regulator" | "supplier"): Command {

@@ -73,7 +73,7 @@ type ReportFault = (column: Column, fix: string) => undefined;
  * @throws ConfigError `TABLE_INVALID`; otherwise as `readTable`
  */
 export async function readMeteringPointList(path: string, known: Known): Promise<readonly ListedMeter[]> {
-  const rows = await readTable(path, HEADINGS, ["name", "meter", "unit"]);
+  const { rows } = await readTable(path, HEADINGS, ["name", "meter", "unit"]);
   const faults: ConfigFault[] = [];
   const read: { readonly row: TableRow<Column>; readonly listed: ListedMeter }[] = [];
   if (rows.length === 0 || rows.length > MAX_METERING_POINTS * MAX_METERS)

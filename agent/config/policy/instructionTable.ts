@@ -13,9 +13,10 @@ import {
 } from "../../core/grid/periods.ts";
 import { isCoins, microCoinsOf } from "../../core/market/coins.ts";
 import { intervalIndex, type PricePerKwh, pricePerKwh, type Wh, wh } from "../../core/units.ts";
+import type { ColumnReport } from "../text/columnReport.ts";
 import { ConfigError, type ConfigFault, type FaultAdvice } from "../text/configError.ts";
 import { numberTypo } from "../text/numberTypo.ts";
-import { readTable, type TableRow, tableFault } from "../text/tableFile.ts";
+import { readTable, type Table, type TableRow, tableFault } from "../text/tableFile.ts";
 import { isDate } from "./calendar.ts";
 import type { LocalTime } from "./localTime.ts";
 
@@ -25,6 +26,9 @@ const TIMES = { from: [], to: [] };
 
 /** The time zone and interval length used to interpret a table's times. */
 export type TableClock = { readonly time: LocalTime; readonly intervalMs: number };
+
+/** The periods of a table in order of time, and how its columns were understood. */
+export type PeriodTable<Some extends GridPeriod> = ColumnReport & { readonly spans: readonly Some[] };
 
 /** Reads the cells of one row. An invalid cell is recorded as a fault and reads as 0. */
 type Cells<Column> = {
@@ -42,9 +46,9 @@ type Cells<Column> = {
 export async function readFeedInRequestTable(
   path: string,
   clock: TableClock,
-): Promise<readonly FeedInPeriod[]> {
-  const rows = await readTable(path, { ...TIMES, wh: [], price: [] }, ["from", "to", "wh", "price"]);
-  return periodsOf(path, rows, clock, (cells) => ({
+): Promise<PeriodTable<FeedInPeriod>> {
+  const table = await readTable(path, { ...TIMES, wh: [], price: [] }, ["from", "to", "wh", "price"]);
+  return periodsOf(path, table, clock, (cells) => ({
     ...cells.span(),
     wh: cells.energy("wh"),
     price: cells.price("price", 0n),
@@ -56,10 +60,10 @@ export async function readFeedInRequestTable(
  *
  * @throws as `readTable`, listing every invalid cell
  */
-export async function readSupplyTable(path: string, clock: TableClock): Promise<readonly SupplyPeriod[]> {
+export async function readSupplyTable(path: string, clock: TableClock): Promise<PeriodTable<SupplyPeriod>> {
   const headings = { ...TIMES, deficit: ["deficit Wh"], sells: [], buys: [] };
-  const rows = await readTable(path, headings, ["from", "to", "deficit", "sells", "buys"]);
-  return periodsOf(path, rows, clock, (cells) => ({
+  const table = await readTable(path, headings, ["from", "to", "deficit", "sells", "buys"]);
+  return periodsOf(path, table, clock, (cells) => ({
     ...cells.span(),
     deficit: cells.isEmpty("deficit") ? wh(0n) : cells.energy("deficit"),
     sells: cells.isEmpty("sells") ? null : cells.price("sells", -MAX_PRICE),
@@ -69,10 +73,10 @@ export async function readSupplyTable(path: string, clock: TableClock): Promise<
 
 function periodsOf<Column extends string, Some extends GridPeriod>(
   path: string,
-  rows: readonly TableRow<Column | keyof GridPeriod>[],
+  { rows, ...report }: Table<Column | keyof GridPeriod>,
   clock: TableClock,
   read: (cells: Cells<Column>) => Some,
-): readonly Some[] {
+): PeriodTable<Some> {
   if (rows.length === 0 || rows.length > MAX_INSTRUCTION_PERIODS) {
     const fix = `use 1 to ${MAX_INSTRUCTION_PERIODS} rows, and put any further rows in the next grid instruction`;
     throw new ConfigError("TABLE_INVALID", path, [tableFault(1, "", `has ${rows.length} rows`, fix)]);
@@ -95,7 +99,7 @@ function periodsOf<Column extends string, Some extends GridPeriod>(
       );
   }
   if (faults.length > 0) throw new ConfigError("TABLE_INVALID", path, faults);
-  return found.map(({ span }) => span);
+  return { ...report, spans: found.map(({ span }) => span) };
 }
 
 function cellsOf<Column extends string>(

@@ -7,10 +7,12 @@ import { parse } from "csv-parse/sync";
 import { toHex } from "../../core/bytes.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { encodingOf } from "../../files/textEncoding.ts";
+import { type CodePage, codePageOf, decodeCodePage } from "./codePage.ts";
+import { type ColumnReport, columnUse } from "./columnReport.ts";
 import { ConfigError, type ConfigFault } from "./configError.ts";
 
-/** Large enough for a bank statement with a few thousand rows. */
-const MAX_TABLE_BYTES = 1_048_576;
+/** A list of flats or tenants has a few hundred rows, and this allows several thousand. */
+export const MAX_TABLE_BYTES = 1_048_576;
 
 /** Maximum number of rows to search for the header. Banks write about a dozen title rows above it. */
 export const MAX_TITLE_ROWS = 32;
@@ -20,68 +22,80 @@ export const SEPARATORS = [";", "\t", ",", "|"];
 /** Maximum number of lines that one quoted cell may span in {@link cellsOf}. */
 const MAX_CELL_LINES = 8;
 
+/** Matches the invisible characters that copying leaves behind. The joiners that some scripts need are kept. */
+const INVISIBLE = /(?!\p{Join_Control})\p{Cf}/gu;
+
 /** The magic bytes of `.xlsx` and `.ods` files, and of `.xls` files. */
 const WORKBOOKS = ["504b0304", "d0cf11e0"];
 
 /** One row of a table. Cells of columns that the table lacks are empty. */
 export type TableRow<Column extends string> = {
   readonly line: number;
+  /** The cells with look-alike characters, such as full-width digits, replaced. Use these for numbers and keys. */
   readonly cells: Readonly<Record<Column, string>>;
+  /** The cells as written, without surrounding spaces. Use these for names and addresses. */
+  readonly written: Readonly<Record<Column, string>>;
 };
 
-/** Maps each column to its alternative headings. */
+/** The non-empty rows below a table's header row, and how its columns were understood. */
+export type Table<Column extends string> = ColumnReport & { readonly rows: readonly TableRow<Column>[] };
+
+/**
+ * Maps each column to its alternative headings. A heading that is listed for several columns stands for the
+ * first of them that no other heading of the file names.
+ */
 export type Headings<Column extends string> = Readonly<Record<Column, readonly string[]>>;
 
 type Row = { readonly line: number; readonly values: readonly string[] };
 
 /**
- * Returns the non-empty rows below the header row.
+ * Reads a table from a file.
  *
- * @param headings the columns to read, matched regardless of case and spacing; other columns are ignored
- * @param required the columns that identify the header row
- * @throws FileError as `readInputFile`; ConfigError `TABLE_INVALID`
+ * @throws FileError as `readInputFile`; otherwise as {@link parseTable}
  */
 export async function readTable<Column extends string>(
   path: string,
   headings: Headings<Column>,
   required: readonly NoInfer<Column>[],
-): Promise<readonly TableRow<Column>[]> {
-  const text = tableText(path, await readInputFile(path, MAX_TABLE_BYTES));
-  const columns = Object.keys(headings) as Column[];
-  const columnOf = (value: string) =>
-    columns.find((one) => [one, ...headings[one]].map(plainHeading).includes(plainHeading(value)));
-  const lacking = (row: Row) => required.filter((one) => !row.values.map(columnOf).includes(one));
-  const top = text.split("\n", MAX_TITLE_ROWS);
-  const [heading] = SEPARATORS.flatMap((separator) =>
-    top.map((row, above) => ({ separator, line: above + 1, values: row.split(separator) })),
-  ).sort((one, other) => lacking(one).length - lacking(other).length);
-  if (heading === undefined || lacking(heading).length > 0) {
-    const message = `has no column ${(heading ? lacking(heading) : required).join(", ")}`;
-    throw refused(
-      path,
-      heading?.line ?? 1,
-      message,
-      `add a header row with the columns ${required.join(", ")}`,
-    );
+): Promise<Table<Column>> {
+  return parseTable(path, await readInputFile(path, MAX_TABLE_BYTES), headings, required);
+}
+
+/**
+ * Parses a table. The caller must show the result's column report, so that no column is ignored in silence.
+ *
+ * @param path the name of the file in messages
+ * @param headings the columns to read, matched regardless of case and spacing
+ * @param required the columns that identify the header row
+ * @throws ConfigError `TABLE_INVALID`
+ */
+export function parseTable<Column extends string>(
+  path: string,
+  bytes: Uint8Array,
+  headings: Headings<Column>,
+  required: readonly NoInfer<Column>[],
+): Table<Column> {
+  const text = tableText(path, bytes);
+  const columnsOf = columnFinder(headings);
+  const lacking = (row: Row) => {
+    const named = columnsOf(row.values);
+    return required.filter((one) => !named.includes(one));
+  };
+  const header = headerOf(path, text, lacking);
+  const [first, ...below] = rowsOf(path, text, header);
+  const titles = first?.values ?? [];
+  const found = columnsOf(titles);
+  const twice = found.findIndex((one, place) => one !== null && found.indexOf(one) !== place);
+  if (twice >= 0) {
+    const fix = `rename column ${found.indexOf(found[twice] ?? null) + 1} or column ${twice + 1}`;
+    throw refused(path, header.line, `has two columns for ${found[twice]}`, fix);
   }
-  const [first, ...rows] = rowsOf(path, text, heading);
-  const found = first?.values.map(columnOf) ?? [];
-  const twice = found.find((one, place) => one !== undefined && found.indexOf(one) !== place);
-  if (twice !== undefined)
-    throw refused(path, heading.line, `has two columns for ${twice}`, "rename one of them");
-  return rows
-    .filter((row) => lacking(row).length > 0)
-    .map(({ line, values }) => {
-      if (values.slice(found.length).some((value) => value !== ""))
-        throw refused(
-          path,
-          line,
-          "has a row with more cells than the header",
-          "put quotes around any cell that contains the separator",
-        );
-      const cells = Object.fromEntries(columns.map((one) => [one, values[found.indexOf(one)] ?? ""]));
-      return { line, cells: cells as Record<Column, string> };
-    });
+  const body = below.filter((row) => lacking(row).length > 0);
+  const rows = body.map((row) => tableRowOf(path, row, Object.keys(headings) as Column[], found));
+  const columns = titles.flatMap((title, at) =>
+    title !== "" || body.some(({ values }) => values[at]) ? columnUse(title, at, found[at] ?? null) : [],
+  );
+  return { rows, columns, guessedEncoding: guessedEncoding(bytes) };
 }
 
 /**
@@ -124,10 +138,83 @@ export function cellsOf(
 export function tableText(path: string, bytes: Uint8Array): string {
   if (WORKBOOKS.includes(toHex(bytes.subarray(0, 4))))
     throw refused(path, 1, "is a spreadsheet workbook", "save it as CSV");
-  return new TextDecoder(encodingOf(bytes).encoding)
-    .decode(bytes)
-    .replace(/\r+\n?/g, "\n")
-    .replace("\u001a", "");
+  const codePage = guessedEncoding(bytes);
+  const text =
+    codePage === null
+      ? new TextDecoder(encodingOf(bytes).encoding).decode(bytes)
+      : decodeCodePage(bytes, codePage);
+  return text.replace(/\r+\n?/g, "\n").replace("\u001a", "");
+}
+
+/** Returns the code page in which {@link tableText} reads a file, or null if the file is Unicode. */
+export function guessedEncoding(bytes: Uint8Array): CodePage | null {
+  return encodingOf(bytes).encoding === "windows-1252" ? codePageOf(bytes) : null;
+}
+
+/** Replaces look-alike characters in a number, a date or a key, and removes invisible ones. */
+export function normalisedCell(written: string): string {
+  return written
+    .normalize("NFKC")
+    .replace(/\p{Cf}/gu, "")
+    .trim();
+}
+
+/** Returns a function that finds the column which each cell of a header row names. */
+function columnFinder<Column extends string>(
+  headings: Headings<Column>,
+): (titles: readonly string[]) => readonly (Column | null)[] {
+  const named = new Map<string, Column[]>();
+  for (const column of Object.keys(headings) as Column[])
+    for (const heading of new Set([column, ...headings[column]].map(plainHeading)))
+      named.set(heading, [...(named.get(heading) ?? []), column]);
+  return (titles) => {
+    const candidates = titles.map((title) => named.get(plainHeading(title)) ?? []);
+    const taken = candidates.flatMap((columns) => (columns.length === 1 ? columns : []));
+    return candidates.map((columns) => {
+      const column = columns.find((one) => !taken.includes(one)) ?? columns[0] ?? null;
+      if (column !== null) taken.push(column);
+      return column;
+    });
+  };
+}
+
+/** Finds the header row and the separator, which are those that lack the fewest required columns. */
+function headerOf(
+  path: string,
+  text: string,
+  lacking: (row: Row) => readonly string[],
+): { readonly separator: string; readonly line: number } {
+  const top = text.split("\n", MAX_TITLE_ROWS);
+  const best = SEPARATORS.flatMap((separator) =>
+    top.map((row, above) => {
+      const line = above + 1;
+      return { separator, line, missing: lacking({ line, values: row.split(separator) }) };
+    }),
+  ).reduce((one, other) => (other.missing.length < one.missing.length ? other : one));
+  if (best.missing.length === 0) return best;
+  const fix = `add a header row with the columns ${lacking({ line: 1, values: [] }).join(", ")}`;
+  throw refused(path, best.line, `has no column ${best.missing.join(", ")}`, fix);
+}
+
+function tableRowOf<Column extends string>(
+  path: string,
+  { line, values }: Row,
+  columns: readonly Column[],
+  found: readonly (Column | null)[],
+): TableRow<Column> {
+  if (values.slice(found.length).some((value) => value !== ""))
+    throw refused(
+      path,
+      line,
+      "has a row with more cells than the header",
+      "put quotes around any cell that contains the separator",
+    );
+  const cellsAs = (form: (written: string) => string) =>
+    Object.fromEntries(columns.map((one) => [one, form(values[found.indexOf(one)] ?? "")])) as Record<
+      Column,
+      string
+    >;
+  return { line, cells: cellsAs(normalisedCell), written: cellsAs((written) => written) };
 }
 
 function rowsOf(
@@ -149,12 +236,7 @@ function rowsOf(
         onRecord: (values: string[], { lines }) => {
           rows.push({
             line: line - 1 + lines,
-            values: values.map((value) =>
-              value
-                .normalize("NFKC")
-                .replace(/\p{Cf}/gu, "")
-                .trim(),
-            ),
+            values: values.map((value) => value.replace(INVISIBLE, "").trim()),
           });
           return null;
         },

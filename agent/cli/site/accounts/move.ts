@@ -130,7 +130,7 @@ async function movesIn(
   path: string,
   order: DateOrder | undefined,
 ): Promise<readonly Move[]> {
-  const table = await readTable(path, HEADINGS, ["flat", "to", "on"]);
+  const { rows: table } = await readTable(path, HEADINGS, ["flat", "to", "on"]);
   const readDate = dateReader(
     table.map(({ cells }) => cells.on),
     order,

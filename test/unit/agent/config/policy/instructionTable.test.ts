@@ -15,8 +15,9 @@ function read(rows: string) {
   return withTemporaryDirectory(async (directory) => {
     const path = join(directory, "calls.csv");
     await writeFile(path, `\ufeffFrom;To;Wh;Price\r\n${rows}`);
-    return readFeedInRequestTable(path, CLOCK).catch(({ faults }: ConfigError) =>
-      faults.map(({ line, key, message }) => `${line} ${key} ${message}`).join(),
+    return readFeedInRequestTable(path, CLOCK).then(
+      ({ spans }) => spans,
+      ({ faults }: ConfigError) => faults.map(({ line, key, message }) => `${line} ${key} ${message}`).join(),
     );
   });
 }

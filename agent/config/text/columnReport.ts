@@ -1,0 +1,40 @@
+/** Tells the user how each column of an imported table was understood, and which columns were ignored. */
+
+/** One column of a file. */
+export type ColumnUse = {
+  /** The heading as written, or `column 7` if it has none. */
+  readonly heading: string;
+  /** What the column was read as, or null if it was ignored. */
+  readonly readAs: string | null;
+};
+
+/** How a table was read. */
+export type ColumnReport = {
+  readonly columns: readonly ColumnUse[];
+  /** The code page that was guessed, or null if the file is Unicode or plain ASCII. */
+  readonly guessedEncoding: string | null;
+};
+
+/** Longer headings are cut, because a wrong file can have whole paragraphs in its first row. */
+const MAX_HEADING_CHARACTERS = 40;
+
+/** Returns a column with its heading in the form that reports show. `place` counts from 0. */
+export function columnUse(heading: string, place: number, readAs: string | null): ColumnUse {
+  const characters = [...heading.replace(/[\p{Cc}\p{Bidi_Control}\s]+/gu, " ").trim()];
+  const shown = characters.slice(0, MAX_HEADING_CHARACTERS).join("");
+  const cut = characters.length > MAX_HEADING_CHARACTERS ? "…" : "";
+  return { heading: shown === "" ? `column ${place + 1}` : `${shown}${cut}`, readAs };
+}
+
+/** Returns the report as lines for a terminal. */
+export function columnLines({ columns, guessedEncoding }: ColumnReport): readonly string[] {
+  const read = columns.flatMap(({ heading, readAs }) => (readAs === null ? [] : `"${heading}" as ${readAs}`));
+  const ignored = columns.flatMap(({ heading, readAs }) => (readAs === null ? `"${heading}"` : []));
+  return [
+    `columns read: ${read.join(", ")}`,
+    ...(ignored.length > 0 ? [`columns ignored: ${ignored.join(", ")}`] : []),
+    ...(guessedEncoding === null
+      ? []
+      : [`encoding: assumed to be ${guessedEncoding}; if names look wrong, save the file as CSV UTF-8`]),
+  ];
+}
