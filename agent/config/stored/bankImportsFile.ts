@@ -1,0 +1,123 @@
+/**
+ * Stores what the user decided in earlier imports of bank files: the column mappings, and the answers to
+ * questions. The file holds no names, references or bank details, because rows are identified by a hash.
+ *
+ * @source docs/reference/bank-files.md
+ */
+
+import { existsSync } from "node:fs";
+import { mkdir } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import * as z from "zod";
+import { replaceDurably } from "../../files/durableFile.ts";
+import { FileError } from "../../files/fileError.ts";
+import { readInputFile } from "../../files/inputFile.ts";
+import { decodeText } from "../../files/textEncoding.ts";
+import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
+
+export const BANK_IMPORTS_FILE = `${ACCOUNTS_DIRECTORY}/bank-imports.json`;
+
+/** What a column of a bank's table can hold. */
+export const COLUMN_FIELDS = [
+  "date",
+  "amount",
+  "credit",
+  "debit",
+  "direction",
+  "currency",
+  "status",
+  "payer",
+  "payee",
+  "reference",
+  "details",
+  "account",
+  "own-account",
+  "original-amount",
+] as const;
+export type ColumnField = (typeof COLUMN_FIELDS)[number];
+
+/** The answer that leaves a row out. Every other answer is the id of an account. */
+export const SKIP = "skip";
+
+/** The oldest entries are dropped beyond these numbers, which cover several years of monthly imports. */
+const MAX_KEPT = { mappings: 32, answers: 20_000 } as const;
+/** Large enough for the entries of {@link MAX_KEPT} at their greatest length. */
+const MAX_FILE_BYTES = 8_388_608;
+const MAX_MAPPED_COLUMNS = 256;
+const MAX_LISTED_VALUES = 32;
+
+const label = z.string().max(200);
+
+/** The schema of a {@link ColumnMapping}, for input from outside. */
+export const columnMapping = z.strictObject({
+  columns: z
+    .record(label, z.enum([...COLUMN_FIELDS, "ignore"]))
+    .refine((columns) => Object.keys(columns).length <= MAX_MAPPED_COLUMNS),
+  dateOrder: z.enum(["dmy", "mdy"]).optional(),
+  debitValues: z.array(label).max(MAX_LISTED_VALUES).optional(),
+  finalValues: z.array(label).max(MAX_LISTED_VALUES).optional(),
+});
+
+/**
+ * What the user says about a table. `columns` is keyed by a heading, or by a position such as `#3`.
+ * `debitValues` are the values of the direction column that mean money going out, and `finalValues` are the
+ * values of the status column that mean a completed payment.
+ */
+export type ColumnMapping = z.infer<typeof columnMapping>;
+
+/** Maps the id of a row to the id of an account, or to {@link SKIP}. */
+export type Answers = Readonly<Record<string, string>>;
+
+const schema = z.object({
+  mappings: z.record(z.string(), columnMapping),
+  answers: z.record(z.string(), z.string()),
+});
+
+export type BankImports = {
+  readonly mappings: Readonly<Record<string, ColumnMapping>>;
+  readonly answers: Answers;
+};
+
+/**
+ * Reads the kept mappings and answers. A missing file means that there are none.
+ *
+ * @throws FileError `CLI_FILE_UNREADABLE` if the file is damaged
+ */
+export async function readBankImports(dataDirectory: string): Promise<BankImports> {
+  const path = join(dataDirectory, BANK_IMPORTS_FILE);
+  if (!existsSync(path)) return { mappings: {}, answers: {} };
+  const saved = decodeText(await readInputFile(path, MAX_FILE_BYTES));
+  try {
+    return schema.parse(JSON.parse(saved));
+  } catch {
+    throw new FileError("CLI_FILE_UNREADABLE", {
+      path,
+      why: `${path} is damaged`,
+      fix: "restore it from a backup, or move it aside and map the columns again",
+    });
+  }
+}
+
+/**
+ * Keeps a statement's mapping and the user's answers. Call it before the payments are signed, so that a later
+ * import always knows to which account a row went.
+ */
+export async function keepBankImport(
+  dataDirectory: string,
+  { layout, mapping }: { readonly layout: string | null; readonly mapping: ColumnMapping | null },
+  answers: Answers,
+): Promise<void> {
+  const mappings = layout === null || mapping === null ? {} : { [layout]: mapping };
+  if (Object.keys({ ...mappings, ...answers }).length === 0) return;
+  const [path, kept] = [join(dataDirectory, BANK_IMPORTS_FILE), await readBankImports(dataDirectory)];
+  const changed: BankImports = {
+    mappings: newest({ ...kept.mappings, ...mappings }, MAX_KEPT.mappings),
+    answers: newest({ ...kept.answers, ...answers }, MAX_KEPT.answers),
+  };
+  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+  await replaceDurably(path, `${JSON.stringify(changed, null, 1)}\n`);
+}
+
+function newest<Value>(entries: Readonly<Record<string, Value>>, count: number): Record<string, Value> {
+  return Object.fromEntries(Object.entries(entries).slice(-count));
+}
