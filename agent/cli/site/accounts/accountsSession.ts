@@ -7,25 +7,20 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Command } from "commander";
 import type { SiteStepsView } from "../../../api/printed/bills.ts";
 import { Bookkeeper, siteTariff } from "../../../billing/accounts/bookkeeper.ts";
-import { pointName, type SiteAccounts, withSteps } from "../../../billing/accounts/siteAccounts.ts";
+import { type OpenAccounts, openAccounts, submitSteps } from "../../../billing/accounts/openAccounts.ts";
+import { PendingTransactions } from "../../../billing/accounts/pendingTransactions.ts";
+import { pointName, type SiteAccounts } from "../../../billing/accounts/siteAccounts.ts";
 import { BillingError } from "../../../billing/billingError.ts";
 import { centsOf } from "../../../billing/bills/figures.ts";
 import { BILL_FILE_NAME, type BillSettings, readBillSettings } from "../../../config/policy/billSettings.ts";
 import { LocalTime } from "../../../config/policy/localTime.ts";
-import { readTenants, type Tenants } from "../../../config/stored/tenantsFile.ts";
 import { equalBytes } from "../../../core/bytes.ts";
-import { newestEpoch } from "../../../core/ledger/state/context.ts";
 import { holderOf } from "../../../core/ledger/state/successions.ts";
-import {
-  GRID_ADMIN,
-  MAX_WAITING_PER_SIGNER,
-  type Transaction,
-  transactionSignBytes,
-} from "../../../core/ledger/state/transaction.ts";
+import { GRID_ADMIN, type Transaction } from "../../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../../core/ledger/transactions/validateTransaction.ts";
 import { currencyOf } from "../../../core/market/policy.ts";
 import { isSiteAccount } from "../../../core/market/siteAccount.ts";
-import { type AccountStep, accountStepText, MAX_STEPS } from "../../../core/site/accountSteps.ts";
+import { type AccountStep, accountStepText } from "../../../core/site/accountSteps.ts";
 import type { Identity } from "../../../ports/signer.ts";
 import type { CliDependencies } from "../../dependencies.ts";
 import { CliError } from "../../failures/cliError.ts";
@@ -38,7 +33,6 @@ import { withProgress } from "../../terminal/progress.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { wrapped } from "../../terminal/text.ts";
 import { ADMIN_KEYS_OPTION, adminKeysOf } from "../stoppedGateway.ts";
-import { PendingTransactions } from "./pendingTransactions.ts";
 
 /** The options that {@link accountsSubcommand} adds. */
 export type AccountsFlags = GatewayFlags & {
@@ -49,17 +43,10 @@ export type AccountsFlags = GatewayFlags & {
 };
 
 /** The data and services that a command needs to work on a site's accounts. */
-export type AccountsSession = {
+export type AccountsSession = OpenAccounts & {
   readonly flags: AccountsFlags;
   readonly dependencies: CliDependencies;
   readonly source: LedgerSource;
-  readonly keeper: Bookkeeper;
-  readonly waiting: PendingTransactions;
-  /** The accounts, including the steps that are still waiting for a block. */
-  readonly siteAccounts: SiteAccounts;
-  readonly nextSequence: number;
-  readonly settings: BillSettings;
-  readonly tenants: Tenants;
 };
 
 const POLL_EVERY_MS = 500;
@@ -95,28 +82,13 @@ export function withAccountsSession(
       );
     const keeper = new Bookkeeper(source, { context, dataDirectory, time: new LocalTime(settings.timeZone) });
     const read = await readSiteAccounts(keeper, flags, terminal);
-    const waiting = new PendingTransactions(dataDirectory, agentOf(flags, dependencies), terminal);
-    const held = await waiting.after(read);
-    const withPending = withSteps(
-      read,
-      held.flatMap(({ content }) => (content.kind === "accounts" ? content.steps : [])),
+    const waiting = new PendingTransactions(
+      dataDirectory,
+      agentOf(flags, dependencies),
+      ({ sequence, text }) =>
+        terminal.error(`edso: transaction ${sequence} had no effect; enter it again: ${text}\n`),
     );
-    const siteAccounts = await keeper.splitAt(
-      withPending,
-      withPending.tenancies.filter((one) => !read.tenancies.includes(one)).map(({ from }) => from),
-    );
-    const nextSequence = lastSequence(read.state, GRID_ADMIN) + held.length + 1;
-    await work({
-      flags,
-      dependencies,
-      source,
-      keeper,
-      waiting,
-      siteAccounts,
-      nextSequence,
-      settings,
-      tenants: await readTenants(dataDirectory),
-    });
+    await work({ flags, dependencies, source, ...(await openAccounts(read, { keeper, waiting, settings })) });
   });
 }
 
@@ -170,27 +142,12 @@ export async function signAndSubmit(
 ): Promise<readonly Transaction[]> {
   const signer = steps.length === 0 ? null : await confirmedSigner(session);
   await onConsent?.();
-  const { chainId, number: epoch } = newestEpoch(session.keeper.place.context);
-  const submitted: Transaction[] = [];
-  for (let done = 0; signer !== null && done < steps.length; done += MAX_STEPS) {
-    const content = {
-      kind: "accounts",
-      byCashier: session.flags.cashierKeys !== undefined,
-      steps: steps.slice(done, done + MAX_STEPS),
-    } as const;
-    const transaction: Transaction = {
-      signer: GRID_ADMIN,
-      sequence: session.nextSequence + submitted.length,
-      content,
-    };
-    await untilSettled(session, transaction.sequence - MAX_WAITING_PER_SIGNER);
-    await session.waiting.add({
-      transaction,
-      signature: await signer.sign(transactionSignBytes(transaction, chainId, epoch)),
-    });
-    submitted.push(transaction);
-  }
-  return submitted;
+  if (signer === null) return [];
+  return submitSteps(session, steps, {
+    signer,
+    byCashier: session.flags.cashierKeys !== undefined,
+    untilSettled: (sequence) => untilSettled(session, sequence),
+  });
 }
 
 /**

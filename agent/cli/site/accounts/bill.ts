@@ -10,6 +10,7 @@ import {
   pointName,
   type SiteAccounts,
 } from "../../../billing/accounts/siteAccounts.ts";
+import { knownAccount } from "../../../billing/accounts/typedValues.ts";
 import { BillingError } from "../../../billing/billingError.ts";
 import { billsCsv, itemsCsv } from "../../../billing/bills/billCsv.ts";
 import { billHash, billJson, saveBill } from "../../../billing/bills/billFiles.ts";
@@ -36,7 +37,7 @@ import {
   withAccountsSession,
 } from "./accountsSession.ts";
 import { bookingLines } from "./money.ts";
-import { knownAccount, settledPeriod, withSettledPeriod } from "./optionValues.ts";
+import { settledPeriod, withSettledPeriod } from "./optionValues.ts";
 
 type Flags = AccountsFlags &
   Readonly<Record<"from" | "to", string>> & {

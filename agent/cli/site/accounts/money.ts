@@ -9,6 +9,7 @@ import { Option } from "commander";
 import { balancesBefore, bookingOf, moveBookings } from "../../../billing/accounts/balances.ts";
 import { ALL_TIME, accountsOf, settledPart } from "../../../billing/accounts/siteAccounts.ts";
 import { totalOf } from "../../../billing/accounts/tally.ts";
+import { knownAccount } from "../../../billing/accounts/typedValues.ts";
 import { usageOf } from "../../../billing/accounts/usage.ts";
 import { invoiceBookings, supplierReceived } from "../../../billing/bills/invoice.ts";
 import { readPaymentFile } from "../../../billing/payments/paymentFile.ts";
@@ -33,7 +34,7 @@ import {
   partyText,
   withAccountsSession,
 } from "./accountsSession.ts";
-import { amountOption, datesOption, knownAccount, settledPeriod, withSettledPeriod } from "./optionValues.ts";
+import { amountOption, datesOption, settledPeriod, withSettledPeriod } from "./optionValues.ts";
 
 type Between = AccountsFlags & Readonly<Record<"from" | "to", string>>;
 

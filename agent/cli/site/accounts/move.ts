@@ -7,6 +7,7 @@ import { randomBytes } from "node:crypto";
 import type { Command } from "commander";
 import { Option } from "commander";
 import { localText, pointName, withSteps } from "../../../billing/accounts/siteAccounts.ts";
+import { intervalOf, parseTenantText } from "../../../billing/accounts/typedValues.ts";
 import { flatsOf } from "../../../billing/bills/overview.ts";
 import { cellUnwrapper } from "../../../billing/payments/paymentFile.ts";
 import {
@@ -36,7 +37,7 @@ import {
   partyText,
   withAccountsSession,
 } from "./accountsSession.ts";
-import { datesOption, intervalOf, optionOf, parseTenantText } from "./optionValues.ts";
+import { datesOption, optionOf } from "./optionValues.ts";
 
 const HEADINGS = {
   flat: ["point", "pitch", "berth", "wohnung", "platz"],

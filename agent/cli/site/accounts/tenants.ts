@@ -5,6 +5,7 @@
 
 import { randomBytes } from "node:crypto";
 import { Command, Option } from "commander";
+import { knownAccount, parseTenantText } from "../../../billing/accounts/typedValues.ts";
 import { overviewOf } from "../../../billing/bills/overview.ts";
 import { changeTenants } from "../../../config/stored/tenantsFile.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
@@ -22,7 +23,7 @@ import {
   printLines,
   withAccountsSession,
 } from "./accountsSession.ts";
-import { knownAccount, optionOf, parseTenantText } from "./optionValues.ts";
+import { optionOf } from "./optionValues.ts";
 
 type Flags = GatewayFlags & {
   readonly name?: string;

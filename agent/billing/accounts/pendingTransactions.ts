@@ -6,27 +6,27 @@
 
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { LocalApi } from "../../../api/endpoints.ts";
-import { pointName, type SiteAccounts } from "../../../billing/accounts/siteAccounts.ts";
-import { BillingError } from "../../../billing/billingError.ts";
-import { readSignedFile } from "../../../config/stored/signedFile.ts";
-import { ACCOUNTS_DIRECTORY } from "../../../config/stored/tenantsFile.ts";
-import { equalBytes } from "../../../core/bytes.ts";
-import { encode } from "../../../core/codec.ts";
-import { isAgentError } from "../../../core/errors.ts";
-import { transactionText } from "../../../core/ledger/reports/transactionText.ts";
+import type { LocalApi } from "../../api/endpoints.ts";
+import { readSignedFile, type SignedFile } from "../../config/stored/signedFile.ts";
+import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
+import { equalBytes } from "../../core/bytes.ts";
+import { decode, encode } from "../../core/codec.ts";
+import { isAgentError } from "../../core/errors.ts";
+import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import {
   encodeTransaction,
   GRID_ADMIN,
+  MAX_TRANSACTION_BYTES,
   type SignedTransaction,
+  signedTransaction,
   type Transaction,
-} from "../../../core/ledger/state/transaction.ts";
-import { lastSequence } from "../../../core/ledger/transactions/validateTransaction.ts";
-import { currencyOf } from "../../../core/market/policy.ts";
-import { type AccountStep, cborAccountStep } from "../../../core/site/accountSteps.ts";
-import { createDurably, removeDurably } from "../../../files/durableFile.ts";
-import { TRANSACTION_FILE } from "../../terminal/files.ts";
-import type { Terminal } from "../../terminal/terminal.ts";
+} from "../../core/ledger/state/transaction.ts";
+import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
+import { currencyOf } from "../../core/market/policy.ts";
+import { type AccountStep, cborAccountStep } from "../../core/site/accountSteps.ts";
+import { createDurably, removeDurably } from "../../files/durableFile.ts";
+import { BillingError } from "../billingError.ts";
+import { pointName, type SiteAccounts } from "./siteAccounts.ts";
 
 /**
  * The error codes which mean that the agent already has the transaction, or that a block has just used its
@@ -34,16 +34,30 @@ import type { Terminal } from "../../terminal/terminal.ts";
  */
 const KNOWN = ["TRANSACTION_DUPLICATE", "TRANSACTION_REPLAYED"];
 
+const PENDING_FILE: SignedFile<SignedTransaction> = {
+  kind: "a transaction",
+  code: "TRANSACTION_REFUSED",
+  maxBytes: MAX_TRANSACTION_BYTES,
+  validate: (bytes) => decode(bytes, signedTransaction, MAX_TRANSACTION_BYTES),
+};
+
+/** A signed transaction that no block has applied, described for the manager who must enter it again. */
+export type LostTransaction = { readonly sequence: number; readonly text: string };
+
 /** Owns the files of the pending transactions. */
 export class PendingTransactions {
   readonly #directory: string;
-  readonly #agent: LocalApi;
-  readonly #terminal: Terminal;
+  readonly #agent: Pick<LocalApi, "submit">;
+  readonly #onLost: (lost: LostTransaction) => void;
 
-  constructor(dataDirectory: string, agent: LocalApi, terminal: Terminal) {
+  constructor(
+    dataDirectory: string,
+    agent: Pick<LocalApi, "submit">,
+    onLost: (lost: LostTransaction) => void,
+  ) {
     this.#directory = join(dataDirectory, ACCOUNTS_DIRECTORY, "waiting");
     this.#agent = agent;
-    this.#terminal = terminal;
+    this.#onLost = onLost;
   }
 
   /**
@@ -54,7 +68,7 @@ export class PendingTransactions {
     const names = (await readdir(this.#directory).catch(() => [])).filter((name) => /^\d+\.tx$/.test(name));
     const waiting: Transaction[] = [];
     for (const sequence of names.map((name) => Number.parseInt(name, 10)).sort((one, other) => one - other)) {
-      const signed = await readSignedFile(this.#pathOf(sequence), TRANSACTION_FILE);
+      const signed = await readSignedFile(this.#pathOf(sequence), PENDING_FILE);
       const isNext = sequence === lastSequence(siteAccounts.state, GRID_ADMIN) + waiting.length + 1;
       if (isNext && (await this.#isHeld(signed))) waiting.push(signed.transaction);
       else await this.#forget(siteAccounts, signed.transaction);
@@ -92,9 +106,10 @@ export class PendingTransactions {
   async #forget(siteAccounts: SiteAccounts, transaction: Transaction): Promise<void> {
     const { sequence, content } = transaction;
     if (content.kind === "accounts" && !isApplied(siteAccounts, transaction))
-      this.#terminal.error(
-        `edso: transaction ${sequence} had no effect; enter it again: ${transactionText(content, (id) => pointName(siteAccounts, id), currencyOf(siteAccounts.state))}\n`,
-      );
+      this.#onLost({
+        sequence,
+        text: transactionText(content, (id) => pointName(siteAccounts, id), currencyOf(siteAccounts.state)),
+      });
     await removeDurably(this.#pathOf(sequence));
   }
 
