@@ -6,6 +6,30 @@ import * as z from "zod";
 
 const periodFields = { fromMs: z.int(), toMs: z.int() };
 
+const lineKind = z.enum([
+  "energy",
+  "local",
+  "supplier",
+  "late",
+  "sold",
+  "fed-in",
+  "tariff",
+  "standing",
+  "difference",
+  "other",
+  "fee",
+  "carbon",
+  "imbalance",
+  "reward",
+]);
+
+const payment = z.object({
+  kind: z.enum(["payment", "bounced", "refund", "transfer", "credit"]),
+  atMs: z.int(),
+  cents: z.int(),
+  text: z.string().optional(),
+});
+
 const figures = z.object({
   ...periodFields,
   stays: z.array(z.object({ point: z.string(), ...periodFields })),
@@ -23,18 +47,7 @@ const figures = z.object({
   gapWh: z.int(),
   lines: z.array(
     z.object({
-      kind: z.enum([
-        "energy",
-        "local",
-        "supplier",
-        "late",
-        "sold",
-        "fed-in",
-        "tariff",
-        "standing",
-        "difference",
-        "other",
-      ]),
+      kind: lineKind,
       wh: z.int(),
       cents: z.int(),
       microCoins: z.string(),
@@ -45,14 +58,32 @@ const figures = z.object({
   totalCents: z.int(),
   taxes: z.array(z.object({ percent: z.number(), netCents: z.int(), taxCents: z.int() })),
   openingCents: z.int(),
-  payments: z.array(
-    z.object({ kind: z.enum(["payment", "bounced", "refund", "transfer"]), atMs: z.int(), cents: z.int() }),
-  ),
+  payments: z.array(payment),
   dueCents: z.int(),
   dueMicroCoins: z.string(),
   months: z.array(z.object({ date: z.string(), localWh: z.int(), supplierWh: z.int(), lateWh: z.int() })),
 });
 export type Figures = z.infer<typeof figures>;
+
+const paymentTerms = z.object({
+  reference: z.string().describe("The account's payment reference (ISO 11649)."),
+  dueDate: z.string(),
+  holder: z.string(),
+  iban: z.string().nullable(),
+  bic: z.string().nullable(),
+  recipientIbanEnd: z.string().nullable().describe("The last four characters of the recipient's IBAN."),
+  directDebit: z.object({ creditorId: z.string(), mandateId: z.string() }).nullable(),
+});
+export type PaymentTerms = z.infer<typeof paymentTerms>;
+
+const priceLine = z.object({
+  kind: lineKind,
+  priceMicroCoins: z.int().nullable().describe("The price per kWh or per day. Null if it is an average."),
+  wh: z.int(),
+  days: z.number().optional(),
+  microCoins: z.string(),
+});
+export type PriceLine = z.infer<typeof priceLine>;
 
 export const billView = z.object({
   schema: z.literal("edso.bill/1"),
@@ -69,6 +100,18 @@ export const billView = z.object({
     timeZone: z.string(),
   }),
   figures,
+  terms: paymentTerms.optional(),
+  paymentsSince: z
+    .array(payment)
+    .optional()
+    .describe("The payments from the period's end to the bill's date."),
+  prices: z.array(priceLine).optional().describe("The lines of `figures`, divided by price."),
+  labels: z.record(z.string(), z.string()).optional().describe("The names of the flats as they were listed."),
+  lastYearWh: z.int().optional().describe("The consumption in the same period a year earlier."),
+  replaced: z
+    .object({ issuedMs: z.int(), name: z.string(), address: z.string(), figures })
+    .optional()
+    .describe("The bill that this one corrects."),
   ledger: z.object({ chainId: z.string(), height: z.int(), blockHash: z.string() }),
   salt: z.string(),
 });

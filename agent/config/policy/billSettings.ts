@@ -1,5 +1,5 @@
 /**
- * Reads `bill.yaml` in a site's data directory, which holds everything on a bill that does not come from the
+ * Reads `bill.yaml` in the data directory, which holds everything on a bill that does not come from the
  * ledger. Legal requirements belong in this file; the code implements none.
  */
 
@@ -11,6 +11,7 @@ import { similarNameFix } from "../../files/inputFile.ts";
 import type { Environment } from "../settings/environment.ts";
 import type { SettingSchema } from "../settings/schema.ts";
 import { parseFile } from "../settings/yamlFile.ts";
+import { compactIdentifier, isBic, isCreditorId, isIban } from "../text/bankIdentifiers.ts";
 import { readBounded } from "../text/boundedFile.ts";
 import { isTimeZone, machineTimeZone, timeZoneFix } from "./localTime.ts";
 import { money } from "./policySchema.ts";
@@ -20,6 +21,9 @@ export const BILL_FILE_NAME = "bill.yaml";
 
 /** Text lengths that fit on the first of a bill's two pages. */
 const MAX_CHARACTERS = { issuer: 300, notes: 800 } as const;
+/** The length of a name in a SEPA payment. */
+const MAX_HOLDER_CHARACTERS = 70;
+const DUE_DAYS = { usual: 14, most: 365 } as const;
 const COIN_DIGITS = 2;
 
 const percent = z
@@ -33,6 +37,11 @@ const own = percent.optional();
 const schema = z.strictObject({
   issuer: z.string().trim().max(MAX_CHARACTERS.issuer).default(""),
   notes: z.string().trim().max(MAX_CHARACTERS.notes).default(""),
+  iban: z.string().overwrite(compactIdentifier).optional(),
+  bic: z.string().overwrite(compactIdentifier).optional(),
+  accountHolder: z.string().trim().min(1).max(MAX_HOLDER_CHARACTERS).optional(),
+  creditorId: z.string().overwrite(compactIdentifier).optional(),
+  dueDays: z.int().min(0).max(DUE_DAYS.most).default(DUE_DAYS.usual).meta({ unit: "days" }),
   language: z.enum(["en", "de"]).default("en"),
   currency: z
     .string()
@@ -96,11 +105,39 @@ export function readBillSettings(
   };
 }
 
-function rules({ currency, timeZone, basis, price }: BillFile, tariff: SiteTariff) {
-  const fault = (key: string, message: string, fix: string) => [
-    { path: [key], code: "CONFIG_FORM" as const, message, fix },
-  ];
+function fault(key: string, message: string, fix: string) {
+  return [{ path: [key], code: "CONFIG_FORM" as const, message, fix }];
+}
+
+function bankRules({ issuer, iban, bic, accountHolder, creditorId }: BillFile) {
+  const copy = "copy it again from a document of your bank";
+  const holder = accountHolder ?? issuer.split("\n")[0] ?? "";
+  const isHolder = holder !== "" && holder.length <= MAX_HOLDER_CHARACTERS && !holder.includes("\n");
   return [
+    ...(iban === undefined || isIban(iban)
+      ? []
+      : fault("iban", "has the wrong length or wrong check digits", copy)),
+    ...(bic === undefined || isBic(bic) ? [] : fault("bic", "must have 8 or 11 letters and digits", copy)),
+    ...(creditorId === undefined || isCreditorId(creditorId)
+      ? []
+      : fault("creditorId", "has the wrong form or wrong check digits", copy)),
+    ...Object.entries({ bic, accountHolder, creditorId }).flatMap(([key, value]) =>
+      value === undefined || iban !== undefined ? [] : fault(key, "needs `iban`", "add your IBAN as `iban`"),
+    ),
+    ...(iban === undefined || isHolder
+      ? []
+      : fault(
+          "iban",
+          `needs the account holder's name, in one line of at most ${MAX_HOLDER_CHARACTERS} characters`,
+          "put the name in the first line of `issuer`, or in `accountHolder`",
+        )),
+  ];
+}
+
+function rules(file: BillFile, tariff: SiteTariff) {
+  const { currency, timeZone, basis, price } = file;
+  return [
+    ...bankRules(file),
     ...(currency === undefined || tariff === null || currency === tariff.currency
       ? []
       : fault(

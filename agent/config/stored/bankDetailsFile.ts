@@ -1,0 +1,135 @@
+/**
+ * Stores the bank details and e-mail addresses of the recipients of bills. They exist only in this file and in
+ * backups, and never on the ledger.
+ */
+
+import { existsSync } from "node:fs";
+import { mkdir } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import * as z from "zod";
+import { replaceDurably } from "../../files/durableFile.ts";
+import { FileError } from "../../files/fileError.ts";
+import { readInputFile } from "../../files/inputFile.ts";
+import { decodeText } from "../../files/textEncoding.ts";
+import { compactIdentifier, isBic, isIban, isMandateId } from "../text/bankIdentifiers.ts";
+import { ACCOUNTS_DIRECTORY, MAX_TENANTS_BYTES, TENANT_TEXT } from "./tenantsFile.ts";
+
+export const BANK_DETAILS_FILE = `${ACCOUNTS_DIRECTORY}/bank-details.json`;
+
+/** @source RFC 5321, 4.5.3.1.3 */
+const MAX_EMAIL_CHARACTERS = 254;
+const EMAIL = /^[^\s\p{C}@<>(),;:"\\]+@[^\s\p{C}@<>(),;:"\\]+\.[^\s\p{C}@<>(),;:"\\]+$/u;
+
+const optional = z.string().default("");
+const details = z.object({
+  holder: optional,
+  iban: optional,
+  bic: optional,
+  mandateId: optional,
+  mandateDate: optional,
+  email: optional,
+});
+
+/**
+ * One recipient's details. A value that is not known is empty. `holder` is needed only if the bank account
+ * belongs to somebody else, and `mandateDate` is the day of the signature, as `2027-01-31`.
+ */
+export type BankDetails = Readonly<z.infer<typeof details>>;
+/** The details by account number. */
+export type BankDetailsByAccount = Readonly<Partial<Record<string, BankDetails>>>;
+
+export type CheckedBankDetails =
+  | { readonly kind: "accept"; readonly value: BankDetails }
+  | { readonly kind: "reject"; readonly field: keyof BankDetails; readonly why: string };
+
+export const NO_BANK_DETAILS: BankDetails = details.parse({});
+
+/**
+ * Applies typed changes to a recipient's details and checks the result.
+ *
+ * @param today the local date, because a mandate cannot be signed in the future
+ */
+export function checkBankDetails(
+  before: BankDetails | undefined,
+  change: Partial<BankDetails>,
+  today: string,
+): CheckedBankDetails {
+  const typed = { ...NO_BANK_DETAILS, ...before, ...change };
+  const iban = compactIdentifier(typed.iban);
+  // The BIC of the previous bank account would send the payment to the wrong bank.
+  const bic = change.bic === undefined && iban !== before?.iban ? "" : compactIdentifier(typed.bic);
+  const [holder, mandateId] = [typed.holder.trim(), typed.mandateId.trim()];
+  const [mandateDate, email] = [typed.mandateDate.trim(), typed.email.trim()];
+  const isDate = z.iso.date().safeParse(mandateDate).success;
+  const isEmail = email.length <= MAX_EMAIL_CHARACTERS && EMAIL.test(email);
+  const checks: readonly (readonly [keyof BankDetails, isValid: boolean, why: string])[] = [
+    ["holder", TENANT_TEXT.test(holder), "the account holder must be one line of at most 160 characters"],
+    ["iban", iban === "" || isIban(iban), "the IBAN has the wrong length or wrong check digits"],
+    ["bic", bic === "" || isBic(bic), "a BIC has 8 or 11 letters and digits"],
+    [
+      "mandateId",
+      mandateId === "" || isMandateId(mandateId),
+      "a mandate reference has at most 35 Latin letters, digits and the characters / - ? : ( ) . , ' +",
+    ],
+    ["mandateDate", mandateDate === "" || isDate, "the mandate's date is not a date such as 2027-01-31"],
+    ["mandateDate", mandateDate <= today, "the mandate's date is in the future"],
+    ["mandateDate", mandateId === "" || mandateDate !== "", "a mandate needs the date of its signature"],
+    ["mandateId", mandateDate === "" || mandateId !== "", "a mandate needs its reference"],
+    ["iban", iban !== "" || (mandateId === "" && bic === ""), "a mandate or a BIC needs an IBAN"],
+    ["email", email === "" || isEmail, "the e-mail address is not valid"],
+  ];
+  const failed = checks.find(([, isValid]) => !isValid);
+  return failed === undefined
+    ? { kind: "accept", value: { holder, iban, bic, mandateId, mandateDate, email } }
+    : { kind: "reject", field: failed[0], why: failed[2] };
+}
+
+/**
+ * Reads the details of all recipients. A missing file means that there are none.
+ *
+ * @throws FileError `CLI_FILE_UNREADABLE` if the file is damaged, so that it is never overwritten as empty
+ */
+export async function readBankDetails(dataDirectory: string): Promise<BankDetailsByAccount> {
+  const path = join(dataDirectory, BANK_DETAILS_FILE);
+  if (!existsSync(path)) return {};
+  const saved = decodeText(await readInputFile(path, MAX_TENANTS_BYTES));
+  const valid = details.refine((one) => checkBankDetails(one, {}, "9999").kind === "accept");
+  try {
+    return z.record(z.string(), valid).parse(JSON.parse(saved));
+  } catch {
+    throw new FileError("CLI_FILE_UNREADABLE", {
+      path,
+      why: `${path} is damaged`,
+      fix: "restore it from a backup, or move it aside and enter the bank details again",
+    });
+  }
+}
+
+/**
+ * Replaces the details of some recipients and returns all details as stored.
+ *
+ * @param changes results of {@link checkBankDetails} by account; null removes the details
+ * @throws FileError `CLI_FILE_UNWRITABLE` if the file would become too large to read back
+ */
+export async function changeBankDetails(
+  dataDirectory: string,
+  changes: ReadonlyMap<string, BankDetails | null>,
+): Promise<BankDetailsByAccount> {
+  const [path, before] = [join(dataDirectory, BANK_DETAILS_FILE), await readBankDetails(dataDirectory)];
+  const all = Object.fromEntries(
+    [...new Map([...Object.entries(before), ...changes])].flatMap(([account, one]) =>
+      one && Object.values(one).some(Boolean) ? [[account, one]] : [],
+    ),
+  );
+  if (!existsSync(path) && Object.keys(all).length === 0) return all;
+  const saved = new TextEncoder().encode(`${JSON.stringify(all, null, 1)}\n`);
+  if (saved.length > MAX_TENANTS_BYTES)
+    throw new FileError("CLI_FILE_UNWRITABLE", {
+      path,
+      why: `${path} has reached its maximum size`,
+      fix: "remove the bank details of former recipients",
+    });
+  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+  await replaceDurably(path, saved);
+  return all;
+}
