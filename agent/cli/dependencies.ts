@@ -129,6 +129,11 @@ export type PageRun = {
   readonly configFile: string | null;
 };
 
+export type RunningPage = RunningAgent & {
+  /** The port and the setup code. Null if systemd or the agent started the web UI, because nobody watches it then. */
+  readonly welcome: { readonly port: number; readonly code: string } | null;
+};
+
 /** Settings for a web UI that starts when a browser first connects. */
 export type PageOffer = {
   readonly configFile: string;
@@ -222,7 +227,7 @@ export interface BaseDependencies {
    *
    * @throws PageError
    */
-  startPage(run: PageRun): Promise<RunningAgent>;
+  startPage(run: PageRun): Promise<RunningPage>;
   offerPage(offer: PageOffer): Promise<OfferedPage>;
   /** Returns the web page that verifies proofs, as one self-contained file. */
   verifierPage(): Promise<string>;

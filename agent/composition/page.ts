@@ -5,12 +5,12 @@ import { hostname } from "node:os";
 import { agentClient } from "../adapters/http/client.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { passedDescriptor } from "../adapters/systemd/notifyProtocol.ts";
-import type { MeterDependencies, PageRun, RunningAgent } from "../cli/dependencies.ts";
+import type { MeterDependencies, PageRun, RunningPage } from "../cli/dependencies.ts";
 import { hasWatchedParent } from "../cli/terminal/parentWatch.ts";
 import type { LineConfig } from "../config/settings/schema.ts";
 import { ownClaimCode } from "../config/stored/claimCodeFile.ts";
 import type { GatewayTools } from "../config/stored/newGateway.ts";
-import { SHORT_CODE_BYTES } from "../core/membership/shortCode.ts";
+import { SHORT_CODE_BYTES, showShortCode } from "../core/membership/shortCode.ts";
 import type { ScannedMeter, ScannerTools } from "../page/meterScanner.ts";
 import type { PageModules } from "../page/pageModules.ts";
 import { type ListenTarget, PageServer } from "../page/pageServer.ts";
@@ -37,7 +37,7 @@ type LineTools = Pick<MeterDependencies, "scanLine" | "openLine" | "borrowLine" 
  *
  * @throws PageError `PAGE_PORT_…`, `PAGE_MEMORY_UNWRITABLE`
  */
-export async function startPage(run: PageRun, dependencies: LineTools & GatewayTools): Promise<RunningAgent> {
+export async function startPage(run: PageRun, dependencies: LineTools & GatewayTools): Promise<RunningPage> {
   const { dataDirectory, port, lines } = run;
   const logger = openLogger({ level: "info" });
   const place = placeOf(run);
@@ -68,14 +68,18 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
   });
   // Create the setup code now, so that `edso street code` and status.txt can show it to the person who has to
   // enter it.
-  await modules.claimCode();
+  const code = showShortCode(await modules.claimCode());
   logger.info("page.listening", { port: page.port });
   const withdraw = place.kind === "own" ? announce(page.port, place.address, logger) : null;
   const end = async () => {
     await Promise.all([page.stop(), withdraw?.()]);
     await stop();
   };
-  return { done: page.idle.then(end), stop: end };
+  return {
+    done: page.idle.then(end),
+    stop: end,
+    welcome: place.kind === "own" ? { port: page.port, code } : null,
+  };
 }
 
 function invitationsOnDemand(dataDirectory: string, isService: boolean): PageModules["invitations"] {

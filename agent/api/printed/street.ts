@@ -13,7 +13,7 @@ const named = unnamed.extend({ name: z.string(), member: z.string(), code: z.str
 
 /** The output of `edso street code`. */
 export const codeView = z.discriminatedUnion("kind", [
-  unnamed.extend({ kind: z.literal("new") }),
+  unnamed.extend({ kind: z.literal("new"), code: z.string() }),
   named.extend({ kind: z.literal("waiting") }),
   named.extend({ kind: z.literal("confirmed"), microgridId: z.string(), founder: z.string() }),
   named.extend({ kind: z.literal("member"), microgridId: z.string(), members: z.array(z.string()) }),

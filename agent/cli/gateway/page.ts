@@ -8,6 +8,7 @@ import { usageError } from "../failures/cliError.ts";
 import { placesOf } from "../options/gatewayOption.ts";
 import { collect, wholeNumber } from "../options/values.ts";
 import { watchParent } from "../terminal/parentWatch.ts";
+import { pageUrls, SERVICE_PAGE, welcomeText } from "./pageWelcome.ts";
 
 type PageFlags = {
   readonly port: string;
@@ -17,18 +18,12 @@ type PageFlags = {
   readonly line?: readonly string[];
 };
 
-/**
- * The data directory of the systemd service.
- *
- * @source systemd/edso-page.service
- */
-const SERVICE_DATA = "/var/lib/edso";
 const MAX_PORT = 65_535;
 
 export function pageCommand(dependencies: BaseDependencies): Command {
   return new Command()
-    .option("--port <port>", "TCP port; ignored if systemd passes a socket", "80")
-    .option("--data <dir>", "data directory; created if missing", SERVICE_DATA)
+    .option("--port <port>", "TCP port; ignored if systemd passes a socket", String(SERVICE_PAGE.port))
+    .option("--data <dir>", "data directory; created if missing", SERVICE_PAGE.dataDirectory)
     .option("--config <file>", "take the data directory from this configuration instead of --data")
     .option("--address <ip>", "address to listen on (default: all)")
     .option(
@@ -45,14 +40,21 @@ async function servePage(flags: PageFlags, dependencies: BaseDependencies): Prom
   const stopListening = terminal.onSignal(() => stopping.abort());
   watchParent(dependencies.env, () => stopping.abort());
   try {
-    const page = await dependencies.startPage({
+    const run = {
       port: wholeNumber("--port", flags.port, 1, MAX_PORT),
       address: flags.address ?? null,
       dataDirectory:
         flags.config === undefined ? resolve(flags.data) : placesOf(flags, dependencies).dataDirectory,
       configFile: flags.config ?? null,
       lines: (flags.line ?? []).map(lineOf),
-    });
+    };
+    const page = await dependencies.startPage(run);
+    if (page.welcome !== null) {
+      // Output that is not a terminal may be a log that others can read. Standard output is then for events only.
+      const urls = pageUrls(page.welcome.port, run.address);
+      if (terminal.isTerminal) terminal.out(welcomeText(urls, page.welcome.code));
+      else terminal.error(welcomeText(urls, `run \`edso street code --data ${run.dataDirectory}\``));
+    }
     const stopped = new Promise<void>((resolved, rejected) => {
       const stop = () => void page.stop().then(resolved, rejected);
       if (stopping.signal.aborted) stop();

@@ -4,11 +4,12 @@
  */
 
 import { Command } from "commander";
-import type { FoundingState, Neighbour } from "../../ports/founding.ts";
+import type { Neighbour } from "../../ports/founding.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { print } from "../terminal/print.ts";
 import { textTable } from "../terminal/text.ts";
 import { admitCommand } from "./admit.ts";
+import { codeCommand } from "./code.ts";
 import { createStreetCommand } from "./create.ts";
 import { inviteCommand } from "./invite.ts";
 import { joinCommand } from "./join.ts";
@@ -28,15 +29,6 @@ export function streetCommand(dependencies: BaseDependencies): Command {
   ])
     street.addCommand(command);
   return street;
-}
-
-function codeCommand(dependencies: BaseDependencies): Command {
-  return withStreetCommandOptions(new Command("code"), "print this gateway's setup code").action(
-    async (flags: StreetFlags) => {
-      const own = await withFounding(flags, dependencies, (founding) => founding.own());
-      print(flags, dependencies, { schema: "edso.street-code/1", ...own }, codeText);
-    },
-  );
 }
 
 function findCommand(dependencies: BaseDependencies): Command {
@@ -83,30 +75,6 @@ function forgetCommand(dependencies: BaseDependencies): Command {
       ].join("\n"),
     );
   });
-}
-
-function codeText(own: FoundingState): string {
-  switch (own.kind) {
-    case "new":
-      return "this gateway is not set up yet\nnext: use the setup wizard or `edso init`\n";
-    case "waiting":
-      return [
-        `${own.name}  ${own.code}`,
-        "next: enter this setup code on the gateway that creates the street; to create the street here, run `edso street find`",
-        "",
-      ].join("\n");
-    case "confirmed":
-      return [
-        `${own.name}  ${own.code}`,
-        `confirmed by ${own.founder} for the street ${own.microgridId}; the genesis arrives once ${own.founder} creates the street`,
-        "next: nothing to do here; if that gateway fails, another one can confirm this one with the same setup code",
-        "",
-      ].join("\n");
-    case "member":
-      return `${own.name} is in the street ${own.microgridId}, which has ${own.members.length} members; the setup code for its web UI is ${own.code}\n`;
-    default:
-      return own satisfies never;
-  }
 }
 
 function foundText(neighbours: readonly Neighbour[]): string {

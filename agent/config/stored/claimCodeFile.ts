@@ -1,5 +1,5 @@
 /** Stores a gateway's setup code in the file `claim-code` in its data directory. */
-import { readFile } from "node:fs/promises";
+import { lchown, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import {
   readShortCode,
@@ -22,10 +22,16 @@ export async function ownClaimCode(dataDirectory: string, draw: () => Uint8Array
   const known = await storedClaimCode(dataDirectory);
   if (known !== null) return known;
   const drawn = shortCodeOf(draw());
-  if (await createDurably(path, lineOf(drawn))) return drawn;
-  const made = await storedClaimCode(dataDirectory);
-  if (made !== null) return made;
-  await replaceDurably(path, lineOf(drawn));
+  if (!(await createDurably(path, lineOf(drawn)))) {
+    const made = await storedClaimCode(dataDirectory);
+    if (made !== null) return made;
+    await replaceDurably(path, lineOf(drawn));
+  }
+  // A command may run as root, but the web UI must be able to read the file.
+  if (process.geteuid?.() === 0) {
+    const { uid, gid } = await stat(dataDirectory);
+    await lchown(path, uid, gid);
+  }
   return drawn;
 }
 
