@@ -1,17 +1,14 @@
 /**
- * The operations with which a site's manager or a street's treasurer does the month's accounts in the web UI.
- * A site and a street each implement them with the functions that their commands use.
+ * The operations in which a site and a street differ when the month's accounts are done in the web UI. Each
+ * implements them with the functions that its commands use. Everything else, such as reading a bank file or
+ * writing a PDF, is the same for both and builds on these operations.
  */
 
-import type { Bill } from "../api/printed/bills.ts";
+import type { BillSettings } from "../config/policy/billSettings.ts";
 import type { Identity } from "../ports/signer.ts";
-import type {
-  AccountingOverview,
-  BillsPreview,
-  ImportPreview,
-  MovesPreview,
-  PaymentPreview,
-} from "./accountingViews.ts";
+import type { AccountsOverview, BillsPreview, MovesPreview } from "./accountingViews.ts";
+import type { BillDocument, BillPayment } from "./document/billDocument.ts";
+import type { ImportTerms, PaymentBooking } from "./payments/importPlan.ts";
 
 /** A file that the user has uploaded, or will download. */
 export type NamedFile = { readonly name: string; readonly bytes: Uint8Array };
@@ -19,7 +16,7 @@ export type NamedFile = { readonly name: string; readonly bytes: Uint8Array };
 /** The days from `from` up to, but not including, `to`. Both have the form `2027-01-31`. */
 export type Days = { readonly from: string; readonly to: string };
 
-/** What an operation is doing, and how much of that is done. `percent` is null if that is unknown. */
+/** What an operation is doing, and how much of that is done. `waiting` means waiting for a block. */
 export type Progress = {
   readonly stage: "reading" | "signing" | "waiting" | "writing";
   readonly percent: number | null;
@@ -27,47 +24,43 @@ export type Progress = {
 
 /**
  * A change that is planned but not made. Before the web UI commits a change, it plans it again and compares
- * the previews, so a preview must hold everything that is booked, and nothing that depends on chance or on the
- * time of day.
+ * the previews. A preview must therefore hold everything that is booked, and nothing that depends on chance
+ * or on the time of day.
  */
 export type Plan<Preview> = {
   readonly preview: Preview;
-  /** Signs and submits the change. It does not wait for the block that contains the last transaction. */
-  commit(admin: Identity): Promise<void>;
+  /**
+   * Makes the change, without waiting for the block that contains its last transaction.
+   *
+   * @param admin returns the GridAdmin's keys; a change that signs nothing does not call it
+   */
+  commit(admin: () => Promise<Identity>): Promise<void>;
 };
 
-/** A payment that is entered by hand. The amount is the text that was typed. */
-export type TypedPayment = {
-  readonly account: string;
-  readonly amount: string;
-  readonly direction: "in" | "out";
-  readonly date: string;
-};
+/** One move that is entered by hand. `to` is an account number, or `vacant`. */
+export type TypedMove = Readonly<Record<"flat" | "to" | "on" | "name" | "address" | "register", string>>;
 
-/** One move that is entered by hand. `account` is `vacant` for a tenant who moves out without a successor. */
-export type TypedMove = Readonly<Record<"flat" | "account" | "on" | "name" | "address" | "register", string>>;
+/** An account's newest issued bill, and all of the account's payments up to now. */
+export type AccountClaim = { readonly bill: BillDocument; readonly payments: readonly BillPayment[] };
 
-/** What the user has decided about a bank file. */
-export type ImportChoices = {
-  /** The heading of each column whose meaning the user has set, by meaning. It is kept on commit. */
-  readonly columns?: Readonly<Record<string, string>>;
-  readonly dates?: "dmy" | "mdy";
-  /** The account for each row that was a question, by the row's `id`. Null leaves the row out. */
-  readonly answers: Readonly<Record<string, string | null>>;
-};
-
-/** The accounts at the ledger's head. The web UI opens them anew for each request, one request at a time. */
+/** The accounts at the ledger's head, including the transactions that are waiting for a block. */
 export type Accounting = {
-  overview(): Promise<AccountingOverview>;
-  /** Validates and stores the name, address and bank details of an account. Empty text removes a value. */
-  saveRecipient(account: string, details: Readonly<Record<string, string>>): Promise<void>;
+  readonly settings: BillSettings;
+  overview(): Promise<AccountsOverview>;
+  claims(): Promise<readonly AccountClaim[]>;
   planBills(days: Days, corrects: boolean): Promise<Plan<BillsPreview>>;
-  /** Returns the bills of the period that a block contains and no correction has replaced, or the drafts. */
-  bills(days: Days, standing: "issued" | "draft"): Promise<readonly Bill[]>;
-  /** Returns an issued bill, or null if no block contains that number. */
-  bill(number: number): Promise<Bill | null>;
-  planImport(file: NamedFile, choices: ImportChoices): Promise<Plan<ImportPreview>>;
-  planPayment(typed: TypedPayment): Promise<Plan<PaymentPreview>>;
-  /** Only a site has moves. */
+  /** Returns the bills of a period that are issued and not replaced, or the drafts of its new bills. */
+  bills(days: Days, standing: "issued" | "draft", corrects: boolean): Promise<readonly BillDocument[]>;
+  /** Returns an issued bill, also one that was replaced, or null if there is none with that number. */
+  bill(number: number): Promise<BillDocument | null>;
+  importTerms(): Promise<ImportTerms>;
+  /** Posts payments in their order. It resolves when all are submitted, which can take several blocks. */
+  book(bookings: readonly (PaymentBooking & { readonly id: string })[], admin: Identity): Promise<void>;
+  /** Plans a site's moves. */
   planMoves?(moves: TypedMove | NamedFile, dates?: "dmy" | "mdy"): Promise<Plan<MovesPreview>>;
+  /** Ends the membership of a street's household, which keeps its account. */
+  moveOut?(account: string, admin: Identity): Promise<void>;
 };
+
+/** Reads the accounts. The web UI calls it once for each request, and never for two requests at a time. */
+export type OpenAccounting = (report: (progress: Progress) => void) => Promise<Accounting>;

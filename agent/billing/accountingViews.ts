@@ -3,31 +3,24 @@
  * unit, and an amount that is owed is positive. Days have the form `2027-01-31`.
  */
 
-import type { Bill, CrossCheck } from "../api/printed/bills.ts";
+import type { CrossCheck } from "../api/printed/bills.ts";
+import type { ColumnReport } from "../config/text/columnReport.ts";
 
-export type AccountRow = {
-  /** A tenant's account number, or a household's name in the street. */
-  readonly account: string;
-  /** The name, address and bank details, as `saveRecipient` takes them. */
-  readonly details: Readonly<Record<string, string>>;
-  /** The flats that the account has held. Empty in a street. `to` is null while the stay lasts. */
-  readonly stays: readonly { readonly point: string; readonly from: string; readonly to: string | null }[];
-  /** What the account owes now, including the time that is not billed yet. */
-  readonly dueCents: number;
-  /** What the latest bill asked for, minus the payments that it does not show. Null before the first bill. */
-  readonly openCents: number | null;
-  /** The day after the last billed day. */
-  readonly billedTo: string | null;
-};
-
-export type AccountingOverview = {
+export type AccountsOverview = {
   readonly kind: "site" | "street";
   readonly name: string;
-  readonly style: Bill["style"];
-  readonly today: string;
   /** The first day of the accounts, and the first day that is not completely settled. */
   readonly settled: { readonly from: string; readonly to: string };
-  readonly accounts: readonly AccountRow[];
+  /** Every account that has a recipient, so not a site's own account. */
+  readonly accounts: readonly {
+    readonly account: string;
+    /** The flats or the home that the account has held. `to` is null while the stay lasts. */
+    readonly stays: readonly { readonly point: string; readonly from: string; readonly to: string | null }[];
+    /** What the account owes now, including the time that is not billed yet. */
+    readonly dueCents: number;
+    /** The day after the last billed day. */
+    readonly billedTo: string | null;
+  }[];
   /** A site's flats, each with its current account or null if it is vacant. Empty in a street. */
   readonly flats: readonly { readonly name: string; readonly account: string | null }[];
   /** The number of signed transactions that are waiting for a block. */
@@ -46,56 +39,27 @@ export type BillsPreview = {
     readonly name: string;
     readonly wh: number;
     readonly totalCents: number;
-    readonly dueCents: number;
+    /** What the bill asks for, or pays out if it is negative. */
+    readonly openCents: number;
   }[];
-  /** A site's reconciliation with its main meter and its supplier. Null in a street. */
-  readonly check: CrossCheck | null;
-  /** The metering points or households whose readings for the period are incomplete. */
+  /** The total of all bills, what the ledger charged for the same time, and the rounding between the two. */
+  readonly check: Pick<CrossCheck, "billedCents" | "billRoundingCents" | "unbilledWh"> & {
+    readonly ledgerCents: number;
+  };
+  /** The metering points or homes whose readings for the period are incomplete. */
   readonly unread: readonly string[];
 };
 
-/** How one column of a file was understood. `meaning` is null for a column that is ignored. */
-export type ColumnMeaning = { readonly heading: string; readonly meaning: string | null };
-
-export type ImportRow = {
-  /** Identifies the row within its file. */
-  readonly id: string;
-  readonly date: string;
-  /** Positive for money that was received. */
-  readonly cents: number;
-  readonly payer: string;
-  readonly reference: string;
-  readonly outcome: "book" | "question" | "recorded" | "skipped";
-  /** The account that is booked, or the one that a question suggests. */
-  readonly account: string | null;
-  /** The kind of booking, or the reason for a question or for skipping the row. */
-  readonly reason: string;
-};
-
-export type ImportPreview = {
-  readonly format: string;
-  readonly columns: readonly ColumnMeaning[];
-  readonly rows: readonly ImportRow[];
-};
-
-export type PaymentPreview = {
-  readonly account: string;
-  readonly date: string;
-  /** Positive for money that was received. */
-  readonly cents: number;
-  /** True if the account already has a payment of this amount on this day. */
-  readonly isRepeated: boolean;
-};
-
 export type MovesPreview = {
-  /** Empty for a move that was typed. */
-  readonly columns: readonly ColumnMeaning[];
+  /** Null for a move that was typed. */
+  readonly report: ColumnReport | null;
   readonly moves: readonly {
     readonly flat: string;
     readonly from: string;
     readonly before: string;
     readonly account: string;
-    readonly details: Readonly<Record<string, string>>;
+    readonly name: string;
+    readonly address: string;
     readonly registerWh: number | null;
   }[];
   /** What accounts are charged because a move is backdated. A credit is negative. */
