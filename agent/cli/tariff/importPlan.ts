@@ -103,16 +103,22 @@ function derivedByDay(spans: readonly PriceSpan[], street: ImportStreet, time: L
   }));
 }
 
-function fileLines({ prices, column, unit, zone }: PriceFile, street: ImportStreet, time: LocalTime) {
+function fileLines(file: PriceFile, street: ImportStreet, time: LocalTime) {
+  const { prices, column, timeColumns, ignored, unit, zone } = file;
   const lengths = [...new Set(prices.map(({ startMs, endMs }) => endMs - startMs))];
   const [from, to] = [prices[0]?.startMs, prices.at(-1)?.endMs].map((ms) =>
     time.textOf(ms ?? 0).slice(0, 16),
   );
   const isAveraged = lengths.some((lengthMs) => lengthMs < street.intervalMs);
+  const quoted = (headings: readonly string[]) => headings.map((heading) => `"${heading}"`).join(", ");
   const rows = [
     ["  column", column],
     ["  unit", unitText(unit, street.currency)],
-    ["  times", zone === null ? "with their own UTC offsets" : `in ${zone}`],
+    [
+      "  times",
+      `${zone === null ? "with their own UTC offsets" : `in ${zone}`}, from ${quoted(timeColumns)}`,
+    ],
+    ...(ignored.length > 0 ? [["  ignored", quoted(ignored)]] : []),
     ["  period", `${from} to ${to} (${street.timeZone})`],
   ];
   return [

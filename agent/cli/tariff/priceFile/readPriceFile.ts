@@ -3,6 +3,7 @@
  * unit or a column: if the file does not settle one, the error names the option that does.
  */
 import type { DateOrder } from "../../../billing/payments/valueParsers.ts";
+import { columnUse } from "../../../config/text/columnReport.ts";
 import { plainHeading, tableText } from "../../../config/text/tableFile.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
 import type { TimedPrice } from "../../../core/market/priceSpans.ts";
@@ -30,6 +31,10 @@ export type PriceFile = {
   /** In order of time, and never empty. */
   readonly prices: readonly TimedPrice[];
   readonly column: string;
+  /** The headings of the columns from which the times were read. */
+  readonly timeColumns: readonly string[];
+  /** The headings of the columns that were not used. */
+  readonly ignored: readonly string[];
   readonly unit: PriceUnit;
   /** The time zone of the times, or null if each one names its offset. */
   readonly zone: string | null;
@@ -77,12 +82,25 @@ export async function readPriceFile(path: string, options: PriceFileOptions): Pr
   if (fault !== null)
     throw fileFault(path, line, fault, "check the unit, and add --unit MWh, --unit kWh or --unit ct");
   const hasOffsets = table.rows.every(({ start }) => start.offsetMinutes !== null);
-  return { prices, column, unit, zone: hasOffsets ? null : zone.name };
+  return { prices, column, ...otherColumns(table, at), unit, zone: hasOffsets ? null : zone.name };
 }
 
 /** Returns a unit as it is written after a price, such as `EUR/MWh`. */
 export function unitText(unit: PriceUnit, currency: string): string {
   return unit === "ct" ? "ct/kWh" : `${currency}/${unit}`;
+}
+
+function otherColumns(
+  { headings, timeAt, rows }: PriceTable,
+  priceAt: number,
+): Pick<PriceFile, "timeColumns" | "ignored"> {
+  const headingAt = (at: number) => columnUse(headings[at] ?? "", at, null).heading;
+  const isIgnored = (at: number) =>
+    at !== priceAt && !timeAt.includes(at) && (headings[at] !== "" || rows.some(({ cells }) => cells[at]));
+  return {
+    timeColumns: timeAt.map(headingAt),
+    ignored: [...headings.keys()].filter(isIgnored).map(headingAt),
+  };
 }
 
 /** ENTSO-E lists two auctions for some zones. The one with the lowest sequence is the European day-ahead auction. */

@@ -197,4 +197,16 @@ test("names the cause and the line of what it cannot read", async () => {
   }
 });
 
+test("the columns that are not used are named", () =>
+  withTemporaryDirectory(async (directory) => {
+    const rows = [
+      "start;price EUR/MWh;Wind [MWh];;",
+      "2027-01-02 18:00;106.45;7;x;",
+      "2027-01-02 18:15;-5.10;8;;",
+    ];
+    await writeFile(join(directory, "p.csv"), rows.join("\n"));
+    const { timeColumns, ignored } = await readPriceFile(join(directory, "p.csv"), STREET);
+    assert.equal([timeColumns, ignored], [["start"], ["Wind [MWh]", "column 4"]]);
+  }));
+
 test.run();
