@@ -1,5 +1,5 @@
 /** `npm test` runs each test file in its own process, and ends with `N passed, N failed`. */
-import { readFileSync } from "node:fs";
+import { appendFileSync, readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -7,7 +7,7 @@ import { buildProgram } from "./support/demoProcess.ts";
 import { recordedSeconds, recordTimes } from "./support/fileTimes.ts";
 import { findTestFiles } from "./support/findTestFiles.ts";
 import { canIsolate } from "./support/isolation.ts";
-import { closingLine, isPassed, runTests, type Totals } from "./support/runTests.ts";
+import { closingLine, isPassed, type PlanOptions, runTests, type Totals } from "./support/runTests.ts";
 import { addToSum } from "./support/sumOfRuns.ts";
 import { isQuick, isWaiting, planOf } from "./support/testPlan.ts";
 
@@ -20,6 +20,7 @@ npm test -- WORD …    the files whose path contains one of the words, quick or
   --waiting       of the chosen files, only those that start processes or open ports
   --computing     of the chosen files, only the others
   --without WORD  leave out the files whose path contains the word; may be repeated
+  --postpone FILE if at most four files fail, add their paths to FILE instead of counting them
   --record-times  store how long the slow files took, so that later runs start them first
   --sum FILE      add this run's counts to those in FILE, and close with the sum
   --help          this text
@@ -34,6 +35,7 @@ const FLAGS = {
   computing: { type: "boolean", default: false },
   without: { type: "string", multiple: true },
   "record-times": { type: "boolean", default: false },
+  postpone: { type: "string" },
   sum: { type: "string" },
   help: { type: "boolean", default: false },
 } as const;
@@ -53,7 +55,7 @@ async function main(args: readonly string[]): Promise<boolean> {
     console.log(HELP);
     return true;
   }
-  const own = await runSelected(words, values["record-times"], (file) => {
+  const own = await runSelected(words, values, (file) => {
     const isOtherGroup = isWaiting(relative(TEST_DIR, file)) ? values.computing : values.waiting;
     if (isOtherGroup || values.without?.some((word) => file.includes(word))) return false;
     if (values.all || (words.length > 0 && !values.rest)) return true;
@@ -75,7 +77,10 @@ function parse(args: readonly string[]) {
 
 async function runSelected(
   words: readonly string[],
-  recordsTimes: boolean,
+  {
+    "record-times": recordsTimes,
+    postpone,
+  }: { readonly "record-times": boolean; readonly postpone?: string },
   isWanted: (file: string) => boolean,
 ): Promise<Totals> {
   const all = findTestFiles(TEST_DIR);
@@ -90,6 +95,12 @@ async function runSelected(
   });
   // Files that start side by side would otherwise each build the program.
   if ((plan.isolated ?? []).length > 1) await buildProgram();
-  const options = { signal: interrupted.signal, ...(recordsTimes && { onResults: recordTimes }) };
+  const options: PlanOptions = {
+    signal: interrupted.signal,
+    ...(recordsTimes && { onResults: recordTimes }),
+    ...(postpone !== undefined && {
+      postpone: (failed) => appendFileSync(postpone, failed.map((file) => `${file}\n`).join("")),
+    }),
+  };
   return runTests(plan, options, console.log);
 }

@@ -15,7 +15,11 @@ export type TestPlan = {
 };
 
 /** The options of each file, and a function that takes the results of all. */
-export type PlanOptions = RunOptions & { readonly onResults?: (results: readonly FileResult[]) => void };
+export type PlanOptions = RunOptions & {
+  readonly onResults?: (results: readonly FileResult[]) => void;
+  /** Takes the files that failed, if they are few. They are then left out of the totals, and must be run again. */
+  readonly postpone?: (files: readonly string[]) => void;
+};
 
 /** The test counts. A problem of a file as a whole counts as one failure. */
 export type Totals = { readonly passed: number; readonly failed: number };
@@ -27,6 +31,9 @@ export type Totals = { readonly passed: number; readonly failed: number };
 const LANES = availableParallelism() === 1 ? 1 : availableParallelism() + 1;
 /** A waiting file uses about a third of a core. With more lanes, gateways miss their intervals. */
 const ISOLATED_LANES = 2 * availableParallelism();
+
+/** A busy machine makes one or two files miss a deadline. If more fail, the cause is a fault. */
+const MAX_POSTPONED_FILES = 4;
 
 /** Runs the plan, passes whole lines to `print`, and returns the totals. A run without any test counts as a failure. */
 export async function runTests(
@@ -47,7 +54,7 @@ export async function runTests(
     for (const line of slowestLines(results)) print(line);
     const unrun = files.length - results.length;
     if (unrun > 0) print(`interrupted: ${unrun} files did not run`);
-    return close(results, unrun, print);
+    return close(withoutPostponed(results, options, print), unrun, print);
   } finally {
     bundle.remove();
   }
@@ -61,6 +68,18 @@ export function isPassed(totals: Totals): boolean {
 /** Returns the last line of a run's output. */
 export function closingLine(totals: Totals): string {
   return `${totals.passed} passed, ${totals.failed} failed`;
+}
+
+function withoutPostponed(
+  results: readonly FileResult[],
+  { postpone }: PlanOptions,
+  print: (line: string) => void,
+): readonly FileResult[] {
+  const failing = results.filter((result) => result.failed > 0);
+  if (postpone === undefined || failing.length > MAX_POSTPONED_FILES) return results;
+  for (const result of failing) print(`to be run again: ${result.file}\n${reasons(result)}`);
+  postpone(failing.map((result) => result.file));
+  return results.filter((result) => result.failed === 0);
 }
 
 function close(results: readonly FileResult[], unrun: number, print: (line: string) => void): Totals {

@@ -160,6 +160,19 @@ closing("prints one line for a good file and the whole output of a bad one", asy
   assert.match(lines[1] ?? "", /Expected values to be strictly equal/);
 });
 
+closing("hands a few failed files over for another run, and counts many as failed", async () => {
+  const postponed: string[] = [];
+  const runWith = (failing: number) =>
+    runTests(
+      { parallel: [bad("good"), ...Array<string>(failing).fill(bad("failingTest"))], serial: [] },
+      { postpone: (files) => postponed.push(...files) },
+      () => {},
+    );
+  assert.equal(await runWith(1), { passed: 3, failed: 0 });
+  assert.equal(await runWith(5), { passed: 8, failed: 5 });
+  assert.equal(postponed, [bad("failingTest")]);
+});
+
 closing("passes when all passed", async () => {
   assert.ok(isPassed(await runTests({ parallel: [bad("good")], serial: [] }, {}, () => {})));
 });
@@ -213,6 +226,7 @@ closing("npm's command lists each of its flags, and refuses others", () => {
     "--waiting",
     "--computing",
     "--without WORD",
+    "--postpone FILE",
     "--record-times",
     "--sum FILE",
     "--help",

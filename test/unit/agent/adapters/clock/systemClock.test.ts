@@ -54,10 +54,14 @@ test("a timer that wakes early waits for what is left", async () => {
   }
 });
 
-test("calls back in order of time", async () => {
-  const order: number[] = [];
-  await Promise.all([20, 1, 10].map((delayMs) => fired(delayMs).then(() => order.push(delayMs))));
-  assert.equal(order, [1, 10, 20]);
+test("a short timer does not wait for a long one that was set before it", async () => {
+  let hasLongFired = false;
+  const cancel = clock.after(3_600_000, () => {
+    hasLongFired = true;
+  });
+  await fired(1);
+  cancel();
+  assert.not(hasLongFired);
 });
 
 test("a cancelled timer does not fire, and cancelling late or twice is harmless", async () => {

@@ -61,7 +61,7 @@ test("two columns for one value are refused with their places", () => {
 
 test("a single Central European name is enough to read a file as Windows-1250", () => {
   const names = `Michał Wałęsa Kamiński Łódź Śliwa Dąbrowska Żółć Dvořák Jiří Čech Kovač Němec Růžička Šťastný Ľubomír
-    Petrović Đorđević Erdős Győr Ştefănescu Ţara`;
+    Petrović Đorđević Erdős Győr Ştefănescu Niţă`;
   for (const name of names.split(/\s+/)) {
     const text = `Müller;${name};12,50 €`;
     assert.is(tableText("t.csv", saved(text, "windows-1250")), text);
