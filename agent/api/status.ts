@@ -213,6 +213,10 @@ export const statusView = z.object({
     .optional()
     .describe("Problems that need attention, most important first. Absent in older versions."),
   neighbours: z.array(neighbourView).optional().describe("Absent in older versions."),
+  displayNames: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe("The display names that homes have chosen, by member name. They need not be unique."),
   ownVote: ownVoteView.optional().describe("Absent if member voting is not enabled."),
   dispatchables: z
     .array(dispatchableView)

@@ -27,6 +27,7 @@ export const MESSAGES = {
   BLOCK_WRONG_INTERVALS: { what: "a block does not settle the next intervals in order", next: BLOCK },
   BLOCK_WRONG_PARENT: { what: "a block's parent is not the latest block", next: BLOCK },
   DOOR_ADDRESS_PRIVATE: { what: "a member announced a private address as its public address", next: SENDER },
+  DISPLAY_NAME_REFUSED: { what: "a display name is invalid, or is not signed by the home that it is for", next: SENDER },
   DOOR_RECORD_FORGED: { what: "an address announcement is not signed by the member that it is for", next: SENDER },
   DOOR_RECORD_OLD: { what: "an address announcement is older than the one already known", next: HARMLESS },
   DOOR_RECORD_TOO_OFTEN: { what: "a member is announcing new addresses too often", next: HARMLESS },

@@ -20,6 +20,7 @@ import { GatewayVisitorAccess } from "../adapters/transport/visits/gatewayVisito
 import type { RenouncedEpoch, RunningAgent } from "../cli/dependencies.ts";
 import type { Config } from "../config/settings/schema.ts";
 import { readOwnStreet } from "../config/stored/directoryFiles.ts";
+import { displayNameFiles } from "../config/stored/displayNameFiles.ts";
 import { NONCE_BYTES } from "../core/ledger/state/transaction.ts";
 import { gatewaysOf } from "../core/membership/roster.ts";
 import { writeStartNote } from "../files/startNote.ts";
@@ -124,6 +125,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ...(await actuatorsOf(lines, config.dataDirectory, logger)),
     signer,
     ownDirectory,
+    displayNameStore: displayNameFiles(config.dataDirectory),
     ...disk,
     transport,
     ...publicPeerModulesOf(config),

@@ -34,6 +34,7 @@ export type SignedType =
   | "policy"
   | "grid-word"
   | "addresses"
+  | "display-name"
   | "pass"
   | "deed"
   | "record-slip"

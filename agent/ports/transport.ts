@@ -96,13 +96,8 @@ export type SeenGateway = {
   readonly dialledPort: number;
 };
 
-/**
- * The protocol by which gateways learn each other's public addresses. Older releases do not support it and
- * refuse its requests.
- */
-export interface PublicPeerChannel {
-  /** The port on which this gateway accepts connections from outside, or null if it accepts none. */
-  readonly port: number | null;
+/** A request protocol beside synchronisation. A release that does not know it refuses its requests. */
+export interface RequestChannel {
   /**
    * Sends a request.
    *
@@ -111,6 +106,15 @@ export interface PublicPeerChannel {
   ask(peerId: string, bytes: Uint8Array, limits: RequestLimits): Promise<Uint8Array>;
   /** Sets the request handler. */
   serve(handler: RequestHandler): void;
+}
+
+/**
+ * The protocol by which gateways learn each other's public addresses. Older releases do not support it and
+ * refuse its requests.
+ */
+export interface PublicPeerChannel extends RequestChannel {
+  /** The port on which this gateway accepts connections from outside, or null if it accepts none. */
+  readonly port: number | null;
   /**
    * Returns the observed address of a gateway, or null if it is not connected or is connected through a
    * relay.
@@ -138,6 +142,8 @@ export type RelayStatus = {
 export interface Transport {
   /** The protocol for public addresses. Absent on transports that have no addresses. */
   readonly publicPeerChannel?: PublicPeerChannel;
+  /** The protocol for display names. Absent on transports that do not carry them. */
+  readonly displayNameChannel?: RequestChannel;
   /** Returns the configured relays. Absent on transports that do not support relays. */
   relays?(): readonly RelayStatus[];
   /** Returns the clones detected in the last few minutes. Absent on transports that cannot detect them. */

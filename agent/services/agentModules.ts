@@ -8,6 +8,7 @@ import type { Clock } from "../ports/clock.ts";
 import type { ClockNotes } from "../ports/clockNotes.ts";
 import type { DiskSpace } from "../ports/diskSpace.ts";
 import type { Dispatchable } from "../ports/dispatchable.ts";
+import type { DisplayNameStore } from "../ports/displayNameStore.ts";
 import type { FrameStore } from "../ports/frameStore.ts";
 import type { LedgerStore } from "../ports/ledgerStore.ts";
 import type { Logger } from "../ports/logger.ts";
@@ -71,6 +72,8 @@ export type AgentModules = OpenRecords & {
   readonly priceSource?: PriceSource;
   /** The directory of plaintext names. If absent, no names are fetched. */
   readonly ownDirectory?: OwnDirectory;
+  /** Stores the homes' display names. If absent, none are exchanged. */
+  readonly displayNameStore?: DisplayNameStore;
   /** The members' network addresses from the configuration. */
   readonly neighbours?: readonly NamedAddress[];
   /** The member that invited this gateway, and the address at which it answered. */

@@ -3,6 +3,7 @@
  * fault handling.
  */
 import type { MemberId } from "../core/membership/address.ts";
+import { chainIdOf } from "../core/membership/genesis.ts";
 import type { RosterMember } from "../core/membership/roster.ts";
 import type { AgentModules } from "./agentModules.ts";
 import type { Closers } from "./base/closers.ts";
@@ -11,6 +12,7 @@ import { type Signal, signal } from "./base/signal.ts";
 import { AddressBook } from "./exchange/addressBook.ts";
 import { type CatchUpReport, catchUpReport } from "./exchange/catchUpReport.ts";
 import { DirectoryKeeper, type DirectoryModules } from "./exchange/directoryKeeper.ts";
+import { DisplayNameExchange } from "./exchange/displayNameExchange.ts";
 import { type HeardMembers, heardMembers } from "./exchange/heardMembers.ts";
 import { type NeighbourClocks, neighbourClocks } from "./exchange/neighbourClocks.ts";
 import { type Publisher, publisher } from "./exchange/publisher.ts";
@@ -42,6 +44,7 @@ export type SharedServices = Omit<AgentModules, "self" | "profile" | "clock"> & 
   readonly presence: HeardMembers;
   readonly clocks: NeighbourClocks;
   readonly addressBook: AddressBook;
+  readonly displayNames: Pick<DisplayNameExchange, "all">;
   /** The heads that other gateways claim to have. */
   readonly peers: SyncPeers;
   readonly catchUp: CatchUpReport;
@@ -85,6 +88,7 @@ export async function startSharedServices(modules: AgentModules, closers: Closer
   const catchUp = catchUpReport({ clock, ledger, logger }, peers);
   const behindBy = () => catchUp.progress().behindBy;
   const timed = { ...common, ...(await guardClock({ ...common, ledger }, closers)) };
+  const refusals = refusalCounter(clock, logger);
   return {
     ...timed,
     enrolled,
@@ -101,7 +105,8 @@ export async function startSharedServices(modules: AgentModules, closers: Closer
     profile: profileOf(timed),
     publisher: publisher({ ...modules, contextAt: (at) => ledger.contextAt(at) }),
     transactionPool: poolOf(modules, releases),
-    refusals: refusalCounter(clock, logger),
+    refusals,
+    displayNames: startDisplayNames({ ...common, ledger, refusals }, closers),
     faults,
     endAgent: modules.onFault,
   };
@@ -143,6 +148,22 @@ function startDirectoryKeeper(
   const keeper = new DirectoryKeeper(modules, directory, ownDirectory);
   closers.push(() => keeper.stop());
   keeper.start();
+}
+
+function startDisplayNames(
+  modules: Omit<AgentModules, "self"> & Pick<SharedServices, "self" | "ledger" | "refusals">,
+  closers: Closers,
+): DisplayNameExchange {
+  const { context, ledger } = modules;
+  const exchange = new DisplayNameExchange({
+    ...modules,
+    chainId: chainIdOf(context.genesis),
+    members: () => ledger.next.roster.members,
+    verify: context.voters.verify,
+  });
+  closers.push(() => exchange.stop());
+  exchange.start();
+  return exchange;
 }
 
 async function openAddressBook(modules: AgentModules, ledger: LedgerService): Promise<AddressBook> {

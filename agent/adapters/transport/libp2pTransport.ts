@@ -35,6 +35,7 @@ import { parseRelays } from "./links/relayLayer.ts";
 import { Routes } from "./links/routes.ts";
 import { peerIdOf, transportKey } from "./peerId.ts";
 import { type RefusalCounter, type RefusalCounts, refusalCounter, refusalRegister } from "./refusals.ts";
+import { Libp2pRequestChannel } from "./requests/libp2pRequestChannel.ts";
 import { MAX_REQUEST_BYTES, RequestStreams } from "./requests/requestStreams.ts";
 import { serveStreams } from "./requests/serveStreams.ts";
 import { parseAddress, rosterMembers, usableRoster } from "./roster.ts";
@@ -45,6 +46,8 @@ import { TransportError } from "./transportError.ts";
  */
 const FIRST_CHANNELS: readonly Channel[] = ["readings", "transactions", "votes"];
 const CHANNELS: readonly Channel[] = [...FIRST_CHANNELS, "newer"];
+/** @source docs/reference/protocol/display-names.md */
+const DISPLAY_NAME_PROTOCOL = "/edso/names/1";
 
 /** Options of {@link createTransport}. */
 export type TransportOptions = Pick<NodeSetup, "visitorAccess"> & {
@@ -107,6 +110,7 @@ class GossipTransport implements Libp2pTransport {
   readonly #clones: CloneWatch;
   readonly clones = () => this.#clones.found();
   readonly publicPeerChannel: Libp2pPublicPeerChannel;
+  readonly displayNameChannel: Libp2pRequestChannel;
   readonly relays = (): readonly RelayStatus[] => this.#routes?.relayed.statuses() ?? [];
   readonly addRoute = (): void => this.#routes?.relayed.widen();
   #isStarted = false;
@@ -132,7 +136,12 @@ class GossipTransport implements Libp2pTransport {
     this.#refusals = refusalCounter(options.logger);
     const { clock, onFault } = options;
     const maxAnswerBytes = () => this.maxAnswerBytes;
-    this.#requests = new RequestStreams({ clock, refusals: this.#refusals, maxAnswerBytes, onFault });
+    const serving = { clock, refusals: this.#refusals, maxAnswerBytes, onFault };
+    this.#requests = new RequestStreams(serving);
+    this.displayNameChannel = new Libp2pRequestChannel(
+      { ...serving, protocol: DISPLAY_NAME_PROTOCOL },
+      this.#links,
+    );
     this.#clones = new CloneWatch({ clock, refusals: this.#refusals, onFault, links: this.#links });
     const listen = options.listen.map(parseAddress);
     this.publicPeerChannel = new Libp2pPublicPeerChannel({
@@ -168,7 +177,8 @@ class GossipTransport implements Libp2pTransport {
         verdict({ channel, bytes: message.data, peerId: peer.toString() }),
       );
     try {
-      await serveStreams(node, [this.#requests, this.publicPeerChannel.streams, this.#clones.streams]);
+      const channels = [this.publicPeerChannel, this.displayNameChannel, this.#clones];
+      await serveStreams(node, [this.#requests, ...channels.map(({ streams }) => streams)]);
       await node.start();
     } catch (cause) {
       await this.stop();
@@ -183,6 +193,7 @@ class GossipTransport implements Libp2pTransport {
     this.#node = null;
     this.#requests.serve(null);
     this.publicPeerChannel.serve(null);
+    this.displayNameChannel.serve(null);
     this.#clones.stop();
     this.#routes?.stop();
     this.#routes = null;

@@ -38,6 +38,10 @@ const pricesView = z.object({
 
 const homeView = z.object({
   name: z.string(),
+  displayNames: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe("The display names that homes have chosen, by member name. They need not be unique."),
   version: z.string(),
   ageSeconds: z.int().describe("The time since the agent reported these values."),
   height: z.int(),

@@ -1,6 +1,7 @@
 /** Converts free text into valid names for gateways and streets. */
 
-const MAX_LABEL = 32;
+/** The length limit of a member name and of a street name. */
+export const MAX_LABEL = 32;
 /** The letters that need transliteration rather than just the removal of an accent. */
 const SPELT_OUT: Readonly<Record<string, string>> = {
   ä: "ae",

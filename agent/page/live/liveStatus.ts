@@ -146,6 +146,7 @@ function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
       wh: (role === "generation" ? exportWh : importWh) ?? null,
     })),
     freeBytes: freeSpace?.freeBytes ?? null,
+    ...(status.displayNames && { displayNames: status.displayNames }),
     ...(status.ownVote && { ownVote: status.ownVote }),
     orders: curtailment.orders,
     ...termsOf(status, money),

@@ -11,6 +11,7 @@ export type RefusalOrigin =
   | "meter"
   | "sync"
   | "doors"
+  | "names"
   | "records";
 
 /** Counts and logs refusals. */

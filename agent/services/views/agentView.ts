@@ -14,6 +14,7 @@ import type { CurtailmentService } from "../curtailment/curtailment.ts";
 import type { Duties } from "../duties/duties.ts";
 import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
 import type { CatchUpReport } from "../exchange/catchUpReport.ts";
+import type { DisplayNameExchange } from "../exchange/displayNameExchange.ts";
 import type { Publisher } from "../exchange/publisher.ts";
 import type { DispatchService } from "../grid/dispatch.ts";
 import type { HealthMonitor } from "../health/healthMonitor.ts";
@@ -66,6 +67,7 @@ export type AgentViewModules = Pick<
     readonly curtailment: CurtailmentService;
     readonly dispatch: Pick<DispatchService, "views"> | null;
     readonly health: HealthMonitor;
+    readonly displayNames: Pick<DisplayNameExchange, "all">;
     readonly publisher: Publisher;
     readonly onFault: (error: unknown) => void;
   };
@@ -93,6 +95,7 @@ export function agentView(modules: AgentViewModules): AgentView {
       health: modules.health.current(),
       notices: notices(modules),
       neighbours: neighbourViews(modules),
+      displayNames: modules.displayNames.all(),
       keepsRecords: registerOf(context.genesis, ledger.state) !== null,
       clockAheadMs: modules.clocks.ownAheadMs(),
     }),

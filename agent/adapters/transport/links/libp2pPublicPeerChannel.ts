@@ -2,16 +2,11 @@
 import type { Connection } from "@libp2p/interface";
 import { type Multiaddr, multiaddr } from "@multiformats/multiaddr";
 import type { Clock } from "../../../ports/clock.ts";
-import type {
-  PublicPeerChannel,
-  RequestHandler,
-  RequestLimits,
-  SeenGateway,
-} from "../../../ports/transport.ts";
+import type { PublicPeerChannel, SeenGateway } from "../../../ports/transport.ts";
 import { hostOf } from "../hosts.ts";
 import type { RefusalCounter } from "../refusals.ts";
-import { MAX_REQUEST_BYTES, RequestStreams } from "../requests/requestStreams.ts";
-import { TransportError } from "../transportError.ts";
+import { Libp2pRequestChannel } from "../requests/libp2pRequestChannel.ts";
+import { MAX_REQUEST_BYTES } from "../requests/requestStreams.ts";
 import type { PeerLinks } from "./peerLinks.ts";
 
 /** The protocol id. */
@@ -33,29 +28,17 @@ export type PublicPeerChannelOptions = {
 };
 
 /** The libp2p implementation of {@link PublicPeerChannel}. */
-export class Libp2pPublicPeerChannel implements PublicPeerChannel {
-  readonly streams: RequestStreams;
+export class Libp2pPublicPeerChannel extends Libp2pRequestChannel implements PublicPeerChannel {
   readonly port: number | null;
   readonly #options: PublicPeerChannelOptions;
 
   constructor(options: PublicPeerChannelOptions) {
+    super(
+      { ...options, protocol: PUBLIC_PEER_PROTOCOL, maxAnswerBytes: () => MAX_REQUEST_BYTES },
+      options.links,
+    );
     this.#options = options;
     this.port = portOf(options.listen);
-    this.streams = new RequestStreams({
-      ...options,
-      protocol: PUBLIC_PEER_PROTOCOL,
-      maxAnswerBytes: () => MAX_REQUEST_BYTES,
-    });
-  }
-
-  serve(handler: RequestHandler | null): void {
-    this.streams.serve(handler);
-  }
-
-  async ask(peerId: string, bytes: Uint8Array, limits: RequestLimits): Promise<Uint8Array> {
-    const [connection] = this.#options.links.connections(peerId);
-    if (connection === undefined) throw new TransportError("TRANSPORT_NOT_CONNECTED", { peerId });
-    return this.streams.request(connection, bytes, limits);
   }
 
   seen(peerId: string): SeenGateway | null {
