@@ -10,8 +10,8 @@ import { type SiteAccounts, withSteps } from "../billing/accounts/siteAccounts.t
 import { usageOf } from "../billing/accounts/usage.ts";
 import { centsOf, microCoinsPerCent } from "../billing/bills/figures.ts";
 import { invoiceBookings } from "../billing/bills/invoice.ts";
+import { planMoves } from "../billing/moves/planMoves.ts";
 import { planPayments } from "../billing/payments/planPayments.ts";
-import { planMoves } from "../billing/planMoves.ts";
 import { readBillSettings } from "../config/policy/billSettings.ts";
 import { changeTenants } from "../config/stored/tenantsFile.ts";
 import { shortCoins } from "../core/market/coins.ts";

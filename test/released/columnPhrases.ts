@@ -49,11 +49,13 @@ export async function headingPhrases(table: CsvTable, refusal: Refusal, director
   };
   const phrases: string[] = [];
   for (const [column, others] of Object.entries(table.columns)) {
-    const twice = await refusalOf(column, column);
-    if (twice === (await refusalOf(column, "unknown"))) continue;
+    // In a list of moves, `to` next to another column for the account is the tenant's last day.
+    const own = table === CSV_TABLES.moves && column === "to" ? "account" : column;
+    const twice = await refusalOf(own, own);
+    if (twice === (await refusalOf(own, "unknown"))) continue;
     phrases.push(`column ${column} of ${table.name}`);
     for (const heading of others)
-      if (twice === (await refusalOf(column, heading)))
+      if (twice === (await refusalOf(own, heading)))
         phrases.push(`column heading "${heading}" for ${column} of ${table.name}`);
   }
   return Object.fromEntries(phrases.map((phrase) => [phrase, ""]));

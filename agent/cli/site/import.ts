@@ -39,7 +39,9 @@ import { configOf } from "../options/checkedConfig.ts";
 import { faultOfDefinition } from "../options/definitionChoice.ts";
 import { configPath, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { collect } from "../options/values.ts";
+import { printColumns } from "../terminal/printColumns.ts";
 import { wrapped } from "../terminal/text.ts";
+import { kindWarnings } from "./kindWarnings.ts";
 import { type ListedMeter, readMeteringPointList } from "./meteringPointList.ts";
 import { type MeteringPointsPlan, planMeteringPoints, type SiteLedger } from "./meteringPointsChange.ts";
 import { busTimingText, type PolledMeter, pollMeters, pollTable, throwIfFaulty } from "./pollMeters.ts";
@@ -93,10 +95,10 @@ async function importList(
     throw usageError("no meter list was given", "pass a CSV file, or use --retire");
   const config = configOf(flags, dependencies);
   const { dataDirectory, lines } = config;
-  const listed =
-    path === undefined
-      ? []
-      : await readMeteringPointList(path, { lines, definitions: dependencies.meterDefinitions() });
+  const known = { lines, definitions: dependencies.meterDefinitions() };
+  const list = path === undefined ? null : await readMeteringPointList(path, known);
+  if (list !== null) printColumns(dependencies.terminal, list);
+  const listed = list?.meters ?? [];
   const keys = adminKeysOf(flags, dataDirectory);
   const admin = await dependencies.loadIdentity(keys);
   const gateway = memberIdOf(
@@ -134,7 +136,9 @@ async function enrol(asked: Import, dependencies: MeterDependencies): Promise<vo
       }),
     );
   const summary = busTimingText(polled, after, context.genesis.intervalMs) + summaryOf(plan, after, asked);
-  terminal.out(wrapped(summary, terminal.columns));
+  terminal.out(
+    wrapped([summary, ...kindWarnings(polled).map((line) => `${line}\n`)].join(""), terminal.columns),
+  );
   if (flags.dryRun) return;
   if (!flags.yes && !/^y(es)?$/i.test((await terminal.ask("Enrol as shown? [y/N] ", "shown")).text.trim()))
     throw new CliError("SITE_UNCONFIRMED");

@@ -9,6 +9,7 @@ import type { MeterOnLine } from "../../config/settings/meteringPointsInConfig.t
 import { type Config, isDefinitionFile } from "../../config/settings/schema.ts";
 import { canShareUnit } from "../../config/settings/sharedUnit.ts";
 import { DEFAULT_RATING_W } from "../../config/stored/newGateway.ts";
+import type { ColumnReport } from "../../config/text/columnReport.ts";
 import { ConfigError, type ConfigFault } from "../../config/text/configError.ts";
 import { nearest } from "../../config/text/nearest.ts";
 import { readTable, type TableRow, tableFault } from "../../config/text/tableFile.ts";
@@ -62,18 +63,21 @@ const HOUSE_RATING_W = 172_500;
 export type ListedMeter = MeterOnLine &
   Pick<ListedMeteringPoint, "name" | "kind" | "ratingW"> & { readonly fuel: Fuel | null };
 
+/** The meters of a list in order, and how its columns were understood. */
+export type MeteringPointList = ColumnReport & { readonly meters: readonly ListedMeter[] };
+
 type Column = keyof typeof HEADINGS;
 type Cells = TableRow<Column>["cells"];
 type Known = { readonly lines: Config["lines"]; readonly definitions: readonly MeterDefinitionInfo[] };
 type ReportFault = (column: Column, fix: string) => undefined;
 
 /**
- * Reads the list and returns its meters in order.
+ * Reads the list.
  *
  * @throws ConfigError `TABLE_INVALID`; otherwise as `readTable`
  */
-export async function readMeteringPointList(path: string, known: Known): Promise<readonly ListedMeter[]> {
-  const { rows } = await readTable(path, HEADINGS, ["name", "meter", "unit"]);
+export async function readMeteringPointList(path: string, known: Known): Promise<MeteringPointList> {
+  const { rows, ...report } = await readTable(path, HEADINGS, ["name", "meter", "unit"]);
   const faults: ConfigFault[] = [];
   const read: { readonly row: TableRow<Column>; readonly listed: ListedMeter }[] = [];
   if (rows.length === 0 || rows.length > MAX_METERING_POINTS * MAX_METERS)
@@ -105,7 +109,7 @@ export async function readMeteringPointList(path: string, known: Known): Promise
     read.push({ row, listed });
   }
   if (faults.length > 0) throw new ConfigError("TABLE_INVALID", path, faults);
-  return read.map(({ listed }) => listed);
+  return { ...report, meters: read.map(({ listed }) => listed) };
 }
 
 /**

@@ -6,27 +6,17 @@
 import { randomBytes } from "node:crypto";
 import type { Command } from "commander";
 import { Option } from "commander";
-import { localText, pointName, withSteps } from "../../../billing/accounts/siteAccounts.ts";
-import { intervalOf, parseTenantText } from "../../../billing/accounts/typedValues.ts";
-import { flatsOf } from "../../../billing/bills/overview.ts";
-import { cellUnwrapper } from "../../../billing/payments/paymentFile.ts";
-import {
-  amountReader,
-  type DateOrder,
-  dateReader,
-  type Parsed,
-} from "../../../billing/payments/valueParsers.ts";
-import { planMoves } from "../../../billing/planMoves.ts";
-import { changeTenants, type Tenant } from "../../../config/stored/tenantsFile.ts";
-import { ConfigError, type ConfigFault } from "../../../config/text/configError.ts";
-import { readTable, tableFault } from "../../../config/text/tableFile.ts";
-import { HOUSE, readSiteAccount, type SiteAccount } from "../../../core/market/siteAccount.ts";
-import { labelOf } from "../../../core/membership/label.ts";
-import { bookingPostings } from "../../../core/site/accountSteps.ts";
-import { holderAt, type Tenancy } from "../../../core/site/tenancy.ts";
-import { type Wh, wh } from "../../../core/units.ts";
+import { parseMoveList } from "../../../billing/moves/moveList.ts";
+import { previewMoves } from "../../../billing/moves/movePreview.ts";
+import { planMoves } from "../../../billing/moves/planMoves.ts";
+import { type Move, type MoveTexts, typedMove } from "../../../billing/moves/typedMove.ts";
+import { type DateOrder, dateReader } from "../../../billing/payments/valueParsers.ts";
+import { changeTenants } from "../../../config/stored/tenantsFile.ts";
+import { MAX_TABLE_BYTES } from "../../../config/text/tableFile.ts";
+import { readInputFile } from "../../../files/inputFile.ts";
 import type { CliDependencies } from "../../dependencies.ts";
 import { usageError } from "../../failures/cliError.ts";
+import { printColumns } from "../../terminal/printColumns.ts";
 import { textTable } from "../../terminal/text.ts";
 import {
   type AccountsFlags,
@@ -39,20 +29,7 @@ import {
 } from "./accountsSession.ts";
 import { datesOption, optionOf } from "./optionValues.ts";
 
-const HEADINGS = {
-  flat: ["point", "pitch", "berth", "wohnung", "platz"],
-  to: ["account", "konto"],
-  on: ["from", "date", "since", "ab", "datum", "einzug"],
-  register: ["reading", "zählerstand"],
-  name: ["tenant", "mieter"],
-  address: ["adresse", "anschrift"],
-};
-type Cells = Readonly<Partial<Record<keyof typeof HEADINGS, string>>>;
-type Flags = AccountsFlags & Cells & { readonly file?: string; readonly dates?: DateOrder };
-type Move = Tenancy & { readonly tenant: Partial<Tenant> };
-
-const VACANT = /^(vacant|leer|house)$/i;
-const MILLIONTHS_PER_WH = 1_000n;
+type Flags = AccountsFlags & MoveTexts & { readonly file?: string; readonly dates?: DateOrder };
 
 export function moveCommand(dependencies: CliDependencies): Command {
   return accountsSubcommand("move", "assign a flat to an account from a past or future day")
@@ -65,8 +42,8 @@ export function moveCommand(dependencies: CliDependencies): Command {
     .addOption(
       new Option(
         "--file <csv>",
-        "CSV file of moves with the columns flat, account, from, name, address, register",
-      ).conflicts(Object.keys(HEADINGS)),
+        "CSV file of moves with the columns flat, account, from, until, name, address, register",
+      ).conflicts(["to", "on", "register", "name", "address"]),
     )
     .addOption(datesOption())
     .action((flat: string | undefined, flags: Flags) =>
@@ -78,7 +55,13 @@ export function moveCommand(dependencies: CliDependencies): Command {
             "a move needs a flat, an account and a day",
             "use FLAT --to 0031 --on 2027-07-01, or --file LIST.csv",
           );
-        return move(session, moveOf(session, { ...flags, flat }, optionOf, dateReader([], flags.dates)));
+        const typed = typedMove(
+          session.siteAccounts,
+          { ...flags, flat },
+          optionOf,
+          dateReader([], flags.dates),
+        );
+        return move(session, typed === null ? [] : [typed]);
       }),
     );
 }
@@ -86,40 +69,23 @@ export function moveCommand(dependencies: CliDependencies): Command {
 async function move(session: AccountsSession, moves: readonly Move[]): Promise<void> {
   const { siteAccounts, keeper, tenants } = session;
   const steps = await planMoves(keeper, siteAccounts, moves);
-  const { tenancies } = withSteps(siteAccounts, steps);
-  const named = new Map<SiteAccount, Partial<Tenant>>();
-  const rows = moves.map(({ point, account, from, register, tenant }) => {
-    const known = named.get(account)?.name ?? tenants[account]?.name;
-    if (known && tenant.name && known !== tenant.name)
-      throw usageError(
-        `account ${account} belongs to ${known}, not to ${tenant.name}`,
-        "give each person their own account number; to change a name, use `edso site tenant`",
-      );
-    if (account !== HOUSE) named.set(account, { ...named.get(account), ...tenant });
-    const next = tenancies.find((one) => one.point === point && one.from > from);
+  const preview = previewMoves(siteAccounts, steps, moves, tenants);
+  if (!("value" in preview)) throw usageError(preview.message, preview.fix);
+  const { rows, backdated, named } = preview.value;
+  const cells = rows.map(({ flat, from, until, before, account, name, address, registerWh }) => {
     const remarks = [
-      tenant.address,
-      register !== null && `meter reading ${register} Wh`,
-      next && `until ${localText(siteAccounts, next.from)}`,
+      address,
+      registerWh !== null && `meter reading ${registerWh} Wh`,
+      until && `until ${until}`,
     ];
-    return [
-      pointName(siteAccounts, point),
-      localText(siteAccounts, from),
-      partyText(session, holderAt(tenancies, point, from - 1)),
-      `${account} ${tenant.name ?? known ?? ""}`,
-      remarks.filter(Boolean).join("; "),
-    ];
+    return [flat, from, partyText(session, before), `${account} ${name}`, remarks.filter(Boolean).join("; ")];
   });
-  const late = steps
-    .flatMap((step) => (step.kind === "book" ? bookingPostings(step) : []))
-    .filter(({ account }) => account !== HOUSE)
-    .map(
+  const shown = [
+    ...textTable(["flat", `from (${siteAccounts.time.zone})`, "old account", "new account", ""], cells),
+    ...backdated.map(
       ({ account, amount }) =>
         `backdated: ${account} ${amount > 0n ? `is credited ${amountText(session, amount)}` : `is charged ${amountText(session, -amount)}`}`,
-    );
-  const shown = [
-    ...textTable(["flat", `from (${siteAccounts.time.zone})`, "old account", "new account", ""], rows),
-    ...late,
+    ),
   ];
   await confirmAndSubmit(session, steps, shown, () =>
     changeTenants(keeper.place.dataDirectory, named, randomBytes),
@@ -127,74 +93,11 @@ async function move(session: AccountsSession, moves: readonly Move[]): Promise<v
 }
 
 async function movesIn(
-  session: AccountsSession,
+  { siteAccounts, dependencies }: AccountsSession,
   path: string,
   order: DateOrder | undefined,
 ): Promise<readonly Move[]> {
-  const { rows: table } = await readTable(path, HEADINGS, ["flat", "to", "on"]);
-  const readDate = dateReader(
-    table.map(({ cells }) => cells.on),
-    order,
-  );
-  const faults: ConfigFault[] = [];
-  const moves: Move[] = [];
-  for (const { line, cells } of table) {
-    for (const one of moveOf(session, cells, cellUnwrapper(faults, line), readDate)) {
-      if (moves.some(({ point, from }) => point === one.point && from === one.from))
-        faults.push(
-          tableFault(
-            line,
-            "flat",
-            `${cells.flat} has another move at the same time`,
-            "keep only the row of the tenant who moves in",
-          ),
-        );
-      moves.push(one);
-    }
-  }
-  if (faults.length > 0) throw new ConfigError("TABLE_INVALID", path, faults);
-  return moves;
-}
-
-/** Parses one move. Returns an empty list if the flat, the account or the day is invalid. */
-function moveOf(
-  { siteAccounts }: AccountsSession,
-  cells: Cells,
-  take: ReturnType<typeof cellUnwrapper>,
-  readDate: ReturnType<typeof dateReader>,
-): readonly Move[] {
-  const { flat = "", to = "", on = "" } = cells;
-  const [found, number] = [
-    flatsOf(siteAccounts).get(labelOf(flat)),
-    VACANT.test(to) ? HOUSE : readSiteAccount(to),
-  ];
-  const point = take(
-    "flat",
-    found
-      ? { value: found }
-      : { message: `the site has no flat ${flat}`, fix: "`edso site accounts` lists the flats" },
-  );
-  const account = take(
-    "account",
-    number
-      ? { value: number }
-      : { message: `"${to}" is not an account number`, fix: "use a number from 1 to 999999, or vacant" },
-  );
-  const from = take("day", intervalOf(siteAccounts, on, readDate));
-  const register = cells.register ? take("register", registerOf(cells.register)) : null;
-  const [name, address] = (["name", "address"] as const).map((column) =>
-    take(column, parseTenantText(cells[column] ?? "")),
-  );
-  const tenant = { ...(name && { name }), ...(address && { address }) };
-  return point === null || account === null || from === null
-    ? []
-    : [{ point, account, from, register, tenant }];
-}
-
-function registerOf(text: string): Parsed<Wh> {
-  const read = amountReader([], null)(text);
-  if (!("value" in read)) return read;
-  return read.value < 0n
-    ? { message: `${text} is negative`, fix: "enter the meter reading in kWh" }
-    : { value: wh(read.value / MILLIONTHS_PER_WH) };
+  const list = parseMoveList(siteAccounts, path, await readInputFile(path, MAX_TABLE_BYTES), order);
+  printColumns(dependencies.terminal, list);
+  return list.moves;
 }

@@ -192,4 +192,34 @@ test(
   }),
 );
 
+test(
+  "warns of a flat that seems to be a plant, and names the columns that it ignores",
+  inSite(async ({ enrol }) => {
+    const warningsOf = async (name: string, shown: object, kind = "") => {
+      const list = `name;meter;unit;kind;Etage\nHauptzähler;SDM630;1;;UG\n${name};SDM630;2;${kind};\nWohnung 1;SDM630;3;;1\n`;
+      const { out, error } = await enrol(
+        list,
+        "--dry-run",
+        meters((unitId) => (unitId <= 2 ? shown : {})),
+      );
+      assert.match(error, 'columns ignored: "Etage"');
+      return out.replace(/\s+/g, " ").match(/warning: [^;]*/g) ?? [];
+    };
+    const counters = Object.entries({ activeEnergyImport: 40, activeEnergyExport: 9_000 }).map(
+      ([quantity, value]) => ({ quantity, value, unit: "", obis: null }),
+    );
+    assert.equal(await warningsOf("PV Dach", { powerW: -6_000 }), [
+      "warning: pv-dach is listed as flat, but it exports 6000 W",
+    ]);
+    assert.equal(await warningsOf("Garage", { values: counters }, "common"), [
+      "warning: garage is listed as common, but its meter has counted more export than import",
+    ]);
+    assert.equal(await warningsOf("Solaranlage Süd", {}), [
+      "warning: solaranlage-sued is listed as flat, but its name suggests a plant",
+    ]);
+    assert.equal(await warningsOf("PV Dach", { powerW: -6_000 }, "plant"), []);
+    assert.equal(await warningsOf("Wohnung 2", {}), []);
+  }),
+);
+
 test.run();

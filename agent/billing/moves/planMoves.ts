@@ -3,12 +3,12 @@
  *
  * @source docs/guides/administrator/tenants.md, "Record a move"
  */
-import type { AccountStep } from "../core/site/accountSteps.ts";
-import type { Tenancy } from "../core/site/tenancy.ts";
-import { moveBookings } from "./accounts/balances.ts";
-import type { Bookkeeper } from "./accounts/bookkeeper.ts";
-import { eventsOf, pointName, type SiteAccounts, withSteps } from "./accounts/siteAccounts.ts";
-import { BillingError } from "./billingError.ts";
+import type { AccountStep } from "../../core/site/accountSteps.ts";
+import type { Tenancy } from "../../core/site/tenancy.ts";
+import { moveBookings } from "../accounts/balances.ts";
+import type { Bookkeeper } from "../accounts/bookkeeper.ts";
+import { eventsOf, pointName, type SiteAccounts, withSteps } from "../accounts/siteAccounts.ts";
+import { BillingError } from "../billingError.ts";
 
 /**
  * Returns a tenancy step for each new move, followed by the postings that correct what the ledger charged to

@@ -1,0 +1,88 @@
+/** `edso site move --file` with lists as property management programs export them. */
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import { readTenants } from "../../../agent/config/stored/tenantsFile.ts";
+import { type BilledHouse, withBilledHouse } from "../../support/billedHouse.ts";
+
+const OUT = "Wohnung;Konto;Mieter;Einzug;Auszug";
+
+/** Returns the moves of the preview as `flat from account`, the column report, and any error. Nothing is signed. */
+async function previewOf({ run, file }: BilledHouse, ...lines: string[]) {
+  const { out, error } = await run(`site move --file ${await file(lines.join("\r\n"))}`, { answers: "n" });
+  const rows = out.matchAll(
+    /^(flat-\d) +(\d{4}-\d\d-\d\d(?: \d\d:\d\d)?) +(?:\d{4}|house).*? {2}(\d{4}|house)/gm,
+  );
+  return { moves: [...rows].map((row) => row.slice(1).join(" ")), error: error.replace(/\s+/g, " ") };
+}
+
+test("a flat is vacant from the day after the tenant's last day, unless the next tenant has it by then", () =>
+  withBilledHouse(async (house) => {
+    const movesOf = async (...lines: string[]) => (await previewOf(house, ...lines)).moves;
+    const first = "Flat 1;41;Example Tenant A;01.01.2027;31.03.2027";
+    const [movedIn, vacant] = ["flat-1 2027-01-01 0041", "flat-1 2027-04-01 house"];
+    assert.equal(await movesOf(OUT, first), [movedIn, vacant]);
+    assert.equal(await movesOf("flat,account,from,to", "flat-1,41,2027-01-01,2027-03-31"), [movedIn, vacant]);
+    assert.equal(await movesOf("flat,to,from,until", "flat-1,41,2027-01,2027-03"), [movedIn, vacant]);
+    assert.equal(await movesOf(OUT, "Flat 1;1;;;31.03.2027"), [vacant]);
+    assert.equal(await movesOf(OUT, "Flat 1;1;;;31.03.2027 14:15"), ["flat-1 2027-03-31 14:15 house"]);
+    for (const day of ["2027-03-31", "2027-04-01"])
+      assert.equal(await movesOf(OUT, `Flat 1;42;B;${day};`, first), [`flat-1 ${day} 0042`, movedIn]);
+    assert.equal(await movesOf(OUT, first, "Flat 1;42;B;01.05.2027;"), [
+      movedIn,
+      "flat-1 2027-05-01 0042",
+      vacant,
+    ]);
+
+    const path = await house.file(`${OUT}\n${first}\n`);
+    await house.ok(`site move --file ${path}`);
+    assert.match(await house.ok(`site move --file ${path}`), "no changes");
+  }));
+
+test("a last day that contradicts the list or the ledger is refused with its line", () =>
+  withBilledHouse(async (house) => {
+    const faults: readonly (readonly [string[], RegExp])[] = [
+      [["Flat 1;41;A;01.04.2027;01.03.2027"], /2.*last day is before the first day/],
+      [
+        ["Flat 1;41;A;01.01.2027;31.03.2027", "Flat 1;42;B;15.03.2027;"],
+        /belongs to account 0042 and not to 0041/,
+      ],
+      [["Flat 1;2;;;31.03.2027"], /belongs to account 0001 and not to 0002/],
+      [["Flat 1;41;A;01.01.2027;unbefristet"], /"unbefristet" is not a valid date/],
+    ];
+    for (const [rows, message] of faults) {
+      const { moves, error } = await previewOf(house, OUT, ...rows);
+      assert.equal(moves, []);
+      assert.match(error, message);
+      assert.match(error, "TABLE_INVALID");
+    }
+  }));
+
+test("names and addresses are joined from their columns and stay as written, and other columns are named", () =>
+  withBilledHouse(async (house) => {
+    const lists = [
+      "Wohnung;Konto;Vorname;Name;Straße;PLZ;Ort;Einzug\nFlat 1;41;Example;Tenant;Musterweg 1;12345;Musterstadt;01.01.2027",
+      "Wohnung;Konto;Mieter;Einzug;Adresse\nFlat 2;42;Example Tenant A;01.01.2027;Musterweg 12½, 12345 Musterstadt",
+      "flat,account,from,Surname,First name,Street,House no,Town,Country\nflat-3,43,2027-01-01,Nuñez,Mª,Calle Uno,2º,Lugo,Spain",
+    ];
+    for (const list of lists) await house.ok(`site move --file ${await house.file(list)}`);
+    const tenants = await readTenants(house.directory);
+    assert.equal(
+      ["0041", "0042", "0043"].map((account) => `${tenants[account]?.name} | ${tenants[account]?.address}`),
+      [
+        "Example Tenant | Musterweg 1, 12345 Musterstadt",
+        "Example Tenant A | Musterweg 12½, 12345 Musterstadt",
+        "Mª Nuñez | Calle Uno 2º, Lugo, Spain",
+      ],
+    );
+    const { error } = await previewOf(
+      house,
+      "Wohnung;Konto;Einzug;Kaution;Telefon",
+      "Flat 1;44;01.02.2027;900;555",
+    );
+    assert.match(
+      error,
+      'columns read: "Wohnung" as flat, "Konto" as account, "Einzug" as first day columns ignored: "Kaution", "Telefon"',
+    );
+  }));
+
+test.run();
