@@ -24,7 +24,7 @@ export type MoveRow = {
 export type MovesDescription = {
   readonly rows: readonly MoveRow[];
   /** What is posted to tenants because a move is backdated, in millionths of the currency. A credit is positive. */
-  readonly backdated: readonly { readonly account: SiteAccount; readonly amount: bigint }[];
+  readonly backdated: readonly { readonly account: string; readonly amount: bigint }[];
   /** The names and addresses to store. */
   readonly named: ReadonlyMap<SiteAccount, Partial<Tenant>>;
 };

@@ -1,7 +1,7 @@
 /** `edso site move --file` with lists as property management programs export them. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { readTenants } from "../../../agent/config/stored/tenantsFile.ts";
+import { readTenants, type Tenant } from "../../../agent/config/stored/tenantsFile.ts";
 import { type BilledHouse, withBilledHouse } from "../../support/billedHouse.ts";
 
 const OUT = "Wohnung;Konto;Mieter;Einzug;Auszug";
@@ -65,7 +65,7 @@ test("names and addresses are joined from their columns and stay as written, and
       "flat,account,from,Surname,First name,Street,House no,Town,Country\nflat-3,43,2027-01-01,Nuñez,Mª,Calle Uno,2º,Lugo,Spain",
     ];
     for (const list of lists) await house.ok(`site move --file ${await house.file(list)}`);
-    const tenants = await readTenants(house.directory);
+    const tenants: Record<string, Tenant | undefined> = await readTenants(house.directory);
     assert.equal(
       ["0041", "0042", "0043"].map((account) => `${tenants[account]?.name} | ${tenants[account]?.address}`),
       [

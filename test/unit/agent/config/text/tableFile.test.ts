@@ -1,6 +1,7 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { columnLines } from "../../../../../agent/config/text/columnReport.ts";
+import type { ConfigError } from "../../../../../agent/config/text/configError.ts";
 import { parseTable, tableText } from "../../../../../agent/config/text/tableFile.ts";
 
 const HEADINGS = { name: ["mieter"], account: ["konto", "to"], until: ["to"] };
@@ -55,7 +56,7 @@ test("a heading with two meanings takes the one that no other heading has", () =
 test("two columns for one value are refused with their places", () => {
   assert.throws(
     () => parsed("konto;name;Mieter\n"),
-    ({ faults }) => faults[0].fix === "rename column 2 or column 3",
+    ({ faults }: ConfigError) => faults[0]?.fix === "rename column 2 or column 3",
   );
 });
 
