@@ -49,6 +49,9 @@ export type CardSettings = {
   /** The setup code. Its value is null once the gateway has stored it. */
   readonly code: Placed<ShortCode | null> | null;
   readonly timezone: Placed<string> | null;
+  readonly timeServers: Placed<readonly string[]> | null;
+  /** The line that asks for a real-time clock. */
+  readonly rtcLine: number | null;
   readonly wifi: Placed<WifiSettings> | null;
   readonly sshKeys: Placed<readonly string[]> | null;
   /** The URL that is checked for updates daily. Its value is null if automatic updates are disabled. */
@@ -74,6 +77,8 @@ export function readCardSettings(text: string): CardSettings {
     name: reading.placed(own, "name", values.gatewayName),
     code: reading.placed(own, "code", values.code),
     timezone: reading.placed(own, "timezone", values.timeZone),
+    timeServers: timeServersOf(own.get("ntp"), reading),
+    rtcLine: own.get("rtc")?.line ?? null,
     wifi: wifiOf(wifi, reading),
     sshKeys: sshKeysOf(ssh.get("keys"), reading),
     updateUrl: reading.placed(update, "url", values.updateUrl),
@@ -112,6 +117,14 @@ class SettingsReader {
   missing(line: number, what: string, why: string, next: string): void {
     this.refuse(line, what, { code: "CARD_MISSING", why, next });
   }
+}
+
+function timeServersOf(entry: Entry | undefined, reading: SettingsReader): Placed<readonly string[]> | null {
+  if (entry === undefined) return null;
+  const validated = values.timeServers(entry.value);
+  if ("value" in validated) return { value: validated.value, line: entry.line };
+  reading.refuse(entry.line, `ntp = ${shown(entry.value)}`, validated.fault);
+  return null;
 }
 
 function wifiOf(fields: Fields, reading: SettingsReader): Placed<WifiSettings> | null {

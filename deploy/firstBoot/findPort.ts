@@ -40,7 +40,7 @@ export async function findPort(
     first === undefined ? "no RS-485 adapter was found" : `there are ${more.length + 1} RS-485 adapters`;
   const next =
     first === undefined
-      ? "plug in an adapter, or set port or board under [line]"
+      ? "plug in a USB adapter, or set port under [line]"
       : `write port = "${first}" under [line], or use another port from ${FOLDERS[0]}`;
   return first !== undefined && more.length === 0 ? first : { code: "CARD_NOT_APPLIED", why, next };
 }

@@ -11,12 +11,22 @@ import { type CardFile, findCardFile } from "./cardFile.ts";
 import { type CardSettings, type Placed, readCardSettings } from "./cardSettings.ts";
 import { changeHousehold } from "./changeHousehold.ts";
 import { textIfAny } from "./durableFile.ts";
+import { isEvaluationImage, refusedRtc, unsupportedModel, withoutHeaderPorts } from "./evaluationImage.ts";
 import { missingOverlay } from "./findPort.ts";
 import { createHousehold, type Household, type RunEdso, readHousehold, STATE, USER } from "./household.ts";
+import { refuseImagerSettings } from "./imagerFiles.ts";
 import { maskValue, overwrite } from "./maskValue.ts";
 import type { Fault, Refusal } from "./refusal.ts";
 import { type Applied, SettingResults } from "./settingResults.ts";
-import { applyName, applySshKeys, applyTimeZone, applyUpdateUrl, applyWifi, nameUnnamed } from "./system.ts";
+import {
+  applyName,
+  applySshKeys,
+  applyTimeServers,
+  applyTimeZone,
+  applyUpdateUrl,
+  applyWifi,
+  nameUnnamed,
+} from "./system.ts";
 import { MASK } from "./values.ts";
 
 /** The mount point of the boot partition, relative to the root of the file system. */
@@ -34,6 +44,8 @@ export type Report = {
   readonly file: string | null;
   readonly applied: readonly Applied[];
   readonly refusals: readonly Refusal[];
+  /** True if the file configured Wi-Fi. */
+  readonly hasWifi?: boolean;
 };
 
 /**
@@ -43,8 +55,9 @@ export type Report = {
  */
 export async function applyCard(root: string, edso: RunEdso): Promise<Report> {
   const file = findCardFile(join(root, BOOT));
-  const wanted = readCardSettings(file?.card.text ?? "");
-  const work = new SettingResults([...wanted.refusals, ...checkBoard(root, wanted.rs485.board)]);
+  const { wanted, refusals } = supportedSettings(root, readCardSettings(file?.card.text ?? ""));
+  const work = new SettingResults([...wanted.refusals, ...refusals]);
+  if (isEvaluationImage(root)) await refuseImagerSettings(join(root, BOOT), work);
   if (wanted.name === null)
     await work.guard(null, "the default host name could not be set", () => nameUnnamed(root));
   if (file === undefined) return { file: null, applied: [], refusals: work.refusals };
@@ -53,16 +66,33 @@ export async function applyCard(root: string, edso: RunEdso): Promise<Report> {
   const household: Household = owner === undefined ? { kind: "none" } : await readHousehold(root, owner);
   await applySystem(root, wanted, household, work);
   const password = wanted.wifi?.value.password;
-  if ((await applyNetwork(root, wanted, work)) && password?.value.kind === "new")
+  const hasWifi = await applyNetwork(root, wanted, work);
+  if (hasWifi && password?.value.kind === "new")
     await maskSecret(root, file, "password", password.line, work);
-  if (owner !== undefined && (await applyCode(root, owner, wanted, work)) && wanted.code?.value != null)
-    await maskSecret(root, file, "code", wanted.code.line, work);
-  if (owner !== undefined)
+  // An unsupported board gets no new household. One that already exists keeps working.
+  const isRefused = household.kind === "none" && unsupportedModel(root) !== undefined;
+  if (owner !== undefined && !isRefused) {
+    if ((await applyCode(root, owner, wanted, work)) && wanted.code?.value != null)
+      await maskSecret(root, file, "code", wanted.code.line, work);
     await work.guard(wanted.meters[0]?.line ?? null, "the household could not be set up", () =>
       applyHousehold(root, owner, edso, household, wanted, work),
     );
+  }
   const byLine = (one: Applied, other: Applied) => (one.line ?? 0) - (other.line ?? 0);
-  return { file: file.name, applied: work.applied.sort(byLine), refusals: work.refusals.sort(byLine) };
+  const applied = work.applied.sort(byLine);
+  return { file: file.name, applied, refusals: work.refusals.sort(byLine), hasWifi };
+}
+
+/** Removes the settings for hardware that this system cannot drive, and reports them. */
+function supportedSettings(
+  root: string,
+  written: CardSettings,
+): { readonly wanted: CardSettings; readonly refusals: readonly Refusal[] } {
+  const { rs485, refusals } = isEvaluationImage(root)
+    ? withoutHeaderPorts(written.rs485)
+    : { rs485: written.rs485, refusals: checkBoard(root, written.rs485.board) };
+  const rtc = written.rtcLine === null ? [] : [refusedRtc(root, written.rtcLine)];
+  return { wanted: { ...written, rs485 }, refusals: [...refusals, ...rtc] };
 }
 
 async function applySystem(
@@ -71,13 +101,15 @@ async function applySystem(
   household: Household,
   work: SettingResults,
 ): Promise<void> {
-  const { name, timezone, sshKeys, updateUrl } = wanted;
+  const { name, timezone, timeServers, sshKeys, updateUrl } = wanted;
   await work.try(name, `name = "${name?.value}"`, (value) =>
     household.kind !== "made" || household.name === value
       ? applyName(root, value)
       : signedName(household.name),
   );
   await work.try(timezone, `timezone = "${timezone?.value}"`, (zone) => applyTimeZone(root, zone));
+  const servers = `time servers: ${timeServers?.value.join(", ") || "none"}`;
+  await work.try(timeServers, servers, (value) => applyTimeServers(root, value));
   const keys = sshKeys?.value.length === 1 ? "1 SSH key" : `${sshKeys?.value.length} SSH keys`;
   await work.try(sshKeys, keys, (value) => applySshKeys(root, value));
   // Removing all keys means that nobody should be able to log in. After any error, the keys may only be
@@ -110,7 +142,7 @@ function checkBoard(root: string, board: Placed<string> | null): readonly Refusa
 }
 
 function applyNetwork(root: string, { wifi }: CardSettings, work: SettingResults): Promise<boolean> {
-  return work.try(wifi, `Wi-Fi "${wifi?.value.ssid}"`, (value) => applyWifi(root, value));
+  return work.try(wifi, `settings for Wi-Fi "${wifi?.value.ssid}"`, (value) => applyWifi(root, value));
 }
 
 function applyCode(

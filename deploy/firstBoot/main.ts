@@ -3,35 +3,67 @@
  * only rewrites the status files with the current state.
  */
 import { join } from "node:path";
+import { setTimeout as wait } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { runProgram, usageError } from "../deployError.ts";
 import { textIfAny, writeWhole } from "./durableFile.ts";
 import { applyCard, BOOT, type Report } from "./firstBoot.ts";
-import { firstAddress, gatewayFacts } from "./gatewayFacts.ts";
+import { gatewayFacts, type NetworkState } from "./gatewayFacts.ts";
 import { installedEdso } from "./household.ts";
+import { networkFacts } from "./networkFacts.ts";
+import { networkProblems } from "./networkProblems.ts";
 import { statusPage, statusText } from "./statusText.ts";
 
 const USAGE = "firstBoot.js [status] [--root DIR] [--edso PROGRAM]";
 /** The report for the current boot. It is under /run, so it is discarded at the next boot. */
 const REPORT = "run/edso-firstboot/report.json";
 const MODE = 0o644;
+/**
+ * While the network has a problem, the status is written after each of these numbers of checks. The first
+ * report comes soon, and the last leaves Wi-Fi and DHCP a minute to succeed.
+ */
+const CHECKS_BEFORE_REPORT = [4, 8, 8, 10];
+const BETWEEN_CHECKS_MS = 2000;
 
 await runProgram(async () => {
   const { isStatusOnly, root, edso } = argumentsOf(process.argv.slice(2));
-  const report = isStatusOnly ? earlierReport(root) : await applyCard(root, installedEdso(edso));
+  if (isStatusOnly) return reportStatus(root);
+  const report = await applyCard(root, installedEdso(edso));
   const json = JSON.stringify(report);
   // If the report is unchanged, keep the existing status files. By now they include the gateway's addresses,
   // which are not known here.
-  if (!isStatusOnly && json === textIfAny(join(root, REPORT))) return;
-  if (isStatusOnly && root === "/") await firstAddress();
-  const facts = await gatewayFacts(root);
+  if (json === textIfAny(join(root, REPORT))) return;
+  await writeStatus(root, report, null);
+  // Write the report last, because it triggers the other unit, which rewrites both status files.
+  writeWhole(join(root, REPORT), json, MODE);
+});
+
+/** Rewrites the status files. It waits for the network only on the running system. */
+async function reportStatus(root: string): Promise<void> {
+  for (const checks of root === "/" ? CHECKS_BEFORE_REPORT : [0]) {
+    let network = networkState(root);
+    for (let check = 0; check < checks && network.problems.length > 0; check++) {
+      await wait(BETWEEN_CHECKS_MS);
+      network = networkState(root);
+    }
+    await writeStatus(root, earlierReport(root), network);
+    if (network.problems.length === 0) return;
+  }
+}
+
+function networkState(root: string): NetworkState {
+  const facts = networkFacts(root);
+  const isWifiWanted = earlierReport(root).hasWifi === true;
+  return { addresses: facts.addresses, problems: networkProblems(facts, isWifiWanted) };
+}
+
+async function writeStatus(root: string, report: Report, network: NetworkState | null): Promise<void> {
+  const facts = await gatewayFacts(root, network);
   const text = statusText(report, facts);
   writeWhole(join(root, BOOT, "status.txt"), text, MODE);
   writeWhole(join(root, BOOT, "status.html"), statusPage(text, facts), MODE);
-  // Write the report last, because it triggers the other unit, which rewrites both status files.
-  if (!isStatusOnly) writeWhole(join(root, REPORT), json, MODE);
   console.log(text.split("\r\n")[0]);
-});
+}
 
 function earlierReport(root: string): Report {
   const text = textIfAny(join(root, REPORT));

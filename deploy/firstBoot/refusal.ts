@@ -1,4 +1,4 @@
-/** Types for the parts of edso.toml that could not be applied, which status.txt reports. */
+/** Types for what status.txt reports: problems, and the parts of edso.toml that could not be applied. */
 
 /** The error codes of a {@link Refusal}. */
 export type RefusalCode =
@@ -19,6 +19,9 @@ export type RefusalCode =
 
 /** The cause of a problem and how to fix it. */
 export type Fault = { readonly code: RefusalCode; readonly why: string; readonly next: string };
+
+/** Something that is wrong with the gateway, with its cause and how to fix it. */
+export type Problem = { readonly what: string; readonly why: string; readonly next: string };
 
 /** One item that was not applied. */
 export type Refusal = Fault & {

@@ -8,7 +8,7 @@ import type { Refusal } from "./refusal.ts";
 
 /** The settings of edso.toml by section. The gateway's general settings come before the first heading. */
 export const SETTINGS = {
-  "": ["name", "code", "timezone", "meters"],
+  "": ["name", "code", "timezone", "ntp", "rtc", "meters"],
   wifi: ["ssid", "password", "country"],
   ssh: ["keys"],
   line: ["port", "board", "baud", "parity"],

@@ -6,15 +6,17 @@
 import { renderSVG } from "uqr";
 import type { Report } from "./firstBoot.ts";
 import type { Household } from "./household.ts";
-import type { Refusal } from "./refusal.ts";
-
-type Explanation = Pick<Refusal, "what" | "why" | "next">;
+import type { Problem, Refusal } from "./refusal.ts";
 
 /** The information in status.txt apart from the report on edso.toml. */
 export type GatewayFacts = {
   readonly hostName: string;
-  /** The gateway's IP addresses. The list is empty until it has one. */
-  readonly addresses: readonly string[];
+  /** The gateway's IP addresses, or null if the network has not started yet. */
+  readonly addresses: readonly string[] | null;
+  /** What is wrong with the gateway now, with causes before their effects. */
+  readonly problems: readonly Problem[];
+  /** `refused` is the ready-made image on a board that it does not support, before any household exists. */
+  readonly system: "package" | "image" | "refused";
   readonly household: Household;
   /** The setup code, formatted for display, or null if there is none yet. */
   readonly code: string | null;
@@ -23,12 +25,16 @@ export type GatewayFacts = {
   /** The systemd state of the agent's service, or null if it has not been queried. */
   readonly agent: string | null;
   /** The result of the latest update, or null if there has been none. */
-  readonly update: (Explanation & { readonly isWell: boolean }) | null;
+  readonly update: (Problem & { readonly isWell: boolean }) | null;
 };
 
 /** The maximum number of errors that are listed. A binary file would produce thousands. */
 const MAX_REFUSALS = 30;
 const LABEL = 13;
+const EVALUATION_ONLY = [
+  ["Image", "for evaluation only, because its kernel never gets security updates"],
+  ["", "to move to Raspberry Pi OS, see docs/guides/installer/evaluation-image.md"],
+] as const;
 /**
  * The width of the white border around the QR code, in modules.
  *
@@ -42,9 +48,13 @@ export function statusText(report: Report, facts: GatewayFacts): string {
   const failed = update === null || update.isWell ? [] : [{ line: null, ...update }];
   const refusals = [...failed, ...report.refusals];
   const lines = [
-    headline(report.file, refusals.length),
+    headline(report.file, facts, refusals.length),
     "",
     ...rowsOf(facts).map(([label, text]) => `${label.padEnd(LABEL)}${text}`),
+    ...section(
+      "Problems",
+      facts.problems.slice(0, MAX_REFUSALS).flatMap((problem) => refusalLines({ ...problem, line: null })),
+    ),
     ...section("Not applied", refusals.slice(0, MAX_REFUSALS).flatMap(refusalLines)),
     ...section(
       "Applied",
@@ -60,40 +70,49 @@ export function statusText(report: Report, facts: GatewayFacts): string {
  */
 export function statusPage(text: string, facts: GatewayFacts): string {
   const code = renderSVG(pageOf(facts), { border: QUIET_ZONE });
+  const scan = facts.system === "refused" ? "" : `<p>Scan this with a phone on the same network:</p>${code}`;
   const safe = text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
   return [
     '<!doctype html><html lang="en"><meta charset="us-ascii"><title>edso gateway</title>',
     "<style>svg{width:18em;display:block}</style>",
-    `<p>Scan this with a phone on the same network:</p>${code}<pre>${safe}</pre></html>`,
+    `${scan}<pre>${safe}</pre></html>`,
     "",
   ].join("\r\n");
 }
 
-function headline(file: string | null, refusals: number): string {
-  if (refusals === 1)
-    return 'One problem needs your attention: see "Not applied" below. Everything else is OK.';
-  if (refusals > 1)
-    return `${refusals} problems need your attention: see "Not applied" below. Everything else is OK.`;
+function headline(file: string | null, { problems, addresses }: GatewayFacts, refusals: number): string {
+  const count = problems.length + refusals;
+  const sections = [problems.length > 0 ? '"Problems"' : [], refusals > 0 ? '"Not applied"' : []].flat();
+  const see = `see ${sections.join(" and ")} below.`;
+  if (count === 1) return `One problem needs your attention: ${see}`;
+  if (count > 1) return `${count} problems need your attention: ${see}`;
+  if (addresses === null) return "The gateway is still starting, and has not checked its network yet.";
   return file === null
     ? "Everything is OK. There is no edso.toml, so the setup wizard will ask for all settings."
     : "Everything is OK.";
 }
 
 function rowsOf(facts: GatewayFacts) {
-  const { hostName, addresses, household, code, agent, update } = facts;
-  const [first = "no network connection yet: plug in a cable, or fill in [wifi] in edso.toml"] = addresses;
+  const { hostName, household, code, agent, update, system } = facts;
   const member = household.kind === "made" ? household.member : null;
+  const unlessRefused = (text: string | null) => (system === "refused" ? null : text);
   const rows: readonly (readonly [string, string | null])[] = [
     ["Name", hostName],
-    ["Web UI", pageOf(facts)],
-    ["Address", addresses.length === 0 ? first : `${addresses.join(", ")}, ${hostName}.local`],
+    ["Web UI", unlessRefused(pageOf(facts))],
+    ["Address", addressesOf(facts)],
     ["Fingerprint", member],
-    ["Setup code", code],
-    ["Owner code", facts.ownerCode],
-    ["State", stateOf(household, agent)],
+    ["Setup code", unlessRefused(code)],
+    ["Owner code", unlessRefused(facts.ownerCode)],
+    ["State", unlessRefused(stateOf(household, agent)) ?? "not set up, because this board is not supported"],
     ["Update", update?.isWell === true ? update.what : null],
+    ...(system === "package" ? [] : EVALUATION_ONLY),
   ];
   return rows.filter((row): row is readonly [string, string] => row[1] !== null);
+}
+
+function addressesOf({ addresses, hostName }: GatewayFacts): string {
+  if (addresses === null) return "not known yet";
+  return addresses.length === 0 ? "none" : `${addresses.join(", ")}, ${hostName}.local`;
 }
 
 function stateOf(household: Household, agent: string | null): string {
@@ -113,11 +132,11 @@ function stateOf(household: Household, agent: string | null): string {
 }
 
 function pageOf({ hostName, addresses, code }: GatewayFacts): string {
-  const host = addresses[0] ?? `${hostName}.local`;
+  const host = addresses?.[0] ?? `${hostName}.local`;
   return `http://${host.includes(":") ? `[${host}]` : host}/${code === null ? "" : `#code=${code}`}`;
 }
 
-function refusalLines({ line, what, why, next }: Explanation & Pick<Refusal, "line">): readonly string[] {
+function refusalLines({ line, what, why, next }: Problem & Pick<Refusal, "line">): readonly string[] {
   return [`${place(line)}${what}`, `${place(null)}${why}`, `${place(null)}${next}`];
 }
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import type { WifiSettings } from "./cardSettings.ts";
 import { syncFolder, textIfAny, writeWhole } from "./durableFile.ts";
 import type { Fault } from "./refusal.ts";
-import { supplicantText } from "./wifi.ts";
+import { SUPPLICANT, supplicantText } from "./wifi.ts";
 
 /** The account for maintaining the gateway. The SSH keys in edso.toml log in to it. */
 export const INSTALLER = "installer";
@@ -14,14 +14,14 @@ export const INSTALLER = "installer";
 /** The default host name in the image. */
 const UNNAMED = "edso";
 const NAME_DIGITS = 4;
-/** The configuration of `wlan0`, which is the Wi-Fi interface on every Raspberry Pi. */
-const SUPPLICANT = "etc/wpa_supplicant/wpa_supplicant-wlan0.conf";
 /**
  * The folder of authorised keys that sshd is configured to read. Root owns it, so nothing is written to a
  * user's home directory.
  */
 const SSH_KEYS = "etc/ssh/authorized_keys.d";
 const ZONES = "usr/share/zoneinfo";
+/** Debian's chrony.conf reads the files in this folder. */
+const TIME_SOURCES = "etc/chrony/sources.d";
 const UPDATE_TIMER = "edso-update.timer";
 const UPDATE_SETTINGS = "etc/edso/update.conf";
 const SECRET_MODE = 0o600;
@@ -74,6 +74,21 @@ export function applyTimeZone(root: string, zone: string): Outcome {
   symlinkSync(target, `${link}.new`);
   renameSync(`${link}.new`, link);
   syncFolder(join(root, "etc"));
+  return undefined;
+}
+
+/**
+ * Sets the time servers that chrony uses in addition to Debian's pool and those from DHCP. They take effect
+ * the next time that chrony starts.
+ *
+ * @source chrony.conf(5), sourcedir
+ */
+export function applyTimeServers(root: string, servers: readonly string[]): Outcome {
+  if (!existsSync(join(root, TIME_SOURCES)))
+    return notApplied("this system does not use chrony", "set the servers in the system's own time service");
+  const lines = servers.map((server) => `server ${server} iburst\n`).join("");
+  const text = `# Generated at every boot from edso.toml on the boot partition.\n${lines}`;
+  writeWhole(join(root, TIME_SOURCES, "edso.sources"), text, PLAIN_MODE);
   return undefined;
 }
 

@@ -2,6 +2,7 @@
  * Validates the value of each setting in edso.toml. Every value arrives as the text in the file, or as a list
  * of such texts.
  */
+import { isIP } from "node:net";
 import { isLineAddress } from "../../agent/config/settings/lineAddress.ts";
 import { settingAt } from "../../agent/config/settings/schema.ts";
 import { nearest } from "../../agent/config/text/nearest.ts";
@@ -20,7 +21,7 @@ export type Password = { readonly kind: "new"; readonly text: string } | { reado
 
 /** The mask that replaces a secret in edso.toml once the gateway has stored it. */
 export const MASK = "****";
-/** The keyword for an open network or for no update URL. It is too short to be a real password or URL. */
+/** The keyword for an open network, no time server or no update URL. It is too short to be a real password or URL. */
 const NONE = "none";
 /**
  * Excludes quotes, spaces and backslashes, which have a special meaning in the environment file that systemd
@@ -41,6 +42,10 @@ const SSH_KEY =
   /^(ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp(?:256|384|521)|sk-ssh-ed25519@openssh\.com|sk-ecdsa-sha2-nistp256@openssh\.com) +([A-Za-z0-9+/]{40,2800}={0,2})(?: +([\x21-\x7e][\x20-\x7e]{0,200}))?$/;
 /** The minimum number of different characters in a setup code, which rules out codes such as AAAA-AAAA. */
 const MIN_DIFFERENT = 5;
+/** chrony needs three servers to outvote a wrong one. A much longer list is assumed to be a mistake. */
+const MAX_TIME_SERVERS = 8;
+/** Matches a host name. Its last label starts with a letter, unlike that of a mistyped IP address. */
+const HOST_NAME = /^(?=.{1,253}$)([a-z0-9][a-z0-9-]{0,62}\.)*[a-z][a-z0-9-]{0,62}\.?$/i;
 const MAX_UNIT = 247;
 const LENGTH_BYTES = 4;
 
@@ -87,6 +92,20 @@ export const timeZone: Reader<string> = (text) => {
     `write timezone = "${meant ?? "Europe/Berlin"}", or your own time zone`,
   );
 };
+
+/** Validates time servers, given as a list or separated by commas or spaces. `none` is the empty list. */
+export function timeServers(value: Written): Validated<readonly string[]> {
+  const texts = (Array.isArray(value) ? value : [value]).map((one) => (typeof one === "string" ? one : "?"));
+  const servers = texts.flatMap((text) => text.split(/[\s,;]+/)).filter((text) => text !== "");
+  if (servers.join().toLowerCase() === NONE) return { value: [] };
+  if (servers.length > MAX_TIME_SERVERS)
+    return invalid(`there are more than ${MAX_TIME_SERVERS} time servers`, "remove some servers");
+  if (servers.every((server) => isIP(server) !== 0 || HOST_NAME.test(server))) return { value: servers };
+  return invalid(
+    "a time server must be a host name or an IP address",
+    'write the router\'s address, such as ntp = "192.168.1.1"',
+  );
+}
 
 export const ssid: Reader<string> = (text) =>
   Buffer.byteLength(text) <= MAX_SSID_BYTES && !/\p{Cc}/u.test(text)

@@ -2,6 +2,9 @@
 import { pbkdf2Sync } from "node:crypto";
 import type { WifiSettings } from "./cardSettings.ts";
 
+/** The configuration of `wlan0`, which is the Wi-Fi interface on every Raspberry Pi. */
+export const SUPPLICANT = "etc/wpa_supplicant/wpa_supplicant-wlan0.conf";
+
 /** @source IEEE 802.11-2020, J.4.1 */
 const ROUNDS = 4096;
 const KEY_BYTES = 32;
@@ -43,6 +46,12 @@ export function supplicantText(wanted: WifiSettings, earlier: string | undefined
     "}",
     "",
   ].join("\n");
+}
+
+/** Returns the name of the network in a configuration file that {@link supplicantText} generated. */
+export function storedSsid(text: string | undefined): string | undefined {
+  const name = SSID.exec(text ?? "")?.[1];
+  return name === undefined ? undefined : Buffer.from(name, "hex").toString("utf8");
 }
 
 function secretOf(

@@ -51,7 +51,7 @@ else
         const said = await firstBoot(root, program);
         assert.is(
           said,
-          "Everything is OK.\n",
+          "The gateway is still starting, and has not checked its network yet.\n",
           readFileSync(join(root, "boot/firmware/status.txt"), "latin1"),
         );
         rmSync(join(root, "run"), { recursive: true });

@@ -67,13 +67,13 @@ test("a valid file is applied completely", () => {
   assert.equal(applied(wanted), ALL);
 });
 
-test("the default file on the SD card changes nothing, and lists every setting", () => {
+test("the default file on the SD card changes nothing, and lists every setting that the image can use", () => {
   const path = new URL("../../../../deploy/firstBoot/files/edso.toml", import.meta.url);
   const text = readCardText(readFileSync(path)).text;
   const wanted = readCardSettings(text);
   assert.equal([wanted.refusals, wanted.wifi, wanted.sshKeys, wanted.meters], [[], null, null, []]);
   for (const keys of Object.values(SETTINGS))
-    for (const key of keys.filter((one) => one !== "meters"))
+    for (const key of keys.filter((one) => !["meters", "board", "rtc"].includes(one)))
       assert.match(text, new RegExp(`^${key} = `, "m"));
 });
 

@@ -16,8 +16,11 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { loadConfig } from "../../../../agent/config/settings/load.ts";
 import { applyCard, type Report } from "../../../../deploy/firstBoot/firstBoot.ts";
+import { gatewayFacts } from "../../../../deploy/firstBoot/gatewayFacts.ts";
 import type { RunEdso } from "../../../../deploy/firstBoot/household.ts";
+import { statusPage, statusText } from "../../../../deploy/firstBoot/statusText.ts";
 import { edso } from "../../../support/cliWorld.ts";
+import { IMAGER_FILES, IMAGER_SECRETS } from "../../../support/imagerSettings.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 
 const ADAPTER = "/dev/serial/by-id/usb-FTDI_FT232R_USB_UART_A50285BI-if00-port0";
@@ -87,6 +90,13 @@ function snapshot(root: string): Readonly<Record<string, string>> {
   const names = readdirSync(root, { recursive: true, encoding: "utf8" }).sort();
   const files = names.filter((name) => !statSync(join(root, name)).isDirectory());
   return Object.fromEntries(files.map((name) => [name, readFileSync(join(root, name), "latin1")]));
+}
+
+/** Makes the system the ready-made image, on a board whose device tree names `model`. */
+function asImage(root: string, model = "Raspberry Pi 4 Model B Rev 1.5"): void {
+  for (const folder of ["usr/lib/edso-image", "sys/firmware/devicetree/base", "etc/chrony/sources.d"])
+    mkdirSync(join(root, folder), { recursive: true });
+  writeFileSync(join(root, "sys/firmware/devicetree/base/model"), `${model}\0`);
 }
 
 const test = suite("first boot");
@@ -250,6 +260,76 @@ test("a board gets its port, and a missing line of config.txt is named", () =>
     writeFileSync(join(root, "boot/firmware/config.txt"), "[all]\r\ndtoverlay=sc16is752-spi1,int_pin=24\r\n");
     assert.equal((await boot()).refusals, []);
     assert.is(loadConfig(join(root, "var/lib/edso/edso.yaml"), {}).lines[0]?.port, "/dev/ttySC0");
+  }));
+
+test("the image refuses every port on the GPIO header, names Raspberry Pi OS, and uses the USB adapter", () =>
+  withSystem(async ({ root, boot }) => {
+    asImage(root);
+    const boards = ["rs485-can-hat", "2-ch-rs485-hat", "rs422-rs485-hat"].map((id) => `board = "${id}"`);
+    for (const line of [...boards, 'port = "/dev/ttyAMA0"', 'port = "/dev/serial0"']) {
+      const { refusals } = await boot(`${CARD}[line]\n${line}\n`);
+      assert.equal(
+        refusals.map(({ what }) => what),
+        [`${line} cannot be used`],
+      );
+      assert.match(refusals[0]?.next ?? "", "Raspberry Pi OS");
+      assert.is(loadConfig(join(root, "var/lib/edso/edso.yaml"), {}).lines[0]?.port, ADAPTER);
+    }
+    assert.equal((await boot(`${CARD}[line]\nboard = "usb-ftdi"\n`)).refusals, []);
+  }));
+
+test("the image sets up no household on a board that it does not support, and keeps one that exists", () =>
+  withSystem(async ({ root, boot }) => {
+    const status = async (model: string) => {
+      asImage(root, model);
+      const report = await boot(CARD);
+      const facts = await gatewayFacts(root, { addresses: ["192.0.2.7"], problems: [] });
+      return statusPage(statusText(report, facts), facts);
+    };
+    for (const model of ["Zero 2 W Rev 1.0", "5 Model B Rev 1.0", "Compute Module 4 Rev 1.1"]) {
+      const text = await status(`Raspberry Pi ${model}`);
+      assert.match(text, `does not support the Raspberry Pi ${model}\r\n`);
+      assert.match(text, /One problem[\s\S]*install edso on Raspberry Pi OS/);
+      assert.not.match(text, /Setup code|#code=|<svg/);
+      assert.not.ok(existsSync(join(root, "var/lib/edso/keys")));
+    }
+    for (const model of ["Raspberry Pi 3 Model B Plus Rev 1.3", "linux,dummy-virt"])
+      assert.match(await status(model), "Everything is OK.");
+    assert.match(await status("Raspberry Pi Zero 2 W Rev 1.0"), /One problem[\s\S]*waiting to join a street/);
+  }));
+
+test("Imager's settings are erased in place on the image only, and reported until their files are deleted", () =>
+  withSystem(async ({ root, boot }) => {
+    const paths = Object.entries(IMAGER_FILES).map(([name, text]) => {
+      writeFileSync(join(root, "boot/firmware", name), text);
+      return join(root, "boot/firmware", name);
+    });
+    const secrets = () => IMAGER_SECRETS.filter((one) => Object.values(snapshot(root)).join().includes(one));
+    const inodes = paths.map((path) => statSync(path).ino);
+    assert.equal([(await boot(CARD)).refusals, secrets()], [[], IMAGER_SECRETS]);
+    asImage(root);
+    const first = await boot();
+    assert.is(first.refusals.length, 1);
+    assert.match(first.refusals[0]?.next ?? "", /in edso\.toml, and delete firstrun\.sh and user-data and /);
+    assert.equal([secrets(), paths.map((path) => statSync(path).ino)], [[], inodes]);
+    assert.equal(await boot(), first);
+    for (const path of paths) rmSync(path);
+    assert.equal((await boot()).refusals, []);
+  }));
+
+test("time servers reach chrony, a wrong one changes nothing, and rtc is refused with the cause", () =>
+  withSystem(async ({ root, boot, read }) => {
+    const servers = () => read("etc/chrony/sources.d/edso.sources").split("\n").slice(1, -1);
+    assert.match((await boot('ntp = "fritz.box"')).refusals[0]?.why ?? "", "does not use chrony");
+    asImage(root);
+    const both = ["server fritz.box iburst", "server 2001:db8::1 iburst"];
+    for (const value of ['"fritz.box, 2001:db8::1"', '["fritz.box", "2001:db8::1"]'])
+      assert.equal([(await boot(`ntp = ${value}`)).refusals, servers()], [[], both]);
+    for (const value of ["192.168.1", "ntp://router", "a#b", "a b c d e f g h i"])
+      assert.equal([(await boot(`ntp = "${value}"`)).refusals[0]?.code, servers()], ["CARD_VALUE", both]);
+    const { refusals } = await boot('ntp = "none"\nrtc = "ds3231"');
+    assert.equal([servers(), refusals.map(({ line }) => line)], [[], [2]]);
+    assert.match(`${refusals[0]?.why} ${refusals[0]?.next}`, /overlays.*Raspberry Pi OS/);
   }));
 
 test("a program that does not start affects only the household setup", () =>

@@ -7,6 +7,8 @@ import { type GatewayFacts, statusPage, statusText } from "../../../../deploy/fi
 const FACTS: GatewayFacts = {
   hostName: "dep1",
   addresses: ["192.0.2.7"],
+  problems: [],
+  system: "package",
   household: { kind: "none" },
   code: "K7QM-2X9F",
   ownerCode: "T2WX-8RKQ",
@@ -36,6 +38,20 @@ test("names what is not applied with line, reason and remedy", () => {
   const text = statusText({ ...WELL, refusals: [COUNTRY] }, FACTS);
   assert.match(text, /^One problem needs your attention/);
   assert.match(text, /line 7 +country = "UK"\r\n +no country has this code\r\n +write country = "GB"\r\n/);
+});
+
+test("is not OK before the network has been checked, or while there is a problem", () => {
+  assert.match(statusText(WELL, { ...FACTS, addresses: null }), /^The gateway is still starting/);
+  const problems = [{ what: "no address", why: "no cable", next: "plug one in" }];
+  const text = statusText({ ...WELL, refusals: [COUNTRY] }, { ...FACTS, addresses: [], problems });
+  assert.match(text, /^2 problems need your attention: see "Problems" and "Not applied" below\.\r\n/);
+  assert.match(text, /\nProblems\r\n +no address\r\n +no cable\r\n +plug one in\r\n/);
+  assert.not.match(text, "OK");
+});
+
+test("says on the ready-made image, and only there, that it is for evaluation", () => {
+  assert.match(statusText(WELL, { ...FACTS, system: "image" }), /\nImage +for evaluation only/);
+  assert.not.match(statusText(WELL, FACTS), "evaluation");
 });
 
 test("has plain characters and Windows' line ends, however much is wrong", () => {
