@@ -10,9 +10,14 @@ import { type IncomingMessage, type RequestOptions, request } from "node:http";
 
 /** The multicast address on which routers listen for searches. */
 const SSDP = { host: "239.255.255.250", port: 1900 } as const;
-const SERVICES = ["WANIPConnection:2", "WANIPConnection:1", "WANPPPConnection:1"] as const;
+const SERVICES = ["WANIPConnection:2", "WANIPConnection:1", "WANPPPConnection:1"].map(
+  (name) => `urn:schemas-upnp-org:service:${name}`,
+);
 const SEARCH_MS = 2_000;
 const ANSWER_MS = 3_000;
+/** Limits the descriptions that one search fetches, so that a single device cannot use up all attempts. */
+const MAX_DESCRIPTIONS = 32;
+const MAX_DESCRIPTIONS_OF_HOST = 4;
 const MAX_ANSWER_BYTES = 64 * 1024;
 /**
  * The error of a router that supports only permanent mappings.
@@ -25,13 +30,31 @@ const DESCRIPTION = "edso";
 /** A router's control URL and service type. */
 export type ControlPoint = { readonly url: URL; readonly service: string };
 
-/** Finds the router on this network. Returns null if none supports UPnP. */
-export async function findControlPoint(): Promise<ControlPoint | null> {
-  const location = await search();
-  if (location === null) return null;
-  const described = await ask({ url: location, method: "GET" });
-  if (described === null) return null;
-  return controlPointIn(described.body, location);
+/**
+ * Finds the router on this network. Returns null if none supports UPnP. Every device that responds is asked
+ * for its description, because some devices claim to offer whatever is searched for.
+ *
+ * @param group where the search is sent
+ * @param searchMs how long devices may take to respond
+ */
+export function findControlPoint(
+  group: { readonly host: string; readonly port: number } = SSDP,
+  searchMs = SEARCH_MS,
+): Promise<ControlPoint | null> {
+  return new Promise((resolve) => {
+    const attempts: Promise<void>[] = [];
+    const tryDevice = async (location: URL) => {
+      const described = await ask({ url: location, method: "GET" });
+      const found = described === null ? null : controlPointIn(described.body, location);
+      if (found === null) return;
+      resolve(found);
+      stop();
+    };
+    const stop = search(group, searchMs, {
+      onDevice: (location) => attempts.push(tryDevice(location)),
+      onEnd: () => void Promise.all(attempts).then(() => resolve(null)),
+    });
+  });
 }
 
 /**
@@ -40,8 +63,7 @@ export async function findControlPoint(): Promise<ControlPoint | null> {
  * @param location the URL of the description
  */
 export function controlPointIn(description: string, location: URL): ControlPoint | null {
-  for (const name of SERVICES) {
-    const service = `urn:schemas-upnp-org:service:${name}`;
+  for (const service of SERVICES) {
     const part = description.split(/<service>/i).find((text) => text.includes(`>${service}<`));
     const path =
       part === undefined ? undefined : /<controlURL>\s*([^<\s]{1,512})\s*<\/controlURL>/i.exec(part);
@@ -91,33 +113,49 @@ export async function closeByUpnp(router: ControlPoint, port: number): Promise<v
   ]);
 }
 
-/** Returns the description URL of the first device that responds with a URL on its own address. */
-function search(): Promise<URL | null> {
-  return new Promise((resolve) => {
-    const socket = createSocket("udp4");
-    const end = (found: URL | null) => {
-      clearTimeout(timer);
-      socket.close();
-      resolve(found);
-    };
-    const timer = setTimeout(() => end(null), SEARCH_MS);
-    socket.once("error", () => end(null));
-    socket.on("message", (bytes, { address }) => {
-      const location = locationIn(bytes.toString("latin1"), address);
-      if (location !== null) end(location);
-    });
-    for (const service of SERVICES)
-      socket.send(searchFor(`urn:schemas-upnp-org:service:${service}`), SSDP.port, SSDP.host, () => {});
+type SearchListener = { onDevice(location: URL): void; onEnd(): void };
+
+/** Searches for routers and reports each description URL once. Returns a function that ends the search. */
+function search(
+  group: { readonly host: string; readonly port: number },
+  searchMs: number,
+  { onDevice, onEnd }: SearchListener,
+): () => void {
+  const socket = createSocket("udp4");
+  const seen: URL[] = [];
+  let isEnded = false;
+  const end = () => {
+    if (isEnded) return;
+    isEnded = true;
+    clearTimeout(timer);
+    socket.close();
+    onEnd();
+  };
+  const timer = setTimeout(end, searchMs);
+  socket.on("error", end);
+  socket.on("message", (bytes, { address }) => {
+    const location = locationIn(bytes.toString("latin1"), address);
+    if (location === null || seen.length >= MAX_DESCRIPTIONS) return;
+    const ofHost = seen.filter(({ hostname }) => hostname === address);
+    if (ofHost.length >= MAX_DESCRIPTIONS_OF_HOST || ofHost.some(({ href }) => href === location.href))
+      return;
+    seen.push(location);
+    onDevice(location);
   });
+  for (const service of SERVICES) socket.send(searchFor(service), group.port, group.host, () => {});
+  return end;
 }
 
 /**
- * Extracts the description URL from a search response. Returns null if the URL points to a host other than
- * the sender, `from`.
+ * Extracts the description URL from a search response. Returns null if the response is for a service that was
+ * not searched for, or if the URL points to a host other than the sender, `from`.
+ *
+ * @source UPnP Device Architecture 1.1, section 1.3.3, ST
  */
 export function locationIn(answer: string, from: string): URL | null {
+  const target = /^st:[ \t]*(\S{1,512})/im.exec(answer)?.[1]?.toLowerCase();
   const text = /^location:[ \t]*(\S{1,512})/im.exec(answer)?.[1] ?? "";
-  if (!URL.canParse(text)) return null;
+  if (!SERVICES.some((service) => service.toLowerCase() === target) || !URL.canParse(text)) return null;
   const url = new URL(text);
   return url.protocol === "http:" && url.hostname === from ? url : null;
 }
