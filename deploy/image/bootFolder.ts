@@ -37,6 +37,9 @@ export function fillBootFolder({ kernel, firmware, version }: BootParts, folder:
     parameters.replace(/\broot=\S+/, `root=LABEL=${ROOT_LABEL} ${AFTER_PANIC}`),
   );
   cpSync(HOUSEHOLD, join(folder, "edso.toml"));
+  // A board that cannot start the image leaves this text unchanged, so the text explains that case.
+  const status = readFileSync(join(import.meta.dirname, "boot/status.txt"), "utf8");
+  writeFileSync(join(folder, "status.txt"), status.replaceAll("\n", "\r\n"));
 }
 
 function copyNamed(from: string, names: RegExp, to: string): void {

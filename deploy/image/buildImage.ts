@@ -23,6 +23,8 @@ export type ImageRequest = Omit<PartStore, "architecture"> & {
   readonly out: string;
   /** The public keys that the gateway accepts updates from. */
   readonly trust: readonly KeyObject[];
+  /** The folder from which Raspberry Pi Imager will download the image, or null if there is none. */
+  readonly url: URL | null;
   /** Builds the image for booting in qemu instead of for flashing. */
   readonly isForTest: boolean;
 };
@@ -42,7 +44,7 @@ export async function buildImage(request: ImageRequest): Promise<string> {
 }
 
 async function build(request: ImageRequest, folder: (name: string) => string): Promise<string> {
-  const { architecture, out, epochSeconds, trust, isForTest } = request;
+  const { architecture, out, epochSeconds, trust, url, isForTest } = request;
   const system = await debianPart(SYSTEM, request);
   const kernel = await unpacked(await debianPart(KERNEL, request), folder("kernel"));
   const firmware = await unpacked(await debianPart(FIRMWARE, request), folder("firmware"));
@@ -64,7 +66,8 @@ async function build(request: ImageRequest, folder: (name: string) => string): P
     join(out, `${name}.cdx.json`),
     imageSbomText(readFileSync(deb.sbom, "utf8"), [...installedPackages(status), ...extracted], name),
   );
-  if (!isForTest) return publishToFlash(image, [partitions.root.start, partitions.data.start]);
+  const publication = url === null ? null : { url, epochSeconds };
+  if (!isForTest) return publishToFlash(image, [partitions.root.start, partitions.data.start], publication);
   await publishToTest(image, boot, root);
   return image;
 }

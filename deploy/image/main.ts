@@ -8,7 +8,7 @@ import { publicKey } from "../release/releaseKey.ts";
 import { buildImage, type ImageRequest } from "./buildImage.ts";
 
 const USAGE =
-  "npm run image -- --arch arm64 --out DIR [--trust PUBLIC …] [--test] [--cache DIR] [--mirror URL]";
+  "npm run image -- --arch arm64 --out DIR [--trust PUBLIC …] [--url FOLDER | --test] [--cache DIR] [--mirror URL]";
 const ROOT = resolve(import.meta.dirname, "../..");
 const MIRROR = "http://deb.debian.org";
 
@@ -18,8 +18,10 @@ await runProgram(async () => {
 });
 
 async function requestOf(args: readonly string[]): Promise<ImageRequest> {
-  const { arch, out, trust = [], test, cache, mirror } = flagsOf(args);
+  const { arch, out, trust = [], url, test, cache, mirror } = flagsOf(args);
   if (arch === undefined || out === undefined) throw usageError("--arch and --out are required", USAGE);
+  if (url !== undefined && test) throw usageError("--url cannot be combined with --test", USAGE);
+  const folder = url === undefined ? null : folderUrl(url);
   if (arch !== "arm64") {
     throw new DeployError("DEPLOY_ARCHITECTURE", {
       what: `there is no image for ${JSON.stringify(arch)}`,
@@ -39,6 +41,7 @@ async function requestOf(args: readonly string[]): Promise<ImageRequest> {
     architecture: arch,
     out,
     trust: trust.map(publicKey),
+    url: folder,
     cache,
     mirror,
     epochSeconds,
@@ -46,11 +49,21 @@ async function requestOf(args: readonly string[]): Promise<ImageRequest> {
   };
 }
 
+/** The URL ends up in a public file with a file name appended, so it may have no password, query or fragment. */
+function folderUrl(text: string): URL {
+  if (/^(https?|file):\/\/[^?#@]+$/.test(text) && URL.canParse(text)) return new URL(text);
+  throw usageError(
+    "--url must be the https, http or file URL of a folder, without a password or a query",
+    USAGE,
+  );
+}
+
 function flagsOf(args: readonly string[]) {
   const options = {
     arch: { type: "string" },
     out: { type: "string" },
     trust: { type: "string", multiple: true },
+    url: { type: "string" },
     test: { type: "boolean", default: false },
     cache: { type: "string", default: join(homedir(), ".cache/edso/image") },
     mirror: { type: "string", default: MIRROR },

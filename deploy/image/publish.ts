@@ -1,9 +1,10 @@
 /** Writes the files that accompany the raw image, either for flashing it or for booting it in qemu. */
-import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { writeSums } from "../release/signedSums.ts";
 import { runTool } from "../runTool.ts";
 import { BLOCK_BYTES, blockMapText, freeBlocks, mappedBlocks } from "./blockMap.ts";
+import { digestOf, type Publication, writeOsList } from "./osList.ts";
 
 /** The only kernel parameter that qemu's `-M virt` needs in addition to those on the card. */
 const SERIAL_CONSOLE = "console=ttyAMA0";
@@ -13,19 +14,26 @@ const SERIAL_CONSOLE = "console=ttyAMA0";
  * the path of the compressed image.
  *
  * @param partitions the byte offsets of the ext4 partitions, in ascending order
+ * @param publication where the files will be published, or null to write no list for Raspberry Pi Imager
  */
-export async function publishToFlash(image: string, partitions: readonly number[]): Promise<string> {
+export async function publishToFlash(
+  image: string,
+  partitions: readonly number[],
+  publication: Publication | null,
+): Promise<string> {
   const free = [];
   for (const start of partitions)
     free.push(...freeBlocks(await runTool("dumpe2fs", [`${image}?offset=${start}`]), start / BLOCK_BYTES));
-  const bytes = statSync(image).size;
+  const raw = await digestOf(image);
+  const { bytes } = raw;
   const mapped = mappedBlocks(bytes / BLOCK_BYTES, free);
   writeFileSync(`${image}.bmap`, blockMapText(image, mapped, bytes));
   const packed = `${image}.zst`;
   await runTool("zstd", ["-12", "--threads=0", "--quiet", "--force", "--rm", image, "-o", packed]);
   const folder = join(packed, "..");
   const names = readdirSync(folder).filter((name) => name.startsWith(basename(image, ".img")));
-  writeSums(folder, names);
+  const listed = publication === null ? [] : await writeOsList(packed, raw, publication);
+  writeSums(folder, [...names, ...listed]);
   return packed;
 }
 

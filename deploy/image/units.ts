@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DeployError } from "../deployError.ts";
 
-/** This file has one unit per line. The rpi-image-gen layer also reads it. */
+/** This file has one unit per line. */
 const LIST = join(import.meta.dirname, "units.txt");
 const FOLDERS = ["usr/lib/systemd/system", "etc/systemd/system"];
 

@@ -1,15 +1,9 @@
 /** What Debian's part of the image is made of, and when the cached one no longer fits. */
-import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { parse } from "yaml";
 import { imageSbomText, installedPackages } from "../../../../deploy/image/imageSbom.ts";
 import { cacheName, KERNEL, mmdebstrapArguments, SYSTEM } from "../../../../deploy/image/recipe.ts";
 
-const IMAGE = resolve(import.meta.dirname, "../../../../deploy/image");
-const LAYER = join(IMAGE, "rpi-image-gen/layer/edso-gateway.yaml");
 const MIRROR = "http://mirror.example";
 
 const test = suite("recipe of the image");
@@ -34,18 +28,6 @@ test("packages come from the mirror that was named, security updates, too", () =
     "deb http://mirror.example/debian trixie-updates main",
     "deb http://mirror.example/debian-security trixie-security main",
   ]);
-});
-
-test("rpi-image-gen's layer installs the same packages, and says what every layer must", () => {
-  const text = readFileSync(LAYER, "utf8");
-  const { packages, ...hooks } = parse(text).mmdebstrap;
-  assert.equal(packages, [...SYSTEM.packages].sort());
-  assert.equal(Object.keys(hooks), ["customize-hooks", "cleanup-hooks"]);
-  for (const hook of Object.values<readonly string[]>(hooks).flat()) execFileSync("sh", ["-n", "-c", hook]);
-  const metadata = /^# METABEGIN\n((?:#.*\n)+?)# METAEND$/m.exec(text)?.[1] ?? "";
-  for (const line of metadata.trimEnd().split("\n")) assert.match(line, /^#$|^# X-Env-[\w-]+:( \S.*)?$/);
-  for (const field of ["Layer-Name: edso-gateway", "Layer-Version: 1.0.0", "VarPrefix: edso"])
-    assert.match(metadata, `# X-Env-${field}\n`);
 });
 
 test("the list of parts names Debian's packages beside edso's own", () => {
