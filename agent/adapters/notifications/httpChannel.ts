@@ -1,0 +1,88 @@
+/**
+ * Posts notifications to an ntfy topic or to a webhook.
+ *
+ * @source https://docs.ntfy.sh/publish/
+ */
+import { createHash } from "node:crypto";
+import { readSmallFile } from "../../files/smallFile.ts";
+import type { Notification, NotificationChannel } from "../../ports/notifications.ts";
+
+/** Where and how the messages are sent. */
+export type HttpChannelOptions = {
+  readonly url: string;
+  readonly format: "ntfy" | "webhook";
+  /** The file whose first line is sent as a bearer token. */
+  readonly tokenFile?: string | undefined;
+  /** Aborts a request in progress. */
+  readonly stopped: AbortSignal;
+  readonly timeoutMs?: number;
+};
+
+type Request = { readonly headers: Readonly<Record<string, string>>; readonly body: string };
+
+const TIMEOUT_MS = 15_000;
+const MAX_TOKEN_FILE_BYTES = 4_096;
+
+/**
+ * Returns a channel that contacts only the given URL, follows no redirect and reads no response body. Its reasons
+ * never contain the URL, because the path of a topic or a webhook is a secret.
+ */
+export function httpChannel(options: HttpChannelOptions): NotificationChannel {
+  const { url, format, tokenFile, stopped, timeoutMs = TIMEOUT_MS } = options;
+  const send = async (notification: Notification): Promise<string | null> => {
+    const token = tokenFile === undefined ? undefined : tokenIn(tokenFile);
+    if (token === null) return "the file notify.tokenFile cannot be read, or its first line is not a token";
+    const { headers, body } = format === "ntfy" ? ntfyRequest(notification) : webhookRequest(notification);
+    const late = new AbortController();
+    const timer = setTimeout(() => late.abort(), timeoutMs);
+    try {
+      const all = { ...headers, "user-agent": "edso", ...(token && { authorization: `Bearer ${token}` }) };
+      const status = await post(url, { headers: all, body }, AbortSignal.any([stopped, late.signal]));
+      return status >= 200 && status < 300 ? null : `the server answered with HTTP status ${status}`;
+    } catch (error) {
+      const { code = "no error code" } = error as NodeJS.ErrnoException;
+      return late.signal.aborted
+        ? "the server did not answer in time"
+        : `the server cannot be reached (${code})`;
+    } finally {
+      clearTimeout(timer);
+    }
+  };
+  return { id: createHash("sha256").update(`${format} ${url}`).digest("hex"), send };
+}
+
+/** A title has only the names of the gateway and the street, which are ASCII, so it needs no encoding. */
+function ntfyRequest({ title, text, events }: Notification): Request {
+  const begun = events.filter(({ kind }) => kind === "begun");
+  const priority = begun.some(({ severity }) => severity === "error") ? "high" : "default";
+  const tags = begun.length > 0 ? { tags: "warning" } : {};
+  return { headers: { "content-type": "text/plain; charset=utf-8", title, priority, ...tags }, body: text };
+}
+
+/** Chat services show only `text`, so it includes the title. They read angle brackets as links and mentions. */
+function webhookRequest({ title, text, ...facts }: Notification): Request {
+  const plain = `${title}\n${text}`.replaceAll("<", "‹").replaceAll(">", "›");
+  const body = JSON.stringify({ schema: "edso.notification/1", title, text: plain, ...facts });
+  return { headers: { "content-type": "application/json" }, body };
+}
+
+async function post(url: string, { headers, body }: Request, signal: AbortSignal): Promise<number> {
+  const { request } = url.startsWith("https:") ? await import("node:https") : await import("node:http");
+  return new Promise((resolve, reject) => {
+    request(url, { method: "POST", headers, signal, agent: false }, (response) => {
+      resolve(response.statusCode ?? 0);
+      response.destroy();
+    })
+      .on("error", reject)
+      .end(body);
+  });
+}
+
+function tokenIn(path: string): string | null {
+  try {
+    const text = new TextDecoder().decode(readSmallFile(path, MAX_TOKEN_FILE_BYTES) ?? undefined);
+    return /^([!-~]+)[ \t]*(\r?\n|$)/.exec(text)?.[1] ?? null;
+  } catch {
+    return null;
+  }
+}
