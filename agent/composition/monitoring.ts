@@ -1,4 +1,4 @@
-/** Connects a running agent to Prometheus and Home Assistant. Their libraries are loaded on demand. */
+/** Connects a running agent to Prometheus, Home Assistant and notifications. Their code is loaded on demand. */
 import { resolve } from "node:path";
 import type { GatewayMetrics } from "../adapters/metrics/gatewayMetrics.ts";
 import type { Config } from "../config/settings/schema.ts";
@@ -20,11 +20,14 @@ export async function openMetrics(): Promise<GatewayMetrics> {
   return (await import("../adapters/metrics/gatewayMetrics.ts")).gatewayMetrics();
 }
 
-/** Starts both integrations, and returns the function that renders `/metrics`. */
+/** Starts the integrations, and returns the function that renders `/metrics`. */
 export async function startMonitoring(config: Config, watched: Watched, closers: Closers): Promise<Expose> {
   const stopNoting = noteCommits(watched);
   closers.push(async () => stopNoting());
   await startHomeAssistant(config, watched, closers);
+  const { notify } = config;
+  if (notify !== undefined)
+    (await import("./notifications.ts")).startNotifications({ ...config, notify }, watched, closers);
   return async (accept) => watched.metrics.expose(await watched.agent.view.status(), accept);
 }
 

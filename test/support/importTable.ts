@@ -301,7 +301,7 @@ export const LAYER_ORDERS: readonly LayerOrder[] = [
       ["exchange", "duties"],
       ["time"],
       ["records"],
-      ["health"],
+      ["health", "notifications"],
       ["views"],
       [
         "agentModules",
@@ -385,7 +385,7 @@ export const LAYERS: readonly RegExp[] = [
   /^agent\/cli\/(failures|records|field|manual|proof|terminal|options|gateway|meter|ledger|statement|market|tariff|admin|backup|site|street|update|demo|estimate|council|grid)\//,
   /^agent\/core\/(errors|units|bytes|integers|cbor|cborDecoder|codec|hash|portableSha256|signature|sealing|verdict)\.ts$/,
   /^agent\/core\/(council|metering|records|market|grid|site|membership|consensus|ledger|wire)\//,
-  /^agent\/adapters\/(clock|machine|metrics|homeAssistant|router|transport|signer|journal|store|rings|records|prices|log|http|systemd|mdns)\//,
+  /^agent\/adapters\/(clock|machine|metrics|notifications|homeAssistant|router|transport|signer|journal|store|rings|records|prices|log|http|systemd|mdns)\//,
   /^firmware-config\/(boards|main)\.ts$/,
   /^firmware-config\/(boot|lint|system)\//,
   /^systemd\/(edso(-[a-z]+)?\.(service|path|socket|timer)|(sysusers|tmpfiles)\.d\/edso\.conf)$/,

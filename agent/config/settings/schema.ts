@@ -15,6 +15,7 @@ import { DEFAULT_BAUD_RATE, timeoutSchema, unitIdSchema } from "./lineSettings.t
 import { mqttSchema } from "./mqttSchema.ts";
 import { isListenAddress, isRelayAddress, LISTEN_FORM, RELAY_FORM } from "./multiaddress.ts";
 import { neighboursSchema } from "./neighboursSchema.ts";
+import { notifySchema } from "./notifySchema.ts";
 import { pageSchema } from "./pageSchema.ts";
 import { priceServiceSchema } from "./priceServiceSchema.ts";
 import { profileSchema } from "./profileSchema.ts";
@@ -207,6 +208,7 @@ export const configSchema = z.strictObject({
     .prefault({})
     .meta({ description: "The event log, which is written to stdout." }),
   mqtt: mqttSchema,
+  notify: notifySchema,
   priceService: priceServiceSchema,
   records: recordsSchema,
   objectStore: objectStoreSchema,

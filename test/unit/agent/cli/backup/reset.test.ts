@@ -20,6 +20,7 @@ const MADE = [
   "outbox.journal",
   "actuators.json",
   "mqtt-totals.json",
+  "notified.json",
   "addresses.cbor",
   "prices.queue",
   "clock-set",
