@@ -7,17 +7,20 @@ import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { passedDescriptor } from "../adapters/systemd/notifyProtocol.ts";
 import type { MeterDependencies, PageRun, RunningPage } from "../cli/dependencies.ts";
 import { hasWatchedParent } from "../cli/terminal/parentWatch.ts";
+import { loadPage } from "../config/settings/partialLoad.ts";
 import type { LineConfig } from "../config/settings/schema.ts";
 import { ownClaimCode } from "../config/stored/claimCodeFile.ts";
 import type { GatewayTools } from "../config/stored/newGateway.ts";
 import { SHORT_CODE_BYTES, showShortCode } from "../core/membership/shortCode.ts";
 import type { ScannedMeter, ScannerTools } from "../page/meterScanner.ts";
+import { codeOf } from "../page/pageError.ts";
 import type { PageModules } from "../page/pageModules.ts";
 import { type ListenTarget, PageServer } from "../page/pageServer.ts";
 import type { AgentState } from "../page/pageState.ts";
 import { serialPorts } from "../page/serialPorts.ts";
+import type { Logger } from "../ports/logger.ts";
 import type { MeterReadOut } from "../ports/meter.ts";
-import { memberNames, socketOf, startFounding } from "./founding.ts";
+import { configIn, memberNames, socketOf, startFounding } from "./founding.ts";
 import { openHousehold, openPrices, openSite } from "./household.ts";
 import { announce } from "./offerPage.ts";
 
@@ -49,6 +52,7 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
     site: openSite(dataDirectory, run.configFile),
     prices: openPrices(dataDirectory, run.configFile),
     hostname: hostname(),
+    proxy: proxyOf(run, logger),
     bench: benchTools(() => socketOf(dataDirectory), lines, dependencies),
     gateway: dependencies,
     definitions: { definitions: dependencies.meterDefinitions().map(({ id }) => id) },
@@ -80,6 +84,18 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
     stop: end,
     welcome: place.kind === "own" ? { port: page.port, code } : null,
   };
+}
+
+/** Returns the configured HTTPS proxy. The web UI also starts with a broken configuration, in order to report it. */
+function proxyOf({ configFile, dataDirectory }: PageRun, logger: Logger): PageModules["proxy"] {
+  try {
+    const path = configFile ?? configIn(dataDirectory);
+    const { origin, proxy = null } = path === null ? {} : loadPage(path, process.env);
+    return origin === undefined ? null : { origin, address: proxy };
+  } catch (error) {
+    logger.warn("page.settings.refused", { code: codeOf(error) });
+    return null;
+  }
 }
 
 function invitationsOnDemand(dataDirectory: string, isService: boolean): PageModules["invitations"] {

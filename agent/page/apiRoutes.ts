@@ -9,10 +9,10 @@ import { RECORD_ENDPOINTS } from "../api/recordEndpoints.ts";
 import { MAX_TRANSACTION_BYTES } from "../core/ledger/state/transaction.ts";
 import { onTick } from "../ticks.ts";
 import { after, monotonicMs } from "../timers.ts";
-import { addressOf, limitBody, refuse } from "./guards.ts";
-import { isOwnOrigin } from "./hosts.ts";
+import { addressOf, isFromOwnPage } from "./clients.ts";
+import { limitBody, refuse } from "./guards.ts";
 import type { Visitor } from "./owner/owner.ts";
-import { ownerSession } from "./owner/ownerRoutes.ts";
+import { ownerSession, unlessAnonymousRemote } from "./owner/ownerRoutes.ts";
 import type { PageParts } from "./pageParts.ts";
 
 const EVENT_EVERY_MS = 1_000;
@@ -47,7 +47,7 @@ function allowed(parts: PageParts): MiddlewareHandler {
     if (isLook && (req.path !== RECORD_ENDPOINTS.access.path || visitor.as !== "anybody")) return next();
     if (visitor.right !== "change") return refuse(context, 403, "PAGE_LOOK_ONLY");
     // Browsers send cookies automatically, so a request without an API key must come from our own origin.
-    const isMeant = visitor.as === "key" || isOwnOrigin(req.header("origin"), req.header("host") ?? "");
+    const isMeant = visitor.as === "key" || isFromOwnPage(context);
     return isMeant ? next() : refuse(context, 403, "PAGE_FOREIGN_ORIGIN");
   };
 }
@@ -56,7 +56,7 @@ async function visitorOf(context: Context, { owner, accessLog }: PageParts): Pro
   const key = context.req.header("authorization")?.replace(/^bearer +/i, "");
   const light =
     key !== undefined && FOR_LIGHT_NODES.test(context.req.path) ? await owner.lightNode(key) : null;
-  const visitor = light ?? (await owner.visitor(ownerSession(context), key));
+  const visitor = light ?? unlessAnonymousRemote(context, await owner.visitor(ownerSession(context), key));
   if (visitor !== null) accessLog.note(visitor, addressOf(context));
   return visitor;
 }
@@ -75,6 +75,8 @@ function events(context: Context, parts: PageParts): Response {
     return refuse(context, 503, "PAGE_BUSY");
   eventClients.push(address);
   outgoing.once("close", () => eventClients.splice(eventClients.indexOf(address), 1));
+  // Without this header, nginx holds events back until its buffer is full.
+  context.header("x-accel-buffering", "no");
   return streamSSE(context, async (stream) => {
     while (!outgoing.destroyed && (await visitorOf(context, parts)) !== null) {
       await stream.writeSSE({ data: JSON.stringify(await modules.household.now()) });

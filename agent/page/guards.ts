@@ -1,13 +1,14 @@
 /** Middleware for every request: host and origin checks, rate and size limits, and security headers. */
-import { getConnInfo } from "@hono/node-server/conninfo";
 import type { Context, MiddlewareHandler } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import type * as z from "zod";
 import { codeText } from "../codes/codes.ts";
 import type { Logger } from "../ports/logger.ts";
-import { isOwnHost, isOwnOrigin } from "./hosts.ts";
+import { addressOf, type HttpsProxy, isFromOwnPage, remoteClient } from "./clients.ts";
+import { isOwnHost } from "./hosts.ts";
 import type { SignInVerdict } from "./lockout.ts";
 import { LruCache } from "./lruCache.ts";
+import { searchDomains } from "./searchDomains.ts";
 
 /**
  * The largest request holds an encrypted key of a few hundred bytes. A genesis is sent to `/street/v1/`,
@@ -75,10 +76,6 @@ export function withValidBody<Asked>(
   };
 }
 
-export function addressOf(context: Context): string {
-  return (getConnInfo(context).remote.address ?? "").replace(/^::ffff:/, "");
-}
-
 /** Limits the request rate of each IP address with a leaky bucket. */
 export function rateLimit(nowMs = () => performance.now()): MiddlewareHandler {
   const paidAtMs = new LruCache<string, number>(MAX_COUNTED_ADDRESSES);
@@ -104,11 +101,17 @@ export function safeHeaders(): MiddlewareHandler {
   };
 }
 
-/** Rejects requests for a host name that is not local, to prevent DNS rebinding. */
-export function ownHostOnly(hostname: string): MiddlewareHandler {
+/** Rejects requests for a host name that is neither local nor the proxy's, to prevent DNS rebinding. */
+export function ownHostOnly(hostname: string, proxy: HttpsProxy | null): MiddlewareHandler {
+  const proxyHost = proxy && new URL(proxy.origin).hostname;
   return async (context, next) => {
-    if (isOwnHost(context.req.header("host") ?? "", hostname)) return next();
-    const text = `Open this gateway at http://${hostname}.local or by its IP address.\n`;
+    const host = context.req.header("host")?.toLowerCase() ?? "";
+    const isForProxy = host.replace(/:\d+$/, "") === proxyHost;
+    if (isOwnHost(host, hostname, searchDomains) || (isForProxy && remoteClient(context) !== null))
+      return next();
+    const text = isForProxy
+      ? "This request did not come through the configured proxy. The proxy must send X-Forwarded-For, and connect from the address in page.proxy.\n"
+      : `Open this gateway at http://${hostname}.local or by its IP address. Behind an HTTPS proxy, set page.origin in edso.yaml.\n`;
     return context.text(text, 421);
   };
 }
@@ -120,8 +123,7 @@ export function ownHostOnly(hostname: string): MiddlewareHandler {
 export function ownPageOnly(): MiddlewareHandler {
   return async (context, next) => {
     if (context.req.method === "GET") return next();
-    const host = context.req.header("host") ?? "";
-    if (!isOwnOrigin(context.req.header("origin"), host)) return refuse(context, 403, "PAGE_FOREIGN_ORIGIN");
+    if (!isFromOwnPage(context)) return refuse(context, 403, "PAGE_FOREIGN_ORIGIN");
     const type = context.req.header("content-type")?.split(";", 1)[0]?.trim();
     return type === "application/json" ? next() : refuse(context, 415, "PAGE_NOT_JSON");
   };
@@ -129,11 +131,13 @@ export function ownPageOnly(): MiddlewareHandler {
 
 /**
  * Rejects requests from browsers on the routes for other gateways. Gateways send no `Origin` header, whereas
- * browsers always send one when they post data.
+ * browsers always send one when they post data. These routes are never served through the proxy.
  */
 export function noBrowser(): MiddlewareHandler {
   return async (context, next) =>
-    context.req.header("origin") === undefined ? next() : refuse(context, 403, "PAGE_FOREIGN_ORIGIN");
+    context.req.header("origin") === undefined && remoteClient(context) === null
+      ? next()
+      : refuse(context, 403, "PAGE_FOREIGN_ORIGIN");
 }
 
 export function limitBody(maxSize = MAX_BODY_BYTES): MiddlewareHandler {

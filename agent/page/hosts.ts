@@ -7,9 +7,11 @@ import { BlockList, isIP } from "node:net";
 /**
  * Suffixes that routers and mDNS assign, and that no registrar sells.
  *
- * @source RFC 6762, RFC 8375, RFC 6761; ICANN on .internal
+ * @source RFC 6762, RFC 8375, RFC 6761; ICANN on .internal and .home
  */
-const OWN_ENDINGS = [".local", ".lan", ".home.arpa", ".internal", ".localdomain", ".localhost"];
+const OWN_ENDINGS = [".local", ".lan", ".home.arpa", ".internal", ".localdomain", ".localhost", ".home"];
+/** Domains that routers use at home, although they are registered on the internet. */
+const ROUTER_DOMAINS = ["fritz.box"];
 /**
  * The private and link-local networks, as listed in systemd/edso-page.socket.
  *
@@ -27,25 +29,25 @@ for (const [network, bits] of Object.entries({
 const HOST = /^(?:\[([0-9a-f:.]+)\]|([a-z0-9.-]+))(?::\d{1,5})?$/;
 
 /**
- * Returns true if the `Host` header is an IP address or a name that only the local network can assign.
+ * Returns true if the `Host` header is an IP address or a name that only the local network can assign. Under a
+ * domain that somebody can own, only this computer's own name counts.
  *
  * @param hostname the name of this computer
+ * @param searchDomains returns the network's DNS search domains
  */
-export function isOwnHost(host: string, hostname: string): boolean {
-  const [, address, name] = HOST.exec(host.toLowerCase()) ?? [];
+export function isOwnHost(
+  host: string,
+  hostname: string,
+  searchDomains: () => readonly string[] = () => [],
+): boolean {
+  const [, address, dotted] = HOST.exec(host.toLowerCase()) ?? [];
   if (address !== undefined) return isIP(address) === 6;
-  if (name === undefined) return false;
-  const isNamed = name === "localhost" || name === hostname.toLowerCase();
-  return isNamed || isIP(name) === 4 || OWN_ENDINGS.some((ending) => name.endsWith(ending));
-}
-
-/**
- * Returns true if the request was sent by a page from the same host.
- *
- * @param origin the `Origin` header, which browsers omit from plain reads
- */
-export function isOwnOrigin(origin: string | undefined, host: string): boolean {
-  return origin?.toLowerCase() === `http://${host.toLowerCase()}`;
+  if (dotted === undefined) return false;
+  const [name, own] = [dotted.replace(/\.$/, ""), hostname.toLowerCase()];
+  const [label] = own.split(".");
+  if ([own, label, "localhost"].includes(name) || isIP(name) === 4) return true;
+  if (OWN_ENDINGS.some((ending) => name.endsWith(ending))) return true;
+  return [...ROUTER_DOMAINS, ...searchDomains()].some((domain) => name === `${label}.${domain}`);
 }
 
 /** Returns true if an IPv4 address belongs to this computer or the local network. */

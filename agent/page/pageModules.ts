@@ -6,6 +6,7 @@ import type { ShortCode } from "../core/membership/shortCode.ts";
 import type { Founding } from "../ports/founding.ts";
 import type { Invitations } from "../ports/invitations.ts";
 import type { Logger } from "../ports/logger.ts";
+import type { HttpsProxy } from "./clients.ts";
 import type { HouseholdModules } from "./householdModules.ts";
 import type { ScannerTools } from "./meterScanner.ts";
 import type { AgentState } from "./pageState.ts";
@@ -18,6 +19,7 @@ export type PageModules = {
   readonly prices: PriceModules;
   readonly dataDirectory: string;
   readonly hostname: string;
+  readonly proxy: HttpsProxy | null;
   readonly bench: ScannerTools;
   /** Creates a household's keys and validates its configuration. */
   readonly gateway: GatewayTools;

@@ -5,11 +5,11 @@
 
 import { getConnInfo } from "@hono/node-server/conninfo";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
-import { setCookie } from "hono/cookie";
 import type * as z from "zod";
 import { type ErrorDetail, isAgentError } from "../core/errors.ts";
 import { serveApi } from "./apiRoutes.ts";
 import { serveAsset } from "./assets.ts";
+import { recogniseProxy, remoteClient } from "./clients.ts";
 import {
   limitBody,
   noBrowser,
@@ -40,7 +40,7 @@ import {
   sessionRequest,
   termsRequest,
 } from "./requestSchemas.ts";
-import { COOKIE_OPTIONS, hasSession, newSession, SESSION_COOKIE, SESSION_SECONDS } from "./session.ts";
+import { hasSession, startSession } from "./session.ts";
 import type { SetupActions } from "./setupActions.ts";
 
 const API = "/page/v1";
@@ -48,7 +48,12 @@ const API = "/page/v1";
 export function pageRoutes(parts: PageParts): Hono {
   const { modules, memory, installer, assets } = parts;
   const app = new Hono();
-  app.use(safeHeaders(), rateLimit(), ownHostOnly(modules.hostname));
+  app.use(
+    safeHeaders(),
+    recogniseProxy(modules.proxy),
+    rateLimit(),
+    ownHostOnly(modules.hostname, modules.proxy),
+  );
   for (const asset of assets) app.get(asset.path, (context) => serveAsset(context, asset));
   serveApi(app, parts);
   app.use("/street/*", noBrowser());
@@ -123,10 +128,9 @@ function serveActions(app: Hono, installer: SetupActions): void {
 function sessionRoute({ modules, memory, installer }: PageParts): (context: Context) => Promise<Response> {
   const lockout = new Lockout(() => performance.now());
   return withValidBody(sessionRequest, async (context, { code }) => {
-    const verdict = lockout.checkCode(code, await modules.claimCode());
+    const verdict = lockout.checkCode(code, await modules.claimCode(), remoteClient(context));
     if (verdict.kind !== "open") return rejectSignIn(context, verdict, "PAGE_CODE_WRONG", modules.logger);
-    const session = newSession(memory.sessionKey, Date.now());
-    setCookie(context, SESSION_COOKIE, session, { ...COOKIE_OPTIONS, maxAge: SESSION_SECONDS });
+    startSession(context, memory.sessionKey);
     return context.json(await installer.state());
   });
 }

@@ -109,6 +109,7 @@ function madeUp(directory: string, founding: FakeFounding): PageModules {
     site: {} as PageModules["site"],
     prices: {} as PageModules["prices"],
     hostname: "edso",
+    proxy: null,
     bench: fakeBench(),
     gateway: { ...REAL_DISK, verify: nodeVerifier().verify },
     definitions: { definitions: ["eastron-sdm120", "eastron-sdm630"] },

@@ -14,7 +14,7 @@ import { faultsOfIssues } from "./schemaIssues.ts";
 
 export type { GatewayPaths };
 
-const { name, dataDirectory, genesisFile, api, listen, clock, openPort, relays } = configSchema.shape;
+const { name, dataDirectory, genesisFile, api, listen, clock, openPort, relays, page } = configSchema.shape;
 
 /**
  * Returns the paths of the data directory, genesis and API socket. No other setting is validated.
@@ -63,6 +63,15 @@ export function loadClockTrust(path: string, env: Environment): Config["clock"][
  */
 export function loadReach(path: string, env: Environment): Pick<Config, "listen" | "openPort" | "relays"> {
   return settingsIn(resolve(path), env, z.object({ listen, openPort, relays }));
+}
+
+/**
+ * Returns the settings of the web UI.
+ *
+ * @throws ConfigError as `loadConfig`
+ */
+export function loadPage(path: string, env: Environment): Config["page"] {
+  return settingsIn(resolve(path), env, z.object({ page })).page;
 }
 
 function settingsIn<Settings>(file: string, env: Environment, wanted: z.ZodType<Settings>): Settings {

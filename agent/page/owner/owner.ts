@@ -87,12 +87,12 @@ export class Owner {
    *
    * @throws HouseholdError `PAGE_PASSWORD_WEAK`, `PAGE_CODE_SPENT`
    */
-  claim(typed: string, password: string, isOpen: boolean): Promise<SignInVerdict> {
+  claim(typed: string, password: string, isOpen: boolean, remote: string | null): Promise<SignInVerdict> {
     return this.#turns.take(async () => {
       if (passphraseWeakness(password, "") !== null) throw new HouseholdError("PAGE_PASSWORD_WEAK");
       const code = await this.#files.code();
       if (code === null) throw new HouseholdError("PAGE_CODE_SPENT");
-      const verdict = this.#codeLockout.checkCode(typed, code);
+      const verdict = this.#codeLockout.checkCode(typed, code, remote);
       if (verdict.kind !== "open") return verdict;
       const salt = randomBytes(SALT_BYTES).toString("hex");
       const hash = (await stretched(password, salt)).toString("hex");
@@ -103,7 +103,7 @@ export class Owner {
     });
   }
 
-  signIn(typed: string): Promise<SignInVerdict> {
+  signIn(typed: string, remote: string | null): Promise<SignInVerdict> {
     return this.#turns.take(async () => {
       const isRight = async () => {
         const { password } = await this.#files.choices();
@@ -112,7 +112,8 @@ export class Owner {
           timingSafeEqual(await stretched(typed, password.salt), Buffer.from(password.hash, "hex"))
         );
       };
-      return this.#passwordLockout.activeLockout() ?? this.#passwordLockout.recordAttempt(await isRight());
+      const lockout = this.#passwordLockout;
+      return lockout.activeLockout(remote) ?? lockout.recordAttempt(await isRight(), remote);
     });
   }
 

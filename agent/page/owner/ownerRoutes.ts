@@ -1,13 +1,13 @@
 /** The routes for the first run, for signing in and out, and for the owner's settings. */
 import { type Context, Hono } from "hono";
-import { deleteCookie, getCookie, setCookie } from "hono/cookie";
 import type * as z from "zod";
+import { remoteClient } from "../clients.ts";
 import { refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import type { SignInVerdict } from "../lockout.ts";
 import type { PageParts } from "../pageParts.ts";
 import { choicesRequest, claimRequest, keyRequest, signInRequest } from "../requestSchemas.ts";
-import { COOKIE_OPTIONS, hasSession } from "../session.ts";
-import { OWNER_SESSION_SECONDS } from "./owner.ts";
+import { deleteSessionCookie, hasSession, sessionCookie, setSessionCookie } from "../session.ts";
+import { OWNER_SESSION_SECONDS, type Owner, type Visitor } from "./owner.ts";
 import type { OwnerState } from "./ownerState.ts";
 
 export function ownerRoutes(parts: PageParts): Hono {
@@ -16,34 +16,48 @@ export function ownerRoutes(parts: PageParts): Hono {
   const opened = (sealed: string) => installer.decrypt(Buffer.from(sealed, "base64"));
   const letIn = async (context: Context, verdict: SignInVerdict, wrong: string) => {
     if (verdict.kind !== "open") return rejectSignIn(context, verdict, wrong, modules.logger);
-    const session = await owner.newSession();
-    setCookie(context, ownerCookie(context), session, { ...COOKIE_OPTIONS, maxAge: OWNER_SESSION_SECONDS });
-    return context.json(await stateOf(context, parts, session));
+    return context.json(await stateOf(context, parts, await startOwnerSession(context, owner)));
   };
   app.get("/", async (context) => context.json(await stateOf(context, parts)));
   app.post(
     "/claim",
     withValidBody(claimRequest, async (context, { code, password, isOpen }) =>
-      letIn(context, await owner.claim(code, opened(password), isOpen), "PAGE_CODE_WRONG"),
+      letIn(
+        context,
+        await owner.claim(code, opened(password), isOpen, remoteClient(context)),
+        "PAGE_CODE_WRONG",
+      ),
     ),
   );
   app.post(
     "/sign-in",
     withValidBody(signInRequest, async (context, { password }) =>
-      letIn(context, await owner.signIn(opened(password)), "PAGE_PASSWORD_WRONG"),
+      letIn(context, await owner.signIn(opened(password), remoteClient(context)), "PAGE_PASSWORD_WRONG"),
     ),
   );
   app.post("/sign-out", async (context) => {
-    deleteCookie(context, ownerCookie(context), COOKIE_OPTIONS);
+    deleteSessionCookie(context, ownerCookie(context));
     return context.json(await stateOf(context, parts, ""));
   });
   serveChoices(app, parts);
   return app;
 }
 
+/** Signs the browser in as the owner, and returns the session token. */
+export async function startOwnerSession(context: Context, owner: Owner): Promise<string> {
+  const session = await owner.newSession();
+  setSessionCookie(context, ownerCookie(context), session, OWNER_SESSION_SECONDS);
+  return session;
+}
+
+/** Viewing without a password is for the home network, so it does not apply behind the proxy. */
+export function unlessAnonymousRemote(context: Context, visitor: Visitor | null): Visitor | null {
+  return visitor?.as === "anybody" && remoteClient(context) !== null ? null : visitor;
+}
+
 /** Returns the session token from the owner's cookie. */
 export function ownerSession(context: Context): string | undefined {
-  return getCookie(context, ownerCookie(context));
+  return sessionCookie(context, ownerCookie(context));
 }
 
 /**
@@ -81,7 +95,7 @@ async function stateOf(
 ): Promise<OwnerState> {
   const { owner, accessLog, installer, memory, modules } = parts;
   const { password, isOpen, keepsProfile, keys } = await modules.household.files.choices();
-  const visitor = await owner.visitor(session, undefined);
+  const visitor = unlessAnonymousRemote(context, await owner.visitor(session, undefined));
   const isOwner = visitor?.as === "owner";
   return {
     isInStreet: modules.household.isInStreet(),

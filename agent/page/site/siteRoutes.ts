@@ -4,7 +4,6 @@
  */
 
 import { type Context, Hono } from "hono";
-import { deleteCookie, getCookie, setCookie } from "hono/cookie";
 import * as z from "zod";
 import { eventsOf } from "../../billing/accounts/siteAccounts.ts";
 import { billLostError, loadBill } from "../../billing/bills/billFiles.ts";
@@ -16,13 +15,14 @@ import { isAgentError } from "../../core/errors.ts";
 import { HOUSE, readSiteAccount, type SiteAccount } from "../../core/market/siteAccount.ts";
 import { isMemberId, type MemberId } from "../../core/membership/address.ts";
 import { intervalIndex } from "../../core/units.ts";
+import { remoteClient } from "../clients.ts";
 import { refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import { Lockout } from "../lockout.ts";
 import { OWNER_SESSION_SECONDS } from "../owner/owner.ts";
 import { ownerSession } from "../owner/ownerRoutes.ts";
 import type { PageParts } from "../pageParts.ts";
 import { signInRequest } from "../requestSchemas.ts";
-import { COOKIE_OPTIONS, isSession, newSession } from "../session.ts";
+import { deleteSessionCookie, isSession, newSession, sessionCookie, setSessionCookie } from "../session.ts";
 import { proofOfRow } from "./intervalRows.ts";
 import { accountPageView, dayView, housePageView, type OpenAccounts, SiteQueries } from "./siteQueries.ts";
 import type { SiteVisitor } from "./siteViews.ts";
@@ -98,20 +98,23 @@ function serveSignIn(app: Hono, parts: PageParts): void {
       const tenant = await tenantOf(parts, asked.account.trim());
       const lockout = lockouts.get(tenant?.account) ?? new Lockout(() => performance.now());
       lockouts.set(tenant?.account, lockout);
+      const remote = remoteClient(context);
       const verdict = tenant
-        ? lockout.checkCode(installer.decrypt(Buffer.from(asked.password, "base64")), tenant.code)
-        : (lockout.activeLockout() ?? lockout.recordAttempt(false));
+        ? lockout.checkCode(installer.decrypt(Buffer.from(asked.password, "base64")), tenant.code, remote)
+        : (lockout.activeLockout(remote) ?? lockout.recordAttempt(false, remote));
       if (verdict.kind !== "open") return rejectSignIn(context, verdict, "PAGE_CODE_WRONG", modules.logger);
       if (tenant)
-        setCookie(context, cookieOf(context), `${tenant.account}~${newSession(tenant.key, Date.now())}`, {
-          ...COOKIE_OPTIONS,
-          maxAge: OWNER_SESSION_SECONDS,
-        });
+        setSessionCookie(
+          context,
+          cookieOf(context),
+          `${tenant.account}~${newSession(tenant.key, Date.now())}`,
+          OWNER_SESSION_SECONDS,
+        );
       return context.json(null);
     }),
   );
   app.post("/sign-out", (context) => {
-    deleteCookie(context, cookieOf(context), COOKIE_OPTIONS);
+    deleteSessionCookie(context, cookieOf(context));
     return context.json(null);
   });
 }
@@ -130,7 +133,7 @@ async function issuedPage(
 
 async function visitorOf(context: Context, parts: PageParts): Promise<SiteVisitor | null> {
   if ((await parts.owner.visitor(ownerSession(context), undefined))?.as === "owner") return { account: null };
-  const [number = "", session = ""] = (getCookie(context, cookieOf(context)) ?? "").split("~");
+  const [number = "", session = ""] = (sessionCookie(context, cookieOf(context)) ?? "").split("~");
   const tenant = await tenantOf(parts, number);
   return tenant && isSession(session, tenant.key, Date.now(), OWNER_SESSION_SECONDS)
     ? { account: tenant.account }

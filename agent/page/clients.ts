@@ -1,0 +1,57 @@
+/**
+ * Identifies the client of a request: a device on the local network, or a visitor whom the configured HTTPS
+ * proxy forwards.
+ *
+ * @source docs/guides/operator/https-proxy.md
+ */
+import { isIP } from "node:net";
+import { getConnInfo } from "@hono/node-server/conninfo";
+import type { Context, MiddlewareHandler } from "hono";
+
+/** The reverse proxy in front of the web UI. */
+export type HttpsProxy = {
+  /** The origin that browsers see, such as `https://energy.example.org`. */
+  readonly origin: string;
+  /** The address from which the proxy connects, or null if it runs on this computer. */
+  readonly address: string | null;
+};
+
+type Forwarded = { readonly origin: string; readonly address: string };
+
+const LOOPBACK: readonly string[] = ["127.0.0.1", "::1"];
+/** Keyed by Node's request, because the routes that load on demand get a context of their own. */
+const forwarded = new WeakMap<object, Forwarded>();
+
+/** Marks the requests that the proxy has forwarded. Forwarding headers from anywhere else are ignored. */
+export function recogniseProxy(proxy: HttpsProxy | null): MiddlewareHandler {
+  return (context, next) => {
+    const chain = context.req.header("x-forwarded-for");
+    const trusted = proxy?.address ? [proxy.address] : LOOPBACK;
+    if (proxy !== null && chain !== undefined && trusted.includes(peerOf(context))) {
+      // The proxy appends the address that it sees. The client may have made up all earlier entries.
+      const last = chain.slice(chain.lastIndexOf(",") + 1).trim();
+      forwarded.set(context.env.incoming, { origin: proxy.origin, address: isIP(last) ? last : "unknown" });
+    }
+    return next();
+  };
+}
+
+/** Returns the address of a client behind the proxy, or null for a client on the local network. */
+export function remoteClient(context: Context): string | null {
+  return forwarded.get(context.env.incoming)?.address ?? null;
+}
+
+/** Returns the client's IP address. */
+export function addressOf(context: Context): string {
+  return remoteClient(context) ?? peerOf(context);
+}
+
+/** Returns true if a page of this web UI sent the request. Browsers omit `Origin` from plain reads. */
+export function isFromOwnPage(context: Context): boolean {
+  const own = forwarded.get(context.env.incoming)?.origin ?? `http://${context.req.header("host")}`;
+  return context.req.header("origin")?.toLowerCase() === own.toLowerCase();
+}
+
+function peerOf(context: Context): string {
+  return (getConnInfo(context).remote.address ?? "").replace(/^::ffff:/, "");
+}
