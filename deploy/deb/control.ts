@@ -4,7 +4,7 @@ import { join } from "node:path";
 import manifest from "../../package.json" with { type: "json" };
 import type { Architecture } from "./architectures.ts";
 import type { PackageTree } from "./packageTree.ts";
-import { unitsOf } from "./systemFiles.ts";
+import { settingsOf, unitsOf } from "./systemFiles.ts";
 
 /**
  * The minimum library versions that Node.js and the native modules were linked against. Debian 10 has them.
@@ -17,6 +17,11 @@ const TOOLS = [
   "systemd | systemd-standalone-tmpfiles",
   "passwd",
 ];
+/**
+ * The gateway's name under `.local`, and its time. They are only recommended, because `edso update` installs
+ * with dpkg, which cannot fetch a missing dependency.
+ */
+const SERVICES = ["avahi-daemon", "systemd-timesyncd | time-daemon"];
 /** The package's maintainer. A fork should put its own address in `author` in package.json. */
 const MAINTAINER = manifest.author;
 const SCRIPTS = ["postinst", "prerm", "postrm"];
@@ -36,10 +41,10 @@ export type Release = {
  * @param root the root of the repository
  */
 export async function writeControl(tree: PackageTree, release: Release, root: string): Promise<void> {
-  const units = Object.entries(unitsOf(root));
+  const lists = Object.entries({ ...unitsOf(root), settings: settingsOf(root) });
   for (const name of SCRIPTS) {
     const script = readFileSync(join(import.meta.dirname, "files", name), "utf8");
-    const filled = units.reduce(
+    const filled = lists.reduce(
       (text, [kind, names]) => text.replace(`@${kind.toUpperCase()}@`, names.join(" ")),
       script,
     );
@@ -66,6 +71,7 @@ Architecture: ${architecture}
 Maintainer: ${MAINTAINER}
 Installed-Size: ${installedKibibytes}
 Depends: ${[...LIBRARIES, ...TOOLS].join(", ")}
+Recommends: ${SERVICES.join(", ")}
 Section: net
 Priority: optional
 Description: peer-to-peer energy sharing for neighbourhoods

@@ -11,16 +11,21 @@ const UNIT = /\.(service|socket|timer|path|target)$/;
 
 /**
  * The units that installing the package enables: the agent, the path unit that waits for a street, and the
- * rollback of an interrupted update. The other units are for dedicated gateways, and the SD card image
- * enables them.
+ * rollback of an interrupted update.
  */
 const ENABLED: ReadonlySet<string> = new Set(["edso.service", "edso.path", "edso-return.service"]);
 
-/**
- * This folder has the layout of the target system. Its watchdog settings are not installed, because they are
- * specific to the Raspberry Pi and the package also runs on other computers.
- */
+/** The units of the web UI, in the order in which they start. Only a fresh installation enables them. */
+const WEB: readonly string[] = ["edso-page.socket", "edso-page.service"];
+
+/** This folder has the layout of the target system. */
 const FIRMWARE = "firmware-config/system/usr/lib";
+
+/**
+ * The settings for a Raspberry Pi, in the layout of /etc. The package also runs on other computers, so it
+ * installs them where they have no effect, and `libexec/pi-settings` links them into /etc.
+ */
+const SETTINGS = { from: "firmware-config/settings", to: "usr/share/edso/raspberry-pi" };
 
 /** For each folder of the repository, the files to install and their destination. */
 const FOLDERS: readonly { from: string; names: RegExp; to: string; mode: number }[] = [
@@ -31,6 +36,11 @@ const FOLDERS: readonly { from: string; names: RegExp; to: string; mode: number 
   { from: "deploy/monitoring", names: /\.(yml|json)$/, to: "usr/share/edso/monitoring", mode: FILE },
   { from: `${FIRMWARE}/udev/rules.d`, names: /\.rules$/, to: "usr/lib/udev/rules.d", mode: FILE },
   { from: `${FIRMWARE}/modules-load.d`, names: /\.conf$/, to: "usr/lib/modules-load.d", mode: FILE },
+  { from: "deploy/deb/files/avahi", names: /\.service$/, to: "usr/share/edso/avahi", mode: FILE },
+  settingsIn("NetworkManager/dispatcher.d", PROGRAM),
+  settingsIn("sysctl.d", FILE),
+  settingsIn("systemd/journald.conf.d", FILE),
+  settingsIn("systemd/system.conf.d", FILE),
 ];
 
 /** Returns the files to install, sorted within each folder. */
@@ -43,6 +53,12 @@ export function systemFiles(root: string): readonly SystemFile[] {
   });
 }
 
+/** Returns the paths below /etc at which `libexec/pi-settings` creates its links. */
+export function settingsOf(root: string): readonly string[] {
+  const prefix = `${SETTINGS.to}/`;
+  return systemFiles(root).flatMap(({ to }) => (to.startsWith(prefix) ? [to.slice(prefix.length)] : []));
+}
+
 /** The names of the package's systemd units. */
 export type Units = {
   readonly all: readonly string[];
@@ -50,8 +66,8 @@ export type Units = {
   readonly enabled: readonly string[];
   /** The enabled units that are started on installation and restarted on upgrade. */
   readonly started: readonly string[];
-  /** Other units that are restarted on upgrade if they are running. */
-  readonly renewed: readonly string[];
+  /** The units of the web UI, which an upgrade leaves enabled or disabled as they are. */
+  readonly web: readonly string[];
 };
 
 /** Returns the units, grouped by how the maintainer scripts treat them. */
@@ -66,6 +82,10 @@ export function unitsOf(root: string): Units {
     all,
     enabled: all.filter((name) => ENABLED.has(name)),
     started: lasting.filter((name) => ENABLED.has(name)),
-    renewed: lasting.filter((name) => name.endsWith(".service") && !ENABLED.has(name)),
+    web: WEB.filter((name) => all.includes(name)),
   };
+}
+
+function settingsIn(folder: string, mode: number) {
+  return { from: `${SETTINGS.from}/${folder}`, names: /^[^.]/, to: `${SETTINGS.to}/${folder}`, mode };
 }

@@ -13,19 +13,16 @@ import {
   symlinkSync,
   writeFileSync,
 } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { runTool } from "../runTool.ts";
 import { refuseSecrets } from "./refuseSecrets.ts";
 import { gatewayUnits } from "./units.ts";
 
-const REPOSITORY = resolve(import.meta.dirname, "../..");
 /**
  * The first folder has files for every gateway, and the second has files for this image's partition layout.
  * The rpi-image-gen layer uses only the first.
  */
 const OVERLAYS = ["overlay", "card"].map((name) => join(import.meta.dirname, name));
-/** The Debian package omits the Raspberry Pi's watchdog settings, because it also runs on other computers. */
-const WATCHDOG = "usr/lib/systemd/system.conf.d";
 /** Drivers for hardware that no gateway uses. */
 const NEEDLESS_DRIVERS = ["drivers/gpu", "drivers/infiniband", "drivers/media", "sound"];
 /**
@@ -88,6 +85,10 @@ async function installPackage(deb: string, root: string): Promise<void> {
   const install = ["--force-script-chrootless", "--force-architecture", "--install", deb];
   await runTool("dpkg", [`--root=${root}`, ...install]);
   renameSync(`${owners}.kept`, owners);
+  // The package recognises a Raspberry Pi by its boot partition, which is not part of this folder.
+  await runTool(join(root, "usr/lib/edso/libexec/pi-settings"), [], {
+    env: { ...process.env, DPKG_ROOT: root },
+  });
 }
 
 function putDrivers({ kernel, firmware }: SystemParts, root: string): void {
@@ -110,8 +111,6 @@ function clean(root: string): void {
 
 /** Adds the files that only this image needs, and recreates required files that the cleanup removed. */
 function finalise(root: string): void {
-  const watchdog = join(REPOSITORY, "firmware-config/system", WATCHDOG);
-  cpSync(watchdog, join(root, WATCHDOG), { recursive: true });
   chmodSync(join(root, "etc/sudoers.d/edso-installer"), ONLY_READ);
   // The file must be empty, not missing. systemd then fills it in at the first boot without running its
   // first-boot setup.

@@ -10,6 +10,7 @@ import { join, resolve } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
 import { loadConfig } from "../../agent/config/settings/load.ts";
 import type { Config } from "../../agent/config/settings/schema.ts";
+import { UNCONFIGURED_ENTRIES } from "../../agent/config/stored/unconfiguredEntries.ts";
 import { ConfigError } from "../../agent/config/text/configError.ts";
 import { DeployError } from "../deployError.ts";
 import { runTool } from "../runTool.ts";
@@ -23,6 +24,8 @@ const CONFIG_FILE = "edso.yaml";
 const SCHEMA_FILE = "edso.schema.json";
 const USER = "edso";
 const UNIT = "usr/lib/systemd/system/edso.service";
+/** A running web UI still sees the previous data directory, so it must restart too. */
+const RESTART = "sudo systemctl try-restart edso-page && sudo systemctl restart edso";
 /** Only the service can read the configuration folder and file, and only root can change them. */
 const SETTINGS_MODE = 0o750;
 const CONFIG_MODE = 0o640;
@@ -48,11 +51,14 @@ export async function takeOver(folder: string, root: string): Promise<{ name: st
     await giveTo(owner, staged);
     await writeSettings(folder, root, moved.text, owner);
     await runTool("sync", []);
+    // The package starts the setup wizard, which has left its setup code here.
+    for (const name of UNCONFIGURED_ENTRIES)
+      await rm(join(root, STATE, name), { recursive: true, force: true });
     await rename(staged, join(root, STATE));
   }, staged);
   await runTool("sync", []);
   await rm(join(config.dataDirectory, "keys"), { recursive: true });
-  const next = existsSync(join(root, UNIT)) ? "systemctl restart edso" : "sudo -u edso edso start";
+  const next = existsSync(join(root, UNIT)) ? RESTART : "sudo -u edso edso start";
   return { name: config.name, next };
 }
 
@@ -108,7 +114,8 @@ function gatewayIn(folder: string): Config {
  */
 function refuseTaken(root: string, { text }: MovedConfig): void {
   const [state, file] = [join(root, STATE), join(root, SETTINGS, CONFIG_FILE)];
-  const hasState = existsSync(state) && readdirSync(state).length > 0;
+  const hasState =
+    existsSync(state) && readdirSync(state).some((name) => !UNCONFIGURED_ENTRIES.includes(name));
   if (!hasState && (!existsSync(file) || readFileSync(file, "utf8") === text)) return;
   throw new DeployError("TAKE_OVER_TAKEN", {
     what: CODES.TAKE_OVER_TAKEN.what,

@@ -2,20 +2,9 @@
 
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { CLAIM_CODE_FILE_NAME } from "../../config/stored/claimCodeFile.ts";
-import { OWNER_DIRECTORY } from "../../config/stored/ownerFiles.ts";
+import { UNCONFIGURED_ENTRIES } from "../../config/stored/unconfiguredEntries.ts";
 import { syncDirectories } from "../../files/durableFile.ts";
 import { CliError } from "../failures/cliError.ts";
-
-/** Entries that a new SD card or partition has before setup. They contain no household data. */
-const NEW_CARD_ENTRIES: readonly string[] = [
-  CLAIM_CODE_FILE_NAME,
-  OWNER_DIRECTORY,
-  "page.json",
-  "clock-set",
-  "clock-vouched",
-  "lost+found",
-];
 
 /**
  * Checks that a directory is missing or has no more entries than a new SD card.
@@ -63,5 +52,5 @@ export async function fillDirectory(
 }
 
 async function entriesOf(path: string): Promise<readonly string[]> {
-  return (await readdir(path)).filter((name) => !NEW_CARD_ENTRIES.includes(name));
+  return (await readdir(path)).filter((name) => !UNCONFIGURED_ENTRIES.includes(name));
 }

@@ -7,6 +7,7 @@ import { promisify } from "node:util";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { CLOCK_MARKERS } from "../../../agent/adapters/clock/clockEvidence.ts";
+import { BOARDS } from "../../../firmware-config/boards.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const FOLDER = fileURLToPath(new URL("../../../systemd/", import.meta.url));
@@ -76,6 +77,16 @@ test("its exposure is at most 1.5, and that of a unit with all of /dev is not", 
   await withUnit(unit.replace(/^Device.*\n/gm, ""), async (path) =>
     assert.is.not((await analyse(path)).code, 0),
   );
+});
+
+test("it and the web UI may open the port of every board, and load the driver whose major number varies", async () => {
+  // The driver of ttySC asks for no major number. @source linux, drivers/tty/serial/sc16is7xx.c
+  const classes = { ttyUSB: "188", ttyAMA: "204", ttySC: "ttySC" };
+  for (const text of [unit, await readFile(join(FOLDER, "edso-page.service"), "utf8")]) {
+    for (const { tty } of BOARDS) assert.match(text, `\nDeviceAllow=char-${classes[tty]} rw\n`);
+    for (const key of ["Wants", "After"])
+      assert.match(text, new RegExp(`^${key}=.*modprobe@sc16is7xx\\.service`, "m"));
+  }
 });
 
 test("a stop leaves the directory of the clock's marker as it is", () => {

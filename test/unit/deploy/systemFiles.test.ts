@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { systemFiles, unitsOf } from "../../../deploy/deb/systemFiles.ts";
+import { settingsOf, systemFiles, unitsOf } from "../../../deploy/deb/systemFiles.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const INSTALL = "[Install]\nWantedBy=multi-user.target\n";
@@ -15,13 +15,13 @@ const FILES: Readonly<Record<string, string>> = {
   "systemd/README.md": "",
   "systemd/sysusers.d/edso.conf": "",
   "firmware-config/system/usr/lib/udev/rules.d/70-edso-serial.rules": "",
-  "firmware-config/system/usr/lib/systemd/system.conf.d/50-edso-watchdog.conf": "",
+  "firmware-config/settings/systemd/system.conf.d/30-edso-watchdog.conf": "",
   "firmware-config/boot/config.txt": "",
 };
 
 const test = suite("files of the system");
 
-test("are installed at their paths, without those for a Raspberry Pi's SD card", () =>
+test("are installed at their paths, with the Raspberry Pi's settings where they have no effect yet", () =>
   withTemporaryDirectory(async (root) => {
     assert.equal(systemFiles(root), []);
     for (const [path, text] of Object.entries(FILES)) {
@@ -37,13 +37,15 @@ test("are installed at their paths, without those for a Raspberry Pi's SD card",
         "usr/lib/systemd/system/edso.service",
         "usr/lib/sysusers.d/edso.conf",
         "usr/lib/udev/rules.d/70-edso-serial.rules",
+        "usr/share/edso/raspberry-pi/systemd/system.conf.d/30-edso-watchdog.conf",
       ],
     );
+    assert.equal(settingsOf(root), ["systemd/system.conf.d/30-edso-watchdog.conf"]);
     assert.equal(unitsOf(root), {
       all: ["edso-firstboot.service", "edso-page.service", "edso-return.service", "edso.service"],
       enabled: ["edso-return.service", "edso.service"],
       started: ["edso.service"],
-      renewed: ["edso-page.service"],
+      web: ["edso-page.service"],
     });
   }));
 

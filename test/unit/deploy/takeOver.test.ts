@@ -72,6 +72,14 @@ else {
       assert.is((await takeOver(places.folder, places.root)).name, "dep1");
     }));
 
+  test("replaces the setup code of a wizard that nobody has used", () =>
+    withGateway(async ({ folder, root, state }) => {
+      writeFileSync(join(state, "claim-code"), "K7QM-2X9F\n");
+      mkdirSync(join(state, "owner"));
+      await takeOver(folder, root);
+      assert.equal(readdirSync(state), ["keys"]);
+    }));
+
   test("refuses a second gateway", () =>
     withGateway(async (places) => {
       writeFileSync(join(places.state, "votes.journal"), "");

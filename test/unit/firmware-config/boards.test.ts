@@ -71,7 +71,9 @@ boards("a malformed rule and a jump to nowhere are found", () => {
 
 boards("the watchdog is asked for no more than the chip can count", () => {
   const asked = [
-    ...read(`${SYSTEM}/systemd/system.conf.d/50-edso-watchdog.conf`).matchAll(/^\w+Sec=(\d+)s$/gm),
+    ...read("firmware-config/settings/systemd/system.conf.d/30-edso-watchdog.conf").matchAll(
+      /^\w+Sec=(\d+)s$/gm,
+    ),
   ];
   assert.equal(
     asked.map(([, seconds]) => Number(seconds)),

@@ -1,0 +1,13 @@
+/** Lists what a data directory can contain before a household has been set up in it. */
+import { CLAIM_CODE_FILE_NAME } from "./claimCodeFile.ts";
+import { OWNER_DIRECTORY } from "./ownerFiles.ts";
+
+/** The entries that a new partition and a waiting setup wizard create. They contain no household data. */
+export const UNCONFIGURED_ENTRIES: readonly string[] = [
+  CLAIM_CODE_FILE_NAME,
+  OWNER_DIRECTORY,
+  "page.json",
+  "clock-set",
+  "clock-vouched",
+  "lost+found",
+];
