@@ -39,6 +39,10 @@ const SET_UP: Rows = {
     summary: "serve the web UI: setup wizard and dashboard",
     load: async (base) => (await import("./gateway/page.ts")).pageCommand(base),
   },
+  board: {
+    summary: "enable an RS-485 HAT or real-time clock on a Raspberry Pi",
+    load: async (base) => (await import("./board/board.ts")).boardCommand(base),
+  },
   init: {
     summary: "create the keys and configuration of a new gateway",
     load: async (base) => (await import("./gateway/init.ts")).initCommand(await withMeters(base)),

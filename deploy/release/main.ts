@@ -1,6 +1,6 @@
 /**
  * The entry point of `npm run release`, which builds the packages for both architectures, signs their
- * checksums and verifies the result.
+ * checksums and their APT repository, and verifies the result.
  */
 import { createPublicKey, type KeyObject } from "node:crypto";
 import { basename, resolve } from "node:path";
@@ -10,25 +10,28 @@ import { buildDeb, bundlePrograms } from "../deb/buildDeb.ts";
 import { sourceEpoch } from "../deb/sourceEpoch.ts";
 import { DeployError, runProgram, usageError } from "../deployError.ts";
 import { runTool } from "../runTool.ts";
+import { writeRepository } from "./aptRepository.ts";
+import { withArchiveKey } from "./archiveKey.ts";
 import { bundleDeb, verifyBundles } from "./bundleDeb.ts";
 import { publicKey, releaseKey } from "./releaseKey.ts";
 import { signListed, signSums, verifySums } from "./signedSums.ts";
 
 const USAGE =
-  "npm run release -- --key PRIVATE with --out DIR [--trust PUBLIC …] or --bundle DEB or --image DIR, or --key PUBLIC --verify DIR";
+  "npm run release -- --key PRIVATE with --out DIR [--trust PUBLIC …] [--apt-key PRIVATE] or --bundle DEB or --image DIR, or --key PUBLIC --verify DIR";
 const ROOT = resolve(import.meta.dirname, "../..");
 
 await runProgram(async () => {
-  const { key, out, verify, bundle, image, trust = [] } = flagsOf(process.argv.slice(2));
+  const { key, out, verify, bundle, image, trust = [], "apt-key": aptKey } = flagsOf(process.argv.slice(2));
   const works = [out, verify, bundle, image].filter((given) => given !== undefined);
   if (key === undefined || works.length !== 1)
     throw usageError("--key is required, with exactly one of --out, --verify, --bundle and --image", USAGE);
+  if (aptKey !== undefined && out === undefined) throw usageError("--apt-key needs --out", USAGE);
   if (bundle !== undefined) return console.log(await bundleDeb(bundle, privateKey(key)));
   if (image !== undefined) return console.log(`${signListed(image, privateKey(key)).join("\n")}\nsigned`);
   const names =
     out === undefined
       ? verified(verify ?? "", publicKey(key))
-      : await release(key, out, trust.map(publicKey));
+      : await withRepository(aptKey, out, () => release(key, out, trust.map(publicKey)));
   console.log(`${names.join("\n")}\nall files match their signatures`);
 });
 
@@ -71,6 +74,27 @@ async function release(
   return verified(out, createPublicKey(key));
 }
 
+/** Runs `build`, and then makes its folder a signed APT repository. There is no default key for that. */
+async function withRepository(
+  path: string | undefined,
+  out: string,
+  build: () => Promise<readonly string[]>,
+): Promise<readonly string[]> {
+  if (path === undefined) {
+    console.error("without --apt-key, this release has no APT repository");
+    return build();
+  }
+  const source = { path, passphrase: process.env.EDSO_RELEASE_PASSPHRASE, repository: ROOT };
+  return withArchiveKey(source, async (key) => {
+    const names = [
+      ...(await build()),
+      ...(await writeRepository(out, key, await sourceEpoch(process.env, ROOT))),
+    ];
+    console.log(`the APT repository is signed by ${key.fingerprint}`);
+    return names;
+  });
+}
+
 async function refuseUncommitted(): Promise<void> {
   const changes = await runTool("git", ["status", "--porcelain", "--untracked-files=normal"], { cwd: ROOT });
   if (changes === "") return;
@@ -87,7 +111,15 @@ function flagsOf(args: readonly string[]) {
   try {
     return parseArgs({
       args: [...args],
-      options: { key: flag, out: flag, verify: flag, bundle: flag, image: flag, trust: flags },
+      options: {
+        key: flag,
+        out: flag,
+        verify: flag,
+        bundle: flag,
+        image: flag,
+        trust: flags,
+        "apt-key": flag,
+      },
     }).values;
   } catch (error) {
     throw usageError(error, USAGE);

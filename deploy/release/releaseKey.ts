@@ -17,7 +17,19 @@ const MAKE_ONE =
  * @throws DeployError `RELEASE_KEY`, `RELEASE_KEY_IN_REPOSITORY`
  */
 export function releaseKey(path: string, passphrase: string | undefined, repository: string): KeyObject {
-  const pem = readPem(path, MAKE_ONE);
+  const pem = readPrivateFile(path, repository, MAKE_ONE);
+  const next = "set EDSO_RELEASE_PASSPHRASE to the correct passphrase, or use a different key";
+  return ed25519(path, next, () => createPrivateKey({ key: pem, passphrase }));
+}
+
+/**
+ * Reads the file of a private key, and refuses one that others could obtain.
+ *
+ * @param next what to do if the file cannot be read
+ * @throws DeployError `RELEASE_KEY`, `RELEASE_KEY_IN_REPOSITORY`
+ */
+export function readPrivateFile(path: string, repository: string, next: string): Buffer {
+  const pem = readPem(path, next);
   if (!relative(realpathSync(repository), realpathSync(path)).startsWith("..")) {
     throw new DeployError("RELEASE_KEY_IN_REPOSITORY", {
       what: `${path} is inside the repository`,
@@ -26,9 +38,8 @@ export function releaseKey(path: string, passphrase: string | undefined, reposit
     });
   }
   if ((statSync(path).mode & OTHERS) !== 0)
-    throw refused(path, "other users on this computer can read it", `chmod 600 ${path}`);
-  const next = "set EDSO_RELEASE_PASSPHRASE to the correct passphrase, or use a different key";
-  return ed25519(path, next, () => createPrivateKey({ key: pem, passphrase }));
+    throw refusedKey(path, "other users on this computer can read it", `chmod 600 ${path}`);
+  return pem;
 }
 
 /**
@@ -46,7 +57,7 @@ function readPem(path: string, next: string): Buffer {
   try {
     return readFileSync(path);
   } catch (error) {
-    throw refused(path, (error as Error).message, next, error);
+    throw refusedKey(path, (error as Error).message, next, error);
   }
 }
 
@@ -55,13 +66,14 @@ function ed25519(path: string, next: string, read: () => KeyObject): KeyObject {
   try {
     key = read();
   } catch (error) {
-    throw refused(path, (error as Error).message, next, error);
+    throw refusedKey(path, (error as Error).message, next, error);
   }
   if (key.asymmetricKeyType === "ed25519") return key;
-  throw refused(path, `its key type is ${key.asymmetricKeyType}`, MAKE_ONE);
+  throw refusedKey(path, `its key type is ${key.asymmetricKeyType}`, MAKE_ONE);
 }
 
-function refused(path: string, why: string, next: string, cause?: unknown): DeployError {
+/** Creates the error for a file that is not a usable signing key. */
+export function refusedKey(path: string, why: string, next: string, cause?: unknown): DeployError {
   return new DeployError(
     "RELEASE_KEY",
     { what: `${path} cannot be used as a release key`, why, next },

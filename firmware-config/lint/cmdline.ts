@@ -47,16 +47,17 @@ function lineFaults(line: Line, board: Board | null): readonly Fault[] {
       .filter((word) => word.startsWith("#"))
       .map((word) => fault(line.number, "CMDLINE_COMMENT", `\`${word}\` looks like a comment`)),
     ...words
-      .filter((word) => CONSOLE_PARAMETER.test(word) && isOnMetersPort(word, board))
+      .filter((word) => isMetersConsole(word, board))
       .map((word) => fault(line.number, "CMDLINE_CONSOLE", `\`${word}\` puts a console on a serial port`)),
   ];
 }
 
 /**
- * Returns true if the console may be on the meters' port. Any serial console counts for a board on the GPIO
- * header or an unknown board. For other boards, only a console on their own ports counts.
+ * Returns true if a kernel parameter may put a console on the meters' port. Any serial console counts for a
+ * board on the GPIO header or an unknown board. For other boards, only a console on their own ports counts.
  */
-function isOnMetersPort(word: string, board: Board | null): boolean {
+export function isMetersConsole(word: string, board: Board | null): boolean {
+  if (!CONSOLE_PARAMETER.test(word)) return false;
   if (board === null || board.tty === "ttyAMA") return !ELSEWHERE.test(word);
   return word.includes(`=${board.tty}`);
 }

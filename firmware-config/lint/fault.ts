@@ -112,12 +112,12 @@ const KNOWN = {
   CONFIG_PORT_OFF: {
     severity: "error",
     why: "the board's port will not appear",
-    next: "copy the sections from edso's config.txt",
+    next: "run `sudo edso board enable` with the board's name",
   },
   CONFIG_PORT_OFF_SOME: {
     severity: "warning",
     why: "the board's port will not appear on these models",
-    next: "if the gateway is one of these models, copy its section from edso's config.txt",
+    next: "if the gateway is one of these models, run `sudo edso board enable` with the board's name",
   },
   CONFIG_MINI_UART: {
     severity: "warning",
@@ -185,4 +185,12 @@ export function faultOf(file: BootFile, line: number, code: FaultCode, what: str
 /** Formats a problem as `config.txt:3 error: what: why – next [CODE]`. */
 export function faultText({ file, line, severity, what, why, next, code }: Fault): string {
   return `${file}${line === 0 ? "" : `:${line}`} ${severity}: ${what}: ${why} – ${next} [${code}]`;
+}
+
+/** Formats the problems of a boot partition, one in each line, followed by a summary. */
+export function reportText(folder: string, faults: readonly Fault[]): string {
+  const errors = faults.filter(({ severity }) => severity === "error").length;
+  const summary =
+    faults.length === 0 ? "no problems found" : `errors ${errors}, warnings ${faults.length - errors}`;
+  return [...faults.map(faultText), `${folder}: ${summary}`, ""].join("\n");
 }

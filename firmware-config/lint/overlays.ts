@@ -60,18 +60,18 @@ export const KNOWN_OVERLAYS: Overlays = {
 const PARAMETER = /^(?:Params:| {7}) (\S+)(?: {2,}\S.*)?$/;
 
 /**
- * Returns the partition's overlays from overlays/README, or else from the file names. Without either, it
- * returns the built-in list.
+ * Returns the partition's overlays from overlays/README and from the file names, which also include those
+ * of other makers. Without either, it returns the built-in list.
  *
  * @param readme the text of overlays/README, or null if it is missing
  * @param names the names of the overlay files, or an empty list if the folder is not available
  */
 export function overlaysOf(readme: string | null, names: readonly string[]): Overlays {
   const listed = readme === null ? null : readOverlays(readme);
-  if (listed !== null || names.length === 0) return listed ?? KNOWN_OVERLAYS;
+  if (names.length === 0) return listed ?? KNOWN_OVERLAYS;
   const known = KNOWN_OVERLAYS.parameters;
   const parameters = new Map([BASE, ...names].map((name) => [name, known.get(name) ?? null]));
-  return { isComplete: true, parameters };
+  return { isComplete: true, parameters: new Map([...parameters, ...(listed?.parameters ?? [])]) };
 }
 
 /** Returns false if the overlay is known not to have this parameter. */

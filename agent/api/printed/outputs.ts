@@ -17,6 +17,7 @@ import { streetInfoView } from "../streetInfo.ts";
 import { votesView } from "../votes.ts";
 import * as admin from "./admin.ts";
 import { billsView, billView, siteAccountsView, siteStepsView } from "./bills.ts";
+import { boardsView } from "./boards.ts";
 import { estimateView } from "./estimate.ts";
 import * as gateway from "./gateway.ts";
 import { instructionView } from "./grid.ts";
@@ -38,6 +39,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.bill/1": billView,
   "edso.bills/1": billsView,
   "edso.block/2": ledger.blockView,
+  "edso.boards/1": boardsView,
   "edso.charter/1": streetInfoView,
   "edso.clock-vouch/1": gateway.clockConfirmView,
   "edso.codes/1": codesView,

@@ -14,6 +14,13 @@ export const EXAMPLES: readonly Example[] = [
     "edso init --name oak-1 --data ./gateway --line /dev/ttyUSB0 --meter consumption:eastron-sdm630:2:20239881",
     "Set up a gateway with one consumption meter at unit id 2.",
   ],
+  ["edso board list", "List the supported HATs and real-time clocks."],
+  [
+    "edso board enable rs485-can-hat",
+    "Set up the Raspberry Pi's serial port for this HAT. Run it with sudo.",
+  ],
+  ["edso board disable rs485-can-hat", "Restore config.txt and cmdline.txt. Run it with sudo."],
+  ["edso board check --boot /media/bootfs", "Check the boot files of an SD card in another computer."],
   ["edso meter scan --port /dev/ttyUSB0 --baud 9600 --units 1-10", "Find the meters on a bus."],
   ["edso meter test", "Test the wiring and direction of every configured meter."],
   ["edso meter read --port /dev/ttyUSB0 --definition eastron-sdm630 --unit 2", "Read one meter once."],
