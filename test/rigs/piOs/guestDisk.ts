@@ -1,0 +1,82 @@
+/** Builds and caches the guest's disk, which has Raspberry Pi OS's two partitions, and its kernel and initrd. */
+import { createHash } from "node:crypto";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { cpioArchive } from "../../../deploy/image/cpio.ts";
+import { debianPart, type PartStore } from "../../../deploy/image/debianPart.ts";
+import { writeInitrd } from "../../../deploy/image/initrd.ts";
+import { KERNEL, SYSTEM } from "../../../deploy/image/recipe.ts";
+import { runTool } from "../../../deploy/runTool.ts";
+import { CMDLINE_TXT, CONFIG_TXT, writeBootPartition } from "../../support/bootPartition.ts";
+import type { BootFiles } from "../image/bootFiles.ts";
+import { RECIPE, resembleRaspberryPiOs } from "./guestSystem.ts";
+
+const MIB = 2 ** 20;
+const BOOT = { startMib: 4, sizeMib: 128 };
+const ROOT = { startMib: BOOT.startMib + BOOT.sizeMib, sizeMib: 2048 };
+/** Replaces the image's own init, which expects a read-only root partition and a data partition. */
+const INIT = `#!/bin/sh
+export PATH=/usr/bin:/usr/sbin
+mount -t proc proc /proc
+mount -t devtmpfs dev /dev
+for module in virtio_blk crc32c_generic ext4; do modprobe -q $module; done
+until [ -b /dev/vda2 ]; do sleep 1; done
+mount -t ext4 /dev/vda2 /whole
+umount /proc
+mount --move /dev /whole/dev
+exec switch_root /whole /sbin/init
+`;
+/** qemu runs no Raspberry Pi firmware, so nothing reads cmdline.txt, and the kernel gets this line instead. */
+const APPEND = "rdinit=/plain-init root=/dev/vda2 rw console=ttyAMA0 loglevel=6";
+const LARGE_DRIVERS = /\/kernel\/(sound|drivers\/(gpu|infiniband|media|net\/(ethernet|wireless)))$/;
+
+/** Returns the guest's files, and builds them first unless they are in the cache. */
+export async function guestDisk(store: PartStore): Promise<BootFiles> {
+  const recipe = JSON.stringify([RECIPE, INIT, CONFIG_TXT, CMDLINE_TXT, BOOT, ROOT]);
+  const folder = join(store.cache, `pi-os-${createHash("sha256").update(recipe).digest("hex").slice(0, 16)}`);
+  if (!existsSync(folder)) {
+    console.log(`building ${folder}`);
+    mkdirSync(store.cache, { recursive: true });
+    const work = mkdtempSync(`${folder}.`);
+    try {
+      renameSync(await build(store, work), folder);
+    } finally {
+      rmSync(work, { recursive: true, force: true });
+    }
+  }
+  return { disk: join(folder, "disk.img"), kernel: join(folder, "vmlinuz"), initrd: join(folder, "initrd"), append: APPEND };
+}
+
+async function build(store: PartStore, work: string): Promise<string> {
+  const folderOf = (name: string) => mkdirSync(join(work, name), { recursive: true }) ?? join(work, name);
+  const [root, kernel, boot, out] = [folderOf("root"), folderOf("kernel"), folderOf("boot"), folderOf("out")];
+  for (const [part, folder] of [[SYSTEM, root], [KERNEL, kernel]] as const)
+    await runTool("tar", ["--extract", "--numeric-owner", "--file", await debianPart(part, store), "--directory", folder]);
+  await resembleRaspberryPiOs(root);
+  const modules = "usr/lib/modules";
+  const [version = ""] = readdirSync(join(kernel, modules));
+  await runTool("depmod", ["--basedir", join(kernel, "usr"), version]);
+  cpSync(join(kernel, modules), join(root, modules), { recursive: true, filter: (path) => !LARGE_DRIVERS.test(path) });
+  cpSync(join(kernel, `boot/vmlinuz-${version}`), join(out, "vmlinuz"));
+  const initrd = join(out, "initrd");
+  await writeInitrd({ kernel, version, work: folderOf("initrd") }, initrd);
+  // The kernel unpacks one archive after another.
+  const init = cpioArchive([{ name: "plain-init", kind: "file", content: INIT }]);
+  writeFileSync(initrd, Buffer.concat([init, readFileSync(initrd)]));
+  writeBootPartition(boot);
+  await writePartitions(join(out, "disk.img"), boot, root);
+  return out;
+}
+
+async function writePartitions(disk: string, boot: string, root: string): Promise<void> {
+  writeFileSync(disk, "");
+  truncateSync(disk, (ROOT.startMib + ROOT.sizeMib) * MIB);
+  const table = `${BOOT.startMib}MiB,${BOOT.sizeMib}MiB,c\n${ROOT.startMib}MiB,,83\n`;
+  await runTool("sh", ["-c", 'printf %s "$1" | sfdisk --quiet "$2"', "sh", table, disk]);
+  const place = ["--offset", String(BOOT.startMib * 2048), disk, String(BOOT.sizeMib * 1024)];
+  await runTool("mkfs.vfat", ["-F", "32", "-s", "2", "-n", "bootfs", ...place]);
+  const names = readdirSync(boot).map((name) => join(boot, name));
+  await runTool("mcopy", ["-s", "-i", `${disk}@@${BOOT.startMib * MIB}`, ...names, "::"]);
+  const options = ["-q", "-F", "-t", "ext4", "-L", "rootfs", "-d", root, "-E", `offset=${ROOT.startMib * MIB},nodiscard`];
+  await runTool("mke2fs", [...options, disk, `${ROOT.sizeMib}m`]);
+}

@@ -1,0 +1,118 @@
+/** Follows the Raspberry Pi guide from the package to a settled street. The neighbour is a process on this machine. */
+import { execFile } from "node:child_process";
+import { Resolver } from "node:dns/promises";
+import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { promisify } from "node:util";
+import * as assert from "uvu/assert";
+import { Chromium, type Tab } from "../../support/chromium.ts";
+import { PROGRAM } from "../../support/demoProcess.ts";
+import type { HouseholdLine } from "../../support/householdLine.ts";
+import { PHONE } from "../../support/pageFlaws.ts";
+import type { Home } from "../image/home.ts";
+import type { HostHome } from "../image/hostHome.ts";
+import { heldIn } from "../image/ledgerReadings.ts";
+import type { Notes } from "../image/notes.ts";
+import { HOST_NAME } from "./guestSystem.ts";
+import type { Installer } from "./installer.ts";
+
+/** What every step of the rig works with. */
+export type Scene = {
+  readonly home: Home;
+  readonly line: HouseholdLine;
+  readonly neighbour: HostHome;
+  readonly installer: Installer;
+  readonly notes: Notes;
+  readonly directory: string;
+};
+
+const STREET = "oak-road";
+/** A real street has 900. This is long enough for an emulated board to vote in time. */
+const INTERVAL_SECONDS = 30;
+const STEP_LIMIT_MS = 600_000;
+const ASK_EVERY_MS = 10_000;
+const MDNS_PORT = 5353;
+
+/** Copies and installs the package, and returns the address and the setup code that the installation printed. */
+export async function install({ installer, home }: Scene): Promise<{ url: string; code: string }> {
+  await installer.onPc("scp ");
+  const printed = await installer.onGateway("apt install");
+  const [url] = new RegExp(`http://${HOST_NAME}\\.local\\S*`).exec(printed) ?? [];
+  const [, code] = /Setup code: ([0-9A-Z]{4}-[0-9A-Z]{4})/.exec(printed) ?? [];
+  assert.ok(url !== undefined && code !== undefined, printed);
+  assert.match(printed, `http://${home.address}/`);
+  return { url, code };
+}
+
+/** Asks the gateway's Avahi for its name and its web service, as a phone does. */
+export async function answersByName({ home }: Scene): Promise<void> {
+  const resolver = new Resolver();
+  resolver.setServers([`${home.address}:${MDNS_PORT}`]);
+  assert.equal(await resolver.resolve4(`${HOST_NAME}.local`), [home.address]);
+  const [service] = await resolver.resolveSrv(`${HOST_NAME}._http._tcp.local`);
+  assert.equal([service?.name, service?.port], [`${HOST_NAME}.local`, 80]);
+}
+
+/** Sets up the meters in the wizard, and joins the street that the neighbour creates. Returns true. */
+export async function joinStreet(scene: Scene, { url, code }: { url: string; code: string }): Promise<true> {
+  const phone = await Chromium.start("en-GB", { [`${HOST_NAME}.local`]: scene.home.address });
+  try {
+    const tab = await phone.open("about:blank", PHONE);
+    tab.patienceMs = STEP_LIMIT_MS;
+    await setUpMeters(scene, tab, url, code);
+    await scene.installer.inWizard(tab, "Join a street on this network");
+    await tab.sees(code);
+    await createStreet(scene, code);
+    await tab.sees("Setup is complete");
+    return true;
+  } finally {
+    await phone.close();
+  }
+}
+
+/** Waits until the neighbour's ledger has a new interval with a reading of both homes. With two homes, both voted. */
+export async function settles({ neighbour }: Scene): Promise<true> {
+  const since = Math.floor(Date.now() / 1000 / INTERVAL_SECONDS) - 1;
+  await eventually("an interval with both homes", async () => {
+    const { readings } = heldIn(await neighbour.edso("ledger", "export"));
+    const intervals = [...readings].map((reading) => Number(reading.split(" ")[0])).filter((one) => one >= since);
+    return intervals.some((one) => [HOST_NAME, neighbour.name].every((name) => readings.has(`${one} ${name}`)));
+  });
+  return true;
+}
+
+async function setUpMeters({ installer, line }: Scene, tab: Tab, url: string, code: string): Promise<void> {
+  await installer.inWizard(tab, () => tab.go(url), ["Setup code", code], "Continue");
+  for (const text of ["2 meters found", "turn on a kettle"]) await tab.sees(text);
+  await installer.inWizard(tab, () => line.turnKettle("on"));
+  await tab.sees("Direction OK: the load rose");
+  await installer.inWizard(tab, "Save and continue");
+  line.turnKettle("off");
+}
+
+/** The neighbour uses the command line, because the wizard only creates streets with 15-minute intervals. */
+async function createStreet({ neighbour, directory }: Scene, code: string): Promise<void> {
+  await eventually("the neighbour finds the gateway", async () =>
+    (await neighbour.edso("street", "find", "--json")).includes(`"name":"${HOST_NAME}"`),
+  );
+  await neighbour.edso("street", "confirm", HOST_NAME, code, "--street", STREET);
+  const data = join(directory, neighbour.name);
+  const terms = `--street ${STREET} --mode grid-tied --interval-seconds ${INTERVAL_SECONDS}`;
+  const prices = "--currency EUR --supplier-sells 0.32 --supplier-buys 0.08";
+  const files = ["--admin-key", join(directory, "grid-admin.sealed"), "--data", data];
+  const args = [PROGRAM, "street", "create", ...`${terms} ${prices}`.split(" "), ...files];
+  const creating = promisify(execFile)(process.execPath, args, { env: { ...process.env, EDSO_CLOCK_TRUST: "assume" } });
+  creating.child.stdin?.end("seven quiet lanterns over water\n");
+  await creating;
+  await neighbour.joins(STEP_LIMIT_MS);
+}
+
+async function eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
+  const deadlineMs = performance.now() + STEP_LIMIT_MS;
+  let failure: unknown = null;
+  const tried = () => holds().catch((error: unknown) => { failure = error; return false; });
+  while (!(await tried())) {
+    if (performance.now() > deadlineMs) throw new Error(`timed out waiting for: ${what}; last error: ${failure}`);
+    await pause(ASK_EVERY_MS);
+  }
+}

@@ -1,0 +1,125 @@
+/**
+ * `npm run rig -- pi-os` follows docs/get-started/raspberry-pi.md in an emulated arm64 guest that resembles Raspberry Pi
+ * OS Lite. docs/contributing/rigs.md lists the checks. The exit code is 0 only if every check passed.
+ */
+import "../../../agent/compat.ts";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { homedir, tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { buildDeb, bundlePrograms } from "../../../deploy/deb/buildDeb.ts";
+import { startHouseholdLine } from "../../support/householdLine.ts";
+import type { BootFiles } from "../image/bootFiles.ts";
+import { Card } from "../image/card.ts";
+import { Home } from "../image/home.ts";
+import { HostHome } from "../image/hostHome.ts";
+import { whyNot } from "../image/machine.ts";
+import { enterNamespace, isInNamespace, Network } from "../image/network.ts";
+import { Notes } from "../image/notes.ts";
+import { endOnSignal } from "../image/ownProcesses.ts";
+import { createSshKey } from "../image/shell.ts";
+import { leftOut, parseFlags, runRig, type Totals } from "../rig.ts";
+import { guestDisk } from "./guestDisk.ts";
+import { HOST_NAME, KEY_FILE } from "./guestSystem.ts";
+import { Installer } from "./installer.ts";
+import { answersByName, install, joinStreet, type Scene, settles } from "./route.ts";
+import * as system from "./systemChecks.ts";
+
+type Options = { readonly upgrade: boolean; readonly keep?: string; readonly cache: string; readonly mirror: string };
+
+const USAGE = `npm run rig -- pi-os
+  --upgrade      also upgrades from a signed APT repository, and purges the package
+  --keep DIR     a new folder for the SD card, the console and the neighbour's log
+  --cache DIR    of the guest's disk; default ~/.cache/edso/image
+  --mirror URL   of Debian, if the base system is not in the cache`;
+const FLAGS = {
+  upgrade: { type: "boolean", default: false },
+  keep: { type: "string" },
+  cache: { type: "string", default: join(homedir(), ".cache/edso/image") },
+  mirror: { type: "string", default: "http://deb.debian.org" },
+} as const;
+/** The roof produces more than the home uses, so that the neighbour buys energy. */
+const POWER = { solarW: 3_000, homeW: 430 };
+
+const read = (args: readonly string[]): Options => parseFlags({ args: [...args], options: FLAGS }).values;
+process.exitCode = await runRig({ name: "pi-os", usage: USAGE, read, run });
+
+async function run(options: Options): Promise<Totals | number> {
+  const lack = whyNot();
+  if (lack !== null) return leftOut("the package in an arm64 guest", lack);
+  if (!isInNamespace()) return prepare(options);
+  endOnSignal();
+  const network = await Network.start(1);
+  const notes = new Notes((line) => console.log(line));
+  notes.begin("pi-os");
+  const scene = await sceneIn(process.env.EDSO_RIG_DIRECTORY ?? "", notes);
+  try {
+    if (await followGuide(scene)) await checkSystem(scene, options);
+  } finally {
+    await scene.home.end();
+    await scene.neighbour.end();
+    await network.stop();
+  }
+  return notes.totals;
+}
+
+/** Builds the guest and the packages while they can still be fetched, and then runs the rest in a private network. */
+async function prepare({ upgrade, keep, cache, mirror }: Options): Promise<number> {
+  const directory = keep === undefined ? await mkdtemp(join(tmpdir(), "edso-pi-os-")) : resolve(keep);
+  await mkdir(directory, { recursive: true });
+  try {
+    const common = { architecture: "arm64", epochSeconds: Math.floor(Date.now() / 1000) } as const;
+    await writeFile(join(directory, "boot.json"), JSON.stringify(await guestDisk({ ...common, cache, mirror })));
+    await bundlePrograms();
+    const request = { ...common, compression: "zstd" } as const;
+    await buildDeb({ ...request, out: directory });
+    if (upgrade) await buildDeb({ ...request, out: join(directory, system.REPOSITORY), version: system.LATER_VERSION });
+    return await enterNamespace({ EDSO_RIG_DIRECTORY: directory });
+  } finally {
+    if (keep === undefined) await rm(directory, { recursive: true, force: true });
+  }
+}
+
+async function sceneIn(directory: string, notes: Notes): Promise<Scene> {
+  const boot: BootFiles = JSON.parse(await readFile(join(directory, "boot.json"), "utf8"));
+  const key = await createSshKey(directory);
+  const card = await Card.flash(boot.disk, directory, HOST_NAME);
+  await card.write(KEY_FILE, `${key.publicKey}\n`);
+  const line = await startHouseholdLine(POWER, 1);
+  const monitorSocket = join(directory, "monitor");
+  const home = new Home({ name: HOST_NAME, number: 0, card, boot, key, meters: async () => line, monitorSocket });
+  const neighbour = await HostHome.setUp("oak-2", 0, directory);
+  return { home, line, neighbour, notes, directory, installer: new Installer(directory, home.address, key) };
+}
+
+/** Returns true if the street has settled. */
+async function followGuide(scene: Scene): Promise<boolean> {
+  const { home, notes, installer } = scene;
+  const startedMs = performance.now();
+  const step = async <Result>(name: string, act: () => Promise<Result>) => {
+    const result = await notes.test(name, act);
+    notes.say(`${Math.round((performance.now() - startedMs) / 1000)} s after power-on`);
+    return result;
+  };
+  await home.start();
+  if ((await step("the system boots, and accepts SSH", () => home.opens())) === null) return false;
+  const printed = await step("one command installs edso, and prints the address and setup code", () => install(scene));
+  if (printed === null) return false;
+  await notes.test("Avahi announces the name and the web UI", () => answersByName(scene));
+  const joined = await step("the wizard finds the meters and joins the street", () => joinStreet(scene, printed));
+  if (joined === null) return false;
+  const settled = await step("the agent has started by itself, and the street settles", () => settles(scene));
+  for (const [name, count] of Object.entries(installer.counts)) notes.figure(name, count);
+  return settled !== null;
+}
+
+async function checkSystem(scene: Scene, { upgrade }: Options): Promise<void> {
+  const test = (name: string, check: (scene: Scene) => Promise<void>) => scene.notes.test(name, () => check(scene));
+  await test("the time comes from the router, and edso recognises it", system.usesRoutersTime);
+  await test("the watchdog and the restart after a panic are configured", system.restartsWhenHung);
+  await test("a HAT is enabled and disabled on the FAT partition", system.togglesHat);
+  if (upgrade) {
+    await test("apt upgrades edso from a signed repository, and the street settles again", system.upgrades);
+    await test("a purge leaves nothing behind", system.purges);
+  }
+  await test("the agent's log survives a power cut", system.keepsJournal);
+}

@@ -1,0 +1,80 @@
+/** Checks what the package has done to the guest's system. These commands are not part of the guide's route. */
+import { mkdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as assert from "uvu/assert";
+import { runTool } from "../../../deploy/runTool.ts";
+import { createArchiveKey, publish, withServedFolder } from "../../support/aptServer.ts";
+import { CMDLINE_TXT, CONFIG_TXT } from "../../support/bootPartition.ts";
+import { guideBlock } from "../../support/guideCommands.ts";
+import { readPartitions } from "../image/card.ts";
+import { HOST_ADDRESS } from "../image/network.ts";
+import { GUIDE } from "./installer.ts";
+import { type Scene, settles } from "./route.ts";
+
+/** The folder of the run's directory that has the package of a later version. */
+export const REPOSITORY = "repository";
+export const LATER_VERSION = "99.0.0";
+const INSTALL_GUIDE = "docs/guides/installer/install-software.md";
+const LIMIT_MS = 1_200_000;
+
+/** Checks that timesyncd uses the server from DHCP, and that the agent saw the clock being set in this boot. */
+export async function usesRoutersTime({ home: { shell } }: Scene): Promise<void> {
+  assert.is(await shell.run("timedatectl show-timesync -P ServerName"), `${HOST_ADDRESS}\n`);
+  assert.match(await shell.run("timedatectl show-timesync -P SystemNTPServers"), /^\S+ .*pool\.ntp\.org/);
+  await shell.run('sudo grep -qF "$(cat /proc/sys/kernel/random/boot_id)" /var/lib/edso/clock-set');
+}
+
+/** Checks the settings only, because the emulator's command line lengthens the watchdog's timeout. */
+export async function restartsWhenHung({ home: { shell } }: Scene): Promise<void> {
+  assert.match(await shell.run("systemd-analyze cat-config systemd/system.conf"), /^RuntimeWatchdogSec=15s$/m);
+  assert.is(await shell.run("cat /proc/sys/kernel/panic"), "10\n");
+}
+
+/** Enables the guide's HAT on the FAT partition and disables it again. The card is read from outside the guest. */
+export async function togglesHat({ home }: Scene): Promise<void> {
+  const texts = async () => [String(await home.parts.card.read("config.txt")), String(await home.parts.card.read("cmdline.txt"))];
+  const [enable = ""] = guideBlock(GUIDE, "board enable").split("\n");
+  await home.shell.run(enable);
+  const [config = "", cmdline = ""] = await texts();
+  assert.match(config, "dtoverlay=disable-bt");
+  assert.not.match(cmdline, "serial0");
+  await home.shell.run(enable.replace("enable", "disable"));
+  assert.equal(await texts(), [CONFIG_TXT, CMDLINE_TXT]);
+}
+
+/** Upgrades the running gateway from a signed repository with the manual's commands, until it settles again. */
+export async function upgrades(scene: Scene): Promise<void> {
+  const { shell } = scene.home;
+  const [folder, key] = [join(scene.directory, REPOSITORY), join(scene.directory, "archive.asc")];
+  await createArchiveKey(key);
+  await publish(folder, key);
+  await shell.send(readFileSync(join(folder, "edso-archive-keyring.gpg")), "cat >edso-archive-keyring.gpg");
+  await withServedFolder(folder, HOST_ADDRESS, async (url) => {
+    await shell.run(`set -e\n${guideBlock(INSTALL_GUIDE, "Signed-By").replace(/https:\S+/, url)}`);
+    await shell.run(`set -e\nyes | { ${guideBlock(INSTALL_GUIDE, "--only-upgrade")}; }`, LIMIT_MS);
+  });
+  assert.is(await shell.run("dpkg-query --show edso"), `edso\t${LATER_VERSION}\n`);
+  await shell.run("systemctl is-active edso-page.socket && systemctl is-active edso");
+  await settles(scene);
+}
+
+/** Purges the package, and checks that nothing of it is left in /etc or running. */
+export async function purges({ home: { shell } }: Scene): Promise<void> {
+  await shell.run("sudo apt-get purge --yes edso", LIMIT_MS);
+  assert.is(await shell.run("sudo find /etc /var/lib/edso* -name '*edso*' -not -path '/etc/apt/*' 2>/dev/null || true"), "");
+  assert.is(await shell.run("systemctl list-units --plain --no-legend 'edso*'"), "");
+}
+
+/** Cuts the power, and reads the agent's log from the card. */
+export async function keepsJournal({ home, directory }: Scene): Promise<void> {
+  await home.cut();
+  const { path } = home.parts.card;
+  const partition = `${path}?offset=${(await readPartitions(path))[1]?.startBytes}`;
+  // e2fsck exits with 1 when it has changed the file system.
+  await runTool("sh", ["-c", 'e2fsck -p -E journal_only "$1"; [ $? -le 1 ]', "sh", partition]);
+  const copy = join(directory, "after-cut");
+  mkdirSync(copy);
+  await runTool("debugfs", ["-R", `rdump /var/log/journal ${copy}`, partition]);
+  const log = await runTool("journalctl", ["--directory", join(copy, "journal"), "--unit=edso", "--output=cat"]);
+  assert.match(log, '"event":"agent.');
+}
