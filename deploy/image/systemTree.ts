@@ -20,7 +20,6 @@ import { gatewayUnits } from "./units.ts";
 
 /**
  * The first folder has files for every gateway, and the second has files for this image's partition layout.
- * The rpi-image-gen layer uses only the first.
  */
 const OVERLAYS = ["overlay", "card"].map((name) => join(import.meta.dirname, name));
 /** Drivers for hardware that no gateway uses. */

@@ -169,6 +169,20 @@ export const RIGS: readonly RigRow[] = [
     short: { kind: "load" },
   },
   {
+    name: "pi-os",
+    description: "follows the Raspberry Pi guide in an arm64 guest, from the package to a settled street",
+    module: "rigs/piOs/run.ts",
+    needs: ["root", "qemu-system-aarch64"],
+    short: { kind: "load" },
+  },
+  {
+    name: "apt",
+    description: "installs and upgrades the package from a signed APT repository",
+    module: "rigs/apt/run.ts",
+    needs: ["root", "gpg"],
+    short: { kind: "load" },
+  },
+  {
     name: "page",
     description: "tours the dashboard in a browser and takes its screenshots",
     module: "rigs/page/household.ts",
