@@ -11,7 +11,9 @@ const ROOT = resolve(import.meta.dirname, "../..");
  * @param page the guide's path from the repository root
  */
 export function guideBlock(page: string, words: string): string {
-  const found = guideSteps(readFileSync(resolve(ROOT, page), "utf8")).find(({ text }) => text.includes(words));
+  const found = guideSteps(readFileSync(resolve(ROOT, page), "utf8")).find(({ text }) =>
+    text.includes(words),
+  );
   if (found === undefined) throw new Error(`${page} has no command with \`${words}\``);
   return found.text.trim();
 }

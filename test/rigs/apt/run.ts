@@ -15,7 +15,12 @@ import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { Notes } from "../image/notes.ts";
 import { leftOut, positionalsOf, runRig, type Totals } from "../rig.ts";
 
-type Place = { readonly work: string; readonly served: string; readonly system: SystemCopy; readonly url: string };
+type Place = {
+  readonly work: string;
+  readonly served: string;
+  readonly system: SystemCopy;
+  readonly url: string;
+};
 
 const GUIDE = "docs/guides/installer/install-software.md";
 const LATER_VERSION = "99.0.0";
@@ -26,7 +31,12 @@ const CODE_FILE = "/var/lib/edso/claim-code";
 const PREPARE = `rm -rf /etc/apt/sources.list /etc/apt/sources.list.d/* /var/lib/apt/lists/*
 echo 'Acquire::http::Proxy::127.0.0.1 "DIRECT"; APT::Get::Assume-Yes "true";' >/etc/apt/apt.conf.d/99rig`;
 
-process.exitCode = await runRig({ name: "apt", usage: "npm run rig -- apt", read: (args) => positionalsOf(args, 0), run });
+process.exitCode = await runRig({
+  name: "apt",
+  usage: "npm run rig -- apt",
+  read: (args) => positionalsOf(args, 0),
+  run,
+});
 
 async function run(): Promise<Totals | number> {
   const system = await SystemCopy.start();
@@ -36,7 +46,11 @@ async function run(): Promise<Totals | number> {
   try {
     await withTemporaryDirectory(async (work) => {
       const served = join(work, "served");
-      const request = { architecture: ARCHITECTURE, compression: "zstd", epochSeconds: 1_700_000_000 } as const;
+      const request = {
+        architecture: ARCHITECTURE,
+        compression: "zstd",
+        epochSeconds: 1_700_000_000,
+      } as const;
       await bundlePrograms();
       await buildDeb({ ...request, out: served });
       await buildDeb({ ...request, out: work, version: LATER_VERSION });
@@ -65,13 +79,22 @@ async function check(place: Place, notes: Notes): Promise<void> {
     notes.test(`apt refuses ${what}`, async () => {
       await publishLater(place, key);
       await tamper();
-      const { out, error } = await shell(place, `rm -rf /var/lib/apt/lists/*\n${guideBlock(GUIDE, "--only-upgrade")}`);
+      const { out, error } = await shell(
+        place,
+        `rm -rf /var/lib/apt/lists/*\n${guideBlock(GUIDE, "--only-upgrade")}`,
+      );
       assert.match(out + error, message);
       assert.is(await succeeds(place, "edso --version"), `${manifest.version}\n`);
     });
-  await refuses("a repository that another key has signed", /NO_PUBKEY|Missing key/, () => publish(served, join(work, "other.asc")));
-  await refuses("a repository without a signature", /does not have a Release file/, () => rmSync(join(served, "InRelease")));
-  await refuses("a changed list of packages", /Hash Sum mismatch/, () => flipByte(join(served, "Packages.gz")));
+  await refuses("a repository that another key has signed", /NO_PUBKEY|Missing key/, () =>
+    publish(served, join(work, "other.asc")),
+  );
+  await refuses("a repository without a signature", /does not have a Release file/, () =>
+    rmSync(join(served, "InRelease")),
+  );
+  await refuses("a changed list of packages", /Hash Sum mismatch/, () =>
+    flipByte(join(served, "Packages.gz")),
+  );
   await refuses("a changed package", /Hash Sum mismatch/, () => flipByte(join(served, LATER_FILE)));
   await notes.test("the manual's commands upgrade edso, and its data stays", async () => {
     await publishLater(place, key);

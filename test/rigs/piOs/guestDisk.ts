@@ -1,6 +1,17 @@
 /** Builds and caches the guest's disk, which has Raspberry Pi OS's two partitions, and its kernel and initrd. */
 import { createHash } from "node:crypto";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { cpioArchive } from "../../../deploy/image/cpio.ts";
 import { debianPart, type PartStore } from "../../../deploy/image/debianPart.ts";
@@ -44,19 +55,37 @@ export async function guestDisk(store: PartStore): Promise<BootFiles> {
       rmSync(work, { recursive: true, force: true });
     }
   }
-  return { disk: join(folder, "disk.img"), kernel: join(folder, "vmlinuz"), initrd: join(folder, "initrd"), append: APPEND };
+  return {
+    disk: join(folder, "disk.img"),
+    kernel: join(folder, "vmlinuz"),
+    initrd: join(folder, "initrd"),
+    append: APPEND,
+  };
 }
 
 async function build(store: PartStore, work: string): Promise<string> {
   const folderOf = (name: string) => mkdirSync(join(work, name), { recursive: true }) ?? join(work, name);
   const [root, kernel, boot, out] = [folderOf("root"), folderOf("kernel"), folderOf("boot"), folderOf("out")];
-  for (const [part, folder] of [[SYSTEM, root], [KERNEL, kernel]] as const)
-    await runTool("tar", ["--extract", "--numeric-owner", "--file", await debianPart(part, store), "--directory", folder]);
+  for (const [part, folder] of [
+    [SYSTEM, root],
+    [KERNEL, kernel],
+  ] as const)
+    await runTool("tar", [
+      "--extract",
+      "--numeric-owner",
+      "--file",
+      await debianPart(part, store),
+      "--directory",
+      folder,
+    ]);
   await resembleRaspberryPiOs(root);
   const modules = "usr/lib/modules";
   const [version = ""] = readdirSync(join(kernel, modules));
   await runTool("depmod", ["--basedir", join(kernel, "usr"), version]);
-  cpSync(join(kernel, modules), join(root, modules), { recursive: true, filter: (path) => !LARGE_DRIVERS.test(path) });
+  cpSync(join(kernel, modules), join(root, modules), {
+    recursive: true,
+    filter: (path) => !LARGE_DRIVERS.test(path),
+  });
   cpSync(join(kernel, `boot/vmlinuz-${version}`), join(out, "vmlinuz"));
   const initrd = join(out, "initrd");
   await writeInitrd({ kernel, version, work: folderOf("initrd") }, initrd);
@@ -77,6 +106,17 @@ async function writePartitions(disk: string, boot: string, root: string): Promis
   await runTool("mkfs.vfat", ["-F", "32", "-s", "2", "-n", "bootfs", ...place]);
   const names = readdirSync(boot).map((name) => join(boot, name));
   await runTool("mcopy", ["-s", "-i", `${disk}@@${BOOT.startMib * MIB}`, ...names, "::"]);
-  const options = ["-q", "-F", "-t", "ext4", "-L", "rootfs", "-d", root, "-E", `offset=${ROOT.startMib * MIB},nodiscard`];
+  const options = [
+    "-q",
+    "-F",
+    "-t",
+    "ext4",
+    "-L",
+    "rootfs",
+    "-d",
+    root,
+    "-E",
+    `offset=${ROOT.startMib * MIB},nodiscard`,
+  ];
   await runTool("mke2fs", [...options, disk, `${ROOT.sizeMib}m`]);
 }

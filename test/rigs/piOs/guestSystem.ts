@@ -18,9 +18,25 @@ export const RECIPE = {
   purged: ["chrony", "libnss-resolve", "systemd-resolved", "unattended-upgrades"],
   /** These only cost emulated time. */
   masked: [
-    ...["apt-daily.timer", "apt-daily-upgrade.timer", "dpkg-db-backup.timer", "e2scrub_all.timer", "fstrim.timer"],
-    ...["e2scrub_reap.service", "serial-getty@ttyAMA0.service", "systemd-binfmt.service", "wpa_supplicant.service"],
-    ...["modprobe@drm.service", "modprobe@efi_pstore.service", "sshd-keygen.service", "systemd-networkd.service"],
+    ...[
+      "apt-daily.timer",
+      "apt-daily-upgrade.timer",
+      "dpkg-db-backup.timer",
+      "e2scrub_all.timer",
+      "fstrim.timer",
+    ],
+    ...[
+      "e2scrub_reap.service",
+      "serial-getty@ttyAMA0.service",
+      "systemd-binfmt.service",
+      "wpa_supplicant.service",
+    ],
+    ...[
+      "modprobe@drm.service",
+      "modprobe@efi_pstore.service",
+      "sshd-keygen.service",
+      "systemd-networkd.service",
+    ],
   ],
   files: {
     "etc/hostname": `${HOST_NAME}\n`,
@@ -47,9 +63,16 @@ export async function resembleRaspberryPiOs(root: string): Promise<void> {
     mkdirSync(dirname(join(root, name)), { recursive: true });
     writeFileSync(join(root, name), text);
   }
-  for (const name of ["var/lib/apt/lists", ARCHIVES, "etc/apt/sources.list.d", "etc/resolv.conf", "var/log/journal"])
+  for (const name of [
+    "var/lib/apt/lists",
+    ARCHIVES,
+    "etc/apt/sources.list.d",
+    "etc/resolv.conf",
+    "var/log/journal",
+  ])
     rmSync(join(root, name), { recursive: true, force: true });
-  for (const name of ["boot/firmware", "etc/apt/sources.list.d"]) mkdirSync(join(root, name), { recursive: true });
+  for (const name of ["boot/firmware", "etc/apt/sources.list.d"])
+    mkdirSync(join(root, name), { recursive: true });
   await runTool("systemd-sysusers", [`--root=${root}`, "installer.conf"]);
   await runTool("systemctl", [`--root=${root}`, "mask", ...RECIPE.masked]);
   // These files tell systemd that no catalogue or cache has to be rebuilt at the first boot.
@@ -71,7 +94,11 @@ async function changePackages(root: string): Promise<void> {
   const debs = readdirSync(join(root, ARCHIVES)).filter((name) => name.endsWith(".deb"));
   const env = { PATH: "/usr/sbin:/usr/bin:/sbin:/bin", DEBIAN_FRONTEND: "noninteractive" };
   const dpkg = (...args: readonly string[]) =>
-    runTool("unshare", ["--mount", "--net", "sh", "-c", IN_CHROOT, "sh", root, "dpkg", "--force-unsafe-io", ...args], { env });
+    runTool(
+      "unshare",
+      ["--mount", "--net", "sh", "-c", IN_CHROOT, "sh", root, "dpkg", "--force-unsafe-io", ...args],
+      { env },
+    );
   await dpkg("--purge", ...RECIPE.purged);
   await dpkg("--install", ...debs.map((name) => `/${ARCHIVES}/${name}`));
 }

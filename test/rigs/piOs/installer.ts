@@ -21,9 +21,17 @@ export class Installer {
   /** This machine cannot resolve `.local` names, so the SSH configuration has the gateway's address. */
   constructor(directory: string, address: string, key: SshKey) {
     this.#directory = directory;
-    const settings = [`HostName ${address}`, `IdentityFile ${key.file}`, "IdentitiesOnly yes", "BatchMode yes"];
+    const settings = [
+      `HostName ${address}`,
+      `IdentityFile ${key.file}`,
+      "IdentitiesOnly yes",
+      "BatchMode yes",
+    ];
     const quiet = ["StrictHostKeyChecking no", "UserKnownHostsFile /dev/null", "LogLevel ERROR"];
-    writeFileSync(join(directory, "ssh-config"), [`Host ${HOST_NAME}.local`, ...settings, ...quiet, ""].join("\n"));
+    writeFileSync(
+      join(directory, "ssh-config"),
+      [`Host ${HOST_NAME}.local`, ...settings, ...quiet, ""].join("\n"),
+    );
   }
 
   /** Types the guide's command that contains `words` on the PC, and returns its output. */
@@ -39,7 +47,10 @@ export class Installer {
   }
 
   /** Performs steps in the wizard. A step is a button, a field with its text, or any other action. */
-  async inWizard(tab: Tab, ...steps: readonly (string | readonly [string, string] | (() => unknown))[]): Promise<void> {
+  async inWizard(
+    tab: Tab,
+    ...steps: readonly (string | readonly [string, string] | (() => unknown))[]
+  ): Promise<void> {
     for (const step of steps) {
       this.counts["actions in the wizard"] += 1;
       if (typeof step === "function") await step();

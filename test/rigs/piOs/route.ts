@@ -75,8 +75,12 @@ export async function settles({ neighbour }: Scene): Promise<true> {
   const since = Math.floor(Date.now() / 1000 / INTERVAL_SECONDS) - 1;
   await eventually("an interval with both homes", async () => {
     const { readings } = heldIn(await neighbour.edso("ledger", "export"));
-    const intervals = [...readings].map((reading) => Number(reading.split(" ")[0])).filter((one) => one >= since);
-    return intervals.some((one) => [HOST_NAME, neighbour.name].every((name) => readings.has(`${one} ${name}`)));
+    const intervals = [...readings]
+      .map((reading) => Number(reading.split(" ")[0]))
+      .filter((one) => one >= since);
+    return intervals.some((one) =>
+      [HOST_NAME, neighbour.name].every((name) => readings.has(`${one} ${name}`)),
+    );
   });
   return true;
 }
@@ -101,7 +105,9 @@ async function createStreet({ neighbour, directory }: Scene, code: string): Prom
   const prices = "--currency EUR --supplier-sells 0.32 --supplier-buys 0.08";
   const files = ["--admin-key", join(directory, "grid-admin.sealed"), "--data", data];
   const args = [PROGRAM, "street", "create", ...`${terms} ${prices}`.split(" "), ...files];
-  const creating = promisify(execFile)(process.execPath, args, { env: { ...process.env, EDSO_CLOCK_TRUST: "assume" } });
+  const creating = promisify(execFile)(process.execPath, args, {
+    env: { ...process.env, EDSO_CLOCK_TRUST: "assume" },
+  });
   creating.child.stdin?.end("seven quiet lanterns over water\n");
   await creating;
   await neighbour.joins(STEP_LIMIT_MS);
@@ -110,9 +116,14 @@ async function createStreet({ neighbour, directory }: Scene, code: string): Prom
 async function eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
   const deadlineMs = performance.now() + STEP_LIMIT_MS;
   let failure: unknown = null;
-  const tried = () => holds().catch((error: unknown) => { failure = error; return false; });
+  const tried = () =>
+    holds().catch((error: unknown) => {
+      failure = error;
+      return false;
+    });
   while (!(await tried())) {
-    if (performance.now() > deadlineMs) throw new Error(`timed out waiting for: ${what}; last error: ${failure}`);
+    if (performance.now() > deadlineMs)
+      throw new Error(`timed out waiting for: ${what}; last error: ${failure}`);
     await pause(ASK_EVERY_MS);
   }
 }

@@ -24,7 +24,12 @@ import { Installer } from "./installer.ts";
 import { answersByName, install, joinStreet, type Scene, settles } from "./route.ts";
 import * as system from "./systemChecks.ts";
 
-type Options = { readonly upgrade: boolean; readonly keep?: string; readonly cache: string; readonly mirror: string };
+type Options = {
+  readonly upgrade: boolean;
+  readonly keep?: string;
+  readonly cache: string;
+  readonly mirror: string;
+};
 
 const USAGE = `npm run rig -- pi-os
   --upgrade      also upgrades from a signed APT repository, and purges the package
@@ -68,11 +73,15 @@ async function prepare({ upgrade, keep, cache, mirror }: Options): Promise<numbe
   await mkdir(directory, { recursive: true });
   try {
     const common = { architecture: "arm64", epochSeconds: Math.floor(Date.now() / 1000) } as const;
-    await writeFile(join(directory, "boot.json"), JSON.stringify(await guestDisk({ ...common, cache, mirror })));
+    await writeFile(
+      join(directory, "boot.json"),
+      JSON.stringify(await guestDisk({ ...common, cache, mirror })),
+    );
     await bundlePrograms();
     const request = { ...common, compression: "zstd" } as const;
     await buildDeb({ ...request, out: directory });
-    if (upgrade) await buildDeb({ ...request, out: join(directory, system.REPOSITORY), version: system.LATER_VERSION });
+    if (upgrade)
+      await buildDeb({ ...request, out: join(directory, system.REPOSITORY), version: system.LATER_VERSION });
     return await enterNamespace({ EDSO_RIG_DIRECTORY: directory });
   } finally {
     if (keep === undefined) await rm(directory, { recursive: true, force: true });
@@ -86,7 +95,15 @@ async function sceneIn(directory: string, notes: Notes): Promise<Scene> {
   await card.write(KEY_FILE, `${key.publicKey}\n`);
   const line = await startHouseholdLine(POWER, 1);
   const monitorSocket = join(directory, "monitor");
-  const home = new Home({ name: HOST_NAME, number: 0, card, boot, key, meters: async () => line, monitorSocket });
+  const home = new Home({
+    name: HOST_NAME,
+    number: 0,
+    card,
+    boot,
+    key,
+    meters: async () => line,
+    monitorSocket,
+  });
   const neighbour = await HostHome.setUp("oak-2", 0, directory);
   return { home, line, neighbour, notes, directory, installer: new Installer(directory, home.address, key) };
 }
@@ -102,10 +119,14 @@ async function followGuide(scene: Scene): Promise<boolean> {
   };
   await home.start();
   if ((await step("the system boots, and accepts SSH", () => home.opens())) === null) return false;
-  const printed = await step("one command installs edso, and prints the address and setup code", () => install(scene));
+  const printed = await step("one command installs edso, and prints the address and setup code", () =>
+    install(scene),
+  );
   if (printed === null) return false;
   await notes.test("Avahi announces the name and the web UI", () => answersByName(scene));
-  const joined = await step("the wizard finds the meters and joins the street", () => joinStreet(scene, printed));
+  const joined = await step("the wizard finds the meters and joins the street", () =>
+    joinStreet(scene, printed),
+  );
   if (joined === null) return false;
   const settled = await step("the agent has started by itself, and the street settles", () => settles(scene));
   for (const [name, count] of Object.entries(installer.counts)) notes.figure(name, count);
@@ -113,7 +134,8 @@ async function followGuide(scene: Scene): Promise<boolean> {
 }
 
 async function checkSystem(scene: Scene, { upgrade }: Options): Promise<void> {
-  const test = (name: string, check: (scene: Scene) => Promise<void>) => scene.notes.test(name, () => check(scene));
+  const test = (name: string, check: (scene: Scene) => Promise<void>) =>
+    scene.notes.test(name, () => check(scene));
   await test("the time comes from the router, and edso recognises it", system.usesRoutersTime);
   await test("the watchdog and the restart after a panic are configured", system.restartsWhenHung);
   await test("a HAT is enabled and disabled on the FAT partition", system.togglesHat);

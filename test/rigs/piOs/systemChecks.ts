@@ -26,13 +26,19 @@ export async function usesRoutersTime({ home: { shell } }: Scene): Promise<void>
 
 /** Checks the settings only, because the emulator's command line lengthens the watchdog's timeout. */
 export async function restartsWhenHung({ home: { shell } }: Scene): Promise<void> {
-  assert.match(await shell.run("systemd-analyze cat-config systemd/system.conf"), /^RuntimeWatchdogSec=15s$/m);
+  assert.match(
+    await shell.run("systemd-analyze cat-config systemd/system.conf"),
+    /^RuntimeWatchdogSec=15s$/m,
+  );
   assert.is(await shell.run("cat /proc/sys/kernel/panic"), "10\n");
 }
 
 /** Enables the guide's HAT on the FAT partition and disables it again. The card is read from outside the guest. */
 export async function togglesHat({ home }: Scene): Promise<void> {
-  const texts = async () => [String(await home.parts.card.read("config.txt")), String(await home.parts.card.read("cmdline.txt"))];
+  const texts = async () => [
+    String(await home.parts.card.read("config.txt")),
+    String(await home.parts.card.read("cmdline.txt")),
+  ];
   const [enable = ""] = guideBlock(GUIDE, "board enable").split("\n");
   await home.shell.run(enable);
   const [config = "", cmdline = ""] = await texts();
@@ -61,7 +67,12 @@ export async function upgrades(scene: Scene): Promise<void> {
 /** Purges the package, and checks that nothing of it is left in /etc or running. */
 export async function purges({ home: { shell } }: Scene): Promise<void> {
   await shell.run("sudo apt-get purge --yes edso", LIMIT_MS);
-  assert.is(await shell.run("sudo find /etc /var/lib/edso* -name '*edso*' -not -path '/etc/apt/*' 2>/dev/null || true"), "");
+  assert.is(
+    await shell.run(
+      "sudo find /etc /var/lib/edso* -name '*edso*' -not -path '/etc/apt/*' 2>/dev/null || true",
+    ),
+    "",
+  );
   assert.is(await shell.run("systemctl list-units --plain --no-legend 'edso*'"), "");
 }
 
@@ -75,6 +86,11 @@ export async function keepsJournal({ home, directory }: Scene): Promise<void> {
   const copy = join(directory, "after-cut");
   mkdirSync(copy);
   await runTool("debugfs", ["-R", `rdump /var/log/journal ${copy}`, partition]);
-  const log = await runTool("journalctl", ["--directory", join(copy, "journal"), "--unit=edso", "--output=cat"]);
+  const log = await runTool("journalctl", [
+    "--directory",
+    join(copy, "journal"),
+    "--unit=edso",
+    "--output=cat",
+  ]);
   assert.match(log, '"event":"agent.');
 }
