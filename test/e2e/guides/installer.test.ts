@@ -1,8 +1,9 @@
 // time limit: 600 s
 /** Follows the installer's guides with simulated meters. */
-import { cp, readFile, writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { test } from "uvu";
+import { writeBootPartition } from "../../support/bootPartition.ts";
 import { type GuideShell, withGuideShell } from "../../support/guideShell.ts";
 
 const ROOT = resolve(import.meta.dirname, "../../..");
@@ -23,12 +24,11 @@ const CLOCK_AHEAD = "const now = Date.now; Date.now = () => now() + 300_000;";
 test("the guides for wiring, meter definitions and meter arrangements work", async () => {
   await withGuideShell(async (shell) => {
     await simulateMeters(shell, "meters");
-    await prepareBootPartition(shell);
+    writeBootPartition(join(shell.directory, "bootfs"));
     await shell.follow("docs/guides/installer/hardware.md", {
       adapt: (text) =>
         text
-          .replace("npm run", `npm --prefix "${ROOT}" --no-update-notifier run`)
-          .replace("/media/$USER/bootfs", '"$PWD/bootfs"')
+          .replace(/^.*edso board .*$/m, "$& --boot bootfs")
           .replace("/dev/ttyUSB0", "./meters")
           // The direction check takes up to a minute at the hours when the simulated load is small.
           .replace("meter test", "meter test --sign-seconds 0"),
@@ -103,12 +103,6 @@ async function simulateMeters(shell: GuideShell, port: string, options = ""): Pr
 }
 
 /** Copies edso's boot files and enables the board's overlay, as the guide tells the reader to. */
-async function prepareBootPartition({ directory }: GuideShell): Promise<void> {
-  await cp(join(ROOT, "firmware-config/boot"), join(directory, "bootfs"), { recursive: true });
-  const path = join(directory, "bootfs/config.txt");
-  await writeFile(path, (await readFile(path, "utf8")).replace("#dtoverlay=sc16", "dtoverlay=sc16"));
-}
-
 /** Adds the guide's example of a battery to a configuration file. */
 async function addBattery({ directory }: GuideShell, config: string): Promise<void> {
   const page = await readFile(join(ROOT, "docs/guides/installer/batteries.md"), "utf8");

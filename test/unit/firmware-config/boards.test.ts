@@ -9,7 +9,7 @@ import { lintBoot } from "../../../firmware-config/lint/lint.ts";
 const ROOT = resolve(import.meta.dirname, "../../..");
 const SYSTEM = "firmware-config/system/usr/lib";
 const HEAD = [
-  "| Board | `--board` | Port | Line in `config.txt` | Send/receive switching |",
+  "| Board | Name | Port | Line in `config.txt` | Send/receive switching |",
   "|---|---|---|---|---|",
 ];
 /** Seconds that the chip can count. @source linux, drivers/watchdog/bcm2835_wdt.c, PM_WDOG_TIME_SET */
