@@ -69,6 +69,8 @@ export type ActuatorOnLine = {
 
 /** An open bus. */
 export interface Line {
+  /** The port as configured. */
+  readonly path: string;
   /**
    * Returns a meter on this bus. A bus can serve any number of meters.
    *
@@ -122,6 +124,7 @@ export async function openLine(options: LineOptions): Promise<Line> {
   await bus.open(options.keepsTrying ?? false).catch(rethrow);
   const access = (unitId: number) => busAccess(bus, checkedUnit(unitId, isRtu));
   return {
+    path,
     access,
     meter: ({ definition, unitId, invert = false }) => {
       const device: Device = {

@@ -9,6 +9,7 @@ import { dispatchableView } from "./dispatchables.ts";
 import { mandateView } from "./governance.ts";
 import { healthView } from "./health.ts";
 import { diskUsageView } from "./history.ts";
+import { updateView } from "./lastUpdate.ts";
 import { STATUS_SCHEMA } from "./statusEndpoint.ts";
 import { protocolVersionView } from "./streetInfo.ts";
 import { ownVoteView } from "./votes.ts";
@@ -89,7 +90,12 @@ export const reachView = z.object({
 export type ReachView = InferReadonly<typeof reachView>;
 
 /** A problem that needs attention although the gateway is running. */
-export const noticeView = z.object({ code: z.string(), says: z.string(), next: z.string() });
+export const noticeView = z.object({
+  code: z.string(),
+  says: z.string(),
+  next: z.string(),
+  subject: z.string().optional(),
+});
 export type NoticeView = InferReadonly<typeof noticeView>;
 
 /** Another member, as this gateway sees it. */
@@ -99,7 +105,7 @@ export const neighbourView = z.object({
   state: z
     .enum(["connected", "heard", "away"])
     .describe(
-      "`heard` means that its messages arrived through other gateways within the last interval. `away` means offline.",
+      "`heard` means that it is online, but only reachable through other gateways. `away` means offline.",
     ),
   way: z
     .enum(["near", "far", "relay"])
@@ -143,6 +149,10 @@ export const meterView = z.object({
     .describe("The import register. Both registers are absent unless the state is `measured`."),
   exportWh: z.int().nullable().optional(),
   sampleAgeSeconds: z.int().nullable(),
+  hasWorked: z
+    .boolean()
+    .optional()
+    .describe("Present if the state is `missing`. False if the meter is not known to have ever responded."),
 });
 export type MeterView = InferReadonly<typeof meterView>;
 
@@ -175,22 +185,6 @@ export const actuatorView = z.object({
 });
 export type ActuatorView = InferReadonly<typeof actuatorView>;
 
-/** The result of the last update. */
-export const updateView = z.object({
-  state: z
-    .enum(["updated", "refused", "returned", "failed"])
-    .describe(
-      "`returned` means that the update was rolled back. `failed` means that the automatic rollback did not succeed.",
-    ),
-  from: z.string().nullable(),
-  to: z.string().nullable(),
-  at: z.string(),
-  code: z.string().nullable(),
-  what: z.string(),
-  why: z.string().nullable(),
-  next: z.string().nullable(),
-});
-
 /** The response of `GET /api/v1/status`. */
 export const statusView = z.object({
   schema: z.literal(STATUS_SCHEMA),
@@ -202,6 +196,10 @@ export const statusView = z.object({
   now: z.string(),
   health: healthView.optional().describe("The verdict and all current faults. Absent in older versions."),
   clock: clockTrust,
+  isClockAssumed: z
+    .boolean()
+    .optional()
+    .describe("Present if `clock.trust` is `assume`, so that `synchronised` has not been checked."),
   keepsRecords: z.boolean().optional().describe("True if load profile records are enabled in the street."),
   clockAheadMs: z
     .int()
@@ -245,7 +243,7 @@ export const statusView = z.object({
     connected: z
       .int()
       .describe(
-        "The number of voters online, including this gateway. A voter counts if it is connected, or if its messages arrived through other gateways within the last interval.",
+        "The number of voters online, including this gateway. A voter counts if it is connected, or reachable through other gateways.",
       ),
   }),
   reach: z

@@ -46,6 +46,7 @@ export const METERS = {
   DRIVER_UNKNOWN_QUANTITY: { exit: 69, what: "a device definition refers to an unknown quantity", next: VALIDATE },
   DRIVER_WRONG_MODEL: { exit: 69, what: "the device's SunSpec models have moved to different register addresses", next: "try again" },
   DRIVER_WRONG_UNIT: { exit: 69, what: "a response came from a different unit id", next: "another meter is responding; give every meter on the bus its own unit id" },
+  METER_ASLEEP: { what: "A generation meter is not responding, as is usual for an inverter at night.", next: "no action is needed at night; in daylight, check the inverter and its cable" },
   METER_BATTERY_UNMETERED: { what: "The home has a battery meter but no grid meter. Nothing measures the energy that charges the battery, so its discharge is not sold.", next: "install a bidirectional meter at the grid connection, and enrol it with the role grid in place of the consumption meter" },
   METER_DOUBTED: { what: "A meter shows an energy counter that has dropped or jumped. Its readings are rejected until the counter returns to its previous value or keeps counting from the new one.", next: "if the meter was replaced, run `edso meter swap`; otherwise compare its display with `edso meter read`" },
   METER_EXPORT_GONE: { what: "A meter no longer reports its export register. The home's energy will be settled late, when the meter reports it again.", next: "enter the utility's PIN at the meter, and turn on its INF setting (extended data)" },

@@ -129,6 +129,8 @@ export function meteredMeter({ line, meter: config }: PlacedMeter, logger: Logge
     serial,
     isUtility: line instanceof TelegramLine,
     generationBehind,
+    port: line.path,
+    ...(line instanceof TelegramLine && !line.definition.isAsked && { telegramTimeoutMs: line.timeoutMs }),
     meter,
   };
 }

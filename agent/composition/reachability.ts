@@ -2,6 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { hasNetworkAddress } from "../adapters/machine/networkAddress.ts";
 import { mdnsLan } from "../adapters/mdns/memberSearch.ts";
 import { homeRouter } from "../adapters/router/homeRouter.ts";
 import { addressFile } from "../adapters/transport/addressFile.ts";
@@ -11,11 +12,18 @@ import type { Clock } from "../ports/clock.ts";
 import type { Logger } from "../ports/logger.ts";
 
 const ANY_IPV4 = "/ip4/0.0.0.0/";
+const LOOPBACK = /^\/(ip4\/127\.|ip6\/::1\/)/;
 
 /** Returns the modules for public addresses. The router is used only if the owner has enabled `openPort`. */
-export function publicPeerModulesOf({ openPort, dataDirectory, neighbours }: Config) {
+export function publicPeerModulesOf({ openPort, dataDirectory, neighbours, listen }: Config) {
   const addressStore = addressesIn(dataDirectory);
-  return { addressStore, neighbours, ...(openPort && { router: homeRouter() }) };
+  const needsNetwork = listen.length === 0 || !listen.every((address) => LOOPBACK.test(address));
+  return {
+    addressStore,
+    neighbours,
+    ...(needsNetwork && { hasNetwork: hasNetworkAddress }),
+    ...(openPort && { router: homeRouter() }),
+  };
 }
 
 /**

@@ -40,7 +40,6 @@ import { type RunStart, superviseRuns } from "../services/supervisor.ts";
 import { renounce } from "../services/voting/renounce.ts";
 import { ledgerDirectory, openDisk, refuseNewerDisk } from "./disk.ts";
 import { startInvitationService } from "./invitationService.ts";
-import { withLastUpdate } from "./lastUpdate.ts";
 import { actuatorsOf, meteredMeter, openLines, switchesOf } from "./lines.ts";
 import { openMetrics, startMonitoring } from "./monitoring.ts";
 import { directoryForGridAdmin, ownStreet } from "./ownStreet.ts";
@@ -131,7 +130,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ...publicPeerModulesOf(config),
     ...priceModulesOf(config, context.genesis.intervalMs, closers),
     inviter: await readInviter(config.dataDirectory),
-    isUpdateProved: updateReport().isProved,
+    ...reportsOf(config),
     openRecords: async () =>
       (await import("./records.ts")).openRecordsIo(config, keys.records, { ...shared, visitorAccess }),
     random: Math.random,
@@ -147,13 +146,18 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   return agent.view;
 }
 
+/** Returns what the agent is told about its installation. */
+function reportsOf({ clock }: Config) {
+  const { isProved, last } = updateReport();
+  return { isUpdateProved: isProved, lastUpdate: last, isClockAssumed: clock.trust === "assume" };
+}
+
 async function serveApi(
   config: Config,
   served: ConstructorParameters<typeof ApiServer>[1],
   closers: Closers,
 ) {
-  const view = withLastUpdate(served.view, updateReport());
-  const api = new ApiServer({ socketPath: config.api.socket }, { ...served, view });
+  const api = new ApiServer({ socketPath: config.api.socket }, served);
   await api.start();
   closers.push(() => api.stop());
 }

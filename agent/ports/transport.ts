@@ -55,7 +55,12 @@ export type GossipCounters = Readonly<
 >;
 
 /** Another gateway's peer id and addresses, from its enrolment. */
-export type RosterEntry = { readonly peerId: string; readonly addresses: readonly string[] };
+export type RosterEntry = {
+  readonly peerId: string;
+  readonly addresses: readonly string[];
+  /** The member's name, for the log. */
+  readonly name?: string;
+};
 
 /** A configured address for the member with this name. */
 export type NamedAddress = { readonly name: string; readonly address: string };
@@ -148,6 +153,11 @@ export interface Transport {
   relays?(): readonly RelayStatus[];
   /** Returns the clones detected in the last few minutes. Absent on transports that cannot detect them. */
   clones?(): readonly Clone[];
+  /**
+   * Returns false while a connected gateway has not answered a ping for several seconds. Absent on transports
+   * whose connections cannot fail silently.
+   */
+  isResponding?(peerId: string): boolean;
   /** Links with one more neighbour through a relay. All publicly reachable gateways are in use already. */
   addRoute?(): void;
   /** Maximum size of the responses that this gateway sends. It grows with the roster. */

@@ -19,6 +19,7 @@ import type { Router } from "../ports/router.ts";
 import type { Signer } from "../ports/signer.ts";
 import type { StartProgress } from "../ports/startProgress.ts";
 import type { NamedAddress, RosterEntry, Transport } from "../ports/transport.ts";
+import type { UpdateReport } from "../ports/updateReport.ts";
 import type { VoteJournal } from "../ports/voteJournal.ts";
 import type { LimitedDevice } from "./curtailment/curtailment.ts";
 import type { OwnDirectory } from "./exchange/directoryKeeper.ts";
@@ -45,6 +46,8 @@ export type AgentModules = OpenRecords & {
   readonly clock: Clock;
   /** Keeps the state of the clock check across restarts. Absent if nothing is persisted. */
   readonly clockNotes?: ClockNotes;
+  /** True if the clock is trusted without any evidence that it has been set. */
+  readonly isClockAssumed?: boolean;
   readonly signer: Signer;
   /** The journal is opened before the outbox, so that its start count is never lower than the outbox's. */
   readonly voteJournal: VoteJournal;
@@ -90,6 +93,10 @@ export type AgentModules = OpenRecords & {
    * implements.
    */
   readonly newestProtocolVersion?: number;
+  /** Returns the result of the last update. Absent if there is no updater. */
+  readonly lastUpdate?: UpdateReport["last"];
+  /** Returns false while the computer has no network address. Absent if the gateway needs none. */
+  readonly hasNetwork?: () => boolean;
   readonly random: Random;
   /** How many blocks the agent must be behind to fetch a snapshot instead. Defaults to the built-in limit. */
   readonly blocksBeforeSnapshot?: number;

@@ -15,6 +15,7 @@ import { DirectoryKeeper, type DirectoryModules } from "./exchange/directoryKeep
 import { DisplayNameExchange } from "./exchange/displayNameExchange.ts";
 import { type HeardMembers, heardMembers } from "./exchange/heardMembers.ts";
 import { type NeighbourClocks, neighbourClocks } from "./exchange/neighbourClocks.ts";
+import { PeerPresence } from "./exchange/peerPresence.ts";
 import { type Publisher, publisher } from "./exchange/publisher.ts";
 import { type SyncPeers, syncPeers } from "./exchange/syncPeers.ts";
 import { openInEpoch } from "./ledger/epochStart.ts";
@@ -42,6 +43,8 @@ export type SharedServices = Omit<AgentModules, "self" | "profile" | "clock"> & 
   readonly heard: LostReadings;
   /** The members that have recently sent a message. */
   readonly presence: HeardMembers;
+  /** The other gateways, and whether each is online. */
+  readonly peerPresence: PeerPresence;
   readonly clocks: NeighbourClocks;
   readonly addressBook: AddressBook;
   readonly displayNames: Pick<DisplayNameExchange, "all">;
@@ -95,7 +98,7 @@ export async function startSharedServices(modules: AgentModules, closers: Closer
     ledger,
     audit,
     heard,
-    presence: heardMembers(clock, context.genesis.intervalMs),
+    ...presenceOf({ ...common, ledger }),
     addressBook: await openAddressBook(modules, ledger),
     releases,
     peers,
@@ -110,6 +113,13 @@ export async function startSharedServices(modules: AgentModules, closers: Closer
     faults,
     endAgent: modules.onFault,
   };
+}
+
+function presenceOf(
+  modules: Pick<AgentModules, "clock" | "transport"> & Pick<SharedServices, "self" | "ledger">,
+): Pick<SharedServices, "presence" | "peerPresence"> {
+  const presence = heardMembers(modules.clock, modules.ledger.next.genesis.intervalMs);
+  return { presence, peerPresence: new PeerPresence({ ...modules, presence }) };
 }
 
 function poolOf({ context, clock }: AgentModules, releases: Releases): TransactionPool {

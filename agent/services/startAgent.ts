@@ -20,9 +20,9 @@ import { RecordsOnDemand } from "./records/onDemand.ts";
 import { type SharedServices, startSharedServices } from "./sharedServices.ts";
 import { startDisconnections } from "./site/startDisconnections.ts";
 import { startAgreement } from "./startAgreement.ts";
-import { startMetering } from "./startMetering.ts";
-import { agentView } from "./views/agentView.ts";
-import { noticeFaults } from "./views/notices.ts";
+import { startLinePolls, startMetering, withWatchedMeters } from "./startMetering.ts";
+import { type AgentViewModules, agentView } from "./views/agentView.ts";
+import { findFaults } from "./views/faults.ts";
 import { VotingRight } from "./voting/votingRight.ts";
 
 /** A running agent. */
@@ -45,7 +45,7 @@ export type StartedAgent = {
 export async function startAgent(modules: AgentModules): Promise<StartedAgent> {
   const closers: Closers = [];
   try {
-    const started = await startServices(modules, closers);
+    const started = await startServices(withWatchedMeters(modules), closers);
     return { ...started, stop: () => closeAll(closers) };
   } catch (error) {
     await closeAll(closers);
@@ -69,6 +69,7 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   );
   const agreement = await startAgreement({ ...shared, votingRight, duties, readingPool: pool }, closers);
   const metered = startMetering({ ...shared, readingPool: pool }, closers);
+  startLinePolls({ ...modules, onFault: shared.onFault }, closers);
   closers.push(async () => duties.stop());
   await duties.start();
   const lastSamples = () => metered.metering.lastSamples();
@@ -90,11 +91,25 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   records.start();
   const prices = await startDatedPrices({ ...shared, own: duties }, closers);
   const reporting = { ...shared, ...metered, records, dispatch, prices, cuts: disconnections };
-  const health = new HealthMonitor({ ...shared, find: () => noticeFaults(reporting) });
-  closers.push(async () => health.stop());
-  health.start();
-  const view = agentView({ ...reporting, votingRight, duties, agreement, curtailment, keeper, health });
+  const view = await startReporting(
+    { ...reporting, votingRight, duties, agreement, curtailment, keeper },
+    closers,
+  );
   return { view, ledger, onFault: shared.onFault };
+}
+
+/** Starts the health check, and returns the implementation of the local API. */
+async function startReporting(
+  services: SharedServices & Omit<AgentViewModules, "health" | "update" | "startedAtMs">,
+  closers: Closers,
+): Promise<AgentView> {
+  const update = { last: (await services.lastUpdate?.()) ?? null };
+  const facts = { ...services, update, startedAtMs: services.clock.monotonicMs() };
+  const health = new HealthMonitor({ ...services, find: () => findFaults(facts) });
+  closers.push(async () => health.stop());
+  services.peerPresence.onChange(() => health.check());
+  health.start();
+  return agentView({ ...facts, health });
 }
 
 function logStart({ ledger, store, logger, self, enrolled }: SharedServices, votingRight: VotingRight): void {

@@ -1,11 +1,15 @@
 /** Starts the services that read a gateway's meters, sign the readings and publish them. */
+import { MAIN_NAME } from "../core/membership/meteringPoints.ts";
 import type { SignedReading } from "../core/metering/reading.ts";
+import type { AgentModules } from "./agentModules.ts";
 import type { Closers } from "./base/closers.ts";
 import { onceAdmitted } from "./duties/onceAdmitted.ts";
 import { createMetering } from "./metering/createMetering.ts";
 import { LateReadings } from "./metering/lateReadings.ts";
+import { LinePoll } from "./metering/linePoll.ts";
 import type { MeteringService } from "./metering/metering.ts";
 import { MeteringPoints } from "./metering/meteringPoints.ts";
+import { watchMeter } from "./metering/meterWatch.ts";
 import { readingsByMember } from "./metering/ownReadings.ts";
 import { forgetEarly } from "./pools/forgetEarly.ts";
 import type { ReadingPool } from "./pools/readingPool.ts";
@@ -13,6 +17,33 @@ import type { SharedServices } from "./sharedServices.ts";
 
 /** The dependencies of {@link startMetering}. */
 export type MeteringParts = SharedServices & { readonly readingPool: ReadingPool };
+
+/** Returns the modules with meters whose requests are observed, whichever service sends them. */
+export function withWatchedMeters(modules: AgentModules): AgentModules {
+  const { meters, pointMeters = [], clock } = modules;
+  return {
+    ...modules,
+    meters: meters.map((one) => watchMeter(one, clock)),
+    pointMeters: pointMeters.map((one) =>
+      watchMeter(one, clock, one.point !== MAIN_NAME && one.role !== "generation"),
+    ),
+  };
+}
+
+/** Polls the meters of the metering points, as often as the load profile is sampled. */
+export function startLinePolls(modules: AgentModules, closers: Closers): void {
+  const { pointMeters = [], profile, context } = modules;
+  const options = { everyMs: (profile?.everySeconds ?? 0) * 1_000, intervalMs: context.genesis.intervalMs };
+  if (options.everyMs === 0) return;
+  for (const port of new Set(pointMeters.map((one) => one.port))) {
+    const meters = pointMeters.flatMap(({ responses, ...one }) =>
+      one.port === port && responses ? { ...one, responses } : [],
+    );
+    const poll = new LinePoll(options, meters, modules);
+    closers.push(async () => poll.stop());
+    poll.start();
+  }
+}
 
 /**
  * Starts metering for this gateway, which begins once it is admitted, and for its metering points.

@@ -53,6 +53,8 @@ type Wait = {
 /** Owns the port of a telegram meter and delivers its validated telegrams. */
 export class TelegramLine {
   readonly definition: TelegramDefinition;
+  readonly path: string;
+  readonly timeoutMs: number;
   readonly #options: TelegramLineOptions;
   readonly #port: PortKeeper<Receiver>;
   readonly #log: WireLog | null;
@@ -72,6 +74,8 @@ export class TelegramLine {
   constructor(options: TelegramLineOptions) {
     const { path, onFrame } = options;
     this.definition = options.definition;
+    this.path = path;
+    this.timeoutMs = options.timeoutMs;
     this.#options = options;
     this.#log = onFrame === undefined ? null : startWireLog(onFrame, false);
     this.#rethrow = rethrowWithPortUsers(path);

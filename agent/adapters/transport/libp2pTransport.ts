@@ -28,11 +28,13 @@ import { createNode, type GossipNode, type NodeSetup } from "./libp2pNode.ts";
 import { type Limits, limitsOf } from "./limits.ts";
 import { CloneWatch } from "./links/cloneWatch.ts";
 import { Libp2pPublicPeerChannel } from "./links/libp2pPublicPeerChannel.ts";
+import { isResponding } from "./links/maintainConnections.ts";
 import { type PeerLinks, peerLinks } from "./links/peerLinks.ts";
 import { type PeerTable, peerTable } from "./links/peerTable.ts";
 import type { ConfiguredRelay } from "./links/relayKeeper.ts";
 import { parseRelays } from "./links/relayLayer.ts";
 import { Routes } from "./links/routes.ts";
+import { namingLogger } from "./namingLogger.ts";
 import { peerIdOf, transportKey } from "./peerId.ts";
 import { type RefusalCounter, type RefusalCounts, refusalCounter, refusalRegister } from "./refusals.ts";
 import { Libp2pRequestChannel } from "./requests/libp2pRequestChannel.ts";
@@ -112,6 +114,7 @@ class GossipTransport implements Libp2pTransport {
   readonly publicPeerChannel: Libp2pPublicPeerChannel;
   readonly displayNameChannel: Libp2pRequestChannel;
   readonly relays = (): readonly RelayStatus[] => this.#routes?.relayed.statuses() ?? [];
+  readonly isResponding = (peerId: string): boolean => this.#links.connections(peerId).some(isResponding);
   readonly addRoute = (): void => this.#routes?.relayed.widen();
   #isStarted = false;
   #validator: GossipValidator | null = null;
@@ -120,7 +123,7 @@ class GossipTransport implements Libp2pTransport {
   #routes: Routes | null = null;
 
   constructor(options: TransportOptions) {
-    this.#options = options;
+    this.#options = { ...options, logger: namingLogger(options.logger, (id) => this.#members.nameOf(id)) };
     this.#selfPeerId = peerIdOf(options.secretKey);
     this.#directDelivery = new DirectDelivery({ selfPeerId: this.#selfPeerId, isOnLan: this.#links.isOnLan });
     const firstTopics = FIRST_CHANNELS.map((channel) => this.#topic(channel));
@@ -133,7 +136,7 @@ class GossipTransport implements Libp2pTransport {
     this.#setMembers(options.roster);
     this.#relays = parseRelays(options.relays ?? []);
     this.#limits = limitsOf(options.roster.length + 1);
-    this.#refusals = refusalCounter(options.logger);
+    this.#refusals = refusalCounter(this.#options.logger);
     const { clock, onFault } = options;
     const maxAnswerBytes = () => this.maxAnswerBytes;
     const serving = { clock, refusals: this.#refusals, maxAnswerBytes, onFault };
@@ -258,7 +261,7 @@ class GossipTransport implements Libp2pTransport {
   }
 
   #setMembers(roster: readonly RosterEntry[]): void {
-    this.#members.set(usableRoster(this.#selfPeerId, roster));
+    this.#members.set(usableRoster(this.#selfPeerId, roster), roster);
     this.#directDelivery.setRoster(this.#members.list());
     this.#table.forget();
   }

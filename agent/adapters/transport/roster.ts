@@ -66,7 +66,8 @@ export type RosterMembers = {
   /** The IP addresses that occur in their multiaddresses. */
   readonly hosts: ReadonlySet<string>;
   readonly list: () => readonly RosterPeer[];
-  readonly set: (roster: readonly RosterPeer[]) => void;
+  readonly nameOf: (peerId: string) => string | undefined;
+  readonly set: (roster: readonly RosterPeer[], entries?: readonly RosterEntry[]) => void;
 };
 
 /** Returns an empty set of members. */
@@ -74,12 +75,15 @@ export function rosterMembers(): RosterMembers {
   const peerIds = new Map<string, PeerId>();
   const hosts = new Set<string>();
   let peers: readonly RosterPeer[] = [];
+  let named: readonly RosterEntry[] = [];
   return {
     peerIds,
     hosts,
     list: () => peers,
-    set: (roster) => {
+    nameOf: (peerId) => named.find((entry) => entry.peerId === peerId)?.name,
+    set: (roster, entries = []) => {
       peers = roster;
+      named = entries;
       peerIds.clear();
       hosts.clear();
       for (const { peerId } of roster) peerIds.set(peerId, peerIdFromString(peerId));

@@ -82,6 +82,7 @@ export class RosterLinks {
     const entries = gatewaysOf({ members: [...members.values()] }).map(
       ({ id, name, alias, peerId, addresses }): RosterEntry => ({
         peerId,
+        name,
         addresses: [
           ...new Set([
             ...given(name, alias),

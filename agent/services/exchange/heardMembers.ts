@@ -16,8 +16,12 @@ export type HeardMembers = {
    *   member is online
    */
   readonly note: (member: string, saidAtMs: UnixMs) => void;
-  /** Returns true if the member has sent a message within the last interval. */
-  readonly isHeard: (member: string) => boolean;
+  /**
+   * Returns true if the member has sent a message within the last interval.
+   *
+   * @param afterMs a time on the monotonic clock; older messages do not count
+   */
+  readonly isHeard: (member: string, afterMs?: number) => boolean;
 };
 
 /** The time that a block may take after the grace period, including a second round. */
@@ -36,9 +40,9 @@ export function heardMembers(clock: Pick<Clock, "nowMs" | "monotonicMs">, interv
       const atMs = monotonicAt(clock, saidAtMs);
       lastMs.set(member, Math.max(atMs, lastMs.get(member) ?? atMs));
     },
-    isHeard: (member) => {
+    isHeard: (member, afterMs = Number.NEGATIVE_INFINITY) => {
       const saidAtMs = lastMs.get(member);
-      return saidAtMs !== undefined && clock.monotonicMs() - saidAtMs <= withinMs;
+      return saidAtMs !== undefined && saidAtMs > afterMs && clock.monotonicMs() - saidAtMs <= withinMs;
     },
   };
 }

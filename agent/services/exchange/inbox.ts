@@ -143,7 +143,7 @@ function validateReceived(
     case "transaction":
       return takeTransaction(modules, read.value.signed);
     case "vote":
-      return validateReceivedVote(modules, read.value.message);
+      return validateReceivedVote(modules, read.value.message, received.isFetched);
     default:
       return read.value satisfies never;
   }
@@ -195,7 +195,11 @@ function takeTransaction(
   return mayBeSuccessor ? ignore("TRANSACTION_OTHER_KEY", GRID_ADMIN) : verdict;
 }
 
-function validateReceivedVote(modules: InboxModules, message: Message): Verdict<Message, InboxRefusal> {
+function validateReceivedVote(
+  modules: InboxModules,
+  message: Message,
+  isFetched = false,
+): Verdict<Message, InboxRefusal> {
   const height = modules.heightInProgress();
   const { head } = modules.ledger.state;
   const isLateCommit =
@@ -216,7 +220,8 @@ function validateReceivedVote(modules: InboxModules, message: Message): Verdict<
     const bound = validateProposalBody(message, modules.releases.own);
     if (bound.kind !== "accept") return bound;
   }
-  modules.presence?.note(senderOf(message), modules.clock.nowMs());
+  // A vote that is fetched from a neighbour may be from a gateway that has stopped since.
+  if (!isFetched) modules.presence?.note(senderOf(message), modules.clock.nowMs());
   modules.onVote(message);
   return accept(message);
 }

@@ -25,11 +25,13 @@ import type { Refusals } from "../base/refusals.ts";
 import type { HeardMembers } from "./heardMembers.ts";
 import type { OpenPort } from "./openPort.ts";
 import { OwnPublicAddress, type OwnPublicAddressModules } from "./ownPublicAddress.ts";
+import type { PeerPresence } from "./peerPresence.ts";
 
 /** The dependencies of {@link PublicPeerService}. */
 export type PublicPeerModules = OwnPublicAddressModules & {
   readonly transport: Pick<Transport, "peers" | "publicPeerChannel">;
   readonly presence: HeardMembers;
+  readonly peerPresence: Pick<PeerPresence, "exchangesDue" | "ownList" | "noteExchange">;
   /** The port that the router has opened. */
   readonly openPort: Pick<OpenPort, "opened">;
   readonly refusals: Refusals;
@@ -46,11 +48,18 @@ const LIMITS = { timeoutMs: 10_000, maxAnswerBytes: MAX_PUBLIC_PEER_UPDATE_BYTES
  * after the router opens the port and once more for a new address.
  */
 const MAX_DIAL_BACKS = 6;
+/** How often lost links are looked for, and how many neighbours are told about them at the same time. */
+const LINKS_MS = 1_000;
+const MAX_TOLD_AT_ONCE = 8;
+/** The time until a neighbour that has not responded is told again. */
+const RETRY_MS = 15_000;
 const LONG_AGO = Number.NEGATIVE_INFINITY;
 
 /** The state kept for a neighbour while it is connected. */
 type Neighbour = {
   askedAtMs: number;
+  /** False while the last request is waiting for its response, and if it got none. */
+  hasAnswered: boolean;
   /** The counters of the records that the neighbour has, or null until it has reported them. */
   known: ReadonlyMap<MemberId, number> | null;
 };
@@ -66,6 +75,8 @@ export class PublicPeerService {
   #outside = "";
   #isStopped = true;
   #cancel: Cancel = () => {};
+  #cancelWatch: Cancel = () => {};
+  #telling = 0;
 
   constructor(modules: PublicPeerModules) {
     this.#modules = modules;
@@ -83,11 +94,36 @@ export class PublicPeerService {
     this.#isStopped = false;
     channel.serve((request) => this.#answer(channel, request));
     this.#wake(channel);
+    this.#watchLinks(channel);
   }
 
   stop(): void {
     this.#isStopped = true;
     this.#cancel();
+    this.#cancelWatch();
+  }
+
+  #watchLinks(channel: PublicPeerChannel): void {
+    this.#cancelWatch = onTick(this.#modules.clock, LINKS_MS, () => {
+      this.#watchLinks(channel);
+      this.#tellLinks(channel);
+    });
+  }
+
+  /** Tells the neighbours about changed links. A neighbour that is itself dead must not delay the others. */
+  #tellLinks(channel: PublicPeerChannel): void {
+    for (const peerId of this.#isStopped ? [] : this.#modules.peerPresence.exchangesDue()) {
+      const { hasAnswered, askedAtMs } = this.#neighbour(peerId);
+      if (this.#telling >= MAX_TOLD_AT_ONCE || (!hasAnswered && this.#nowMs() - askedAtMs < RETRY_MS))
+        continue;
+      this.#telling += 1;
+      void this.#exchange(channel, peerId, "")
+        .catch((error: unknown) => this.#isStopped || this.#modules.onFault(error))
+        .then(() => {
+          this.#telling -= 1;
+          if (this.#telling === MAX_TOLD_AT_ONCE - 1) this.#tellLinks(channel);
+        });
+    }
   }
 
   #wake(channel: PublicPeerChannel): void {
@@ -129,9 +165,12 @@ export class PublicPeerService {
   async #exchange(channel: PublicPeerChannel, peerId: string, callMeAt: string): Promise<void> {
     const neighbour = this.#neighbour(peerId);
     neighbour.askedAtMs = this.#nowMs();
+    neighbour.hasAnswered = false;
     const news = this.#news(channel, peerId, callMeAt);
     const answer = await this.#ask(channel, peerId, news);
     if (answer === null || this.#isStopped) return;
+    neighbour.hasAnswered = true;
+    this.#modules.peerPresence.noteExchange(peerId, news.connected, answer.connected);
     await this.#take(peerId, answer);
     // Mark the records as sent, so that a neighbour that rejects one does not get it repeatedly.
     neighbour.known = countersOf(news.records, neighbour.known ?? new Map());
@@ -161,10 +200,9 @@ export class PublicPeerService {
     await this.#take(peerId, asked);
     const isCalled =
       asked.dialBackAddress !== "" && (await this.#dialBack(channel, peerId, asked.dialBackAddress));
-    return encodePublicPeerUpdate(
-      this.#news(channel, peerId, isCalled ? asked.dialBackAddress : ""),
-      this.#roster,
-    );
+    const news = this.#news(channel, peerId, isCalled ? asked.dialBackAddress : "");
+    this.#modules.peerPresence.noteExchange(peerId, news.connected, asked.connected);
+    return encodePublicPeerUpdate(news, this.#roster);
   }
 
   #read(bytes: Uint8Array, peerId: string): PublicPeerUpdate | null {
@@ -191,12 +229,11 @@ export class PublicPeerService {
 
   #news(channel: PublicPeerChannel, peerId: string, callMeAt: string): PublicPeerUpdate {
     const records = this.#modules.addressBook.all();
-    const peers = new Set(this.#connected());
     const seen = channel.seen(peerId);
     return {
       records: this.#newsFor(this.#neighbours.get(peerId)?.known ?? new Map()),
       known: countersOf(records),
-      connected: this.#roster.members.flatMap((member) => (peers.has(member.peerId) ? [member.id] : [])),
+      connected: this.#modules.peerPresence.ownList(),
       seenHost: seen?.host ?? "",
       dialledPort: seen?.dialledPort ?? 0,
       dialBackAddress: callMeAt,
@@ -244,7 +281,7 @@ export class PublicPeerService {
   #neighbour(peerId: string): Neighbour {
     const known = this.#neighbours.get(peerId);
     if (known !== undefined) return known;
-    const neighbour: Neighbour = { askedAtMs: LONG_AGO, known: null };
+    const neighbour: Neighbour = { askedAtMs: LONG_AGO, hasAnswered: false, known: null };
     this.#neighbours.set(peerId, neighbour);
     return neighbour;
   }

@@ -3,71 +3,100 @@ import type { FaultView, HealthChange, HealthView } from "../../api/health.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import { onTick } from "../../ticks.ts";
-
-/** A fault as a check finds it. `since` is given only if the fault began before it could be found. */
-export type FoundFault = Omit<FaultView, "since"> & { readonly since?: string };
+import type { FoundFault } from "./fault.ts";
 
 /** The dependencies of {@link HealthMonitor}. */
 export type HealthModules = {
-  /** Returns the current faults, most important first. */
+  /** Returns the current faults, with causes before their effects. */
   readonly find: () => readonly FoundFault[];
   readonly clock: Pick<Clock, "nowMs" | "monotonicMs" | "after">;
   readonly logger: Pick<Logger, "info" | "warn">;
 };
 
-const CHECK_MS = 2_000;
+const CHECK_MS = 4_000;
+const WORST_FIRST = ["error", "warning", "info"] as const;
+/** A fault's start is moved if the wall clock has been changed by more than this since. */
+const CLOCK_STEP_MS = 60_000;
+
+/** `foundAtMs` and `beganAtMs` are on the monotonic clock. `shown` is null until the fault counts. */
+type Known = { readonly foundAtMs: number; readonly beganAtMs: number; readonly shown: FaultView | null };
 
 /** Checks the gateway's health periodically, and whenever somebody asks. */
 export class HealthMonitor {
   readonly #modules: HealthModules;
   readonly #listeners = new Set<(change: HealthChange) => void>();
-  #faults: ReadonlyMap<string, FaultView> = new Map();
+  #known: ReadonlyMap<string, Known> = new Map();
   #cancel: Cancel = () => {};
+  #isStopped = false;
 
   constructor(modules: HealthModules) {
     this.#modules = modules;
   }
 
   start(): void {
-    this.current();
+    this.check();
     this.#cancel = onTick(this.#modules.clock, CHECK_MS, () => this.start());
   }
 
+  /** Stops checking. Services that are shutting down would look like faults. */
   stop(): void {
+    this.#isStopped = true;
     this.#cancel();
   }
 
-  /** Checks now, so that no reader of the status knows more than the log does. */
-  current(): HealthView {
-    const before = this.#faults;
-    const now = new Date(this.#modules.clock.nowMs()).toISOString();
-    const faults = new Map<string, FaultView>();
-    for (const found of this.#modules.find()) {
-      const key = `${found.code} ${found.subject}`;
-      faults.set(key, { ...found, since: before.get(key)?.since ?? found.since ?? now });
-    }
-    this.#faults = faults;
-    for (const [key, fault] of before) if (!faults.has(key)) this.#report({ kind: "ended", fault });
-    for (const [key, fault] of faults) if (!before.has(key)) this.#report({ kind: "begun", fault });
-    const all = [...faults.values()];
-    const verdict = (["error", "warning"] as const).find((one) =>
-      all.some(({ severity }) => severity === one),
+  /** Checks now and returns the result, so that no reader of the status knows more than the log does. */
+  check(): HealthView {
+    if (!this.#isStopped) this.#update();
+    const faults = WORST_FIRST.flatMap((wanted) =>
+      this.#shown().filter(({ severity }) => severity === wanted),
     );
-    return { verdict: verdict ?? "ok", faults: all };
+    const worst = faults[0]?.severity ?? "info";
+    return { verdict: worst === "info" ? "ok" : worst, faults };
   }
 
   /** Calls `listener` when a fault begins or ends, and at once for each fault that has begun already. */
   onChange(listener: (change: HealthChange) => void): Cancel {
     this.#listeners.add(listener);
-    for (const fault of this.#faults.values()) listener({ kind: "begun", fault });
+    for (const fault of this.#shown()) listener({ kind: "begun", fault });
     return () => void this.#listeners.delete(listener);
+  }
+
+  #shown(): readonly FaultView[] {
+    return [...this.#known.values()].flatMap(({ shown }) => shown ?? []);
+  }
+
+  #update(): void {
+    const before = this.#known;
+    const known = new Map<string, Known>();
+    for (const found of this.#modules.find()) {
+      const key = `${found.code} ${found.subject}`;
+      if (!known.has(key)) known.set(key, this.#follow(found, before.get(key)));
+    }
+    this.#known = known;
+    for (const [key, { shown }] of before)
+      if (shown && !known.get(key)?.shown) this.#report({ kind: "ended", fault: shown });
+    for (const [key, { shown }] of known)
+      if (shown && !before.get(key)?.shown) this.#report({ kind: "begun", fault: shown });
+  }
+
+  #follow({ lastedMs = 0, afterMs = 0, ...fault }: FoundFault, before: Known | undefined): Known {
+    const { clock } = this.#modules;
+    const nowMs = clock.monotonicMs();
+    const { foundAtMs, beganAtMs } = before ?? { foundAtMs: nowMs, beganAtMs: nowMs - Math.max(0, lastedMs) };
+    if (nowMs - foundAtMs < afterMs) return { foundAtMs, beganAtMs, shown: null };
+    const sinceMs = clock.nowMs() - (nowMs - beganAtMs);
+    const earlier = before?.shown?.since;
+    const isKept = earlier !== undefined && Math.abs(Date.parse(earlier) - sinceMs) < CLOCK_STEP_MS;
+    const since = isKept ? earlier : new Date(sinceMs).toISOString();
+    return { foundAtMs, beganAtMs, shown: { ...fault, since } };
   }
 
   #report(change: HealthChange): void {
     const { logger } = this.#modules;
-    const { code, subject, says, next } = change.fault;
-    if (change.kind === "begun") logger.warn("notice.begun", { code, subject, says, next });
-    else logger.info("notice.ended", { code, subject });
+    const { code, severity, subject, since, says, next } = change.fault;
+    if (change.kind === "ended") logger.info("notice.ended", { code, subject, since });
+    else if (severity === "info") logger.info("notice.begun", { code, severity, subject, since, says, next });
+    else logger.warn("notice.begun", { code, severity, subject, since, says, next });
     for (const listener of this.#listeners) listener(change);
   }
 }

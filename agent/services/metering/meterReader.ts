@@ -29,7 +29,25 @@ export type MeteredMeter = {
   readonly isUtility?: boolean;
   /** The `generationBehind` setting from the configuration. */
   readonly generationBehind?: boolean | undefined;
+  /** The configured port of its bus. */
+  readonly port?: string;
+  /** How long a telegram may take to arrive. Set only for a meter that sends them without being asked. */
+  readonly telegramTimeoutMs?: number;
   readonly meter: Meter;
+  /** Present if the requests to the meter are observed. */
+  readonly responses?: () => MeterResponses;
+};
+
+/** What the requests to one meter have shown since the agent started. */
+export type MeterResponses = {
+  readonly sample: MeterSample | null;
+  readonly respondedAtMs: UnixMs | null;
+  /** The driver's error code if the last request failed. */
+  readonly failure: string | null;
+  /** True if the meter has failed for so long that a lost frame does not explain it. */
+  readonly isSilent: boolean;
+  /** When the last request began, on the monotonic clock. */
+  readonly askedAtMs: number;
 };
 
 /** The latest result of reading a meter. It is for display, never for settlement. */
@@ -57,13 +75,18 @@ const REASON_OF_CODE: ReadonlyMap<string, MissingReason> = new Map([
 ]);
 
 /** A generator that stops responding after producing no more than this is assumed to be asleep. */
-const IDLE_W = 100;
+export const IDLE_W = 100;
 
 /**
  * The fraction of the grace period spent waiting for a generator that did not respond last time. The rest is
  * needed to deliver the reading.
  */
 const SLEEPER_SHARE = 1 / 4;
+
+/** Returns the reason that a missing reading gives for a driver's error code. */
+export function reasonOfCode(code: string): MissingReason {
+  return REASON_OF_CODE.get(code) ?? "meter-error";
+}
 
 /** Reads the meters of one gateway and keeps the latest result of each. */
 export class MeterReader {
@@ -169,7 +192,7 @@ export class MeterReader {
     } catch (error) {
       if (!isAgentError(error)) throw error;
       if (this.#isStopped) return { kind: "failed", role, reason: "meter-error", raw: [] };
-      const reason = REASON_OF_CODE.get(error.code) ?? "meter-error";
+      const reason = reasonOfCode(error.code);
       this.#noteFailure(metered, index, reason, error);
       return { kind: "failed", role, reason, raw: [] };
     }

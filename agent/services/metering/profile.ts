@@ -10,7 +10,7 @@ import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { MeterSample } from "../../ports/meter.ts";
 import type { ProfileQuery, ProfileSample, ProfileStore } from "../../ports/profileStore.ts";
-import type { LastSample, MeteredMeter } from "./meterReader.ts";
+import type { MeteredMeter } from "./meterReader.ts";
 
 /** The dependencies of the load profile recorder. */
 export type ProfileModules = {
@@ -44,7 +44,6 @@ const SLACK_MS = 500;
 export class Profile {
   readonly #options: ProfileOptions;
   readonly #modules: ProfileModules;
-  readonly #latest: (MeterSample | null)[];
   #unwritten: ProfileSample[] = [];
   #writtenAtMs: number;
   #isFailing = false;
@@ -56,7 +55,6 @@ export class Profile {
   constructor(options: ProfileOptions, modules: ProfileModules) {
     this.#options = options;
     this.#modules = modules;
-    this.#latest = modules.meters.map(() => null);
     this.#writtenAtMs = modules.clock.monotonicMs();
   }
 
@@ -71,17 +69,6 @@ export class Profile {
     await this.#write();
   }
 
-  /** Returns, for display, the newer of each meter's boundary sample and its latest profile sample. */
-  newest(lastSamples: readonly LastSample[]): readonly LastSample[] {
-    return lastSamples.map((last, meter) => {
-      const sample = this.#latest[meter] ?? null;
-      // Do not show the values of a different meter, or implausible values, as measured.
-      if (last.kind === "missing" && (last.answeredBy !== null || last.doubted !== undefined)) return last;
-      if (sample === null || takenAtMs(last) >= sample.takenAtMs) return last;
-      return { kind: "measured", sample };
-    });
-  }
-
   /**
    * Returns the stored samples that match `query`, oldest first.
    *
@@ -93,8 +80,7 @@ export class Profile {
   }
 
   /**
-   * Deletes the stored profile and stores nothing more until {@link keepAgain}. The latest samples are still
-   * shown.
+   * Deletes the stored profile and stores nothing more until {@link keepAgain}. The meters are still sampled.
    *
    * @returns the number of bytes freed
    * @throws ProfileStoreError `PROFILE_WRITE`
@@ -149,14 +135,12 @@ export class Profile {
   async #sampleMeter({ meter }: MeteredMeter, place: number): Promise<void> {
     try {
       const sample = await meter.sample("profile");
-      this.#latest[place] = sample;
       // Without a trusted clock, the timestamp of the sample would be meaningless.
       if (!this.#isDropped && this.#modules.clock.trust() !== "unsynchronised")
         this.#unwritten.push(pointOf(sample, place));
     } catch (error) {
-      // The metering service reports unresponsive meters. Just avoid showing a stale value.
+      // The health check reports unresponsive meters.
       if (!isAgentError(error)) throw error;
-      this.#latest[place] = null;
     }
   }
 
@@ -206,17 +190,4 @@ function pointOf(sample: MeterSample, meter: number): ProfileSample {
     importWh: activeEnergyImport === null ? null : Number(activeEnergyImport),
     exportWh: activeEnergyExport === null ? null : Number(activeEnergyExport),
   };
-}
-
-function takenAtMs(last: LastSample): number {
-  switch (last.kind) {
-    case "measured":
-      return last.sample.takenAtMs;
-    case "missing":
-      return last.lastTakenAtMs ?? 0;
-    case "never-read":
-      return 0;
-    default:
-      return last satisfies never;
-  }
 }

@@ -36,9 +36,10 @@ export function meterNotices(facts: MeterFacts): readonly NoticeView[] {
   return [
     ...arrangementFaults(arranged).map((code) => notice(code)),
     ...meters.flatMap((meter, place) =>
-      counterFaults(meter, last[place]).map((code) =>
-        notice(code, `The ${meter.role} meter at unit ${meter.unitId} `),
-      ),
+      counterFaults(meter, last[place]).map((code) => ({
+        ...notice(code, `The ${meter.role} meter at unit ${meter.unitId} `),
+        subject: `${meter.role}, unit ${meter.unitId}`,
+      })),
     ),
     ...(awaitsSwap(facts) ? [notice("METER_RESET")] : []),
   ];

@@ -1,10 +1,9 @@
 /** Describes each other gateway: whether it is online, and at which addresses it is dialled. */
 import type { NeighbourView } from "../../api/status.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
-import { gatewaysOf } from "../../core/membership/roster.ts";
 import type { PeerLink, Transport } from "../../ports/transport.ts";
-import type { HeardMembers } from "../exchange/heardMembers.ts";
 import type { NeighbourClocks } from "../exchange/neighbourClocks.ts";
+import type { PeerPresence } from "../exchange/peerPresence.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 
 /** The inputs of the neighbour views. */
@@ -12,7 +11,7 @@ export type NeighbourFacts = {
   readonly enrolled: RosterMember;
   readonly ledger: Pick<LedgerService, "next" | "state">;
   readonly transport: Transport;
-  readonly presence: Pick<HeardMembers, "isHeard">;
+  readonly peerPresence: Pick<PeerPresence, "peers">;
   readonly clocks: NeighbourClocks;
 };
 
@@ -21,18 +20,16 @@ const UNPRINTABLE = /[^ -~]/g;
 
 /** Returns the other gateways, in roster order. */
 export function neighbourViews(facts: NeighbourFacts): readonly NeighbourView[] {
-  const { enrolled, ledger, transport, presence, clocks } = facts;
+  const { transport, peerPresence, clocks } = facts;
   const peers = new Map(transport.peers().map((peer) => [peer.peerId, peer]));
-  const others = gatewaysOf(ledger.next.roster).filter(({ id }) => id !== enrolled.id);
-  return others.map(({ id, name, isVoter, peerId }): NeighbourView => {
+  return peerPresence.peers().map(({ member: { name, isVoter, peerId }, state }): NeighbourView => {
     const peer = peers.get(peerId);
     const shown = (address: string) => address.replace(`/p2p/${peerId}`, "").replace(UNPRINTABLE, "?");
-    const unlinked = presence.isHeard(id) ? "heard" : "away";
     return {
       name,
       isVoter,
-      state: peer?.connected ? "connected" : unlinked,
-      way: peer?.link ? routeOf(peer.link) : null,
+      state,
+      way: state === "connected" && peer?.link ? routeOf(peer.link) : null,
       addresses: (peer?.addresses ?? []).map(shown),
       unusableAddresses: (peer === undefined ? [peerId] : (peer.unusable ?? [])).map(shown),
       clockAheadMs: clocks.aheadMs(peerId),

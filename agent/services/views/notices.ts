@@ -20,7 +20,6 @@ import { intervalStartMs } from "../../core/metering/interval.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { NamedAddress } from "../../ports/transport.ts";
 import type { DispatchService } from "../grid/dispatch.ts";
-import type { FoundFault } from "../health/healthMonitor.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { DatedPrices } from "../prices/datedPrices.ts";
 import type { RecordsOnDemand } from "../records/onDemand.ts";
@@ -72,13 +71,8 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
   ];
 }
 
-/** Returns the current notices as faults. */
-export function noticeFaults(facts: NoticeFacts): readonly FoundFault[] {
-  return notices(facts).map((one) => ({ ...one, severity: "warning", part: "books", subject: null }));
-}
-
-function notice(code: Code, says: string = CODES[code].what): NoticeView {
-  return { code, says, next: CODES[code].next };
+function notice(code: Code, says: string = CODES[code].what, subject?: string): NoticeView {
+  return { code, says, next: CODES[code].next, ...(subject !== undefined && { subject }) };
 }
 
 /**
@@ -146,7 +140,7 @@ function keyNotices({ transport, ledger }: NoticeFacts): readonly NoticeView[] {
           "KEY_CLONED",
           `Another gateway is using this gateway's key: ${name} sees two gateways with it${at}.`,
         )
-      : notice("NEIGHBOUR_KEY_CLONED", `Two gateways are using the key of ${name}${at}.`);
+      : notice("NEIGHBOUR_KEY_CLONED", `Two gateways are using the key of ${name}${at}.`, name);
   });
 }
 
@@ -163,7 +157,11 @@ export function dispatchNotices(devices: readonly DispatchableView[]): readonly 
     if (reason === null) return [];
     const { what, next } = codeText(reason) ?? CODES.DEVICE_NOT_READY;
     return {
-      ...notice("DEVICE_NOT_READY", `The ${kind} at unit ${unitId} is not ready: ${what} (${reason}).`),
+      ...notice(
+        "DEVICE_NOT_READY",
+        `The ${kind} at unit ${unitId} is not ready: ${what} (${reason}).`,
+        `${kind}, unit ${unitId}`,
+      ),
       next,
     };
   });
@@ -182,10 +180,11 @@ function addressNotices(facts: NoticeFacts): readonly NoticeView[] {
       notice(
         "NEIGHBOUR_ADDRESS",
         `${name} is offline, and these addresses in its enrolment are not usable: ${all.join(", ")}.`,
+        name,
       ),
     ),
     ...unknown.map(({ name }) =>
-      notice("NEIGHBOUR_UNKNOWN", `The configuration has an address for ${name}, who is not a member.`),
+      notice("NEIGHBOUR_UNKNOWN", `The configuration has an address for ${name}, who is not a member.`, name),
     ),
   ];
 }

@@ -27,6 +27,8 @@ export type ReachFacts = {
   readonly relays: readonly RelayStatus[];
   /** The number of other members that are directly connected and have announced a public address. */
   readonly otherPublicPeers: number;
+  /** True if gateways are offline, and all of them have taken part before. The routers are then not at fault. */
+  readonly isOutage?: boolean;
 };
 
 /** A street of at least this size can split if its only publicly reachable gateway fails. */
@@ -36,7 +38,9 @@ const MIN_GATEWAYS_FOR_WARNING = 3;
 export function reachView(facts: ReachFacts): readonly ReachView[] {
   if (facts.peers.length === 0) return [];
   const late = facts.reachability.areReadingsLate ? [withAdvice("REACH_READINGS_LATE")] : [];
-  return [...linkView(facts), ...routerView(facts), ...relayView(facts), ...late];
+  const routes = [...linkView(facts), ...routerView(facts)];
+  const advised = facts.isOutage ? routes.slice(0, 1).map((one) => ({ ...one, next: null })) : routes;
+  return [...advised, ...relayView(facts), ...late];
 }
 
 function linkView(facts: ReachFacts): readonly ReachView[] {

@@ -46,7 +46,9 @@ test("a clock that is not set is reported once at the start, with what to do", a
   street.clock.setTrust("synchronised");
   await street.pass(6, {});
   assert.equal(
-    logged(street, "dep1", "notice.").map(({ event }) => event),
+    logged(street, "dep1", "notice.").flatMap(({ event, fields }) =>
+      fields.code === "CLOCK_NOT_SET" ? event : [],
+    ),
     ["notice.begun", "notice.ended"],
   );
   await street.stop();

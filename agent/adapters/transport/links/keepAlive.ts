@@ -7,8 +7,15 @@ import type { Connection } from "@libp2p/interface";
 import { answerTimeoutMs } from "../../../core/consensus/timing.ts";
 import type { Cancel, Clock } from "../../../ports/clock.ts";
 
-/** Idle time before a ping. The side that dialled checks more often, because it can dial again. */
-const PING_AFTER_MS = { outbound: 20_000, inbound: 60_000 } as const;
+/**
+ * Idle time before a ping. On an idle connection only the side that dialled pings, because its ping also shows
+ * the other side that it is there.
+ */
+const PING_AFTER_MS = { outbound: 20_000, inbound: 21_000 } as const;
+/** A ping is overdue after this fraction of its timeout, which is 4 s except in the largest streets. */
+const OVERDUE_SHARE = 0.4;
+/** Lets this process read a response that arrived while it was busy. */
+const READ_MS = 100;
 
 /** The part of a stream muxer that is used here. */
 export type Pinged = { ping(options: { readonly signal: AbortSignal }): Promise<number> };
@@ -17,7 +24,7 @@ type Watched = Pick<Connection, "abort" | "direction" | "addEventListener">;
 
 /**
  * Pings an open connection whenever it is idle, until it closes. The connection is aborted if a ping is not
- * answered.
+ * answered. Returns a function that is false while a ping is overdue.
  *
  * @param silentMs returns the time since the other end last showed any activity; by default, only ping
  *   responses count
@@ -30,9 +37,10 @@ export function keepAlive(
   connection: Watched,
   silentMs = () => Number.POSITIVE_INFINITY,
   links = () => 1,
-): void {
+): () => boolean {
   const closed = new AbortController();
   let cancel: Cancel = () => {};
+  let isOverdue = false;
   const pingAfterMs: number = PING_AFTER_MS[connection.direction];
   const ping = (): void => {
     const leftMs = pingAfterMs - silentMs();
@@ -41,7 +49,15 @@ export function keepAlive(
       return;
     }
     const silence = new AbortController();
-    cancel = clock.after(answerTimeoutMs(links()), () => silence.abort(new Error("no response to ping")));
+    const timeoutMs = answerTimeoutMs(links());
+    const overdueMs = Math.round(timeoutMs * OVERDUE_SHARE);
+    const giveUp = () => silence.abort(new Error("no response to ping"));
+    cancel = clock.after(overdueMs - READ_MS, () => {
+      cancel = clock.after(READ_MS, () => {
+        isOverdue = true;
+        cancel = clock.after(timeoutMs - overdueMs, giveUp);
+      });
+    });
     muxer
       .ping({ signal: silence.signal })
       .then(() => wait())
@@ -51,6 +67,7 @@ export function keepAlive(
   };
   const wait = (delayMs = pingAfterMs) => {
     cancel();
+    isOverdue = false;
     if (!closed.signal.aborted) cancel = clock.after(delayMs, ping);
   };
   const end = () => {
@@ -59,4 +76,5 @@ export function keepAlive(
   };
   connection.addEventListener("close", end, { once: true });
   wait();
+  return () => !isOverdue || silentMs() < pingAfterMs;
 }

@@ -4,13 +4,15 @@
  */
 import type { Socket } from "node:net";
 import type { Duplex, Writable } from "node:stream";
-import type { Libp2p } from "@libp2p/interface";
+import type { Connection, Libp2p } from "@libp2p/interface";
 import type { Clock } from "../../../ports/clock.ts";
 import { keepAlive, type Pinged } from "./keepAlive.ts";
 import { reduceWindowUpdates } from "./streamWindows.ts";
 
 /** The internals of a connection, which libp2p's types do not expose. A relayed connection has no socket. */
-type Parts = { readonly muxer: Pinged; readonly maConn: { readonly socket?: Socket } };
+type Parts = { readonly muxer: Pinged; readonly maConn: EventTarget & { readonly socket?: Socket } };
+
+const RESPONDING = new WeakMap<Connection, () => boolean>();
 
 /**
  * Sets up keep-alive pings and write coalescing for every new connection of `node`. Yamux's own keep-alive
@@ -24,10 +26,16 @@ export function maintainConnections(node: Libp2p, clock: Pick<Clock, "after" | "
     if (node.status === "stopping" || node.status === "stopped") connection.abort(new Error("stopped"));
     if (connection.status !== "open") return;
     const { muxer, maConn } = connection as unknown as Parts;
-    const silentMs = maConn.socket && silenceOf(maConn.socket, clock);
-    keepAlive(clock, muxer, connection, silentMs, () => node.getConnections().length);
+    const silentMs = maConn.socket ? silenceOf(maConn.socket, clock) : relayedSilenceOf(maConn, clock);
+    const links = () => node.getConnections().length;
+    RESPONDING.set(connection, keepAlive(clock, muxer, connection, silentMs, links));
     if (maConn.socket !== undefined) coalesceWrites(maConn.socket);
   });
+}
+
+/** Returns false while a ping on the connection is overdue. */
+export function isResponding(connection: Connection): boolean {
+  return RESPONDING.get(connection)?.() ?? true;
 }
 
 /**
@@ -42,8 +50,16 @@ export function silenceOf(socket: Duplex, clock: Pick<Clock, "monotonicMs">): ()
   return () => clock.monotonicMs() - heardAtMs;
 }
 
+function relayedSilenceOf(stream: EventTarget, clock: Pick<Clock, "monotonicMs">): () => number {
+  let heardAtMs = clock.monotonicMs();
+  stream.addEventListener("message", () => {
+    heardAtMs = clock.monotonicMs();
+  });
+  return () => clock.monotonicMs() - heardAtMs;
+}
+
 /**
- * Closes the connections whose local address is in `gone`. The keep-alive would take a minute to detect them.
+ * Closes the connections whose local address is in `gone`. The keep-alive would take half a minute to detect them.
  */
 export function closeConnectionsFrom(node: Libp2p, gone: readonly string[]): void {
   for (const connection of node.getConnections())

@@ -10,6 +10,7 @@ import {
 import type { PeerRequest, RequestHandler, Transport } from "../../../../../agent/ports/transport.ts";
 import { AddressBook } from "../../../../../agent/services/exchange/addressBook.ts";
 import { heardMembers } from "../../../../../agent/services/exchange/heardMembers.ts";
+import { PeerPresence } from "../../../../../agent/services/exchange/peerPresence.ts";
 import {
   type PublicPeerModules,
   PublicPeerService,
@@ -80,15 +81,19 @@ function street(lines: Readonly<Record<string, Line>>, calls: readonly (readonly
         const link = { direction, isOnLan: false, isRelayed: false };
         return [{ peerId: `peer-${other}`, connected: true, addresses: [], link }];
       });
-    gateway.service = new PublicPeerService({
+    const shared = {
       self: memberNamed(context, name).id,
       ledger: { next: context },
       transport: { peers, publicPeerChannel: doors },
-      addressBook: book,
       presence,
+      clock,
+    };
+    gateway.service = new PublicPeerService({
+      ...shared,
+      peerPresence: new PeerPresence(shared),
+      addressBook: book,
       signer: { publicKey: new Uint8Array(), sign: async (bytes) => signMessage(secretKeyOf(name), bytes) },
       openPort: { opened: null },
-      clock,
       logger: eventLog(),
       refusals: { note: (code) => void gateway.refused.push(code), counts: () => [] },
       onFault: (error) => assert.unreachable(String(error)),

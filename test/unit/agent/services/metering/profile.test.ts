@@ -3,7 +3,6 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { type UnixMs, unixMs } from "../../../../../agent/core/units.ts";
 import type { Meter } from "../../../../../agent/ports/meter.ts";
-import type { LastSample } from "../../../../../agent/services/metering/meterReader.ts";
 import { Profile } from "../../../../../agent/services/metering/profile.ts";
 import { type CounterMeter, counterMeter } from "../../../../support/counterMeter.ts";
 import { eventLog } from "../../../../support/eventLog.ts";
@@ -118,17 +117,13 @@ test("stores no point for a silent meter or an untrusted time, and continues aft
   await profile.stop();
 });
 
-test("stores no point while it has given up its disk space, and still shows power", async () => {
-  const { clock, store, profile, consumption } = world();
-  const boundary: LastSample = { kind: "measured", sample: await consumption.sample() };
+test("stores no point while it has given up its disk space", async () => {
+  const { clock, store, profile } = world();
   profile.start();
   await clock.advance(100_000);
   assert.ok((await profile.drop()) > 0);
-  consumption.show(55);
   await clock.advance(100_000);
   assert.equal(await profile.find(EVERYTHING), []);
-  const [newer] = profile.newest([boundary]);
-  assert.is(newer?.kind === "measured" && newer.sample.activePower, 55);
   profile.keepAgain();
   await clock.advance(100_000);
   assert.ok((await profile.find(EVERYTHING)).length > 0);
@@ -145,32 +140,6 @@ test("a disk failure and its recovery are each logged once", async () => {
   await clock.advance(200_000);
   assert.equal(events(), ["profile.not-kept", "profile.kept-again"]);
   assert.ok(store.points.length > 0);
-  await profile.stop();
-});
-
-test("shows a newer sample than the boundary's, never an old one for a meter that is silent", async () => {
-  const { clock, profile, consumption } = world();
-  const boundary: LastSample = { kind: "measured", sample: await consumption.sample() };
-  const missing: LastSample = {
-    kind: "missing",
-    reason: "meter-timeout",
-    lastTakenAtMs: boundary.sample.takenAtMs,
-    answeredBy: null,
-  };
-  profile.start();
-  assert.equal(profile.newest([boundary]), [boundary]);
-  consumption.show(55);
-  await clock.advance(10_000);
-  const [newer] = profile.newest([boundary]);
-  assert.is(newer?.kind === "measured" && newer.sample.activePower, 55);
-  assert.is(profile.newest([missing])[0]?.kind, "measured", "it answers again");
-  const other: LastSample = { ...missing, reason: "meter-other", answeredBy: "20239784" };
-  assert.equal(profile.newest([other]), [other], "another meter answers");
-  const doubted: LastSample = { ...missing, reason: "meter-error", doubted: boundary.sample };
-  assert.equal(profile.newest([doubted]), [doubted], "its counter is not believed");
-  consumption.fail("DRIVER_TIMEOUT");
-  await clock.advance(10_000);
-  assert.equal(profile.newest([missing]), [missing]);
   await profile.stop();
 });
 

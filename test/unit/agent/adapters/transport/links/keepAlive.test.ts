@@ -28,7 +28,7 @@ function scene(direction: "inbound" | "outbound", socket?: Duplex, links = 3) {
       close = listener as () => void;
     },
   };
-  keepAlive(
+  const isResponding = keepAlive(
     clock,
     muxer,
     connection as unknown as Parameters<typeof keepAlive>[2],
@@ -38,18 +38,28 @@ function scene(direction: "inbound" | "outbound", socket?: Duplex, links = 3) {
   const leave = () => {
     isThere = false;
   };
-  return { clock, pings, aborted, leave, close: () => close() };
+  return { clock, pings, aborted, leave, isResponding, close: () => close() };
 }
 
-test("the dialling side checks three times a minute, and the other side once", async () => {
-  for (const [direction, expected] of [
-    ["outbound", 6],
-    ["inbound", 2],
-  ] as const) {
-    const { clock, pings, aborted } = scene(direction);
-    await clock.advance(121_000);
-    assert.is(pings.length, expected);
-    assert.equal(aborted, []);
+test("the dialling side pings three times a minute, and the other side never while those pings arrive", async () => {
+  const socket = new Duplex({ read: () => {}, write: () => {} });
+  const [dialling, dialled] = [scene("outbound"), scene("inbound", socket)];
+  await dialling.clock.advance(121_000);
+  for (let ping = 0; ping < 6; ping += 1) {
+    await dialled.clock.advance(20_200);
+    socket.emit("data", Uint8Array.of(ping));
+  }
+  assert.equal([dialling.pings.length, dialled.pings.length], [6, 0]);
+});
+
+test("both sides know of a silent peer within 25 seconds, before the connection is closed", async () => {
+  for (const direction of ["outbound", "inbound"] as const) {
+    const { clock, aborted, leave, isResponding } = scene(direction);
+    leave();
+    await clock.advance(23_900);
+    assert.ok(isResponding());
+    await clock.advance(1_100);
+    assert.equal([isResponding(), aborted], [false, []]);
   }
 });
 

@@ -1,0 +1,124 @@
+/** Finds the meters that are not being read, and tells a sleeping inverter from a fault. */
+import { CODES, codeText } from "../../codes/codes.ts";
+import { MAIN_NAME } from "../../core/membership/meteringPoints.ts";
+import type { UnixMs } from "../../core/units.ts";
+import { IDLE_W, type LastSample, type MeteredMeter } from "../metering/meterReader.ts";
+import { type FoundFault, fault, sentence, someOf } from "./fault.ts";
+
+/** A meter and what is currently shown for it. */
+export type ShownMeter = {
+  readonly meter: MeteredMeter & { readonly point?: string };
+  readonly live: LastSample;
+  /** True if the meter has responded in this run, or its energy is on the ledger. */
+  readonly hasWorked: boolean;
+};
+
+/** The current time, and how long the agent has been running. */
+export type MeterTimes = { readonly nowMs: UnixMs; readonly runningMs: number };
+
+type Missing = ShownMeter & {
+  readonly live: Extract<LastSample, { kind: "missing" }>;
+  readonly lastedMs: number;
+};
+
+/** No night is this long. An inverter that stays silent for longer has a fault. */
+const LONGEST_SLEEP_MS = 24 * 3_600_000;
+const CHECK_CABLE = "check the meter's power and its cable";
+const CHECK_CONVERTER = "check the power and the network cable of the meter or its Modbus gateway";
+const TEST_LINE = "check the wiring and the settings with `edso meter test`";
+
+/** Returns one fault for each missing port, and one for each other meter that is not read. */
+export function meterFaults(
+  meters: readonly ShownMeter[],
+  { nowMs, runningMs }: MeterTimes,
+): readonly FoundFault[] {
+  // A home's meter with implausible values responds, and has a notice of its own.
+  const missing = meters.flatMap(({ live, ...rest }): readonly Missing[] =>
+    live.kind === "missing" && (live.doubted === undefined || rest.meter.point !== undefined)
+      ? [{ ...rest, live, lastedMs: live.lastTakenAtMs === null ? runningMs : nowMs - live.lastTakenAtMs }]
+      : [],
+  );
+  const portless = missing.filter((one) => hasLostPort(one) && !isAsleep(one));
+  const ports = [...new Set(portless.map(({ meter }) => meter.port))];
+  return [
+    ...ports.map((port) => portFault(portless.filter(({ meter }) => meter.port === port))),
+    ...missing.filter((one) => !portless.includes(one)).map(meterFault),
+  ];
+}
+
+function hasLostPort({ meter, live }: Missing): boolean {
+  return live.reason === "port-gone" && meter.responses?.().failure != null;
+}
+
+function isOnNetwork({ port }: MeteredMeter): boolean {
+  return port?.includes("://") === true;
+}
+
+/** An inverter switches its interface off at night, but that does not remove a serial adapter. */
+function isAsleep({ meter, live, lastedMs }: Missing): boolean {
+  const isSilent = live.reason === "meter-timeout" || (live.reason === "port-gone" && isOnNetwork(meter));
+  const generatedW = -(meter.responses?.().sample?.activePower ?? 0);
+  return meter.role === "generation" && isSilent && generatedW <= IDLE_W && lastedMs < LONGEST_SLEEP_MS;
+}
+
+function portFault(meters: readonly Missing[]): FoundFault {
+  const [{ meter }] = meters as readonly [Missing];
+  const unread = someOf(meters.map(nameOf));
+  const lost = isOnNetwork(meter)
+    ? `The connection to ${meter.port} is lost`
+    : `The adapter ${meter.port} is missing`;
+  return fault("DRIVER_PORT_GONE", meters.some(isSettledBy) ? "error" : "warning", {
+    subject: meter.port ?? null,
+    says: `${lost}, so ${unread} cannot be read.`,
+    next: isOnNetwork(meter) ? CHECK_CONVERTER : CODES.DRIVER_PORT_GONE.next,
+    lastedMs: Math.min(...meters.map(({ lastedMs }) => lastedMs)),
+  });
+}
+
+function meterFault(one: Missing): FoundFault {
+  const { meter, live, lastedMs, hasWorked } = one;
+  const name = nameOf(one);
+  const about = { subject: meter.point ?? `${meter.role}, ${placeOf(meter)}`, lastedMs };
+  if (live.answeredBy !== null) {
+    const says = `A meter with the serial number ${live.answeredBy} responds in place of ${name}.`;
+    return fault("METER_OTHER", "error", { ...about, says });
+  }
+  if (live.doubted !== undefined)
+    return fault("METER_DOUBTED", "error", {
+      ...about,
+      says: sentence(CODES.METER_DOUBTED.what.replace("A meter", name)),
+    });
+  if (isAsleep(one))
+    return fault("METER_ASLEEP", "info", {
+      ...about,
+      says: `No response from ${name}, as is usual at night.`,
+    });
+  const severity = isSettledBy(one) ? "error" : "warning";
+  if (live.reason === "meter-timeout")
+    return fault("METER_UNREADABLE", severity, {
+      ...about,
+      says: `No response from ${name}.`,
+      next: hasWorked ? CHECK_CABLE : TEST_LINE,
+    });
+  const cause = codeText(meter.responses?.().failure ?? "");
+  return fault("METER_UNREADABLE", severity, {
+    ...about,
+    says: `The gateway cannot read ${name}: ${cause?.what ?? live.reason}.`,
+    next: cause?.next ?? TEST_LINE,
+  });
+}
+
+/** An interval is settled on time without a generation meter, but not without any other meter. */
+function isSettledBy({ meter }: Missing): boolean {
+  return meter.role !== "generation";
+}
+
+function nameOf({ meter }: Missing): string {
+  if (meter.point === undefined) return `the ${meter.role} meter at ${placeOf(meter)}`;
+  return meter.point === MAIN_NAME ? "the main meter" : `the meter of ${meter.point}`;
+}
+
+/** Devices on the network often share a unit id, so their address is needed to tell them apart. */
+function placeOf(meter: MeteredMeter): string {
+  return `unit ${meter.unitId}${isOnNetwork(meter) ? ` of ${meter.port}` : ""}`;
+}

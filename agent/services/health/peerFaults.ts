@@ -1,0 +1,85 @@
+/** Finds the faults of the network and of the other gateways. */
+import type { StatusView } from "../../api/status.ts";
+import type { PresentPeer } from "../exchange/peerPresence.ts";
+import { type FoundFault, fault, someOf } from "./fault.ts";
+
+/** The inputs of {@link peerFaults}. */
+export type PeerFacts = Pick<StatusView, "voters" | "reach"> & {
+  readonly peers: readonly PresentPeer[];
+  /** Returns true if a gateway has ever taken part in the street, so that its route is known to work. */
+  readonly hasTakenPart: (peer: PresentPeer) => boolean;
+  /** Returns the name of a gateway as people know it. */
+  readonly shown: (name: string) => string;
+  /** False if the computer has no network address. */
+  readonly hasNetwork: boolean;
+};
+
+/** A DHCP lease or a Wi-Fi reconnection takes less than this. */
+const NETWORK_MS = 12_000;
+/** A relay is tried again at least once in this time. */
+const RELAY_MS = 45_000;
+const OWN_SIDE =
+  "check this gateway's network cable and its router; if they work, ask the neighbours whether their gateways are running";
+const NEVER_REACHED =
+  "check that its gateway is running and has joined the street; if it is behind another router, open TCP port 4001 on the router of one home or set up a relay (see docs/guides/installer/networking.md)";
+
+/** Returns the faults, with causes before their effects. */
+export function peerFaults(facts: PeerFacts): readonly FoundFault[] {
+  const { peers, hasNetwork, shown } = facts;
+  const isCutOff = peers.every(({ state }) => state === "away");
+  const awaited = peers.filter(({ state, offlineMs }) => state === "away" && offlineMs === null);
+  const says = `Waiting for ${someOf(awaited.map(({ member }) => shown(member.name)))} to connect.`;
+  return [
+    ...(hasNetwork || !isCutOff
+      ? []
+      : [fault("NETWORK_DOWN", peers.length === 0 ? "warning" : "error", { afterMs: NETWORK_MS })]),
+    ...quorumFaults(facts, isCutOff),
+    ...peers.flatMap((peer) => offlineFaults(facts, peer, isCutOff)),
+    ...(awaited.length > 0 ? [fault("PEERS_CONNECTING", "info", { says })] : []),
+    ...routeFaults(facts, awaited.length > 0),
+  ];
+}
+
+function quorumFaults({ peers, voters, shown }: PeerFacts, isCutOff: boolean): readonly FoundFault[] {
+  const { total, quorum, connected } = voters;
+  const offline = peers.filter(({ member, offlineMs }) => member.isVoter && offlineMs !== null);
+  // A voter that may be restarting is not counted as lost yet.
+  const awaited =
+    peers.filter(({ member, state }) => member.isVoter && state === "away").length - offline.length;
+  if (connected + awaited >= quorum) return [];
+  const names = someOf(offline.map(({ member }) => shown(member.name)));
+  return [
+    fault("PEERS_TOO_FEW", "error", {
+      says: `Nothing can be settled: ${connected} of ${total} gateways online (${quorum} needed).`,
+      next: isCutOff
+        ? OWN_SIDE
+        : `bring ${names} back online; the meters are still read, and settlement then catches up`,
+      lastedMs: offline.length === 0 ? 0 : Math.min(...offline.map(({ offlineMs }) => offlineMs ?? 0)),
+    }),
+  ];
+}
+
+function offlineFaults(facts: PeerFacts, peer: PresentPeer, isCutOff: boolean): readonly FoundFault[] {
+  const { member, offlineMs } = peer;
+  if (offlineMs === null) return [];
+  const advice = !facts.hasTakenPart(peer) && facts.hasNetwork ? NEVER_REACHED : isCutOff ? OWN_SIDE : null;
+  return [
+    fault("PEER_OFFLINE", "warning", {
+      subject: member.name,
+      says: `${facts.shown(member.name)} is offline.`,
+      lastedMs: offlineMs,
+      ...(advice !== null && { next: advice }),
+    }),
+  ];
+}
+
+/** Returns the advice about routes. Most of it is for a street that works but could be more robust. */
+function routeFaults({ reach = [] }: PeerFacts, isConnecting: boolean): readonly FoundFault[] {
+  return reach.flatMap(({ code, says, next }): readonly FoundFault[] => {
+    if (next === null) return [];
+    const found = { code, part: "neighbours", subject: null, says, next } as const;
+    if (code === "REACH_READINGS_LATE") return [{ ...found, severity: "warning" }];
+    if (code.startsWith("REACH_RELAY_")) return [{ ...found, severity: "warning", afterMs: RELAY_MS }];
+    return isConnecting ? [] : [{ ...found, severity: "info" }];
+  });
+}

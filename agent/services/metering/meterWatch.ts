@@ -1,0 +1,107 @@
+/**
+ * Observes every request to a meter, so that the status shows a silent meter within seconds and not only at
+ * the next interval boundary. The result is for display, never for settlement.
+ *
+ * @source docs/reference/health.md, "Meters"
+ */
+import { isAgentError } from "../../core/errors.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { Meter } from "../../ports/meter.ts";
+import { type LastSample, type MeteredMeter, type MeterResponses, reasonOfCode } from "./meterReader.ts";
+
+/** A meter whose requests are observed. */
+export type WatchedMeter = MeteredMeter & { readonly responses: () => MeterResponses };
+
+/** The number of requests in a row that must fail. The driver sends as many for an ordinary sample. */
+export const FAILED_REQUESTS = 3;
+/** Two periods of the default load profile, and the time that the second sample may take. */
+const SILENT_MS = 24_000;
+/** A meter that sends telegrams is given its timeout, less this time between two samples. */
+const SAMPLE_PERIOD_MS = 10_000;
+/** With these errors, no request has reached the meter. */
+const NOT_ASKED: readonly string[] = [
+  "DRIVER_RESTING",
+  "DRIVER_PORT_LENT",
+  "DRIVER_QUEUE_FULL",
+  "DRIVER_CLOSED",
+];
+
+/**
+ * Wraps a meter so that its samples are observed.
+ *
+ * @param isPrivate true for a tenant's meter, whose values are shown only as of interval boundaries
+ */
+export function watchMeter<Metered extends MeteredMeter>(
+  metered: Metered,
+  clock: Pick<Clock, "nowMs" | "monotonicMs">,
+  isPrivate = false,
+): Metered & WatchedMeter {
+  const { meter, telegramTimeoutMs } = metered;
+  let seen: Pick<MeterResponses, "sample" | "respondedAtMs" | "failure"> = {
+    sample: null,
+    respondedAtMs: null,
+    failure: null,
+  };
+  let [failures, workedAtMs, askedAtMs] = [0, clock.monotonicMs(), Number.NEGATIVE_INFINITY];
+  let waitingSinceMs: number | null = null;
+  const sample: Meter["sample"] = async (purpose, onceWithinMs) => {
+    askedAtMs = clock.monotonicMs();
+    waitingSinceMs ??= askedAtMs;
+    try {
+      const taken = await meter.sample(purpose, onceWithinMs);
+      const isKept = isPrivate && purpose === "profile" && seen.sample !== null && seen.failure === null;
+      seen = { sample: isKept ? seen.sample : taken, respondedAtMs: clock.nowMs(), failure: null };
+      [failures, workedAtMs] = [0, clock.monotonicMs()];
+      return taken;
+    } catch (error) {
+      if (!isAgentError(error) || NOT_ASKED.includes(error.code)) throw error;
+      seen = { ...seen, failure: error.code };
+      failures += onceWithinMs === undefined ? FAILED_REQUESTS : 1;
+      throw error;
+    } finally {
+      waitingSinceMs = null;
+    }
+  };
+  const responses = (): MeterResponses => {
+    const nowMs = clock.monotonicMs();
+    const patienceMs = Math.max(SILENT_MS, telegramTimeoutMs ?? 0);
+    const waitedMs = telegramTimeoutMs === undefined ? 0 : nowMs - (waitingSinceMs ?? nowMs);
+    const hasFailed = failures >= FAILED_REQUESTS || waitedMs >= patienceMs - SAMPLE_PERIOD_MS;
+    const isSilent = hasFailed && nowMs - workedAtMs >= patienceMs;
+    return { ...seen, isSilent, askedAtMs };
+  };
+  return { ...metered, meter: withSample(meter, sample), responses };
+}
+
+/** Returns what to show for a meter, given the result of its last boundary and the requests since then. */
+export function liveSample({ responses }: MeteredMeter, last: LastSample | undefined): LastSample {
+  const atBoundary = last ?? { kind: "never-read" };
+  if (responses === undefined) return atBoundary;
+  const { sample, respondedAtMs, failure, isSilent } = responses();
+  const answeredBy = atBoundary.kind === "missing" ? atBoundary.answeredBy : null;
+  if (isSilent)
+    return {
+      kind: "missing",
+      reason: reasonOfCode(failure ?? "DRIVER_TIMEOUT"),
+      lastTakenAtMs: respondedAtMs,
+      answeredBy,
+    };
+  if (atBoundary.kind !== "missing") return sample === null ? atBoundary : { kind: "measured", sample };
+  // The values of a different meter, implausible values and incomplete ones are not shown as measured.
+  if (answeredBy !== null || atBoundary.doubted !== undefined || atBoundary.reason === "register-absent")
+    return atBoundary;
+  if (sample !== null && failure === null) return { kind: "measured", sample };
+  return { ...atBoundary, lastTakenAtMs: respondedAtMs };
+}
+
+function withSample(meter: Meter, sample: Meter["sample"]): Meter {
+  return {
+    get sampleDurationMs() {
+      return meter.sampleDurationMs;
+    },
+    sample,
+    readOut: () => meter.readOut(),
+    meterSerial: () => meter.meterSerial(),
+    counters: () => meter.counters(),
+  };
+}

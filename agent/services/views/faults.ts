@@ -1,0 +1,113 @@
+/**
+ * Decides what is wrong with a gateway. The status, the log and everything that reads them show this list, and
+ * none of them judges for itself.
+ *
+ * @source docs/reference/health.md
+ */
+import type { FaultView } from "../../api/health.ts";
+import type { NoticeView, StatusView } from "../../api/status.ts";
+import { shownName } from "../../core/membership/displayName.ts";
+import type { LastUpdate } from "../../ports/updateReport.ts";
+import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
+import type { DisplayNameExchange } from "../exchange/displayNameExchange.ts";
+import { type FoundFault, fault, partOf, sentence } from "../health/fault.ts";
+import { meterFaults } from "../health/meterFaults.ts";
+import { peerFaults } from "../health/peerFaults.ts";
+import { type ShownMeterFacts, shownMeters } from "./meterViews.ts";
+import { type NoticeFacts, notices } from "./notices.ts";
+import { protocolVersionView } from "./streetInfoView.ts";
+import { hasTakenPart, type StreetFacts, streetStatus } from "./streetStatus.ts";
+
+/** The running services from which faults are read. */
+export type FaultFacts = NoticeFacts &
+  StreetFacts &
+  ShownMeterFacts &
+  Parameters<typeof protocolVersionView>[0] & {
+    /** When the agent started, on the monotonic clock. */
+    readonly startedAtMs: number;
+    readonly keeper: Pick<LedgerKeeper, "room">;
+    readonly displayNames: Pick<DisplayNameExchange, "all">;
+    readonly hasNetwork?: () => boolean;
+    readonly update: { readonly last: LastUpdate | null };
+  };
+
+/** Notices are warnings, except for those that stop metering or voting, and those that only inform. */
+const NOTICE_SEVERITIES: readonly (readonly [RegExp, FaultView["severity"]])[] = [
+  [/^(CLOCK_(JUMPED|NOT_SET|BEFORE_LEDGER)|KEY_CLONED|METER_(DOUBTED|EXPORT_GONE))$/, "error"],
+  [
+    /^(VOTE_DUE|RULES_OUTDATED|METER_WHOLE_KWH|RECORDS_(ASKED_FOR|READ_BY_REGULATOR|INQUIRY_COMING))$/,
+    "info",
+  ],
+];
+/** Every gateway learns of a block a moment before it has it. */
+const BEHIND_MS = 20_000;
+/** These limits leave weeks to get another SD card. The first is four times the limit at which voting stops. */
+const LOW_SPACE_BYTES = 256 * 1_048_576;
+const FEW_YEARS = 0.25;
+
+/** Returns the current faults, with causes before their effects. */
+export function findFaults(facts: FaultFacts): readonly FoundFault[] {
+  const { clock, transport, ledger } = facts;
+  const street = streetStatus(facts);
+  const times = { nowMs: clock.nowMs(), runningMs: clock.monotonicMs() - facts.startedAtMs };
+  const blockers = facts.votingRight.blockers();
+  return [
+    ...blockers.map(({ code, because, next }) => ({
+      ...({ code, severity: "error", part: partOf(code), subject: null } as const),
+      says: sentence(`this gateway is not voting: ${because()}`),
+      next,
+    })),
+    ...(blockers.some(({ code }) => code === "DISK_SPACE_LOW") ? [] : diskFaults(facts)),
+    ...meterFaults(shownMeters(facts), times),
+    ...peerFaults({
+      ...street,
+      hasTakenPart: (peer) => hasTakenPart(ledger.state, peer),
+      shown: (name) => shownName(name, facts.displayNames.all()),
+      hasNetwork: transport.peers().some(({ connected }) => connected) || (facts.hasNetwork?.() ?? true),
+    }),
+    ...notices(facts).map(noticeFault),
+    ...(clock.trust() === "peers" ? [fault("CLOCK_FROM_PEERS", "info")] : []),
+    ...ledgerFaults(street, times.nowMs),
+    ...softwareFaults(facts),
+  ];
+}
+
+function noticeFault({ code, says, next, subject }: NoticeView): FoundFault {
+  const severity = NOTICE_SEVERITIES.find(([codes]) => codes.test(code))?.[1] ?? "warning";
+  return { code, severity, part: partOf(code), subject: subject ?? null, says, next };
+}
+
+function diskFaults({ keeper: { room } }: FaultFacts): readonly FoundFault[] {
+  if (room === null) return [];
+  if (room.freeBytes < LOW_SPACE_BYTES) return [fault("DISK_FILLING", "warning")];
+  const says = "The disk will be full in less than three months.";
+  return (room.yearsLeft ?? FEW_YEARS) < FEW_YEARS ? [fault("DISK_FILLING", "warning", { says })] : [];
+}
+
+function ledgerFaults(
+  { settlement, sync }: Pick<StatusView, "settlement" | "sync">,
+  nowMs: number,
+): readonly FoundFault[] {
+  if (sync.behindBy > 0) return [fault("LEDGER_CATCHES_UP", "warning", { afterMs: BEHIND_MS })];
+  if (settlement.since === null) return [];
+  return [fault("LEDGER_STANDS", "error", { lastedMs: nowMs - Date.parse(settlement.since) })];
+}
+
+function softwareFaults(facts: FaultFacts): readonly FoundFault[] {
+  const { last } = facts.update;
+  const says = "The street uses, or is about to use, a protocol version that this release does not support.";
+  const outdated = protocolVersionView(facts).needsUpdate
+    ? [fault("RULES_UNKNOWN", "warning", { says })]
+    : [];
+  if (last?.code == null) return outdated;
+  const failed: FoundFault = {
+    code: last.code,
+    severity: last.state === "failed" ? "error" : "warning",
+    part: "software",
+    subject: null,
+    says: sentence(`${last.what}: ${last.why}`),
+    next: last.next ?? "run `edso update` again",
+    lastedMs: facts.clock.nowMs() - (Date.parse(last.at) || facts.clock.nowMs()),
+  };
+  return [...outdated, failed];
+}

@@ -1,0 +1,98 @@
+/** Builds the part of the status that describes the other gateways and the progress of the street. */
+import type { StatusView } from "../../api/status.ts";
+import { quorum } from "../../core/consensus/quorum.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import type { RosterMember } from "../../core/membership/roster.ts";
+import type { Height, Round, UnixMs } from "../../core/units.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { Transport } from "../../ports/transport.ts";
+import type { AddressBook } from "../exchange/addressBook.ts";
+import type { CatchUpReport } from "../exchange/catchUpReport.ts";
+import type { PeerPresence, PresentPeer } from "../exchange/peerPresence.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+import type { VotingRight } from "../voting/votingRight.ts";
+import { type Reachability, reachView } from "./reachView.ts";
+import { settlementView } from "./settlementView.ts";
+
+/** The inputs of {@link streetStatus}. */
+export type StreetFacts = {
+  readonly context: LedgerContext;
+  readonly enrolled: RosterMember;
+  readonly ledger: Pick<LedgerService, "state" | "next">;
+  readonly clock: Clock;
+  readonly transport: Transport;
+  readonly peerPresence: Pick<PeerPresence, "peers">;
+  readonly addressBook: Pick<AddressBook, "all">;
+  readonly catchUp: Pick<CatchUpReport, "progress">;
+  readonly votingRight: Pick<VotingRight, "blockers">;
+  readonly agreement: {
+    readonly progress: () => {
+      readonly height: Height;
+      readonly round: Round;
+      readonly sinceMs: UnixMs;
+      readonly heightSinceMs: UnixMs;
+    };
+    /** Returns the number of votes cast since the agent started. */
+    readonly votesCast: () => number;
+    readonly reachability: () => Reachability;
+  };
+};
+
+/** The street's part of the status, and the other gateways from which it was built. */
+export type StreetStatus = Pick<StatusView, "voters" | "reach" | "settlement" | "sync"> & {
+  readonly peers: readonly PresentPeer[];
+};
+
+/** Returns the state of the street as this gateway sees it now. */
+export function streetStatus(facts: StreetFacts): StreetStatus {
+  const { context, ledger, enrolled, clock, agreement } = facts;
+  const peers = facts.peerPresence.peers();
+  const total = ledger.next.voters.voters.length;
+  const others = peers.filter(({ member, state }) => member.isVoter && state !== "away").length;
+  const connected = others + Number(ledger.next.roster.byId.get(enrolled.id)?.isVoter === true);
+  const { behindBy, source, sinceMs } = facts.catchUp.progress();
+  const { heightSinceMs } = agreement.progress();
+  return {
+    peers,
+    voters: { total, quorum: quorum(total), connected },
+    reach: reachOf(facts, peers),
+    settlement: settlementView({
+      context,
+      state: ledger.state,
+      heightSinceMs,
+      behindBy,
+      nowMs: clock.nowMs(),
+    }),
+    sync: { behindBy, source, since: new Date(sinceMs).toISOString() },
+  };
+}
+
+/** Returns true if a gateway was online in this run or has a reading on the ledger, so that a route to it exists. */
+export function hasTakenPart({ members }: LedgerState, { member, wasOnline }: PresentPeer): boolean {
+  return wasOnline || (members.get(member.id)?.sequence ?? 0) > 0;
+}
+
+function reachOf(
+  { transport, addressBook, agreement, ledger }: StreetFacts,
+  present: readonly PresentPeer[],
+) {
+  const { roster } = ledger.next;
+  const nameOf = (peerId: string) => roster.members.find((one) => one.peerId === peerId)?.name ?? peerId;
+  const away = new Map(present.flatMap((one) => (one.state === "away" ? [[one.member.peerId, one]] : [])));
+  const peers = transport
+    .peers()
+    .map((peer) => (away.has(peer.peerId) ? { ...peer, connected: false } : peer));
+  const direct = new Set(peers.flatMap(({ peerId, link }) => (link?.isRelayed === false ? [peerId] : [])));
+  const others = addressBook
+    .all()
+    .filter(({ record }) => direct.has(roster.byId.get(record.member)?.peerId ?? ""));
+  return reachView({
+    peers,
+    nameOf,
+    reachability: agreement.reachability(),
+    otherPublicPeers: others.filter(({ record }) => record.addresses.length > 0).length,
+    relays: transport.relays?.() ?? [],
+    isOutage: away.size > 0 && [...away.values()].every((one) => hasTakenPart(ledger.state, one)),
+  });
+}
