@@ -5,7 +5,7 @@ import { statusView } from "./status.ts";
 
 const facts = z.record(z.string(), fact);
 
-/** The result of one check of `edso doctor`. */
+/** The result of one check of `edso doctor` or `edso selftest`. */
 export const finding = z.object({
   check: z.enum([
     "config",
@@ -20,6 +20,9 @@ export const finding = z.object({
     "peers",
     "ledger",
     "ports",
+    "board",
+    "watchdog",
+    "rtc",
   ]),
   state: z.enum(["ok", "warn", "fail", "unknown"]),
   says: z.string(),

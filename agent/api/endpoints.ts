@@ -42,6 +42,7 @@ import { type AccountsView, accountsView, type PoliciesView, policiesView } from
 import { QUEUE_PRICES } from "./priceQueue.ts";
 import { PROFILE, PROFILE_QUERY } from "./profile.ts";
 import { RECORD_ENDPOINTS } from "./recordEndpoints.ts";
+import { PROBE_HARDWARE } from "./selftest.ts";
 import { type StatusView, statusView } from "./status.ts";
 import { STATUS_PATH } from "./statusEndpoint.ts";
 import { type StreetInfoView, streetInfoView } from "./streetInfo.ts";
@@ -113,7 +114,7 @@ const post = <Asked, Answer>(endpoint: Omit<Endpoint<Asked, Answer>, "method">):
   ...endpoint,
 });
 
-/** All endpoints that have one request and one response. */
+/** The endpoints that have one request and one response, and that the web UI's port forwards. */
 export const ENDPOINTS = {
   status: get<void, StatusView>({
     path: STATUS_PATH,
@@ -269,6 +270,9 @@ export const ENDPOINTS = {
   }),
 } as const;
 
+/** The endpoints that the web UI's port does not forward. Only the gateway's own commands can call them. */
+export const SOCKET_ENDPOINTS = { probeHardware: PROBE_HARDWARE } as const;
+
 /** The event that {@link STREAMS}`.commits` sends for each committed block. */
 export const commitEvent = z.object({
   height: z.int().min(0) as unknown as z.ZodType<Height, number>,
@@ -290,7 +294,7 @@ export const STREAMS = {
   },
 } as const;
 
-type ApiEndpoints = typeof ENDPOINTS;
+type ApiEndpoints = typeof ENDPOINTS & typeof SOCKET_ENDPOINTS;
 
 /** The client interface to a running agent. Every method can throw ApiError. */
 export type LocalApi = {

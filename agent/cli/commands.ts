@@ -74,6 +74,10 @@ const DIAGNOSE: Rows = {
     summary: "diagnose this gateway and suggest fixes",
     load: async (base) => (await import("./field/doctor.ts")).doctorCommand(await withMeters(base)),
   },
+  selftest: {
+    summary: "test the board, ports, meters and SD card through the service",
+    load: async (base) => (await import("./field/selftest.ts")).selftestCommand(await withMeters(base)),
+  },
   top: {
     summary: "watch meters, neighbours and the ledger live",
     load: async (base) => (await import("./field/top.ts")).topCommand(base),

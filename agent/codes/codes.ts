@@ -11,6 +11,7 @@ import { ESTIMATES } from "./estimates.ts";
 import { FAULTS } from "./faults.ts";
 import { FOUNDING } from "./founding.ts";
 import { GRID } from "./grid.ts";
+import { HARDWARE } from "./hardware.ts";
 import { HEALTH } from "./health.ts";
 import { MESSAGES } from "./messages.ts";
 import { METERS } from "./meters.ts";
@@ -38,6 +39,7 @@ export type CodeText = {
 /** The table grouped by area. The keys are the headings in the manual. */
 export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeText>>>> = {
   Health: HEALTH,
+  Hardware: HARDWARE,
   Meters: METERS,
   Commands: COMMANDS,
   Storage: STORAGE,
@@ -60,6 +62,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
 
 export const CODES = {
   ...HEALTH,
+  ...HARDWARE,
   ...METERS,
   ...COMMANDS,
   ...STORAGE,

@@ -142,7 +142,12 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     await submit(config.dataDirectory, agent.view, logger);
   closers.push(await startInvitationService(config, agent, { reception: visitorAccess, clock, logger }));
   const expose = await startMonitoring(config, { agent, metrics, clock, logger, self }, closers);
-  await serveApi(config, { view: agent.view, lender: lenderOf(lines), expose, logger }, closers);
+  const probeHardware = async () => (await import("./hardwareProbe.ts")).probeHardware(config, lines, shared);
+  await serveApi(
+    config,
+    { view: agent.view, lender: lenderOf(lines), expose, probeHardware, logger },
+    closers,
+  );
   return agent.view;
 }
 

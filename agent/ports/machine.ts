@@ -37,6 +37,17 @@ export type ListeningPort = { readonly port: number; readonly isLoopback: boolea
 /** The result of connecting to a TCP port. */
 export type DialOutcome = "answers" | "refuses" | "silent" | "unknown-name";
 
+/** A watchdog that is enabled. `resetAgoMs` is null if it has never been reset. */
+export type Watchdog = { readonly timeoutMs: number; readonly resetAgoMs: number | null };
+
+/** How systemd supervises the board and edso's service. A watchdog that is not enabled is null. */
+export type Supervision = {
+  /** The main process of edso.service, or null if the service is not running. */
+  readonly serviceProcessId: number | null;
+  readonly hardware: Watchdog | null;
+  readonly service: Watchdog | null;
+};
+
 /** The available diagnostics. */
 export interface Machine {
   /**
@@ -54,6 +65,10 @@ export interface Machine {
   followJournal(query: JournalQuery, cursor: string | null, signal: AbortSignal): AsyncIterable<JournalEntry>;
   /** Returns the state of the power supply, or null if the board has no such sensor. */
   power(): Promise<Supply | null>;
+  /** Returns the board's name from its device tree, or null if it has none, as on a PC. */
+  model(): Promise<string | null>;
+  /** Returns null if systemd is not running. */
+  supervision(): Promise<Supervision | null>;
   disk(directory: string): Promise<DiskStatus>;
   listening(): Promise<readonly ListeningPort[]>;
   /** Opens a TCP connection and closes it without sending anything. */

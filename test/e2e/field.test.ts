@@ -8,6 +8,7 @@ import { bidsView } from "../../agent/api/bids.ts";
 import { doctorView, peersView } from "../../agent/api/diagnostics.ts";
 import { dsoView, transactionView } from "../../agent/api/governance.ts";
 import { accountsView, policiesView } from "../../agent/api/money.ts";
+import { selftestReport, selftestView } from "../../agent/api/selftest.ts";
 import { statusView } from "../../agent/api/status.ts";
 import { streetInfoView } from "../../agent/api/streetInfo.ts";
 import { fetchBare } from "../support/apiWorld.ts";
@@ -73,6 +74,7 @@ if (hasPrograms("the field engineer's commands", "promtool", "tmux")) {
           "free_bytes",
         ])
           assert.match(body, new RegExp(`${name} [1-9]`));
+        await testsHardware(solo);
         await watches(solo, agent);
         await examinesStopped(solo);
       }),
@@ -99,6 +101,17 @@ if (hasPrograms("the field engineer's commands", "promtool", "tmux")) {
   );
 
   field.run();
+}
+
+/** The exit status is not checked, because it depends on this computer's watchdog. */
+async function testsHardware({ directory, data }: MeteredSolo): Promise<void> {
+  const out = join(directory, "selftest.json");
+  const { stdout, stderr } = await edso("selftest", "--data", data, "--out", out, "--json");
+  const { findings } = selftestView.parse(JSON.parse(stdout));
+  assert.is(findings.find(({ check }) => check === "agent")?.code, "SELFTEST_NOT_SERVICE", stderr);
+  const { measured } = selftestReport.parse(JSON.parse(await readFile(out, "utf8")));
+  assert.is(measured["ports.0.errno"], null);
+  assert.ok(Number(measured["meters.0.reads"]) > 0, JSON.stringify(measured));
 }
 
 async function watches({ directory, data }: MeteredSolo, agent: SoloProcess): Promise<void> {

@@ -109,6 +109,7 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     tariff: () => agent.money.tariff(),
     accounts: () => agent.money.accounts(),
     headers: never,
+    probeHardware: never,
     castBallot: never,
     grid: never,
     placeOffer: never,

@@ -35,6 +35,8 @@ export const SOUND_MACHINE: CliDependencies["machine"] = {
   journal: async function* () {},
   followJournal: async function* () {},
   power: async () => ({ isLow: false, dips: 0 }),
+  model: async () => null,
+  supervision: async () => null,
   disk: async () => ({ freeBytes: 2 ** 32, isWritable: true }),
   listening: async () => [{ port: 4001, isLoopback: false }],
   dial: async () => "answers",

@@ -4,8 +4,9 @@ import { getRequestListener } from "@hono/node-server";
 import { type Context, Hono } from "hono";
 import { type SSEStreamingApi, streamSSE } from "hono/streaming";
 import type { AgentView } from "../../api/agentView.ts";
-import { type CommitEvent, ENDPOINTS, HEIGHT, STREAMS } from "../../api/endpoints.ts";
+import { type CommitEvent, ENDPOINTS, HEIGHT, SOCKET_ENDPOINTS, STREAMS } from "../../api/endpoints.ts";
 import type { LedgerHistory } from "../../api/history.ts";
+import type { ProbeView } from "../../api/selftest.ts";
 import type { VotesApi } from "../../api/votes.ts";
 import { CODES } from "../../codes/codes.ts";
 import { decode } from "../../core/codec.ts";
@@ -30,6 +31,7 @@ export type ApiModules = {
   readonly view: AgentView;
   readonly lender: LineLender;
   readonly expose?: Expose | undefined;
+  readonly probeHardware?: (() => Promise<ProbeView>) | undefined;
   readonly feed: CommitFeed;
   readonly logger: Logger;
   /** Maximum number of clients that may follow the commits at the same time. */
@@ -58,6 +60,7 @@ export function createApi(modules: ApiModules): Hono {
     return context.json({ status: "ready" });
   });
   if (modules.expose !== undefined) api.get("/metrics", metricsRoute(modules.expose));
+  if (modules.probeHardware !== undefined) serveProbe(api, modules.probeHardware);
   serveGrid(api, view);
   serveView(api, view);
   serveHistory(api, view.history);
@@ -89,6 +92,17 @@ function metricsRoute(expose: Expose): (context: Context) => Promise<Response> {
     const { contentType, text } = await expose(context.req.header("accept") ?? "");
     return context.body(text, 200, { "content-type": contentType });
   };
+}
+
+/** Requests that arrive during a test share its result, because two tests would slow each other down. */
+function serveProbe(api: Hono, probeHardware: () => Promise<ProbeView>): void {
+  let running: Promise<ProbeView> | undefined;
+  serveCall(api, SOCKET_ENDPOINTS.probeHardware, () => {
+    running ??= probeHardware().finally(() => {
+      running = undefined;
+    });
+    return running;
+  });
 }
 
 function serveGrid(api: Hono, { grid }: AgentView): void {

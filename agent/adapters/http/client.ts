@@ -1,6 +1,13 @@
 /** The client for a running agent's Unix socket. Responses are limited in size and time. */
 import type { Endpoint, RequestFormat } from "../../api/endpoint.ts";
-import { type CommitEvent, commitEvent, ENDPOINTS, type LocalApi, STREAMS } from "../../api/endpoints.ts";
+import {
+  type CommitEvent,
+  commitEvent,
+  ENDPOINTS,
+  type LocalApi,
+  SOCKET_ENDPOINTS,
+  STREAMS,
+} from "../../api/endpoints.ts";
 import type { Height } from "../../core/units.ts";
 import { ApiError } from "./apiError.ts";
 import { eventsOf } from "./serverSentEvents.ts";
@@ -22,7 +29,7 @@ import {
 export function agentClient(socketPath: string, options: AgentClientOptions = {}): LocalApi {
   const target = socketTargetOf(socketPath, options);
   const ask = async (call: AnyCall, asked: unknown) => askCall(target, call, asked);
-  const calls = Object.entries(ENDPOINTS).map(([name, call]) => [
+  const calls = Object.entries({ ...ENDPOINTS, ...SOCKET_ENDPOINTS }).map(([name, call]) => [
     name,
     (asked: unknown) => ask(call as unknown as AnyCall, asked),
   ]);

@@ -1,6 +1,7 @@
 /** The local API of a running agent: HTTP over a Unix socket that only the agent's user can open. */
 import { createServer, type RequestListener, type Server } from "node:http";
 import type { AgentView } from "../../api/agentView.ts";
+import type { ProbeView } from "../../api/selftest.ts";
 import type { LineLender } from "../../ports/commissioning.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Expose } from "../../ports/metrics.ts";
@@ -30,6 +31,8 @@ export type ApiServerModules = {
   readonly lender: LineLender;
   /** Renders the metrics. Without it, there is no `/metrics` route. */
   readonly expose?: Expose;
+  /** Tests the hardware for `edso selftest`. Without it, there is no such route. */
+  readonly probeHardware?: () => Promise<ProbeView>;
   readonly logger: Logger;
 };
 
@@ -39,11 +42,11 @@ export class ApiServer {
   readonly #feed: CommitFeed;
   readonly #server: Server;
 
-  constructor(options: ApiServerOptions, { view, lender, expose, logger }: ApiServerModules) {
+  constructor(options: ApiServerOptions, served: ApiServerModules) {
     this.#socketPath = options.socketPath;
-    this.#feed = new CommitFeed(view, options.heartbeatMs ?? DEFAULT_HEARTBEAT_MS);
+    this.#feed = new CommitFeed(served.view, options.heartbeatMs ?? DEFAULT_HEARTBEAT_MS);
     const maxFollowers = options.maxFollowers ?? DEFAULT_MAX_FOLLOWERS;
-    const modules = { view, lender, expose, logger, feed: this.#feed, maxFollowers };
+    const modules = { ...served, feed: this.#feed, maxFollowers };
     // The routes, their schemas and Node's `Response` take megabytes of memory, so they are loaded on the
     // first request.
     let routes: Promise<RequestListener> | undefined;

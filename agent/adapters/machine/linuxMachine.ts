@@ -1,9 +1,10 @@
-/** Reads the state of a Linux machine: its journal, its power supply and its ports. */
+/** Reads the state of a Linux machine: its journal, its board, its power supply and its ports. */
 import { readdir, readFile } from "node:fs/promises";
 import { connect } from "node:net";
 import { join } from "node:path";
 import type { DialOutcome, ListeningPort, Machine, Supply } from "../../ports/machine.ts";
 import { journalctl, MachineError, selection } from "./journalctl.ts";
+import { supervision } from "./supervision.ts";
 
 /** Long enough for two retransmissions of a lost first packet. */
 const DIAL_LIMIT_MS = 4_000;
@@ -15,6 +16,8 @@ const DIAL_LIMIT_MS = 4_000;
 const LISTENING = /^ *\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A /gm;
 /** Matches 127.0.0.0/8 and ::1, written as little-endian words. */
 const LOOPBACK = /^(.{6}7F|0{24}01000000)$/;
+/** @source Devicetree Specification 0.4, section 2.3.2 */
+const MODEL = "/sys/firmware/devicetree/base/model";
 const OUTCOMES: Readonly<Record<string, DialOutcome>> = {
   ECONNREFUSED: "refuses",
   ENOTFOUND: "unknown-name",
@@ -37,6 +40,8 @@ export function linuxMachine(sensors = "/sys/class/hwmon"): Omit<Machine, "disk"
       return journalctl([...from, "--follow", "--no-tail"], signal);
     },
     power: () => supplyIn(sensors),
+    model: async () => (await textOf(MODEL)).replaceAll("\0", "") || null,
+    supervision,
     listening,
     dial,
   };

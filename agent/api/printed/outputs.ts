@@ -12,6 +12,7 @@ import { dsoView, evidenceView, transactionView } from "../governance.ts";
 import { gridView } from "../grid.ts";
 import { intervalView } from "../interval.ts";
 import { accountsView, policiesView } from "../money.ts";
+import { selftestReport, selftestView } from "../selftest.ts";
 import { statusView } from "../status.ts";
 import { streetInfoView } from "../streetInfo.ts";
 import { votesView } from "../votes.ts";
@@ -106,6 +107,8 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.successor-key/1": admin.successorKeyView,
   "edso.supplier-key/1": admin.supplierKeyView,
   "edso.support/1": reportView,
+  "edso.selftest/1": selftestView,
+  "edso.selftest-report/1": selftestReport,
   "edso.tariff/1": shownTariffView,
   "edso.trades/2": ledger.tradesView,
   "edso.transaction/1": transactionView.extend({

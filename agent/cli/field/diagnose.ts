@@ -106,7 +106,11 @@ function checksOf(examined: Examined, { agent, isStarting }: Asked): readonly Ch
   ];
 }
 
-async function askAgent({ api, genesisFile }: Config, { agentClient }: MeterDependencies): Promise<Asked> {
+/** Requests the status, and returns it with a finding that says how the agent responded. */
+export async function askAgent(
+  { api, genesisFile }: Config,
+  { agentClient }: MeterDependencies,
+): Promise<Asked> {
   const { ok, fail, thrown } = findingsOf("agent");
   try {
     const status = await agentClient(api.socket, { timeoutMs: STATUS_TIMEOUT_MS }).status();

@@ -40,7 +40,10 @@ function labelOf(check: Finding["check"]): string {
   return check === "rights" ? "ownership" : check;
 }
 
-function findingText({ check, state, says, code, next }: Finding, { hasColour, columns }: Terminal): string {
+export function findingText(
+  { check, state, says, code, next }: Finding,
+  { hasColour, columns }: Terminal,
+): string {
   const [mark, colour] = MARKS[state];
   const line = (head: string, text: string) =>
     wrapped(`  ${head.padEnd(CHECK_COLUMNS)}${escapeControls(text)}\n`, columns);

@@ -21,7 +21,7 @@ type Facts = ReportView["system"];
  * The field paths that may appear in the report, without array indices. None holds a key, name, address,
  * serial number, energy or money.
  */
-const ALLOWED = {
+export const ALLOWED = {
   config: `openPort clock.trust log.level profile.everySeconds profile.keepDays profile.maxMebibytes
     lines.baudRate lines.parity lines.stopBits lines.rs485 lines.unitChangeGapMs lines.meters.role
     lines.meters.definition lines.meters.unitId lines.meters.invert lines.meters.timeoutMs
@@ -67,17 +67,7 @@ async function gather(flags: ReportFlags, dependencies: MeterDependencies): Prom
   });
   return {
     schema: "edso.support/1",
-    system: {
-      at: new Date().toISOString(),
-      edso: dependencies.version,
-      node: process.version,
-      kernel: release(),
-      architecture: arch(),
-      upSeconds: Math.round(uptime()),
-      load: loadavg()[0] ?? null,
-      memoryBytes: totalmem(),
-      freeMemoryBytes: freemem(),
-    },
+    system: systemFacts(dependencies.version),
     config: allowed(config, ALLOWED.config),
     status: allowed(status, ALLOWED.status),
     doctor: findings.map((finding) => allowed(finding, ALLOWED.doctor)),
@@ -86,7 +76,23 @@ async function gather(flags: ReportFlags, dependencies: MeterDependencies): Prom
   };
 }
 
-function allowed(whole: unknown, list: string): Facts {
+/** Describes this computer, without anything that identifies it. */
+export function systemFacts(version: string): Facts {
+  return {
+    at: new Date().toISOString(),
+    edso: version,
+    node: process.version,
+    kernel: release(),
+    architecture: arch(),
+    upSeconds: Math.round(uptime()),
+    load: loadavg()[0] ?? null,
+    memoryBytes: totalmem(),
+    freeMemoryBytes: freemem(),
+  };
+}
+
+/** Returns the values of `whole` whose paths are in `list`, by path. */
+export function allowed(whole: unknown, list: string): Facts {
   const paths = list.split(/\s+/);
   const leaves = leavesOf(whole, []).filter(([path]) => paths.includes(path.replace(/\.\d+/g, "")));
   return Object.fromEntries(
@@ -100,6 +106,6 @@ function leavesOf(value: unknown, path: readonly string[]): readonly (readonly [
 }
 
 /** Formats the report as JSON, with one line for each value, finding and event. */
-function reportText(report: ReportView): string {
+export function reportText(report: object): string {
   return `${JSON.stringify(report, null, 2).replace(/\n {6}|\n {4}(?=\})/g, " ")}\n`;
 }

@@ -47,6 +47,7 @@ export const EXAMPLES: readonly Example[] = [
   ["edso logs meter --follow", "Follow the log lines about meters."],
   ["edso codes DRIVER_CRC", "Explain one error code."],
   ["edso codes METER", "Explain every code that begins with METER."],
+  ["edso selftest", "Test the hardware of a running gateway, and write a report to send in."],
   ["edso report", "Review a support report, then save it."],
   ["edso config check", "Check edso.yaml after editing it."],
   ["edso config show --origin", "Show every setting and where its value comes from."],

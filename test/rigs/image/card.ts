@@ -1,6 +1,6 @@
 /** Simulates an SD card as a copy of an image. Its boot partition is read and written as on a PC. */
 import { execFile } from "node:child_process";
-import { stat, truncate, writeFile } from "node:fs/promises";
+import { open, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 
@@ -17,10 +17,12 @@ export type Partition = { readonly startBytes: number; readonly sizeBytes: numbe
 export class Card {
   readonly path: string;
   readonly #boot: string;
+  readonly #bootPartition: Partition;
 
   private constructor(path: string, boot: Partition) {
     this.path = path;
     this.#boot = `${path}@@${boot.startBytes}`;
+    this.#bootPartition = boot;
   }
 
   /** Copies an image to a new card in `directory`. */
@@ -42,6 +44,16 @@ export class Card {
     const file = `${this.path}.file`;
     await writeFile(file, content);
     await run("mcopy", ["-o", "-i", this.#boot, file, `::${name}`], MTOOLS);
+  }
+
+  /** Returns those of `texts` that occur anywhere in the boot partition, even in its free blocks. */
+  async bootPartitionHas(texts: readonly string[]): Promise<readonly string[]> {
+    const { startBytes, sizeBytes } = this.#bootPartition;
+    const file = await open(this.path);
+    const { buffer } = await file
+      .read(Buffer.alloc(sizeBytes), 0, sizeBytes, startBytes)
+      .finally(() => file.close());
+    return texts.filter((text) => buffer.includes(text));
   }
 
   /** Reads a file on the boot partition. Returns null if it does not exist. */

@@ -15,6 +15,8 @@ const ANCHOR = { near: "anchor0", far: "anchor1" } as const;
 const NETWORK = "10.83.0";
 /** The host's address on the bridge. */
 export const HOST_ADDRESS = `${NETWORK}.1`;
+/** A time server that only DHCP names. It does not answer, and shows whether a guest uses DHCP's servers. */
+export const DHCP_TIME_SERVER = `${NETWORK}.2`;
 const FIRST_GUEST = 10;
 const TIME_PORT = 123;
 const INSIDE = "EDSO_RIG_NAMESPACE";
@@ -113,7 +115,7 @@ function serveNames(ports: readonly Port[]): ChildProcess {
     `--interface=${BRIDGE}`,
     "--bind-interfaces",
     `--dhcp-range=${NETWORK}.${FIRST_GUEST},static`,
-    `--dhcp-option=option:ntp-server,${HOST_ADDRESS}`,
+    `--dhcp-option=option:ntp-server,${HOST_ADDRESS},${DHCP_TIME_SERVER}`,
     `--address=/ntp.org/${HOST_ADDRESS}`,
   ];
   return endsWithUs(spawn("dnsmasq", [...options, ...hosts], { stdio: ["ignore", "ignore", "inherit"] }));

@@ -7,6 +7,7 @@ export const SCENARIOS = [
   "cards",
   "hotplug",
   "toml",
+  "imager",
   "update",
   "street",
   "installer",

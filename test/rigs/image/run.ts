@@ -22,6 +22,7 @@ import { cards } from "./scenarios/cards.ts";
 import { diskfull } from "./scenarios/diskfull.ts";
 import { doctor } from "./scenarios/doctor.ts";
 import { hotplug } from "./scenarios/hotplug.ts";
+import { imager } from "./scenarios/imager.ts";
 import { installer } from "./scenarios/installer.ts";
 import { powercut } from "./scenarios/powercut.ts";
 import { street } from "./scenarios/street.ts";
@@ -35,6 +36,7 @@ const RUN: Readonly<Record<ScenarioName, (lab: Lab) => Promise<void>>> = {
   cards,
   hotplug,
   toml,
+  imager,
   update,
   street,
   installer,

@@ -99,6 +99,13 @@ export class Shell {
     if (code !== 0) throw new Error(`\`${command}\` ended with ${code}`);
   }
 
+  /** Logs in with a terminal, logs out again, and returns what the guest printed. */
+  async greeting(): Promise<string> {
+    const login = run("ssh", ["-tt", ...this.#target], { timeout: COMMAND_LIMIT_MS });
+    login.child.stdin?.end("exit\n");
+    return (await login).stdout;
+  }
+
   /** Waits up to `limitMs` until this key can log in. */
   async opens(limitMs: number): Promise<void> {
     const deadlineMs = performance.now() + limitMs;

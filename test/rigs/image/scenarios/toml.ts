@@ -31,7 +31,7 @@ export async function toml(lab: Lab): Promise<void> {
       await notes.test(name, async () => {
         const content = file.toString("base64");
         await home.shell.run(`echo ${content} | base64 -d | sudo tee ${CARD}/edso.toml >/dev/null`);
-        await home.shell.run("sudo systemctl restart edso-firstboot");
+        await home.shell.run("sudo systemctl restart edso-firstboot && sudo systemctl restart edso-status");
         const status = await home.shell.run(`sudo base64 -w0 ${CARD}/status.txt`);
         judge(Buffer.from(status, "base64"), told);
         await home.showsPage();
