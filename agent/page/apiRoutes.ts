@@ -3,7 +3,7 @@
 import type { ServerResponse } from "node:http";
 import type { Context, Hono, MiddlewareHandler } from "hono";
 import { streamSSE } from "hono/streaming";
-import { HOUSEHOLD_EVENTS } from "../api/household/endpoints.ts";
+import { HOUSEHOLD_ENDPOINTS, HOUSEHOLD_EVENTS } from "../api/household/endpoints.ts";
 import { OPEN_API_PATH } from "../api/openApi.ts";
 import { RECORD_ENDPOINTS } from "../api/recordEndpoints.ts";
 import { MAX_TRANSACTION_BYTES } from "../core/ledger/state/transaction.ts";
@@ -13,11 +13,22 @@ import { addressOf, isFromOwnPage } from "./clients.ts";
 import { limitBody, refuse } from "./guards.ts";
 import type { Visitor } from "./owner/owner.ts";
 import { ownerSession, unlessAnonymousRemote } from "./owner/ownerRoutes.ts";
+import { codeOf } from "./pageError.ts";
 import type { PageParts } from "./pageParts.ts";
 
 const EVENT_EVERY_MS = 1_000;
 
 const FOR_LIGHT_NODES = /^\/api\/v1\/(headers|trail)\/\d+$/;
+/**
+ * The only routes that a site opens without a password. They describe the prices and this gateway's own meters,
+ * whereas blocks, trades, balances and the status describe flats.
+ */
+const WITHOUT_FLATS: readonly string[] = [
+  HOUSEHOLD_EVENTS,
+  HOUSEHOLD_ENDPOINTS.now,
+  HOUSEHOLD_ENDPOINTS.prices,
+  HOUSEHOLD_ENDPOINTS.sums,
+].map(({ path }) => path);
 /** The maximum number of event streams in total and per device, so that one device cannot use them all. */
 export const MAX_EVENT_STREAMS = { all: 200, each: 128 } as const;
 
@@ -37,19 +48,32 @@ function allowed(parts: PageParts): MiddlewareHandler {
   return async (context, next) => {
     const { req } = context;
     const visitor = await visitorOf(context, parts);
-    if (visitor === null) {
-      context.header("www-authenticate", "Bearer");
-      return refuse(context, 401, "PAGE_NOT_SIGNED_IN");
-    }
+    if (visitor === null) return notSignedIn(context);
     const isLook = req.method === "GET" || req.method === "HEAD";
     // The access log includes the Regulator's reasons for reading records, so anonymous viewers may not see
     // it.
-    if (isLook && (req.path !== RECORD_ENDPOINTS.access.path || visitor.as !== "anybody")) return next();
+    if (isLook && visitor.as !== "anybody") return next();
+    if (isLook && req.path !== RECORD_ENDPOINTS.access.path)
+      return (await refusalOnSite(context, parts)) ?? next();
     if (visitor.right !== "change") return refuse(context, 403, "PAGE_LOOK_ONLY");
     // Browsers send cookies automatically, so a request without an API key must come from our own origin.
     const isMeant = visitor.as === "key" || isFromOwnPage(context);
     return isMeant ? next() : refuse(context, 403, "PAGE_FOREIGN_ORIGIN");
   };
+}
+
+/** Refuses an anonymous request that could show a flat, and any such request while that is not known. */
+async function refusalOnSite(context: Context, { modules }: PageParts): Promise<Response | null> {
+  if (WITHOUT_FLATS.includes(context.req.path)) return null;
+  return modules.household.hasFlats().then(
+    (hasFlats) => (hasFlats ? notSignedIn(context) : null),
+    (error) => refuse(context, 503, codeOf(error)),
+  );
+}
+
+function notSignedIn(context: Context): Response {
+  context.header("www-authenticate", "Bearer");
+  return refuse(context, 401, "PAGE_NOT_SIGNED_IN");
 }
 
 async function visitorOf(context: Context, { owner, accessLog }: PageParts): Promise<Visitor | null> {

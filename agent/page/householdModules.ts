@@ -2,6 +2,7 @@
 import type { HouseholdApi } from "../api/household/endpoints.ts";
 import type { OwnerFiles } from "../config/stored/ownerFiles.ts";
 import type { TotalsFiles } from "../totals/totalsFiles.ts";
+import { flatsCheck } from "./flatsCheck.ts";
 import { LedgerQueries } from "./ledger/ledgerQueries.ts";
 import type { LedgerApi } from "./ledger/ownLedger.ts";
 import { LiveStatus, type LiveStatusModules } from "./live/liveStatus.ts";
@@ -12,6 +13,7 @@ const FORMER_SUMS_FILE = "sums.json";
 export type HouseholdModules = Pick<HouseholdApi, "now"> & {
   readonly files: OwnerFiles;
   isInStreet(): boolean;
+  hasFlats(): Promise<boolean>;
   /** Handles an API request that has passed access control. */
   api(request: Request): Promise<Response>;
   close(): Promise<void>;
@@ -37,5 +39,13 @@ export function householdModules(dependencies: HouseholdDependencies): Household
     lines: (period) => queries.lines(period),
     proof: (ref) => queries.proof(ref),
   });
-  return { files, isInStreet, now, api, close: () => files.remove(FORMER_SUMS_FILE).catch(() => {}) };
+  const hasFlats = flatsCheck(dependencies.agent);
+  return {
+    files,
+    isInStreet,
+    hasFlats,
+    now,
+    api,
+    close: () => files.remove(FORMER_SUMS_FILE).catch(() => {}),
+  };
 }

@@ -6,7 +6,7 @@
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
+import { SUMMARIES_DIRECTORY } from "../../config/stored/siteFiles.ts";
 import { replaceDurably } from "../../files/durableFile.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import type { DailySummary } from "./dailySummary.ts";
@@ -70,5 +70,5 @@ function unpacked(packed: Uint8Array): DailySummary {
 }
 
 function directoryOf(dataDirectory: string): string {
-  return join(dataDirectory, ACCOUNTS_DIRECTORY, "sheets");
+  return join(dataDirectory, SUMMARIES_DIRECTORY);
 }

@@ -1,5 +1,6 @@
 /** The files that `edso site` stores in a data directory. */
 
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { decode } from "../../core/codec.ts";
 import {
@@ -8,6 +9,7 @@ import {
   signedTransaction,
 } from "../../core/ledger/state/transaction.ts";
 import { readInputFile } from "../../files/inputFile.ts";
+import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 /** The default directory for the keys of a site's GridAdmin. */
 export const SITE_ADMIN_KEYS = "grid-admin";
@@ -17,6 +19,14 @@ export const SITE_ADMIN_KEYS = "grid-admin";
  * block.
  */
 export const POINTS_FILE_NAME = "points.tx";
+
+/** The directory of a site's daily summaries, relative to the data directory. */
+export const SUMMARIES_DIRECTORY = join(ACCOUNTS_DIRECTORY, "sheets");
+
+/** Returns true if the gateway has imported a site's meters or has read its accounts. It needs no agent. */
+export function keepsSiteAccounts(dataDirectory: string): boolean {
+  return [POINTS_FILE_NAME, SUMMARIES_DIRECTORY].some((name) => existsSync(join(dataDirectory, name)));
+}
 
 /** Returns the stored list of metering points, or null if it is missing or unreadable. */
 export async function readStoredMeteringPoints(dataDirectory: string): Promise<SignedTransaction | null> {

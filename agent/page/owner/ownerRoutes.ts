@@ -1,6 +1,7 @@
 /** The routes for the first run, for signing in and out, and for the owner's settings. */
 import { type Context, Hono } from "hono";
 import type * as z from "zod";
+import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
 import { remoteClient } from "../clients.ts";
 import { refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import type { SignInVerdict } from "../lockout.ts";
@@ -99,6 +100,7 @@ async function stateOf(
   const isOwner = visitor?.as === "owner";
   return {
     isInStreet: modules.household.isInStreet(),
+    isSite: keepsSiteAccounts(modules.dataDirectory),
     isInstaller: hasSession(context, memory.sessionKey),
     hasPassword: password !== null,
     right: visitor?.right ?? null,

@@ -4,6 +4,8 @@ import type { AccessEntry } from "./accessLog.ts";
 
 export type OwnerState = {
   readonly isInStreet: boolean;
+  /** True on the gateway that keeps a site's accounts. */
+  readonly isSite?: boolean;
   /** True if the browser has a setup session, which it gets by entering the setup code. */
   readonly isInstaller: boolean;
   readonly hasPassword: boolean;

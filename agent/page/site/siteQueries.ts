@@ -29,7 +29,14 @@ import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import { intervalIndex } from "../../core/units.ts";
 import { Turns } from "../../turns.ts";
 import { intervalRowsIn } from "./intervalRows.ts";
-import type { AccountPageView, DayView, HousePageView, PeriodFrame, ReadProgress } from "./siteViews.ts";
+import type {
+  AccountPageView,
+  DayView,
+  HousePageView,
+  PeriodFrame,
+  ReadProgress,
+  TotalsView,
+} from "./siteViews.ts";
 
 /** The dependencies of the site's web UI. */
 export type SiteModules = {
@@ -149,6 +156,13 @@ export async function housePageView(open: OpenAccounts, period?: string): Promis
     gapWh: figures.reduce((sum, { gapWh }) => sum + gapWh, 0),
     check: crossCheck(usage, figures, settings),
   };
+}
+
+/** Builds the view that visitors without a password may see. Its fields are listed, so that none slips in. */
+export async function totalsView(open: OpenAccounts, wanted?: string): Promise<TotalsView> {
+  const { site, style, period, months, parts, settledMs, check } = await housePageView(open, wanted);
+  const { importedWh, exportedWh } = check;
+  return { site, style, period, months, parts, settledMs, importedWh, exportedWh };
 }
 
 /** Builds the view of an account's intervals on one day. */

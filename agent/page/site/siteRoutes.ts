@@ -19,12 +19,19 @@ import { remoteClient } from "../clients.ts";
 import { refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import { Lockout } from "../lockout.ts";
 import { OWNER_SESSION_SECONDS } from "../owner/owner.ts";
-import { ownerSession } from "../owner/ownerRoutes.ts";
+import { ownerSession, unlessAnonymousRemote } from "../owner/ownerRoutes.ts";
 import type { PageParts } from "../pageParts.ts";
 import { signInRequest } from "../requestSchemas.ts";
 import { deleteSessionCookie, isSession, newSession, sessionCookie, setSessionCookie } from "../session.ts";
 import { proofOfRow } from "./intervalRows.ts";
-import { accountPageView, dayView, housePageView, type OpenAccounts, SiteQueries } from "./siteQueries.ts";
+import {
+  accountPageView,
+  dayView,
+  housePageView,
+  type OpenAccounts,
+  SiteQueries,
+  totalsView,
+} from "./siteQueries.ts";
 import type { SiteVisitor } from "./siteViews.ts";
 
 const STYLE_PATH = "/page/v1/site/bill.css";
@@ -66,6 +73,7 @@ export function siteRoutes(parts: PageParts, base: string): Hono {
       return typeof view === "string" ? context.html(view) : context.json(view);
     });
   serveSignIn(app, parts);
+  serveTotals(app, parts, queries);
   app.get("/bill.css", (context) => context.body(BILL_STYLE, 200, { "content-type": "text/css" }));
   serve("/accounts", periodQuery, (open, _, { period }) => housePageView(open, period));
   serve("/accounts/:account", periodQuery, (open, account, { period }) =>
@@ -82,6 +90,17 @@ export function siteRoutes(parts: PageParts, base: string): Hono {
   return app.onError((error, context) =>
     isAgentError(error) ? refuse(context, 409, error.code) : Promise.reject(error),
   );
+}
+
+/** Registers the only route that the owner can open to visitors without a password. */
+function serveTotals(app: Hono, { owner }: PageParts, queries: SiteQueries): void {
+  app.get("/totals", async (context) => {
+    const visitor = unlessAnonymousRemote(context, await owner.visitor(ownerSession(context), undefined));
+    const asked = periodQuery.safeParse(context.req.query());
+    if (visitor === null) return refuse(context, 401, "PAGE_NOT_SIGNED_IN");
+    if (!asked.success) return refuse(context, 400, "PAGE_BAD_REQUEST");
+    return context.json(await queries.with((open) => totalsView(open, asked.data.period)));
+  });
 }
 
 /**

@@ -32,6 +32,9 @@ export type PeriodFrame = {
   readonly cuts: readonly DisconnectionView[];
 };
 
+/** The energy of the whole building. It names no flat and no account. */
+export type TotalsView = Omit<PeriodFrame, "cuts"> & Pick<CrossCheck, "importedWh" | "exportedWh">;
+
 export type AccountPageView = PeriodFrame & {
   readonly own: SiteAccountsView["accounts"][number];
   readonly figures: Figures;

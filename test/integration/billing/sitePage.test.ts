@@ -5,8 +5,11 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { ENDPOINTS } from "../../../agent/api/endpoints.ts";
+import { HOUSEHOLD_ENDPOINTS } from "../../../agent/api/household/endpoints.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { readTenants } from "../../../agent/config/stored/tenantsFile.ts";
+import { AgentError } from "../../../agent/core/errors.ts";
 import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
 import { meteringPointIdOf } from "../../../agent/core/membership/meteringPoints.ts";
 import { sealPassphrase } from "../../../agent/page/client/sealPassphrase.ts";
@@ -18,7 +21,8 @@ import { type BilledHouse, houseInterval, withBilledHouse } from "../../support/
 import { Chromium } from "../../support/chromium.ts";
 import { hasPrograms } from "../../support/hasPrograms.ts";
 import { PHONE, pageFlaws } from "../../support/pageFlaws.ts";
-import { type PageWorld, withPage } from "../../support/pageWorld.ts";
+import { householdIn, type PageWorld, withPage } from "../../support/pageWorld.ts";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const test = suite("the site's page");
 const API = "/page/v1/site";
@@ -113,6 +117,42 @@ test("a tenant code opens one account from its first interval to its last, and e
     for (let tries = 0; tries < MAX_WRONG_CODES - 1; tries++) await signIn(3);
     assert.equal([await signIn(3), await signIn(2)], [429, 200]);
   }));
+
+test("without a password, a site shows the building's totals and names no flat", () =>
+  withSitePage(async ({ ask }, { directory }) => {
+    assert.is((await ask(`${API}/totals`)).status, 401);
+    await new OwnerFiles(directory, randomBytes).choose({ isOpen: true });
+    const { body } = await ask(`${API}/totals?period=2025-03`);
+    assert.ok(body.importedWh > 0 && body.parts.length === 1);
+    assert.not.match(JSON.stringify(body), /flat-|"000\d"|Jörg/);
+  }));
+
+test("without a password, a ledger with flats opens only the routes that describe none of them", async () => {
+  const reads = [...Object.values(ENDPOINTS), ...Object.values(HOUSEHOLD_ENDPOINTS)]
+    .filter(({ method }) => method === "GET")
+    .map(({ path }) => path.replace(/:\w+/, "1"));
+  const openedBy = (isSite: boolean | null, account: string) =>
+    withTemporaryDirectory(async (directory) => {
+      const agent = {
+        tariff: async () =>
+          isSite === null ? Promise.reject(new AgentError("API_UNREACHABLE")) : { isSite },
+        accounts: async () => ({ accounts: [{ account }] }),
+      };
+      const ground = { agent, serve: () => async () => Response.json("served") };
+      const household = householdIn(directory, ground as never);
+      await household.files.choose({ isOpen: true });
+      const opened: string[] = [];
+      await withPage({ directory, household }, async ({ ask }) => {
+        for (const path of [...reads, "/metrics"]) if ((await ask(path)).body === "served") opened.push(path);
+      });
+      return opened;
+    });
+  const own = ["now", "prices", "sums"].map((name) => `/api/v1/household/${name}`);
+  assert.equal(await openedBy(true, "supplier"), own);
+  assert.equal(await openedBy(false, "0031"), own, "the flats were retired");
+  assert.equal(await openedBy(null, "supplier"), own, "the agent does not respond");
+  assert.ok((await openedBy(false, "supplier")).includes("/api/v1/intervals/1"));
+});
 
 if (hasPrograms("the site's page in a browser", "chromium"))
   test("a tenant's browser proves a line, and refuses it with one Wh changed", () =>

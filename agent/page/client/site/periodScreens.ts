@@ -14,7 +14,7 @@ import {
   withNote,
 } from "../../../billing/bills/billParts.ts";
 import { laterDate } from "../../../config/policy/calendar.ts";
-import type { AccountPageView, HousePageView, PeriodFrame } from "../../site/siteViews.ts";
+import type { AccountPageView, HousePageView, PeriodFrame, TotalsView } from "../../site/siteViews.ts";
 import { type Child, h } from "../dom.ts";
 import { SITE_API } from "../gateway.ts";
 import { localBillMessages, siteMessages } from "./siteMessages.ts";
@@ -108,6 +108,23 @@ export function houseScreen(view: HousePageView): Child {
   ];
 }
 
+/** Renders the building's totals, which the owner can open to visitors without a password. */
+export function totalsScreen(view: TotalsView): Child {
+  const w = localBillMessages(view.style);
+  const linkOf = view.period.length === YEAR_LENGTH ? (date: string) => `#/totals/${date}` : undefined;
+  return [
+    h("h1", {}, view.site),
+    h("p", {}, siteMessages.asOf(w.instant(view.settledMs, true))),
+    periodLinks(view, "totals", w),
+    tiles(
+      [siteMessages.taken, w.kwh(view.importedWh, 0)],
+      [siteMessages.solar, solarShare(view, w)],
+      [w.kinds["fed-in"], w.kwh(view.exportedWh, 0)],
+    ),
+    h("section", {}, sourceChart(view.parts, w, linkOf)),
+  ];
+}
+
 function unbilledText(unbilledWh: number, w: BillMessages): string {
   return unbilledWh === 0 ? siteMessages.equal : siteMessages.unequal(w.kwh(Math.abs(unbilledWh), 3));
 }
@@ -158,7 +175,7 @@ function disconnectionNotices({ cuts: disconnections, style }: PeriodFrame, w: B
   });
 }
 
-function periodLinks({ period, months }: PeriodFrame, whose: string, w: BillMessages): Child {
+function periodLinks({ period, months }: Omit<PeriodFrame, "cuts">, whose: string, w: BillMessages): Child {
   const link = (date: string, text: string) =>
     h("a", { href: `#/${whose}/${date}`, "aria-current": date === period && "page" }, text);
   const years = new Set(months.map((month) => month.slice(0, YEAR_LENGTH)));
@@ -181,7 +198,7 @@ function tiles(...all: readonly (readonly [name: string, figure: string, note?: 
   );
 }
 
-function solarShare({ parts }: PeriodFrame, w: BillMessages): string {
+function solarShare({ parts }: Pick<PeriodFrame, "parts">, w: BillMessages): string {
   const local = parts.reduce((sum, { localWh }) => sum + localWh, 0);
   return w.figure(
     local / parts.reduce((sum, { supplierWh, lateWh }) => sum + supplierWh + lateWh, local),

@@ -7,7 +7,7 @@ import { type Child, draw, h } from "../dom.ts";
 import { act, askOwnerState, askSite } from "../gateway.ts";
 import { language } from "../locale.ts";
 import { dayScreen } from "./dayScreen.ts";
-import { accountScreen, houseScreen } from "./periodScreens.ts";
+import { accountScreen, houseScreen, totalsScreen } from "./periodScreens.ts";
 import { errorText, siteMessages } from "./siteMessages.ts";
 import { siteSignIn } from "./siteSignIn.ts";
 
@@ -29,10 +29,15 @@ async function enter(): Promise<void> {
   main.setAttribute("aria-busy", "true");
   const [visitor, owner] = await Promise.all([askSite<SiteVisitor | null>("visitor"), askOwnerState()]);
   if (visitor.kind !== "done") return put(h("h1", {}, errorText(visitor)));
-  if (visitor.value === null)
+  const [, named = "all", date = ""] = /^#\/(\w+)\/?([\d-]*)$/.exec(location.hash) ?? [];
+  const { hasPassword = true, right = null } = owner.kind === "done" ? owner.value : {};
+  if (named === "totals" && right !== null)
     return put(
-      siteSignIn({ hasPassword: owner.kind !== "done" || owner.value.hasPassword, redraw: put, enter }),
+      h("div", { class: "top" }, h("a", { href: "#/" }, siteMessages.signIn)),
+      await screenOf(named, date, put),
     );
+  if (visitor.value === null)
+    return put(siteSignIn({ hasPassword, isOpen: right !== null, redraw: put, enter }));
   const { account: own } = visitor.value;
   const top = h(
     "div",
@@ -41,7 +46,6 @@ async function enter(): Promise<void> {
     h("button", { onclick: leave }, siteMessages.signOut),
   );
   const redraw = (screen: Child) => put(top, screen);
-  const [, named = "all", date = ""] = /^#\/(\w+)\/?([\d-]*)$/.exec(location.hash) ?? [];
   redraw(await screenOf(own ?? named, date, redraw));
 }
 
@@ -58,6 +62,7 @@ function screenOf(account: string, date: string, redraw: (screen: Child) => void
     }
   };
   const query = date === "" ? "" : `?period=${date}`;
+  if (account === "totals") return load(`totals${query}`, totalsScreen);
   if (account === "all") return load(`accounts${query}`, houseScreen);
   if (date.length <= "2027-01".length) return load(`accounts/${account}${query}`, accountScreen);
   scrollTo(0, 0);

@@ -8,7 +8,13 @@ import { type Answer, act, askOwnerState, encryptForGateway } from "../gateway.t
 import { errorText, siteMessages } from "./siteMessages.ts";
 
 /** The state and callbacks that the sign-in screen needs. */
-export type SignInOptions = { readonly hasPassword: boolean; redraw(screen: Child): void; enter(): void };
+export type SignInOptions = {
+  readonly hasPassword: boolean;
+  /** True if visitors may see the building's totals. */
+  readonly isOpen: boolean;
+  redraw(screen: Child): void;
+  enter(): void;
+};
 
 export function siteSignIn(options: SignInOptions, isManager = false, trouble = ""): Child {
   const { hasPassword, redraw, enter } = options;
@@ -39,6 +45,7 @@ export function siteSignIn(options: SignInOptions, isManager = false, trouble = 
       { type: "button", class: "plain", onclick: () => redraw(siteSignIn(options, !isManager)) },
       isManager ? siteMessages.asTenant : siteMessages.asManager,
     ),
+    options.isOpen && h("a", { href: "#/totals" }, siteMessages.totals),
     trouble !== "" && h("p", { class: "notice", role: "alert" }, trouble),
   );
 }

@@ -41,7 +41,7 @@ function toggle(choice: "isOpen" | "keepsProfile"): Child {
   const isOn = rights.choices?.[choice] === true;
   const onclick = () =>
     rights.right === "change" ? void perform("choices", { [choice]: !isOn }) : location.assign("#/sign-in");
-  const { name, text } = t.data[choice];
+  const { name, text } = t.data[choice === "isOpen" && rights.isSite ? "isOpenOnSite" : choice];
   return h(
     "li",
     {},

@@ -39,7 +39,7 @@ export function firstRun(linked: string): Child {
       autocomplete: "new-password",
     }),
     typedField({ ...PASSWORD, id: "again", label: t.door.again, autocomplete: "new-password" }),
-    h("label", { class: "tick" }, tick, t.data.isOpen.name),
+    h("label", { class: "tick" }, tick, t.data[rights.isSite ? "isOpenOnSite" : "isOpen"].name),
     ending(t.door.choose),
   );
 }

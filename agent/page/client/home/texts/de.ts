@@ -127,6 +127,10 @@ export const de: Texts = {
       name: "Ansicht ohne Passwort erlauben",
       text: "Das gilt für alle in Ihrem Netzwerk, auch für Gäste im WLAN. Änderungen erfordern immer das Passwort.",
     },
+    isOpenOnSite: {
+      name: "Summen des Gebäudes ohne Passwort zeigen",
+      text: "Das gilt für alle in Ihrem Netzwerk, auch für Gäste im WLAN. Verbrauch und Konto einer Wohnung sehen sie nie.",
+    },
     keepsProfile: {
       name: "Detailliertes Lastprofil aufzeichnen",
       text: "Ihre Leistung wird alle paar Sekunden aufgezeichnet. Daraus lässt sich erkennen, wann jemand zu Hause ist. Beim Ausschalten wird das Profil gelöscht, auch die Kopien bei Nachbarn.",

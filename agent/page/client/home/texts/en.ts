@@ -123,6 +123,10 @@ export const en = {
       name: "Allow viewing without a password",
       text: "This applies to everyone on your network, including Wi-Fi guests. Changes always require the password.",
     },
+    isOpenOnSite: {
+      name: "Show the building’s totals without a password",
+      text: "This applies to everyone on your network, including Wi-Fi guests. They never see a flat’s consumption or account.",
+    },
     keepsProfile: {
       name: "Record a detailed load profile",
       text: "Your power is recorded every few seconds, which can reveal when someone is at home. Turning this off deletes the profile, including any copies held by neighbours.",
