@@ -68,6 +68,7 @@ const forNode = {
   mainFields: ["module", "main"],
   external,
   define: { EDSO_PAGE: JSON.stringify(await pageFiles()) },
+  plugins: [{ name: "pdf", setup: selfContainedPdf }],
   logLevel: "warning",
   metafile: true,
   write: false,
@@ -96,6 +97,7 @@ async function buildParts() {
       { name: "manifest", setup: manifestFromLauncher },
       { name: "wasm", setup: withoutNoiseWasm },
       { name: "collator", setup: withoutCollator },
+      ...forNode.plugins,
     ],
   });
   const parts = await Promise.all(outputFiles.map(asScript));
@@ -151,6 +153,33 @@ function withoutCollator(build) {
       throw new Error(`${path} no longer calls localeCompare as withoutCollator expects`);
     return { contents: changed + compare };
   });
+}
+
+/**
+ * Embeds the files that the PDF code would read from node_modules: the fonts and a Unicode table. It also stubs
+ * out the libraries for PNG images and for the shaping of Indic scripts, neither of which a bill contains.
+ */
+function selfContainedPdf(build) {
+  build.onLoad({ filter: /\/agent\/billing\/document\/pdf\/fontFiles\.ts$/ }, ({ path }) => {
+    const fonts = [...readFileSync(path, "utf8").matchAll(/export const (\w+) = fontFile\(\s*("[^"]+")/g)];
+    const lines = fonts.map(
+      ([, name, file]) => `import _${name} from ${file}; export const ${name} = unpack(_${name});`,
+    );
+    const unpack =
+      'import { gunzipSync } from "node:zlib"; const unpack = (text) => gunzipSync(Buffer.from(text, "base64"));';
+    return { contents: [unpack, ...lines].join("\n") };
+  });
+  build.onLoad({ filter: /\.ttf$/ }, ({ path }) => ({
+    contents: gzipSync(readFileSync(path), { level: 9 }),
+    loader: "base64",
+  }));
+  build.onResolve({ filter: /^#binary-trie$/ }, ({ resolveDir }) => ({
+    path: join(resolveDir, "binaryTrie.browser.js"),
+  }));
+  build.onResolve({ filter: /^(png-js|dfa)$/ }, ({ path }) => ({ path, namespace: "no-pdf" }));
+  build.onLoad({ filter: /./, namespace: "no-pdf" }, () => ({
+    contents: "export class StateMachine {} export default null;",
+  }));
 }
 
 /**

@@ -13,4 +13,8 @@ export class BillingError extends AgentError<
   | "BOOKS_UNCONFIRMED"
   | "BOOKS_UNREADABLE"
   | "MOVE_REGISTER"
+  | "SEPA_BUSY"
+  | "SEPA_FILE_UNKNOWN"
+  | "SEPA_NOT_SET_UP"
+  | "SEPA_RECORD_DAMAGED"
 > {}

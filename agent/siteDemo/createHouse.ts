@@ -18,6 +18,7 @@ import { BILL_FILE_NAME } from "../config/policy/billSettings.ts";
 import type { ConfigInput } from "../config/settings/schema.ts";
 import { GENESIS_FILE_NAME } from "../config/settings/selfContainedConfig.ts";
 import { renderConfig } from "../config/settings/template.ts";
+import { changeBillTexts } from "../config/stored/billTextsFile.ts";
 import { DEFAULT_AREA, DEFAULT_RATING_W } from "../config/stored/newGateway.ts";
 import { SITE_ADMIN_KEYS } from "../config/stored/siteFiles.ts";
 import { encode } from "../core/codec.ts";
@@ -37,7 +38,7 @@ import { type Policy, policySignBytes } from "../core/membership/policy.ts";
 import { intervalStartMs, laterInterval } from "../core/metering/interval.ts";
 import { type IntervalIndex, microCoins, pricePerKwh, unixMs } from "../core/units.ts";
 import type { Identity } from "../ports/signer.ts";
-import { demoHouse } from "./demoHouse.ts";
+import { demoHouse, flatName } from "./demoHouse.ts";
 import { HistoryGateway } from "./historyGateway.ts";
 import { HistoryMeter } from "./historyMeter.ts";
 
@@ -66,7 +67,9 @@ const BILL_YAML = `issuer: |
   office@house.example
 currency: EUR
 taxPercent: { usual: 19 }
-notes: Sums due are payable within 14 days to IBAN XX00 0000 0000 0000 0000 00.
+iban: DE89 3704 0044 0532 0130 00
+creditorId: DE98ZZZ09999999999
+footer: This is a demonstration. The bank details are published examples, so do not pay.
 `;
 
 export type KeyTools = Pick<CliDependencies, "loadIdentity" | "createVoteJournal">;
@@ -102,6 +105,8 @@ export async function createHouse(
   await writeFile(join(dataDirectory, GENESIS_FILE_NAME), encodeGenesis(genesis));
   await writeFile(join(dataDirectory, BILL_FILE_NAME), `${BILL_YAML}timeZone: ${timeZone}\n`);
   await writeHouseConfig(dataDirectory, meters);
+  const listed = Array.from({ length: flats }, (_, place) => [flatName(place), `Flat ${place + 1}`]);
+  await changeBillTexts(dataDirectory, { points: Object.fromEntries(listed) });
   const context = ledgerContext(genesis, nodeVerifier().verify);
   const store = await openStore(join(dataDirectory, "ledger"));
   const past = new HistoryGateway({ context, store, admin, meters, gateway: randomNonceSigner(keys.ledger) });

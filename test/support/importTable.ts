@@ -134,7 +134,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "billing-imports",
     from: /^agent\/billing\//,
-    may: [/^agent\/(core|files|config)\//, BILLING, STORED_BLOCKS, NODE],
+    may: [/^agent\/(core|files|config)\//, BILLING, STORED_BLOCKS, NODE, NPM],
     mayTypes: [/^agent\/(ports|api)\//],
   },
   {
@@ -238,7 +238,8 @@ export const HOMES: readonly Home[] = [
   { library: /^level$/, home: /^agent\/adapters\/store\// },
   { library: /^(hono|@hono)(\/|$)/, home: /^agent\/(adapters\/http|page)\// },
   { library: /^bonjour-service$/, home: /^agent\/adapters\/mdns\// },
-  { library: /^uqr$/, home: /^(agent\/(page|cli)|deploy)\// },
+  { library: /^uqr$/, home: /^(agent\/(page|cli|billing\/document)|deploy)\// },
+  { library: /^(pdfkit|fontkit)$/, home: /^agent\/billing\/document\/pdf\/pdfWriter\.ts$/ },
   { library: /^smol-toml$/, home: /^deploy\/firstBoot\// },
   { library: /^prom-client$/, home: /^agent\/adapters\/metrics\// },
   { library: /^mqtt$/, home: /^agent\/adapters\/homeAssistant\// },

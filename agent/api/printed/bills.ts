@@ -78,10 +78,12 @@ export type PaymentTerms = z.infer<typeof paymentTerms>;
 
 const priceLine = z.object({
   kind: lineKind,
+  part: z.enum(["fee", "carbon", "reward"]).optional().describe("Set for an amount on top of the price."),
   priceMicroCoins: z.int().nullable().describe("The price per kWh or per day. Null if it is an average."),
   wh: z.int(),
   days: z.number().optional(),
   microCoins: z.string(),
+  dates: z.array(z.string()).optional().describe("The first and the last day on which the price applied."),
 });
 export type PriceLine = z.infer<typeof priceLine>;
 
@@ -92,7 +94,13 @@ export const billView = z.object({
   issuedMs: z.int(),
   site: z.string(),
   account: z.string(),
-  letter: z.object({ issuer: z.string(), name: z.string(), address: z.string(), notes: z.string() }),
+  letter: z.object({
+    issuer: z.string(),
+    name: z.string(),
+    address: z.string(),
+    notes: z.string(),
+    footer: z.string().optional(),
+  }),
   style: z.object({
     language: z.enum(["en", "de"]),
     currency: z.string().nullable(),

@@ -122,13 +122,16 @@ export class Bookkeeper {
 
   /**
    * Discards summaries that may be out of date: the unfinished day, days that a recovery has undone, and all
-   * of them if the ledger now reaches further back than they do.
+   * of them if the ledger now reaches further back than they do. Summaries without prices are made again if
+   * their blocks still exist.
    */
   async #dropStaleSummaries(): Promise<void> {
     if (this.#summaries.length === 0) this.#summaries = await loadDailySummaries(this.place.dataDirectory);
     if (this.#state !== null) this.#summaries.pop();
     this.#state = null;
     if ((this.#summaries[0]?.first ?? 0) > this.#base + 1) this.#summaries = [];
+    const unpriced = this.#summaries.findIndex(({ hasPrices, first }) => !hasPrices && first > this.#base);
+    if (unpriced >= 0) this.#summaries.splice(unpriced);
     for (const { last, blockHash } of this.#summaries.toReversed()) {
       if (last >= this.#base && (await this.ledger.block(height(last)))?.blockHash === blockHash) return;
       this.#summaries.pop();

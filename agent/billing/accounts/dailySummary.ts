@@ -79,6 +79,8 @@ export type DailySummaryHead = Period & {
    * period.
    */
   readonly carry: bigint | null;
+  /** Missing in the summaries of earlier releases, whose tallies are not divided by price. */
+  readonly hasPrices?: true;
 };
 
 export type DailySummary = DailySummaryHead & { tallies(): Tallies };
@@ -147,6 +149,7 @@ export class DailySummaryBuilder {
       posted: Object.fromEntries([...this.#posted].filter(([id]) => isSiteAccount(id) || isNamedAccount(id))),
       charged: Object.fromEntries(charged),
       carry: this.#carry,
+      hasPrices: true,
       tallies: () => tallies,
     };
   }

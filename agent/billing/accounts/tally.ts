@@ -10,6 +10,9 @@ import { laterInterval } from "../../core/metering/interval.ts";
 import type { Reading } from "../../core/metering/reading.ts";
 import type { LatePeriod } from "../../core/site/tenancy.ts";
 
+/** A bill shows at most this many prices for one kind of charge. That is enough for one change a month. */
+export const MAX_PRICES = 12;
+
 /**
  * The categories under which energy and money are added up. `metered` and `gap` (the share of the metering
  * difference) hold energy only. Together they are the energy that the other categories put a price on.
@@ -31,7 +34,20 @@ export type Sum = { wh: bigint; amount: bigint };
 /** All registers of a metering point at both ends of `[from, to)`. */
 export type Run = Pick<LatePeriod, "from" | "to" | "start" | "end">;
 
-export type Tally = { readonly sums: Partial<Record<TallyKind, Sum>>; readonly runs: Run[] };
+/**
+ * The parts of one category's sum. A key is a price in micro-coins per kWh, or names an amount on top of the
+ * price. Whatever the parts leave of the sum has no known price.
+ */
+export type PriceSums = Record<string, Sum>;
+
+export type Tally = {
+  readonly sums: Partial<Record<TallyKind, Sum>>;
+  readonly runs: Run[];
+  /** Missing in the summaries of earlier releases, as is `standingIntervals`. */
+  prices?: Partial<Record<TallyKind, PriceSums>>;
+  /** The number of intervals for which a standing charge was posted. */
+  standingIntervals?: number;
+};
 export type Tallies = Record<MemberId, Tally>;
 
 /** Adds a settled interval to `tallies` in place. Intervals must be added in order. */
@@ -58,6 +74,7 @@ export function addToTallies(tallies: Tallies, settled: SettledInterval): void {
   add(MAIN_METERING_POINT, "gap", main?.house ?? 0n);
   for (const { point, standing } of charges) add(point, "standing", 0n, -standing);
   for (const { reading } of settled.readings) addReading(tallies, reading);
+  addPrices(tallies, settled);
 }
 
 /** Adds energy and money to one category of a point's tally, in place. */
@@ -77,6 +94,39 @@ export function sumOf(sums: readonly Sum[]): Sum {
 /** Adds up one bigint value of each item. */
 export function totalOf<Item>(items: readonly Item[], part: (item: Item) => bigint): bigint {
   return items.reduce((sum, item) => sum + part(item), 0n);
+}
+
+function addPrices(tallies: Tallies, { outcome, settlement, grid, charges = [] }: SettledInterval): void {
+  const add = (point: MemberId, kind: TallyKind, key: bigint | string, wh: bigint, amount: bigint) => {
+    if (wh === 0n && amount === 0n) return;
+    const tally = tallyOf(tallies, point);
+    tally.prices ??= {};
+    tally.prices[kind] ??= {};
+    const [parts, name] = [tally.prices[kind], `${key}`];
+    // A bill shows only the average of so many prices, so a summary need not grow with day-ahead prices.
+    if (!(name in parts) && typeof key === "bigint" && Object.keys(parts).length > MAX_PRICES + 2) return;
+    parts[name] = { wh: (parts[name]?.wh ?? 0n) + wh, amount: (parts[name]?.amount ?? 0n) + amount };
+  };
+  for (const [place, { from, to, wh }] of outcome.trades.entries()) {
+    const entry = settlement?.trades[place];
+    if (entry === undefined) continue;
+    add(to, "local", entry.price, wh, -entry.paid);
+    add(to, "local", "fee", 0n, -entry.fee);
+    add(to, "local", "carbon", 0n, -entry.carbon);
+    add(from, "sold", entry.price, -wh, entry.received);
+  }
+  for (const [place, { member, kind, wh }] of outcome.residuals.entries()) {
+    const entry = settlement?.residuals[place];
+    if (entry === undefined) continue;
+    if (kind === "fed-in") add(member, kind, entry.price, -wh, entry.amount);
+    else add(member, "supplier", entry.price, wh, -entry.amount);
+    add(member, "supplier", "carbon", 0n, -entry.carbon);
+  }
+  for (const { member, amount } of grid?.rewards ?? []) add(member, "fed-in", "reward", 0n, amount);
+  for (const { point } of charges.filter(({ standing }) => standing !== 0n)) {
+    const tally = tallyOf(tallies, point);
+    tally.standingIntervals = (tally.standingIntervals ?? 0) + 1;
+  }
 }
 
 function addReading(tallies: Tallies, { member, interval: from, content }: Reading): void {

@@ -1,5 +1,6 @@
 /** Assigns the energy, charges and payments of a period to the accounts they belong to. */
 
+import { dateAt, periodOfDate } from "../../config/policy/calendar.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { type AccountId, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
 import { HOUSE } from "../../core/market/siteAccount.ts";
@@ -9,7 +10,7 @@ import { bookingPostings } from "../../core/site/accountSteps.ts";
 import { balancesBefore, holdersAt, type LateShare, lateShares } from "./balances.ts";
 import { type DailySummary, isIn } from "./dailySummary.ts";
 import { eventsOf, type SiteAccounts } from "./siteAccounts.ts";
-import { type Run, type Sum, sumOf, type TallyKind } from "./tally.ts";
+import { type PriceSums, type Run, type Sum, sumOf, type TallyKind } from "./tally.ts";
 
 /** The kinds of charge and credit, in the order in which a bill lists them. */
 export const CHARGE_KINDS = [
@@ -39,6 +40,9 @@ export type UsageItem = Sum & {
   readonly point: MemberId | null;
   readonly first: number;
   readonly last: number;
+  readonly prices?: PriceSums | undefined;
+  /** The number of intervals that a standing charge covers. */
+  readonly intervals?: number;
 };
 
 /** A run of registers that continue the count of the meters that were installed in interval `since`. */
@@ -53,7 +57,10 @@ export type PeriodUsage = {
   of(account: AccountId): AccountUsage;
 };
 
-const KIND_OF_REASON = {
+const DAY_MS = 86_400_000;
+
+/** The kind of item that a posting becomes. */
+export const KIND_OF_REASON = {
   payment: "payment",
   bounced: "bounced",
   refund: "refund",
@@ -82,7 +89,8 @@ export function usageOf(siteAccounts: SiteAccounts, period: Period): PeriodUsage
     if (reason === "move" || !isIn(period, at)) continue;
     for (const { account, amount } of bookingPostings(booking))
       of(account).items.push({
-        kind: KIND_OF_REASON[reason],
+        kind:
+          reason === "tariff" && beginsClockChangeDay(siteAccounts, at) ? "standing" : KIND_OF_REASON[reason],
         at,
         point: null,
         first: height,
@@ -99,14 +107,28 @@ export function sumOfKinds(items: readonly UsageItem[], ...kinds: readonly ItemK
   return sumOf(items.filter(({ kind }) => kinds.includes(kind)));
 }
 
+/**
+ * Returns true if an interval is the first of a local day that does not have 24 hours. A `tariff` posting with
+ * that date adjusts the day's standing charge, whereas one for a fixed price is dated to a bill's last interval.
+ */
+function beginsClockChangeDay({ time, genesis: { intervalMs } }: SiteAccounts, at: number): boolean {
+  const { from, to } = periodOfDate(time, dateAt(time, at * intervalMs), intervalMs);
+  return from === at && (to - from) * intervalMs !== DAY_MS;
+}
+
 function addSummary({ siteAccounts, of }: PeriodUsage, summary: DailySummary): void {
   const { from: at, first, last, posted } = summary;
   const tallies = summary.tallies();
   let standing = 0n;
   for (const [point, account] of holdersAt(siteAccounts, at)) {
-    const { sums = {}, runs = [] } = tallies[point] ?? {};
-    for (const [kind, { wh, amount }] of Object.entries(sums))
-      of(account).items.push({ kind: kind as TallyKind, at, point, first, last, wh, amount });
+    const {
+      sums = {},
+      runs = [],
+      prices,
+      standingIntervals: intervals = summary.to - at,
+    } = tallies[point] ?? {};
+    for (const [kind, { wh, amount }] of Object.entries(sums) as [TallyKind, Sum][])
+      of(account).items.push({ kind, at, point, first, last, wh, amount, prices: prices?.[kind], intervals });
     of(account).runs.push(...runs.map((run) => ({ ...run, point, since: run.from })));
     standing -= sums.standing?.amount ?? 0n;
   }

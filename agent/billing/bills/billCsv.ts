@@ -5,6 +5,31 @@ import { dateAt } from "../../config/policy/calendar.ts";
 import { type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
 import { pointName, type SiteAccounts } from "../accounts/siteAccounts.ts";
 import type { UsageItem } from "../accounts/usage.ts";
+import { openCents } from "../document/billDocument.ts";
+import { datesOf } from "../document/bookkeepingCsv.ts";
+import { documentOf } from "./documentOf.ts";
+
+/** Spreadsheets refer to columns by position, so new ones are added at the end. */
+const BILL_HEADINGS = [
+  "bill",
+  "corrects",
+  "account",
+  "name",
+  "points",
+  "metered (Wh)",
+  "gap (Wh)",
+  "total",
+  "tax in it",
+  "owed before",
+  "paid",
+  "due",
+  "date",
+  "from",
+  "until",
+  "net",
+  "tax rate",
+  "open",
+];
 
 /**
  * Returns the items of one bill as CSV, day by day and unrounded, each with the blocks that it comes from.
@@ -40,7 +65,9 @@ export function itemsCsv(
  * Returns a CSV with one row for each bill. It starts with a byte order mark so that Excel reads it as UTF-8.
  */
 export function billsCsv(bills: readonly Bill[], separator: CsvSeparator): string {
-  const rows = bills.map(({ number, corrects, account, letter, style, figures }) => {
+  const rows = bills.map((bill) => {
+    const { number, corrects, account, letter, style, figures } = bill;
+    const document = documentOf(bill);
     const { totalCents, openingCents, dueCents, taxes, stays } = figures;
     const tax = taxes.reduce((sum, { taxCents }) => sum + taxCents, 0);
     const sums = [totalCents, tax, openingCents, openingCents + totalCents - dueCents, dueCents];
@@ -53,21 +80,11 @@ export function billsCsv(bills: readonly Bill[], separator: CsvSeparator): strin
       figures.meteredWh,
       figures.gapWh,
       ...sums.map((cents) => cents / 10 ** style.digits),
+      ...datesOf(document),
+      (totalCents - tax) / 10 ** style.digits,
+      taxes.length > 1 ? taxes.map(({ percent }) => percent).join(" ") : (taxes[0]?.percent ?? 0),
+      openCents(document) / 10 ** style.digits,
     ];
   });
-  const headings = [
-    "bill",
-    "corrects",
-    "account",
-    "name",
-    "points",
-    "metered (Wh)",
-    "gap (Wh)",
-    "total",
-    "tax in it",
-    "owed before",
-    "paid",
-    "due",
-  ];
-  return `\ufeff${csvText([headings, ...rows], separator)}`;
+  return `\ufeff${csvText([BILL_HEADINGS, ...rows], separator)}`;
 }

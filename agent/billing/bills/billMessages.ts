@@ -17,6 +17,40 @@ const EN = {
   payWith: (account: string) => `Please use ${account} as your payment reference.`,
   creditStays:
     "You have nothing to pay. Your credit is carried forward to your next bill unless it is refunded.",
+  creditTo: (ibanEnd: string) =>
+    `You have nothing to pay. Your credit is paid to your bank account ending in ${ibanEnd}, or carried forward to your next bill.`,
+  nothingDue: "You have nothing to pay.",
+  payBy: (amount: string, date: string) =>
+    `Please pay ${amount} by ${date}, and quote the payment reference.`,
+  willCollect: (amount: string, date: string, ibanEnd: string) =>
+    `You do not need to do anything. We will collect ${amount} by SEPA direct debit from your bank account ending in ${ibanEnd}, on or shortly after ${date}.`,
+  dueDate: "Due date",
+  payee: "Payee",
+  reference: "Payment reference",
+  creditorId: "Creditor identifier",
+  mandate: "Mandate reference",
+  scan: "Scan the code with your banking app to pay.",
+  creditTitle: "Credit note",
+  creditNumber: "Credit note number",
+  earned: "Credit for this period",
+  earnings: "Your credits and charges",
+  paidOut: "Paid out or returned",
+  paidSince: (date: string) => `Paid since ${date}`,
+  bookedSince: (date: string) => `Paid out or returned since ${date}`,
+  carried: "Carried forward to your next bill",
+  paymentsIn: "Payments in this period",
+  paymentsAfter: "Payments since the end of the period",
+  changes: "What this correction changes",
+  bill: "Bill",
+  thisBill: "This bill",
+  recipient: "Recipient",
+  address: "Address",
+  taxRates: "Tax rates",
+  sameCharges: "The charges are unchanged. The replaced bill no longer applies.",
+  chargesDiffer: (amount: string) => `The charges change by ${amount}. The replaced bill no longer applies.`,
+  lastYear: (now: string, before: string) =>
+    `You used ${now}, and ${before} in the same period a year earlier.`,
+  page: (page: number, pages: number) => `Page ${page} of ${pages}`,
   cost: "Charges for this period",
   owedBefore: "Previous balance",
   creditBefore: "Previous credit",
@@ -35,6 +69,8 @@ const EN = {
   costs: "Your charges",
   quantity: "Quantity",
   price: "Average price",
+  unitPrice: "Price",
+  average: "average",
   amount: "Amount",
   days: "days",
   day: "day",
@@ -91,6 +127,39 @@ const DE: typeof EN = {
   payWith: (account) => `Bitte geben Sie ${account} als Verwendungszweck an.`,
   creditStays:
     "Sie müssen nichts zahlen. Ihr Guthaben wird mit der nächsten Rechnung verrechnet oder ausgezahlt.",
+  creditTo: (ibanEnd) =>
+    `Sie müssen nichts zahlen. Ihr Guthaben wird auf Ihr Bankkonto mit der Endung ${ibanEnd} ausgezahlt oder mit der nächsten Rechnung verrechnet.`,
+  nothingDue: "Sie müssen nichts zahlen.",
+  payBy: (amount, date) =>
+    `Bitte zahlen Sie ${amount} bis zum ${date} und geben Sie den Verwendungszweck an.`,
+  willCollect: (amount, date, ibanEnd) =>
+    `Sie müssen nichts tun. Wir ziehen ${amount} am ${date} oder kurz danach per SEPA-Lastschrift von Ihrem Bankkonto mit der Endung ${ibanEnd} ein.`,
+  dueDate: "Fällig am",
+  payee: "Empfänger",
+  reference: "Verwendungszweck",
+  creditorId: "Gläubiger-ID",
+  mandate: "Mandatsreferenz",
+  scan: "Scannen Sie den Code zum Bezahlen mit Ihrer Banking-App.",
+  creditTitle: "Gutschrift",
+  creditNumber: "Gutschriftsnummer",
+  earned: "Gutschrift im Zeitraum",
+  earnings: "Ihre Erlöse und Kosten",
+  paidOut: "Ausgezahlt oder zurückgebucht",
+  paidSince: (date) => `Gezahlt seit ${date}`,
+  bookedSince: (date) => `Ausgezahlt oder zurückgebucht seit ${date}`,
+  carried: "Übertrag auf die nächste Rechnung",
+  paymentsIn: "Zahlungen im Zeitraum",
+  paymentsAfter: "Zahlungen seit dem Ende des Zeitraums",
+  changes: "Was diese Korrektur ändert",
+  bill: "Rechnung",
+  thisBill: "Diese Rechnung",
+  recipient: "Empfänger",
+  address: "Anschrift",
+  taxRates: "Steuersätze",
+  sameCharges: "Die Kosten sind unverändert. Die ersetzte Rechnung gilt nicht mehr.",
+  chargesDiffer: (amount) => `Die Kosten ändern sich um ${amount}. Die ersetzte Rechnung gilt nicht mehr.`,
+  lastYear: (now, before) => `Sie haben ${now} verbraucht, im gleichen Zeitraum des Vorjahres ${before}.`,
+  page: (page, pages) => `Seite ${page} von ${pages}`,
   cost: "Kosten im Zeitraum",
   owedBefore: "Offener Betrag aus Vorperioden",
   creditBefore: "Guthaben aus Vorperioden",
@@ -109,6 +178,8 @@ const DE: typeof EN = {
   costs: "Ihre Kosten",
   quantity: "Menge",
   price: "Durchschnittspreis",
+  unitPrice: "Preis",
+  average: "Durchschnitt",
   amount: "Betrag",
   days: "Tage",
   day: "Tag",
@@ -149,25 +220,30 @@ const DE: typeof EN = {
   },
 };
 
+/** Creating a formatter takes far longer than using it, and a run of bills needs only about ten. */
+const FORMATS = new Map<string, unknown>();
+
 export type BillMessages = ReturnType<typeof billMessages>;
 
 /** Returns the texts and formatters for a bill's language, currency and time zone. */
 export function billMessages({ language, currency, digits, timeZone }: Bill["style"]) {
   const messages = language === "de" ? DE : EN;
   const figure = (value: number, places: number, more: Intl.NumberFormatOptions = {}) =>
-    (value || 0)
-      .toLocaleString(messages.locale, {
-        minimumFractionDigits: places,
-        maximumFractionDigits: places,
-        ...more,
-      })
+    formatOf(Intl.NumberFormat, messages.locale, {
+      minimumFractionDigits: places,
+      maximumFractionDigits: places,
+      ...more,
+    })
+      .format(value || 0)
       .replace("-", "−");
-  const sum = (whole: number, places: number) =>
+  const calendar = (date: string, parts: Intl.DateTimeFormatOptions) =>
+    formatOf(Intl.DateTimeFormat, messages.locale, { timeZone: "UTC", ...parts }).format(new Date(date));
+  const sum = (whole: number, places: number, maximumFractionDigits = places) =>
     currency === null
-      ? `${figure(whole, places)}\u00a0${messages.coins}`
-      : figure(whole, places, { style: "currency", currency });
-  const dates = new Intl.DateTimeFormat(messages.locale, { timeZone, dateStyle: "medium" });
-  const times = new Intl.DateTimeFormat(messages.locale, { timeZone, timeStyle: "short" });
+      ? `${figure(whole, places, { maximumFractionDigits })}\u00a0${messages.coins}`
+      : figure(whole, places, { style: "currency", currency, maximumFractionDigits });
+  const dates = formatOf(Intl.DateTimeFormat, messages.locale, { timeZone, dateStyle: "medium" });
+  const times = formatOf(Intl.DateTimeFormat, messages.locale, { timeZone, timeStyle: "short" });
   /** Formats a point in time. A period that ends at midnight is shown with the date of its last day. */
   const instant = (atMs: number, isEnd = false) =>
     times.format(atMs) === "00:00"
@@ -181,10 +257,23 @@ export function billMessages({ language, currency, digits, timeZone }: Bill["sty
     timeOf: times.format,
     span: ({ fromMs, toMs }: { readonly fromMs: number; readonly toMs: number }) =>
       `${instant(fromMs)} – ${instant(toMs, true)}`,
-    calendar: (date: string, parts: Intl.DateTimeFormatOptions) =>
-      new Date(date).toLocaleDateString(messages.locale, { timeZone: "UTC", ...parts }),
+    calendar,
+    dateRange: (days: readonly string[]) =>
+      [...new Set(days)].map((date) => calendar(date, { dateStyle: "medium" })).join(" – "),
+    percent: (rate: number) => `${figure(rate, 2, { minimumFractionDigits: 0 })}\u00a0%`,
+    exact: (microCoins: number) => sum(microCoins / 1e6, digits + 2, 6),
     money: (cents: number) => sum(cents / 10 ** digits, digits),
     fine: (microCoins: number) => sum(microCoins / 1e6, digits + 2),
     kwh: (wh: number, places = 3) => `${figure(wh / 1_000, places)}\u00a0kWh`,
   };
+}
+
+function formatOf<Options, Format>(
+  Create: new (locale: string, options: Options) => Format,
+  locale: string,
+  options: NoInfer<Options>,
+): Format {
+  const key = `${locale} ${JSON.stringify(options)}`;
+  if (!FORMATS.has(key)) FORMATS.set(key, new Create(locale, options));
+  return FORMATS.get(key) as Format;
 }

@@ -28,8 +28,12 @@ tbody .sum { border-top: 2px solid var(--ink); font-weight: 700; }
 .box { background: var(--tint); border-radius: 0.6em; padding: 0.8em 1.2em 1em; }
 .due tr:not(.sum) { border: 0; }
 .due .sum { font-size: 1.5em; }
-.payments { columns: 22em; column-gap: 2.5em; padding: 0; }
-.payments li { display: grid; grid-template-columns: 7.5em 1fr auto; gap: 0.5em; padding: 0.25em 0; border-top: 1px solid var(--line); break-inside: avoid; }
+.changes td { white-space: normal; }
+.advice { display: flex; flex-wrap: wrap; gap: 1em 2em; justify-content: space-between; }
+.advice > :first-child { flex: 1 1 20em; min-width: 0; }
+.advice dl { margin: 0.6em 0; }
+.scan { width: 11em; }
+.scan svg { display: block; background: #fff; }
 .chart { display: grid; grid-template-columns: repeat(auto-fit, minmax(28px, 1fr)); gap: 1em 0; margin: 1em 0 0.6em; text-align: center; white-space: nowrap; font-size: 0.86em; }
 .chart svg { display: block; width: 72%; max-width: 5em; height: 9em; margin: 0 auto 0.3em; }
 .local { --source: #f3b41b; }

@@ -149,7 +149,10 @@ function linesOf(
  *
  * @source EN 16931, BR-CO-17
  */
-function taxesOf(lines: readonly ExactLine[], settings: BillSettings): Figures["taxes"] {
+export function taxesOf(
+  lines: readonly (Sum & { readonly taxPercent: number })[],
+  settings: BillSettings,
+): Figures["taxes"] {
   if (lines.every(({ taxPercent }) => taxPercent === 0)) return [];
   return [...new Set(lines.map(({ taxPercent }) => taxPercent))].map((percent) => {
     const rate = BigInt(Math.round(percent * 100));

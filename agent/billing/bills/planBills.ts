@@ -5,24 +5,26 @@
  * @source docs/guides/administrator/bills.md, "Correct a bill"
  */
 
-import { randomBytes } from "node:crypto";
-import { isDeepStrictEqual } from "node:util";
 import type { Bill, BillsView } from "../../api/printed/bills.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
+import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
+import { readBillTexts } from "../../config/stored/billTextsFile.ts";
 import type { Tenants } from "../../config/stored/tenantsFile.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
 import { costOf } from "../../core/market/settle.ts";
 import { HOUSE, type SiteAccount } from "../../core/market/siteAccount.ts";
-import { chainIdOf } from "../../core/membership/genesis.ts";
 import type { AccountStep, BillEntry } from "../../core/site/accountSteps.ts";
 import { bookingOf, moveBookings } from "../accounts/balances.ts";
 import type { Bookkeeper } from "../accounts/bookkeeper.ts";
 import { eventsOf, localText, type SiteAccounts, withSteps } from "../accounts/siteAccounts.ts";
 import { type PeriodUsage, sumOfKinds, type UsageItem, usageOf } from "../accounts/usage.ts";
 import { BillingError } from "../billingError.ts";
+import { asCorrection, isUnchanged } from "./billChanges.ts";
 import { billHash, billLostError, loadBill } from "./billFiles.ts";
+import { draftBill } from "./draftBill.ts";
 import { ENERGY_KINDS, figuresOf } from "./figures.ts";
+import { standingBookings } from "./standingCharges.ts";
 
 /** The accounts and the period to bill, and the settings to use. */
 export type BillRequest = {
@@ -53,13 +55,10 @@ export type BillPlan = {
 
 type Part = Period & { readonly account: SiteAccount; readonly issued: BillEntry | null };
 
-/** A random salt prevents anyone who has the ledger from testing guessed names against a bill's hash. */
-const SALT_BYTES = 16;
-
 /**
  * Plans the bills of a period without signing or saving them.
  *
- * Postings for late moves and for a fixed price are applied first, so that each bill shows the true balance.
+ * Postings for late moves, a fixed price and whole days are applied first, so that each bill shows the true balance.
  * New bills are numbered consecutively, because the ledger accepts a bill only under the next number.
  *
  * @throws BillingError `BILL_OVERLAPS`, `BILL_FILE_LOST`, `BOOKS_GONE`
@@ -69,61 +68,42 @@ export async function planBills(
   read: SiteAccounts,
   order: BillRequest,
 ): Promise<BillPlan> {
-  const parts = order.accounts.flatMap((account) => partsOf(read, account, order.period));
+  const parts = order.accounts
+    .flatMap((account) => partsOf(read, account, order.period))
+    .sort((one, other) => one.from - other.from || one.to - other.to);
   const siteAccounts = await keeper.splitAt(
     read,
     parts.flatMap(({ from, to }) => [from, to]),
   );
+  const { dataDirectory } = keeper.place;
+  const kept = new Map<Part, Bill | null>();
+  for (const part of parts) if (part.issued) kept.set(part, await loadBill(dataDirectory, part.issued));
   const steps = [...moveBookings(siteAccounts), ...tariffBookings(siteAccounts, parts, order)];
-  const usageIn = usages(withSteps(siteAccounts, steps));
-  const bills: PlannedBill[] = [];
+  steps.push(...wholeDayBookings(withSteps(siteAccounts, steps), parts, kept, order));
+  const posted = withSteps(siteAccounts, steps);
+  const [bankDetails, texts] = [await readBankDetails(dataDirectory), await readBillTexts(dataDirectory)];
+  const [usageIn, sources] = [usages(posted), { ...order, bankDetails, texts, usageIn: usages(posted) }];
   let number = Math.max(
     siteAccounts.state.accounts?.bills ?? 0,
     eventsOf(siteAccounts, "bill").at(-1)?.number ?? 0,
   );
-  for (const { account, from, to, issued } of parts.toSorted(
-    (one, other) => one.from - other.from || one.to - other.to,
-  )) {
+  const bills = parts.flatMap((part): PlannedBill[] => {
+    const { account, from, to, issued } = part;
     const usage = usageIn({ from, to });
-    const { items } = usage.of(account);
-    const draft = draftOf(usage, account, order);
-    const kept = issued && (await loadBill(keeper.place.dataDirectory, issued));
-    const holds = kept !== null && isSame(kept, draft);
+    const [{ items }, old] = [usage.of(account), kept.get(part)];
+    const draft = draftBill(usage, account, sources);
+    const holds = !!old && isUnchanged(old, draft);
     if (issued !== null && (holds || !order.corrects)) {
-      if (kept === null) throw billLostError(issued);
-      bills.push({ standing: holds ? "issued" : "outdated", bill: kept, items });
-    } else if (issued !== null || items.length > 0) {
-      number += 1;
-      const bill = { ...draft, number, corrects: issued?.number ?? null };
-      bills.push({ standing: "new", bill, items });
-      steps.push({ kind: "bill", number, account, from, to, hash: billHash(bill), corrects: bill.corrects });
+      if (!old) throw billLostError(issued);
+      return [{ standing: holds ? "issued" : "outdated", bill: old, items }];
     }
-  }
+    if (issued === null && items.length === 0) return [];
+    number += 1;
+    const bill = { ...(old ? asCorrection(draft, old) : draft), number, corrects: issued?.number ?? null };
+    steps.push({ kind: "bill", number, account, from, to, hash: billHash(bill), corrects: bill.corrects });
+    return [{ standing: "new", bill, items }];
+  });
   return { bills, steps, usage: usageIn(order.period) };
-}
-
-/** Builds a bill that has no number yet. */
-function draftOf(
-  usage: PeriodUsage,
-  account: SiteAccount,
-  { settings, tenants, nowMs }: Pick<BillRequest, "settings" | "tenants" | "nowMs">,
-): Bill {
-  const { genesis, state } = usage.siteAccounts;
-  const { issuer, notes } = settings;
-  const { name = "", address = "" } = tenants[account] ?? {};
-  return {
-    schema: "edso.bill/1",
-    number: null,
-    corrects: null,
-    issuedMs: nowMs,
-    site: genesis.microgridId,
-    account,
-    letter: { issuer, name, address, notes },
-    style: styleOf(settings),
-    figures: figuresOf(usage, account, settings),
-    ledger: { chainId: chainIdOf(genesis), height: state.height, blockHash: state.head },
-    salt: randomBytes(SALT_BYTES).toString("hex"),
-  };
 }
 
 /** Extracts the language and format settings that are stored in each bill. */
@@ -175,6 +155,28 @@ function tariffBookings(
 }
 
 /**
+ * Returns the postings that make standing charges count whole days. A bill that stays valid gets none, because
+ * the posting would outdate it.
+ */
+function wholeDayBookings(
+  siteAccounts: SiteAccounts,
+  parts: readonly Part[],
+  kept: ReadonlyMap<Part, Bill | null>,
+  { settings, tenants, corrects }: BillRequest,
+): readonly AccountStep[] {
+  const usageIn = usages(siteAccounts);
+  return parts.flatMap((part) => {
+    const { account, from, to, issued } = part;
+    if (issued !== null && !corrects) return [];
+    const [usage, old] = [usageIn({ from, to }), kept.get(part)];
+    const { name = "", address = "" } = tenants[account] ?? {};
+    const holds =
+      old && isUnchanged(old, { figures: figuresOf(usage, account, settings), letter: { name, address } });
+    return holds ? [] : standingBookings(usage, account);
+  });
+}
+
+/**
  * Returns a version of `usageOf` that caches its last result, because consecutive bills usually cover the
  * same period.
  */
@@ -185,9 +187,4 @@ function usages(siteAccounts: SiteAccounts): (period: Period) => PeriodUsage {
       last = usageOf(siteAccounts, period);
     return last;
   };
-}
-
-function isSame(kept: Bill, draft: Bill): boolean {
-  const said = ({ figures, letter, style }: Bill) => [figures, letter, style];
-  return isDeepStrictEqual(said(kept), said(draft));
 }

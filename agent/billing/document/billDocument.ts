@@ -36,7 +36,9 @@ export type BillDocument = BillSpan & {
   /** The name of the site or street. */
   readonly origin: string;
   readonly account: string;
-  /** `issuer` and `notes` have several lines, and commas separate the lines of `address`. */
+  /** The account's payment reference. */
+  readonly reference: string;
+  /** `issuer`, `notes` and `footer` have several lines, and commas separate the lines of `address`. */
   readonly letter: Bill["letter"];
   /** The flats or homes that were supplied, and when. */
   readonly places: readonly (BillSpan & { readonly name: string })[];
@@ -86,6 +88,11 @@ export function openCents({
   const refunded = centsIn(paymentsSince.filter(({ kind }) => kind === "refund"));
   const balance = dueCents + centsIn(paymentsSince) - refunded;
   return Math.max(balance, Math.min(balance + refunded, 0), Math.min(dueCents + refunded, 0));
+}
+
+/** Returns true if the recipient earned more than they were charged, and has nothing to pay. */
+export function isCreditNote(bill: BillDocument): boolean {
+  return bill.totalCents < 0 && openCents(bill) <= 0;
 }
 
 /** Adds up the cents of lines or payments. */

@@ -21,7 +21,8 @@ export function paymentTermsOf(
   nowMs: number,
 ): PaymentTerms {
   const { iban = null, bic = null, creditorId } = settings;
-  const isSepa = settings.currency === "EUR" && iban !== null && sepaAreaOf(recipient?.iban ?? "") !== null;
+  const isSepa =
+    settings.currency === "EUR" && [iban, recipient?.iban].every((one) => sepaAreaOf(one ?? "") === "eea");
   return {
     reference,
     dueDate: laterDate(dateAt(new LocalTime(settings.timeZone), nowMs), settings.dueDays),

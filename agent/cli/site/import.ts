@@ -12,6 +12,7 @@ import {
   withMeteringPointMeters,
 } from "../../config/settings/meteringPointsInConfig.ts";
 import type { Config } from "../../config/settings/schema.ts";
+import { changeBillTexts } from "../../config/stored/billTextsFile.ts";
 import { readOwnStreet, saveDirectory } from "../../config/stored/directoryFiles.ts";
 import { POINTS_FILE_NAME } from "../../config/stored/siteFiles.ts";
 import { readBounded } from "../../config/text/boundedFile.ts";
@@ -116,6 +117,7 @@ async function importList(
     const retire = (flags.retire ?? []).map(labelOf);
     await enrol({ ...beginBlock(street, head), gateway, flags, config, admin, listed, retire }, dependencies);
   });
+  if (list && !flags.dryRun) await changeBillTexts(dataDirectory, { points: list.writtenNames });
 }
 
 async function enrol(asked: Import, dependencies: MeterDependencies): Promise<void> {

@@ -9,6 +9,7 @@ import type { MeterOnLine } from "../../config/settings/meteringPointsInConfig.t
 import { type Config, isDefinitionFile } from "../../config/settings/schema.ts";
 import { canShareUnit } from "../../config/settings/sharedUnit.ts";
 import { DEFAULT_RATING_W } from "../../config/stored/newGateway.ts";
+import { TENANT_TEXT } from "../../config/stored/tenantsFile.ts";
 import type { ColumnReport } from "../../config/text/columnReport.ts";
 import { ConfigError, type ConfigFault } from "../../config/text/configError.ts";
 import { nearest } from "../../config/text/nearest.ts";
@@ -64,7 +65,11 @@ export type ListedMeter = MeterOnLine &
   Pick<ListedMeteringPoint, "name" | "kind" | "ratingW"> & { readonly fuel: Fuel | null };
 
 /** The meters of a list in order, and how its columns were understood. */
-export type MeteringPointList = ColumnReport & { readonly meters: readonly ListedMeter[] };
+export type MeteringPointList = ColumnReport & {
+  readonly meters: readonly ListedMeter[];
+  /** The names as they were written, for bills. A name that bills cannot show, or that adds nothing, is empty. */
+  readonly writtenNames: Readonly<Record<string, string>>;
+};
 
 type Column = keyof typeof HEADINGS;
 type Cells = TableRow<Column>["cells"];
@@ -109,7 +114,11 @@ export async function readMeteringPointList(path: string, known: Known): Promise
     read.push({ row, listed });
   }
   if (faults.length > 0) throw new ConfigError("TABLE_INVALID", path, faults);
-  return { ...report, meters: read.map(({ listed }) => listed) };
+  const names = read.map(({ row: { written }, listed: { name } }) => [
+    name,
+    written.name !== name && TENANT_TEXT.test(written.name) ? written.name : "",
+  ]);
+  return { ...report, meters: read.map(({ listed }) => listed), writtenNames: Object.fromEntries(names) };
 }
 
 /**

@@ -7,16 +7,19 @@ import { Command, Option } from "commander";
 import type { SummaryView } from "../../api/printed/statement.ts";
 import { type CalendarUnit, dateAt, periodOfDate, periodsBy } from "../../config/policy/calendar.ts";
 import type { LocalTime } from "../../config/policy/localTime.ts";
+import { isAgentError } from "../../core/errors.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
+import { isSiteAccount } from "../../core/market/siteAccount.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { TotalsFiles } from "../../totals/totalsFiles.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { withLedger } from "../ledger/ledger.ts";
+import type { OpenLedger } from "../ledger/source.ts";
 import { streetTerms, warnOfNoPrices } from "../ledger/streetTerms.ts";
 import { type CsvFlags, separatorOf, withCsv } from "../options/csvOption.ts";
 import { type GatewayFlags, nameOf, placesOf, withGateway } from "../options/gatewayOption.ts";
 import { type PeriodFlags, timeOf, type WantedPeriod, wantedPeriod, withPeriod } from "../options/period.ts";
-import { readStatement } from "./readStatement.ts";
+import { type ReadStatement, readStatement } from "./readStatement.ts";
 import { summaryCsv, summaryText } from "./summaryText.ts";
 import { summaryView } from "./summaryView.ts";
 import { statementCsv, statementText } from "./text.ts";
@@ -58,7 +61,8 @@ async function print(flags: Flags, dependencies: CliDependencies): Promise<void>
       flags.summary === true ? (period: Period) => periodsBy(by, time, period, intervalMs) : null;
     const period = periodOf(flags, time, context.genesis);
     const totals = new TotalsFiles(placesOf(flags, dependencies).dataDirectory);
-    const read = await readStatement({ source, context }, { member, period, partsOf, totals }, terminal);
+    const lines = await readStatement({ source, context }, { member, period, partsOf, totals }, terminal);
+    const read = await withEnergy(lines, { source, context }, flags, dependencies);
     const view = statementView(read, household, intervalMs);
     if (read.isPartial)
       terminal.error(
@@ -70,6 +74,26 @@ async function print(flags: Flags, dependencies: CliDependencies): Promise<void>
         : [summaryAs(flags, summaryView(read, household, { by, time, intervalMs }), time)];
     for (const piece of pieces) await terminal.write(piece);
     warnOfNoPrices(terms, terminal);
+  });
+}
+
+/** Adds the flats' energy to the statement of a site's account. Other statements do not load the billing code. */
+async function withEnergy(
+  read: ReadStatement,
+  ledger: OpenLedger,
+  flags: Flags,
+  dependencies: CliDependencies,
+): Promise<ReadStatement> {
+  const account = [...(read.keys as ReadonlySet<string>)].find(isSiteAccount);
+  if (account === undefined) return read;
+  const { withAccountEnergy } = await import("./accountEnergy.ts");
+  const place = { dataDirectory: placesOf(flags, dependencies).dataDirectory, env: dependencies.env };
+  return withAccountEnergy(read, account, ledger, place).catch((error: unknown) => {
+    if (!isAgentError(error)) throw error;
+    dependencies.terminal.error(
+      `edso: warning: the energy of account ${account} is shown as 0 because of ${error.code}; use --member with the name of its flat\n`,
+    );
+    return read;
   });
 }
 

@@ -37,6 +37,7 @@ const own = percent.optional();
 const schema = z.strictObject({
   issuer: z.string().trim().max(MAX_CHARACTERS.issuer).default(""),
   notes: z.string().trim().max(MAX_CHARACTERS.notes).default(""),
+  footer: z.string().trim().max(MAX_CHARACTERS.notes).default(""),
   iban: z.string().overwrite(compactIdentifier).optional(),
   bic: z.string().overwrite(compactIdentifier).optional(),
   accountHolder: z.string().trim().min(1).max(MAX_HOLDER_CHARACTERS).optional(),
@@ -103,6 +104,11 @@ export function readBillSettings(
     timeZone,
     digits: currency === null ? COIN_DIGITS : minorDigits(currency),
   };
+}
+
+/** Returns the settings that are not set although every numbered bill should state them. */
+export function missingSettings({ issuer, currency }: BillSettings): readonly ("issuer" | "currency")[] {
+  return [...(issuer === "" ? ["issuer" as const] : []), ...(currency === null ? ["currency" as const] : [])];
 }
 
 function fault(key: string, message: string, fix: string) {

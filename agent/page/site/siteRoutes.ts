@@ -7,8 +7,9 @@ import { type Context, Hono } from "hono";
 import * as z from "zod";
 import { eventsOf } from "../../billing/accounts/siteAccounts.ts";
 import { billLostError, loadBill } from "../../billing/bills/billFiles.ts";
-import { billHtml } from "../../billing/bills/billHtml.ts";
 import { BILL_STYLE } from "../../billing/bills/billStyle.ts";
+import { documentOf } from "../../billing/bills/documentOf.ts";
+import { billHtml } from "../../billing/document/billHtml.ts";
 import { readTenants } from "../../config/stored/tenantsFile.ts";
 import { toHex } from "../../core/bytes.ts";
 import { isAgentError } from "../../core/errors.ts";
@@ -147,7 +148,7 @@ async function issuedPage(
   if (entry === undefined) return null;
   const bill = await loadBill(keeper.place.dataDirectory, entry);
   if (bill === null) throw billLostError(entry);
-  return billHtml([bill], STYLE_PATH);
+  return billHtml([documentOf(bill)], STYLE_PATH);
 }
 
 async function visitorOf(context: Context, parts: PageParts): Promise<SiteVisitor | null> {

@@ -1,7 +1,5 @@
 /** `edso bill`: creates the bills for a period. The ledger records their numbers. */
 
-import { mkdir, writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { Command } from "commander";
 import type { BillsView, CrossCheck } from "../../../api/printed/bills.ts";
 import {
@@ -12,17 +10,20 @@ import {
 } from "../../../billing/accounts/siteAccounts.ts";
 import { knownAccount } from "../../../billing/accounts/typedValues.ts";
 import { BillingError } from "../../../billing/billingError.ts";
-import { billsCsv, itemsCsv } from "../../../billing/bills/billCsv.ts";
-import { billHash, billJson, saveBill } from "../../../billing/bills/billFiles.ts";
-import { billHtml } from "../../../billing/bills/billHtml.ts";
+import { itemsCsv } from "../../../billing/bills/billCsv.ts";
+import { billHash, saveBill } from "../../../billing/bills/billFiles.ts";
 import { crossCheck } from "../../../billing/bills/invoice.ts";
 import { type BillPlan, type PlannedBill, planBills } from "../../../billing/bills/planBills.ts";
-import type { BillSettings } from "../../../config/policy/billSettings.ts";
-import { dateAt } from "../../../config/policy/calendar.ts";
+import { siteDocumentOf } from "../../../billing/bills/siteDocuments.ts";
+import { type BillDocument, openCents } from "../../../billing/document/billDocument.ts";
+import { billFileName, type ExportFile, separatorOf } from "../../../billing/document/billExports.ts";
+import { BILL_FILE_NAME, type BillSettings, missingSettings } from "../../../config/policy/billSettings.ts";
+import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import type { Gap } from "../../../core/metering/coverage.ts";
 import type { CliDependencies } from "../../dependencies.ts";
-import { CliError, usageError } from "../../failures/cliError.ts";
+import { usageError } from "../../failures/cliError.ts";
+import { escapeControls } from "../../failures/escapeControls.ts";
 import { print } from "../../terminal/print.ts";
 import { figureTable } from "../../terminal/text.ts";
 import {
@@ -38,6 +39,7 @@ import {
 } from "./accountsSession.ts";
 import { bookingLines } from "./money.ts";
 import { settledPeriod, withSettledPeriod } from "./optionValues.ts";
+import { writeBills, writePrivateFiles } from "./writeBills.ts";
 
 type Flags = AccountsFlags &
   Readonly<Record<"from" | "to", string>> & {
@@ -46,9 +48,6 @@ type Flags = AccountsFlags &
     readonly draft?: boolean;
     readonly correct?: boolean;
   };
-
-/** Only the owner may read the bills, because they contain personal data. */
-const PRIVATE = { file: 0o600, directory: 0o700 } as const;
 
 export function billCommand(dependencies: CliDependencies): Command {
   return withSettledPeriod(withAccountsOptions(new Command()))
@@ -75,14 +74,8 @@ async function bill(session: AccountsSession, named: readonly string[], flags: F
     ? accountsOf(siteAccounts)
     : [...new Set(named.map((text) => knownAccount(session, text)))];
   const period = settledPeriod(session, flags);
-  const plan = await planBills(keeper, siteAccounts, {
-    accounts,
-    period,
-    settings,
-    tenants,
-    corrects: flags.correct === true,
-    nowMs: Date.now(),
-  });
+  const request = { accounts, period, settings, tenants, corrects: flags.correct === true };
+  const plan = await planBills(keeper, siteAccounts, { ...request, nowMs: Date.now() });
   const isNumbered = ({ bill: { number } }: PlannedBill) =>
     !flags.draft || (number ?? 0) <= (siteAccounts.state.accounts?.bills ?? 0);
   const bills = plan.bills.map((one) =>
@@ -101,10 +94,10 @@ async function bill(session: AccountsSession, named: readonly string[], flags: F
     ...bookingLines(session, plan.steps),
     ...billNotes(siteAccounts, period, bills),
   ]);
-  if (flags.out !== undefined)
-    await writing(flags.out, (path) => mkdir(path, { recursive: true, mode: PRIVATE.directory }));
+  if (!flags.draft || !flags.json) warn(session, settingsWarnings(settings, bills));
+  if (flags.out !== undefined) await writePrivateFiles(flags.out, []);
   if (!flags.draft) await issue(session, plan);
-  if (flags.out !== undefined && bills.length > 0) await writeBills(session, flags.out, bills);
+  if (flags.out !== undefined && bills.length > 0) await writePlanned(session, flags.out, bills);
   const view: BillsView = {
     schema: "edso.bills/1",
     bills: bills.map(({ standing, bill }) => ({ standing, bill })),
@@ -129,46 +122,63 @@ async function issue(session: AccountsSession, { bills, steps }: BillPlan): Prom
     throw new BillingError("BOOKS_BUSY", { sequence: nextSequence });
 }
 
-async function writeBills(
+async function writePlanned(
   session: AccountsSession,
   directory: string,
   planned: readonly PlannedBill[],
 ): Promise<void> {
-  const { siteAccounts, settings } = session;
-  const separator = settings.language === "de" ? ";" : ",";
-  const write = (name: string, content: string) =>
-    writing(join(directory, name), (path) => writeFile(path, content, { mode: PRIVATE.file }));
+  const { siteAccounts, settings, keeper } = session;
+  const [{ dataDirectory }, separator] = [keeper.place, separatorOf(settings)];
+  const [documents, itemFiles]: [BillDocument[], ExportFile[]] = [[], []];
   for (const { standing, bill, items } of planned) {
-    const name = `${bill.account}-${bill.number === null ? `draft-${dateAt(siteAccounts.time, bill.figures.fromMs)}` : `bill-${bill.number}`}`;
-    await write(`${name}.html`, billHtml([bill]));
-    if (bill.number !== null) await write(`${name}.json`, billJson(bill));
-    if (standing !== "outdated") await write(`${name}.csv`, itemsCsv(siteAccounts, items, separator));
+    const document = await siteDocumentOf(dataDirectory, siteAccounts, bill);
+    documents.push(document);
+    if (standing !== "outdated")
+      itemFiles.push({
+        name: `${billFileName(document)}.csv`,
+        content: itemsCsv(siteAccounts, items, separator),
+      });
   }
+  await writePrivateFiles(directory, itemFiles);
   const bills = planned.map(({ bill }) => bill);
-  await write("all.html", billHtml(bills));
-  await write("all.csv", billsCsv(bills, separator));
+  warn(
+    session,
+    await writeBills(directory, bills, await readBankDetails(dataDirectory), separator, documents),
+  );
   printLines(session, [
-    `wrote ${bills.length} ${bills.length === 1 ? "bill" : "bills"} to ${directory}; open all.html to print all at once`,
+    `wrote ${bills.length} ${bills.length === 1 ? "bill" : "bills"} to ${directory}; open all.pdf to print all at once`,
   ]);
 }
 
-async function writing(path: string, act: (path: string) => Promise<unknown>): Promise<void> {
-  await act(path).catch((cause: NodeJS.ErrnoException) => {
-    throw new CliError("CLI_FILE_UNWRITABLE", { path, errno: cause.code ?? "" }, cause);
-  });
+function warn({ dependencies: { terminal } }: AccountsSession, warnings: readonly string[]): void {
+  for (const warning of warnings) terminal.error(`edso: warning: ${escapeControls(warning)}\n`);
+}
+
+/** Names the settings that new bills would lack. They are issued all the same, as in earlier releases. */
+function settingsWarnings(settings: BillSettings, bills: readonly PlannedBill[]): readonly string[] {
+  const missing = missingSettings(settings);
+  if (missing.length === 0 || bills.every(({ standing }) => standing !== "new")) return [];
+  const effects = missing.map((name) =>
+    name === "issuer" ? "name no issuer" : 'state their amounts in "units"',
+  );
+  return [
+    `${missing.join(" and ")} ${missing.length > 1 ? "are" : "is"} missing, so the bills ${effects.join(" and ")}; set ${missing.length > 1 ? "both" : "it"} in ${BILL_FILE_NAME} in the data directory before you issue bills, because an issued bill never changes`,
+  ];
 }
 
 function billLines(session: AccountsSession, bills: readonly PlannedBill[]): readonly string[] {
-  const rows = bills.map(({ standing, bill: { number, corrects, account, figures } }) => [
+  const rows = bills.map(({ standing, bill: { number, corrects, account, figures, paymentsSince = [] } }) => [
     `${number ?? "draft"}${corrects === null ? "" : ` (corrects ${corrects})`}${standing === "new" ? "" : `, ${standing}`}`,
     partyText(session, account),
     figures.stays.map(({ point }) => point).join(", "),
     kwhText(figures.meteredWh + figures.gapWh),
-    ...[figures.totalCents, figures.dueCents].map((cents) => centsText(session.settings, cents)),
+    ...[figures.totalCents, figures.dueCents, openCents({ ...figures, paymentsSince })].map((cents) =>
+      centsText(session.settings, cents),
+    ),
   ]);
   return rows.length === 0
     ? ["no usage, charges or payments in this period"]
-    : figureTable(["bill", "account", "flat", "kWh", "total", "due"], rows, 3);
+    : figureTable(["bill", "account", "flat", "kWh", "total", "due", "open"], rows, 3);
 }
 
 function checkLines(settings: BillSettings, check: CrossCheck): readonly string[] {
@@ -207,7 +217,7 @@ function billNotes(
     ),
     ...(bills.some(({ standing }) => standing === "outdated")
       ? [
-          "note: figures or text have changed since the outdated bills were issued; use --correct to replace them",
+          "note: figures or recipients have changed since the outdated bills were issued; use --correct to replace them",
         ]
       : []),
   ];

@@ -6,20 +6,22 @@
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import { Option } from "commander";
-import { balancesBefore, bookingOf, moveBookings } from "../../../billing/accounts/balances.ts";
+import { balancesBefore, moveBookings } from "../../../billing/accounts/balances.ts";
 import { ALL_TIME, accountsOf, settledPart } from "../../../billing/accounts/siteAccounts.ts";
 import { totalOf } from "../../../billing/accounts/tally.ts";
-import { knownAccount } from "../../../billing/accounts/typedValues.ts";
+import { knownAccount, parseTenantText } from "../../../billing/accounts/typedValues.ts";
 import { usageOf } from "../../../billing/accounts/usage.ts";
+import { bookingKey } from "../../../billing/bills/accountPayments.ts";
 import { invoiceBookings, supplierReceived } from "../../../billing/bills/invoice.ts";
 import { readPaymentFile } from "../../../billing/payments/paymentFile.ts";
 import { noonOf, planPayments } from "../../../billing/payments/planPayments.ts";
-import type { DateOrder } from "../../../billing/payments/valueParsers.ts";
+import { type DateOrder, dateReader } from "../../../billing/payments/valueParsers.ts";
 import { dateAt, laterDate } from "../../../config/policy/calendar.ts";
+import { changeBillTexts } from "../../../config/stored/billTextsFile.ts";
 import { isNamedAccount } from "../../../core/market/accounts.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
 import { isTenant } from "../../../core/market/siteAccount.ts";
-import { type AccountStep, CASH, type Party } from "../../../core/site/accountSteps.ts";
+import { type AccountStep, type Booking, CASH, type Party } from "../../../core/site/accountSteps.ts";
 import { microCoins } from "../../../core/units.ts";
 import type { CliDependencies } from "../../dependencies.ts";
 import { usageError } from "../../failures/cliError.ts";
@@ -34,9 +36,10 @@ import {
   partyText,
   withAccountsSession,
 } from "./accountsSession.ts";
-import { amountOption, datesOption, settledPeriod, withSettledPeriod } from "./optionValues.ts";
+import { amountOption, datesOption, optionOf, settledPeriod, withSettledPeriod } from "./optionValues.ts";
 
 type Between = AccountsFlags & Readonly<Record<"from" | "to", string>>;
+type BookFlags = Between & { readonly on?: string; readonly text?: string };
 
 const CASHIER_KEYS = ["--cashier-keys <dir>", "sign with the cashier's keys in this directory"] as const;
 /**
@@ -58,15 +61,17 @@ export function payCommand(dependencies: CliDependencies): Command {
 }
 
 export function bookCommand(dependencies: CliDependencies): Command {
-  return accountsSubcommand("book", "record one payment, refund or transfer, dated today")
+  return accountsSubcommand("book", "record one payment, refund or transfer")
     .argument("<amount>", "amount, or `rest` for the amount that brings the tenant's balance to 0")
     .requiredOption(
       "--from <account>",
       "a tenant's account number, house, supplier, fees, or cash for money received",
     )
     .requiredOption("--to <account>", "as for --from; cash for money paid out")
+    .option("--on <day>", "day of the payment, as 2027-01-31 (default: today)")
+    .option("--text <text>", "text for the bill; it is not stored on the ledger")
     .option(...CASHIER_KEYS)
-    .action((sum: string, flags: Between) =>
+    .action((sum: string, flags: BookFlags) =>
       withAccountsSession(flags, dependencies, (session) => book(session, sum, flags)),
     );
 }
@@ -165,7 +170,7 @@ async function pay(session: AccountsSession, path: string, order: DateOrder | un
   );
 }
 
-async function book(session: AccountsSession, sum: string, flags: Between): Promise<void> {
+async function book(session: AccountsSession, sum: string, flags: BookFlags): Promise<void> {
   const { siteAccounts } = session;
   const party = (text: string) =>
     text === CASH || isNamedAccount(text) ? text : knownAccount(session, text);
@@ -180,11 +185,34 @@ async function book(session: AccountsSession, sum: string, flags: Between): Prom
       "use an amount above 0 and two different accounts; swap --from and --to for the opposite direction",
     );
   const reason = from === CASH ? "payment" : to === CASH ? "refund" : "other";
-  const steps = [
+  const [day, text] = [bookingDay(session, flags.on), optionOf("--text", parseTenantText(flags.text ?? ""))];
+  const booking: Booking = { reason, from, to, amount: microCoins(amount), at: noonOf(siteAccounts, day) };
+  const steps: readonly AccountStep[] = [
     ...(sum === "rest" && !flags.cashierKeys ? moveBookings(siteAccounts) : []),
-    ...bookingOf(reason, [from, to], amount, noonOf(siteAccounts, dateAt(siteAccounts.time, Date.now()))),
+    { kind: "book", ...booking },
   ];
-  await confirmAndSubmit(session, steps, bookingLines(session, steps));
+  const shown = [
+    ...bookingLines(session, steps),
+    `dated ${day}${text === "" ? "" : `, with the text "${text}"`}`,
+  ];
+  await confirmAndSubmit(session, steps, shown, () =>
+    changeBillTexts(session.keeper.place.dataDirectory, {
+      bookings: { [bookingKey(siteAccounts, booking)]: text },
+    }),
+  );
+}
+
+/** Parses `--on`. The day must lie between the start of the accounts and today, which is the default. */
+function bookingDay({ siteAccounts }: AccountsSession, typed: string | undefined): string {
+  const { time, genesis, since } = siteAccounts;
+  const today = dateAt(time, Date.now());
+  if (typed === undefined) return today;
+  const day = optionOf("--on", dateReader([typed])(typed));
+  const begin = dateAt(time, settledPart(siteAccounts, ALL_TIME).from * genesis.intervalMs);
+  const earliest = laterDate(begin, since === 0 ? -DAYS_BEFORE_SITE : 1);
+  if (day < earliest || day > today)
+    throw usageError(`--on ${day} is outside the accounts`, `use a day from ${earliest} to today`);
+  return day;
 }
 
 /** Formats the transfers among the steps as a table. It has no lines if there are none. */

@@ -7,6 +7,7 @@ import { randomBytes } from "node:crypto";
 import { Command, Option } from "commander";
 import { knownAccount, parseTenantText } from "../../../billing/accounts/typedValues.ts";
 import { overviewOf } from "../../../billing/bills/overview.ts";
+import { changeBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { changeTenants } from "../../../config/stored/tenantsFile.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import { SHORT_CODE_BYTES, shortCodeOf, showShortCode } from "../../../core/membership/shortCode.ts";
@@ -66,7 +67,7 @@ export function tenantCommand(dependencies: CliDependencies): Command {
     .addOption(
       new Option(
         "--forget",
-        "delete the name, address and tenant code; issued bills are not changed",
+        "delete the name, address, bank details and tenant code; issued bills are not changed",
       ).conflicts(["name", "address", "newCode"]),
     )
     .action((number: string, flags: Flags) =>
@@ -96,10 +97,11 @@ async function change(
     new Map([[account, forget ? null : wanted]]),
     randomBytes,
   );
+  if (forget) await changeBankDetails(session.keeper.place.dataDirectory, new Map([[account, null]]));
   printLines(
     session,
     tenant === undefined
-      ? [`deleted the name, address and tenant code of account ${account}`]
+      ? [`deleted the name, address, bank details and tenant code of account ${account}`]
       : [
           `account  ${account}`,
           `name     ${tenant.name}`,

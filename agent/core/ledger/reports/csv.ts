@@ -8,8 +8,13 @@ import { coinsText } from "../../market/coins.ts";
 /** The separator between cells. Spreadsheets that expect a semicolon also expect a decimal comma. */
 export type CsvSeparator = "," | ";" | "\t";
 
-/** Untrusted text, a number, or whole micro-coins to be written as ledger units. */
-export type CsvCell = string | number | bigint | { readonly coins: string | bigint };
+/** Untrusted text, a number, whole micro-coins to be written as ledger units, or a number with fixed decimals. */
+export type CsvCell =
+  | string
+  | number
+  | bigint
+  | { readonly coins: string | bigint }
+  | { readonly figure: string };
 
 /** Matches text that a spreadsheet would evaluate as a formula. */
 const FORMULA = /^\s*[=+\-@]|^[\t\r]/;
@@ -27,7 +32,8 @@ export function csvText(rows: readonly (readonly CsvCell[])[], separator: CsvSep
 
 function cellText(cell: CsvCell, separator: CsvSeparator): string {
   if (typeof cell !== "string") {
-    const figure = typeof cell === "object" ? coinsText(cell.coins) : String(cell);
+    const figure =
+      typeof cell !== "object" ? String(cell) : "coins" in cell ? coinsText(cell.coins) : cell.figure;
     return separator === ";" ? figure.replace(".", ",") : figure;
   }
   const text = FORMULA.test(cell) ? `'${cell}` : cell;

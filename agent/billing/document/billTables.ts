@@ -1,0 +1,179 @@
+/**
+ * The tables of a bill as formatted text. The HTML page, the PDF and the web UI all draw these, so that they
+ * show the same figures.
+ */
+
+import type { BillMessages } from "../bills/billMessages.ts";
+import { type BillDocument, type BillLine, type BillPayment, centsIn, openCents } from "./billDocument.ts";
+
+/** A text, optionally with a note in small print below it. */
+export type Cell = string | readonly [text: string, note: string];
+/** A row with fewer cells than the table has columns stretches its first cell. */
+export type Row = { readonly cells: readonly Cell[]; readonly isSum?: boolean };
+
+export type BillTable = {
+  readonly kind: "due" | "meters" | "costs" | "paid" | "changes";
+  readonly headings: readonly string[];
+  readonly rows: readonly Row[];
+  /** Small print below the table. */
+  readonly note: string;
+};
+
+/** Earlier payments are combined into one row, so that they take at most one page. */
+const MAX_LISTED_PAYMENTS = 40;
+
+/** Builds the summary: charges, previous balance, payments, and the amount that is due or in credit. */
+export function dueRows(
+  bill: Pick<BillDocument, "totalCents" | "openingCents" | "dueCents" | "paymentsSince" | "toMs">,
+  w: BillMessages,
+): BillTable {
+  const { totalCents, openingCents, dueCents, paymentsSince } = bill;
+  const [open, since] = [openCents(bill), centsIn(paymentsSince)];
+  const carried = open - dueCents - since;
+  const paid = dueCents - totalCents - openingCents;
+  const row = (label: string, cents: number): Row => ({ cells: [label, w.money(cents)] });
+  return tableOf(
+    "due",
+    [],
+    [
+      row(totalCents < 0 ? w.earned : w.cost, totalCents),
+      openingCents !== 0 && row(openingCents > 0 ? w.owedBefore : w.creditBefore, openingCents),
+      row(paid > 0 ? w.paidOut : w.paid, paid),
+      paymentsSince.length > 0 && row((since > 0 ? w.bookedSince : w.paidSince)(w.instant(bill.toMs)), since),
+      carried !== 0 && row(w.carried, carried),
+      { ...row(open < 0 ? w.credit : w.due, Math.abs(open)), isSum: true },
+    ],
+  );
+}
+
+/**
+ * Builds the table of opening and closing meter readings. It also shows the metering difference and any
+ * energy that was not charged, so that the rows add up to the billed energy.
+ */
+export function meterReadingRows(
+  { meters, gapWh, billedWh }: Pick<BillDocument, "meters" | "gapWh" | "billedWh">,
+  w: BillMessages,
+): BillTable {
+  const counted = meters.map(({ isOut, startWh, endWh }) => (isOut ? startWh - endWh : endWh - startWh));
+  const unpricedWh = counted.reduce((left, wh) => left - wh, billedWh - gapWh);
+  const rows = meters.map(({ point, serial, isOut, ...row }, index): Row => {
+    const isNew = meters.some(
+      (old) => old.point === point && old.serial !== serial && old.toMs === row.fromMs,
+    );
+    return {
+      cells: [
+        [serial, [point, isOut && w.fedIn, isNew && w.swapped].filter(Boolean).join(", ")],
+        [w.figure(row.startWh / 1_000, 3), w.instant(row.fromMs)],
+        [w.figure(row.endWh / 1_000, 3), w.instant(row.toMs, true)],
+        w.kwh(counted[index] ?? 0),
+      ],
+    };
+  });
+  return tableOf(
+    "meters",
+    [w.meter, w.start, w.end, w.quantity],
+    [
+      ...rows,
+      gapWh !== 0 && { cells: [[w.gap, w.gapWhy], w.kwh(gapWh)] },
+      unpricedWh !== 0 && { cells: [w.unpriced, w.kwh(unpricedWh)] },
+      { cells: [w.billed, w.kwh(billedWh)], isSum: true },
+    ],
+  );
+}
+
+/** Builds the table of charges with their prices, with the tax as its note. */
+export function costRows(
+  bill: Pick<BillDocument, "lines" | "roundingCents" | "totalCents" | "taxes">,
+  w: BillMessages,
+): BillTable {
+  const { lines, roundingCents, totalCents, taxes } = bill;
+  const rows = lines.map((line): Row => {
+    const label = taxes.length > 1 ? `${line.label} (${w.percent(line.taxPercent)})` : line.label;
+    return { cells: [[label, line.note], ...quantityAndPrice(line, w), w.money(line.cents)] };
+  });
+  const left = taxes.reduce((rest, { netCents, taxCents }) => rest - netCents - taxCents, totalCents);
+  const taxTexts = [
+    ...taxes.map((tax) => w.tax(w.percent(tax.percent), w.money(tax.netCents), w.money(tax.taxCents))),
+    ...(left === 0 ? [] : [`${w.rounding} ${w.money(left)}`]),
+  ];
+  return tableOf(
+    "costs",
+    ["", w.quantity, w.unitPrice, w.amount],
+    [
+      ...rows,
+      roundingCents !== 0 && { cells: [w.rounding, "", "", w.money(roundingCents)] },
+      { cells: [totalCents < 0 ? w.earned : w.cost, "", "", w.money(totalCents)], isSum: true },
+    ],
+    taxes.length > 0 ? `${w.included} ${taxTexts.join("; ")}` : "",
+  );
+}
+
+/** Builds a list of payments. Money that was received is positive here. */
+export function paymentRows(payments: readonly BillPayment[], w: BillMessages): BillTable {
+  const early = payments.slice(0, -MAX_LISTED_PAYMENTS);
+  return tableOf(
+    "paid",
+    [],
+    [
+      early.length > 0 && { cells: [`${early.length} × ${w.kinds.payment}`, "…", w.money(-centsIn(early))] },
+      ...payments.slice(early.length).map(({ atMs, kind, cents, text }) => ({
+        cells: [text ? `${w.kinds[kind]}: ${text}` : w.kinds[kind], w.dateOf(atMs), w.money(-cents)],
+      })),
+    ],
+  );
+}
+
+/** Builds the table of everything that differs between a replaced bill and its correction. */
+export function changeRows(old: BillDocument, bill: BillDocument, w: BillMessages): BillTable {
+  const [before, after] = [comparedValues(old, w), comparedValues(bill, w)];
+  const rows = [...new Set([...after.keys(), ...before.keys()])]
+    .filter((label) => before.get(label) !== after.get(label))
+    .map((label) => ({ cells: [label, before.get(label) || "–", after.get(label) || "–"] }));
+  const difference = w.money(bill.totalCents - old.totalCents);
+  return tableOf(
+    "changes",
+    ["", `${w.bill} ${old.number}`, w.thisBill],
+    [...rows, { cells: [w.cost, w.money(old.totalCents), w.money(bill.totalCents)], isSum: true }],
+    bill.totalCents === old.totalCents ? w.sameCharges : w.chargesDiffer(difference),
+  );
+}
+
+/** Describes where and when the recipient was supplied. */
+export function placesText(bill: BillDocument, w: BillMessages): string {
+  return bill.places.map((place) => `${place.name}, ${w.span(place)}`).join("; ") || w.span(bill);
+}
+
+function comparedValues(bill: BillDocument, w: BillMessages): ReadonlyMap<string, string> {
+  const labels = new Set(bill.lines.map(({ label }) => label));
+  const centsOf = (label: string) => centsIn(bill.lines.filter((line) => line.label === label));
+  return new Map([
+    [w.recipient, bill.letter.name],
+    [w.address, bill.letter.address],
+    [w.period, placesText(bill, w)],
+    [w.billed, w.kwh(bill.billedWh)],
+    ...[...labels].map((label) => [label, w.money(centsOf(label))] as const),
+    [w.taxRates, bill.taxes.map(({ percent }) => w.percent(percent)).join(", ")],
+    [w.owedBefore, w.money(bill.openingCents)],
+    [w.paid, w.money(centsIn(bill.payments))],
+  ]);
+}
+
+function quantityAndPrice({ quantity, price }: BillLine, w: BillMessages): readonly [Cell, Cell] {
+  if (quantity === null) return ["", ""];
+  const isEnergy = "wh" in quantity;
+  const count = isEnergy
+    ? w.kwh(quantity.wh)
+    : `${w.figure(quantity.days, 2, { minimumFractionDigits: 0 })}\u00a0${quantity.days === 1 ? w.day : w.days}`;
+  if (price === null) return [count, ""];
+  const each = `${(price.isAverage ? w.fine : w.exact)(price.microCoins)} / ${isEnergy ? "kWh" : w.day}`;
+  return [count, price.isAverage ? [each, w.average] : each];
+}
+
+function tableOf(
+  kind: BillTable["kind"],
+  headings: readonly string[],
+  rows: readonly (Row | false)[],
+  note = "",
+): BillTable {
+  return { kind, headings, rows: rows.filter((row) => row !== false), note };
+}

@@ -1,0 +1,130 @@
+/** `edso sepa details`: shows, changes and imports the bank details of the recipients of bills. */
+
+import { Command, Option } from "commander";
+import type { DateOrder } from "../../../billing/payments/valueParsers.ts";
+import { parseBankDetailsList } from "../../../billing/sepa/bankDetailsList.ts";
+import { dateAt } from "../../../config/policy/calendar.ts";
+import { LocalTime } from "../../../config/policy/localTime.ts";
+import {
+  type BankDetails,
+  type BankDetailsByAccount,
+  changeBankDetails,
+  checkBankDetails,
+  NO_BANK_DETAILS,
+  readBankDetails,
+} from "../../../config/stored/bankDetailsFile.ts";
+import { inGroupsOfFour } from "../../../config/text/bankIdentifiers.ts";
+import { MAX_TABLE_BYTES } from "../../../config/text/tableFile.ts";
+import type { SiteAccount } from "../../../core/market/siteAccount.ts";
+import { readInputFile } from "../../../files/inputFile.ts";
+import type { CliDependencies } from "../../dependencies.ts";
+import { usageError } from "../../failures/cliError.ts";
+import { escapeControls } from "../../failures/escapeControls.ts";
+import { type GatewayFlags, withGateway } from "../../options/gatewayOption.ts";
+import { printColumns } from "../../terminal/printColumns.ts";
+import { figureTable } from "../../terminal/text.ts";
+import { datesOption } from "./optionValues.ts";
+import { type Recipients, recipientAccount, withRecipients } from "./recipients.ts";
+
+type Flags = GatewayFlags &
+  Partial<BankDetails> & { readonly file?: string; readonly dates?: DateOrder; readonly forget?: boolean };
+
+const FIELDS = Object.keys(NO_BANK_DETAILS) as (keyof BankDetails)[];
+
+export function bankDetailsCommand(dependencies: CliDependencies): Command {
+  return withGateway(new Command("details"))
+    .description("show, change or import the recipients' bank details")
+    .argument("[account]", "account number; without it, all accounts are listed")
+    .option("--iban <iban>", "the recipient's IBAN")
+    .option("--bic <bic>", "BIC; needed only outside the European Economic Area")
+    .option("--holder <name>", "holder of the bank account, if that is not the recipient")
+    .option(
+      "--mandate-id <reference>",
+      "reference of the signed direct debit mandate; an empty value revokes it",
+    )
+    .option("--mandate-date <day>", "day on which the mandate was signed, as 2027-01-31")
+    .option("--email <address>", "e-mail address for recipients.csv")
+    .addOption(new Option("--forget", "delete the account's bank details").conflicts(FIELDS))
+    .addOption(
+      new Option(
+        "--file <file>",
+        "import a CSV list with the columns account, iban, mandate id, mandate date and others",
+      ).conflicts([...FIELDS, "forget"]),
+    )
+    .addOption(datesOption())
+    .action((number: string | undefined, flags: Flags) => {
+      if (
+        number === undefined
+          ? flags.forget || FIELDS.some((field) => field in flags)
+          : flags.file !== undefined
+      )
+        throw usageError(
+          "either an account number or --file is needed for a change, but not both",
+          "see `edso sepa details --help`",
+        );
+      return withRecipients(flags, dependencies, (recipients) =>
+        details(recipients, number, flags, dependencies),
+      );
+    });
+}
+
+async function details(
+  recipients: Recipients,
+  number: string | undefined,
+  flags: Flags,
+  { terminal }: CliDependencies,
+): Promise<void> {
+  const { dataDirectory, accounts, settings } = recipients;
+  const [before, today] = [
+    await readBankDetails(dataDirectory),
+    dateAt(new LocalTime(settings.timeZone), Date.now()),
+  ];
+  const changes = new Map<string, BankDetails | null>();
+  if (flags.file !== undefined) {
+    const known = { accounts: new Set(accounts), before, today, order: flags.dates };
+    const list = parseBankDetailsList(flags.file, await readInputFile(flags.file, MAX_TABLE_BYTES), known);
+    printColumns(terminal, list);
+    for (const [account, one] of list.details) changes.set(account, one);
+  } else if (number !== undefined) {
+    const account = recipientAccount(recipients, number);
+    changes.set(account, flags.forget ? null : typedDetails(before[account], flags, today));
+  }
+  const isChanged = [...changes].some(
+    ([account, one]) => JSON.stringify(one) !== JSON.stringify(before[account]),
+  );
+  const after = isChanged ? await changeBankDetails(dataDirectory, changes) : before;
+  const isList = number === undefined && flags.file === undefined;
+  terminal.out(
+    detailsTable(
+      recipients,
+      accounts.filter((account) => isList || changes.has(account)),
+      after,
+    ),
+  );
+}
+
+function typedDetails(before: BankDetails | undefined, flags: Flags, today: string): BankDetails {
+  const typed = FIELDS.flatMap((field) => (flags[field] === undefined ? [] : [[field, flags[field]]]));
+  const checked = checkBankDetails(
+    before,
+    { ...(flags.mandateId === "" && { mandateDate: "" }), ...Object.fromEntries(typed) },
+    today,
+  );
+  if (checked.kind === "accept") return checked.value;
+  const option = `--${checked.field.replace(/[A-Z]/, (capital) => `-${capital.toLowerCase()}`)}`;
+  throw usageError(checked.why, `check ${option}; nothing was changed`);
+}
+
+function detailsTable(
+  { tenants }: Recipients,
+  accounts: readonly SiteAccount[],
+  all: BankDetailsByAccount,
+): string {
+  const rows = accounts.map((account) => {
+    const { holder, iban, bic, mandateId, mandateDate, email } = all[account] ?? NO_BANK_DETAILS;
+    const mandate = mandateId === "" ? "none" : `${mandateId} of ${mandateDate}`;
+    const bank = `${inGroupsOfFour(iban) || "none"} ${bic}`.trim();
+    return [account, holder || (tenants[account]?.name ?? ""), bank, mandate, email].map(escapeControls);
+  });
+  return `${figureTable(["account", "holder", "IBAN", "mandate", "e-mail"], rows, 5).join("\n")}\n`;
+}

@@ -1,0 +1,49 @@
+/** Opens the recipients of bills for the commands that handle their bank details and SEPA files. */
+
+import { accountsOf } from "../../../billing/accounts/siteAccounts.ts";
+import { BillingError } from "../../../billing/billingError.ts";
+import { siteClaims } from "../../../billing/bills/siteDocuments.ts";
+import type { SepaClaim } from "../../../billing/sepa/planSepa.ts";
+import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import type { Tenants } from "../../../config/stored/tenantsFile.ts";
+import { isTenant, readSiteAccount, type SiteAccount } from "../../../core/market/siteAccount.ts";
+import type { CliDependencies } from "../../dependencies.ts";
+import type { GatewayFlags } from "../../options/gatewayOption.ts";
+import { withAccountsSession } from "./accountsSession.ts";
+
+export type Recipients = {
+  readonly dataDirectory: string;
+  readonly settings: BillSettings;
+  readonly tenants: Tenants;
+  readonly accounts: readonly SiteAccount[];
+  claims(): Promise<readonly SepaClaim[]>;
+};
+
+/** Opens the ledger and runs `work` on the recipients. */
+export function withRecipients(
+  flags: GatewayFlags,
+  dependencies: CliDependencies,
+  work: (recipients: Recipients) => Promise<void>,
+): Promise<void> {
+  return withAccountsSession(flags, dependencies, ({ keeper, siteAccounts, settings, tenants }) =>
+    work({
+      dataDirectory: keeper.place.dataDirectory,
+      settings,
+      tenants,
+      accounts: accountsOf(siteAccounts).filter(isTenant),
+      claims: () => siteClaims(keeper, siteAccounts, settings),
+    }),
+  );
+}
+
+/**
+ * Parses a recipient's account number.
+ *
+ * @throws BillingError `ACCOUNT_UNKNOWN`
+ */
+export function recipientAccount({ accounts }: Recipients, text: string): SiteAccount {
+  const account = accounts.find((one) => one === readSiteAccount(text));
+  if (account === undefined)
+    throw new BillingError("ACCOUNT_UNKNOWN", { why: `no recipient has the account ${text}` });
+  return account;
+}

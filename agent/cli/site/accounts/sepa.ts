@@ -1,0 +1,214 @@
+/** `edso sepa`: creates the files with which a bank collects the amounts of bills and pays out credits. */
+
+import { join } from "node:path";
+import { Command } from "commander";
+import type { SepaBatch, SepaFilesView, SepaPlanView } from "../../../api/printed/sepa.ts";
+import { BillingError } from "../../../billing/billingError.ts";
+import { centsIn } from "../../../billing/document/billDocument.ts";
+import { batchNamed, cancelBatch, readBatches, saveBatch } from "../../../billing/sepa/batchFiles.ts";
+import { planSepa, type SepaPlan } from "../../../billing/sepa/planSepa.ts";
+import { sepaXml } from "../../../billing/sepa/sepaXml.ts";
+import { dateAt, isDate } from "../../../config/policy/calendar.ts";
+import { LocalTime } from "../../../config/policy/localTime.ts";
+import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
+import { readSiteAccount } from "../../../core/market/siteAccount.ts";
+import type { CliDependencies } from "../../dependencies.ts";
+import { usageError } from "../../failures/cliError.ts";
+import { escapeControls } from "../../failures/escapeControls.ts";
+import { type GatewayFlags, placesOf, withGateway } from "../../options/gatewayOption.ts";
+import { print } from "../../terminal/print.ts";
+import { figureTable, wrapped } from "../../terminal/text.ts";
+import { bankDetailsCommand } from "./bankDetails.ts";
+import { type Recipients, recipientAccount, withRecipients } from "./recipients.ts";
+import { writePrivateFiles } from "./writeBills.ts";
+
+type Flags = GatewayFlags & {
+  readonly out?: string;
+  readonly on?: string;
+  readonly retry?: boolean;
+  readonly yes?: boolean;
+  readonly json?: boolean;
+};
+
+const KINDS = { debit: "direct debits", payout: "payouts" } as const;
+
+export function sepaCommand(dependencies: CliDependencies): Command {
+  return new Command()
+    .addCommand(bankDetailsCommand(dependencies))
+    .addCommand(createCommand("debit", "collect what the newest bills leave open, as pain.008", dependencies))
+    .addCommand(createCommand("payout", "pay out the credits of the newest bills, as pain.001", dependencies))
+    .addCommand(filesCommand(dependencies))
+    .addCommand(cancelCommand(dependencies));
+}
+
+function createCommand(kind: SepaBatch["kind"], description: string, dependencies: CliDependencies): Command {
+  return withGateway(new Command(`${kind}s`))
+    .description(description)
+    .argument("[accounts...]", "account numbers (default: all)")
+    .option("--out <dir>", "directory to write the file to; without it, the orders are only shown")
+    .option("--on <day>", "earliest day of execution, as 2027-01-31")
+    .option("--retry", "also repeat orders that the bank has returned")
+    .option("--json", "print the result as JSON")
+    .action((named: readonly string[], flags: Flags) =>
+      withRecipients(flags, dependencies, async (recipients) => {
+        const plan = await planned(kind, recipients, named, flags);
+        const { batch, skipped, warnings } = plan;
+        let file: string | null = null;
+        if (batch !== null && flags.out !== undefined) {
+          await writePrivateFiles(flags.out, []);
+          await saveBatch(recipients.dataDirectory, batch);
+          file = await writeBatch(flags.out, batch);
+        }
+        const view: SepaPlanView = {
+          schema: "edso.sepa-plan/1",
+          batch,
+          skipped: [...skipped],
+          warnings: [...warnings],
+          file,
+        };
+        print(flags, dependencies, view, () => textOf(planLines(kind, plan, file), dependencies));
+      }),
+    );
+}
+
+async function planned(
+  kind: SepaBatch["kind"],
+  recipients: Recipients,
+  named: readonly string[],
+  { on, retry }: Flags,
+): Promise<SepaPlan> {
+  const { dataDirectory, settings } = recipients;
+  const [nowMs, accounts] = [
+    Date.now(),
+    new Set<string>(named.map((text) => recipientAccount(recipients, text))),
+  ];
+  if (
+    on !== undefined &&
+    !(
+      on.length === "2027-01-31".length &&
+      isDate(on) &&
+      on >= dateAt(new LocalTime(settings.timeZone), nowMs)
+    )
+  )
+    throw usageError("--on is not a day from today on", "use a date such as 2027-01-31, or leave --on out");
+  const claims = (await recipients.claims()).filter(
+    ({ bill }) => accounts.size === 0 || accounts.has(bill.account),
+  );
+  const [bankDetails, batches] = [await readBankDetails(dataDirectory), await readBatches(dataDirectory)];
+  return planSepa({ kind, claims, settings, bankDetails, batches, nowMs, date: on, retry });
+}
+
+function filesCommand(dependencies: CliDependencies): Command {
+  return withGateway(new Command("files"))
+    .description("list the SEPA files, or show one and write it again")
+    .argument("[file]", "number of the file")
+    .option("--out <dir>", "directory to write that file to again, with the same message id")
+    .option("--json", "print as JSON")
+    .action(async (name: string | undefined, flags: Flags) => {
+      const all = await readBatches(placesOf(flags, dependencies).dataDirectory);
+      const one = name === undefined ? null : batchNamed(all, name);
+      const lines = one ? [...orderLines(one)] : fileLines(all);
+      if (flags.out !== undefined) {
+        if (one === null || one.orders.every(({ isCancelled }) => isCancelled))
+          throw usageError(
+            "--out needs the number of a file that is not cancelled",
+            "list the files with `edso sepa files`",
+          );
+        lines.push(
+          `wrote ${await writeBatch(flags.out, one)}; upload it only if the bank does not have it yet`,
+        );
+      }
+      const view: SepaFilesView = { schema: "edso.sepa-files/1", batches: one ? [one] : [...all] };
+      print(flags, dependencies, view, () => textOf(lines, dependencies));
+    });
+}
+
+function cancelCommand(dependencies: CliDependencies): Command {
+  return withGateway(new Command("cancel"))
+    .description("record that the bank will not execute orders, so that they can be created again")
+    .argument("<file>", "number of the file")
+    .argument("[accounts...]", "account numbers (default: all in the file)")
+    .option("--yes", "do not ask for confirmation")
+    .action(async (name: string, named: readonly string[], flags: Flags) => {
+      const [{ terminal }, { dataDirectory }] = [dependencies, placesOf(flags, dependencies)];
+      const batch = batchNamed(await readBatches(dataDirectory), name);
+      const accounts = named.map((text) => readSiteAccount(text) ?? text);
+      const orders = batch.orders.filter(
+        ({ account }) => accounts.length === 0 || accounts.includes(account),
+      );
+      terminal.out(
+        textOf(
+          [...orderLines({ ...batch, orders }), "This does not stop orders that the bank already has."],
+          dependencies,
+        ),
+      );
+      const answer = flags.yes
+        ? "y"
+        : (await terminal.ask("Is it certain that the bank will not execute these? [y/N] ", "shown")).text;
+      if (!/^(y|yes|j|ja)$/i.test(answer.trim()))
+        throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
+      await cancelBatch(dataDirectory, name, accounts);
+      terminal.out(
+        `cancelled; \`edso sepa ${batch.kind}s\` creates these orders again if the amounts are still open\n`,
+      );
+    });
+}
+
+async function writeBatch(directory: string, batch: SepaBatch): Promise<string> {
+  const name = `${batch.id}.xml`;
+  await writePrivateFiles(directory, [{ name, content: sepaXml(batch) }]);
+  return join(directory, name);
+}
+
+function planLines(
+  kind: SepaBatch["kind"],
+  { batch, skipped, warnings }: SepaPlan,
+  file: string | null,
+): readonly string[] {
+  const result =
+    file === null
+      ? "nothing was written; add --out DIR to create the file"
+      : `wrote SEPA file ${batch?.number} to ${file}; upload it to your bank once`;
+  return [
+    ...(batch === null ? [] : orderLines(batch)),
+    ...skipped.map(
+      ({ account, name, cents, reason, why }) =>
+        `skipped: ${`${account} ${name}`.trim()}, ${euros(cents)}: ${why}${reason === "returned" ? "; use --retry to repeat it" : ""}`,
+    ),
+    ...warnings.map((warning) => `warning: ${warning}`),
+    batch === null ? `there are no ${KINDS[kind]} to create from the issued bills` : result,
+  ];
+}
+
+function orderLines({ orders }: SepaBatch): readonly string[] {
+  const rows = orders.map(({ account, party, bill, date, cents, isCancelled }) => [
+    ...[account, party.name, party.iban, bill, isCancelled ? "cancelled" : date, euros(cents)],
+  ]);
+  const total = ["total", "", "", "", "", euros(centsIn(orders.filter(({ isCancelled }) => !isCancelled)))];
+  return figureTable(["account", "holder", "IBAN", "bill", "date", "EUR"], [...rows, total], 5);
+}
+
+function fileLines(batches: readonly SepaBatch[]): string[] {
+  const rows = batches.map(({ number, kind, createdOn, orders }) => {
+    const live = orders.filter(({ isCancelled }) => !isCancelled);
+    return [
+      `${number}`,
+      KINDS[kind],
+      createdOn,
+      `${live.length}`,
+      `${orders.length - live.length}`,
+      euros(centsIn(live)),
+    ];
+  });
+  return rows.length === 0
+    ? ["no SEPA file has been created yet"]
+    : [...figureTable(["file", "kind", "created", "orders", "cancelled", "EUR"], rows, 3)];
+}
+
+function textOf(lines: readonly string[], { terminal }: CliDependencies): string {
+  return wrapped(lines.map((line) => `${escapeControls(line)}\n`).join(""), terminal.columns);
+}
+
+function euros(cents: number): string {
+  return (cents / 100).toFixed(2);
+}
