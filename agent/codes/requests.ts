@@ -44,6 +44,8 @@ export const REQUESTS = {
   PAGE_BAD_REQUEST: { what: "the request does not have the fields that the web UI expects", next: FIX_REQUEST },
   PAGE_BOOKS_UNREADABLE: { what: "a block or statement archive cannot be read", next: "try again; if the error persists, run `edso ledger verify`" },
   PAGE_BUSY: { what: "too many devices are using the web UI", next: "close it on some devices, or try again in a moment" },
+  PAGE_CLOCK_SYNCHRONISED: { what: "a time server has set the gateway's clock, and this device shows a different time", next: "correct the time on this device" },
+  PAGE_CLOCK_UNSETTABLE: { what: "the web UI cannot set the clock, because edso-clock.socket is not running or refused the time", next: "set the clock with `sudo date --set`, then try again" },
   PAGE_CODE_SPENT: { what: "there is no unused owner code", next: "create a new one with `edso owner code`" },
   PAGE_CODE_WRONG: { what: "the code is incorrect", next: "check the code and enter it again" },
   PAGE_DOOR_CLOSED: { what: "sign-in is locked after too many incorrect codes or passwords", next: "wait for the time shown, then try again" },

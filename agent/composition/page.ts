@@ -2,13 +2,17 @@
 
 import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
+import { join } from "node:path";
+import { settableClock } from "../adapters/clock/settableClock.ts";
 import { agentClient } from "../adapters/http/client.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
+import { lanAddresses } from "../adapters/mdns/mdnsSocket.ts";
 import { passedDescriptor } from "../adapters/systemd/notifyProtocol.ts";
 import type { MeterDependencies, PageRun, RunningPage } from "../cli/dependencies.ts";
 import { hasWatchedParent } from "../cli/terminal/parentWatch.ts";
-import { loadPage } from "../config/settings/partialLoad.ts";
+import { loadClockTrust, loadPage, loadReach } from "../config/settings/partialLoad.ts";
 import type { LineConfig } from "../config/settings/schema.ts";
+import { setOpenPort } from "../config/settings/setOpenPort.ts";
 import { ownClaimCode } from "../config/stored/claimCodeFile.ts";
 import type { GatewayTools } from "../config/stored/newGateway.ts";
 import { SHORT_CODE_BYTES, showShortCode } from "../core/membership/shortCode.ts";
@@ -45,6 +49,8 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
   const logger = openLogger({ level: "info" });
   const place = placeOf(run);
   const { founding, handle, outstanding, stop } = startFounding({ dataDirectory, port });
+  const { proxy, openPort, trust } = settingsOf(run, logger);
+  const clock = settableClock({ dataDirectory, trust });
   const draw = () => Uint8Array.from(randomBytes(SHORT_CODE_BYTES));
   const modules = {
     dataDirectory,
@@ -52,7 +58,7 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
     site: openSite(dataDirectory, run.configFile),
     prices: openPrices(dataDirectory, run.configFile),
     hostname: hostname(),
-    proxy: proxyOf(run, logger),
+    ...{ proxy, openPort, clock, addresses: lanAddresses },
     bench: benchTools(() => socketOf(dataDirectory), lines, dependencies),
     gateway: dependencies,
     definitions: { definitions: dependencies.meterDefinitions().map(({ id }) => id) },
@@ -77,7 +83,7 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
   const withdraw = place.kind === "own" ? announce(page.port, place.address, logger) : null;
   const end = async () => {
     await Promise.all([page.stop(), withdraw?.()]);
-    await stop();
+    await Promise.all([stop(), clock.close()]);
   };
   return {
     done: page.idle.then(end),
@@ -86,16 +92,27 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
   };
 }
 
-/** Returns the configured HTTPS proxy. The web UI also starts with a broken configuration, in order to report it. */
-function proxyOf({ configFile, dataDirectory }: PageRun, logger: Logger): PageModules["proxy"] {
-  try {
-    const path = configFile ?? configIn(dataDirectory);
-    const { origin, proxy = null } = path === null ? {} : loadPage(path, process.env);
-    return origin === undefined ? null : { origin, address: proxy };
-  } catch (error) {
-    logger.warn("page.settings.refused", { code: codeOf(error) });
-    return null;
-  }
+/** Returns the settings that the web UI uses. It also runs with a broken configuration, in order to report it. */
+function settingsOf({ configFile, dataDirectory }: PageRun, logger: Logger) {
+  const pathOf = () => configFile ?? configIn(dataDirectory);
+  const read = <Value>(load: (path: string, env: NodeJS.ProcessEnv) => Value): Value | null => {
+    try {
+      const path = pathOf();
+      return path === null ? null : load(path, process.env);
+    } catch (error) {
+      logger.warn("page.settings.refused", { code: codeOf(error) });
+      return null;
+    }
+  };
+  const { origin, proxy = null } = read(loadPage) ?? {};
+  return {
+    proxy: origin === undefined ? null : { origin, address: proxy },
+    trust: () => read(loadClockTrust) ?? "ntp",
+    openPort: {
+      get: () => read(loadReach)?.openPort === true,
+      set: (isAllowed: boolean) => setOpenPort(pathOf() ?? join(dataDirectory, "edso.yaml"), isAllowed),
+    },
+  };
 }
 
 function invitationsOnDemand(dataDirectory: string, isService: boolean): PageModules["invitations"] {
@@ -167,8 +184,9 @@ async function agentState(socketPath: string): Promise<AgentState | null> {
         ({ policies }) => policies.length > 0,
         () => undefined,
       ),
-    meters: status.meters.map(({ role, activePowerW: powerW, sampleAgeSeconds: ageSeconds }) => ({
+    meters: status.meters.map(({ role, serial, activePowerW: powerW, sampleAgeSeconds: ageSeconds }) => ({
       role,
+      serial,
       powerW,
       ageSeconds,
     })),

@@ -11,6 +11,8 @@ export type PageErrorCode =
   /** The action is not possible in the gateway's current setup state. */
   | "PAGE_NOT_NOW"
   | "PAGE_STARTED_ANEW"
+  | "PAGE_CLOCK_SYNCHRONISED"
+  | "PAGE_CLOCK_UNSETTABLE"
   /** A selected meter is no longer in the scan results. */
   | "PAGE_METERS_CHANGED"
   /** Meters on the same bus have different serial settings. */

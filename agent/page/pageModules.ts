@@ -6,6 +6,7 @@ import type { ShortCode } from "../core/membership/shortCode.ts";
 import type { Founding } from "../ports/founding.ts";
 import type { Invitations } from "../ports/invitations.ts";
 import type { Logger } from "../ports/logger.ts";
+import type { SettableClock } from "../ports/settableClock.ts";
 import type { HttpsProxy } from "./clients.ts";
 import type { HouseholdModules } from "./householdModules.ts";
 import type { ScannerTools } from "./meterScanner.ts";
@@ -20,6 +21,11 @@ export type PageModules = {
   readonly dataDirectory: string;
   readonly hostname: string;
   readonly proxy: HttpsProxy | null;
+  /** Returns this computer's IPv4 addresses on the local network. */
+  addresses(): readonly string[];
+  readonly clock: SettableClock;
+  /** The `openPort` setting of a gateway that has a configuration. */
+  readonly openPort: { get(): boolean; set(isAllowed: boolean): Promise<void> };
   readonly bench: ScannerTools;
   /** Creates a household's keys and validates its configuration. */
   readonly gateway: GatewayTools;

@@ -1,4 +1,5 @@
 /** The setup state that is sent to the browser. Every device receives the same state. */
+import type { DisplayNames } from "../core/membership/displayName.ts";
 import type { SignFinding } from "../core/metering/signCheck.ts";
 import type { CharacterSettings } from "../ports/commissioning.ts";
 import type { FoundingState, Neighbour } from "../ports/founding.ts";
@@ -54,6 +55,7 @@ export type AgentState = {
   readonly hasPrices?: boolean | undefined;
   readonly meters: readonly {
     readonly role: string;
+    readonly serial?: string | undefined;
     readonly powerW: number | null;
     readonly ageSeconds: number | null;
   }[];
@@ -61,6 +63,9 @@ export type AgentState = {
   readonly connected: number;
   readonly others: number;
 };
+
+/** The gateway's time, and whether it may sign with it. */
+export type ClockState = { readonly nowMs: number; readonly isSet: boolean };
 
 /** An invitation whose code (in hexadecimal) only the requesting browser can decrypt. */
 export type SealedInvitation = Readonly<Record<"name" | "validUntil" | "sealedCode", string>>;
@@ -70,6 +75,10 @@ export type PageState = {
   /** This computer's name on the network. */
   readonly hostname: string;
   readonly place: FoundingState;
+  readonly clock: ClockState;
+  readonly displayNames: DisplayNames;
+  /** Whether the gateway may ask the router for a port. It is false unless the home is waiting for a street. */
+  readonly mayOpenPort: boolean;
   /** The serial ports that may have meters. */
   readonly ports: readonly string[];
   readonly scan: ScanState;

@@ -1,6 +1,6 @@
 /**
- * The web server's persistent state, written so that it survives a power cut: the session key, the settings
- * of a street that is being created, and the encrypted admin key until the installer confirms that it is
+ * The web server's persistent state, written so that it survives a power cut: the session key, the installer's
+ * contact details, the settings of a street that is being created, and the encrypted admin key until the installer confirms that it is
  * saved.
  */
 import { randomBytes } from "node:crypto";
@@ -20,6 +20,7 @@ const KEY_BYTES = 32;
 const storedState = z.object({
   sessionKey: z.string().regex(/^[0-9a-f]{64}$/),
   terms: termsRequest,
+  contact: z.string().optional(),
 });
 type StoredState = z.infer<typeof storedState>;
 
@@ -59,6 +60,16 @@ export class PageStore {
 
   get terms(): TermsRequest | null {
     return this.#state.terms;
+  }
+
+  /** The installer's contact details for the handover sheet. */
+  get contact(): string {
+    return this.#state.contact ?? "";
+  }
+
+  async keepContact(contact: string): Promise<void> {
+    this.#state = { ...this.#state, contact };
+    await this.#write();
   }
 
   async decide(terms: TermsRequest | null): Promise<void> {

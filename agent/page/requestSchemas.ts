@@ -4,6 +4,7 @@ import * as z from "zod";
 import { KEY_NAME } from "../config/stored/ownerFiles.ts";
 import { isMicrogridId } from "../core/membership/address.ts";
 import { isMajority } from "../core/membership/constitution.ts";
+import { isDisplayName } from "../core/membership/displayName.ts";
 import { FUELS, MAX_METERS, MEMBER_NAME, METER_ROLES, METER_SERIAL } from "../core/membership/enrolment.ts";
 import { SUPPLIER_PAYERS } from "../core/membership/tariff.ts";
 
@@ -17,15 +18,31 @@ const MAX_SEALED_KEY = 16_384;
 const MAX_CONNECTION_W = 1_000_000;
 /** Long enough for any amount, date or time zone name, so that a typing error gets its own message. */
 const MAX_TYPED = 80;
+/** Fits a name, a phone number and an email address. */
+const MAX_CONTACT = 120;
 
 const code = z.string().max(MAX_CODE);
 /** A passphrase, encrypted for the state's `wordKey`, because others on the network can read plain HTTP. */
 const passphrase = z.base64().max(MAX_PASSPHRASE);
 const memberName = z.string().regex(MEMBER_NAME);
+const displayName = z.string().refine(isDisplayName);
 
 export const emptyRequest = z.strictObject({});
 
 export const sessionRequest = z.strictObject({ code });
+
+export const clockRequest = z.strictObject({ nowMs: z.int().min(0) });
+
+export const openPortRequest = z.strictObject({ isAllowed: z.boolean() });
+
+export const detailsRequest = z.strictObject({
+  displayName,
+  contact: z
+    .string()
+    .max(MAX_CONTACT)
+    .regex(/^[^\p{Cc}\p{Bidi_Control}]*$/u),
+});
+export type DetailsRequest = z.infer<typeof detailsRequest>;
 
 export const scanRequest = z.strictObject({
   sweep: z.enum(["short", "full"]),
@@ -47,6 +64,7 @@ export type ChosenMeter = z.infer<typeof chosenMeter>;
 
 export const householdRequest = z.strictObject({
   name: memberName,
+  displayName: displayName.optional(),
   meters: z.array(chosenMeter).min(1).max(MAX_METERS),
   connectionW: z.int().min(1).max(MAX_CONNECTION_W).optional(),
   /** Whether the owner allows the gateway to request a port mapping from the router. */

@@ -10,6 +10,7 @@ import { type ErrorDetail, isAgentError } from "../core/errors.ts";
 import { serveApi } from "./apiRoutes.ts";
 import { serveAsset } from "./assets.ts";
 import { recogniseProxy, remoteClient } from "./clients.ts";
+import { gatewayRoutes } from "./gateway/gatewayRoutes.ts";
 import {
   limitBody,
   noBrowser,
@@ -36,6 +37,7 @@ import {
   householdRequest,
   inviteRequest,
   joinRequest,
+  openPortRequest,
   scanRequest,
   sessionRequest,
   termsRequest,
@@ -63,6 +65,7 @@ export function pageRoutes(parts: PageParts): Hono {
   app.use(`${API}/*`, ownPageOnly(), limitBody());
   app.route(`${API}/owner`, ownerRoutes(parts));
   app.route(`${API}/prices`, priceRoutes(parts));
+  app.route(`${API}/gateway`, gatewayRoutes(parts));
   serveSite(app, parts);
   app.post(`${API}/session`, sessionRoute(parts));
   // Having no session yet is normal, so respond with null instead of an error that the browser would log.
@@ -109,6 +112,8 @@ function serveActions(app: Hono, installer: SetupActions): void {
   serve("scan", scanRequest, ({ sweep, port }) => installer.search(sweep, port));
   serve("scan/stop", emptyRequest, () => installer.stopSearch());
   serve("household", householdRequest, (asked) => installer.make(asked));
+  serve("household/port", openPortRequest, ({ isAllowed }) => installer.allowPort(isAllowed));
+  serve("street/leave", emptyRequest, () => installer.leave());
   serve("street/terms", termsRequest, (terms) => installer.decide(terms));
   serve("street/confirm", confirmRequest, ({ name, code }) => installer.confirm(name, code));
   serve("street/begin", createStreetRequest, ({ passphrase, mayBeAlone = false, shown }) =>

@@ -5,7 +5,13 @@
 
 import { randomBytes } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
+import {
+  keepOwnDisplayName,
+  readDisplayNames,
+  readOwnDisplayName,
+} from "../config/stored/displayNameFiles.ts";
 import { fromHex, toHex } from "../core/bytes.ts";
+import type { DisplayNames } from "../core/membership/displayName.ts";
 import { INVITATION_DAYS } from "../core/membership/invitationCode.ts";
 import {
   decryptPassphrase,
@@ -23,7 +29,13 @@ import type { PageState, SealedInvitation, Sweep } from "./pageState.ts";
 import type { PageStore } from "./pageStore.ts";
 import { planFirstPrices, previewFirstPrices } from "./prices/planPrices.ts";
 import type { PricePreview } from "./prices/priceViews.ts";
-import type { CreateStreetRequest, HouseholdRequest, InviteRequest, TermsRequest } from "./requestSchemas.ts";
+import type {
+  CreateStreetRequest,
+  DetailsRequest,
+  HouseholdRequest,
+  InviteRequest,
+  TermsRequest,
+} from "./requestSchemas.ts";
 
 const VALID_SECONDS = INVITATION_DAYS.usual * 86_400;
 
@@ -49,12 +61,15 @@ export class SetupActions {
   }
 
   async state(): Promise<PageState> {
-    const { founding, hostname, bench, agentState, household } = this.#modules;
+    const { founding, hostname, bench, agentState, household, clock, openPort } = this.#modules;
     const place = await founding.own();
     const isMember = place.kind === "member";
     return {
       hostname,
       place,
+      clock: { nowMs: clock.nowMs(), isSet: await clock.isSet() },
+      displayNames: this.#displayNames(place),
+      mayOpenPort: place.kind === "waiting" && openPort.get(),
       ports: isMember ? [] : await bench.ports(),
       scan: this.#bench.scan,
       meters: isMember || this.#bench.scan.kind === "idle" ? [] : this.#bench.watch(),
@@ -93,10 +108,36 @@ export class SetupActions {
   make(asked: HouseholdRequest): Promise<void> {
     return this.#turns.take(async () => {
       const { kind } = await this.#expect("new", "waiting");
-      const found = this.#bench.watch();
+      await makeHousehold(asked, this.#bench.watch(), this.#modules, kind === "new" ? "finish" : "replace");
+      if (asked.displayName !== undefined) await this.#keepDisplayName(asked.displayName);
+      // The meters stay listed after a failure, so that the installer can read the error and correct it.
       await this.#bench.forget();
-      await makeHousehold(asked, found, this.#modules, kind === "new" ? "finish" : "replace");
       this.#modules.logger.info("page.household.made", { meters: asked.meters.length });
+    });
+  }
+
+  /** Saves the display name and the installer's contact details of a home in a street. */
+  describe({ displayName, contact }: DetailsRequest): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#expect("member");
+      await this.#keepDisplayName(displayName);
+      await this.#memory.keepContact(contact);
+    });
+  }
+
+  /** Changes whether the gateway may open a port. The agent reads the setting when it first starts. */
+  allowPort(isAllowed: boolean): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#expect("waiting");
+      await this.#modules.openPort.set(isAllowed);
+    });
+  }
+
+  /** Stops waiting for the gateway that has added this home, so that the home can join another way. */
+  leave(): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#expect("confirmed");
+      await this.#modules.founding.forget();
     });
   }
 
@@ -229,6 +270,22 @@ export class SetupActions {
    */
   withSecret<Result>(sealed: Uint8Array, act: (secret: string) => Promise<Result>): Promise<Result> {
     return this.#turns.take(async () => act(this.decrypt(sealed)));
+  }
+
+  #displayNames(place: PageState["place"]): DisplayNames {
+    const { dataDirectory } = this.#modules;
+    const own = readOwnDisplayName(dataDirectory);
+    return {
+      ...readDisplayNames(dataDirectory),
+      ...(place.kind !== "new" && own !== null && { [place.name]: own }),
+    };
+  }
+
+  async #keepDisplayName(displayName: string): Promise<void> {
+    const { dataDirectory } = this.#modules;
+    await keepOwnDisplayName(dataDirectory, displayName).catch((cause: unknown) => {
+      throw new PageError("PAGE_MEMORY_UNWRITABLE", { path: dataDirectory }, cause);
+    });
   }
 
   #previewOf(terms: TermsRequest | null): PricePreview | null {

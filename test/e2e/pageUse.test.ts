@@ -13,8 +13,9 @@ import type { PageModules } from "../../agent/page/pageModules.ts";
 import { Chromium, type Tab } from "../support/chromium.ts";
 import { fakeBench } from "../support/fakeBench.ts";
 import { fakeHome } from "../support/fakeFounding.ts";
-import { OWN_CODE, withPage } from "../support/pageWorld.ts";
+import { householdIn, OWN_CODE, type PageWorld, withPage } from "../support/pageWorld.ts";
 import { KEY_PASSPHRASE, keyFileOf, withPrices } from "../support/pricesWorld.ts";
+import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 /** The narrowest phone in use. @source WCAG 2.2, 1.4.10 */
 const SMALL_PHONE = { width: 320, height: 568 };
@@ -57,7 +58,7 @@ test("on each screen every control is large enough, has a name, and fits the nar
     await tab.fill("Name of the street", "Lindenweg");
     await shows("You cannot change this after the street has been created");
     await tab.press("Continue");
-    await shows("Add homes to the street");
+    await shows("How the other homes join");
     await tab.fill("Setup code of haus-7", "H7CD-4MNP");
     await tab.press("Add");
     await tab.press("Continue with 2 homes");
@@ -72,7 +73,7 @@ test("on each screen every control is large enough, has a name, and fits the nar
     await shows("Save the admin key now");
     await tab.press("I have saved the key file");
     await tab.press("Delete key from gateway");
-    await tab.press("Add a new home");
+    await tab.press("Add a home on this network");
     await shows("Admin key file");
     await tab.evaluate(
       "document.querySelector('summary').style.minHeight = 0, document.querySelector('label').remove()",
@@ -94,13 +95,13 @@ test("a home allows a port, founds a street alone and invites another, and the c
       await tab.press(text);
     assert.is(loadReach(join(directory, "edso.yaml"), {}).openPort, true);
     await tab.fill("Name of the street", "Lindenweg");
-    for (const text of ["Continue", "Skip and invite later"]) await tab.press(text);
+    for (const text of ["Continue", "Continue and invite later"]) await tab.press(text);
     await tab.sees("Who pays the supplier?");
     assert.equal(await flawsOf(tab), []);
     await tab.press("Set prices later");
     await tab.sees("The street will have no prices");
     for (const label of ["Passphrase", "Confirm passphrase"]) await tab.fill(label, PASSPHRASE);
-    for (const text of ["Create the street", "I have saved the key file", "Delete key", "Invite a home"])
+    for (const text of ["Create the street", "I have saved the key file", "Delete key"])
       await tab.press(text);
     await tab.fill("Name of the new home", "Haus 7");
     await chooseFile(tab, "invite-key", "the key");
@@ -168,8 +169,49 @@ test("an invitation is read from its file, its refusal is explained, and no port
     while (typed === "") typed = await tab.evaluate("document.querySelector('#invitation').value");
     await tab.press("Join the street");
     await tab.sees("This invitation is for haus-7.");
+    await tab.sees("Use the short name haus-7");
     assert.equal([codes, await flawsOf(tab)], [[INVITATION.replaceAll("-", "")], []]);
   });
+});
+
+test("a gateway without a time server takes the phone's time, a name in any script, and prints one sheet", () => {
+  let [behindMs, isSet] = [400 * 86_400_000, false];
+  const clock: PageModules["clock"] = {
+    nowMs: () => Date.now() - behindMs,
+    isSet: async () => isSet,
+    step: async (toMs) => {
+      behindMs = Date.now() - toMs;
+      return "set";
+    },
+    confirm: async () => {
+      isSet = true;
+    },
+  };
+  const use = async ({ url, founding, ask }: PageWorld) => {
+    assert.is((await ask("/page/v1/gateway/clock", { nowMs: 0 })).status, 401);
+    const tab = await browser.open(`${url}/#${OWN_CODE}`, SMALL_PHONE);
+    await tab.press("Use this device’s time");
+    await tab.sees("turn on a kettle");
+    assert.ok(behindMs < 60_000);
+    await tab.fill("Name of this home", "Дом <b>");
+    await tab.fill("Short name", "oak-1");
+    for (const text of ["Save and continue", "Join with an invitation"]) await tab.press(text);
+    await tab.sees("Invitation code");
+    await tab.evaluate("history.back()");
+    await tab.sees("Дом <b> (oak-1) is ready.");
+    await founding.createStreet({ microgridId: "oak", mode: "islanded", mayBeAlone: true }, PASSPHRASE);
+    await tab.press("Handover sheet");
+    await tab.sees("3RWD-8HTN");
+    await tab.fill("Name of this home", "Oak 1");
+    await tab.press("Save");
+    await tab.sees("Your changes are saved.");
+    assert.is(await tab.evaluate("document.querySelector('.sheet .home').innerText"), "Oak 1");
+    const { data } = (await tab.send("Page.printToPDF")) as { data: string };
+    assert.is(atob(data).match(/\/Type \/Page\b/g)?.length, 1);
+  };
+  return withTemporaryDirectory((directory) =>
+    withPage({ clock, directory, household: householdIn(directory, { isInStreet: () => true }) }, use),
+  );
 });
 
 test("a step can be completed by keyboard, and the next step is announced to screen readers", () =>
@@ -191,7 +233,7 @@ test("a second phone shows what the first one does, and keeps what its user has 
     await one.fill("Name of this home", "Haus 5");
     assert.is(await other.evaluate("document.querySelector('#home').value"), "Half ty");
     await one.press("Save and continue");
-    for (const phone of phones) await phone.sees("haus-5 is ready.");
+    for (const phone of phones) await phone.sees("Haus 5 is ready.");
   }));
 
 test("without JavaScript it says so, in both languages", () =>

@@ -70,6 +70,9 @@ export class FakeFounding implements Founding {
   }
 
   async forget(): Promise<void> {
+    const { place } = this;
+    if (place.kind === "confirmed")
+      this.place = { kind: "waiting", name: place.name, member: place.member, code: place.code };
     for (const home of this.homes) this.#change(home, { isConfirmed: false });
   }
 

@@ -1,12 +1,15 @@
 /** Runs the web UI's server over real HTTP on loopback, with real keys, fake meters and a fake founding. */
 
 import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { agentClient } from "../../agent/adapters/http/client.ts";
 import { networkApi } from "../../agent/adapters/http/networkApi.ts";
 import { nodeVerifier } from "../../agent/adapters/signer/nodeVerifier.ts";
+import { loadReach } from "../../agent/config/settings/partialLoad.ts";
+import { setOpenPort } from "../../agent/config/settings/setOpenPort.ts";
 import { OwnerFiles } from "../../agent/config/stored/ownerFiles.ts";
 import type { ShortCode } from "../../agent/core/membership/shortCode.ts";
 import {
@@ -103,6 +106,7 @@ export function householdIn(
 }
 
 function madeUp(directory: string, founding: FakeFounding): PageModules {
+  const config = join(directory, "edso.yaml");
   return {
     dataDirectory: directory,
     household: householdIn(directory),
@@ -110,6 +114,17 @@ function madeUp(directory: string, founding: FakeFounding): PageModules {
     prices: {} as PageModules["prices"],
     hostname: "edso",
     proxy: null,
+    addresses: () => ["192.168.1.20"],
+    clock: {
+      nowMs: Date.now,
+      isSet: async () => true,
+      step: async () => "synchronised",
+      confirm: async () => {},
+    },
+    openPort: {
+      get: () => existsSync(config) && loadReach(config, {}).openPort,
+      set: (isAllowed) => setOpenPort(config, isAllowed),
+    },
     bench: fakeBench(),
     gateway: { ...REAL_DISK, verify: nodeVerifier().verify },
     definitions: { definitions: ["eastron-sdm120", "eastron-sdm630"] },

@@ -1,4 +1,5 @@
 /** Sends requests to the gateway that served this page. The web UI contacts no other host. */
+import type { GatewayView } from "../gateway/gatewayView.ts";
 import type { OwnerState } from "../owner/ownerState.ts";
 import type { PageState } from "../pageState.ts";
 import type { PricesState } from "../prices/priceViews.ts";
@@ -29,6 +30,10 @@ export function askState(): Promise<Answer<PageState | null>> {
 
 export function askOwnerState(): Promise<Answer<OwnerState>> {
   return ask(`${API}/owner`, {}, SILENCE_MS);
+}
+
+export function askGateway(): Promise<Answer<GatewayView>> {
+  return ask(`${API}/gateway`, {}, SILENCE_MS);
 }
 
 /** Fetches the street's prices. A street that has no time zone is shown in `timeZone`. */

@@ -1,12 +1,13 @@
 /** Combines the installer's meter settings with the wizard's suggestions, and validates the result. */
 
+import { displayNameOf } from "../../core/membership/displayName.ts";
 import { labelOf } from "../../core/membership/label.ts";
 import { arrangementFaults, TELEGRAM_KINDS } from "../../core/membership/meterArrangement.ts";
 import { FUELS, isRoleSet, METER_ROLES, type MeterRole } from "../../core/membership/meterRoles.ts";
 import type { FoundMeter } from "../pageState.ts";
 import { checkDirection, type DirectionCheck } from "./directionCheck.ts";
 import { t } from "./messages.ts";
-import type { Ui } from "./ui.ts";
+import type { Draft, Ui } from "./ui.ts";
 
 /** One meter with the settings it would be enrolled with. */
 export type MeterChoice = {
@@ -71,13 +72,21 @@ export function firstProblem(ui: Ui, choices: readonly MeterChoice[]): string | 
     return fault === "METER_BATTERY_UNMETERED" ? t.meters.set.battery : t.meters.set.importOnly;
   if (chosen.some(({ serial }) => serial === "")) return t.meters.set.serial;
   if (chosen.some(({ advice }) => advice?.kind === "reversed")) return t.meters.set.reversed;
-  return labelOf(ui.draft.home) === "" ? t.meters.set.name : null;
+  if (!displayNameOf(ui.draft.home)) return t.meters.set.name;
+  return memberNameOf(ui.draft) === "" ? t.meters.set.shortName : null;
+}
+
+/** Returns the member name that the home would get. It is empty if no usable character was typed. */
+export function memberNameOf({ home, shortName }: Draft): string {
+  return labelOf(shortName ?? home);
 }
 
 /** Builds the request body that saves the household. */
 export function householdOf(ui: Ui, choices: readonly MeterChoice[]): object {
+  const [name, displayName] = [memberNameOf(ui.draft), displayNameOf(ui.draft.home)];
   return {
-    name: labelOf(ui.draft.home),
+    name,
+    displayName: displayName === name ? "" : displayName,
     connectionW: ui.draft.connectionW,
     openPort: ui.draft.openPort,
     meters: choices.flatMap(({ meter, role, fuel, kind, serial, invert, generationBehind }) =>

@@ -1,12 +1,12 @@
 /**
  * The web UI's entry point. It loads the setup wizard for an installer or a gateway that has no street yet,
- * the form for changing prices at `#/prices`, and the dashboard otherwise.
+ * the form for changing prices at `#/prices`, the page about this gateway at `#/gateway`, and the dashboard otherwise.
  */
 import type { OwnerState } from "../owner/ownerState.ts";
 import { askOwnerState } from "./gateway.ts";
 import { language } from "./locale.ts";
 
-type Part = "wizard" | "prices" | "dashboard";
+type Part = "wizard" | "prices" | "gateway" | "dashboard";
 
 const RETRY_MS = 2_000;
 
@@ -18,10 +18,12 @@ async function open(): Promise<void> {
   if (answer.kind !== "done") return void setTimeout(open, RETRY_MS);
   const part = partOf(answer.value);
   addEventListener("hashchange", () => {
-    if ((location.hash !== "" || part === "prices") && linkedPart() !== part) location.reload();
+    if ((location.hash !== "" || part === "prices" || part === "gateway") && linkedPart() !== part)
+      location.reload();
   });
   if (part === "wizard") await import("./setupWizard.ts");
   else if (part === "prices") (await import("./prices/changePrices.ts")).openPrices(answer.value);
+  else if (part === "gateway") (await import("./ownGateway/gatewayPage.ts")).openGateway();
   else await (await import("./home/dashboard.ts")).openDashboard(answer.value);
 }
 
@@ -34,5 +36,6 @@ function partOf({ isInStreet, isInstaller, right }: OwnerState): Part {
 /** Returns the part that the URL fragment names. A fragment that is not a route is a setup code. */
 function linkedPart(): Part {
   if (location.hash === "#/prices") return "prices";
+  if (location.hash === "#/gateway") return "gateway";
   return location.hash.startsWith("#/") ? "dashboard" : "wizard";
 }

@@ -1,22 +1,32 @@
 /** The setup wizard's entry point. The gateway's state determines which screen is shown. */
 import type { Child } from "./dom.ts";
-import { notice } from "./formControls.ts";
+import { button, notice } from "./formControls.ts";
 import { t } from "./messages.ts";
 import { saveKey } from "./screens/adminKey.ts";
+import { clock } from "./screens/clock.ts";
 import { meters } from "./screens/meters.ts";
 import { code, openWith } from "./screens/setupCode.ts";
 import { setupComplete } from "./screens/setupComplete.ts";
 import { confirmed, street } from "./screens/street.ts";
 import { drawScreen } from "./stepParts.ts";
-import { start, type Ui } from "./ui.ts";
+import { start, type Ui, updateDraft } from "./ui.ts";
 
 document.title = t.title;
 start(show);
 void openByLink();
+addEventListener("popstate", () => {
+  if (location.hash === "") backControl()?.click();
+});
 
 function show(ui: Ui): void {
   if (ui.phase === "opening" && !ui.isLost) return;
   drawScreen(ui.isLost && notice(t.lost, t.lostText), screenOf(ui));
+  // One extra history entry keeps the browser's Back button inside the wizard.
+  if (backControl() !== null && history.state === null) history.pushState("step", "");
+}
+
+function backControl(): HTMLElement | null {
+  return document.querySelector("[data-back]");
 }
 
 function screenOf(ui: Ui): Child {
@@ -24,13 +34,19 @@ function screenOf(ui: Ui): Child {
   if (phase === "code") return code(ui);
   if (state === null) return null;
   const { place } = state;
+  if (place.kind !== "member" && !state.clock.isSet && !ui.draft.isClockPutOff)
+    return clock(
+      ui,
+      state.clock,
+      button(t.clock.later, () => updateDraft({ isClockPutOff: true })),
+    );
   switch (place.kind) {
     case "new":
       return meters(ui);
     case "waiting":
       return ui.draft.isChanging ? meters(ui) : street(ui, place);
     case "confirmed":
-      return confirmed(place.founder);
+      return confirmed(ui, place);
     case "member":
       return state.hasUnsavedKey ? saveKey(ui) : setupComplete(ui, state, place);
     default:
@@ -43,7 +59,10 @@ function screenOf(ui: Ui): Child {
  * not send to the server.
  */
 async function openByLink(): Promise<void> {
-  const typed = decodeURIComponent(location.hash.slice(1)).replace(/^code=/, "");
+  const typed = location.hash
+    .slice(1)
+    .replace(/^code=/, "")
+    .replaceAll("%20", " ");
   if (typed === "" || typed.startsWith("/")) return;
   history.replaceState(null, "", location.pathname);
   await openWith(typed);

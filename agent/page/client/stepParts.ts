@@ -1,4 +1,6 @@
 /** Components that the setup wizard's steps share. */
+
+import { shownName } from "../../core/membership/displayName.ts";
 import { type Child, draw, h, type MarkupElement } from "./dom.ts";
 import { faultText } from "./formControls.ts";
 import { t } from "./messages.ts";
@@ -30,6 +32,16 @@ export function heading(at: 1 | 2 | 3, title: string): Child {
     h("ol", { class: "steps", "aria-label": t.step(at) }, ...steps),
     h("h1", { tabindex: "-1", key: title }, title),
   ];
+}
+
+/** Renders the button that returns to the previous screen. The browser's Back button presses it too. */
+export function backButton(onclick: () => void, text = t.back): MarkupElement {
+  return h("button", { type: "button", class: "plain", "data-back": true, onclick }, text);
+}
+
+/** Returns the text that people see for a home. */
+export function homeText({ state }: Ui, name: string): string {
+  return shownName(name, state?.displayNames);
 }
 
 /** Renders the error message of the given action, if that action was the last to fail. */

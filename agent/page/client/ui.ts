@@ -3,7 +3,7 @@
 import { suggestedHome } from "../../core/membership/label.ts";
 import type { PageState } from "../pageState.ts";
 import { type PowerObservation, watched } from "./directionCheck.ts";
-import { type Answer, act, askState } from "./gateway.ts";
+import { type Answer, act, askState, type Refusal } from "./gateway.ts";
 import type { ShownInvitation } from "./openInvitation.ts";
 import type { PriceTexts } from "./prices/priceInput.ts";
 import { type Fault, faultFor } from "./refusals.ts";
@@ -21,6 +21,10 @@ export type MeterDraft = {
 /** The installer's choices. They are kept in session storage, so they survive a reload on this device. */
 export type Draft = {
   readonly home: string;
+  /** The member name as it was typed, or null if it follows from `home`. */
+  readonly shortName: string | null;
+  /** True once the installer has chosen to continue although the clock is not set. */
+  readonly isClockPutOff: boolean;
   readonly connectionW: number;
   readonly openPort: boolean;
   readonly meters: Readonly<Record<string, MeterDraft>>;
@@ -47,7 +51,7 @@ export type Ui = {
   /** The action in progress. */
   readonly busy: string | null;
   /** The last action that failed, and its error message. */
-  readonly fault: (Fault & { readonly action: string }) | null;
+  readonly fault: (Fault & { readonly action: string; readonly refusal?: Refusal }) | null;
   readonly draft: Draft;
   /** Input that is never stored, such as codes and passphrases, by field name. */
   readonly typed: Readonly<Record<string, string>>;
@@ -61,6 +65,8 @@ export type Ui = {
 const DRAFT = "edso-draft";
 const NOTHING_DECIDED: Draft = {
   home: "",
+  shortName: null,
+  isClockPutOff: false,
   connectionW: 17_250,
   openPort: false,
   meters: {},
@@ -146,7 +152,10 @@ export async function perform(
   change({ busy: subject, fault: null });
   const answer = await act(action, facts);
   asked += 1;
-  const fault = answer.kind === "refused" ? { action: subject, ...faultFor(answer.refusal) } : null;
+  const fault =
+    answer.kind === "refused"
+      ? { action: subject, refusal: answer.refusal, ...faultFor(answer.refusal) }
+      : null;
   change({ busy: null, fault });
   take(answer);
   if (answer.kind === "done") onDone?.(answer.value);

@@ -1,7 +1,7 @@
 /**
- * Follows the SD card guide in Chromium at phone size, from two empty gateways to a dashboard that shows money, and
+ * Follows the wizard's guide in Chromium at phone size, from two empty gateways to a dashboard that shows money, and
  * then changes a price: `npm run rig -- page-setup [DIRECTORY]`. It counts the actions, and retakes the screenshots of
- * docs/get-started/sd-card.md and set-prices.md unless a directory is given.
+ * docs/get-started/setup-wizard.md and set-prices.md unless a directory is given.
  */
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -28,6 +28,7 @@ const POWER = { seller: { solarW: 14_000, homeW: 430 }, buyer: { solarW: null, h
 const TASKS = {
   join: "set up a home that joins",
   create: "set up the home that creates the street, with prices",
+  sheet: "prepare the handover sheet",
   dashboard: "open the dashboard and set its password",
   change: "change a price",
 };
@@ -66,6 +67,16 @@ async function follow(seller: EmptyGateway, buyer: EmptyGateway, root: string): 
   await createStreet(tab, buyer.code);
   await seller.hasStarted();
   const keyFile = await saveKey(tab, join(root, "downloads"));
+  await reader.does(
+    TASKS.sheet,
+    tab,
+    "Handover sheet",
+    ["Installer’s contact details", "0123 456789"],
+    "Save",
+  );
+  await tab.sees("Your changes are saved.");
+  await reader.photographs(tab, "handover", true);
+  await tab.press("Back to the start page");
   await openDashboard(tab);
   await changePrice(tab, keyFile);
   await settlesAt(buyer, "180000");

@@ -2,8 +2,11 @@
 import type { OwnerState } from "../../owner/ownerState.ts";
 import { type Child, draw, h } from "../dom.ts";
 import { quiet } from "../formControls.ts";
+import { language } from "../locale.ts";
+import { deGateway } from "../texts/deGateway.ts";
+import { enGateway } from "../texts/enGateway.ts";
 import { head, icon } from "./components.ts";
-import { isLost, type LastEvent, lastEvent, liveOf, maintainStream } from "./live.ts";
+import { homeName, isLost, type LastEvent, lastEvent, liveOf, maintainStream } from "./live.ts";
 import { isolateName, loadTexts, number, t } from "./messages.ts";
 import { noticeOf } from "./notices.ts";
 import { health } from "./screens/health.ts";
@@ -105,7 +108,7 @@ function top(status: LastEvent | null): Child {
     h(
       "p",
       {},
-      h("b", {}, isolateName(status?.home?.name ?? t.title)),
+      h("b", {}, status?.home ? homeName(status.home.name) : t.title),
       " ",
       h("span", {}, isolateName(status?.street?.id ?? "")),
     ),
@@ -116,5 +119,12 @@ function top(status: LastEvent | null): Child {
 
 function foot(status: LastEvent | null): Child {
   const timeLapse = status?.street?.timeLapse ?? 1;
-  return h("footer", {}, timeLapse > 1 && `${t.timeLapse(number(timeLapse))} `, t.foot);
+  const { title } = (language === "de" ? deGateway : enGateway).own;
+  return h(
+    "footer",
+    {},
+    h("p", {}, h("a", { class: "button link", href: "#/gateway" }, title)),
+    timeLapse > 1 && `${t.timeLapse(number(timeLapse))} `,
+    t.foot,
+  );
 }

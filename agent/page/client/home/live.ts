@@ -1,8 +1,9 @@
 /** Subscribes to the gateway's event stream and tracks the age of the last event. */
 import type { HomeView, NowView } from "../../../api/household/now.ts";
+import { shownName } from "../../../core/membership/displayName.ts";
 import { HOUSEHOLD_API } from "../gateway.ts";
 import { type Street, startOf } from "./calendar.ts";
-import { setCurrency } from "./messages.ts";
+import { isolateName, setCurrency } from "./messages.ts";
 import { redraw, refreshRights, rights } from "./view.ts";
 
 /** Longer than the time for which the gateway waits for an unresponsive agent. */
@@ -48,6 +49,11 @@ export function lastEvent(): LastEvent | null {
   // Use both clocks: the monotonic one stops while a phone sleeps, and the wall clock can be set back.
   const sinceMs = Math.max(performance.now() - last.atMs, Date.now() - last.atWallMs);
   return { ...last.now, seconds: Math.floor(sinceMs / 1_000) };
+}
+
+/** Returns the text that people see for a home. */
+export function homeName(name: string): string {
+  return isolateName(shownName(name, last?.now.home?.displayNames));
 }
 
 export function liveOf(now: LastEvent): Live | null {

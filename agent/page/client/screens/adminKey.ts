@@ -10,7 +10,7 @@ import { button, field, form, notice, quiet } from "../formControls.ts";
 import { encryptForGateway, SEALED_KEY_URL } from "../gateway.ts";
 import { t } from "../messages.ts";
 import { summaryList, termRows, warningList } from "../prices/priceSummary.ts";
-import { faultOf, heading, submit } from "../stepParts.ts";
+import { backButton, faultOf, heading, homeText, submit } from "../stepParts.ts";
 import { change, perform, type, type Ui, updateDraft } from "../ui.ts";
 
 /** Renders the summary and the passphrase fields. `own` is the name of this home. */
@@ -19,7 +19,8 @@ export function key(ui: Ui, terms: TermsRequest, own: string): Child {
   const weakness = passphraseWeakness(first, terms.microgridId);
   const homes = (ui.state?.neighbours ?? []).filter(({ isConfirmed }) => isConfirmed).map(({ name }) => name);
   const begin = async () => {
-    if (weakness !== null || first !== second) return;
+    const problem = weakness !== null ? t.key.missing : first !== second && t.key.differ;
+    if (problem) return change({ fault: { action: "street/begin", text: problem } });
     const passphrase = await encryptForGateway(first, ui.state?.wordKey ?? "");
     const asked = { passphrase, mayBeAlone: true, shown: { terms, homes } };
     if (await perform("street/begin", asked)) change({ typed: {} });
@@ -28,7 +29,7 @@ export function key(ui: Ui, terms: TermsRequest, own: string): Child {
     () => void begin(),
     heading(2, t.summary.title),
     h("p", { class: "lead" }, t.summary.lead),
-    summary(terms, [own, ...homes], ui.state?.firstPrices ?? null),
+    summary(terms, [homeText(ui, own), ...homes], ui.state?.firstPrices ?? null),
     h("section", {}, h("h2", {}, t.key.title), quiet(t.key.lead)),
     passphraseFields(ui, weakness),
     faultOf(ui, "street/begin"),
@@ -36,8 +37,8 @@ export function key(ui: Ui, terms: TermsRequest, own: string): Child {
     h(
       "p",
       { class: "buttons" },
-      weakness === null && first === second && submit(ui, t.key.begin, "street/begin"),
-      button(t.back, () => updateDraft({ arePricesChosen: false })),
+      submit(ui, t.key.begin, "street/begin"),
+      backButton(() => updateDraft({ arePricesChosen: false })),
     ),
   );
 }

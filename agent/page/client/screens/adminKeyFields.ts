@@ -1,15 +1,16 @@
 /** The form fields for the admin key file and its passphrase. */
-import type { Child } from "../dom.ts";
-import { field, fileField } from "../formControls.ts";
+import { type Child, h } from "../dom.ts";
+import { field, fileField, quiet } from "../formControls.ts";
 import { encryptForGateway } from "../gateway.ts";
 import { keyFileText } from "../keyFile.ts";
 import { t } from "../messages.ts";
 import { change, type, type Ui } from "../ui.ts";
 
-/** Renders the two fields with the given element ids. */
+/** Renders the two fields with the given element ids. Their values stay in memory for the next home. */
 export function adminKeyFields(ui: Ui, ids: { readonly file: string; readonly passphrase: string }): Child {
   return [
     fileField(ids.file, t.settled.keyFile, (keyFile) => change({ keyFile })),
+    h("div", {}, ui.keyFile !== null && quiet(t.settled.keyChosen(ui.keyFile.name))),
     field({
       id: ids.passphrase,
       label: t.key.first,

@@ -12,7 +12,7 @@ import {
   priceFields,
 } from "../prices/priceFields.ts";
 import { initialTexts, type PriceTexts, requestOf } from "../prices/priceInput.ts";
-import { heading, submit } from "../stepParts.ts";
+import { backButton, heading, submit } from "../stepParts.ts";
 import { currentUi, perform, type Ui, updateDraft } from "../ui.ts";
 
 const ACTION = "street/prices";
@@ -45,7 +45,7 @@ export function firstPrices(ui: Ui, { tariff, ...terms }: TermsRequest): Child {
       "p",
       { class: "buttons" },
       submit(ui, t.next, ACTION),
-      button(t.back, () => updateDraft({ isEverybodyIn: false })),
+      backButton(() => updateDraft({ isEverybodyIn: false })),
       button(t.prices.later, () => void save(terms), "link"),
     ),
   );

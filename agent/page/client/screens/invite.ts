@@ -16,10 +16,12 @@ import { addressesOf, addressField } from "./joinByInvitation.ts";
 
 const ACTION = "street/invite";
 
-export function invite(ui: Ui): Child {
+/** Renders the form. It starts open if inviting is the next thing to do. */
+export function invite(ui: Ui, isNext: boolean): Child {
+  const name = labelOf(ui.typed.inviteName ?? "");
   return h(
     "details",
-    { key: "invite" },
+    { key: "invite", open: isNext },
     h("summary", {}, t.invite.title),
     quiet(t.settled.admitText),
     form(
@@ -28,7 +30,7 @@ export function invite(ui: Ui): Child {
         id: "invite-name",
         label: t.invite.name,
         value: ui.typed.inviteName ?? "",
-        hint: t.invite.nameHint,
+        hint: name === "" ? t.invite.nameHint : t.invite.nameSeen(name),
         onInput: (text) => type("inviteName", text),
       }),
       adminKeyFields(ui, { file: "invite-key", passphrase: "invite-passphrase" }),
@@ -64,6 +66,6 @@ async function make(ui: Ui): Promise<void> {
   const { phoneKey, openInvitation } = await import("../openInvitation.ts");
   await perform(ACTION, { name, ...key, phoneKey, addresses: addressesOf(ui) }, ACTION, (state) => {
     if (state.invitation !== undefined)
-      change({ invitation: openInvitation(state.invitation), typed: {}, keyFile: null });
+      change({ invitation: openInvitation(state.invitation), typed: { ...ui.typed, inviteName: "" } });
   });
 }

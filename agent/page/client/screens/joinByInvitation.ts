@@ -5,8 +5,9 @@ import { type Child, h } from "../dom.ts";
 import { button, field, fileField, form } from "../formControls.ts";
 import { encryptForGateway } from "../gateway.ts";
 import { t } from "../messages.ts";
-import { faultOf, heading, submit } from "../stepParts.ts";
+import { backButton, faultOf, heading, submit } from "../stepParts.ts";
 import { change, perform, type, type Ui, updateDraft } from "../ui.ts";
+import { changeHousehold } from "./meters.ts";
 
 const ACTION = "street/join";
 /** The maximum length that the gateway reads. */
@@ -35,12 +36,25 @@ export function joinByInvitation(ui: Ui): Child {
     fileField("invitation-file", t.invited.file, (file) => void read(file)),
     h("details", {}, h("summary", {}, t.invited.moved), addressField(ui, t.invited.address, "")),
     faultOf(ui, ACTION),
+    renameButton(ui),
     h(
       "p",
       { class: "buttons" },
       submit(ui, t.invited.join, ACTION),
-      button(t.back, () => updateDraft({ street: null })),
+      backButton(() => updateDraft({ street: null })),
     ),
+  );
+}
+
+/** Offers to take the member name that a refused invitation was made for. The display name stays. */
+function renameButton(ui: Ui): Child {
+  const refusal = ui.fault?.refusal;
+  if (refusal?.code !== "INVITATION_OTHER_HOME") return null;
+  const shortName = String(refusal.detail.fact);
+  return h(
+    "p",
+    { class: "buttons" },
+    button(t.invited.rename(shortName), () => changeHousehold(ui, { shortName })),
   );
 }
 

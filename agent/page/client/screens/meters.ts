@@ -1,12 +1,12 @@
 /** Step 1 of the wizard: scanning for the home's meters and configuring them. */
 
-import { labelOf } from "../../../core/membership/label.ts";
 import { type Child, h } from "../dom.ts";
 import { button, choice, field, form, notice, quiet } from "../formControls.ts";
 import { choicesOf, firstProblem, householdOf } from "../household.ts";
 import { t } from "../messages.ts";
-import { faultOf, heading, submit } from "../stepParts.ts";
-import { change, perform, type Ui, updateDraft } from "../ui.ts";
+import { backButton, faultOf, heading, submit } from "../stepParts.ts";
+import { change, type Draft, perform, type Ui, updateDraft } from "../ui.ts";
+import { homeName } from "./homeName.ts";
 import { meterPart } from "./meter.ts";
 
 const VOLTS = 230;
@@ -32,10 +32,18 @@ export function meters(ui: Ui): Child {
     ports.length === 0 && found.length === 0 && scan?.kind !== "running"
       ? notice(t.meters.noPort, h("p", {}, t.meters.noPortText))
       : searchPart(ui),
+    faultOf(ui, "scan"),
     found.length > 0 && foundPart(ui),
     scan?.kind !== "running" && morePart(ui),
-    ui.draft.isChanging && button(t.back, () => updateDraft({ isChanging: false })),
+    ui.draft.isChanging && backButton(() => updateDraft({ isChanging: false })),
   ];
+}
+
+/** Returns to this step from a saved household, and scans again. The meter settings entered on this device are kept. */
+export function changeHousehold({ draft, state }: Ui, part: Partial<Draft>): void {
+  const name = state !== null && state.place.kind !== "new" ? state.place.name : "";
+  updateDraft({ isChanging: true, home: draft.home || name, openPort: state?.mayOpenPort === true, ...part });
+  void perform("scan", { sweep: "short" });
 }
 
 function searchPart(ui: Ui): Child {
@@ -60,7 +68,9 @@ function searchPart(ui: Ui): Child {
       return notice(t.refusals[scan.code] ?? t.refused(scan.code), quiet(scan.port), search(t.meters.again));
     case "done": {
       const count = ui.state?.meters.length ?? 0;
-      if (count === 0) return notice(t.meters.none, h("p", {}, t.meters.noneText), search(t.meters.again));
+      const full = button(t.meters.full, () => void perform("scan", { sweep: "full" }));
+      const buttons = h("p", { class: "buttons" }, search(t.meters.again), full);
+      if (count === 0) return notice(t.meters.none, h("p", {}, t.meters.noneText), buttons);
       return h("p", { class: "lead", role: "status" }, t.meters.found(count));
     }
     default:
@@ -71,8 +81,7 @@ function searchPart(ui: Ui): Child {
 function foundPart(ui: Ui): Child {
   const choices = choicesOf(ui);
   const missing = firstProblem(ui, choices);
-  const { home, connectionW } = ui.draft;
-  const label = labelOf(home);
+  const { connectionW, openPort } = ui.draft;
   const make = async () => {
     if (missing !== null) change({ fault: { action: "household", text: missing } });
     else if (await perform("household", householdOf(ui, choices))) updateDraft({ isChanging: false });
@@ -80,13 +89,7 @@ function foundPart(ui: Ui): Child {
   return form(
     () => void make(),
     h("ul", { class: "meters" }, ...choices.map((chosen) => meterPart(ui, chosen))),
-    field({
-      id: "home",
-      label: t.meters.name,
-      value: home,
-      hint: nameHint(home, label),
-      onInput: (text) => updateDraft({ home: text }),
-    }),
+    homeName(ui),
     choice(
       "fuse",
       t.meters.rating,
@@ -95,28 +98,16 @@ function foundPart(ui: Ui): Child {
       (value) => updateDraft({ connectionW: Number(value) }),
     ),
     quiet(t.meters.ratingHint),
-    portPart(ui),
+    portTick(openPort, () => updateDraft({ openPort: !openPort })),
     faultOf(ui, "household"),
     submit(ui, t.meters.done, "household"),
   );
 }
 
-/**
- * Renders the checkbox that allows a port mapping on the router. It is off by default, because the owner must
- * agree.
- */
-function portPart({ draft: { openPort } }: Ui): Child {
-  const tick = h("input", {
-    type: "checkbox",
-    checked: openPort,
-    onchange: () => updateDraft({ openPort: !openPort }),
-  });
+/** Renders the checkbox that allows a port mapping on the router. It is off by default, because the owner must agree. */
+export function portTick(checked: boolean, onchange: () => void): Child {
+  const tick = h("input", { type: "checkbox", checked, onchange });
   return [h("label", { class: "tick" }, tick, t.meters.openPort), quiet(t.meters.openPortHint)];
-}
-
-function nameHint(typed: string, label: string): string {
-  if (label === "" && typed.trim() !== "") return t.meters.nameLetters;
-  return label === typed ? t.meters.nameHint : t.meters.nameSeen(label);
 }
 
 function morePart(ui: Ui): Child {

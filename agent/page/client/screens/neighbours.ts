@@ -1,10 +1,11 @@
-/** The screen on which the founder adds the homes found on this network, using their setup codes. */
+/** The screen that prepares the founder for invitations, and adds any homes on this network by their setup codes. */
 import type { Neighbour } from "../../../ports/founding.ts";
 import { type Child, h } from "../dom.ts";
-import { button, field, form, notice, quiet } from "../formControls.ts";
+import { button, field, form, quiet } from "../formControls.ts";
 import { t } from "../messages.ts";
-import { faultOf, heading, submit } from "../stepParts.ts";
+import { backButton, faultOf, heading, submit } from "../stepParts.ts";
 import { perform, type, type Ui, updateDraft } from "../ui.ts";
+import { portTick } from "./meters.ts";
 
 /**
  * The smallest number of voters that tolerates one faulty or malicious gateway.
@@ -14,20 +15,32 @@ import { perform, type, type Ui, updateDraft } from "../ui.ts";
 const ENOUGH = 4;
 
 export function neighbours(ui: Ui): Child {
-  const found = ui.state?.neighbours ?? [];
+  const { neighbours: found = [], mayOpenPort = false } = ui.state ?? {};
   const homes = 1 + found.filter(({ isConfirmed }) => isConfirmed).length;
+  const go = () => updateDraft({ isEverybodyIn: true });
+  const back = () => void perform("street/terms", null);
   return [
     heading(2, t.neighbours.title),
     h("p", { class: "lead" }, t.neighbours.lead),
-    found.length === 0 && notice(t.neighbours.empty, h("p", { role: "status" }, t.neighbours.emptyText)),
-    h("ul", { class: "homes" }, ...found.map((neighbour) => neighbourPart(ui, neighbour))),
-    quiet(homes === 1 ? t.neighbours.alone : homes < ENOUGH ? t.neighbours.few(homes) : t.neighbours.enough),
+    portTick(mayOpenPort, () => void perform("household/port", { isAllowed: !mayOpenPort })),
+    h("div", {}, faultOf(ui, "household/port"), !mayOpenPort && homes === 1 && quiet(t.neighbours.noPort)),
+    h(
+      "section",
+      {},
+      h("h2", {}, t.neighbours.near),
+      h(
+        "p",
+        { class: "quiet", role: "status" },
+        found.length === 0 ? t.neighbours.emptyText : t.neighbours.nearText,
+      ),
+      h("ul", { class: "homes" }, ...found.map((neighbour) => neighbourPart(ui, neighbour))),
+      homes > 1 && quiet(homes < ENOUGH ? t.neighbours.few(homes) : t.neighbours.enough),
+    ),
     h(
       "p",
       { class: "buttons" },
-      homes > 1 && button(t.neighbours.done(homes), () => updateDraft({ isEverybodyIn: true }), "main"),
-      homes === 1 && button(t.neighbours.beginAlone, () => updateDraft({ isEverybodyIn: true })),
-      homes === 1 && button(t.back, () => void perform("street/terms", null)),
+      button(homes > 1 ? t.neighbours.done(homes) : t.neighbours.beginAlone, go, "main"),
+      homes > 1 ? button(t.neighbours.remove, back) : backButton(back),
     ),
     faultOf(ui, "street/terms"),
   ];

@@ -3,7 +3,7 @@ import { type Child, h } from "../dom.ts";
 import { field, form } from "../formControls.ts";
 import { t } from "../messages.ts";
 import { submit } from "../stepParts.ts";
-import { perform, type, type Ui } from "../ui.ts";
+import { change, perform, type, type Ui } from "../ui.ts";
 
 export function code(ui: Ui): Child {
   const { code: typed = "" } = ui.typed;
@@ -28,5 +28,6 @@ export function code(ui: Ui): Child {
 
 /** Starts a setup session with the given setup code. */
 export async function openWith(typed: string): Promise<void> {
-  if (typed.trim() !== "" && (await perform("session", { code: typed }))) type("code", "");
+  if (typed.trim() === "") change({ fault: { action: "session", text: t.code.hint } });
+  else if (await perform("session", { code: typed })) type("code", "");
 }

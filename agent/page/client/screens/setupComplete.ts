@@ -9,7 +9,7 @@ import { type Child, h } from "../dom.ts";
 import { notice, quiet } from "../formControls.ts";
 import { powerText } from "../locale.ts";
 import { t } from "../messages.ts";
-import { heading } from "../stepParts.ts";
+import { heading, homeText } from "../stepParts.ts";
 import type { Ui } from "../ui.ts";
 import { admission } from "./admission.ts";
 import { invitation, invite } from "./invite.ts";
@@ -22,46 +22,70 @@ export function setupComplete(
   if (ui.invitation !== null) return invitation(ui.invitation);
   const { agent, neighbours } = state;
   const homes = agent?.homes ?? place.members;
+  const isAlone = homes.every((name) => name === place.name);
   const waiting = neighbours.filter(({ hasGenesis }) => hasGenesis === false);
+  // The notices share one element, so that the forms below them keep their state when a notice appears.
+  const notices = h(
+    "div",
+    {},
+    isAlone && notice(t.settled.alone, h("p", {}, t.settled.aloneText)),
+    agent !== null &&
+      agent.others > 0 &&
+      agent.connected === 0 &&
+      notice(t.settled.unreached, h("p", {}, t.settled.unreachedText)),
+    !homes.includes(place.name) && notice(t.invited.soon),
+    agent?.hasPrices === false &&
+      notice(t.prices.none, h("p", {}, t.prices.noneText), link("#/prices", t.prices.set)),
+    agent === null && notice(t.settled.noAgent, h("p", {}, t.settled.noAgentText)),
+    (agent?.isClockSet === false || ui.fault?.refusal?.code === "FOUNDING_CLOCK") &&
+      notice(t.clock.unset, h("p", {}, t.settled.clock), link("#/gateway", t.clock.title)),
+  );
   return [
     heading(3, t.settled.title),
     h("p", { class: "lead" }, t.settled.street(place.microgridId, homes.length)),
-    !homes.includes(place.name) && notice(t.invited.soon),
-    agent?.hasPrices === false &&
-      notice(t.prices.none, h("p", {}, t.prices.noneText), pricesLink(t.prices.set)),
-    agent === null ? notice(t.settled.noAgent) : agentPart(agent),
-    handOver(state.ownerCode),
-    h("section", {}, h("h2", {}, t.settled.code(place.code)), quiet(t.settled.codeText)),
+    notices,
+    invite(ui, isAlone),
+    handOver(state.ownerCode, place.code),
+    h("div", {}, agent !== null && agentPart(agent)),
     h(
       "section",
       {},
       h("h2", {}, t.settled.homes),
-      h("ul", { class: "rows" }, ...homes.map((name) => homeRow(name, place.name, neighbours))),
+      h("ul", { class: "rows" }, ...homes.map((name) => homeRow(ui, name, place.name))),
       waiting.length > 0 && quiet(t.settled.hasNotText),
     ),
-    agent?.hasPrices !== false && pricesLink(t.change.title),
-    admission(ui, place.members),
-    invite(ui),
+    admission(ui, homes),
+    agent?.hasPrices !== false && link("#/prices", t.change.title),
   ];
 }
 
-function pricesLink(text: string): Child {
-  return h("p", { class: "buttons" }, h("a", { class: "button", href: "#/prices" }, text));
+function link(href: string, text: string): Child {
+  return h("p", { class: "buttons" }, h("a", { class: "button", href }, text));
 }
 
-function handOver(code: string | null): Child {
+function handOver(ownerCode: string | null, setupCode: string): Child {
   return h(
     "section",
     {},
     h("h2", {}, t.settled.household),
-    code !== null && quiet(t.settled.ownerCode(code)),
-    h("a", { class: "button main", href: code === null ? "#/now" : `#/start/${code}` }, t.settled.open),
+    quiet(t.settled.sheetText),
+    h(
+      "p",
+      { class: "buttons" },
+      h("a", { class: "button main", href: "#/gateway" }, t.sheet.title),
+      h(
+        "a",
+        { class: "button", href: ownerCode === null ? "#/now" : `#/start/${ownerCode}` },
+        t.settled.open,
+      ),
+    ),
+    h("p", { class: "warning" }, t.settled.code(setupCode)),
+    quiet(t.settled.codeText),
   );
 }
 
-function agentPart({ height, isClockSet, meters, connected, others }: AgentState): Child {
+function agentPart({ height, meters, connected, others }: AgentState): Child {
   return [
-    !isClockSet && notice(t.settled.clock),
     h("section", {}, h("h2", {}, t.settled.meters), h("ul", { class: "rows" }, ...meters.map(meterRow))),
     h(
       "section",
@@ -86,9 +110,14 @@ function meterRow({ role, powerW, ageSeconds }: AgentState["meters"][number]): C
   );
 }
 
-function homeRow(name: string, own: string, neighbours: PageState["neighbours"]): Child {
-  const found = neighbours.find((neighbour) => neighbour.name === name);
+function homeRow(ui: Ui, name: string, own: string): Child {
+  const found = ui.state?.neighbours.find((neighbour) => neighbour.name === name);
   const has =
     found?.hasGenesis === false ? t.settled.hasNot : found?.hasGenesis === true ? t.settled.has : "";
-  return h("li", {}, h("b", {}, name), h("span", { class: "quiet" }, name === own ? t.settled.you : has));
+  return h(
+    "li",
+    {},
+    h("bdi", {}, homeText(ui, name)),
+    h("span", { class: "quiet" }, name === own ? t.settled.you : has),
+  );
 }

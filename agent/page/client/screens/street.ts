@@ -2,17 +2,26 @@
 
 import type { FoundingState } from "../../../ports/founding.ts";
 import { type Child, h } from "../dom.ts";
-import { button, notice } from "../formControls.ts";
+import { button, notice, quiet } from "../formControls.ts";
 import { t } from "../messages.ts";
-import { heading } from "../stepParts.ts";
+import { backButton, faultOf, heading, homeText } from "../stepParts.ts";
 import { perform, type Ui, updateDraft } from "../ui.ts";
 import { key } from "./adminKey.ts";
+import { clock } from "./clock.ts";
 import { firstPrices } from "./firstPrices.ts";
 import { joinByInvitation } from "./joinByInvitation.ts";
+import { changeHousehold } from "./meters.ts";
 import { neighbours } from "./neighbours.ts";
 import { streetSettings } from "./streetSettings.ts";
 
 export function street(ui: Ui, place: Extract<FoundingState, { kind: "waiting" }>): Child {
+  // The street's first interval follows from the clock, so a street cannot be created without it.
+  if (ui.state?.clock.isSet === false && (ui.state.terms !== null || ui.draft.street === "begin"))
+    return clock(
+      ui,
+      ui.state.clock,
+      backButton(() => startOver(ui)),
+    );
   // The street's settings are stored on the gateway, so they apply on every device.
   const terms = ui.state?.terms;
   if (terms && !ui.draft.isEverybodyIn) return neighbours(ui);
@@ -27,18 +36,18 @@ export function street(ui: Ui, place: Extract<FoundingState, { kind: "waiting" }
     case null:
       return [
         heading(2, t.street.title),
-        h("p", { class: "lead" }, t.street.lead(place.name)),
+        h("p", { class: "lead" }, t.street.lead(homeText(ui, place.name))),
         h(
           "ul",
           { class: "ways" },
-          optionButton(t.street.join, t.street.joinText, () => updateDraft({ street: "join" })),
           optionButton(t.invited.title, t.invited.way, () => updateDraft({ street: "invited" })),
           optionButton(t.street.begin, t.street.beginText, () => updateDraft({ street: "begin" })),
+          optionButton(t.street.join, t.street.joinText, () => updateDraft({ street: "join" })),
         ),
         h(
           "p",
           { class: "buttons" },
-          button(t.street.change, () => change(ui, place.name), "link"),
+          button(t.street.change, () => changeHousehold(ui, {}), "link"),
         ),
       ];
     default:
@@ -46,8 +55,25 @@ export function street(ui: Ui, place: Extract<FoundingState, { kind: "waiting" }
   }
 }
 
-export function confirmed(founder: string): Child {
-  return [heading(2, t.street.confirmed(founder)), h("p", { class: "lead" }, t.street.confirmedText)];
+/** Renders the wait for the street. The home can leave it, in case the other gateway never creates the street. */
+export function confirmed(ui: Ui, { founder, code }: Extract<FoundingState, { kind: "confirmed" }>): Child {
+  const leave = async () => (await perform("street/leave")) && updateDraft({ street: null });
+  return [
+    heading(2, t.street.confirmed(founder)),
+    h("p", { class: "lead" }, t.street.confirmedText),
+    h(
+      "details",
+      {},
+      h("summary", {}, t.street.stuck),
+      quiet(t.street.stuckText(code)),
+      faultOf(ui, "street/leave"),
+      h(
+        "p",
+        { class: "buttons" },
+        button(t.street.leave, () => void leave()),
+      ),
+    ),
+  ];
 }
 
 function join({ name, code }: Extract<FoundingState, { kind: "waiting" }>): Child {
@@ -57,14 +83,14 @@ function join({ name, code }: Extract<FoundingState, { kind: "waiting" }>): Chil
     h("p", { class: "display", "aria-label": [...code].join(" ") }, code),
     h("p", { class: "lead" }, t.street.codeText),
     notice(name, h("p", { role: "status" }, t.street.waiting)),
-    button(t.back, () => updateDraft({ street: null })),
+    quiet(t.street.notListed),
+    backButton(() => updateDraft({ street: null })),
   ];
 }
 
-/** Returns to step 1 and scans again. The meter settings entered on this device are kept. */
-function change({ draft }: Ui, name: string): void {
-  updateDraft({ isChanging: true, home: draft.home === "" ? name : draft.home });
-  void perform("scan", { sweep: "short" });
+function startOver({ state }: Ui): void {
+  updateDraft({ street: null });
+  if (state?.terms) void perform("street/terms", null);
 }
 
 function optionButton(title: string, text: string, onclick: () => void): Child {

@@ -2,18 +2,21 @@
 import type { GridMode } from "../../../core/membership/genesis.ts";
 import { labelOf } from "../../../core/membership/label.ts";
 import { type Child, h } from "../dom.ts";
-import { button, choice, field, form, quiet, radioOption } from "../formControls.ts";
+import { choice, field, form, quiet, radioOption } from "../formControls.ts";
 import { t } from "../messages.ts";
-import { faultOf, heading, submit } from "../stepParts.ts";
-import { perform, type Ui, updateDraft } from "../ui.ts";
+import { backButton, faultOf, heading, submit } from "../stepParts.ts";
+import { change, perform, type Ui, updateDraft } from "../ui.ts";
 
 export function streetSettings(ui: Ui): Child {
   const { mode, streetName } = ui.draft;
   const microgridId = labelOf(streetName);
   const majority = ui.draft.share === "" ? undefined : ui.draft.share.split("/").map(Number);
-  const isReady = mode !== null && microgridId !== "";
+  const save = () =>
+    mode === null || microgridId === ""
+      ? change({ fault: { action: "street/terms", text: t.terms.missing } })
+      : void perform("street/terms", { microgridId, mode, share: majority });
   return form(
-    () => void (isReady && perform("street/terms", { microgridId, mode, share: majority })),
+    save,
     heading(2, t.terms.title),
     h(
       "fieldset",
@@ -38,8 +41,8 @@ export function streetSettings(ui: Ui): Child {
     h(
       "p",
       { class: "buttons" },
-      isReady && submit(ui, t.next, "street/terms"),
-      button(t.back, () => updateDraft({ street: null })),
+      submit(ui, t.next, "street/terms"),
+      backButton(() => updateDraft({ street: null })),
     ),
   );
 }

@@ -1,4 +1,5 @@
 /** The setup wizard's German texts. They address the user as "Sie" and call a street a "Gemeinschaft". */
+import { deGateway } from "./deGateway.ts";
 import { deInvitations } from "./deInvitations.ts";
 import { dePrices } from "./dePrices.ts";
 import type { Texts } from "./en.ts";
@@ -28,7 +29,7 @@ export const de: Texts = {
     title: "Gateway einrichten",
     lead: "Geben Sie zunächst den Einrichtungscode des Gateways ein.",
     label: "Einrichtungscode",
-    hint: "Der Code hat acht Zeichen, zum Beispiel K7QM-2X9F. Wenn Sie keinen festgelegt haben, finden Sie ihn in status.txt auf der SD-Karte.",
+    hint: "Der Code hat acht Zeichen, zum Beispiel K7QM-2X9F. Die Installation und „sudo edso street code“ zeigen ihn an. Er steht auch auf dem Übergabeblatt oder in status.txt auf einer edso-SD-Karte.",
     wrong: (tries) =>
       `Der Einrichtungscode ist falsch. Noch ${tries === 1 ? "1 Versuch" : `${tries} Versuche`} bis zu einer einminütigen Sperre.`,
     closed: (seconds) => `Zu viele Fehlversuche. Versuchen Sie es in ${seconds} Sekunden erneut.`,
@@ -36,7 +37,8 @@ export const de: Texts = {
   meters: {
     title: "Zähler einrichten",
     noPort: "Kein Zähleradapter gefunden",
-    noPortText: "Schließen Sie den Adapter des Zählers an das Gateway an. Er wird automatisch erkannt.",
+    noPortText:
+      "Schließen Sie den Adapter des Zählers an das Gateway an. Er wird automatisch erkannt. Die Adresse eines Netzwerkzählers geben Sie unten ein. Ein RS-485-HAT müssen Sie zuerst mit „sudo edso board enable“ aktivieren.",
     search: "Zähler suchen",
     searching: "Zähler werden gesucht",
     asked: (asked, all) => `${asked} von ${all} Adressen geprüft`,
@@ -108,27 +110,30 @@ export const de: Texts = {
         "Eine Erzeugungsanlage erfordert einen Zweirichtungszähler am Netzanschluss. Wählen Sie einen solchen Zähler aus oder installieren Sie einen.",
       serial: "Geben Sie die fehlende Seriennummer ein.",
       name: "Geben Sie einen Namen für diesen Haushalt ein.",
+      shortName: "Geben Sie einen Kurznamen mit Buchstaben (a bis z) oder Ziffern ein.",
       reversed: "Ein Zähler misst noch in die falsche Richtung. Kehren Sie zuerst seine Zählrichtung um.",
     },
     name: "Name des Haushalts",
-    nameHint: "Dieser Name ist für die Nachbarn sichtbar.",
+    nameHint: "Ihre Nachbarn sehen diesen Namen. Sie können ihn später ändern.",
     nameLetters: "Der Name muss Buchstaben (a bis z) oder Ziffern enthalten.",
-    nameSeen: (name) => `Die Nachbarn sehen den Namen als ${name}.`,
+    nameSeen: (name) => `Ihre Nachbarn sehen ihn als \u2068${name}\u2069.`,
     openPort: "Portfreigabe im Router für dieses Gateway erlauben",
     openPortHint:
       "Fragen Sie vorher den Haushalt. Wenn jeder Haushalt einen eigenen Router hat, müssen ein oder zwei die Freigabe erlauben. Zugelassen werden nur Gateways der Gemeinschaft und eingeladene Gateways.",
     rating: "Hauptsicherung",
     ratingHint: "Messwerte über dieser Anschlussleistung werden abgelehnt.",
     done: "Speichern und weiter",
+    shortName: "Kurzname",
+    shortNameHint:
+      "Verwenden Sie Buchstaben (a bis z), Ziffern und Bindestriche. Er kennzeichnet den Haushalt dauerhaft und muss zur Einladung passen.",
   },
   street: {
     title: "Gemeinschaft gründen oder beitreten",
     lead: (name) => `${name} ist bereit. In einer Energiegemeinschaft teilen mehrere Haushalte ihren Strom.`,
     join: "In diesem Netzwerk beitreten",
-    joinText: "Ein Nachbar gründet die Gemeinschaft und fügt diesen Haushalt mit dem Einrichtungscode hinzu.",
+    joinText: "Diese Abkürzung braucht keine Einladung, setzt aber einen gemeinsamen Router voraus.",
     begin: "Neue Gemeinschaft gründen",
-    beginText:
-      "Wählen Sie dies nur in einem Haushalt, sobald die anderen in diesem Netzwerk diesen Schritt erreicht haben.",
+    beginText: "Wählen Sie dies nur in einem Haushalt. Danach laden Sie die anderen ein.",
     change: "Namen oder Zähler ändern",
     codeTitle: "Code dieses Haushalts",
     codeText:
@@ -137,6 +142,12 @@ export const de: Texts = {
     confirmed: (founder) => `${founder} hat diesen Haushalt hinzugefügt`,
     confirmedText:
       "Die Gemeinschaft startet, sobald alle Haushalte hinzugefügt sind. Hier ist nichts weiter zu tun.",
+    notListed:
+      "Wenn das andere Gateway diesen Haushalt nicht anzeigt, sind beide nicht im selben Netzwerk. Gehen Sie zurück und treten Sie mit einer Einladung bei.",
+    stuck: "Startet die Gemeinschaft nicht?",
+    stuckText: (code) =>
+      `Ein anderes Gateway in diesem Netzwerk kann den Haushalt mit dem Einrichtungscode ${code} hinzufügen. Sie können auch das Warten beenden und neu wählen.`,
+    leave: "Warten beenden",
   },
   terms: {
     who: "Wer entscheidet über Preise und neue Haushalte?",
@@ -157,12 +168,13 @@ export const de: Texts = {
       "Es gibt keinen Versorger für den Reststrom. Bei Knappheit müssen die Haushalte ihren Verbrauch senken. Nachts, ohne Wind und Speicher, steht ihnen nur die eigene Erzeugung zur Verfügung.",
     name: "Name der Gemeinschaft",
     nameSeen: (name) => `Die Gemeinschaft erhält dauerhaft den Namen ${name}.`,
+    missing: "Beantworten Sie die Frage zum Netzanschluss und geben Sie den Namen der Gemeinschaft ein.",
   },
   neighbours: {
-    title: "Haushalte hinzufügen",
-    lead: "Geben Sie den Einrichtungscode ein, den das Gateway des jeweiligen Haushalts anzeigt.",
-    empty: "Noch keine weiteren Haushalte gefunden",
-    emptyText: "Haushalte erscheinen hier automatisch, sobald ihre Zähler eingerichtet sind.",
+    title: "So treten die anderen bei",
+    lead: "Haushalte mit eigenem Router treten per Einladung bei. Sie laden sie nach der Gründung ein.",
+    emptyText:
+      "In diesem Netzwerk wartet kein anderes Gateway. Das ist normal, wenn jeder Haushalt einen eigenen Router hat. Ein Haushalt am selben Router erscheint hier, sobald seine Zähler eingerichtet sind, außer im Gäste-WLAN.",
     code: (name) => `Einrichtungscode von ${name}`,
     confirm: "Hinzufügen",
     confirmed: "Hinzugefügt",
@@ -170,8 +182,11 @@ export const de: Texts = {
       `Mit ${homesDative(count)} stoppt die Abrechnung, wenn ein Gateway ausfällt oder manipuliert wird. Ab vier Haushalten läuft sie weiter.`,
     enough: "Die Abrechnung läuft auch dann weiter, wenn ein Gateway ausfällt oder manipuliert wird.",
     done: (count) => `Weiter mit ${homesDative(count)}`,
-    alone: "Haushalte mit eigenem Router erscheinen hier nicht. Sie können sie nach der Gründung einladen.",
-    beginAlone: "Später einladen",
+    beginAlone: "Weiter und später einladen",
+    noPort: "Andernfalls müssen Sie TCP-Port 4001 selbst im Router freigeben oder ein Relay verwenden.",
+    near: "Abkürzung für Haushalte in diesem Netzwerk",
+    nearText: "Geben Sie den Einrichtungscode ein, den das Gateway des jeweiligen Haushalts anzeigt.",
+    remove: "Hinzugefügte Haushalte entfernen",
   },
   key: {
     title: "Admin-Schlüssel schützen",
@@ -193,16 +208,15 @@ export const de: Texts = {
     save: "Datei herunterladen",
     saved: "Ich habe Schlüsseldatei und Passphrase gesichert",
     savedDone: "Vom Gateway löschen",
+    missing: "Wählen Sie zuerst eine sicherere Passphrase.",
   },
   settled: {
     title: "Einrichtung abgeschlossen",
     street: (street, count) => `${street}, ${homes(count)}`,
     household: "Für den Haushalt",
-    ownerCode: (code) =>
-      `Übergeben Sie dem Haushalt den Besitzercode ${code}. Damit lässt sich einmalig das Passwort festlegen.`,
     open: "Übersicht öffnen",
     code: (code: string) => `Neuer Einrichtungscode: ${code}`,
-    codeText: "Notieren Sie ihn für den Haushalt. Der bisherige Einrichtungscode ist nicht mehr gültig.",
+    codeText: "Der bisherige Einrichtungscode ist nicht mehr gültig.",
     homes: "Haushalte",
     you: "Dieser Haushalt",
     has: "Bereit",
@@ -214,24 +228,42 @@ export const de: Texts = {
     blocks: (count) => (count === 1 ? "1 Block" : `${count} Blöcke`),
     noAgent: "Das Gateway wird gestartet. Das kann bis zu einer Minute dauern.",
     clock:
-      "Die Uhrzeit ist noch nicht synchronisiert. Das Gateway liest die Zähler aus, kann die Messwerte aber noch nicht signieren.",
+      "Das Gateway liest die Zähler aus, kann aber weder Messwerte signieren noch Einladungen erstellen.",
     meters: "Zähler",
     neverRead: "Noch kein Messwert",
     reading: (age) => `Ausgelesen ${age}`,
     neighbours: (connected, all) => `${connected} von ${all} anderen Gateways online`,
-    admit: "Neuen Haushalt hinzufügen",
+    admit: "Haushalt in diesem Netzwerk hinzufügen",
     admitText:
       "Sie benötigen die Datei mit dem Admin-Schlüssel und die Passphrase. Wenn in Ihrer Gemeinschaft die Haushalte entscheiden, stimmen sie anschließend über die Aufnahme ab.",
     keyFile: "Datei mit dem Admin-Schlüssel",
     admitted: (name) => `${name} wurde hinzugefügt.`,
+    sheetText:
+      "Drucken Sie das Übergabeblatt oder speichern Sie es als PDF. Es nennt die Adresse der Übersicht, die Codes und was bei einer Störung zu tun ist.",
+    alone: "Noch ist kein anderer Haushalt beigetreten",
+    aloneText:
+      "Erstellen Sie unten für jeden Haushalt eine Einladung und lassen Sie dieses Gateway eingeschaltet.",
+    unreached: "Kein anderer Haushalt ist erreichbar",
+    unreachedText:
+      "In den ersten Minuten nach dem Beitritt ist das normal. Prüfen Sie andernfalls, ob die anderen Gateways eingeschaltet und alle Haushalte online sind. Bei getrennten Routern muss mindestens ein Haushalt Verbindungen auf TCP-Port 4001 annehmen, oder die Gemeinschaft braucht ein Relay.",
+    noAgentText:
+      "Wenn es länger dauert, führen Sie auf dem Gateway „sudo edso doctor“ aus, ohne den Dienst „edso start“.",
+    admitName: "Haushalt",
+    admitMissing:
+      "Geben Sie den Einrichtungscode des Haushalts, die Datei mit dem Admin-Schlüssel und die Passphrase an.",
+    keyChosen: (file) => `Ausgewählt: ${file}`,
   },
   roles: { consumption: "Verbrauch", generation: "Erzeugung", grid: "Netzzähler" },
+  clock: deGateway.clock,
+  own: deGateway.own,
+  sheet: deGateway.sheet,
   invite: deInvitations.invite,
   invited: deInvitations.invited,
   prices: dePrices.prices,
   summary: dePrices.summary,
   change: dePrices.change,
   refusals: {
+    ...deGateway.refusals,
     ...deInvitations.refusals,
     ...dePrices.refusals,
     PAGE_NOT_NOW:
@@ -251,7 +283,7 @@ export const de: Texts = {
     FOUNDING_TAKEN:
       "Ein anderer Haushalt der Gemeinschaft verwendet bereits diesen Namen oder diesen Zähler.",
     FOUNDING_LEFT:
-      "Ein hinzugefügter Haushalt ist nicht mehr verfügbar. Möglicherweise ist er einer anderen Gemeinschaft beigetreten.",
+      "Ein hinzugefügter Haushalt ist nicht mehr verfügbar. Gehen Sie zurück, entfernen Sie die Haushalte und fügen Sie die übrigen erneut hinzu.",
     FOUNDING_ALONE: "Eine Gemeinschaft benötigt mindestens zwei Haushalte.",
     FOUNDING_OTHER_STREET: "Die Haushalte wurden einer Gemeinschaft mit anderem Namen hinzugefügt.",
     FOUNDING_KEY_FORMER:
@@ -268,8 +300,7 @@ export const de: Texts = {
     FOUNDING_REFUSED:
       "Das andere Gateway hat die Anfrage abgelehnt. Möglicherweise gehört es bereits zu einer Gemeinschaft.",
     FOUNDING_INTERVAL: "Diese Intervalllänge wird nicht unterstützt.",
-    FOUNDING_CLOCK:
-      "Die Uhrzeit des Gateways ist noch nicht synchronisiert. Prüfen Sie die Internetverbindung und versuchen Sie es in einer Minute erneut.",
+    FOUNDING_CLOCK: "Die Uhr des Gateways ist nicht gestellt. Stellen Sie sie und versuchen Sie es erneut.",
     FOUNDING_MALFORMED: "Das antwortende Gerät ist kein edso-Gateway oder verwendet eine andere Version.",
     BACKUP_PASSPHRASE_WEAK: "Diese Passphrase ist zu leicht zu erraten. Wählen Sie eine andere.",
     API_UNREACHABLE: "Das Gateway wird noch gestartet. Versuchen Sie es in einer Minute erneut.",

@@ -4,9 +4,9 @@
 
 export const deInvitations = {
   invite: {
-    title: "Haushalt mit eigenem Router einladen",
+    title: "Haushalt einladen",
     name: "Name des neuen Haushalts",
-    nameHint: "Das neue Gateway muss mit demselben Namen eingerichtet werden.",
+    nameHint: "Verwenden Sie Buchstaben (a bis z) oder Ziffern. Den Anzeigenamen wählt der Haushalt frei.",
     address: "Öffentliche Adresse dieses Haushalts (optional)",
     addressHint:
       "Geben Sie den DynDNS-Namen des Routers an, falls vorhanden. IP-Adressen ändern sich oft über Nacht.",
@@ -18,10 +18,11 @@ export const deInvitations = {
     picture: "QR-Code der Einladung",
     care: "Die Einladung wird nur einmal angezeigt. Halten Sie sie geheim, nehmen Sie sie mit und lassen Sie keine Kopie in diesem Haushalt zurück.",
     done: "Einladung schließen",
+    nameSeen: (name: string) => `Er erhält dauerhaft den Kurznamen ${name}.`,
   },
   invited: {
     title: "Mit Einladung beitreten",
-    way: "Die Gemeinschaft wurde in einem Haushalt mit einem anderen Router gegründet.",
+    way: "Das ist der übliche Weg. Die Einladung erhalten Sie vom gründenden Haushalt.",
     code: "Einladungscode",
     codeHint:
       "Geben Sie den Code ein, oder scannen Sie den QR-Code mit der Kamera und fügen Sie das Ergebnis ein.",
@@ -30,13 +31,15 @@ export const deInvitations = {
     address: "Neue öffentliche Adresse",
     join: "Gemeinschaft beitreten",
     soon: "Dieser Haushalt wurde aufgenommen und ist in der Regel innerhalb einer Stunde aktiv. Lassen Sie das Gateway eingeschaltet. Wenn in Ihrer Gemeinschaft die Haushalte entscheiden, müssen sie zuerst zustimmen.",
+    rename: (name: string) => `Kurznamen ${name} verwenden`,
   },
   refusals: {
     INVITATION_MISTYPED:
       "Im Einladungscode ist ein Zeichen falsch oder fehlt. Prüfen Sie ihn Gruppe für Gruppe oder verwenden Sie die Einladungsdatei.",
     INVITATION_NEWER:
       "Diese Einladung wurde mit einer neueren Version von edso erstellt. Aktualisieren Sie zuerst dieses Gateway.",
-    INVITATION_EXPIRED: "Diese Einladung ist abgelaufen. Fordern Sie eine neue an.",
+    INVITATION_EXPIRED:
+      "Diese Einladung ist abgelaufen. Fordern Sie bei der Verwaltung eine neue an und geben Sie sie hier ein. Die Zähler bleiben eingerichtet.",
     INVITATION_USED:
       "Diese Einladung wurde bereits von einem anderen Gateway verwendet. Informieren Sie die Person, die Sie eingeladen hat, und fordern Sie eine neue an.",
     INVITATION_REPLACED:
@@ -44,15 +47,15 @@ export const deInvitations = {
     INVITATION_UNKNOWN:
       "Diese Einladung ist unbekannt. Sie wurde verändert oder ist seit Langem abgelaufen. Fordern Sie eine neue an.",
     INVITATION_OTHER_HOME:
-      "Diese Einladung gilt für %. Gehen Sie zurück und benennen Sie den Haushalt entsprechend um, oder verwenden Sie die passende Einladung.",
+      "Diese Einladung gilt für %. Wenn das dieser Haushalt ist, übernehmen Sie den Kurznamen. Verwenden Sie andernfalls die passende Einladung.",
     INVITATION_REFUSED:
       "Dieser Haushalt konnte nicht aufgenommen werden (%). Prüfen Sie Namen und Zähler und versuchen Sie es erneut.",
     INVITATION_UNREACHABLE:
-      "Das einladende Gateway antwortet nicht. Prüfen Sie, ob es eingeschaltet ist und beide Haushalte online sind, und versuchen Sie es erneut.",
+      "Das einladende Gateway antwortet nicht. Prüfen Sie, ob es eingeschaltet ist, beide Haushalte online sind und sein Router TCP-Port 4001 weiterleitet. Wenn sich seine öffentliche Adresse geändert hat, geben Sie oben die neue ein.",
     INVITATION_ANSWER:
       "Das einladende Gateway hat eine ungültige Antwort gesendet. Aktualisieren Sie beide Gateways.",
     INVITATION_NO_WAY:
-      "Dieses Gateway ist aus dem Internet nicht erreichbar. Geben Sie Port 4001 im Router frei und tragen Sie hier die öffentliche Adresse ein, oder laden Sie von einem anderen Haushalt aus ein.",
+      "Dieses Gateway ist aus dem Internet nicht erreichbar. Geben Sie im Router TCP-Port 4001 dafür frei und tragen Sie oben die öffentliche Adresse ein. Laden Sie andernfalls von einem anderen Haushalt aus ein oder tragen Sie in edso.yaml ein Relay ein.",
     INVITATION_ADDRESS:
       "Die Adresse ist ungültig. Geben Sie einen Hostnamen wie haus.example.org oder eine IPv4-Adresse ein.",
     INVITATION_NAME:

@@ -1,4 +1,5 @@
 /** The setup wizard's English texts. To add a language, translate a copy of this file. */
+import { enGateway } from "./enGateway.ts";
 import { enInvitations } from "./enInvitations.ts";
 import { enPrices } from "./enPrices.ts";
 
@@ -26,7 +27,7 @@ export const en = {
     title: "Set up your gateway",
     lead: "Enter the gateway’s setup code to start.",
     label: "Setup code",
-    hint: "The code has eight characters, such as K7QM-2X9F. If you did not choose one, look in status.txt on the SD card.",
+    hint: "The code has eight characters, such as K7QM-2X9F. The installation prints it, and so does “sudo edso street code”. It is also on the handover sheet, or in status.txt on an edso SD card.",
     wrong: (tries: number) =>
       `Incorrect setup code. ${tries === 1 ? "1 attempt" : `${tries} attempts`} left before a one-minute lockout.`,
     closed: (seconds: number) => `Too many failed attempts. Try again in ${seconds} seconds.`,
@@ -34,7 +35,8 @@ export const en = {
   meters: {
     title: "Set up the meters",
     noPort: "No meter adapter found",
-    noPortText: "Plug the meter’s adapter into the gateway. It is detected automatically.",
+    noPortText:
+      "Plug the meter’s adapter into the gateway. It is detected automatically. For a meter on the network, open “Is a meter missing?”. An RS-485 HAT must first be enabled with “sudo edso board enable”.",
     search: "Scan for meters",
     searching: "Scanning for meters",
     asked: (asked: number, all: number) => `${asked} of ${all} addresses scanned`,
@@ -103,26 +105,30 @@ export const en = {
         "A home with generation requires a bidirectional grid meter. Select one as the grid meter, or install one.",
       serial: "Enter the missing serial number.",
       name: "Enter a name for this home.",
+      shortName: "Enter a short name with letters (a to z) or digits.",
       reversed: "One meter still reads backwards. Reverse its direction first.",
     },
     name: "Name of this home",
-    nameHint: "Your neighbours will see this name.",
+    nameHint: "Your neighbours will see this name. You can change it later.",
     nameLetters: "The name must contain letters (a to z) or digits.",
-    nameSeen: (name: string) => `Your neighbours will see it as ${name}.`,
+    nameSeen: (name: string) => `Your neighbours will see it as \u2068${name}\u2069.`,
     openPort: "Allow this gateway to open a port on the router",
     openPortHint:
       "Ask the owner first. If each home has its own router, one or two homes must allow this. Only the street’s gateways and invited gateways are admitted.",
     rating: "Main fuse rating",
     ratingHint: "Readings above this rating are rejected.",
     done: "Save and continue",
+    shortName: "Short name",
+    shortNameHint:
+      "Use letters (a to z), digits and hyphens. It identifies this home for good, and must match its invitation.",
   },
   street: {
     title: "Join or create a street",
     lead: (name: string) => `${name} is ready. A street is a group of homes that share energy.`,
     join: "Join a street on this network",
-    joinText: "A neighbour creates the street and adds this home with its setup code.",
+    joinText: "This shortcut needs no invitation, but works only if the homes share one router.",
     begin: "Create a street",
-    beginText: "Do this in one home only, after the other homes on this network have reached this step.",
+    beginText: "Do this in one home only. You then invite the other homes.",
     change: "Change name or meters",
     codeTitle: "This home’s setup code",
     codeText: "Enter this code in the setup wizard of the gateway that creates the street.",
@@ -130,6 +136,12 @@ export const en = {
     confirmed: (founder: string) => `${founder} has added this home`,
     confirmedText:
       "The street starts when all homes have been added. There is nothing more to do here, so you can leave.",
+    notListed:
+      "If the other gateway does not list this home, the two are not on the same network. Go back and join with an invitation.",
+    stuck: "Is the street not starting?",
+    stuckText: (code: string) =>
+      `Another gateway on this network can add this home with the setup code ${code}. You can also stop waiting and choose again.`,
+    leave: "Stop waiting",
   },
   terms: {
     who: "Who decides on prices and new homes?",
@@ -150,12 +162,13 @@ export const en = {
       "There is no supplier to cover a shortfall, so homes are asked to reduce their consumption. At night, without wind or a battery, they can use only what they generate themselves.",
     name: "Name of the street",
     nameSeen: (name: string) => `The street’s permanent name will be ${name}.`,
+    missing: "Answer the question about the grid, and enter the street’s name.",
   },
   neighbours: {
-    title: "Add homes to the street",
-    lead: "Enter the setup code that each home’s gateway shows.",
-    empty: "No other homes found yet",
-    emptyText: "Homes appear here automatically once their meters are set up.",
+    title: "How the other homes join",
+    lead: "Homes with their own router join by invitation. You invite them once the street is created.",
+    emptyText:
+      "No other gateway is waiting on this network. That is normal if each home has its own router. A home that shares this router appears here once its meters are set up, unless it is on a guest Wi-Fi.",
     code: (name: string) => `Setup code of ${name}`,
     confirm: "Add",
     confirmed: "Added",
@@ -163,8 +176,11 @@ export const en = {
       `With ${homes(count)}, settlement stops if one gateway fails or is tampered with. With four or more, it continues.`,
     enough: "Settlement continues even if one gateway fails or is tampered with.",
     done: (count: number) => `Continue with ${homes(count)}`,
-    alone: "Homes with their own router do not appear here. You can invite them after creating the street.",
-    beginAlone: "Skip and invite later",
+    beginAlone: "Continue and invite later",
+    noPort: "Without this, you must forward TCP port 4001 on the router yourself, or use a relay.",
+    near: "Shortcut for homes on this network",
+    nearText: "Enter the setup code that each home’s gateway shows.",
+    remove: "Remove the added homes",
   },
   key: {
     title: "Protect the admin key",
@@ -186,16 +202,15 @@ export const en = {
     save: "Download file",
     saved: "I have saved the key file and the passphrase",
     savedDone: "Delete key from gateway",
+    missing: "Choose a stronger passphrase first.",
   },
   settled: {
     title: "Setup is complete",
     street: (street: string, count: number) => `${street}, ${homes(count)}`,
     household: "For the household",
-    ownerCode: (code: string) =>
-      `Give the household its owner code: ${code}. It can be used once to set their password.`,
     open: "Open dashboard",
     code: (code: string) => `New setup code: ${code}`,
-    codeText: "Write it down for the household. The previous setup code no longer works.",
+    codeText: "The previous setup code no longer works.",
     homes: "Homes",
     you: "This home",
     has: "Ready",
@@ -206,25 +221,40 @@ export const en = {
     noBlock: "The first 15-minute interval is being measured. The first block follows when it ends.",
     blocks: (count: number) => (count === 1 ? "1 block" : `${count} blocks`),
     noAgent: "The gateway is starting. This can take up to a minute.",
-    clock:
-      "The clock is not synchronised yet. The gateway reads the meters but cannot sign readings until it is.",
+    clock: "The gateway reads the meters, but cannot sign readings or create invitations.",
     meters: "Meters",
     neverRead: "No reading yet",
     reading: (age: string) => `Last read ${age}`,
     neighbours: (connected: number, all: number) => `${connected} of ${all} other gateways online`,
-    admit: "Add a new home",
+    admit: "Add a home on this network",
     admitText:
       "You need the admin key file and its passphrase. If your street uses member voting, the homes then vote on the new home.",
     keyFile: "Admin key file",
     admitted: (name: string) => `${name} has been added.`,
+    sheetText:
+      "Print the handover sheet, or save it as a PDF. It has the dashboard’s address, the codes and what to do in a fault.",
+    alone: "No other home has joined yet",
+    aloneText: "Create an invitation for each home below, and leave this gateway on.",
+    unreached: "No other home can be reached",
+    unreachedText:
+      "This is normal for a few minutes after joining. If it lasts, check that the other gateways are on and that each home is online. Between different routers, at least one home must accept connections on TCP port 4001, or the street needs a relay.",
+    noAgentText:
+      "If it takes longer, run “sudo edso doctor” on the gateway. Without the service, run “edso start”.",
+    admitName: "Home",
+    admitMissing: "Enter the home’s setup code, select the admin key file and enter its passphrase.",
+    keyChosen: (file: string) => `Selected: ${file}`,
   },
   roles: { consumption: "Consumption", generation: "Generation", grid: "Grid meter" },
+  clock: enGateway.clock,
+  own: enGateway.own,
+  sheet: enGateway.sheet,
   invite: enInvitations.invite,
   invited: enInvitations.invited,
   prices: enPrices.prices,
   summary: enPrices.summary,
   change: enPrices.change,
   refusals: {
+    ...enGateway.refusals,
     ...enInvitations.refusals,
     ...enPrices.refusals,
     PAGE_NOT_NOW: "The setup was changed from another device. The page now shows the current state.",
@@ -241,7 +271,8 @@ export const en = {
       "That home is no longer visible on the network. Check that its gateway is switched on.",
     FOUNDING_AMBIGUOUS: "Two homes have this name. Rename one of them.",
     FOUNDING_TAKEN: "Another home in the street already uses this name or this meter.",
-    FOUNDING_LEFT: "A home that you added is no longer available. It may have joined another street.",
+    FOUNDING_LEFT:
+      "A home that you added is no longer available. Go back, remove the added homes and add the others again.",
     FOUNDING_ALONE: "A street needs at least two homes.",
     FOUNDING_OTHER_STREET: "The homes were added to a street with a different name.",
     FOUNDING_KEY_FORMER: "This admin key has been replaced. Select the file with the new key.",
@@ -255,8 +286,7 @@ export const en = {
     FOUNDING_STREET_NAME: "The street name is invalid. Use letters (a to z), digits and hyphens.",
     FOUNDING_REFUSED: "That gateway rejected the request. It may already belong to a street.",
     FOUNDING_INTERVAL: "This interval length is not supported.",
-    FOUNDING_CLOCK:
-      "The gateway’s clock is not synchronised yet. Check its internet connection, wait a minute and try again.",
+    FOUNDING_CLOCK: "The gateway’s clock is not set. Set it, then try again.",
     FOUNDING_MALFORMED: "The device that responded is not an edso gateway, or it runs a different version.",
     BACKUP_PASSPHRASE_WEAK: "This passphrase is too easy to guess. Choose another one.",
     API_UNREACHABLE: "The gateway is still starting. Try again in a minute.",

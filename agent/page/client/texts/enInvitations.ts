@@ -4,9 +4,9 @@
 
 export const enInvitations = {
   invite: {
-    title: "Invite a home with its own router",
+    title: "Invite a home",
     name: "Name of the new home",
-    nameHint: "The new gateway must be set up with the same name.",
+    nameHint: "Use letters (a to z) or digits. The home can choose a display name in any script.",
     address: "Public address of this home (optional)",
     addressHint:
       "Enter the router’s dynamic DNS name if it has one, because IP addresses often change overnight.",
@@ -17,10 +17,11 @@ export const enInvitations = {
     picture: "Invitation QR code",
     care: "The invitation is shown only once. Keep it secret, take it with you, and do not leave a copy in this home.",
     done: "Close invitation",
+    nameSeen: (name: string) => `Its permanent short name will be ${name}.`,
   },
   invited: {
     title: "Join with an invitation",
-    way: "The street was created in a home with a different router.",
+    way: "This is the usual way. The home that created the street gives you an invitation.",
     code: "Invitation code",
     codeHint: "Type the code, or scan the QR code with your camera and paste the result.",
     file: "Or select the invitation file",
@@ -28,26 +29,28 @@ export const enInvitations = {
     address: "New public address",
     join: "Join the street",
     soon: "This home has been accepted and usually becomes active within an hour. Leave the gateway on. If your street uses member voting, the homes must approve it first.",
+    rename: (name: string) => `Use the short name ${name}`,
   },
   refusals: {
     INVITATION_MISTYPED:
       "The invitation code has an incorrect or missing character. Check it group by group, or use the invitation file.",
     INVITATION_NEWER: "This invitation was created by a newer version of edso. Update this gateway first.",
-    INVITATION_EXPIRED: "This invitation has expired. Ask for a new one.",
+    INVITATION_EXPIRED:
+      "This invitation has expired. Ask the holder of the admin key for a new one, and enter it here. The meters stay set up.",
     INVITATION_USED:
       "Another gateway has already used this invitation. Report this to the person who invited you, and ask for a new one.",
     INVITATION_REPLACED: "This invitation has been replaced. Use the newer invitation for this home.",
     INVITATION_UNKNOWN:
       "This invitation was not recognised. It was altered, or it expired a long time ago. Ask for a new one.",
     INVITATION_OTHER_HOME:
-      "This invitation is for %. Go back and give this home that name, or use the invitation for this home.",
+      "This invitation is for %. If that is this home, take that short name. Otherwise use this home’s own invitation.",
     INVITATION_REFUSED:
       "This home could not be added to the street (%). Check its name and meters, then try again.",
     INVITATION_UNREACHABLE:
-      "The inviting gateway is not responding. Check that it is switched on and that both homes are online, then try again.",
+      "The inviting gateway is not responding. Check that it is switched on, that both homes are online and that its router forwards TCP port 4001. If its public address has changed, enter the new one above.",
     INVITATION_ANSWER: "The inviting gateway sent an invalid response. Update both gateways.",
     INVITATION_NO_WAY:
-      "This gateway cannot be reached from the internet. Forward port 4001 on the router and enter its public address here, or invite from another home.",
+      "This gateway cannot be reached from the internet. Forward TCP port 4001 to it on the router, and enter the router’s public address above. Otherwise invite from another home, or add a relay to edso.yaml.",
     INVITATION_ADDRESS:
       "The address is invalid. Enter a host name such as home.example.org, or an IPv4 address.",
     INVITATION_NAME: "The home’s name is invalid. Use letters (a to z), digits and hyphens.",

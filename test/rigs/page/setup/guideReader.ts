@@ -8,7 +8,7 @@ import { PHONE, pageFlaws } from "../../../support/pageFlaws.ts";
 /** The text of a control to tap, or the label of a field with the text to type or the file to select. */
 export type Action = string | readonly [label: string, value: string | { readonly file: string }];
 
-const GUIDES = ["get-started/sd-card.md", "get-started/set-prices.md", "guides/household/dashboard.md"];
+const GUIDES = ["get-started/setup-wizard.md", "get-started/set-prices.md", "guides/household/dashboard.md"];
 
 export class GuideReader {
   /** What axe-core found on the screens that were photographed, and the controls that no guide names. */

@@ -21,7 +21,7 @@ import {
   withColourKey,
 } from "../components.ts";
 import { downloadCsv } from "../downloadCsv.ts";
-import type { Live } from "../live.ts";
+import { homeName, type Live } from "../live.ts";
 import {
   amount,
   dateText,
@@ -95,10 +95,8 @@ export function lineTitle({ kind, counterparty, reason, isReversal, isRestOfCond
   if (isRestOfCondition) return t.money.rest;
   if (reason !== null)
     return `${isReversal ? t.money.reversal : t.money.kinds.payment}: ${isolateName(reason)}`;
-  if (kind === "sold") return t.money.soldTo(isolateName(counterparty ?? ""));
-  return kind === "bought"
-    ? t.money.boughtFrom(isolateName(counterparty ?? ""))
-    : (t.money.kinds[kind] ?? kind);
+  if (kind === "sold") return t.money.soldTo(homeName(counterparty ?? ""));
+  return kind === "bought" ? t.money.boughtFrom(homeName(counterparty ?? "")) : (t.money.kinds[kind] ?? kind);
 }
 
 function result({ earned, paid, saved, supplier }: Money, isPartial: boolean, settled: string): Child {

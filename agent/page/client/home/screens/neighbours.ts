@@ -14,8 +14,8 @@ import {
   typedField,
   whenLoaded,
 } from "../components.ts";
-import type { Live } from "../live.ts";
-import { energy, isolateName, t } from "../messages.ts";
+import { homeName, type Live } from "../live.ts";
+import { energy, t } from "../messages.ts";
 import { askStreet } from "../queries.ts";
 import { total } from "../sums.ts";
 import { change, redraw, view } from "../view.ts";
@@ -31,7 +31,7 @@ export function neighbours(live: Live, route: readonly string[]): Child {
   const period = route[0] === "last" ? "last" : "today";
   const { name, dso } = live.home;
   const keeper =
-    dso === null ? t.neighbours.noKeeper : t.neighbours.keeperText(dso === name ? t.title : isolateName(dso));
+    dso === null ? t.neighbours.noKeeper : t.neighbours.keeperText(dso === name ? t.title : homeName(dso));
   return [
     head("neighbours", ["today", "last"], period),
     live.home.ownVote !== undefined && h("a", { class: "button", href: "#/neighbours/votes" }, t.votes.title),
@@ -63,7 +63,7 @@ function ownTrades({ pairs }: StreetView, own: string): Child {
   const rows = pairs
     .filter(({ from, to }) => from === own || to === own)
     .map(({ from, to, wh }) =>
-      row(from === own ? t.money.soldTo(isolateName(to)) : t.money.boughtFrom(isolateName(from)), energy(wh)),
+      row(from === own ? t.money.soldTo(homeName(to)) : t.money.boughtFrom(homeName(from)), energy(wh)),
     );
   return rows.length > 0 && section(t.neighbours.yours, folded([], rows));
 }
@@ -71,7 +71,7 @@ function ownTrades({ pairs }: StreetView, own: string): Child {
 function allHomes({ homes }: StreetView, own: string): Child {
   const wanted = (view.typed.find ?? "").trim().toLowerCase();
   const rows = homes
-    .filter(({ name }) => name.toLowerCase().includes(wanted))
+    .filter(({ name }) => `${name} ${homeName(name)}`.toLowerCase().includes(wanted))
     .sort(
       (one, other) =>
         Number(other.name === own) - Number(one.name === own) ||
@@ -79,7 +79,7 @@ function allHomes({ homes }: StreetView, own: string): Child {
     )
     .map(({ name, gaveWh, gotWh, isSilent }) =>
       row(
-        name === own ? h("b", {}, t.neighbours.you) : isolateName(name),
+        name === own ? h("b", {}, t.neighbours.you) : homeName(name),
         ...[gaveWh, gotWh].map((wh) => (isSilent ? t.unknown : energy(wh))),
       ),
     );

@@ -1,0 +1,59 @@
+/** The German texts for the clock, the page about this gateway and the handover sheet. */
+import type { enGateway } from "./enGateway.ts";
+
+export const deGateway: typeof enGateway = {
+  clock: {
+    title: "Uhr stellen",
+    lead: "Noch hat kein Zeitserver die Uhr des Gateways gestellt.",
+    text: "Mit Internetzugang verschwindet diese Seite innerhalb einer Minute. Prüfen Sie andernfalls die Uhrzeit dieses Geräts und übernehmen Sie sie. Ein Haushalt, der einer Gemeinschaft beitritt, kann die Zeit auch von seinen Nachbarn beziehen.",
+    gateway: "Gateway",
+    device: "Dieses Gerät",
+    use: "Zeit dieses Geräts übernehmen",
+    later: "Ohne Uhrzeit fortfahren",
+    unset: "Die Uhr ist nicht gestellt",
+    check: "Uhr prüfen",
+    untilRestart: "Ohne Zeitserver müssen Sie dies nach jedem Stromausfall wiederholen.",
+    done: "Die Uhrzeit ist bestätigt. Das Gateway verwendet sie innerhalb von 10 Sekunden.",
+  },
+  own: {
+    title: "Dieses Gateway",
+    nameInvalid: "Verwenden Sie mindestens einen Buchstaben oder eine Ziffer und keine unsichtbaren Zeichen.",
+    contact: "Kontaktdaten des Installateurs",
+    contactHint: "Lassen Sie das Feld leer, um das Blatt von Hand auszufüllen.",
+    save: "Speichern",
+    saved: "Ihre Änderungen sind gespeichert.",
+    print: "Übergabeblatt drucken",
+  },
+  sheet: {
+    title: "Übergabeblatt",
+    street: (street, name) => `Dieser Haushalt ist ${name} in der Gemeinschaft ${street}.`,
+    dashboard: "Ihre Übersicht",
+    picture: "QR-Code mit der Adresse der Übersicht",
+    atHome: "Scannen Sie im Heimnetz den QR-Code oder geben Sie die Adresse ein.",
+    anywhere: "Scannen Sie den QR-Code oder geben Sie die Adresse ein.",
+    otherwise: (addresses) => `Falls sie sich nicht öffnet, versuchen Sie ${addresses}`,
+    ownerCode: "Besitzercode: für Sie",
+    ownerCodeText: "Damit legen Sie beim ersten Besuch Ihr Passwort fest. Er gilt nur einmal.",
+    ownerCodeUsed:
+      "Er wurde bereits verwendet. Melden Sie sich mit Ihrem Passwort an. Wenn Sie es vergessen, erhalten Sie von Ihrem Installateur einen neuen Besitzercode.",
+    setupCode: "Einrichtungscode: für den Installateur",
+    setupCodeText:
+      "Er öffnet die Einrichtung für spätere Arbeiten am Gateway. Im Alltag brauchen Sie ihn nicht.",
+    keep: "Bewahren Sie dieses Blatt vertraulich auf. Ihre Nachbarn brauchen keinen der Codes.",
+    serial: (serial) => `Seriennummer ${serial}`,
+    fault: "Bei einer Störung",
+    faultSteps: [
+      "Öffnen Sie die Übersicht und wählen Sie „Status“. Dort steht, was gestört ist und was zu tun ist.",
+      "Wenn sich die Übersicht nicht öffnet, prüfen Sie Strom und Netzwerk des Gateways. Ziehen Sie für zehn Sekunden den Stecker und warten Sie danach fünf Minuten.",
+      "Wenn nach einem Stromausfall die Uhr nicht gestellt ist, wählen Sie unten in der Übersicht „Dieses Gateway“ und übernehmen Sie die Zeit Ihres Telefons.",
+      "Wenn die Störung bleibt, wenden Sie sich an Ihren Installateur. Die Zähler zählen währenddessen weiter. Öffnen Sie den Zählerschrank nie selbst.",
+    ],
+    installer: "Ihr Installateur",
+  },
+  refusals: {
+    PAGE_CLOCK_SYNCHRONISED:
+      "Ein Zeitserver hat die Uhr des Gateways gestellt, und dieses Gerät zeigt eine andere Zeit. Korrigieren Sie die Zeit auf diesem Gerät.",
+    PAGE_CLOCK_UNSETTABLE:
+      "In dieser Installation kann die Weboberfläche die Uhr nicht stellen. Stellen Sie sie auf dem Gateway mit „sudo date --set“ und versuchen Sie es erneut.",
+  },
+};

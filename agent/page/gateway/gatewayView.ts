@@ -1,0 +1,54 @@
+/** The facts about this gateway that its owner sees at `#/gateway` and on the handover sheet. */
+import { readDisplayNames, readOwnDisplayName } from "../../config/stored/displayNameFiles.ts";
+import { readOwnEnrolment } from "../../config/stored/ownEnrolment.ts";
+import { PageError } from "../pageError.ts";
+import type { PageParts } from "../pageParts.ts";
+import type { ClockState } from "../pageState.ts";
+
+export type GatewayView = {
+  readonly name: string;
+  /** Empty if the home has none. */
+  readonly displayName: string;
+  readonly street: string;
+  readonly hostname: string;
+  /** The gateway's IPv4 addresses on the local network. */
+  readonly addresses: readonly string[];
+  /** The address of the HTTPS proxy, or null if there is none. */
+  readonly origin: string | null;
+  readonly setupCode: string;
+  /** Null once the household has set its password. */
+  readonly ownerCode: string | null;
+  readonly meters: readonly { readonly role: string; readonly serial: string }[];
+  /** How to reach the installer. Empty if nobody has entered it. */
+  readonly contact: string;
+  readonly clock: ClockState;
+};
+
+/**
+ * Collects the view. It works without the agent, because the sheet is also for a gateway with a fault.
+ *
+ * @throws PageError `PAGE_NOT_NOW` before the gateway is in a street
+ */
+export async function gatewayView({ modules, memory }: PageParts): Promise<GatewayView> {
+  const { dataDirectory, clock } = modules;
+  const place = await modules.founding.own();
+  if (place.kind !== "member") throw new PageError("PAGE_NOT_NOW", { place: place.kind });
+  const agent = await modules.agentState();
+  // After a meter was replaced, only the agent knows the new serial number.
+  const running = (agent?.meters ?? []).flatMap(({ role, serial }) => (serial ? [{ role, serial }] : []));
+  const meters = running.length > 0 ? running : ((await readOwnEnrolment(dataDirectory))?.body.meters ?? []);
+  const known = new Map(Object.entries(readDisplayNames(dataDirectory)));
+  return {
+    name: place.name,
+    displayName: readOwnDisplayName(dataDirectory) ?? known.get(place.name) ?? "",
+    street: place.microgridId,
+    hostname: modules.hostname,
+    addresses: modules.addresses(),
+    origin: modules.proxy?.origin ?? null,
+    setupCode: place.code,
+    ownerCode: await modules.household.files.firstCode().catch(() => null),
+    meters: meters.map(({ role, serial }) => ({ role, serial })),
+    contact: memory.contact,
+    clock: { nowMs: clock.nowMs(), isSet: (await clock.isSet()) && agent?.isClockSet !== false },
+  };
+}
