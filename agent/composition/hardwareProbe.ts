@@ -23,6 +23,7 @@ export async function probeHardware(
   const meters = lines.flatMap(({ config, line }) =>
     config.meters.map((meter) => ({
       ...meteredMeter({ line, meter }, logger),
+      serial: meter.serial,
       name: meter.point ?? meter.role,
     })),
   );

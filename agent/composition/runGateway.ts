@@ -7,7 +7,7 @@ import manifest from "../../package.json" with { type: "json" };
 import { openClock } from "../adapters/clock/openClock.ts";
 import { systemClock } from "../adapters/clock/systemClock.ts";
 import { claimGateway } from "../adapters/http/gatewayClaim.ts";
-import { ApiServer } from "../adapters/http/server.ts";
+import { ApiServer, type ApiServerModules } from "../adapters/http/server.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { batchVerify } from "../adapters/signer/batchVerify.ts";
 import { openSigner } from "../adapters/signer/fileSigner.ts";
@@ -40,7 +40,7 @@ import { type RunStart, superviseRuns } from "../services/supervisor.ts";
 import { renounce } from "../services/voting/renounce.ts";
 import { ledgerDirectory, openDisk, refuseNewerDisk } from "./disk.ts";
 import { startInvitationService } from "./invitationService.ts";
-import { actuatorsOf, meteredMeter, openLines, switchesOf } from "./lines.ts";
+import { actuatorsOf, meteredMeter, type OpenedLine, openLines, switchesOf } from "./lines.ts";
 import { openMetrics, startMonitoring } from "./monitoring.ts";
 import { directoryForGridAdmin, ownStreet } from "./ownStreet.ts";
 import { priceModulesOf } from "./prices.ts";
@@ -142,12 +142,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     await submit(config.dataDirectory, agent.view, logger);
   closers.push(await startInvitationService(config, agent, { reception: visitorAccess, clock, logger }));
   const expose = await startMonitoring(config, { agent, metrics, clock, logger, self }, closers);
-  const probeHardware = async () => (await import("./hardwareProbe.ts")).probeHardware(config, lines, shared);
-  await serveApi(
-    config,
-    { view: agent.view, lender: lenderOf(lines), expose, probeHardware, logger },
-    closers,
-  );
+  await serveApi(config, lines, { view: agent.view, expose, clock, logger }, closers);
   return agent.view;
 }
 
@@ -159,10 +154,14 @@ function reportsOf({ clock }: Config) {
 
 async function serveApi(
   config: Config,
-  served: ConstructorParameters<typeof ApiServer>[1],
+  lines: readonly OpenedLine[],
+  { clock, ...served }: Omit<ApiServerModules, "lender"> & { readonly clock: Clock },
   closers: Closers,
 ) {
-  const api = new ApiServer({ socketPath: config.api.socket }, served);
+  const probeHardware = async () =>
+    (await import("./hardwareProbe.ts")).probeHardware(config, lines, { clock, logger: served.logger });
+  const modules = { ...served, lender: lenderOf(lines), probeHardware };
+  const api = new ApiServer({ socketPath: config.api.socket }, modules);
   await api.start();
   closers.push(() => api.stop());
 }

@@ -51,7 +51,7 @@ function wifiCause({ ssid, hasAdapter, supplicant }: WifiFacts): Cause {
   return unjoinedCause(securityOf(ssid, supplicant));
 }
 
-/** @param offered the security flags of each access point in range that has the network's name */
+/** Explains a failure to join from the security flags of the access points that have the network's name. */
 function unjoinedCause(offered: readonly string[]): Cause {
   if (offered.length === 0)
     return {

@@ -216,6 +216,7 @@ function fakeDependencies(): Omit<MeterDependencies, "terminal" | "loadVerify" |
         bids: unreachable,
         placeBid: unreachable,
         queuePrices: unreachable,
+        probeHardware: unreachable,
         votes: unreachable,
         propose: unreachable,
         vote: unreachable,

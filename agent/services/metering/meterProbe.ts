@@ -6,8 +6,9 @@ import type { Meter } from "../../ports/meter.ts";
 import type { MeteredMeter } from "./meterReader.ts";
 
 /** A meter to test, with the name under which it is shown. */
-export type ProbedMeter = Pick<MeteredMeter, "serial" | "definition" | "unitId" | "isUtility" | "meter"> & {
+export type ProbedMeter = Pick<MeteredMeter, "definition" | "unitId" | "isUtility" | "meter"> & {
   readonly name: string;
+  readonly serial: string;
 };
 
 /** Enough reads to show a bus that loses every few responses. */

@@ -67,6 +67,7 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     bids: never,
     placeBid: never,
     queuePrices: never,
+    probeHardware: never,
     votes: never,
     propose: never,
     vote: never,

@@ -235,6 +235,7 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       bids: never,
       placeBid: never,
       queuePrices: never,
+      probeHardware: never,
       votes: never,
       propose: never,
       vote: never,
