@@ -211,6 +211,13 @@ export const RIGS: readonly RigRow[] = [
     short: { kind: "load" },
   },
   {
+    name: "page-proxy",
+    description: "puts nginx in front of the web UI, with the guide's configuration",
+    module: "rigs/page/proxy.ts",
+    needs: ["nginx", "openssl"],
+    short: { kind: "load" },
+  },
+  {
     name: "site-sim",
     description: "simulates sites and checks their accounts",
     module: "rigs/site/sim.ts",
