@@ -161,8 +161,12 @@ const MONEY: Rows = {
     load: async (base) => (await import("./market/dues.ts")).duesCommand(await withVerify(base)),
   },
   bill: {
-    summary: "issue a site's bills as HTML and CSV",
+    summary: "issue a site's bills as PDF, HTML and CSV",
     load: async (base) => (await import("./site/accounts/bill.ts")).billCommand(await withVerify(base)),
+  },
+  sepa: {
+    summary: "create SEPA files for direct debits and payouts",
+    load: async (base) => (await import("./site/accounts/sepa.ts")).sepaCommand(await withVerify(base)),
   },
 };
 

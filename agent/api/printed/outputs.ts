@@ -28,6 +28,7 @@ import * as market from "./market.ts";
 import * as meter from "./meter.ts";
 import { lightView, ocmfView, provenView } from "./proof.ts";
 import { RECORDS_OUTPUTS } from "./records.ts";
+import { sepaFilesView, sepaPlanView } from "./sepa.ts";
 import * as statement from "./statement.ts";
 import * as street from "./street.ts";
 import { importedPricesView, shownTariffView } from "./tariff.ts";
@@ -39,6 +40,8 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.bids/1": bidsView,
   "edso.bill/1": billView,
   "edso.bills/1": billsView,
+  "edso.sepa-files/1": sepaFilesView,
+  "edso.sepa-plan/1": sepaPlanView,
   "edso.block/2": ledger.blockView,
   "edso.boards/1": boardsView,
   "edso.charter/1": streetInfoView,

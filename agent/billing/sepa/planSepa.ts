@@ -1,7 +1,7 @@
 /**
  * Determines the direct debits or payouts that issued bills call for.
  *
- * @source docs/reference/sepa.md
+ * @source docs/reference/bills.md, "SEPA files"
  */
 
 import type { SepaBatch, SepaOrder, SkippedOrder } from "../../api/printed/sepa.ts";

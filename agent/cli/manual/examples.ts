@@ -92,6 +92,7 @@ export const EXAMPLES: readonly Example[] = [
     "edso bill --all --from 2026-11 --to 2026-12 --draft --out ./bills",
     "Preview November's bills without issuing them.",
   ],
+  ["edso sepa debits --out ./bank", "Create the direct debits for the newest bills."],
   ["edso policy check policy.yaml", "Check a policy file and show its prices."],
   ["edso vote yes 1", "Vote for proposal 1."],
   ["edso ledger verify", "Recompute every stored block and check its signatures."],

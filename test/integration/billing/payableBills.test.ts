@@ -1,0 +1,75 @@
+/** Checks that bills can be paid and booked, and that no amount is collected twice. */
+
+import { readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import type { BillsView } from "../../../agent/api/printed/bills.ts";
+import type { SepaPlanView } from "../../../agent/api/printed/sepa.ts";
+import { saveBatch } from "../../../agent/billing/sepa/batchFiles.ts";
+import { withBilledHouse } from "../../support/billedHouse.ts";
+import { failsWith } from "../../support/failure.ts";
+
+const test = suite("payable bills");
+/** The clocks go forward on the second of these three days. */
+const DAYS = "--from 2025-03-29 --to 2025-04-01";
+const ZONE = "timeZone: Europe/Berlin\n";
+
+test("a bill counts whole days and later payments, and is collected once", () =>
+  withBilledHouse(async ({ ok, run, code, until, directory }) => {
+    const out = join(directory, "out");
+    const bill = async (more = "") =>
+      (JSON.parse(await ok(`bill 1 ${DAYS} --yes --json --out ${out}${more}`)) as BillsView).bills[0]!;
+    const debits = async (): Promise<SepaPlanView> => JSON.parse(await ok(`sepa debits --json --out ${out}`));
+    await until("2025-04-01 01:00");
+    await ok("site book 0.50 --from cash --to 1 --on 2025-04-01 --text Cash");
+    const { figures } = (await bill()).bill;
+    assert.is(figures.lines.find(({ kind }) => kind === "standing")?.microCoins, "600000");
+    const page = await readFile(join(out, "0001-bill-1.html"), "utf8");
+    for (const text of ["3\u00a0days", "Paid since 1 Apr 2025", "Payment: Cash", "Flat 1, "])
+      assert.match(page, text);
+    assert.match(await readFile(join(out, "all.csv"), "utf8"), ",2025-03-29,2025-03-31,");
+    const { energyWh } = JSON.parse(
+      await ok(`statement --member 0001 --by month ${DAYS} --time-zone Europe/Berlin --json`),
+    );
+    assert.is(energyWh.consumed, figures.meteredWh + figures.gapWh);
+
+    assert.equal(
+      (await debits()).skipped.map(({ reason }) => reason),
+      ["no-mandate"],
+    );
+    assert.is(await code("sepa details 1 --iban AT611904300234573202"), "CLI_USAGE");
+    await ok("sepa details 1 --iban AT611904300234573201 --mandate-id M-1 --mandate-date 2025-03-01");
+    const { batch } = await debits();
+    assert.equal(
+      batch?.orders.map(({ cents }) => cents),
+      [figures.dueCents - 50],
+    );
+    await failsWith(() => saveBatch(directory, batch!), "SEPA_BUSY");
+    await ok("site tenant 1 --name Other");
+    assert.is((await bill(" --correct")).bill.corrects, 1);
+    const rows = (await readFile(join(out, "bookkeeping.csv"), "utf8"))
+      .trim()
+      .split("\r\n")
+      .map((row) => row.split(","));
+    const gross = (type: string) =>
+      rows.reduce((sum, row) => sum + (row[4] === type ? Math.round(100 * Number(row[11])) : 0), 0);
+    assert.equal([gross("reversal"), gross("bill")], [-figures.totalCents, figures.totalCents]);
+    assert.equal(
+      (await debits()).skipped.map(({ reason }) => reason),
+      ["waiting"],
+    );
+    assert.is(await code("sepa cancel 7 --yes"), "SEPA_FILE_UNKNOWN");
+    await ok("sepa cancel 1 --yes");
+    assert.match((await debits()).batch?.orders[0]?.endToEndId ?? "", /^RF\d{14}-D2-1$/);
+    await writeFile(join(directory, "accounts/sepa/1.json"), "{}");
+    assert.is(await code("sepa debits"), "SEPA_RECORD_DAMAGED");
+
+    await writeFile(join(directory, "bill.yaml"), `${ZONE}taxPercent: { usual: 19 }\nnotes: New bank\n`);
+    assert.is((await bill()).standing, "issued");
+    assert.match((await run(`bill 2 ${DAYS} --draft`)).error, "issuer and currency are missing");
+    await rm(join(directory, "accounts/sepa"), { recursive: true });
+    assert.is(await code("sepa debits"), "SEPA_NOT_SET_UP");
+  }));
+
+test.run();
