@@ -3,6 +3,12 @@ import { AgentError } from "../core/errors.ts";
 
 export class BillingError extends AgentError<
   | "ACCOUNT_UNKNOWN"
+  | "BANK_ANSWER"
+  | "BANK_FILE_FORMAT"
+  | "BANK_FILE_INVALID"
+  | "BANK_OTHER_ACCOUNT"
+  | "BANK_OTHER_CURRENCY"
+  | "BANK_PLAN_CHANGED"
   | "BILL_FILE_LOST"
   | "BILL_NOT_SETTLED"
   | "BILL_OVERLAPS"

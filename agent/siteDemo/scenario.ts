@@ -11,7 +11,7 @@ import { usageOf } from "../billing/accounts/usage.ts";
 import { centsOf, microCoinsPerCent } from "../billing/bills/figures.ts";
 import { invoiceBookings } from "../billing/bills/invoice.ts";
 import { planMoves } from "../billing/moves/planMoves.ts";
-import { planPayments } from "../billing/payments/planPayments.ts";
+import { paymentSteps } from "../billing/payments/sitePayments.ts";
 import { readBillSettings } from "../config/policy/billSettings.ts";
 import { changeTenants } from "../config/stored/tenantsFile.ts";
 import { shortCoins } from "../core/market/coins.ts";
@@ -175,11 +175,9 @@ async function pay(
   accounts: readonly SiteAccount[],
   amount: bigint,
 ): Promise<void> {
-  const rows = accounts.map((account, line) => ({ line, account, amount, date: scenario.dateOf(day) }));
-  queueSteps(
-    scenario,
-    planPayments(await currentAccounts(scenario), rows).flatMap(({ steps }) => steps),
-  );
+  const [kind, date] = [amount > 0n ? "payment" : "bounced", scenario.dateOf(day)] as const;
+  const bookings = accounts.map((account) => ({ kind, account, amount, date }));
+  queueSteps(scenario, paymentSteps(await currentAccounts(scenario), bookings));
 }
 
 async function replace(scenario: Scenario, name: string): Promise<string> {

@@ -1,7 +1,7 @@
 /** The column headings of the CSV files that people give to edso. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type PaymentTerms, readPaymentFile } from "../../agent/billing/payments/paymentFile.ts";
+import { meaningOf } from "../../agent/billing/bank/headings.ts";
 import { readMeteringPointList } from "../../agent/cli/site/meteringPointList.ts";
 import {
   readFeedInRequestTable,
@@ -20,14 +20,12 @@ export type Refusal = (path: string) => Promise<string>;
  */
 export async function columnPhrases(directory: string): Promise<Surface> {
   const clock = {} as TableClock;
-  const terms = { settings: { currency: "EUR" } } as PaymentTerms;
   const readers = [
-    [CSV_TABLES.payments, (path: string) => readPaymentFile(path, terms)],
     [CSV_TABLES.points, (path: string) => readMeteringPointList(path, { lines: [], definitions: [] })],
     [CSV_TABLES.feedIn, (path: string) => readFeedInRequestTable(path, clock)],
     [CSV_TABLES.supply, (path: string) => readSupplyTable(path, clock)],
   ] as const;
-  const found: Surface[] = [];
+  const found: Surface[] = [paymentPhrases()];
   for (const [table, read] of readers) {
     const refusal: Refusal = (path) =>
       read(path).then(String, (error) => JSON.stringify(error.faults ?? null));
@@ -58,5 +56,25 @@ export async function headingPhrases(table: CsvTable, refusal: Refusal, director
       if (twice === (await refusalOf(own, heading)))
         phrases.push(`column heading "${heading}" for ${column} of ${table.name}`);
   }
+  return Object.fromEntries(phrases.map((phrase) => [phrase, ""]));
+}
+
+/** Returns those headings of a payment file that the product reads as the released column. */
+function paymentPhrases(): Surface {
+  const { name, columns } = CSV_TABLES.payments;
+  const fields: Readonly<Record<string, readonly string[]>> = {
+    side: ["direction"],
+    description: ["reference", "details"],
+    memo: ["reference"],
+    name: ["payer"],
+  };
+  const phrases = Object.entries(columns).flatMap(([column, others]) => {
+    const isRead = (heading: string) =>
+      (fields[column] ?? [column]).includes(meaningOf(heading)?.field ?? "");
+    return [
+      ...(isRead(column) ? [`column ${column} of ${name}`] : []),
+      ...others.filter(isRead).map((heading) => `column heading "${heading}" for ${column} of ${name}`),
+    ];
+  });
   return Object.fromEntries(phrases.map((phrase) => [phrase, ""]));
 }

@@ -123,7 +123,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "config-imports",
     from: /^agent\/config\//,
-    may: [/^agent\/(core|files|config)\//, /^node:(fs|fs\/promises|path)$/, NPM],
+    may: [/^agent\/(core|files|config)\//, /^node:(fs|fs\/promises|path|zlib)$/, NPM],
   },
   {
     rule: "founding-imports",
@@ -248,6 +248,7 @@ export const HOMES: readonly Home[] = [
   { library: /^@lydell\/node-pty$/, home: /^drivers\/simulator\// },
   { library: /^commander$/, home: /^agent\/cli\// },
   { library: /^csv-parse\/sync$/, home: /^agent\/config\/text\/tableFile\.ts$/ },
+  { library: /^sax$/, home: /^agent\/config\/text\/xmlElements\.ts$/ },
   { library: /^yaml$/, home: /^agent\/config\// },
   {
     library: /^zod$/,
@@ -338,7 +339,7 @@ export const LAYER_ORDERS: readonly LayerOrder[] = [
       ["failures"],
       ["terminal"],
       ["dependencies", "lazyObject"],
-      ["options"],
+      ["options", "bankImport"],
       ["ledger"],
       ["grid"],
       ["gateway", "meter", "statement", "market", "tariff", "admin", "backup", "street", "update", "demo"],
@@ -383,7 +384,7 @@ export const LAYERS: readonly RegExp[] = [
   /^agent\/(main|compat|replay|markup|storedBlocks|ticks|timers|turns)\.ts$/,
   /^agent\/(codes|files|config|ports|api|services|composition|siteDemo|rewind|billing|estimate|totals|founding|page)\//,
   /^agent\/cli\/(program|commands|commandLine|help|dependencies|lazyObject)\.ts$/,
-  /^agent\/cli\/(failures|records|field|manual|proof|terminal|options|gateway|meter|ledger|statement|market|tariff|admin|backup|site|street|update|demo|estimate|council|grid)\//,
+  /^agent\/cli\/(failures|bankImport|records|field|manual|proof|terminal|options|gateway|meter|ledger|statement|market|tariff|admin|backup|site|street|update|demo|estimate|council|grid)\//,
   /^agent\/core\/(errors|units|bytes|integers|cbor|cborDecoder|codec|hash|portableSha256|signature|sealing|verdict)\.ts$/,
   /^agent\/core\/(council|metering|records|market|grid|site|membership|consensus|ledger|wire)\//,
   /^agent\/adapters\/(clock|machine|metrics|notifications|homeAssistant|router|transport|signer|journal|store|rings|records|prices|log|http|systemd|mdns)\//,

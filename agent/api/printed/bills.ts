@@ -3,6 +3,7 @@
  * the currency, and amounts that are owed are positive.
  */
 import * as z from "zod";
+import { bankImportView } from "./bankImport.ts";
 
 const periodFields = { fromMs: z.int(), toMs: z.int() };
 
@@ -171,5 +172,6 @@ export const siteStepsView = z.object({
   schema: z.literal("edso.site-steps/1"),
   steps: z.array(z.string()),
   sequences: z.array(z.int()).describe("The sequence numbers of the submitted transactions."),
+  import: bankImportView.optional().describe("Set only by `edso site pay`."),
 });
 export type SiteStepsView = z.infer<typeof siteStepsView>;

@@ -14,6 +14,9 @@ export const MAX_STATEMENT_BYTES = 64 * 1_048_576;
 /** More rows than a site with 4,096 accounts receives in a year. */
 export const MAX_STATEMENT_ROWS = 100_000;
 
+/** Longer texts are cut. A SEPA reference has 140 characters, and MT940 allows 390 for all details. */
+export const MAX_TEXT_CHARACTERS = 1_000;
+
 export type StatementFormat = "csv" | "xlsx" | "camt.052" | "camt.053" | "camt.054" | "mt940";
 
 /** How one column of a table was understood. */
@@ -39,7 +42,7 @@ export type StatementRow = {
   readonly date: string | null;
   /** Micro-coins, negative for money going out, or null if the amount cannot be read. */
   readonly amount: bigint | null;
-  /** Why the date or the amount cannot be read. */
+  /** Why the row cannot be booked as it stands, such as an unreadable date or amount. */
   readonly fault: (FaultAdvice & { readonly column: string }) | null;
   readonly currency: string | null;
   readonly status: RowStatus;
@@ -67,6 +70,8 @@ export type Statement = {
   readonly currency: string | null;
   /** Every column of a table, including the ignored ones. It is empty for CAMT and MT940. */
   readonly columns: readonly StatementColumn[];
+  /** The code page that was guessed, or null if the file is Unicode or plain ASCII. */
+  readonly guessedEncoding: string | null;
   /** Identifies a table's headings, or is null for CAMT and MT940. A mapping is kept under it. */
   readonly layout: string | null;
   /** The mapping that was applied, whether it was given or kept from an earlier import. */
@@ -80,6 +85,8 @@ export type StatementOptions = {
   readonly name: string;
   /** The currency whose code or symbol may stand beside an amount, or null to allow any. */
   readonly currency: string | null;
+  /** The limit for the file, and for what an archive unpacks to. The default is {@link MAX_STATEMENT_BYTES}. */
+  readonly maxBytes?: number | undefined;
   readonly dateOrder?: DateOrder | undefined;
   /** What the user says about the columns. It is applied on top of a kept mapping. */
   readonly mapping?: ColumnMapping | undefined;
@@ -102,3 +109,14 @@ export const EMPTY_ROW: StatementRow = {
   isReturn: false,
   originalAmount: null,
 };
+
+/** Joins the texts that are not empty into one line. */
+export function oneLine(...texts: readonly string[]): string {
+  return texts.join(" ").replace(/\s+/g, " ").trim().slice(0, MAX_TEXT_CHARACTERS);
+}
+
+/** Returns the currency that all rows with a currency have, or null. */
+export function commonCurrency(rows: readonly StatementRow[]): string | null {
+  const [currency = null, other] = new Set(rows.flatMap((row) => row.currency ?? []));
+  return other === undefined ? currency : null;
+}

@@ -71,6 +71,7 @@ export type QuestionReason =
   | "several-accounts"
   | "unknown-reference"
   | "money-out"
+  | "money-returned"
   | "return-with-fee"
   | "possible-duplicate"
   | "unknown-status";

@@ -13,6 +13,7 @@ import {
   selfContainedConfig,
 } from "../../config/settings/selfContainedConfig.ts";
 import { BANK_DETAILS_FILE } from "../../config/stored/bankDetailsFile.ts";
+import { BANK_IMPORTS_FILE } from "../../config/stored/bankImportsFile.ts";
 import { BILL_TEXTS_FILE } from "../../config/stored/billTextsFile.ts";
 import { ENROLMENT_FILE_NAME } from "../../config/stored/ownEnrolment.ts";
 import { MAX_TENANTS_BYTES, TENANTS_FILE } from "../../config/stored/tenantsFile.ts";
@@ -28,7 +29,7 @@ import { damaged } from "./sealing.ts";
 /** The name of the key directory inside a data directory. */
 export const KEYS_DIRECTORY = "keys";
 /** Files of a site that cannot be rebuilt from the ledger. */
-const SITE_FILES = [BILL_FILE_NAME, TENANTS_FILE, BANK_DETAILS_FILE, BILL_TEXTS_FILE];
+const SITE_FILES = [BILL_FILE_NAME, TENANTS_FILE, BANK_DETAILS_FILE, BANK_IMPORTS_FILE, BILL_TEXTS_FILE];
 const KEY_FILE = /^[a-z]+\.key$/;
 /** A secret key as 64 hexadecimal digits and a newline. */
 const MAX_KEY_BYTES = 65;
@@ -38,7 +39,7 @@ const MAX_PATH_CHARACTERS = 300;
 const MAX_NAME_CHARACTERS = 64;
 /** The only paths that a backup may contain, so that a restore cannot write anywhere else. */
 const PATH = new RegExp(
-  `^((edso|bill)\\.yaml|accounts/(tenants|bank-details|bill-texts)\\.json|genesis\\.cbor|enrolment\\.cbor|${KEYS_DIRECTORY}/[a-z]+\\.key|${DEFINITIONS_DIRECTORY}/[^/\\0]+\\.[yY][aA]?[mM][lL])$`,
+  `^((edso|bill)\\.yaml|accounts/(tenants|bank-details|bank-imports|bill-texts)\\.json|genesis\\.cbor|enrolment\\.cbor|${KEYS_DIRECTORY}/[a-z]+\\.key|${DEFINITIONS_DIRECTORY}/[^/\\0]+\\.[yY][aA]?[mM][lL])$`,
 );
 
 /** One file, with its path relative to the data directory. */

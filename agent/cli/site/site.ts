@@ -2,8 +2,9 @@
 
 import { Command } from "commander";
 import type { MeterDependencies } from "../dependencies.ts";
-import { bookCommand, cashierCommand, invoiceCommand, payCommand } from "./accounts/money.ts";
+import { bookCommand, cashierCommand, invoiceCommand } from "./accounts/money.ts";
 import { moveCommand } from "./accounts/move.ts";
+import { payCommand } from "./accounts/pay.ts";
 import { siteAccountsCommand, tenantCommand } from "./accounts/tenants.ts";
 import { siteCheckCommand } from "./check.ts";
 import { siteDemoCommand } from "./demo.ts";

@@ -40,13 +40,13 @@ export type ColumnField = (typeof COLUMN_FIELDS)[number];
 export const SKIP = "skip";
 
 /** The oldest entries are dropped beyond these numbers, which cover several years of monthly imports. */
-const MAX_KEPT = { mappings: 32, answers: 20_000 } as const;
-/** Large enough for the entries of {@link MAX_KEPT} at their greatest length. */
-const MAX_FILE_BYTES = 8_388_608;
-const MAX_MAPPED_COLUMNS = 256;
-const MAX_LISTED_VALUES = 32;
+const MAX_KEPT = { mappings: 32, answers: 10_000 } as const;
+/** Large enough for the entries of {@link MAX_KEPT}, and the most that a backup takes of one file. */
+const MAX_FILE_BYTES = 1_048_576;
+const MAX_MAPPED_COLUMNS = 64;
+const MAX_LISTED_VALUES = 16;
 
-const label = z.string().max(200);
+const label = z.string().max(60);
 
 /** The schema of a {@link ColumnMapping}, for input from outside. */
 export const columnMapping = z.strictObject({

@@ -217,7 +217,12 @@ function tableRowOf<Column extends string>(
   return { line, cells: cellsAs(normalisedCell), written: cellsAs((written) => written) };
 }
 
-function rowsOf(
+/**
+ * Parses the non-empty rows from a line on. The line of a row is the one in which it ends.
+ *
+ * @throws ConfigError `TABLE_INVALID` for an unclosed quote
+ */
+export function rowsOf(
   path: string,
   text: string,
   { separator, line }: { readonly separator: string; readonly line: number },

@@ -38,7 +38,7 @@ test("a bank's statement is booked once, however often and in whatever form it c
     assert.is(past.waiting.length, 1);
     assert.match(
       await ok(`site pay ${path}`),
-      /bounced +-1060\.50\nskipped: line 7 .*\nskipped: line 8 .*\n4 to record, total 40\.00/,
+      /bounced +-1060\.50 .*\n(.* payment .*\n){3}skipped: line 7 .*\nskipped: line 8 .*\n4 to record, total 40\.00/,
     );
     assert.match(await ok(`site pay ${path}`), "0 to record");
     // The agent restarts, and forgets what waited.

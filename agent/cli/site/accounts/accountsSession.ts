@@ -111,23 +111,28 @@ export async function confirmAndSubmit(
   onConsent?: () => Promise<unknown>,
 ): Promise<void> {
   printLines(session, shown);
-  const sequences = (await signAndSubmit(session, steps, onConsent)).map(({ sequence }) => sequence);
-  const view: SiteStepsView = {
+  const submitted = await signAndSubmit(session, steps, onConsent);
+  print(session.flags, session.dependencies, stepsView(session, steps, submitted), submittedText);
+}
+
+/** Describes the steps and the transactions that carry them, for `--json`. */
+export function stepsView(
+  { siteAccounts }: AccountsSession,
+  steps: readonly AccountStep[],
+  submitted: readonly Transaction[],
+): SiteStepsView {
+  const [nameOf, currency] = [pointName.bind(null, siteAccounts), currencyOf(siteAccounts.state)];
+  return {
     schema: "edso.site-steps/1",
-    steps: steps.map((step) =>
-      accountStepText(
-        step,
-        (id) => pointName(session.siteAccounts, id),
-        currencyOf(session.siteAccounts.state),
-      ),
-    ),
-    sequences,
+    steps: steps.map((step) => accountStepText(step, nameOf, currency)),
+    sequences: submitted.map(({ sequence }) => sequence),
   };
-  print(session.flags, session.dependencies, view, () =>
-    steps.length === 0
-      ? "no changes, so nothing was signed\n"
-      : `signed; takes effect with the next block (transaction ${sequences.join(", ")})\n`,
-  );
+}
+
+export function submittedText({ sequences }: SiteStepsView): string {
+  return sequences.length === 0
+    ? "no changes, so nothing was signed\n"
+    : `signed; takes effect with the next block (transaction ${sequences.join(", ")})\n`;
 }
 
 /**

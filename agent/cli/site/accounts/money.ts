@@ -1,22 +1,20 @@
 /**
- * `edso site pay`, `book`, `invoice` and `cashier`: record money that enters a site, leaves it, or moves
- * between its accounts.
+ * `edso site book`, `invoice` and `cashier`: record money that enters a site, leaves it, or moves between its
+ * accounts.
  */
 
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import { Option } from "commander";
 import { balancesBefore, moveBookings } from "../../../billing/accounts/balances.ts";
-import { ALL_TIME, accountsOf, settledPart } from "../../../billing/accounts/siteAccounts.ts";
-import { totalOf } from "../../../billing/accounts/tally.ts";
+import { ALL_TIME } from "../../../billing/accounts/siteAccounts.ts";
 import { knownAccount, parseTenantText } from "../../../billing/accounts/typedValues.ts";
 import { usageOf } from "../../../billing/accounts/usage.ts";
 import { bookingKey } from "../../../billing/bills/accountPayments.ts";
 import { invoiceBookings, supplierReceived } from "../../../billing/bills/invoice.ts";
-import { readPaymentFile } from "../../../billing/payments/paymentFile.ts";
-import { noonOf, planPayments } from "../../../billing/payments/planPayments.ts";
-import { type DateOrder, dateReader } from "../../../billing/payments/valueParsers.ts";
-import { dateAt, laterDate } from "../../../config/policy/calendar.ts";
+import { noonOf } from "../../../billing/payments/sitePayments.ts";
+import { dateReader } from "../../../billing/payments/valueParsers.ts";
+import { dateAt } from "../../../config/policy/calendar.ts";
 import { changeBillTexts } from "../../../config/stored/billTextsFile.ts";
 import { isNamedAccount } from "../../../core/market/accounts.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
@@ -25,7 +23,6 @@ import { type AccountStep, type Booking, CASH, type Party } from "../../../core/
 import { microCoins } from "../../../core/units.ts";
 import type { CliDependencies } from "../../dependencies.ts";
 import { usageError } from "../../failures/cliError.ts";
-import { escapeControls } from "../../failures/escapeControls.ts";
 import { figureTable } from "../../terminal/text.ts";
 import {
   type AccountsFlags,
@@ -36,29 +33,10 @@ import {
   partyText,
   withAccountsSession,
 } from "./accountsSession.ts";
-import { amountOption, datesOption, optionOf, settledPeriod, withSettledPeriod } from "./optionValues.ts";
+import { amountOption, CASHIER_KEYS, optionOf, settledPeriod, withSettledPeriod } from "./optionValues.ts";
 
 type Between = AccountsFlags & Readonly<Record<"from" | "to", string>>;
 type BookFlags = Between & { readonly on?: string; readonly text?: string };
-
-const CASHIER_KEYS = ["--cashier-keys <dir>", "sign with the cashier's keys in this directory"] as const;
-/**
- * Tenants may pay in advance up to this many days before a site starts. An earlier date is treated as a typo.
- */
-const DAYS_BEFORE_SITE = 366;
-
-export function payCommand(dependencies: CliDependencies): Command {
-  return accountsSubcommand("pay", "import payments from a CSV file, skipping duplicates")
-    .argument(
-      "<file>",
-      "CSV list or bank statement with date, amount, and the account number in a column or in the reference",
-    )
-    .addOption(datesOption())
-    .option(...CASHIER_KEYS)
-    .action((path: string, flags: AccountsFlags & { readonly dates?: DateOrder }) =>
-      withAccountsSession(flags, dependencies, (session) => pay(session, path, flags.dates)),
-    );
-}
 
 export function bookCommand(dependencies: CliDependencies): Command {
   return accountsSubcommand("book", "record one payment, refund or transfer")
@@ -125,49 +103,6 @@ export function cashierCommand(dependencies: CliDependencies): Command {
           );
         }),
     );
-}
-
-async function pay(session: AccountsSession, path: string, order: DateOrder | undefined): Promise<void> {
-  const { siteAccounts, settings, flags, dependencies } = session;
-  const begin = dateAt(
-    siteAccounts.time,
-    settledPart(siteAccounts, ALL_TIME).from * siteAccounts.genesis.intervalMs,
-  );
-  // A payment from before the stored accounts start is not accepted, because there is no way to tell whether
-  // it was already recorded.
-  const days = [
-    laterDate(begin, siteAccounts.since === 0 ? -DAYS_BEFORE_SITE : 1),
-    dateAt(siteAccounts.time, Date.now()),
-  ] as const;
-  const { rows, passedOver } = await readPaymentFile(path, {
-    accounts: new Set(accountsOf(siteAccounts).filter(isTenant)),
-    settings,
-    order,
-    days,
-  });
-  const planned = planPayments(siteAccounts, rows);
-  const fresh = planned.filter(({ steps }) => steps.length > 0);
-  const table = planned.map(({ date, account, amount, steps: [step] }) => [
-    date,
-    partyText(session, account),
-    step?.kind === "book" ? step.reason : "already recorded",
-    amountText(session, amount),
-  ]);
-  const skipped = passedOver.map(({ line, why }) => `skipped: line ${line} ${why}`);
-  if (flags.json === true)
-    for (const line of skipped) dependencies.terminal.error(`edso: ${escapeControls(line)}\n`);
-  await confirmAndSubmit(
-    session,
-    fresh.flatMap(({ steps }) => steps),
-    [
-      ...figureTable(["date", "account", "", settings.currency ?? "units"], table, 3),
-      ...skipped,
-      `${fresh.length} to record, total ${amountText(
-        session,
-        totalOf(fresh, ({ amount }) => amount),
-      )}; ${planned.length - fresh.length} already recorded`,
-    ],
-  );
 }
 
 async function book(session: AccountsSession, sum: string, flags: BookFlags): Promise<void> {

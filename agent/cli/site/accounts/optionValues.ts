@@ -11,6 +11,11 @@ import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { usageError } from "../../failures/cliError.ts";
 import type { AccountsSession } from "./accountsSession.ts";
 
+export const CASHIER_KEYS = [
+  "--cashier-keys <dir>",
+  "sign with the cashier's keys in this directory",
+] as const;
+
 export function optionOf<Value>(option: string, read: Parsed<Value>): Value {
   if ("value" in read) return read.value;
   throw usageError(`${option}: ${read.message}`, read.fix);

@@ -1,0 +1,118 @@
+/** Reads a bank file, asks about its doubtful rows, and shows what would be recorded. The caller signs it. */
+
+import type { BankImportView } from "../../api/printed/bankImport.ts";
+import { MAX_STATEMENT_BYTES } from "../../billing/bank/statement.ts";
+import type { ImportPlan, ImportTerms, PlannedRow } from "../../billing/payments/importPlan.ts";
+import { checkDigest, planImport } from "../../billing/payments/planImport.ts";
+import { type Answers, keepBankImport, readBankImports, SKIP } from "../../config/stored/bankImportsFile.ts";
+import { readSiteAccount } from "../../core/market/siteAccount.ts";
+import { readInputFile } from "../../files/inputFile.ts";
+import { escapeControls } from "../failures/escapeControls.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+import { wrapped } from "../terminal/text.ts";
+import { answersOf, type ImportFlags, mappingOf } from "./importOptions.ts";
+import {
+  bookingTable,
+  type ImportStyle,
+  importView,
+  questionText,
+  remainderLines,
+  statementLines,
+  summaryLine,
+} from "./importText.ts";
+
+/** A row stays a question after this many invalid answers. */
+const MAX_ATTEMPTS = 3;
+
+export type ImportRequest = {
+  readonly path: string;
+  readonly dataDirectory: string;
+  readonly flags: ImportFlags;
+  readonly terminal: Terminal;
+  readonly terms: ImportTerms;
+  readonly accountText: ImportStyle["accountText"];
+};
+
+export type ReviewedImport = {
+  readonly plan: ImportPlan;
+  readonly view: BankImportView;
+  /** Keeps the mapping and the answers. Call it after the user's consent and before signing. */
+  keep(): Promise<void>;
+};
+
+/**
+ * Plans an import and prints it. With `--json`, only what is not recorded is printed, on standard error.
+ * Questions are asked only at a terminal, and never with `--yes`.
+ *
+ * @throws FileError as `readInputFile`; whatever `readStatement`, `planImport` and `checkDigest` throw
+ */
+export async function reviewImport(request: ImportRequest): Promise<ReviewedImport> {
+  const { path, dataDirectory, flags, terminal, terms, accountText } = request;
+  const [mapping, given] = [mappingOf(flags), answersOf(flags)];
+  const [bytes, kept] = [
+    await readInputFile(path, MAX_STATEMENT_BYTES),
+    await readBankImports(dataDirectory),
+  ];
+  const { readStatement } = await import("../../billing/bank/readStatement.ts");
+  const { currency, digits } = terms;
+  const options = { name: path, currency, dateOrder: flags.dates, mapping, keptMappings: kept.mappings };
+  const [statement, style] = [readStatement(bytes, options), { currency, digits, accountText }];
+  const show = (lines: readonly string[]) => {
+    if (flags.json === true) terminal.error(lines.map((line) => `edso: ${escapeControls(line)}\n`).join(""));
+    else terminal.out(wrapped(lines.map((line) => `${escapeControls(line)}\n`).join(""), terminal.columns));
+  };
+  const planWith = (answers: Answers) =>
+    planImport(statement, { ...terms, answers, keptAnswers: kept.answers });
+  const first = planWith(given);
+  show(statementLines(statement, terms.ownIban));
+  const mayAsk = terminal.isAttended === true && !(flags.yes || flags.json || flags.preview || flags.expect);
+  const typed = mayAsk ? await askQuestions(first, request, style) : {};
+  const answers = { ...given, ...typed };
+  const plan = Object.keys(typed).length === 0 ? first : planWith(answers);
+  if (flags.expect !== undefined) checkDigest(plan, flags.expect);
+  if (flags.json === true) show(remainderLines(plan, style));
+  else show([...bookingTable(plan, style), ...remainderLines(plan, style), summaryLine(plan, style)]);
+  if (flags.preview === true && flags.json !== true)
+    show([
+      `this was a preview; to record exactly these payments, replace --preview with --expect ${plan.digest}`,
+    ]);
+  return {
+    plan,
+    view: importView(statement, plan),
+    keep: () => keepBankImport(dataDirectory, statement, answers),
+  };
+}
+
+async function askQuestions(
+  { rows }: ImportPlan,
+  request: ImportRequest,
+  style: ImportStyle,
+): Promise<Answers> {
+  const answers: Record<string, string> = {};
+  for (const row of rows) {
+    if (row.kind !== "question") continue;
+    request.terminal.error(`${escapeControls(questionText(row, style))}\n`);
+    const answer = await askAbout(row, request);
+    if (answer === "stop") break;
+    if (answer !== null) answers[row.id] = answer;
+  }
+  return answers;
+}
+
+async function askAbout(
+  { candidates }: PlannedRow & { readonly kind: "question" },
+  { terminal, terms }: ImportRequest,
+): Promise<string | null> {
+  const only = candidates.length === 1 ? candidates[0] : undefined;
+  const choices = `${only === undefined ? "" : `y for ${only}, `}an account, n to leave it out, Enter to decide later, q for no more questions`;
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
+    const typed = (await terminal.ask(`Record it? [${choices}] `, "shown")).text.trim();
+    const account = /^(y|yes|j|ja)$/i.test(typed) ? only : (readSiteAccount(typed) ?? typed);
+    if (typed === "") return null;
+    if (/^q$/i.test(typed)) return "stop";
+    if (/^(n|no|nein|skip)$/i.test(typed)) return SKIP;
+    if (account !== undefined && terms.accounts.some(({ id }) => id === account)) return account;
+    terminal.error(`${escapeControls(JSON.stringify(typed))} is not an account\n`);
+  }
+  return null;
+}

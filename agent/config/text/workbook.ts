@@ -1,0 +1,179 @@
+/**
+ * Reads the cells of an xlsx workbook as text. Formulas are never evaluated; a formula's cell has the value that
+ * the spreadsheet program stored. Load this file with `import()`, because it brings the XML parser.
+ *
+ * @source ECMA-376 Part 1, sections 18.2 (workbook), 18.3 (worksheets), 18.4 (shared strings), 18.8.30 (formats)
+ */
+
+import { ConfigError } from "./configError.ts";
+import { tableFault } from "./tableFile.ts";
+import { elementsAt, readXml, textAt, type XmlElement, type XmlHandlers } from "./xmlElements.ts";
+import { openZip, type Refusal } from "./zipArchive.ts";
+
+/** Large enough for 30,000 rows of 25 columns. */
+const MAX_UNPACKED_BYTES = 64 * 1_048_576;
+/** These bound the memory that a small file can claim with far-off cells or one long, repeated text. */
+const MAX = { columns: 256, cells: 3_000_000, characters: 32_000_000 } as const;
+
+export const WORKBOOK_PART = "xl/workbook.xml";
+
+/** The built-in number formats that show a date. */
+const DATE_FORMATS = /^(1[4-7]|22|2[7-9]|3[0-6]|5[0-8])$/;
+const DAY_MS = 86_400_000;
+/** The day before the serial number 1, for dates after February 1900. */
+const EPOCH_MS = { 1900: Date.UTC(1899, 11, 30), 1904: Date.UTC(1904, 0, 1) } as const;
+/** The serial number of 31 December 9999. */
+const MAX_SERIAL = 2_958_465;
+/** A spreadsheet keeps this many significant digits. Further digits are artefacts of binary floating point. */
+const SIGNIFICANT_DIGITS = 15;
+
+/** A row that is not empty. `line` is its number in the sheet. */
+export type SheetRow = { readonly line: number; readonly values: readonly string[] };
+export type Sheet = { readonly name: string; readonly rows: readonly SheetRow[] };
+
+type Formats = {
+  readonly strings: readonly string[];
+  /** The number format of each cell style: `date`, a run of zeros such as `0000`, or anything else. */
+  readonly styles: readonly string[];
+  readonly epochMs: number;
+};
+type ReadPart = (name: string, handlers: XmlHandlers) => void;
+
+/**
+ * Returns the visible sheets that have cells. A date becomes `2027-01-31`, with the time if it has one. A
+ * number has a decimal point and never exactly three decimals, so it cannot be read as thousands.
+ *
+ * @param path the name of the file in messages
+ * @param maxBytes the limit for what the workbook unpacks to
+ * @throws ConfigError `TABLE_INVALID`
+ */
+export function readWorkbook(
+  path: string,
+  bytes: Uint8Array,
+  maxBytes = MAX_UNPACKED_BYTES,
+): readonly Sheet[] {
+  const refuse: Refusal = (message) =>
+    new ConfigError("TABLE_INVALID", path, [tableFault(1, "", message, "save it again as xlsx or CSV")]);
+  const files = openZip(bytes, maxBytes, refuse);
+  if (!files.has(WORKBOOK_PART)) throw refuse("is not an xlsx workbook");
+  const read: ReadPart = (name, handlers) =>
+    readXml(files.get(name)?.() ?? new Uint8Array(), handlers, refuse);
+  const { sheets, epochMs } = contentsOf(read);
+  const strings: string[] = [];
+  read("xl/sharedStrings.xml", { si: (item) => strings.push(richText(item)) });
+  const formats = { strings, styles: stylesOf(read), epochMs };
+  let [cells, characters] = [0, 0];
+  return sheets.flatMap(({ name, part }) => {
+    const rows: SheetRow[] = [];
+    let line = 0;
+    const onRow = (row: XmlElement) => {
+      const values = valuesOf(row, formats, refuse);
+      line = Number(row.attributes.r) || line + 1;
+      cells += values.length;
+      characters += values.reduce((sum, value) => sum + value.length, 0);
+      if (cells > MAX.cells || characters > MAX.characters) throw refuse("has too many cells");
+      if (values.length > 0) rows.push({ line, values });
+    };
+    read(part, { "sheetData/row": onRow });
+    return rows.length === 0 ? [] : [{ name, rows }];
+  });
+}
+
+/**
+ * Converts a workbook with one sheet to CSV in UTF-8, for readers of tables.
+ *
+ * @throws ConfigError `TABLE_INVALID`, also if several sheets have cells
+ */
+export function workbookAsCsv(path: string, bytes: Uint8Array): Uint8Array {
+  const { rows } = onlySheet(path, readWorkbook(path, bytes));
+  const quoted = (value: string) => (/[";\r\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value);
+  return new TextEncoder().encode(rows.map(({ values }) => `${values.map(quoted).join(";")}\n`).join(""));
+}
+
+/**
+ * Returns the one sheet of the list, or an empty sheet if there is none.
+ *
+ * @throws ConfigError `TABLE_INVALID` if there are several, because reading one would ignore the others
+ */
+export function onlySheet(path: string, sheets: readonly Sheet[]): Sheet {
+  if (sheets.length <= 1) return sheets[0] ?? { name: "", rows: [] };
+  const names = sheets.slice(0, 5).map(({ name }) => JSON.stringify(name.slice(0, 40)));
+  throw new ConfigError("TABLE_INVALID", path, [
+    tableFault(1, "", `has several sheets: ${names.join(", ")}`, "save the sheet to import as its own file"),
+  ]);
+}
+
+function contentsOf(read: ReadPart) {
+  const parts = new Map<string | undefined, string>();
+  read("xl/_rels/workbook.xml.rels", {
+    Relationship: ({ attributes: { Id, Target = "" } }) =>
+      parts.set(Id, Target.startsWith("/") ? Target.slice(1) : `xl/${Target}`),
+  });
+  const sheets: { readonly name: string; readonly part: string }[] = [];
+  let epochMs = EPOCH_MS[1900];
+  read(WORKBOOK_PART, {
+    workbookPr: ({ attributes }) => {
+      if (/^(1|true)$/.test(attributes.date1904 ?? "")) epochMs = EPOCH_MS[1904];
+    },
+    sheet: ({ attributes: { name = "", id, state = "visible" } }) => {
+      if (state === "visible") sheets.push({ name, part: parts.get(id) ?? "" });
+    },
+  });
+  return { sheets, epochMs };
+}
+
+function stylesOf(read: ReadPart): readonly string[] {
+  const codes = new Map<string | undefined, string>();
+  const styles: string[] = [];
+  read("xl/styles.xml", {
+    "numFmts/numFmt": ({ attributes: { numFmtId, formatCode = "" } }) =>
+      codes.set(numFmtId, formatCode.slice(0, 255).replace(/"[^"]*"|\[[^\]]*\]|\\.|General/gi, "")),
+    "cellXfs/xf": ({ attributes: { numFmtId = "0" } }) => {
+      const code = codes.get(numFmtId);
+      styles.push(
+        (code === undefined ? DATE_FORMATS.test(numFmtId) : /[dy]/i.test(code)) ? "date" : `${code}`,
+      );
+    },
+  });
+  return styles;
+}
+
+/** Returns a row's values up to its last one that is not empty. */
+function valuesOf(row: XmlElement, formats: Formats, refuse: Refusal): readonly string[] {
+  const values: string[] = [];
+  let column = -1;
+  for (const cell of row.children) {
+    const letters = [...(/^[A-Z]{1,3}/.exec(cell.attributes.r ?? "")?.[0] ?? "")];
+    const number = letters.reduce((sum, letter) => sum * 26 + Number.parseInt(letter, 36) - 9, 0);
+    column = number === 0 ? column + 1 : number - 1;
+    const value = cellText(cell, formats).trim();
+    if (value === "") continue;
+    if (column >= MAX.columns) throw refuse(`has more than ${MAX.columns} columns`);
+    values[column] = value;
+  }
+  return Array.from(values, (value) => value ?? "");
+}
+
+function cellText(cell: XmlElement, { strings, styles, epochMs }: Formats): string {
+  const [{ t: type = "n", s: style = "0" }, stored] = [cell.attributes, textAt(cell, "v")];
+  if (type === "inlineStr") return elementsAt(cell, "is").map(richText).join("");
+  if (stored === "") return "";
+  if (type === "s") return strings[Number(stored)] ?? "";
+  const [number, format = ""] = [Number(stored), styles[Number(style)]];
+  if (type !== "n" || !Number.isFinite(number)) return stored;
+  if (format === "date" && number >= 0 && number <= MAX_SERIAL) {
+    const instant = new Date(epochMs + Math.round((number * DAY_MS) / 1000) * 1000).toISOString();
+    return `${instant.slice(0, 10)} ${instant.slice(11, 16)}`.replace(" 00:00", "");
+  }
+  const text = String(Number(number.toPrecision(SIGNIFICANT_DIGITS)));
+  if (/^0+$/.test(format) && /^\d+$/.test(text)) return text.padStart(format.length, "0");
+  return /\.\d{3}$/.test(text) ? `${text}0` : text;
+}
+
+/** Joins the runs of a string item. `_x000D_` is how a workbook escapes a control character. */
+function richText(item: XmlElement): string {
+  return [...elementsAt(item, "t"), ...elementsAt(item, "r/t")]
+    .map(({ text }) => text)
+    .join("")
+    .replace(/_x([0-9A-F]{4})_/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
+}
