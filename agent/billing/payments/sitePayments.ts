@@ -31,7 +31,7 @@ export type SiteImport = {
 /** Collects the tenants' accounts with their newest bills, and the payments that the ledger already has. */
 export async function siteImportTerms(site: SiteImport): Promise<ImportTerms> {
   const { dataDirectory, siteAccounts, tenants, settings, nowMs } = site;
-  const { time, genesis, since } = siteAccounts;
+  const { time, genesis } = siteAccounts;
   const [chainId, bankDetails] = [chainIdOf(genesis), await readBankDetails(dataDirectory)];
   const newestBills = new Map(eventsOf(siteAccounts, "bill").map((entry) => [entry.account, entry]));
   const accounts: PayerAccount[] = [];
@@ -50,17 +50,24 @@ export async function siteImportTerms(site: SiteImport): Promise<ImportTerms> {
       })),
     });
   }
-  const begin = dateAt(time, settledPart(siteAccounts, ALL_TIME).from * genesis.intervalMs);
   return {
     accounts,
     earlier: earlierPayments(siteAccounts),
     currency: settings.currency,
     digits: settings.digits,
     ownIban: settings.iban || null,
-    // A payment from before the stored accounts start is not accepted, because there is no way to tell whether
-    // it was already recorded.
-    days: [laterDate(begin, since === 0 ? -DAYS_BEFORE_SITE : 1), dateAt(time, nowMs)],
+    days: [earliestPaymentDate(siteAccounts), dateAt(time, nowMs)],
   };
+}
+
+/**
+ * Returns the first day that a payment may have. A payment from before the stored accounts start is not
+ * accepted, because there is no way to tell whether it was already recorded.
+ */
+export function earliestPaymentDate(siteAccounts: SiteAccounts): string {
+  const { time, genesis, since } = siteAccounts;
+  const begin = dateAt(time, settledPart(siteAccounts, ALL_TIME).from * genesis.intervalMs);
+  return laterDate(begin, since === 0 ? -DAYS_BEFORE_SITE : 1);
 }
 
 /** Returns the ledger steps for the bookings of a plan. */

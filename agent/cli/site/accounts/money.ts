@@ -12,7 +12,7 @@ import { knownAccount, parseTenantText } from "../../../billing/accounts/typedVa
 import { usageOf } from "../../../billing/accounts/usage.ts";
 import { bookingKey } from "../../../billing/bills/accountPayments.ts";
 import { invoiceBookings, supplierReceived } from "../../../billing/bills/invoice.ts";
-import { noonOf } from "../../../billing/payments/sitePayments.ts";
+import { earliestPaymentDate, noonOf } from "../../../billing/payments/sitePayments.ts";
 import { dateReader } from "../../../billing/payments/valueParsers.ts";
 import { dateAt } from "../../../config/policy/calendar.ts";
 import { changeBillTexts } from "../../../config/stored/billTextsFile.ts";
@@ -139,12 +139,11 @@ async function book(session: AccountsSession, sum: string, flags: BookFlags): Pr
 
 /** Parses `--on`. The day must lie between the start of the accounts and today, which is the default. */
 function bookingDay({ siteAccounts }: AccountsSession, typed: string | undefined): string {
-  const { time, genesis, since } = siteAccounts;
+  const { time } = siteAccounts;
   const today = dateAt(time, Date.now());
   if (typed === undefined) return today;
   const day = optionOf("--on", dateReader([typed])(typed));
-  const begin = dateAt(time, settledPart(siteAccounts, ALL_TIME).from * genesis.intervalMs);
-  const earliest = laterDate(begin, since === 0 ? -DAYS_BEFORE_SITE : 1);
+  const earliest = earliestPaymentDate(siteAccounts);
   if (day < earliest || day > today)
     throw usageError(`--on ${day} is outside the accounts`, `use a day from ${earliest} to today`);
   return day;
