@@ -1,6 +1,7 @@
 /** Connects a running agent to Prometheus, Home Assistant and notifications. Their code is loaded on demand. */
 import { resolve } from "node:path";
 import type { GatewayMetrics } from "../adapters/metrics/gatewayMetrics.ts";
+import { keepHealthFile } from "../adapters/systemd/healthFile.ts";
 import type { Config } from "../config/settings/schema.ts";
 import { intervalStartMs } from "../core/metering/interval.ts";
 import type { Expose } from "../ports/metrics.ts";
@@ -24,6 +25,12 @@ export async function openMetrics(): Promise<GatewayMetrics> {
 export async function startMonitoring(config: Config, watched: Watched, closers: Closers): Promise<Expose> {
   const stopNoting = noteCommits(watched);
   closers.push(async () => stopNoting());
+  // systemd sets this variable for the service. A gateway that is started by hand has no status.txt.
+  const { RUNTIME_DIRECTORY: directory } = process.env;
+  const stopWriting = directory
+    ? keepHealthFile(resolve(directory, "health.json"), watched.agent.view, watched)
+    : null;
+  closers.push(async () => stopWriting?.());
   await startHomeAssistant(config, watched, closers);
   const { notify } = config;
   if (notify !== undefined)
@@ -58,4 +65,7 @@ async function startHomeAssistant(
   const homeAssistant = new HomeAssistant(options, { view: agent.view, counter, logger });
   closers.push(async () => homeAssistant.stop());
   await homeAssistant.start();
+  // The status must not be requested while the health check is still reporting its changes.
+  const stopRefreshing = agent.view.onHealthChange(() => queueMicrotask(() => homeAssistant.refresh()));
+  closers.push(async () => stopRefreshing());
 }

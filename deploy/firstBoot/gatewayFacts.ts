@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { ownClaimCode } from "../../agent/config/stored/claimCodeFile.ts";
 import { OwnerFiles } from "../../agent/config/stored/ownerFiles.ts";
 import { SHORT_CODE_BYTES, showShortCode } from "../../agent/core/membership/shortCode.ts";
+import { agentProblems } from "./agentProblems.ts";
 import { asUser, ownerIn } from "./asUser.ts";
 import { textIfAny } from "./durableFile.ts";
 import { isEvaluationImage, unsupportedModel } from "./evaluationImage.ts";
@@ -15,6 +16,11 @@ import type { Problem } from "./refusal.ts";
 import type { GatewayFacts } from "./statusText.ts";
 
 const UPDATE = "run/edso-update/result.json";
+const STOPPED: Problem = {
+  what: "The agent is not running.",
+  why: "its meters are not being read",
+  next: "run `sudo edso doctor`",
+};
 
 /** The gateway's addresses and the problems of its network. */
 export type NetworkState = { readonly addresses: readonly string[]; readonly problems: readonly Problem[] };
@@ -35,17 +41,24 @@ export async function gatewayFacts(root: string, network: NetworkState | null): 
   const code =
     owner === undefined ? null : await asUser(owner, () => ownClaimCode(state, drawn).catch(() => null));
   const firstCode = () => new OwnerFiles(state, randomBytes).firstCode().catch(() => null);
+  const agent = isRunning ? stateOfAgent() : null;
+  const isStopped = household.kind === "made" && household.isInStreet && agent !== null && agent !== "active";
+  const faults = owner === undefined ? [] : await asUser(owner, async () => agentProblems(root));
   const model = unsupportedModel(root);
   const image = model !== undefined && household.kind === "none" ? "refused" : "image";
   return {
     ownerCode: owner === undefined ? null : await asUser(owner, firstCode),
     hostName: isRunning ? hostname() : (textIfAny(join(root, "etc/hostname")) ?? "edso").trim(),
     addresses: network?.addresses ?? null,
-    problems: [...(model === undefined ? [] : [model]), ...(network?.problems ?? [])],
+    problems: [
+      ...(model === undefined ? [] : [model]),
+      ...(network?.problems ?? []),
+      ...(isStopped && network !== null ? [STOPPED] : faults),
+    ],
     system: isEvaluationImage(root) ? image : "package",
     household,
     code: code === null ? null : showShortCode(code),
-    agent: isRunning ? stateOfAgent() : null,
+    agent,
     update: lastUpdate(root),
   };
 }

@@ -18,6 +18,7 @@ const USAGE = "firstBoot.js [status] [--root DIR] [--edso PROGRAM]";
 /** The report for the current boot. It is under /run, so it is discarded at the next boot. */
 const REPORT = "run/edso-firstboot/report.json";
 const MODE = 0o644;
+const MAX_REWRITES = 3;
 /**
  * While the network has a problem, the status is written after each of these numbers of checks. The first
  * report comes soon, and the last leaves Wi-Fi and DHCP a minute to succeed.
@@ -58,11 +59,16 @@ function networkState(root: string): NetworkState {
 }
 
 async function writeStatus(root: string, report: Report, network: NetworkState | null): Promise<void> {
-  const facts = await gatewayFacts(root, network);
-  const text = statusText(report, facts);
-  writeWhole(join(root, BOOT, "status.txt"), text, MODE);
-  writeWhole(join(root, BOOT, "status.html"), statusPage(text, facts), MODE);
-  console.log(text.split("\r\n")[0]);
+  // systemd ignores a change while this program is running, so look again after each write.
+  for (let written = "", tries = 0; tries < MAX_REWRITES; tries++) {
+    const facts = await gatewayFacts(root, network);
+    const text = statusText(report, facts);
+    if (text === written) return;
+    writeWhole(join(root, BOOT, "status.txt"), text, MODE);
+    writeWhole(join(root, BOOT, "status.html"), statusPage(text, facts), MODE);
+    console.log(text.split("\r\n")[0]);
+    written = text;
+  }
 }
 
 function earlierReport(root: string): Report {

@@ -4,6 +4,7 @@ import type { AgentView, BidApi, GovernanceApi, MoneyApi } from "../../agent/api
 import type { BidRequest, BidsView } from "../../agent/api/bids.ts";
 import type { BlockRange } from "../../agent/api/blocks.ts";
 import type { DsoView, EvidenceView, SwapRequest, TransactionView } from "../../agent/api/governance.ts";
+import type { FaultView, HealthView } from "../../agent/api/health.ts";
 import type { LedgerHistory } from "../../agent/api/history.ts";
 import type { IntervalView } from "../../agent/api/interval.ts";
 import type { AccountsView, PoliciesView } from "../../agent/api/money.ts";
@@ -11,6 +12,7 @@ import type { StatusView } from "../../agent/api/status.ts";
 import type { StreetInfoView } from "../../agent/api/streetInfo.ts";
 import type { TariffView } from "../../agent/api/tariff.ts";
 import type { VotesApi } from "../../agent/api/votes.ts";
+import type { Code } from "../../agent/codes/codes.ts";
 import { type Hash, ZERO_HASH } from "../../agent/core/hash.ts";
 import type { SignedTransaction } from "../../agent/core/ledger/state/transaction.ts";
 import { type Height, height } from "../../agent/core/units.ts";
@@ -18,6 +20,7 @@ import { accept, type Refusal, reject } from "../../agent/core/verdict.ts";
 import type { FrameSet } from "../../agent/ports/frameStore.ts";
 import type { StoredBlock } from "../../agent/ports/ledgerStore.ts";
 import type { ProfileQuery, ProfileSample } from "../../agent/ports/profileStore.ts";
+import { fault } from "../../agent/services/health/fault.ts";
 
 /** Returns a hash that shows the height. */
 export function hashAt(at: number): Hash {
@@ -34,6 +37,7 @@ export function statusAt(at: number): StatusView {
     microgrid: { id: "street", chainId: hashAt(0), mode: "islanded" },
     epoch: { number: 0, chainId: hashAt(0), recovery: null },
     now: "2026-01-01T00:00:00.000Z",
+    health: { verdict: "ok", faults: [] },
     clock: "synchronised",
     participation: "voter",
     observesBecause: null,
@@ -78,6 +82,20 @@ export function statusAt(at: number): StatusView {
     outboxReadings: 1,
     gossip: [{ channel: "readings", verdict: "accept", messages: 7 }],
     refusals: [{ code: "BAD_SIGNATURE", count: 3 }],
+  };
+}
+
+/** Returns the health of a gateway with these faults, worst first. Each is given as its severity, code and subject. */
+export function healthWith(
+  ...faults: readonly (readonly [FaultView["severity"], Code, string?])[]
+): HealthView {
+  const worst = faults[0]?.[0] ?? "info";
+  return {
+    verdict: worst === "info" ? "ok" : worst,
+    faults: faults.map(([severity, code, subject = null]) => ({
+      ...fault(code, severity, { subject }),
+      since: "2025-12-31T23:31:00.000Z",
+    })),
   };
 }
 

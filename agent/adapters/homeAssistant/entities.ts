@@ -6,6 +6,7 @@
 import type { IntervalView } from "../../api/interval.ts";
 import type { MeterView, StatusView } from "../../api/status.ts";
 import type { TariffView } from "../../api/tariff.ts";
+import { MAIN_NAME } from "../../core/membership/meteringPoints.ts";
 import type { MoneyTotals } from "./moneyCounter.ts";
 
 /** One sensor. */
@@ -39,6 +40,8 @@ const MONEY = {
 };
 const DIAGNOSTIC = { entity_category: "diagnostic" };
 const MICRO = 1e6;
+/** Home Assistant rejects a longer state. */
+const MAX_STATE_CHARACTERS = 255;
 
 /**
  * Returns the gateway's entities with their current states. The set of entities changes only when the
@@ -52,20 +55,16 @@ export function entitiesOf(
   maxAgeSeconds: number,
   money: Money,
 ): readonly Entity[] {
-  const { meters, settlement, hindrances: blockers, clock, voters, ledger } = status;
+  const { meters, points = [], settlement, voters, ledger } = status;
   const isSettling = settlement.state === "settling";
   const current = isSettling && status.sync.behindBy === 0 ? newest : null;
   const own = current?.members.find(({ name, missing }) => name === status.name && !missing);
   const price = current?.settlement?.price;
-  // A missing generation meter is not a problem, because an inverter may switch off at night.
-  const isHealthy =
-    isSettling &&
-    blockers.length === 0 &&
-    !status.notices?.some(({ code }) => code === "PRICES_NOT_SET") &&
-    clock !== "unsynchronised" &&
-    meters.every(({ role, state }) => state !== "missing" || role === "generation");
+  // A site's tenants are not part of the owner's household, so their meters are left out.
+  const ofSite = points.filter(({ point, role }) => point === MAIN_NAME || role === "generation");
+  const shown = [...meters, ...ofSite];
   return [
-    ...meters.flatMap((meter) => ofMeter(meter, meters, maxAgeSeconds)),
+    ...shown.flatMap((meter) => ofMeter(meter, shown, maxAgeSeconds)),
     entity("sold", "Sold in the last interval", { unit_of_measurement: "Wh" }, own?.soldWh),
     entity("bought", "Bought in the last interval", { unit_of_measurement: "Wh" }, own?.boughtWh),
     entity(
@@ -77,6 +76,20 @@ export function entitiesOf(
     ...ofMoney(money, Date.parse(status.now)),
     entity("voters", "Voters online", { ...DIAGNOSTIC, state_class: "measurement" }, voters.connected),
     entity("height", "Ledger height", DIAGNOSTIC, ledger.height),
+    ...healthEntities(status),
+  ];
+}
+
+/** Returns the verdict as a binary sensor, and the worst fault as text. */
+function healthEntities({ health }: StatusView): readonly Entity[] {
+  const isHealthy = health?.verdict === "ok";
+  return [
+    entity(
+      "health",
+      "Health",
+      DIAGNOSTIC,
+      isHealthy ? "OK" : health?.faults[0]?.says.slice(0, MAX_STATE_CHARACTERS),
+    ),
     entity(
       "problem",
       "Problem",

@@ -61,6 +61,7 @@ export class HomeAssistant {
   /** The discovery message that Home Assistant has received, or null if it needs one. */
   #announced: string | null = null;
   #isPublishing = false;
+  #isOutdated = false;
   #isCounterFailing = false;
   /** The prices as of a block height. */
   #prices: { readonly at: number; readonly tariff: TariffView } | null = null;
@@ -107,6 +108,12 @@ export class HomeAssistant {
     client?.end(true);
   }
 
+  /** Publishes the states without waiting for the timer. Calls during a publication result in one more. */
+  refresh(): void {
+    this.#isOutdated = this.#isPublishing;
+    if (this.#client !== null) this.#send(this.#client);
+  }
+
   #listen(client: MqttClient): void {
     const { url, discoveryPrefix } = this.#options;
     client.on("connect", () => {
@@ -138,6 +145,7 @@ export class HomeAssistant {
       .catch((error) => this.#modules.logger.error("mqtt.not-sent", error))
       .finally(() => {
         this.#isPublishing = false;
+        if (this.#isOutdated) this.refresh();
       });
   }
 

@@ -7,7 +7,7 @@ import { journalctl, MachineError, selection } from "./journalctl.ts";
 import { supervision } from "./supervision.ts";
 
 /** Long enough for two retransmissions of a lost first packet. */
-const DIAL_LIMIT_MS = 4_000;
+const DIAL_LIMIT_MS = 1_500;
 /**
  * Matches the hexadecimal address and port of a socket in state 0A (listening).
  *

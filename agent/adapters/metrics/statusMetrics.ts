@@ -36,6 +36,25 @@ export const STATUS_METRICS: Readonly<Record<string, StatusMetric>> = {
   edso_meter_up: ofMeters("1 if the meter is delivering measurements.", ({ state }) =>
     Number(state === "measured"),
   ),
+  edso_metering_points: {
+    help: "Meters of a site's metering points, by state.",
+    labels: ["state"],
+    samples: ({ points }) =>
+      ["measured", "missing", "never-read"].map((state) => [
+        points?.filter((one) => one.state === state).length,
+        state,
+      ]),
+  },
+  edso_healthy: single(
+    "1 while the verdict of `edso status` is that the gateway is working.",
+    ({ health }) => health && Number(health.verdict === "ok"),
+  ),
+  edso_faults: {
+    help: "Current faults, by code and severity.",
+    labels: ["code", "severity"],
+    // Samples with the same labels are added up.
+    samples: ({ health }) => (health?.faults ?? []).map(({ code, severity }) => [1, code, severity]),
+  },
   edso_notice: {
     help: "1 for each code among the notices of `edso status`.",
     labels: ["code"],

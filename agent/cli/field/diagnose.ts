@@ -59,18 +59,16 @@ export async function diagnose(flags: GatewayFlags, dependencies: MeterDependenc
   return { config, status, findings };
 }
 
-/**
- * Merges a check's own findings with the problems that the agent reports, which take precedence. The agent's
- * router warnings are dropped if every probed neighbour refused the connection, because that shows that the
- * network works.
- */
+/** Merges a check's own findings with the faults that the agent reports, which take precedence. */
 function reconciled(own: readonly Finding[], reported: readonly Finding[]): readonly Finding[] {
   const isOverruled = ({ state, code }: Finding) =>
     reported.some((one) => one.code === code || (state === "ok" && one.state === "fail"));
-  const called = own.filter(({ code }) => code?.startsWith("PEER_"));
-  const areStopped = called.length > 0 && called.every(({ code }) => code === "PEER_REFUSES");
-  const isRefuted = ({ code }: Finding) => areStopped && (code === "REACH_NEAR" || code === "REACH_NOBODY");
-  return [...own.filter((one) => !isOverruled(one)), ...reported.filter((one) => !isRefuted(one))];
+  const kept = own.filter((one) => !isOverruled(one));
+  return [
+    ...kept.filter(({ state }) => state === "ok"),
+    ...reported,
+    ...kept.filter(({ state }) => state !== "ok"),
+  ];
 }
 
 function checksOf(examined: Examined, { agent, isStarting }: Asked): readonly Check[] {

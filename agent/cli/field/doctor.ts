@@ -1,9 +1,11 @@
 /** `edso doctor`: diagnoses this gateway and suggests a fix for each problem. */
 import { Command } from "commander";
 import type { DoctorView, Finding } from "../../api/diagnostics.ts";
+import type { StatusView } from "../../api/status.ts";
 import type { MeterDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
+import { verdictText } from "../gateway/healthText.ts";
 import { type AgentFlags, withGateway } from "../options/gatewayOption.ts";
 import { print } from "../terminal/print.ts";
 import { paint, type Terminal } from "../terminal/terminal.ts";
@@ -22,10 +24,14 @@ export function doctorCommand(dependencies: MeterDependencies): Command {
   return withGateway(new Command())
     .option("--json", "print the result as JSON")
     .action(async (flags: AgentFlags) => {
-      const { findings } = await diagnose(flags, dependencies);
+      const { findings, status } = await diagnose(flags, dependencies);
       const view: DoctorView = { schema: "edso.doctor/1", findings };
-      print(flags, dependencies, view, () =>
-        findings.map((one) => findingText(one, dependencies.terminal)).join(""),
+      print(
+        flags,
+        dependencies,
+        view,
+        () =>
+          `${findings.map((one) => findingText(one, dependencies.terminal)).join("")}\n${conclusionOf(findings, status)}\n`,
       );
       const failed = new Set(findings.flatMap(({ state, check }) => (state === "fail" ? [check] : [])));
       if (failed.size > 0)
@@ -33,6 +39,16 @@ export function doctorCommand(dependencies: MeterDependencies): Command {
           why: `failed checks: ${[...failed].map(labelOf).join(", ")}`,
         });
     });
+}
+
+/** States the verdict. The agent's notes are listed as warnings, but they are not counted. */
+function conclusionOf(findings: readonly Finding[], status: StatusView | null): string {
+  const notes = (status?.health?.faults ?? []).flatMap(({ code, severity }) =>
+    severity === "info" ? code : [],
+  );
+  const count = (wanted: Finding["state"]) =>
+    findings.filter(({ state, code }) => state === wanted && !notes.includes(code ?? "")).length;
+  return `This gateway ${verdictText(count("fail"), count("warn"))}`;
 }
 
 /** Returns the name under which a check is shown. The JSON output keeps the check's id. */

@@ -2,6 +2,7 @@
 import type { LogView } from "../../api/diagnostics.ts";
 import type { JournalEntry } from "../../ports/machine.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
+import { localTime } from "../gateway/healthText.ts";
 import { paint } from "../terminal/terminal.ts";
 
 /**
@@ -14,7 +15,6 @@ export const LEVELS = Object.keys(PRIORITY_OF) as readonly LogView["level"][];
 const COLOURS = { error: "red", warn: "yellow", info: "green", debug: "dim" } as const;
 /** Matches the last line that a failed command prints. */
 const CODE_LINE = /^\s*code: (\w+)$/;
-const MS_PER_MINUTE = 60_000;
 
 export function logViewOf({ atMs, priority, message }: JournalEntry): LogView {
   const plain = { event: "service", code: CODE_LINE.exec(message)?.[1] ?? null, message };
@@ -35,15 +35,6 @@ export function logText({ time, level, event, code, facts }: LogView, hasColour:
   );
   const details = event === "service" ? [facts.message] : [...(code === null ? [] : [code]), ...pairs];
   return `${localTime(time)} ${paint(level.padEnd(5), COLOURS[level], hasColour)} ${escapeControls([event, ...details].join(" "))}\n`;
-}
-
-/** Formats an RFC 3339 timestamp as local date and time, in the form that `--since` accepts. */
-export function localTime(instant: string): string {
-  const at = new Date(instant);
-  return new Date(at.getTime() - at.getTimezoneOffset() * MS_PER_MINUTE)
-    .toISOString()
-    .slice(0, 19)
-    .replace("T", " ");
 }
 
 function eventIn(message: string): LogView["facts"] | null {

@@ -4,9 +4,8 @@
 import type { IntervalView } from "../../api/interval.ts";
 import type { StatusView } from "../../api/status.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
-import { meterLines } from "../gateway/status.ts";
-import { agentFindingsOf, checkLedger } from "./checks/street.ts";
-import { localTime } from "./logLine.ts";
+import { faultText, healthIn, localTime, verdictLine } from "../gateway/healthText.ts";
+import { clockText, meterLines } from "../gateway/status.ts";
 import { peerLines, peersViewOf } from "./peers.ts";
 
 export const HELP_LINES: readonly string[] = [
@@ -26,12 +25,14 @@ export const HELP_LINES: readonly string[] = [
 
 /** Returns the lines of the screen. `newest` is the latest settled interval, or null if there is none yet. */
 export function topLines(status: StatusView, newest: IntervalView | null): readonly string[] {
-  const { name, microgrid, participation, clock, now, ledger, agreement, office, outboxReadings } = status;
-  const troubles = [...agentFindingsOf(status), ...checkLedger(status)].filter(({ code }) => code !== null);
+  const { name, microgrid, participation, now, ledger, agreement, office, outboxReadings } = status;
   const dso = office === null ? "no DSO yet" : `DSO ${office.dsoName}, term ${office.term}`;
   return [
-    `${name} in ${microgrid.id}, ${participation}   ${localTime(now)}, clock ${clock}`,
-    ...troubles.map(({ code, says }) => `! ${code}: ${says}`),
+    `${name} in ${microgrid.id}, ${participation}   ${localTime(now)}, clock ${clockText(status)}`,
+    verdictLine(status, false),
+    ...healthIn(status).faults.map(
+      (one) => `${one.severity === "info" ? "-" : "!"} ${one.code}: ${faultText(one, now)}`,
+    ),
     `height ${ledger.height}, round ${agreement.round}   ${dso}   outbox ${outboxReadings}`,
     `last settled: ${ownPart(name, newest)}`,
     "",

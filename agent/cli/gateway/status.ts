@@ -1,65 +1,79 @@
-/** `edso status`: prints the state of the running agent and any problems. */
+/** `edso status`: prints the verdict on the running agent, its faults and its state. */
 import { Command } from "commander";
 import type { MandateView } from "../../api/governance.ts";
 import type { MeterView, StatusView } from "../../api/status.ts";
+import { shownName } from "../../core/membership/displayName.ts";
 import type { BaseDependencies } from "../dependencies.ts";
+import { escapeControls } from "../failures/escapeControls.ts";
 import { type AgentFlags, findAgent, withAgentOptions } from "../options/gatewayFlags.ts";
 import { print } from "../terminal/print.ts";
 import { paint } from "../terminal/terminal.ts";
 import { textTable, wrapped } from "../terminal/text.ts";
 import { dispatchableLine } from "./dispatchableLine.ts";
+import { faultLines, healthIn, localTime, verdictLine } from "./healthText.ts";
 import { protocolVersionLines } from "./protocolVersionLines.ts";
+import { statusSummary } from "./statusSummary.ts";
 
 const RIGHT = ["left", "left", "right", "right", "right", "left"] as const;
-/** Free space for fewer years than this is shown as a warning. That leaves time to get another SD card. */
-const FEW_YEARS = 1;
 /** Longer estimates are not shown, because no SD card lasts that long. */
 const MANY_YEARS = 50;
 /** Maximum number of offline neighbours to list. More would push the other lines off the screen. */
 const MAX_OFFLINE_SHOWN = 8;
+/** The summary counts the meters if there are more than this. */
+const MAX_METERS_SHOWN = 4;
 const MIB = 1_048_576;
 
+type StatusFlags = AgentFlags & { readonly verbose?: boolean };
+
 export function statusCommand(dependencies: BaseDependencies): Command {
-  return withAgentOptions(new Command()).action((flags: AgentFlags) => printStatus(flags, dependencies));
+  return withAgentOptions(new Command())
+    .option("--verbose", "show every fault and all details")
+    .action((flags: StatusFlags) => printStatus(flags, dependencies));
 }
 
-export function statusText(status: StatusView, hasColour: boolean): string {
-  const { ledger, voters, microgrid, agreement } = status;
+/** Returns the text of `edso status --verbose`. */
+export function statusText(status: StatusView, hasColour: boolean, columns?: number): string {
+  const { ledger, microgrid, agreement } = status;
   const last =
     ledger.lastInterval === null ? "no interval settled yet" : `interval ${ledger.lastInterval} settled`;
-  const hasQuorum = voters.connected >= voters.quorum;
-  const reach = `${voters.connected} of ${voters.total} gateways online (${voters.quorum} needed)`;
   const readings =
     status.outboxReadings === 1 ? "1 reading waiting" : `${status.outboxReadings} readings waiting`;
-  return [
-    `${paint(status.name, "bold", hasColour)}  ${status.address}  edso ${status.version}`,
-    ...noticeLines(status, hasColour),
+  const details = [
+    `  gateway      ${status.name}, edso ${status.version}`,
+    `  address      ${status.address}`,
     `  street       ${microgrid.id}, ${microgrid.mode}, chain ${microgrid.chainId}`,
     ...epochLines(status, hasColour),
-    ...participationLines(status, hasColour),
+    roleLine(status),
     ...(status.rules === undefined ? [] : protocolVersionLines(status.rules, hasColour)),
     ...officeLines(status),
     `  ledger       height ${ledger.height}, head ${ledger.head}, ${last}`,
     ...(ledger.base === 0
       ? []
       : [`               starts at block ${ledger.base}, from a state that a quorum certified`]),
-    ...diskLines(status, hasColour),
-    `  consensus    height ${agreement.height}, round ${agreement.round} since ${agreement.since}`,
-    `  voters       ${hasQuorum ? reach : paint(`${reach}: no quorum`, "red", hasColour)}`,
+    ...diskLines(status),
+    `  consensus    height ${agreement.height}, round ${agreement.round} since ${localTime(agreement.since)}`,
+    votersLine(status),
     ...offlineLines(status),
-    ...reachLines(status, hasColour),
+    ...reachLines(status),
     ...settlementLines(status, hasColour),
     ...syncLines(status, hasColour),
     ...bftLines(status, hasColour),
-    ...updateLines(status, hasColour),
-    `  clock        ${status.clock === "unsynchronised" ? paint(status.clock, "yellow", hasColour) : status.clock}, ${status.now}`,
+    clockLine(status),
     `  outbox       ${readings} for a block`,
     ...indented(meterLines(status)),
     ...curtailmentLines(status, hasColour),
     ...(status.dispatchables ?? []).map(dispatchableLine),
     ...indented(counterLines(status)),
-    "",
-  ].join("\n");
+  ];
+  const faults = healthIn(status).faults.flatMap((one) =>
+    faultLines(one, status.now, { hasColour, columns }),
+  );
+  return [verdictLine(status, hasColour), ...faults, "", wrapped(details.join("\n"), columns), ""].join("\n");
+}
+
+/** Says how far the clock can be trusted. */
+export function clockText({ clock, isClockAssumed }: StatusView): string {
+  return clock === "synchronised" && isClockAssumed ? "assumed to be right" : clock;
 }
 
 /** Describes how the DSO's term began, and who signed its mandate. */
@@ -76,21 +90,54 @@ export function mandateText({ kind, height, round, signedBy }: MandateView): str
   }
 }
 
-async function printStatus(flags: AgentFlags, dependencies: BaseDependencies): Promise<void> {
+async function printStatus(flags: StatusFlags, dependencies: BaseDependencies): Promise<void> {
   const status = await (await findAgent(flags, dependencies)).status();
-  const { hasColour, columns } = dependencies.terminal;
-  print(flags, dependencies, status, () => wrapped(statusText(status, hasColour), columns));
+  const { terminal } = dependencies;
+  print(flags, dependencies, status, () =>
+    flags.verbose
+      ? statusText(status, terminal.hasColour, terminal.columns)
+      : statusSummary(status, mainFacts(status, terminal.hasColour), terminal),
+  );
 }
 
-function diskLines({ room }: StatusView, hasColour: boolean): readonly string[] {
+function mainFacts(status: StatusView, hasColour: boolean): readonly (readonly string[])[] {
+  const { microgrid, ledger, version, rules, meters, points = [] } = status;
+  const all = [...meters, ...points];
+  const counts = (["measured", "missing", "never-read"] as const).flatMap((wanted) => {
+    const count = all.filter(({ state }) => state === wanted).length;
+    return count === 0 ? [] : `${count} ${wanted}`;
+  });
+  return [
+    [`  street       ${microgrid.id}, ${microgrid.mode}, edso ${version}`],
+    epochLines(status, hasColour),
+    [roleLine(status)],
+    rules === undefined ? [] : protocolVersionLines(rules, hasColour),
+    [`  ledger       height ${ledger.height}`, ...syncLines(status, hasColour)],
+    [votersLine(status)],
+    [clockLine(status)],
+    all.length > MAX_METERS_SHOWN ? [`  meters       ${counts.join(", ")}`] : indented(meterLines(status)),
+    curtailmentLines(status, hasColour),
+    (status.dispatchables ?? []).map(dispatchableLine),
+    reachLines(status).slice(0, 1),
+  ];
+}
+
+function votersLine({ voters: { connected, total, quorum } }: StatusView): string {
+  return `  voters       ${connected} of ${total} gateways online (${quorum} needed)${connected < quorum ? ": no quorum" : ""}`;
+}
+
+function clockLine(status: StatusView): string {
+  return `  clock        ${clockText(status)}, ${localTime(status.now)}`;
+}
+
+function diskLines({ room }: StatusView): readonly string[] {
   if (room === null || room === undefined) return [];
   const { freeBytes, ledgerBytes, statementsBytes, heldDays, keptDays, yearsLeft } = room;
   const mib = (bytes: number) => `${Math.round(bytes / MIB)} MiB`;
   const years = (yearsLeft ?? 0) > MANY_YEARS ? `more than ${MANY_YEARS}` : `about ${yearsLeft}`;
   const free = `${mib(freeBytes)} free${yearsLeft === null ? "" : `, enough for ${years} years`}`;
-  const isShort = yearsLeft !== null && yearsLeft < FEW_YEARS;
   return [
-    `  disk         ${isShort ? paint(`${free}: free up space or use a larger SD card`, "yellow", hasColour) : free}`,
+    `  disk         ${free}`,
     `               ${heldDays} days of blocks use ${mib(ledgerBytes)} (pruned after ${keptDays} days); statement archives use ${mib(statementsBytes)}`,
   ];
 }
@@ -105,18 +152,8 @@ function epochLines({ epoch: { number, recovery } }: StatusView, hasColour: bool
   return [`  epoch        ${base}${left}${proven ? "" : unproven}`];
 }
 
-function participationLines(
-  { hindrances, observesBecause }: StatusView,
-  hasColour: boolean,
-): readonly string[] {
-  const lines = hindrances.flatMap(({ code, because, since, next }, index) => [
-    `  ${index === 0 ? "role         not voting" : "             and"}: ${because}`,
-    `               code ${code}, since ${since}`,
-    `               next: ${next}`,
-  ]);
-  return lines.length === 0
-    ? [`  role         ${observesBecause === null ? "voter" : `not voting: ${observesBecause}`}`]
-    : lines.map((line) => paint(line, "yellow", hasColour));
+function roleLine({ observesBecause }: StatusView): string {
+  return `  role         ${observesBecause === null ? "voter" : `not voting: ${escapeControls(observesBecause)}`}`;
 }
 
 function officeLines({ office }: StatusView): readonly string[] {
@@ -127,33 +164,19 @@ function officeLines({ office }: StatusView): readonly string[] {
   ];
 }
 
-function noticeLines({ notices = [] }: StatusView, hasColour: boolean): readonly string[] {
-  return notices
-    .flatMap(({ code, says, next }) => [
-      `  notice       ${says}`,
-      `               code ${code}`,
-      `               next: ${next}`,
-    ])
-    .map((line) => paint(line, "yellow", hasColour));
-}
-
-function offlineLines({ neighbours = [] }: StatusView): readonly string[] {
+function offlineLines({ neighbours = [], displayNames }: StatusView): readonly string[] {
   const offline = neighbours.filter(({ state }) => state === "away");
   const lines = offline.slice(0, MAX_OFFLINE_SHOWN).map(({ name, addresses }) => {
     const sought = addresses.length === 0 ? "no known address" : `last address ${addresses.join(", ")}`;
-    return `  offline      ${name}: ${sought}`;
+    return `  offline      ${shownName(name, displayNames)}: ${sought}`;
   });
   return offline.length > MAX_OFFLINE_SHOWN
     ? [...lines, `               and ${offline.length - MAX_OFFLINE_SHOWN} more`]
     : lines;
 }
 
-function reachLines({ reach = [] }: StatusView, hasColour: boolean): readonly string[] {
-  return reach.flatMap(({ says, next }, index) => {
-    const line = `  ${index === 0 ? "network" : "       "}      ${says}`;
-    if (next === null) return [line];
-    return [line, `               next: ${next}`].map((text) => paint(text, "yellow", hasColour));
-  });
+function reachLines({ reach = [] }: StatusView): readonly string[] {
+  return reach.map(({ says }, index) => `  ${index === 0 ? "network" : "       "}      ${says}`);
 }
 
 function settlementLines({ settlement, voters }: StatusView, hasColour: boolean): readonly string[] {
@@ -163,7 +186,7 @@ function settlementLines({ settlement, voters }: StatusView, hasColour: boolean)
     voters.connected < voters.quorum
       ? `${voters.connected} of the ${voters.quorum} needed gateways online`
       : `${voters.connected} gateways are online, but fewer than ${voters.quorum} have agreed so far`;
-  const message = `no quorum since ${since}: ${reach}; ${unsettledIntervals} intervals unsettled, metering continues`;
+  const message = `no quorum since ${since && localTime(since)}: ${reach}; ${unsettledIntervals} intervals unsettled, metering continues`;
   return [`  settlement   ${paint(message, "red", hasColour)}`];
 }
 
@@ -171,7 +194,7 @@ function syncLines({ sync }: StatusView, hasColour: boolean): readonly string[] 
   if (sync.behindBy === 0) return [];
   const source =
     sync.source === null ? "no gateway has sent a block yet" : `fetching blocks from ${sync.source}`;
-  const behind = `behind by ${sync.behindBy} since ${sync.since}; ${source}`;
+  const behind = `behind by ${sync.behindBy} since ${localTime(sync.since)}; ${source}`;
   return [`  sync         ${paint(behind, "yellow", hasColour)}`];
 }
 
@@ -179,20 +202,6 @@ function bftLines({ bft, voters }: StatusView, hasColour: boolean): readonly str
   if (bft) return [];
   const warning = `${voters.total === 1 ? "1 voter" : `${voters.total} voters`} cannot tolerate a faulty or malicious gateway; that needs 4 (bft: false)`;
   return [`  ${paint("warning", "yellow", hasColour)}      ${warning}`];
-}
-
-/**
- * Returns the lines about a failed update. A successful update needs none, because the first line shows the
- * version.
- */
-function updateLines({ update }: StatusView, hasColour: boolean): readonly string[] {
-  if (!update || update.code === null) return [];
-  const { what, why, next, code } = update;
-  return [
-    paint(`  update       ${what}: ${why}`, "yellow", hasColour),
-    `               code ${code}, since ${update.at}`,
-    `               next: ${next}`,
-  ];
 }
 
 export function meterLines({ meters: own, points = [], notices }: StatusView): readonly string[] {

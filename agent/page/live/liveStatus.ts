@@ -47,7 +47,6 @@ export class LiveStatus {
     const [heard, genesis] = [this.#heard, this.#context?.genesis];
     const silence = () => finding("agent", "bad", [codeOf(this.#failure)], heard?.status.now);
     const home = heard && homeOf(heard);
-    const hasPrices = home?.prices !== null || home.pricesFrom !== undefined;
     return {
       schema: "edso.household-now/1",
       nowMs:
@@ -57,7 +56,7 @@ export class LiveStatus {
       street: genesis === undefined ? null : streetOf(genesis),
       home,
       power: this.#agedPower(),
-      health: heard === null || this.#failure !== null ? [silence()] : healthOf(heard.status, hasPrices),
+      health: heard === null || this.#failure !== null ? [silence()] : healthOf(heard.status),
     };
   }
 

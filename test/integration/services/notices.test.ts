@@ -2,7 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { STATUS_METRICS } from "../../../agent/adapters/metrics/statusMetrics.ts";
-import { agentFindingsOf, checkClock } from "../../../agent/cli/field/checks/street.ts";
+import { agentFindingsOf } from "../../../agent/cli/field/checks/street.ts";
 import { statusText } from "../../../agent/cli/gateway/status.ts";
 import { MemoryStreet } from "../../support/memoryStreet.ts";
 import { wrappedTransport } from "../../support/wrappedTransport.ts";
@@ -63,7 +63,7 @@ test("a clock that jumps by days is reported by status, doctor and the log, with
   const status = await street.gateway("dep1").agent.status();
   assert.match(statusText(status, false), /has jumped 3 days ahead.*edso clock confirm/s);
   assert.equal(
-    [...agentFindingsOf(status), ...checkClock(status)].map(({ state, code }) => `${state} ${code}`),
+    agentFindingsOf(status).map(({ state, code }) => `${state} ${code}`),
     ["fail CLOCK_JUMPED", "warn PRICES_NOT_SET"],
   );
   assert.is(logged(street, "dep1", "notice.")[0]?.fields?.code, "CLOCK_JUMPED");

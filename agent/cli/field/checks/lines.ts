@@ -1,11 +1,11 @@
 /**
- * Checks of serial ports and meters. The agent's polling is paused only to test a meter that the agent cannot
- * read.
+ * Checks of serial ports and meters. The agent's polling is paused only to test a meter that has never
+ * responded.
  */
 import { constants } from "node:fs";
 import { access } from "node:fs/promises";
 import type { Finding } from "../../../api/diagnostics.ts";
-import type { MeterView, StatusView } from "../../../api/status.ts";
+import type { StatusView } from "../../../api/status.ts";
 import { isNetworkAddress } from "../../../config/settings/lineAddress.ts";
 import type { Config, LineConfig, MeterConfig } from "../../../config/settings/schema.ts";
 import { isAgentError } from "../../../core/errors.ts";
@@ -25,8 +25,6 @@ export type Examined = {
   readonly dependencies: MeterDependencies;
 };
 
-/** Number of load profile samples that may be missed before a value counts as stale. */
-const MISSED_SAMPLES = 3;
 /** Errors for which it is worth trying other baud rates and unit ids. */
 const BUS_ERRORS = /^DRIVER_(TIMEOUT|CRC|BAD_ANSWER|WRONG_UNIT)$/;
 const NUMBERED = /^\/dev\/tty(USB|ACM)\d/;
@@ -38,7 +36,9 @@ export async function checkLine(line: LineConfig, examined: Examined): Promise<r
   if (port.state === "fail")
     return [...findings, METER.unknown("not checked, because its port is unavailable")];
   for (const meter of line.meters)
-    findings.push(await checkMeter({ ...line, ...meter }, examined).catch(METER.thrown));
+    findings.push(
+      ...(await checkMeter({ ...line, ...meter }, examined).catch((error) => [METER.thrown(error)])),
+    );
   return findings;
 }
 
@@ -53,32 +53,24 @@ async function checkPort({ port }: LineConfig): Promise<Finding> {
   return ok(`serial port OK: ${port}`);
 }
 
-async function checkMeter(meter: MeterTarget & MeterConfig, examined: Examined): Promise<Finding> {
-  const { config, status, flags, dependencies } = examined;
+async function checkMeter(meter: MeterTarget & MeterConfig, examined: Examined): Promise<readonly Finding[]> {
+  const { status, flags, dependencies } = examined;
   const name = `${meter.point ?? meter.role}, unit ${meter.unitId}`;
   const seen = [...(status?.meters ?? []), ...(status?.points ?? [])].find(
     ({ serial }) => serial === meter.serial,
   );
-  if (seen?.answeredBy)
-    return METER.fail(
-      "METER_OTHER",
-      `${name}: found serial number ${seen.answeredBy}, expected ${meter.serial}`,
-    );
-  if (seen !== undefined && isFresh(seen, meter.point === undefined ? config.profile.everySeconds : 0))
-    return METER.ok(`${name}: read ${seen.sampleAgeSeconds} s ago`);
+  if (seen?.state === "measured") return [METER.ok(`${name}: read ${seen.sampleAgeSeconds} s ago`)];
+  // The agent reports these faults. The wiring and the settings of a meter that has worked need no test.
+  if (status?.health !== undefined && (seen?.hasWorked || seen?.answeredBy)) return [];
   const fault = await withBorrowedLines([meter.port], flags, dependencies, () =>
     faultOf({ ...meter, ...withDefinitionDefaults(meter, dependencies) }, name, dependencies),
   );
-  if (fault !== null) return fault;
-  return status === null || seen?.state === "never-read"
-    ? METER.ok(`${name}: responds`)
-    : METER.warn("CONFIG_NOT_IN_USE", `${name}: responds now, but the agent has no recent value from it`);
-}
-
-function isFresh({ state, sampleAgeSeconds }: MeterView, everySeconds: number): boolean {
-  return (
-    state === "measured" && (everySeconds === 0 || (sampleAgeSeconds ?? 0) <= MISSED_SAMPLES * everySeconds)
-  );
+  if (fault !== null) return [fault];
+  return [
+    status === null || seen?.state === "never-read"
+      ? METER.ok(`${name}: responds`)
+      : METER.warn("CONFIG_NOT_IN_USE", `${name}: responds now, but the agent has no recent value from it`),
+  ];
 }
 
 async function faultOf(

@@ -2,6 +2,8 @@
 import type { Finding } from "../../../api/diagnostics.ts";
 import type { StatusView } from "../../../api/status.ts";
 import type { Machine } from "../../../ports/machine.ts";
+import { faultText, healthIn, localTime } from "../../gateway/healthText.ts";
+import { clockText } from "../../gateway/status.ts";
 import { votersText } from "../peers.ts";
 import { findingsOf } from "./finding.ts";
 
@@ -17,83 +19,67 @@ const DIRECT_ADDRESS = /^\/(?:ip[46]|dns[46]?)\/([^/]+)\/tcp\/(\d+)(?:\/p2p\/\w+
 const CHECK_OF: readonly (readonly [RegExp, Finding["check"]])[] = [
   [/^CLOCK_/, "clock"],
   [/^(DISK|STORE|JOURNAL)_/, "disk"],
-  [/^(REACH|NEIGHBOUR)_/, "peers"],
+  [/^(REACH|NEIGHBOUR|NETWORK|PEERS?)_/, "peers"],
   [/^KEY_/, "keys"],
-  [/^METER_/, "meter"],
+  [/^(METER|DRIVER)_/, "meter"],
   [/^(LEDGER|RULES|EPOCH|POLICY|PRICES)_/, "ledger"],
 ];
 const PEERS = findingsOf("peers");
 
-/** Converts the problems that the agent itself reports into findings. */
+/** Converts the agent's faults into findings. */
 export function agentFindingsOf(status: StatusView): readonly Finding[] {
-  const { hindrances, notices = [], reach = [], update, clock } = status;
-  const findingOf = (state: Finding["state"], code: string, says: string, next: string | null): Finding => {
-    const check = CHECK_OF.find(([codes]) => codes.test(code))?.[1] ?? "agent";
-    return {
-      check,
-      state: check === "clock" && clock === "unsynchronised" ? "fail" : state,
-      says,
-      code,
-      next,
-    };
-  };
-  return [
-    ...hindrances.map(({ code, because, next }) => findingOf("fail", code, because, next)),
-    ...[...notices, ...reach].flatMap(({ code, says, next }) =>
-      next === null ? [] : [findingOf("warn", code, says, next)],
-    ),
-    ...(update?.code ? [findingOf("warn", update.code, `${update.what}: ${update.why}`, update.next)] : []),
-  ];
+  return healthIn(status).faults.map((fault) => ({
+    check: CHECK_OF.find(([codes]) => codes.test(fault.code))?.[1] ?? "agent",
+    state: fault.severity === "error" ? "fail" : "warn",
+    says: faultText(fault, status.now),
+    code: fault.code,
+    next: fault.next,
+  }));
 }
 
-export function checkClock({ clock, now, notices = [] }: StatusView): readonly Finding[] {
-  // The agent's own notice already gives the cause and the fix.
-  if (notices.some(({ code }) => code === "CLOCK_JUMPED")) return [];
-  const { ok, fail } = findingsOf("clock");
-  return [clock === "unsynchronised" ? fail("CLOCK_NOT_SET") : ok(`${clock}, ${now}`)];
+/** Describes the clock. Like the next two, this finding is replaced by any fault that the agent reports. */
+export function checkClock(status: StatusView): readonly Finding[] {
+  return [findingsOf("clock").ok(`${clockText(status)}, ${localTime(status.now)}`)];
 }
 
-export function checkLedger({ ledger, sync, settlement }: StatusView): readonly Finding[] {
-  const { ok, warn, fail } = findingsOf("ledger");
-  const height = `height ${ledger.height}`;
-  if (sync.behindBy > 0) return [warn("LEDGER_CATCHES_UP", `${height}, ${sync.behindBy} behind the others`)];
-  if (settlement.state === "settling") return [ok(`${height}, settling`)];
-  return [fail("LEDGER_STANDS", `${height}, nothing settled since ${settlement.since}`)];
+export function checkLedger({ ledger }: StatusView): readonly Finding[] {
+  return [findingsOf("ledger").ok(`height ${ledger.height}, settling`)];
 }
 
+/** Counts the voters, and looks for the reason why each offline neighbour is offline. */
 export async function checkPeers(status: StatusView, machine: Machine): Promise<readonly Finding[]> {
-  const { neighbours = [] } = status;
-  // An indirectly reachable neighbour counts as online for a whole interval. Without any connection, however,
-  // no messages can arrive from it.
-  const isCutOff = neighbours.length > 0 && neighbours.every(({ state }) => state !== "connected");
-  const lost = neighbours.filter(({ state, isVoter }) => isCutOff && isVoter && state === "heard");
-  const voters = { ...status.voters, connected: status.voters.connected - lost.length };
-  const reach = votersText(voters);
-  const offline = neighbours.filter(({ state }) => isCutOff || state === "away");
+  const lost = healthIn(status).faults.flatMap(({ code, subject }) =>
+    code === "PEER_OFFLINE" ? subject : [],
+  );
+  const offline = (status.neighbours ?? []).filter(({ name }) => lost.includes(name));
+  const probes = offline.slice(0, MAX_PROBED).map((neighbour) => probeOfflineNeighbour(neighbour, machine));
   const more = offline.length - MAX_PROBED;
   return [
-    voters.connected >= voters.quorum ? PEERS.ok(reach) : PEERS.fail("PEERS_TOO_FEW", reach),
-    ...(await Promise.all(
-      offline.slice(0, MAX_PROBED).map((neighbour) => probeOfflineNeighbour(neighbour, machine)),
-    )),
+    PEERS.ok(votersText(status.voters)),
+    ...(await Promise.all(probes)).flat(),
     ...(more > 0 ? [PEERS.unknown(`${more} more are offline and were not probed; see \`edso peers\``)] : []),
   ];
 }
 
 /** Probes an offline neighbour's addresses, and reports the one on which the connection got furthest. */
-async function probeOfflineNeighbour({ name, addresses }: Neighbour, machine: Machine): Promise<Finding> {
+async function probeOfflineNeighbour(
+  { name, addresses }: Neighbour,
+  machine: Machine,
+): Promise<readonly Finding[]> {
   const direct = addresses.map((address) => DIRECT_ADDRESS.exec(address)).filter((found) => found !== null);
   const probes = await Promise.all(
     direct.slice(0, MAX_ADDRESSES_PROBED).map(async ([, host = "", port]) => ({
-      says: `${name} is offline; ${host} port ${port}`,
+      says: `${name} at ${host} port ${port}`,
       outcome: await machine.dial(host, Number(port)),
     })),
   );
   const [answers, refuses, silent] = ["answers", "refuses", "silent"].map((wanted) =>
     probes.find(({ outcome }) => outcome === wanted),
   );
-  if (answers) return PEERS.warn("PEER_NOT_LINKED", `${answers.says} accepts connections`);
-  if (refuses) return PEERS.warn("PEER_REFUSES", `${refuses.says} refuses connections`);
-  if (silent) return PEERS.warn("PEER_SILENT", `${silent.says} does not respond`);
-  return PEERS.warn("PEER_NO_ADDRESS", `${name} is offline and has no direct address`);
+  if (answers) return [PEERS.warn("PEER_NOT_LINKED", `${answers.says} accepts connections`)];
+  if (refuses) return [PEERS.warn("PEER_REFUSES", `${refuses.says} refuses connections`)];
+  if (silent) return [PEERS.warn("PEER_SILENT", `${silent.says} does not respond`)];
+  return probes
+    .slice(0, 1)
+    .map(({ says }) => PEERS.warn("PEER_NO_ADDRESS", `${says} has an unknown host name`));
 }

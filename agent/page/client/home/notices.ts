@@ -65,9 +65,8 @@ function credit({ home: { account } }: Live): Child {
 }
 
 function calm({ health }: Live): Child {
-  const found = health.find(
-    ({ part, state, causes }) =>
-      state === "unusual" && causes.length === 0 && (part === "clock" || part === "books"),
+  const found = health.find(({ causes }) =>
+    causes.some(({ code }) => code === "CLOCK_FROM_PEERS" || code === "LEDGER_CATCHES_UP"),
   );
   return found !== undefined && box("", t.parts[found.part].unusual, t.notices.calm);
 }

@@ -38,7 +38,9 @@ function part({ part, state, since, causes }: FindingView, status: LastEvent): C
     h(
       "h2",
       {},
-      state === "unusual" && causes.length > 0 && !isUnpriced ? t.health.noted[part] : texts[state],
+      state === "unusual" && !causes.some(({ code }) => code === "PEER_OFFLINE") && !isUnpriced
+        ? t.health.noted[part]
+        : texts[state],
     ),
     h("p", { class: "quiet" }, factOf(part, status), " ", began),
     state === "bad" && [h("p", {}, texts.means), h("p", {}, h("b", {}, `${t.health.todo}: `), texts.todo)],

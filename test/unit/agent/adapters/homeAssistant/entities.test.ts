@@ -2,7 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { entitiesOf } from "../../../../../agent/adapters/homeAssistant/entities.ts";
-import { intervalAtHeight, statusAt, TARIFF } from "../../../../support/fakeAgentView.ts";
+import { healthWith, intervalAtHeight, statusAt, TARIFF } from "../../../../support/fakeAgentView.ts";
 
 const entities = suite("entities");
 const meters = statusAt(3).meters.map((meter, at) => ({ ...meter, serial: at === 0 ? "a/#" : "7" }));
@@ -27,23 +27,28 @@ entities(
       price: null,
       voters: 2,
       height: 3,
-      problem: "ON",
+      health: "OK",
+      problem: "OFF",
     });
   },
 );
 
-entities("a street without prices is a problem", () => {
-  const problemWith = (code: string) =>
-    entitiesOf(
-      { ...statusAt(3), meters: [], hindrances: [], notices: [{ code, says: "", next: "" }] },
-      null,
-      30,
-      {
-        tariff: TARIFF,
-        totals: null,
-      },
-    ).find(({ id }) => id === "problem")?.state;
-  assert.equal([problemWith("PRICES_NOT_SET"), problemWith("VOTE_DUE")], ["ON", "OFF"]);
+entities("a warning is a problem and is named, and a note is not a problem", () => {
+  const [warned, noted] = [healthWith(["warning", "PRICES_NOT_SET"]), healthWith(["info", "VOTE_DUE"])].map(
+    (health) => statesOf({ ...statusAt(3), health }),
+  );
+  assert.equal([warned?.problem, noted?.problem], ["ON", "OFF"]);
+  assert.match(String(warned?.health), "has no prices");
+});
+
+entities("a site's main meter and plant are sensors, and its flats are not", () => {
+  const point = (name: string, role: string) => ({ ...meters[0]!, point: name, role, serial: name });
+  const points = [point("main", "grid"), point("roof", "generation"), point("flat1", "consumption")];
+  const ids = Object.keys(statesOf({ ...statusAt(3), points })).filter((id) => /main|roof|flat/.test(id));
+  assert.equal(
+    ids.filter((id) => id.endsWith("_power")),
+    ["grid_main_power", "generation_roof_power"],
+  );
 });
 
 entities("an old sample and the trades of a stalled street have no state", () => {

@@ -18,7 +18,7 @@ import {
   SOUND_MACHINE,
   writeConfig,
 } from "../../../../support/cliWorld.ts";
-import { statusAt } from "../../../../support/fakeAgentView.ts";
+import { healthWith, statusAt } from "../../../../support/fakeAgentView.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
 type Case = {
@@ -41,12 +41,13 @@ const AWAY = {
   unusableAddresses: [],
   clockAheadMs: null,
 } as const;
+const OFFLINE = healthWith(["warning", "PEER_OFFLINE", "birch"]);
 const away = (outcome: DialOutcome): Case => ({
-  status: { neighbours: [AWAY], reach: [{ code: "REACH_NEAR", says: "near only", next: "open a port" }] },
+  status: { neighbours: [AWAY], health: OFFLINE },
   machine: { dial: async () => outcome },
 });
 const unread = (verdict: LineVerdict): Case => ({
-  status: { meters: METERS.map((meter) => ({ ...meter, sampleAgeSeconds: 600 })) },
+  status: { meters: METERS.map((meter) => ({ ...meter, state: "missing", hasWorked: false })) },
   more: {
     openLine: linesThatRead(() => Promise.reject(new AgentError("DRIVER_TIMEOUT"))),
     testLine: async () => ({ verdict, tries: [], unasked: [], hasEcho: false }),
@@ -63,35 +64,31 @@ const CASES: Readonly<Record<string, Case>> = {
   "fail disk DISK_READ_ONLY": { machine: { disk: async () => ({ freeBytes: 1e10, isWritable: false }) } },
   "fail keys UNEXPECTED": { more: { verifyKeys: () => Promise.reject(new Error("unforeseen")) } },
   "fail port DRIVER_PORT_OPEN": { yaml: YAML.replace("null", "no-such-adapter") },
-  "fail meter METER_OTHER": {
-    status: { meters: METERS.map((meter, at) => ({ ...meter, answeredBy: at ? "77" : null })) },
+  "fail meter METER_UNREADABLE": {
+    status: {
+      meters: METERS.map((meter) => ({ ...meter, state: "missing", hasWorked: true })),
+      health: healthWith(["error", "METER_UNREADABLE"]),
+    },
   },
   "warn meter METER_UNREADABLE, fail meter METER_UNREADABLE": unread({ kind: "silent" }),
   "fail meter METER_UNREADABLE, fail meter METER_UNREADABLE": unread({ kind: "garbled" }),
   "warn meter METER_BATTERY_UNMETERED": {
-    status: { notices: [{ code: "METER_BATTERY_UNMETERED", says: "no grid meter", next: "install one" }] },
+    status: { health: healthWith(["warning", "METER_BATTERY_UNMETERED"]) },
   },
-  "warn ledger RULES_OUTDATED": {
-    status: { notices: [{ code: "RULES_OUTDATED", says: "version 4", next: "upgrade" }] },
+  "warn ledger RULES_OUTDATED": { status: { health: healthWith(["info", "RULES_OUTDATED"]) } },
+  "fail clock CLOCK_NOT_SET": { status: { health: healthWith(["error", "CLOCK_NOT_SET"]) } },
+  "fail agent AMNESIA, warn agent AGENT_OUTDATED": {
+    status: { health: undefined, hindrances: [{ code: "AMNESIA", because: "lost", since, next: "wait" }] },
   },
-  "fail clock CLOCK_NOT_SET": { status: { clock: "unsynchronised" } },
-  "fail agent AMNESIA": {
-    status: { hindrances: [{ code: "AMNESIA", because: "lost", since, next: "wait" }] },
-  },
-  "warn peers PEER_NOT_LINKED, warn peers REACH_NEAR": away("answers"),
-  "warn peers PEER_REFUSES": away("refuses"),
-  "fail peers PEERS_TOO_FEW, warn peers PEER_NOT_LINKED": {
-    status: { neighbours: [{ ...AWAY, state: "heard" }] },
-  },
-  "warn peers PEER_SILENT, warn peers REACH_NEAR": away("silent"),
-  "warn peers PEER_NO_ADDRESS, warn peers REACH_NEAR": away("unknown-name"),
-  "warn ledger LEDGER_CATCHES_UP": { status: { sync: { behindBy: 9, source: null, since } } },
-  "fail ledger LEDGER_STANDS": {
-    status: { settlement: { state: "no-quorum", since, unsettledIntervals: 4 } },
-  },
+  "warn peers PEER_OFFLINE, warn peers PEER_NOT_LINKED": away("answers"),
+  "warn peers PEER_OFFLINE, warn peers PEER_REFUSES": away("refuses"),
+  "warn peers PEER_OFFLINE, warn peers PEER_SILENT": away("silent"),
+  "warn peers PEER_OFFLINE, warn peers PEER_NO_ADDRESS": away("unknown-name"),
+  "warn ledger LEDGER_CATCHES_UP": { status: { health: healthWith(["warning", "LEDGER_CATCHES_UP"]) } },
+  "fail ledger LEDGER_STANDS": { status: { health: healthWith(["error", "LEDGER_STANDS"]) } },
   "warn ports CONFIG_NOT_IN_USE": { machine: { listening: async () => [] } },
   "warn ports LISTEN_LOOPBACK, fail peers PEERS_TOO_FEW": {
-    status: { voters: { total: 4, quorum: 3, connected: 1 } },
+    status: { voters: { total: 4, quorum: 3, connected: 1 }, health: healthWith(["error", "PEERS_TOO_FEW"]) },
     machine: { listening: async () => [{ port: 4001, isLoopback: true }] },
   },
   "fail ports TRANSPORT_LISTEN, fail agent AGENT_SILENT, fail port DRIVER_PORT_OPEN, warn port PORT_NAME_UNSTABLE":
@@ -110,9 +107,12 @@ for (const [wanted, given] of Object.entries(CASES))
   });
 
 doctor("dials eight of 200 offline gateways, and treats what they report as plain text", async () => {
-  const status = { neighbours: Array(200).fill({ ...AWAY, addresses: ["/dns4/a\u001b[2J/tcp/1"] }) };
+  const status = {
+    health: OFFLINE,
+    neighbours: Array(200).fill({ ...AWAY, addresses: ["/dns4/a\u001b[2J/tcp/1"] }),
+  };
   const { out } = await runOn({ status }, "doctor");
-  assert.is(out.match(/is offline/g)?.length, 8);
+  assert.is(out.match(/accepts connections/g)?.length, 8);
   assert.match(out, "192 more");
   for (const text of [out, (await runOn({ status }, "peers")).out]) assert.match(text, "a\\u{1b}[2J");
 });

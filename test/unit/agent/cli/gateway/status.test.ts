@@ -10,11 +10,31 @@ import { statusText } from "../../../../../agent/cli/gateway/status.ts";
 import { writeStartNote } from "../../../../../agent/files/startNote.ts";
 import { ledgerHistory } from "../../../../../agent/services/ledger/ledgerHistory.ts";
 import { edso, writeConfig } from "../../../../support/cliWorld.ts";
-import { statusAt } from "../../../../support/fakeAgentView.ts";
+import { healthWith, statusAt } from "../../../../support/fakeAgentView.ts";
 import { memoryStore } from "../../../../support/memoryStore.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
 const test = suite("edso status");
+process.env.TZ = "Europe/Berlin";
+
+test("opens with the verdict, and fits 80 by 24 with many faults and 200 flats", async () => {
+  const flats = Array.from({ length: 200 }, (_, at) => `flat-${at}`);
+  const health = healthWith(
+    ...flats.map((flat) => ["error", "METER_UNREADABLE", flat] as const),
+    ["error", "CLOCK_JUMPED"],
+    ["warning", "NOT_ADMITTED"],
+    ["warning", "PRICES_NOT_SET"],
+  );
+  const points = flats.map((point) => ({ ...statusAt(7).meters[1]!, point }));
+  const run = (status: StatusView) =>
+    edso(["status", "--socket", "x"], { agentClient: answering(status, []), columns: 80 });
+  const { out, exit } = await run({ ...statusAt(7), health, points });
+  const lines = out.trimEnd().split("\n");
+  assert.equal([exit, lines[0]], [0, "✖ dep1 needs attention: 201 errors and 2 warnings."]);
+  assert.ok(lines.length <= 23 && lines.every((line) => line.length <= 80), out);
+  assert.match(out, /cannot be read \(since 00:31\).*CLOCK_JUMPED.*more; `edso status --verbose`/s);
+  assert.match((await run(statusAt(7))).out, /^✔ dep1 is working\.\n/);
+});
 
 test("prints the agent's status as it is with --json", async () => {
   const asked: string[] = [];
@@ -65,22 +85,10 @@ test("says who is DSO, since when, and who signed the mandate", () => {
   assert.match(statusText({ ...statusAt(0), office: null }, false), "none yet");
 });
 
-test("says why the last update was rolled back, and does not mention a successful one", () => {
-  const at = "2026-01-01T00:00:00.000Z";
-  const update = { state: "returned", from: "0.1.0", to: "0.2.0", at, code: "UPDATE_UNHEALTHY" } as const;
-  const told = { ...update, what: "edso 0.1.0 is back", why: "no meter was read", next: "try again" };
-  assert.match(
-    statusText({ ...statusAt(7), update: told }, false),
-    /update +edso 0\.1\.0 is back: no meter was read\n +code UPDATE_UNHEALTHY, since .*\n +next: try again/,
-  );
-  for (const fine of [null, undefined, { ...told, state: "updated", code: null } as const])
-    assert.not.match(statusText({ ...statusAt(7), update: fine }, false), "  update ");
-});
-
 test("shows ledger, agreement, voters, outbox and refusals", () => {
   const text = statusText(statusAt(7), false);
   assert.match(text, /ledger +height 7, head 0+7, interval 107 settled/);
-  assert.match(text, "consensus    height 8, round 0 since 2026-01-01T00:00:00.000Z");
+  assert.match(text, "consensus    height 8, round 0 since 2026-01-01 01:00:00");
   assert.match(text, "2 of 3 gateways online (2 needed)");
   assert.match(text, "1 reading waiting for a block");
   assert.match(text, "rejected     BAD_SIGNATURE 3");
@@ -131,7 +139,7 @@ test("says since when there is no quorum and who is missing, but only while that
   const text = statusText({ ...statusAt(7), settlement }, false);
   assert.match(
     text,
-    `settlement   no quorum since ${since}: 2 gateways are online, but fewer than 2 have agreed`,
+    "settlement   no quorum since 2026-01-01 01:00:00: 2 gateways are online, but fewer than 2 have agreed",
   );
   const few = { ...statusAt(7), settlement, voters: { total: 2, quorum: 2, connected: 1 } };
   assert.match(statusText(few, false), "1 of the 2 needed gateways online");
@@ -143,7 +151,10 @@ test("says how far behind it is, and who blocks come from, only while it is behi
   const since = "2026-01-01T00:00:00.000Z";
   const behind = (source: string | null) =>
     statusText({ ...statusAt(7), sync: { behindBy: 12, source, since } }, false);
-  assert.match(behind("dep2"), `sync         behind by 12 since ${since}; fetching blocks from dep2`);
+  assert.match(
+    behind("dep2"),
+    "sync         behind by 12 since 2026-01-01 01:00:00; fetching blocks from dep2",
+  );
   assert.match(behind(null), "no gateway has sent a block yet");
 });
 
@@ -168,23 +179,6 @@ test("asks the agent whatever else is wrong with its configuration", () =>
     assert.is(refused.exit, 78);
     assert.match(refused.error, "edso.yaml:1:15 api.socket");
   }));
-
-test("says why a gateway only observes", () => {
-  const since = "2026-01-01T00:00:00.000Z";
-  const hindrances = [
-    { code: "STORE_WRITE", because: "the disk is full", since, next: "make room" },
-    { code: "LEDGER_BEHIND_VOTES", because: "the ledger was lost", since, next: "nothing" },
-  ];
-  const text = statusText({ ...statusAt(7), participation: "observer", hindrances }, false);
-  for (const line of [
-    "  role         not voting: the disk is full\n",
-    `               code STORE_WRITE, since ${since}\n`,
-    "               next: make room\n",
-    "               and: the ledger was lost\n",
-  ])
-    assert.match(text, line);
-  assert.match(statusText(statusAt(7), false), "  role         voter\n");
-});
 
 test("says why a gateway has no vote", () => {
   const guest = { participation: "observer", observesBecause: "a guest of the street" } as const;
