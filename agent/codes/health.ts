@@ -46,7 +46,7 @@ export const HEALTH = {
   NOT_A_VOTER: { what: "this gateway is not a voter: it is a guest, is suspended or has not been admitted", next: "a suspended gateway automatically asks to be reinstated; otherwise contact the GridAdmin" },
   PEERS_CONNECTING: { what: "This gateway or a neighbour has just started or stopped, and they are not connected yet.", next: "no action is needed; after 22 s the neighbour counts as offline" },
   PEERS_TOO_FEW: { what: "fewer voters are online than a quorum needs", next: "run `edso peers` to see which gateways are offline, and bring them back online" },
-  PEER_NOT_LINKED: { what: "a neighbour's port is open, but no connection to its gateway is established", next: "wait a minute; then compare the chain id in `edso status` on both gateways, and check that the address still belongs to that gateway" },
+  PEER_NOT_LINKED: { what: "a neighbour's port is open, but no connection to its gateway is established", next: "wait a minute; then compare the chain id in `edso status --verbose` on both gateways, and check that the address still belongs to that gateway" },
   PEER_NO_ADDRESS: { what: "a neighbour has no known address, or its host name cannot be resolved", next: "run `edso doctor` on that gateway; it must connect to this one, either directly or through a publicly reachable gateway or a relay" },
   PEER_OFFLINE: { what: "A neighbour's gateway is offline.", next: "ask that household to check its gateway's power and network cable" },
   PEER_REFUSES: { what: "a neighbour's computer responds, but nothing is listening on its port", next: "start its agent by running `sudo systemctl restart edso` on that gateway" },

@@ -8,7 +8,7 @@ const HARMLESS = "no action is needed: this also happens in normal operation";
 const RETRIED_AUTOMATICALLY = "no action is needed: the gateway retries, or asks another neighbour";
 const TWO_SIGNERS =
   "run `edso evidence` and tell the GridAdmin; that member's keys may be in use on two gateways";
-const SAME_GENESIS = "if this persists, compare the chain id in `edso status` on both gateways";
+const SAME_GENESIS = "if this persists, compare the chain id in `edso status --verbose` on both gateways";
 
 // biome-ignore format: a row a code
 export const MESSAGES = {

@@ -1,7 +1,7 @@
 /** Error codes for the genesis, members, transactions, policies and recovery. */
 import { AWAIT_BLOCKS, CHECK_DISK, FIX_LISTED_LINES, SEE_VOTERS, UPDATE } from "./advice.ts";
 
-const COPY_ADDRESS = "copy the address from `edso status`";
+const COPY_ADDRESS = "copy the address from `edso status --verbose`";
 const BY_ADMIN = "ask the GridAdmin to sign it";
 const ENROL_AGAIN =
   "on that gateway, move edso.yaml elsewhere, run `edso init --finish` with the correct options (the keys are kept), and send the new enrolment file";

@@ -64,7 +64,7 @@ test("a clock that jumps by days is reported by status, doctor and the log, with
   assert.match(statusText(status, false), /has jumped 3 days ahead.*edso clock confirm/s);
   assert.equal(
     agentFindingsOf(status).map(({ state, code }) => `${state} ${code}`),
-    ["fail CLOCK_JUMPED", "warn PRICES_NOT_SET"],
+    ["fail CLOCK_JUMPED", "fail LEDGER_STANDS", "warn PRICES_NOT_SET"],
   );
   assert.is(logged(street, "dep1", "notice.")[0]?.fields?.code, "CLOCK_JUMPED");
   await street.stop();
