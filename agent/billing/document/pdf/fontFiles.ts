@@ -4,7 +4,6 @@
  */
 
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 
 export const REGULAR_FONT = fontFile(
   "@expo-google-fonts/source-sans-3/400Regular/SourceSans3_400Regular.ttf",
@@ -12,5 +11,5 @@ export const REGULAR_FONT = fontFile(
 export const BOLD_FONT = fontFile("@expo-google-fonts/source-sans-3/600SemiBold/SourceSans3_600SemiBold.ttf");
 
 function fontFile(name: string): Buffer {
-  return readFileSync(createRequire(import.meta.url).resolve(name));
+  return readFileSync(new URL(`../../../../node_modules/${name}`, import.meta.url));
 }
