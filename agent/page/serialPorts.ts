@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 /**
  * The devices that the udev rules assign to the agent's group: USB adapters first, then on-board ports.
  *
- * @source docs/reference/raspberry-pi.md, "Boot and system files"
+ * @source docs/reference/raspberry-pi.md, "HATs and real-time clocks"
  */
 const METER_LINES = [/^tty(USB|ACM)\d+$/, /^ttySC\d+$/, /^ttyAMA\d$/];
 /**

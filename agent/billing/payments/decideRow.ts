@@ -31,7 +31,11 @@ type Outgoing = {
   readonly isFeeGuessed: boolean;
 };
 
-/** @param answer the id of an account, {@link SKIP}, or undefined if the user has not answered */
+/**
+ * Decides whether a row is booked, asked about or skipped.
+ *
+ * @param answer the id of an account, {@link SKIP}, or undefined if the user has not answered
+ */
 export function decideRow(open: OpenRow, answer: string | undefined, facts: DecisionFacts): Decision {
   const { match, row } = open;
   if (answer === SKIP) return { kind: "skipped", reason: "answer" };

@@ -12,7 +12,11 @@ export type BootFolder = { readonly path: string; readonly files: BootFiles; rea
 
 const PERMISSION_BITS = 0o777;
 
-/** @throws CliError `BOARD_NO_BOOT_FILES` */
+/**
+ * Reads the boot files of a Raspberry Pi.
+ *
+ * @throws CliError `BOARD_NO_BOOT_FILES`
+ */
 export function readBootFolder(path: string): BootFolder {
   let files: BootFiles;
   try {

@@ -1,6 +1,6 @@
 /**
  * Decides what is wrong with a gateway. The status, the log and everything that reads them show this list, and
- * none of them judges for itself.
+ * none of them decides for itself.
  *
  * @source docs/reference/health.md
  */

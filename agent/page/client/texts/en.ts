@@ -120,7 +120,7 @@ export const en = {
     done: "Save and continue",
     shortName: "Short name",
     shortNameHint:
-      "Use letters (a to z), digits and hyphens. It identifies this home for good, and must match its invitation.",
+      "Use letters (a to z), digits and hyphens. It identifies this home permanently, and must match its invitation.",
   },
   street: {
     title: "Join or create a street",
