@@ -161,8 +161,13 @@ const MONEY: Rows = {
     load: async (base) => (await import("./market/dues.ts")).duesCommand(await withVerify(base)),
   },
   bill: {
-    summary: "issue a site's bills as PDF, HTML and CSV",
+    summary: "issue bills as PDF, HTML and CSV",
     load: async (base) => (await import("./site/accounts/bill.ts")).billCommand(await withVerify(base)),
+  },
+  pay: {
+    summary: "import payments from a bank file",
+    load: async (base) =>
+      (await import("./site/accounts/importPayments.ts")).importPaymentsCommand(await withVerify(base)),
   },
   sepa: {
     summary: "create SEPA files for direct debits and payouts",

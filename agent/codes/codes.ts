@@ -22,6 +22,7 @@ import { SITE } from "./site.ts";
 import { STORAGE } from "./storage.ts";
 import { STREET } from "./street.ts";
 import { TARIFFS } from "./tariffs.ts";
+import { TREASURY } from "./treasury.ts";
 import { VOTES } from "./votes.ts";
 
 /** The general texts for an error code. The code that raises the error adds the details of the case. */
@@ -51,7 +52,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Tariffs: TARIFFS,
   Grid: GRID,
   Records: RECORDS,
-  Accounts: ACCOUNTS,
+  Accounts: { ...ACCOUNTS, ...TREASURY },
   Site: SITE,
   Votes: VOTES,
   Estimates: ESTIMATES,
@@ -75,6 +76,7 @@ export const CODES = {
   ...GRID,
   ...RECORDS,
   ...ACCOUNTS,
+  ...TREASURY,
   ...SITE,
   ...VOTES,
   ...ESTIMATES,

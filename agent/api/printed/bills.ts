@@ -94,6 +94,10 @@ export const billView = z.object({
   corrects: z.int().nullable(),
   issuedMs: z.int(),
   site: z.string(),
+  isStreet: z
+    .literal(true)
+    .optional()
+    .describe("Present on a street's bill. `site` is then the street's name."),
   account: z.string(),
   letter: z.object({
     issuer: z.string(),

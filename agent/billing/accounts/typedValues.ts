@@ -44,7 +44,7 @@ export function parseTenantText(text: string): Parsed<string> {
 
 /** Parses a day, or a day and a time in the site's time zone, and returns the interval that starts then. */
 export function intervalOf(
-  siteAccounts: SiteAccounts,
+  siteAccounts: Pick<SiteAccounts, "time" | "genesis" | "state">,
   text: string,
   readDate = dateReader([]),
 ): Parsed<IntervalIndex> {

@@ -8,6 +8,7 @@ import { billHash } from "./billFiles.ts";
 import { billLinesOf } from "./billLines.ts";
 import { billMessages } from "./billMessages.ts";
 import { centsOf } from "./figures.ts";
+import { streetMessages } from "./streetMessages.ts";
 
 /**
  * Returns the document of a bill. It depends on nothing but the bill, so an issued bill always reads the same.
@@ -17,7 +18,7 @@ import { centsOf } from "./figures.ts";
 export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocument {
   const { figures, style, account, labels = {}, lastYearWh } = bill;
   const { fromMs, toMs, gapWh, totalCents, taxes, openingCents, payments, dueCents } = figures;
-  const w = billMessages(style);
+  const w = bill.isStreet ? streetMessages(billMessages(style), style) : billMessages(style);
   const lines = billLinesOf(figures, w, bill.prices, (amount) => centsOf(amount, style));
   const nameOf = (point: string) => (Object.hasOwn(labels, point) && labels[point]) || point;
   const old = replacedOf(bill) ?? corrected;

@@ -30,9 +30,9 @@ export function deployCommand(dependencies: CliDependencies): Command {
 
 export function issueCommand(dependencies: CliDependencies): Command {
   const command = new Command("issue")
-    .description("credit new money to a member's account")
+    .description("credit an amount to a member's account without a payment")
     .requiredOption("--to <member>", "name or address")
-    .requiredOption("--coins <n>", "amount, with at most six decimal places");
+    .requiredOption("--amount, --coins <amount>", "amount in the street's currency, such as 25.50");
   return withSigning(command).action((flags: IssueFlags) => issue(flags, dependencies));
 }
 
@@ -87,14 +87,14 @@ export function policyDecision({ context }: Signing, policy: Policy, content: De
 }
 
 async function issue(flags: IssueFlags, dependencies: CliDependencies): Promise<void> {
-  const amount = coinsOption("--coins", flags.coins, { least: 1n });
+  const amount = coinsOption("--amount", flags.coins, { least: 1n });
   const signing = await adminOf(flags, dependencies);
   const { currency } = signing.charter;
   const to = memberOf(signing.charter, flags.to);
   await signDecision(signing, {
     content: { kind: "issue", to: to.id, amount: microCoins(amount) },
     what: `issue ${coinsWithUnit(amount, currency)} to ${flags.to}`,
-    shown: [`issue      ${coinsText(amount)} ${unitName(currency)}`, `to         ${to.shown}`],
+    shown: [`credit     ${coinsWithUnit(amount, currency)}`, `to         ${to.shown}`],
     outcome: OUTCOME,
   });
 }

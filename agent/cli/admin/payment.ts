@@ -1,15 +1,26 @@
 /** `edso admin payment`: records a payment to or from the street, or reverses an earlier one. */
 import { Command, Option } from "commander";
+import { readHouseholds } from "../../billing/street/households.ts";
+import { householdOf, isStreet } from "../../billing/street/streetAccounts.ts";
+import { StreetLedger } from "../../billing/street/streetLedger.ts";
 import { minorDigits } from "../../config/policy/writtenAmount.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import { isNamedAccount, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
 import { coinsWithUnit, shortCoins } from "../../core/market/coins.ts";
 import { MAX_REASON_CHARACTERS, PAYMENT_REASON, paymentText } from "../../core/market/payment.ts";
+import { isMemberId, shortName } from "../../core/membership/address.ts";
 import { type MicroCoins, microCoins } from "../../core/units.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { usageError } from "../failures/cliError.ts";
 import { coinsOption, wholeNumber } from "../options/values.ts";
-import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
+import {
+  type AdminFlags,
+  type AdminSigning,
+  adminOf,
+  memberOf,
+  signDecision,
+  withSigning,
+} from "./signing.ts";
 
 type Flags = AdminFlags & {
   readonly account: string;
@@ -44,7 +55,7 @@ async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
   refuseGrouped(flags, amount, signing.charter.currency ?? null);
   const account = isNamedAccount(flags.account)
     ? { id: flags.account, shown: `${flags.account}, an account of the street` }
-    : memberOf(signing.charter, flags.account);
+    : await householdAccount(signing, flags.account);
   const content = { kind: "payment", account: account.id, amount, reason, booksBack } as const;
   await signDecision(signing, {
     content,
@@ -56,6 +67,19 @@ async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
     ],
     outcome: "it then appears in `edso dues` and in the household's statement",
   });
+}
+
+/** Finds a present member. Through a gateway, it also finds a former household, and one by its account number. */
+async function householdAccount({ charter, context, gateway }: AdminSigning, typed: string) {
+  const text = shortName(typed, charter.street);
+  if (gateway === null || isMemberId(text) || charter.members.some(({ name }) => name === text))
+    return memberOf(charter, typed);
+  const { agent } = gateway;
+  const source = { head: async () => (await agent.status()).ledger, block: agent.block, history: agent };
+  if (!(await isStreet(source, context))) return memberOf(charter, typed);
+  const households = await readHouseholds(source, context, (await StreetLedger.open(source, context)).head);
+  const { account, name, member, hasLeft } = householdOf({ households, genesis: context.genesis }, typed);
+  return { id: member, shown: `${account}, ${name} (${member})${hasLeft ? ", who has left" : ""}` };
 }
 
 function amountOf({ paidIn, paidOut }: Flags): MicroCoins {

@@ -142,8 +142,7 @@ export function memberOf(
 ): { readonly id: MemberId; readonly shown: string } {
   const text = shortName(typed, street);
   const found = members.find(({ name, address }) => name === text || address === text);
-  if (found !== undefined)
-    return { id: found.address, shown: `${found.address}, ${found.name} according to ${source}` };
+  if (found !== undefined) return { id: found.address, shown: `${found.name} (${found.address})` };
   if (isMemberId(text)) return { id: text, shown: `${text}, not a member according to ${source}` };
   throw usageError(
     `${source} has no member named ${text}`,

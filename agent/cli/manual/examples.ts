@@ -87,6 +87,7 @@ export const EXAMPLES: readonly Example[] = [
     "edso estimate oak-1=import.csv oak-1=export.csv oak-2.csv --policy policy.yaml --out report.html",
     "Write a report from the downloads of two homes.",
   ],
+  ["edso pay statement.xml --preview", "Show which payments in a bank file would be recorded."],
   ["edso dues --month 2026-11", "Show the dues for November."],
   [
     "edso bill --all --from 2026-11 --to 2026-12 --draft --out ./bills",

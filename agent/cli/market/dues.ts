@@ -140,7 +140,7 @@ function duesText(view: DuesView): string {
     ...(currency === null
       ? []
       : [[INCLUDED[supplierPaidBy.join()], NOT_INCLUDED].filter(Boolean).join(" "), ""]),
-    "next: record payments with `edso admin payment`; each appears in the month in which it is recorded",
+    "next: issue bills with `edso bill`, and record payments with `edso pay` or `edso admin payment`; a payment appears in the month in which it is recorded",
     "",
   ].join("\n");
 }

@@ -54,7 +54,7 @@ function accountsText(view: AccountsView): string {
   return [
     ...lines,
     "",
-    `as of block ${height}; ${sumText(issued, currency)} ${unitName(currency)} issued`,
+    `as of block ${height}; payments and credits add up to ${sumText(issued, currency)} ${unitName(currency)}`,
     "",
   ].join("\n");
 }

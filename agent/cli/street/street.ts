@@ -9,8 +9,10 @@ import type { BaseDependencies } from "../dependencies.ts";
 import { print } from "../terminal/print.ts";
 import { textTable } from "../terminal/text.ts";
 import { admitCommand } from "./admit.ts";
+import { checkBillCommand } from "./checkBill.ts";
 import { codeCommand } from "./code.ts";
 import { createStreetCommand } from "./create.ts";
+import { householdsCommand, recipientCommand } from "./households.ts";
 import { inviteCommand } from "./invite.ts";
 import { joinCommand } from "./join.ts";
 import { type StreetFlags, withFounding, withStreetCommandOptions } from "./withFounding.ts";
@@ -26,6 +28,9 @@ export function streetCommand(dependencies: BaseDependencies): Command {
     inviteCommand(dependencies),
     joinCommand(dependencies),
     forgetCommand(dependencies),
+    householdsCommand(dependencies),
+    recipientCommand(dependencies),
+    checkBillCommand(dependencies),
   ])
     street.addCommand(command);
   return street;

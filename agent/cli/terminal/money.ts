@@ -1,10 +1,10 @@
 /** Formats sums of money as people pay them: in whole cents if the street has a currency, and otherwise exactly. */
 import { minorDigits } from "../../config/policy/writtenAmount.ts";
-import { type Currency, coinsText, roundedCoins } from "../../core/market/coins.ts";
+import { type Currency, coinsText, payableCoins } from "../../core/market/coins.ts";
 
 /** Rounds micro-units to the currency's smallest unit. */
 export function payable(microCoins: string | bigint, currency: Currency): bigint {
-  return currency === null ? BigInt(microCoins) : roundedCoins(BigInt(microCoins), minorDigits(currency));
+  return currency === null ? BigInt(microCoins) : payableCoins(BigInt(microCoins), minorDigits(currency));
 }
 
 /** Formats a sum for a table column: `-31.20`, or `-31.204500` without a currency. */

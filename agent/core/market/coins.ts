@@ -3,6 +3,8 @@
  * point.
  */
 
+import { ceilDivided } from "../integers.ts";
+
 /** The street's ISO 4217 code, or null if it counts in ledger units. One unit is one unit of the currency. */
 export type Currency = string | null;
 
@@ -56,8 +58,12 @@ export function unitName(currency: Currency | undefined): string {
   return currency ?? "units";
 }
 
-/** Rounds micro-units to `digits` decimal places, with halves away from zero. The result is in micro-units. */
-export function roundedCoins(microCoins: bigint, digits: number): bigint {
+/**
+ * Rounds a balance in micro-units to `digits` decimal places. The result is in micro-units. Halves are always
+ * rounded down. If they were rounded away from zero, paying a debt of half a cent would leave a credit of one
+ * cent, and paying that out would bring the debt back.
+ */
+export function payableCoins(microCoins: bigint, digits: number): bigint {
   const step = 10n ** BigInt(COIN_DIGITS - digits);
-  return ((2n * microCoins + (microCoins < 0n ? -step : step)) / (2n * step)) * step;
+  return ceilDivided(2n * microCoins - step, 2n * step) * step;
 }

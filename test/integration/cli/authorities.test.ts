@@ -50,7 +50,7 @@ test("a street adopts protocol version 2, names successors, loses both keys, and
       "not signed with the GridAdmin's current key",
     );
     await settle(admin("heir", ...issue, ...NOW));
-    assert.match((await ask("accounts")).out, "5.000000 units issued");
+    assert.match((await ask("accounts")).out, "credits add up to 5.000000 units");
     const back = await admin("heir", "rules", "1", "--from-height", "1", ...NOW);
     assert.match((await ask("submit", back.written)).error, "RULES_NOT_NEWER");
   }));
@@ -79,10 +79,7 @@ test("a name refers to its current holder, and a transaction is shown as text be
         `a former key of dep4, whose address is now ${address}\n  next: save the current output of \`edso street-info --json\` to a file, and sign again with --street-info`,
       );
     }
-    assert.match(
-      await settle(admin("grid-admin", "revoke", "dep4", ...NOW)),
-      `${address}, dep4 according to the street info at height`,
-    );
+    assert.match(await settle(admin("grid-admin", "revoke", "dep4", ...NOW)), `dep4 (${address})`);
     assert.not.match((await ask("charter")).out, "dep4");
   }));
 

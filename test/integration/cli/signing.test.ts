@@ -74,7 +74,7 @@ test("shows, asks, submits and reports the block, and signs nothing without a ye
   withOffice({}, async (office) => {
     const events: string[] = [];
     const declined = await run(office, issue(7), { ...recording(events), answers: "n" });
-    assert.match(declined.out, /issue +7\.000000 .*\n +to .*dep1/);
+    assert.match(declined.out, /credit +7 .*\n +to .*dep1/);
     assert.match(declined.error, "SIGNING_UNCONFIRMED");
     const unseen = await run(office, [...issue(7), "--json"], { ...recording(events), answers: "y" });
     assert.is(unseen.errorJson().code, "SIGNING_UNCONFIRMED");

@@ -24,6 +24,7 @@ import type { Gap } from "../../../core/metering/coverage.ts";
 import type { CliDependencies } from "../../dependencies.ts";
 import { usageError } from "../../failures/cliError.ts";
 import { escapeControls } from "../../failures/escapeControls.ts";
+import { withStreetSession } from "../../street/streetSession.ts";
 import { print } from "../../terminal/print.ts";
 import { figureTable } from "../../terminal/text.ts";
 import {
@@ -39,6 +40,7 @@ import {
 } from "./accountsSession.ts";
 import { bookingLines } from "./money.ts";
 import { settledPeriod, withSettledPeriod } from "./optionValues.ts";
+import { billStreet } from "./streetBill.ts";
 import { writeBills, writePrivateFiles } from "./writeBills.ts";
 
 type Flags = AccountsFlags &
@@ -51,8 +53,8 @@ type Flags = AccountsFlags &
 
 export function billCommand(dependencies: CliDependencies): Command {
   return withSettledPeriod(withAccountsOptions(new Command()))
-    .argument("[accounts...]", "account numbers to bill")
-    .option("--all", "bill every account, and reconcile the total with the main meter and the supplier")
+    .argument("[accounts...]", "account numbers to bill, or names of a street's homes")
+    .option("--all", "bill every account, and reconcile the total with the ledger")
     .option("--out <dir>", "directory to write the bills to")
     .option("--draft", "create unnumbered drafts and sign nothing")
     .option("--correct", "issue corrected bills to replace outdated ones")
@@ -64,7 +66,12 @@ export function billCommand(dependencies: CliDependencies): Command {
         );
       if (flags.out === undefined && !flags.draft)
         throw usageError("--out is missing", "add --out DIR, or use --draft to see only the totals");
-      return withAccountsSession(flags, dependencies, (session) => bill(session, named, flags));
+      return withStreetSession(
+        flags,
+        dependencies,
+        (session) => billStreet(session, named, flags),
+        () => withAccountsSession(flags, dependencies, (session) => bill(session, named, flags)),
+      );
     });
 }
 

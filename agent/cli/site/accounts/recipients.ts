@@ -4,11 +4,13 @@ import { accountsOf } from "../../../billing/accounts/siteAccounts.ts";
 import { BillingError } from "../../../billing/billingError.ts";
 import { siteClaims } from "../../../billing/bills/siteDocuments.ts";
 import type { SepaClaim } from "../../../billing/sepa/planSepa.ts";
+import { streetClaims } from "../../../billing/street/issuedBills.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { Tenants } from "../../../config/stored/tenantsFile.ts";
 import { isTenant, readSiteAccount, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { CliDependencies } from "../../dependencies.ts";
 import type { GatewayFlags } from "../../options/gatewayOption.ts";
+import { type StreetSession, withStreetSession } from "../../street/streetSession.ts";
 import { withAccountsSession } from "./accountsSession.ts";
 
 export type Recipients = {
@@ -21,6 +23,24 @@ export type Recipients = {
 
 /** Opens the ledger and runs `work` on the recipients. */
 export function withRecipients(
+  flags: GatewayFlags,
+  dependencies: CliDependencies,
+  work: (recipients: Recipients) => Promise<void>,
+): Promise<void> {
+  const onStreet = ({ street }: StreetSession) =>
+    work({
+      dataDirectory: street.modules.dataDirectory,
+      settings: street.settings,
+      tenants: street.tenants,
+      accounts: street.households.map(({ account }) => account),
+      claims: () => streetClaims(street),
+    });
+  return withStreetSession(flags, dependencies, onStreet, () =>
+    withSiteRecipients(flags, dependencies, work),
+  );
+}
+
+function withSiteRecipients(
   flags: GatewayFlags,
   dependencies: CliDependencies,
   work: (recipients: Recipients) => Promise<void>,

@@ -27,6 +27,8 @@ export type StreetHistory = WithDirectory & {
   readonly households: ReadonlyMap<MemberId, EnrolmentBody>;
   /** Maps each replaced key to the key that replaced it. */
   readonly successors: ReadonlyMap<MemberId, MemberId>;
+  /** The keys that were revoked. A later household may have the name of such a key. */
+  readonly revoked: ReadonlySet<MemberId>;
   readonly policies: ReadonlyMap<number, Policy>;
   /** Sorted oldest first. */
   readonly bylaws: readonly DatedBylaws[];
@@ -50,10 +52,8 @@ export function openStreetHistory(
       enrolmentWithPlainNames({ directory }, body),
     ]),
   );
-  return withState(
-    { ...(directory && { directory }), households, successors: new Map(), policies: new Map(), bylaws: [] },
-    state,
-  );
+  const empty = { successors: new Map(), revoked: new Set<MemberId>(), policies: new Map(), bylaws: [] };
+  return withState({ ...(directory && { directory }), households, ...empty }, state);
 }
 
 /** Adds the members and policies of a state, which may be from any height. */
@@ -90,6 +90,7 @@ export function withRosterChange(history: StreetHistory, change: RosterChange): 
       history,
       change.listed.map((point) => ({ ...point, gateway: change.gateway })),
     );
+  if (change.kind === "revoke") return { ...history, revoked: new Set(history.revoked).add(change.member) };
   if (change.kind !== "admit" && change.kind !== "rekey") return history;
   const { body } = change.enrolment;
   const member = enrolledMember(body);
@@ -132,11 +133,15 @@ export function withBlock(history: StreetHistory, { body }: Block): StreetHistor
 
 /**
  * Returns every key that a household has had, given its name or member id. The set is empty for an unknown
- * household.
+ * household. If a household has moved out and another has joined under its name, the name means the new one.
  */
-export function keysOf({ households, successors }: StreetHistory, name: string): ReadonlySet<MemberId> {
-  const keys = new Set<MemberId>();
-  for (const [member, body] of households) if (body.name === name || member === name) keys.add(member);
+export function keysOf(
+  { households, successors, revoked }: StreetHistory,
+  name: string,
+): ReadonlySet<MemberId> {
+  const named = [...households].filter(([id, body]) => body.name === name || id === name).map(([id]) => id);
+  const present = named.filter((member) => !revoked.has(newestKeyOf(successors, member)));
+  const keys = new Set(present.length > 0 ? present : named);
   // A site's account has a statement, just as a household does.
   if (keys.size === 0 && households.has(MAIN_METERING_POINT) && isSiteAccount(name))
     keys.add(name as string as MemberId);
@@ -177,6 +182,14 @@ export function signingKeysOf(history: StreetHistory, member: MemberId): readonl
     ? [...history.households.keys()].filter((id) => !isPointIn(history, id))
     : [member];
   return signers.flatMap((id) => history.households.get(id)?.publicKey ?? []);
+}
+
+function newestKeyOf(successors: StreetHistory["successors"], member: MemberId): MemberId {
+  let newest = member;
+  // A key cannot return, but the history is not verified, so the number of steps is bounded.
+  for (let steps = successors.size; steps > 0 && successors.has(newest); steps -= 1)
+    newest = successors.get(newest) ?? newest;
+  return newest;
 }
 
 function withPoints(history: StreetHistory, points: readonly MeteringPoint[]): StreetHistory {

@@ -46,6 +46,7 @@ import {
   total,
 } from "../sums.ts";
 import { change, view } from "../view.ts";
+import { amountDue } from "./amountDue.ts";
 import { noPricesText } from "./prices.ts";
 
 const UNITS = ["day", "month", "year"] as const;
@@ -69,7 +70,7 @@ export function money(live: Live, route: readonly string[]): Child {
     stepper(live, "money", unit, back),
     whenLoaded(live, askBuckets(live, unit, back), (buckets, settled) => {
       const sums = mergeSums(buckets.map((bucket) => bucket.sums));
-      if (sums.intervals === 0) return [lead(t.nothing), columns(balance(live))];
+      if (sums.intervals === 0) return [lead(t.nothing), columns([balance(live), amountDue(live)])];
       if (isUnpriced(live.home, sums)) return [lead(noPricesText(live)), columns(balance(live))];
       const rounded = moneyOf(sums, minorUnit);
       // A year has too many lines to fetch page by page.
@@ -78,7 +79,12 @@ export function money(live: Live, route: readonly string[]): Child {
         view.fault !== null && faultText(view.fault),
       ];
       return columns(
-        [result(rounded, isPartlyCompared(sums), settled), breakdown(rounded, sums, save), balance(live)],
+        [
+          result(rounded, isPartlyCompared(sums), settled),
+          breakdown(rounded, sums, save),
+          balance(live),
+          amountDue(live),
+        ],
         unit === "day" ? lines(live, range) : parts(live, unit, buckets),
       );
     }),

@@ -162,7 +162,7 @@ test("shows accounts, and who may buy", async () => {
   const { out } = await ran(["accounts", "--socket", "x"]);
   assert.match(out, /^dep1 +5\.200001 +may buy/m);
   assert.match(out, /^dep2 +-0\.200002 +over its credit limit/m);
-  assert.match(out, "as of block 7; 5.000000 units issued");
+  assert.match(out, "as of block 7; payments and credits add up to 5.000000 units");
   assert.equal(JSON.parse((await ran(["accounts", "--socket", "x", "--json"])).out), ACCOUNTS);
 });
 

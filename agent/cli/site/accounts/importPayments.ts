@@ -1,0 +1,96 @@
+/** `edso pay`: imports payments from a bank file, on a street or on a site. */
+
+import { Command } from "commander";
+import type { SiteStepsView } from "../../../api/printed/bills.ts";
+import { BillingError } from "../../../billing/billingError.ts";
+import { assertCurrent, signBatch, submitBatch } from "../../../billing/street/signedBatch.ts";
+import { householdOf } from "../../../billing/street/streetAccounts.ts";
+import { paymentContents, streetImportTerms } from "../../../billing/street/streetImport.ts";
+import { transactionText } from "../../../core/ledger/reports/transactionText.ts";
+import { MAX_WAITING_PER_SIGNER, type TransactionContent } from "../../../core/ledger/state/transaction.ts";
+import { type AdminKeyFlags, withAdminKey } from "../../admin/adminKey.ts";
+import { isConfirmed, type SubmitFlags, withSubmitOptions } from "../../admin/confirmAndSubmit.ts";
+import { adminOf } from "../../admin/signing.ts";
+import { type ImportFlags, withImportOptions } from "../../bankImport/importOptions.ts";
+import { reviewImport } from "../../bankImport/reviewImport.ts";
+import type { CliDependencies } from "../../dependencies.ts";
+import { usageError } from "../../failures/cliError.ts";
+import { withGateway } from "../../options/gatewayOption.ts";
+import { householdText, type StreetSession, withStreetSession } from "../../street/streetSession.ts";
+import { print } from "../../terminal/print.ts";
+import { type AccountsFlags, withAccountsSession } from "./accountsSession.ts";
+import { CASHIER_KEYS } from "./optionValues.ts";
+import { pay } from "./pay.ts";
+
+type Flags = AccountsFlags & ImportFlags & AdminKeyFlags & SubmitFlags;
+
+export function importPaymentsCommand(dependencies: CliDependencies): Command {
+  return withImportOptions(withSubmitOptions(withAdminKey(withGateway(new Command()))))
+    .argument("<file>", "bank statement or list of payments, as CAMT, MT940, xlsx or CSV")
+    .option(...CASHIER_KEYS)
+    .option("--json", "print the result as JSON")
+    .action((path: string, flags: Flags) =>
+      withStreetSession(
+        flags,
+        dependencies,
+        (session) => payStreet(session, path, flags),
+        () => paySite(dependencies, path, flags),
+      ),
+    );
+}
+
+function paySite(dependencies: CliDependencies, path: string, flags: Flags): Promise<void> {
+  if ((flags.adminKey ?? flags.passphraseFile ?? flags.wait) !== undefined)
+    throw usageError(
+      "--admin-key, --passphrase-file and --wait apply only to a street",
+      "leave them out; a site signs with the keys in its data directory, or with --admin-keys DIR",
+    );
+  return withAccountsSession(flags, dependencies, (session) => pay(session, path, flags));
+}
+
+async function payStreet(session: StreetSession, path: string, flags: Flags): Promise<void> {
+  const { street, dependencies } = session;
+  if (flags.cashierKeys !== undefined) throw usageError("a street has no cashier", "use --admin-key FILE");
+  await assertCurrent(street);
+  const { plan, view, keep } = await reviewImport({
+    path,
+    flags,
+    dataDirectory: street.modules.dataDirectory,
+    terminal: dependencies.terminal,
+    terms: await streetImportTerms(street, Date.now()),
+    accountText: (account) => householdText(street, householdOf(street, account)),
+  });
+  const contents = flags.preview === true ? [] : paymentContents(street, plan.bookings);
+  const sequences = contents.length === 0 ? [] : await confirmAndBook(session, contents, flags, keep);
+  if (contents.length === 0 && flags.preview !== true) await keep();
+  const steps = contents.map((content) =>
+    transactionText(content, (id) => householdOf(street, id).name, street.settings.currency),
+  );
+  const result: SiteStepsView = { schema: "edso.site-steps/1", steps, sequences, import: view };
+  print(flags, dependencies, result, () => {
+    if (sequences.length === 0) return flags.preview === true ? "" : "no changes, so nothing was signed\n";
+    const outcome = flags.wait === true ? "recorded" : "signed; takes effect with the next block";
+    return `${outcome} (transaction ${sequences.join(", ")})\n`;
+  });
+}
+
+/** Returns the sequence numbers of the submitted transactions. */
+async function confirmAndBook(
+  { street, dependencies, show }: StreetSession,
+  contents: readonly TransactionContent[],
+  flags: Flags,
+  keep: () => Promise<void>,
+): Promise<number[]> {
+  const { admin } = await adminOf(flags, dependencies);
+  if (!(await isConfirmed(flags, dependencies.terminal)))
+    throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
+  await keep();
+  const batch = await signBatch(street, contents, admin);
+  const minutes = Math.ceil(street.genesis.intervalMs / 60_000);
+  const onWait = (submitted: number) =>
+    show([
+      `${submitted} of ${batch.length} submitted; a block takes ${MAX_WAITING_PER_SIGNER}, and the next comes within ${minutes} min; if you press Ctrl-C, run the same command again to resume`,
+    ]);
+  await submitBatch(street, batch, { waitsForLast: flags.wait === true, onWait });
+  return batch.map(({ transaction }) => transaction.sequence);
+}

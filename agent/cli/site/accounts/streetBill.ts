@@ -1,0 +1,145 @@
+/** `edso bill` on a street: issues the households' bills, whose numbers this gateway keeps. */
+
+import type { BillsView } from "../../../api/printed/bills.ts";
+import { intervalOf } from "../../../billing/accounts/typedValues.ts";
+import { BillingError } from "../../../billing/billingError.ts";
+import { separatorOf } from "../../../billing/document/billExports.ts";
+import { assertIssuable, issueStreetBills } from "../../../billing/street/issuedBills.ts";
+import { planStreetBills, type StreetBillPlan } from "../../../billing/street/planStreetBills.ts";
+import { billsPreview } from "../../../billing/street/streetAccounting.ts";
+import { householdOf, type StreetAccounts } from "../../../billing/street/streetAccounts.ts";
+import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
+import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { usageError } from "../../failures/cliError.ts";
+import { escapeControls } from "../../failures/escapeControls.ts";
+import { centsText, householdText, type StreetSession } from "../../street/streetSession.ts";
+import { print } from "../../terminal/print.ts";
+import { figureTable } from "../../terminal/text.ts";
+import { optionOf } from "./optionValues.ts";
+import { writeBills, writePrivateFiles } from "./writeBills.ts";
+
+type Flags = Readonly<Record<"from" | "to", string>> &
+  Readonly<Partial<Record<"all" | "draft" | "correct" | "yes" | "json", boolean>>> & {
+    readonly out?: string;
+  };
+
+export async function billStreet(
+  session: StreetSession,
+  named: readonly string[],
+  flags: Flags,
+): Promise<void> {
+  const { street, dependencies, show } = session;
+  const households = flags.all
+    ? street.households
+    : [...new Set(named.map((text) => householdOf(street, text)))];
+  const period = periodOf(street, flags);
+  const plan = await planStreetBills(street, {
+    households,
+    period,
+    corrects: flags.correct === true,
+    nowMs: Date.now(),
+  });
+  show([
+    ...billLines(street, plan, flags),
+    ...(flags.all ? checkLines(street, plan) : []),
+    ...notes(street, plan, period),
+  ]);
+  if (flags.out !== undefined) await writePrivateFiles(flags.out, []);
+  if (!flags.draft && plan.bills.some(({ standing }) => standing === "new")) {
+    assertIssuable(street);
+    await confirm(session, flags);
+    await issueStreetBills(street, plan.bills);
+  }
+  const planned = plan.bills.map((one) =>
+    flags.draft && one.standing === "new" ? { ...one, bill: { ...one.bill, number: null } } : one,
+  );
+  if (flags.out !== undefined && planned.length > 0) {
+    const [bills, bankDetails] = [
+      planned.map(({ bill }) => bill),
+      await readBankDetails(street.modules.dataDirectory),
+    ];
+    for (const warning of await writeBills(flags.out, bills, bankDetails, separatorOf(street.settings)))
+      dependencies.terminal.error(`edso: warning: ${escapeControls(warning)}\n`);
+    show([
+      `wrote ${bills.length} ${bills.length === 1 ? "bill" : "bills"} to ${flags.out}; open all.pdf to print all at once`,
+    ]);
+  }
+  const view: BillsView = { schema: "edso.bills/1", bills: planned, check: null };
+  print(flags, dependencies, view, () => "");
+}
+
+function periodOf(street: StreetAccounts, flags: Flags): Period {
+  const [from, to] = [
+    optionOf("--from", intervalOf(street, flags.from)),
+    optionOf("--to", intervalOf(street, flags.to)),
+  ];
+  if (from < to) return { from, to };
+  throw usageError(
+    "--to must be later than --from",
+    "the period ends before --to; for a single day, use the next day as --to",
+  );
+}
+
+async function confirm({ dependencies: { terminal } }: StreetSession, { yes, json }: Flags): Promise<void> {
+  if (yes === true) return;
+  const answer = json === true ? "" : (await terminal.ask("Issue these bills? [y/N] ", "shown")).text;
+  if (!/^(y|yes|j|ja)$/i.test(answer.trim()))
+    throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
+}
+
+function billLines(street: StreetAccounts, plan: StreetBillPlan, { draft }: Flags): readonly string[] {
+  const rows = billsPreview(plan).bills.map(
+    ({ standing, number, corrects, account, wh, totalCents, openCents }) => [
+      `${draft && standing === "new" ? "draft" : number}${corrects === null ? "" : ` (corrects ${corrects})`}${standing === "new" ? "" : `, ${standing}`}`,
+      householdText(street, householdOf(street, account)),
+      (wh / 1_000).toFixed(3),
+      ...[totalCents, openCents].map((cents) => centsText(street, cents)),
+    ],
+  );
+  if (rows.length === 0) return ["no charges or payments in this period"];
+  return figureTable(["bill", "account", "kWh", "total", "open"], rows, 2);
+}
+
+function checkLines(street: StreetAccounts, plan: StreetBillPlan): readonly string[] {
+  const { ledgerCents, billRoundingCents, billedCents } = billsPreview(plan).check;
+  const rows = [
+    ["supplier, fees and the street's other accounts", centsText(street, ledgerCents)],
+    ["rounding of bills", centsText(street, billRoundingCents)],
+    ["total of all bills", centsText(street, billedCents)],
+  ];
+  return ["", ...figureTable(["", street.settings.currency ?? "units"], rows), ""];
+}
+
+function notes(
+  street: StreetAccounts,
+  { bills, unread }: StreetBillPlan,
+  { from }: Period,
+): readonly string[] {
+  const fresh = bills.filter(({ standing }) => standing === "new").map(({ bill }) => bill);
+  const unnamed = fresh.filter(({ letter }) => letter.name === "").map(({ account }) => account);
+  const isAfterGap = fresh.some(
+    ({ account, figures }) =>
+      figures.openingCents !== 0 &&
+      figures.fromMs === from * street.genesis.intervalMs &&
+      !street.issued.some((bill) => bill.account === account && bill.to === from),
+  );
+  return [
+    ...unread.map(
+      (name) =>
+        `note: some readings of ${name} are still missing; that energy will be billed when its outage ends`,
+    ),
+    ...(unnamed.length > 0
+      ? [`note: no recipient is set for ${unnamed.join(", ")}; use \`edso street recipient\``]
+      : []),
+    ...(isAfterGap
+      ? [
+          "note: this gateway has no bills for the time just before this period; if any were issued, first restore accounts/bills, or their numbers will be used again",
+        ]
+      : []),
+    ...(bills.some(({ standing }) => standing === "outdated")
+      ? [
+          "note: figures or recipients have changed since the outdated bills were issued; use --correct to replace them",
+        ]
+      : []),
+  ];
+}

@@ -1,0 +1,177 @@
+/** The treasurer's month on a street of real agents. Bills are compared with the balances in the ledger's states. */
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
+import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
+import { headStateOf } from "../../support/agedStreet.ts";
+import { BilledStreet, memberIdOfKey } from "../../support/billedStreet.ts";
+import { keys } from "../../support/office.ts";
+
+const test = suite("a street's bills and payments");
+const MARCH = ["--from", "2026-03-01", "--to", "2026-04-01"];
+const AS_ADMIN = ["--admin-keys", keys("grid-admin"), "--yes"];
+const street = new BilledStreet({
+  from: "2026-03-29",
+  until: "2026-04-01",
+  late: "2026-03-29 19:00",
+  move: "2026-03-30 12:00",
+  rekey: "2026-03-31 12:00",
+  hoursPerBlock: 6,
+});
+const root = await mkdtemp(join(tmpdir(), "edso-street-"));
+await street.start();
+const [run, runSecond] = [await street.serve(join(root, "a")), await street.serve(join(root, "b"), "dep2")];
+const { storeDisk } = street.street.gateway("dep1");
+let issued: readonly Bill[] = [];
+
+async function bills(...args: readonly string[]): Promise<BillsView["bills"]> {
+  const done = await run(["bill", "--all", "--json", ...args]);
+  assert.is(done.exit, 0, done.error);
+  return (done.json() as BillsView).bills;
+}
+
+/** Returns what each key owes in the newest state, in micro-euros. */
+function owedNow(): readonly bigint[] {
+  const { accounts } = headStateOf(storeDisk).money;
+  const newestKeys = ["dep1", "dep2", "dep3", "dep8", "dep5", "dep6", "dep7"];
+  return newestKeys.map((name) => -(accounts.get(memberIdOfKey(name)) ?? 0n));
+}
+
+function postedReasons(): readonly string[] {
+  return storeDisk.blocks.flatMap(({ block }) => {
+    const read = readBlock(block);
+    return (read.kind === "accept" ? read.value.body.transactions : []).flatMap(({ signed, refusal }) =>
+      signed.transaction.content.kind === "payment" && refusal === null
+        ? [signed.transaction.content.reason]
+        : [],
+    );
+  });
+}
+
+async function bankFile(name: string, rows: readonly string[]): Promise<string> {
+  await writeFile(join(root, name), ["date,amount,payer,payment reference", ...rows, ""].join("\n"));
+  return join(root, name);
+}
+
+test("every household gets a bill that equals its balance, also after a move and a new key", async () => {
+  const out = ["--out", join(root, "march"), ...MARCH];
+  assert.match((await run(["bill", "--all", "--yes", ...out])).error, "BILL_NO_ISSUER");
+  await writeFile(join(root, "a", "bill.yaml"), "issuer: Test Street Association\n");
+  assert.match((await run(["bill", "--all", ...out], { answers: "n" })).error, "BOOKS_UNCONFIRMED");
+  issued = (await bills("--yes", ...out)).map(({ bill }) => bill);
+  assert.equal(
+    issued.map(({ number }) => number),
+    [1, 2, 3, 4, 5, 6, 7],
+  );
+  const exact = issued.map(({ figures }) => BigInt(figures.dueMicroCoins));
+  assert.equal(exact.map(String).sort(), owedNow().map(String).sort());
+  for (const { figures, prices = [] } of issued) {
+    assert.is(
+      prices.reduce((sum, { microCoins }) => sum + BigInt(microCoins), 0n),
+      BigInt(figures.dueMicroCoins),
+    );
+    assert.ok(Math.abs(figures.totalCents * 10_000 - Number(figures.dueMicroCoins)) <= 5_000);
+  }
+  const [left, joined] = issued.filter(({ figures }) => figures.stays[0]?.point === "dep6");
+  assert.ok((left?.figures.stays[0]?.toMs ?? 0) < (joined?.figures.stays[0]?.fromMs ?? 0));
+  const local = joined?.prices?.filter(({ kind }) => kind === "local").map((line) => line.priceMicroCoins);
+  assert.equal(local?.sort(), [160_000, 210_000]);
+  assert.ok(issued.some(({ figures }) => figures.lines.some(({ kind }) => kind === "late")));
+  assert.ok((await readdir(join(root, "march"))).includes("all.pdf"));
+});
+
+test("a successor's statement does not include the household that had its name", async () => {
+  const { out } = await run(["statement", "--member", "dep6", "--json"]);
+  assert.match(out, `"${-(owedNow()[6] ?? 0n)}"`);
+});
+
+test("a bill is issued once, and is corrected under a new number", async () => {
+  await run(["street", "recipient", "0007", "--name", "Household Seven"]);
+  const again = await bills("--draft", ...MARCH);
+  assert.equal(
+    again.map(({ standing }) => standing),
+    [...Array(6).fill("issued"), "outdated"],
+  );
+  const [corrected] = (await bills("--correct", "--yes", "--out", join(root, "fixed"), ...MARCH)).slice(-1);
+  assert.equal([corrected?.bill.number, corrected?.bill.corrects], [8, 7]);
+  const partial = await run(["bill", "--all", "--draft", "--from", "2026-03-30", "--to", "2026-04-01"]);
+  assert.match(partial.error, "BILL_OVERLAPS");
+});
+
+test("another gateway confirms a bill, and finds a changed amount", async () => {
+  const path = join(root, "march", "0007-bill-7.json");
+  assert.match((await runSecond(["street", "check-bill", path])).out, "matches the ledger");
+  const bill: Bill = JSON.parse(await readFile(path, "utf8"));
+  await writeFile(
+    path,
+    JSON.stringify({ ...bill, figures: { ...bill.figures, dueCents: bill.figures.dueCents + 1 } }),
+  );
+  assert.match((await runSecond(["street", "check-bill", path])).error, /closing balance.*BILL_DIFFERS/s);
+});
+
+test("an import settles every bill over two blocks, and no gateway books it again", async () => {
+  const rows = issued.map(
+    ({ figures, terms }) => `2026-04-01,${(figures.dueCents / 100).toFixed(2)},Payer,${terms?.reference}`,
+  );
+  const [all, first] = [await bankFile("all.csv", rows), await bankFile("first.csv", rows.slice(0, 2))];
+  assert.is((await runSecond(["pay", first, ...AS_ADMIN])).exit, 0);
+  await street.street.clock.advance(500);
+  const waits: Promise<void>[] = [];
+  const { agentClient } = await import("../../../agent/adapters/http/client.ts");
+  const done = await run(["pay", all, ...AS_ADMIN, "--json"], {
+    agentClient: (path) => {
+      const client = agentClient(path);
+      const submit: typeof client.submit = async (...args) => {
+        const view = await client.submit(...args);
+        if (view.sequence === headStateOf(storeDisk).sequences.get("grid-admin")! + 4)
+          waits.push(street.nextBlock());
+        return view;
+      };
+      return { ...client, submit };
+    },
+  });
+  assert.is((done.json().sequences as number[]).length, 5, done.error);
+  await Promise.all(waits);
+  await street.nextBlock();
+  assert.equal((await runSecond(["pay", all, ...AS_ADMIN, "--json"])).json().sequences, []);
+  assert.equal(postedReasons(), Array(7).fill("2026-04-01"));
+  assert.ok(owedNow().every((owed) => owed >= -5_000n && owed < 5_000n));
+});
+
+test("an import stops if another transaction took its number while the question was open", async () => {
+  const file = await bankFile("late.csv", [`2026-04-01,77.00,Payer,${issued[0]?.terms?.reference}`]);
+  const { identityOf } = await import("../../support/cliWorld.ts");
+  const loadIdentity = async (directory: string) => {
+    const payment = ["--account", "0001", "--paid-in", "77,00", "--reason", "2026-04-01"];
+    assert.is((await run(["admin", "payment", ...payment, ...AS_ADMIN])).error, "");
+    await run(["admin", "issue", "--to", "dep1", "--amount", "1", ...AS_ADMIN]);
+    return identityOf(directory);
+  };
+  assert.match((await run(["pay", file, ...AS_ADMIN], { loadIdentity })).error, "BOOKS_BUSY");
+  assert.equal((await run(["pay", file, ...AS_ADMIN, "--json"])).json().sequences, []);
+});
+
+test("the guide's commands for the month run", async () => {
+  const guide = await readFile("docs/guides/administrator/payments.md", "utf8");
+  const lines = guide.match(/(?<=sudo -u edso edso )(bill|pay|street) .*/g) ?? [];
+  assert.is(lines.length, 5);
+  for (const line of lines) {
+    const typed = line
+      .replace("2027-01 --to 2027-02", "2026-03 --to 2026-04")
+      .replace("/var/lib/edso/january", join(root, "guide"))
+      .replace("/tmp/statement.csv", join(root, "all.csv"));
+    const args = (typed.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll('"', ""));
+    const done = await run(args, { answers: "y" });
+    assert.is(done.exit, 0, done.error);
+  }
+});
+
+test.after(async () => {
+  await street.stop();
+  await rm(root, { recursive: true });
+});
+
+test.run();
