@@ -18,9 +18,7 @@ import { runTool } from "../runTool.ts";
 import { refuseSecrets } from "./refuseSecrets.ts";
 import { gatewayUnits } from "./units.ts";
 
-/**
- * The first folder has files for every gateway, and the second has files for this image's partition layout.
- */
+/** The first folder configures Debian, and the second has the files for this image's card, kernel and boot. */
 const OVERLAYS = ["overlay", "card"].map((name) => join(import.meta.dirname, name));
 /** Drivers for hardware that no gateway uses. */
 const NEEDLESS_DRIVERS = ["drivers/gpu", "drivers/infiniband", "drivers/media", "sound"];
