@@ -86,7 +86,10 @@ export function headerIn(all: readonly SheetRow[]): Start | null {
   const widths = rows.map(({ values }) => (isPayment(values) ? values.length : 0));
   const widest = Math.max(0, ...widths);
   if (widest === 0) return most > 0 ? { at: scores.indexOf(most), hasHeader: true, score: 0 } : null;
-  const first = widths.findIndex((width) => width > widest / 2);
+  const dated = widths.findIndex((width) => width > widest / 2);
+  // Pending payments come first, and may have no date.
+  const isUndated = ({ values }: SheetRow) => values.length === widths[dated] && values.some(isAmountCell);
+  const first = rows.slice(0, dated).findLastIndex((row) => !isUndated(row)) + 1;
   const above = rows[first - 1]?.values.filter((value) => value !== "") ?? [];
   const hasHeader = above.length > widest / 2 && !above.some(isDateCell);
   return { at: hasHeader ? first - 1 : first, hasHeader, score: Math.min(widest, certain) };
@@ -100,9 +103,11 @@ function headerScore(values: readonly string[]): number {
 }
 
 function isPayment(values: readonly string[]): boolean {
-  const isAmount = (value: string) =>
-    value.length <= MAX_VALUE_CHARACTERS && "value" in readAmount(value) && !isDateCell(value);
-  return values.length <= MAX_COLUMNS && values.some(isDateCell) && values.some(isAmount);
+  return values.length <= MAX_COLUMNS && values.some(isDateCell) && values.some(isAmountCell);
+}
+
+function isAmountCell(value: string): boolean {
+  return value.length <= MAX_VALUE_CHARACTERS && "value" in readAmount(value) && !isDateCell(value);
 }
 
 function isDateCell(value: string): boolean {

@@ -7,7 +7,7 @@ import { directionOf } from "./cellWords.ts";
 // biome-ignore format: several headings a line
 const HEADINGS: Readonly<Record<ColumnField, string>> = {
   date: `buchungstag, buchungsdatum, buchung, booking date, completed date, paid on, date, datum, transaction date,
-    posting date, posted date, post date, date processed, completion date, date completed, boekingsdatum, boekdatum,
+    posting date, posted date, post date, completion date, date completed, boekingsdatum, boekdatum,
     transactiedatum, date de comptabilisation, date comptable, date d'opération, date opération, date de l'opération,
     data contabile, data operazione, fecha, fecha operación, fecha contable, data księgowania, data operacji, data,
     datum zaúčtování, bokföringsdag, bokföringsdatum, bogføringsdato, dato, kirjauspäivä, zahlungsdatum, payment date,
@@ -30,7 +30,7 @@ const HEADINGS: Readonly<Record<ColumnField, string>> = {
   payee: "payee, payee name, empfänger, zahlungsempfänger, zahlungsempfängerin, begünstigter, beneficiary, merchant name",
   reference: `reference, verwendungszweck, vwz, payment reference, zahlungsreferenz, purpose, description,
     transaction description, original description, additional description, details, buchungs-details, memo, note, notes,
-    notiz, mitteilung, message, reason, narrative, remittance information, beschreibung, transaktionsbeschreibung,
+    notiz, mitteilung, message, reason, narrative, remittance information, label, beschreibung, transaktionsbeschreibung,
     omschrijving, mededeling, mededelingen, vrije mededeling, gestructureerde mededeling, betalingskenmerk, libellé,
     communication, causale, descrizione, concepto, tytuł, zpráva, zpráva pro příjemce, message for payee, meddelande, viesti`,
   details: `buchungstext, text, umsatztext, posting text, umsatzart, vorgang, transaktionstyp,

@@ -55,8 +55,8 @@ export function tableStatement(
   const headingsOf = (...fields: readonly ColumnField[]) =>
     fields.flatMap(assigned.placesOf).map((at) => table.headings[at] ?? "");
   const readers: Readers = {
-    date: dateReader(distinct(cells, "date"), options.dateOrder ?? mapping?.dateOrder),
-    amount: amountReader(distinct(cells, "amount", "credit", "debit"), options.currency),
+    date: cached(dateReader(distinct(cells, "date"), options.dateOrder ?? mapping?.dateOrder)),
+    amount: cached(amountReader(distinct(cells, "amount", "credit", "debit"), options.currency)),
     mapping,
     currency: headingsOf("amount", "credit", "debit").map(currencyIn).find(Boolean) ?? null,
     isDivided: headingsOf("reference").some((heading) => /^vwz\d/.test(plainHeading(heading))),
@@ -114,6 +114,16 @@ function cellsIn(line: number, values: readonly string[], { placesOf }: Assigned
 
 function distinct(cells: readonly Cells[], ...fields: readonly ColumnField[]): readonly string[] {
   return [...new Set(cells.flatMap((row) => fields.map(row.value)))];
+}
+
+/** Parses each text once, because most dates and amounts occur many times. */
+function cached<Value>(read: (text: string) => Value): (text: string) => Value {
+  const results = new Map<string, Value>();
+  return (text) => {
+    const result = results.get(text) ?? read(text);
+    results.set(text, result);
+    return result;
+  };
 }
 
 function rowOf(cells: Cells, readers: Readers): StatementRow {

@@ -8,7 +8,7 @@ import { readSiteAccount } from "../../core/market/siteAccount.ts";
 import type { StatementRow } from "../bank/statement.ts";
 import { paymentReferencesIn } from "../paymentReference.ts";
 import type { BookReason, PayerAccount, QuestionReason } from "./importPlan.ts";
-import { isExpectedWord, type Purpose, purposeOf, wordsOf } from "./purposeWords.ts";
+import { isExpectedWord, nameWordsOf, type Purpose, purposeOf, wordsOf } from "./purposeWords.ts";
 
 /** Matches a possible account number: four to six digits that are not part of a word, a date or an amount. */
 const NUMBER = /(?<![\p{L}\d]|\d[./,-])\d{4,6}(?![\p{L}\d]|[./,-]\d)/gu;
@@ -67,8 +67,8 @@ export function accountMatcher(accounts: readonly PayerAccount[]): (row: Stateme
       );
     const match = byNumber(row, purpose, named, index);
     // A valid reference that is not ours says that the payment is for another building.
-    return references.length > 0 && match.kind === "certain"
-      ? weak(purpose, "unknown-reference", [match.account])
+    return references.length > 0 && match.kind !== "none"
+      ? weak(purpose, "unknown-reference", candidatesOf(match))
       : match;
   };
 }
@@ -121,7 +121,7 @@ function numbersIn(text: string): readonly string[] {
 
 /** Returns the accounts whose holder a text names. A first name may be shortened to its initial. */
 function namedIn(text: string, { bySurname }: Index): readonly string[] {
-  const written = new Set(wordsOf(text));
+  const written = new Set(nameWordsOf(text));
   return [...written]
     .flatMap((word) => bySurname.get(word) ?? [])
     .filter(({ words }) => words.every((word) => written.has(word) || written.has(word.charAt(0))))
@@ -135,7 +135,7 @@ function weak(purpose: Purpose, reason: QuestionReason, candidates: readonly str
 function indexOf(accounts: readonly PayerAccount[]): Index {
   const bySurname = new Map<string, { readonly id: string; readonly words: readonly string[] }[]>();
   for (const { id, names } of accounts)
-    for (const words of names.map(wordsOf)) {
+    for (const words of names.map(nameWordsOf)) {
       const surname = words.at(-1);
       if (surname !== undefined) bySurname.set(surname, [...(bySurname.get(surname) ?? []), { id, words }]);
     }

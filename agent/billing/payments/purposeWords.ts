@@ -34,13 +34,12 @@ export type Purpose = {
 
 /** Returns the words of a text in lower case, without accents and with `ue` for `ü` reduced to `u`. */
 export function wordsOf(text: string): readonly string[] {
-  const plain = text.toLowerCase().normalize("NFKD").replace(/\p{M}/gu, "").replaceAll("ß", "ss");
-  return (
-    plain
-      .replace(/(?<=[aou])e/g, "")
-      .replaceAll("ł", "l")
-      .match(/\p{L}+/gu) ?? []
-  );
+  return folded(text).match(/\p{L}+/gu) ?? [];
+}
+
+/** Like {@link wordsOf}, but keeps numbers, which tell `House 3` from `House 4`. */
+export function nameWordsOf(text: string): readonly string[] {
+  return folded(text).match(/\p{L}+|\d+/gu) ?? [];
 }
 
 export function purposeOf(words: readonly string[]): Purpose {
@@ -51,4 +50,12 @@ export function purposeOf(words: readonly string[]): Purpose {
 /** Returns true if a word is expected in a payment for electricity. Single letters are initials. */
 export function isExpectedWord(word: string): boolean {
   return word.length === 1 || NEUTRAL.has(word) || ENERGY.test(word);
+}
+
+function folded(text: string): string {
+  const lower = text.toLowerCase();
+  const plain = /^[ -~]*$/.test(lower)
+    ? lower
+    : lower.normalize("NFKD").replace(/\p{M}/gu, "").replaceAll("ß", "ss").replaceAll("ł", "l");
+  return plain.replace(/(?<=[aou])e/g, "");
 }

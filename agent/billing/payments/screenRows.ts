@@ -3,6 +3,7 @@
  * invalid row of a payer fails the whole file, so that no payment is left out unnoticed.
  */
 
+import { isIban } from "../../config/text/bankIdentifiers.ts";
 import { ConfigError, type ConfigFault } from "../../config/text/configError.ts";
 import { tableFault } from "../../config/text/tableFile.ts";
 import { hashOf } from "../../core/hash.ts";
@@ -48,8 +49,9 @@ export function screenRows(statement: Statement, terms: ImportTerms): readonly (
     if (obstacle === null && date !== null && amount !== null)
       return { kind: "open", id, row, match, date, amount };
     const { reason = "unreadable", note = "", fault = null } = obstacle ?? {};
-    if (fault !== null && match.kind !== "none")
-      faults.push(tableFault(row.line, fault.column, fault.message, fault.fix));
+    // A footer can name the account holder, who may also be a payer.
+    const isPayers = match.kind === "weak" ? match.reason !== "name-only" : match.kind !== "none";
+    if (fault !== null && isPayers) faults.push(tableFault(row.line, fault.column, fault.message, fault.fix));
     return { kind: "set-aside", id, row, match, reason, note };
   });
   if (faults.length > 0) throw new ConfigError("TABLE_INVALID", statement.name, faults);
@@ -60,7 +62,9 @@ export function screenRows(statement: Statement, terms: ImportTerms): readonly (
 export function isSameAccount(written: string, iban: string): boolean | null {
   const compact = written.replace(/[\s.]/g, "").toUpperCase();
   if (compact.includes(iban)) return true;
-  if (/(^|\/)[A-Z]{2}\d\d[A-Z\d]{11,}/.test(compact)) return /\*|X{4}/.test(compact) ? null : false;
+  const other = /(?:^|\/)([A-Z]{2}\d\d[A-Z\d]{11,})/.exec(compact)?.[1];
+  // An IBAN with wrong check digits is masked or a placeholder. MT940 may append the currency to it.
+  if (other !== undefined) return isIban(other) || isIban(other.slice(0, -3)) ? false : null;
   // A national account number follows the bank's code, and may be followed by a currency or a sub-account.
   const digits = /(?:^|\/)P?0*(\d+)(?:[A-Z]{3})?$/.exec(compact.replaceAll("-", ""))?.[1] ?? "";
   if (digits.length < MIN_ACCOUNT_DIGITS) return null;
