@@ -138,7 +138,7 @@ function applyHeadings(drafts: readonly Draft[]): FaultAdvice | null {
         };
     }
   }
-  if (holding(drafts, "reference").length === 0)
+  if (holding(drafts, "reference").every(({ values }) => values.length === 0))
     for (const draft of holding(drafts, "details"))
       if (draft.by === "heading" && BOOKING_TEXT.test(plainHeading(draft.heading))) draft.field = "reference";
   return null;
@@ -152,15 +152,18 @@ function fitsValues({ heading, values }: Draft, field: ColumnField): boolean {
 }
 
 function missingIn(drafts: readonly Draft[]): FaultAdvice | null {
-  const has = (...fields: readonly ColumnField[]) =>
-    fields.some((field) => holding(drafts, field).length > 0);
+  const has = (...fields: readonly ColumnField[]) => holding(drafts, ...fields).length > 0;
+  const unread = drafts.filter(({ field, values }) => field === null && values.length > 0);
+  // An empty column for notes must not hide that the payers' texts are in an unknown column.
+  const hasText = holding(drafts, "reference", "account", "payer", "payee").some(
+    ({ values, by }) => values.length > 0 || by === "mapping",
+  );
   const missing = [
     ...(has("date") ? [] : ["date"]),
     ...(has("amount", "credit") ? [] : ["amount"]),
-    ...(has("reference", "account") ? [] : ["reference"]),
+    ...(has("reference", "account") && (hasText || unread.length === 0) ? [] : ["reference"]),
   ];
   if (missing.length === 0) return null;
-  const unread = drafts.filter(({ field, values }) => field === null && values.length > 0);
   return {
     message: `has no column ${missing.join(", ")}${unread.length > 0 ? `; not understood: ${keysOf(unread)}` : ""}`,
     fix: `say which it is with ${missing.map((field) => `--column "HEADING=${field}"`).join(" ")}`,
@@ -253,8 +256,8 @@ function findOwnAccount(drafts: readonly Draft[]): void {
   if (own !== undefined) Object.assign(own, { field: "own-account", by: "values" });
 }
 
-function holding(drafts: readonly Draft[], field: ColumnField): readonly Draft[] {
-  return drafts.filter((draft) => draft.field === field);
+function holding(drafts: readonly Draft[], ...fields: readonly ColumnField[]): readonly Draft[] {
+  return drafts.filter(({ field }) => field !== null && fields.includes(field));
 }
 
 function keysOf(drafts: readonly Draft[]): string {

@@ -48,8 +48,10 @@ export function decideRow(open: OpenRow, answer: string | undefined, facts: Deci
     note,
   });
   if (row.status.kind === "unknown") return ask("unknown-status", row.status.text);
-  if (match.kind === "weak")
-    return ask(match.reason === "number-only" && open.amount < 0n ? "money-out" : match.reason);
+  if (match.kind === "weak") {
+    if (match.reason !== "number-only") return ask(match.reason);
+    return ask(open.amount < 0n ? "money-out" : match.purpose.isReturn ? "money-returned" : match.reason);
+  }
   if (match.reason === "account-column") return booked(open, match.account, match.reason, facts);
   const twin = twinOf(open, match.account, facts);
   if (twin !== null) return ask("possible-duplicate", twin);

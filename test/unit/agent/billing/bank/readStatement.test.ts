@@ -92,6 +92,7 @@ test("a missing column is named, and a kept mapping applies only to the same hea
   const file = "Выписка\nДата;Сумма;Назначение\n15.12.2026;5,00;0001";
   assert.match(refusalOf(file), /has no column date, amount, reference; not understood: "Дата"/);
   assert.match(refusalOf("Datum;Betrag;Wofür\n15.12.2026;5,00;0001"), /no column reference.*"Wofür"/);
+  assert.match(refusalOf("date;desc;notes;amount\n15.12.2026;Strom 0001;;5"), /no column reference.*"desc"/);
   const mapping = { columns: { Дата: "date", Сумма: "amount", "#3": "reference" } } as const;
   const keptMappings = { [`${statementOf(file, { mapping }).layout}`]: mapping };
   assert.equal(outcomes(file, {}, { keptMappings }), ["payment 0001 5"]);
