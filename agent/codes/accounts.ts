@@ -4,7 +4,7 @@
 export const ACCOUNTS = {
   ACCOUNTS_FULL: { what: "the site would exceed its limit of 4,096 accounts with a balance or 1,024 open tenancies", next: "clear the balances of former tenants with `edso site book`, and do not enter moves far in advance" },
   ACCOUNT_NOT_YOURS: { what: "this does not belong to the account that is signed in", next: "sign in with that account's tenant code, or sign in as the manager" },
-  ACCOUNT_UNKNOWN: { exit: 66, what: "the site has no such account", next: "list the accounts with `edso site accounts`, or open one with `edso site move`" },
+  ACCOUNT_UNKNOWN: { exit: 66, what: "there is no such account", next: "list the accounts with `edso site accounts` or `edso street households`, or open one with `edso site move`" },
   BANK_ANSWER: { exit: 65, what: "an answer does not fit the rows of the bank file", next: "look up the row's id and the account in the preview; correct a recorded payment with a transfer between the accounts" },
   BANK_FILE_FORMAT: { exit: 65, what: "edso does not read bank files in this format", next: "export the statement from your bank as CAMT.053, MT940, xlsx or CSV" },
   BANK_FILE_INVALID: { exit: 65, what: "the bank file is damaged, incomplete, inconsistent or too large, so nothing was recorded", next: "download the statement again, and import it unchanged" },
@@ -18,7 +18,7 @@ export const ACCOUNTS = {
   BOOKS_BUSY: { exit: 75, what: "another GridAdmin transaction was submitted first", next: "run the same command again after the next block" },
   BOOKS_DIFFER: { exit: 65, what: "the daily summaries do not add up to the balances in the ledger", next: "move accounts/sheets out of the data directory so that edso rebuilds it; if the error persists, run `edso ledger verify`" },
   BOOKS_GONE: { exit: 66, what: "this gateway no longer has the account data for that time", next: "choose a later time or a midnight; post older amounts manually with `edso site book`" },
-  BOOKS_NO_SITE: { exit: 65, what: "this ledger has no metering points", next: "run `edso site import`, start the gateway and wait for its first block; for a street, use `edso statement` and `edso dues` instead" },
+  BOOKS_NO_SITE: { exit: 65, what: "this ledger has no metering points", next: "run `edso site import`, start the gateway and wait for its first block; for a street, use `edso street households`, `edso bill` and `edso pay` instead" },
   BOOKS_UNCONFIRMED: { exit: 77, what: "the action was not confirmed, so nothing was signed", next: "run the command again and answer y, or pass --yes" },
   BOOKS_UNREADABLE: { exit: 65, what: "a block or state in the site's ledger cannot be read", next: "try again; if the error persists, run `edso ledger verify`" },
   BOOK_RANGE: { what: "the amount is zero or too large for an account, or both accounts are the same", next: "post a different amount, between two different accounts" },

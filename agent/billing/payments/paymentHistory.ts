@@ -7,6 +7,8 @@ import type { EarlierPayment } from "./importPlan.ts";
 
 /** A payment's value date and booking date can differ by a long weekend. */
 const NEARBY_DAYS = 4;
+/** A payment may be entered by hand this long after the bank booked it. */
+const ENTRY_DAYS = 45;
 const DAY_MS = 86_400_000;
 
 type Key = Omit<EarlierPayment, "id">;
@@ -48,6 +50,13 @@ export function unclaimedPayments(earlier: readonly EarlierPayment[]): Unclaimed
     Array.from({ length: 2 * NEARBY_DAYS + 1 }, (_, day) =>
       new Date(Date.parse(date) + (day - NEARBY_DAYS) * DAY_MS).toISOString().slice(0, date.length),
     );
+  const entered = earlier.filter(({ isEntryDate }) => isEntryDate);
+  const enteredAfter = (key: Key) =>
+    entered
+      .filter(
+        ({ date }) => date >= key.date && Date.parse(date) - Date.parse(key.date) <= ENTRY_DAYS * DAY_MS,
+      )
+      .find((one) => one.account === key.account && one.amount === key.amount && has(one))?.date;
   return {
     claim: (key) => {
       const counts = amounts(key.account, key.date);
@@ -58,7 +67,9 @@ export function unclaimedPayments(earlier: readonly EarlierPayment[]): Unclaimed
     },
     amountsOn: (account, date) => [...(amounts(account, date)?.keys() ?? [])],
     nearby: (key) =>
-      entryOf(neighbours, key.date, () => daysAround(key.date)).find((date) => has({ ...key, date })) ?? null,
+      entryOf(neighbours, key.date, () => daysAround(key.date)).find((date) => has({ ...key, date })) ??
+      enteredAfter(key) ??
+      null,
     accountsWith: (date, amount) =>
       [...(byDate.get(date) ?? [])].flatMap(([account, counts]) => (counts.has(amount) ? [account] : [])),
   };

@@ -30,7 +30,13 @@ export async function streetImportTerms(street: StreetAccounts, nowMs: number): 
   return {
     accounts: await payerAccounts(street),
     earlier: posted.map(({ sequence, account, amount, date, interval }) => {
-      return { id: `${sequence}`, account, amount, date: date ?? dayOf(interval) };
+      return {
+        id: `${sequence}`,
+        account,
+        amount,
+        date: date ?? dayOf(interval),
+        isEntryDate: date === null,
+      };
     }),
     currency: settings.currency,
     digits: settings.digits,

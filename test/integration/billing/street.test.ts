@@ -4,10 +4,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
+import { streetAccounting } from "../../../agent/billing/street/streetAccounting.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { headStateOf } from "../../support/agedStreet.ts";
 import { BilledStreet, memberIdOfKey } from "../../support/billedStreet.ts";
+import { identityOf } from "../../support/cliWorld.ts";
 import { keys } from "../../support/office.ts";
 
 const test = suite("a street's bills and payments");
@@ -120,7 +123,6 @@ test("an import settles every bill over two blocks, and no gateway books it agai
   assert.is((await runSecond(["pay", first, ...AS_ADMIN])).exit, 0);
   await street.street.clock.advance(500);
   const waits: Promise<void>[] = [];
-  const { agentClient } = await import("../../../agent/adapters/http/client.ts");
   const done = await run(["pay", all, ...AS_ADMIN, "--json"], {
     agentClient: (path) => {
       const client = agentClient(path);
@@ -143,7 +145,6 @@ test("an import settles every bill over two blocks, and no gateway books it agai
 
 test("an import stops if another transaction took its number while the question was open", async () => {
   const file = await bankFile("late.csv", [`2026-04-01,77.00,Payer,${issued[0]?.terms?.reference}`]);
-  const { identityOf } = await import("../../support/cliWorld.ts");
   const loadIdentity = async (directory: string) => {
     const payment = ["--account", "0001", "--paid-in", "77,00", "--reason", "2026-04-01"];
     assert.is((await run(["admin", "payment", ...payment, ...AS_ADMIN])).error, "");
@@ -152,6 +153,55 @@ test("an import stops if another transaction took its number while the question 
   };
   assert.match((await run(["pay", file, ...AS_ADMIN], { loadIdentity })).error, "BOOKS_BUSY");
   assert.equal((await run(["pay", file, ...AS_ADMIN, "--json"])).json().sequences, []);
+});
+
+test("a payment that was entered by hand becomes a question, and a returned one is reversed", async () => {
+  const [reference, other] = [1, 2].map((at) => issued[at]?.terms?.reference);
+  await street.nextBlock();
+  await run(["admin", "payment", "--account", "0002", "--paid-in", "9", "--reason", "March", ...AS_ADMIN]);
+  const file = await bankFile("more.csv", [
+    `2026-03-20,9.00,Payer,${reference}`,
+    `2026-03-21,12.00,Payer,${other}`,
+    `2026-03-30,-12.00,Payer,${other} returned`,
+  ]);
+  const { out } = await run(["pay", file, ...AS_ADMIN, "--json"]);
+  assert.match(out, "possible-duplicate");
+  assert.match(out, /payment \d+ reversed: 2026-03-30, returned/);
+});
+
+test("a gateway that is behind imports nothing", async () => {
+  const behind = (path: string) => {
+    const client = agentClient(path);
+    const status = () => client.status().then((view) => ({ ...view, sync: { ...view.sync, behindBy: 3 } }));
+    return { ...client, status };
+  };
+  assert.match(
+    (await run(["pay", join(root, "all.csv"), ...AS_ADMIN], { agentClient: behind })).error,
+    "BOOKS_BEHIND",
+  );
+});
+
+test("of two plans for the same numbers, only the first is issued", async () => {
+  const [agent, dataDirectory] = [agentClient(join(root, "b", "agent.sock")), join(root, "b")];
+  await writeFile(join(dataDirectory, "bill.yaml"), "issuer: Test Street Association\n");
+  const ledger = { head: async () => (await agent.status()).ledger, block: agent.block, history: agent };
+  const open = streetAccounting({ ledger, agent, context: street.street.context, dataDirectory, env: {} });
+  const planned = async (from: string, to: string) => (await open(() => {})).planBills({ from, to }, false);
+  const [first, second] = [
+    await planned("2026-03-29", "2026-03-31"),
+    await planned("2026-03-31", "2026-04-01"),
+  ];
+  const noKey = () => Promise.reject(new Error("bills need no key"));
+  await first.commit(noKey);
+  assert.is(await second.commit(noKey).catch(({ code }) => code), "BILL_NUMBER_TAKEN");
+  assert.ok(Math.abs(first.preview.check.billRoundingCents) <= 4);
+  const totals = [...first.preview.bills, ...second.preview.bills].filter(
+    ({ account }) => account === "0001",
+  );
+  assert.is(
+    totals.reduce((sum, { totalCents }) => sum + totalCents, 0),
+    issued[0]?.figures.totalCents,
+  );
 });
 
 test("the guide's commands for the month run", async () => {

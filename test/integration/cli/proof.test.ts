@@ -78,6 +78,8 @@ test("a reading, a late one, a trade and a record are each proven without the ot
       assert.equal([figures(lines), readings], [figures([line]), []]);
     }
     const { out } = await edso(["verify", desk.file, "--genesis", desk.genesisFile]);
+    const labelled = await edso(["verify", desk.file, "--genesis", desk.genesisFile, "--currency", "CHF"]);
+    assert.match(labelled.out, /CHF\/kWh.*not that they are in CHF/s);
     assert.match(
       out,
       /ok {2}Block 3 was signed by 3 of 4 voters[\s\S]*Member meter1\w+\.test-street\.grid1[\s\S]*Proven/,
