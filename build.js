@@ -226,6 +226,7 @@ async function pageFiles() {
       page: join(folder, "main.ts"),
       style: join(folder, "style.css"),
       home: join(folder, "home/styles/home.css"),
+      accounts: join(folder, "accounts/accounts.css"),
     },
     outdir: "/",
     bundle: true,

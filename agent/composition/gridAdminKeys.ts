@@ -23,6 +23,11 @@ export async function openAdmin(sealed: Uint8Array, passphrase: string): Promise
   return identityOf(await openAdminKey(sealed, passphrase));
 }
 
+/** Returns the signing identity of the keys in a directory. */
+export async function loadAdmin(directory: string): Promise<Identity> {
+  return identityOf(await loadKeys(directory));
+}
+
 /**
  * Encrypts the keys in `directory` with a passphrase, and returns the file contents for {@link openAdmin}.
  */

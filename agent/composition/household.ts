@@ -10,11 +10,13 @@ import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import { loadGatewayPaths } from "../config/settings/partialLoad.ts";
 import { readDirectory, readOwnStreet } from "../config/stored/directoryFiles.ts";
 import { OwnerFiles } from "../config/stored/ownerFiles.ts";
+import { SITE_ADMIN_KEYS } from "../config/stored/siteFiles.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import { MAX_GENESIS_FILE_BYTES } from "../core/membership/genesisFile.ts";
 import { readInputFile } from "../files/inputFile.ts";
 import { currentGridAdmin } from "../founding/gridAdminSuccession.ts";
 import { genesisPath } from "../founding/ownGateway.ts";
+import type { AccountsModules } from "../page/accounts/accountingTurns.ts";
 import {
   type HouseholdDependencies,
   type HouseholdModules,
@@ -72,6 +74,21 @@ export function openSite(dataDirectory: string, configFile: string | null): Site
     street: () => readOwnStreet({ ...places(), dataDirectory }, nodeVerifier().verify),
     disconnections: async () => (await client().status()).cuts ?? [],
     genesisFile: () => readInputFile(places().genesisFile, MAX_GENESIS_FILE_BYTES),
+  };
+}
+
+/** Like {@link openHousehold}, but for the screens of a manager or a treasurer. */
+export function openAccountsScreens(dataDirectory: string, configFile: string | null): AccountsModules {
+  const { agent, street } = openPrices(dataDirectory, configFile);
+  const places = placesOf(dataDirectory, configFile);
+  return {
+    agent: () => agentClient(places().api.socket),
+    storedAdmin: async () => {
+      const admin = await (await import("./gridAdminKeys.ts")).loadAdmin(
+        join(dataDirectory, SITE_ADMIN_KEYS),
+      );
+      return currentGridAdmin(admin, (await street()).genesis, agent());
+    },
   };
 }
 

@@ -25,7 +25,7 @@ import { serialPorts } from "../page/serialPorts.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { MeterReadOut } from "../ports/meter.ts";
 import { configIn, memberNames, socketOf, startFounding } from "./founding.ts";
-import { openHousehold, openPrices, openSite } from "./household.ts";
+import { openAccountsScreens, openHousehold, openPrices, openSite } from "./household.ts";
 import { announce } from "./offerPage.ts";
 
 /** The `FileDescriptorName=` in systemd/edso-page.socket. */
@@ -57,6 +57,7 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
     household: openHousehold(dataDirectory, run.configFile),
     site: openSite(dataDirectory, run.configFile),
     prices: openPrices(dataDirectory, run.configFile),
+    accounts: openAccountsScreens(dataDirectory, run.configFile),
     hostname: hostname(),
     ...{ proxy, openPort, clock, addresses: lanAddresses },
     bench: benchTools(() => socketOf(dataDirectory), lines, dependencies),

@@ -15,4 +15,6 @@ export type PageParts = {
   readonly assets: readonly Asset[];
   /** The client address of each open event stream. */
   readonly eventClients: string[];
+  /** The work that outlasts its request. The server does not become idle while there is any. */
+  readonly work: Set<object>;
 };

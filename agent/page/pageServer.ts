@@ -75,7 +75,16 @@ export class PageServer {
     const installer = new SetupActions(modules, memory);
     const { files } = modules.household;
     const [owner, accessLog] = [new Owner(files, memory.sessionKey), await AccessLog.open(files)];
-    const parts = { modules, memory, installer, owner, accessLog, assets: pageAssets(), eventClients: [] };
+    const parts = {
+      modules,
+      memory,
+      installer,
+      owner,
+      accessLog,
+      assets: pageAssets(),
+      eventClients: [],
+      work: new Set<object>(),
+    };
     const routes = pageRoutes(parts);
     // The adaptor can create three kinds of server. Without server options it creates a plain HTTP server.
     const server = createAdaptorServer({ fetch: routes.fetch, overrideGlobalObjects: false }) as Server;
@@ -116,8 +125,8 @@ export class PageServer {
     });
     this.#idleTimer = setInterval(async () => {
       if (performance.now() - this.#lastRequestMs < idleMs) return;
-      const { eventClients, owner, installer } = this.#parts;
-      if (eventClients.length > 0 || owner.hasRecentFailure) return;
+      const { eventClients, work, owner, installer } = this.#parts;
+      if (eventClients.length > 0 || work.size > 0 || owner.hasRecentFailure) return;
       // A process that hands over a port runs an agent, so setup is complete and no neighbour needs this
       // server.
       if (this.#options.place.kind === "handed" || !(await installer.isNeeded().catch(() => true)))

@@ -62,11 +62,14 @@ export function pageRoutes(parts: PageParts): Hono {
   app.all("/street/v1/*", (context) =>
     modules.street(context.req.raw, getConnInfo(context).remote.address ?? ""),
   );
+  const billing = billingOnDemand(parts);
+  // These routes take uploads, so they check the origin and the size of a request themselves.
+  app.all(`${API}/accounts/*`, billing("accounts"));
   app.use(`${API}/*`, ownPageOnly(), limitBody());
   app.route(`${API}/owner`, ownerRoutes(parts));
   app.route(`${API}/prices`, priceRoutes(parts));
   app.route(`${API}/gateway`, gatewayRoutes(parts));
-  serveSite(app, parts);
+  app.all(`${API}/site/*`, billing("site"));
   app.post(`${API}/session`, sessionRoute(parts));
   // Having no session yet is normal, so respond with null instead of an error that the browser would log.
   app.get(`${API}/state`, async (context) =>
@@ -87,13 +90,15 @@ export function pageRoutes(parts: PageParts): Hono {
   return app;
 }
 
-/** Loads the site routes on first use, because most gateways are not sites. */
-function serveSite(app: Hono, parts: PageParts): void {
-  let routes: Promise<Hono> | undefined;
-  app.all(`${API}/site/*`, async (context) => {
-    routes ??= import("./site/siteRoutes.ts").then(({ siteRoutes }) => siteRoutes(parts, `${API}/site`));
-    return (await routes).fetch(context.req.raw, context.env);
-  });
+/** Loads the billing code on first use, because most gateways never need it. */
+function billingOnDemand(
+  parts: PageParts,
+): (group: "site" | "accounts") => (context: Context) => Promise<Response> {
+  let routes: Promise<Readonly<Record<"site" | "accounts", Hono>>> | undefined;
+  return (group) => async (context) => {
+    routes ??= import("./billingRoutes.ts").then(({ billingRoutes }) => billingRoutes(parts, API));
+    return (await routes)[group].fetch(context.req.raw, context.env);
+  };
 }
 
 function serveActions(app: Hono, installer: SetupActions): void {

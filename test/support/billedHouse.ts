@@ -108,7 +108,7 @@ function houseOf(directory: string, past: HistoryGateway): BilledHouse {
 }
 
 /** Returns a fake agent that settles a block whenever a command waits for one. */
-function agentOver(past: HistoryGateway): LocalApi {
+export function agentOver(past: HistoryGateway): LocalApi {
   const { context, store } = past.modules;
   const submit = async (encoded: Uint8Array) => {
     const read = decode(encoded, signedTransaction, MAX_TRANSACTION_BYTES);

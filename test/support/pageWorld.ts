@@ -112,6 +112,7 @@ function madeUp(directory: string, founding: FakeFounding): PageModules {
     household: householdIn(directory),
     site: {} as PageModules["site"],
     prices: {} as PageModules["prices"],
+    accounts: {} as PageModules["accounts"],
     hostname: "edso",
     proxy: null,
     addresses: () => ["192.168.1.20"],

@@ -158,7 +158,7 @@ function outcomeOf(claim: SepaClaim, planning: Planning): Outcome | null {
  * Returns what is open now in the direction of the batch. It is never more than the bill stated, because the
  * recipient has not been told about anything else.
  */
-function openAmount({ bill, payments, dueCents }: SepaClaim, kind: SepaBatch["kind"]): number {
+export function openAmount({ bill, payments, dueCents }: SepaClaim, kind: SepaBatch["kind"]): number {
   const within = payments.filter(({ atMs }) => atMs >= bill.fromMs && atMs < bill.toMs);
   const now = openCents({
     dueCents: dueCents ?? bill.dueCents + centsIn(within) - centsIn(bill.payments),

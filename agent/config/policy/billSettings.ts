@@ -88,14 +88,8 @@ export function readBillSettings(
   tariff: SiteTariff = null,
 ): BillSettings {
   const path = join(dataDirectory, BILL_FILE_NAME);
-  const jsonSchema = z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as SettingSchema;
   const isMeant = existsSync(path) || similarNameFix(path).fix !== undefined;
-  const file = parseFile(
-    isMeant ? readBounded(path, "CONFIG") : "{}",
-    path,
-    { schema, jsonSchema, rules: (read) => rules(read, tariff) },
-    "CONFIG",
-  );
+  const file = parseBillSettings(isMeant ? readBounded(path, "CONFIG") : "{}", path, tariff);
   const usualZone = tariff !== null && isTimeZone(tariff.timeZone) ? tariff.timeZone : machineTimeZone(env);
   const { currency = tariff?.currency ?? null, timeZone = usualZone } = file;
   return {
@@ -109,6 +103,16 @@ export function readBillSettings(
 /** Returns the settings that are not set although every numbered bill should state them. */
 export function missingSettings({ issuer, currency }: BillSettings): readonly ("issuer" | "currency")[] {
   return [...(issuer === "" ? ["issuer" as const] : []), ...(currency === null ? ["currency" as const] : [])];
+}
+
+/**
+ * Validates the text of a settings file.
+ *
+ * @throws ConfigError `CONFIG_SYNTAX`, `CONFIG_INVALID`
+ */
+export function parseBillSettings(text: string, path: string, tariff: SiteTariff): BillFile {
+  const jsonSchema = z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as SettingSchema;
+  return parseFile(text, path, { schema, jsonSchema, rules: (read) => rules(read, tariff) }, "CONFIG");
 }
 
 function fault(key: string, message: string, fix: string) {

@@ -28,6 +28,11 @@ export function keepsSiteAccounts(dataDirectory: string): boolean {
   return [POINTS_FILE_NAME, SUMMARIES_DIRECTORY].some((name) => existsSync(join(dataDirectory, name)));
 }
 
+/** Returns true if the GridAdmin's keys are in their default directory. */
+export function hasStoredAdminKeys(dataDirectory: string): boolean {
+  return existsSync(join(dataDirectory, SITE_ADMIN_KEYS));
+}
+
 /** Returns the stored list of metering points, or null if it is missing or unreadable. */
 export async function readStoredMeteringPoints(dataDirectory: string): Promise<SignedTransaction | null> {
   const saved = await readInputFile(join(dataDirectory, POINTS_FILE_NAME), MAX_TRANSACTION_BYTES).catch(

@@ -74,6 +74,11 @@ export function post<Value>(path: string, asked: unknown): Promise<Answer<Value>
   return ask(path, { method: "POST", headers, body: JSON.stringify(asked) }, ACTION_MS);
 }
 
+export function postFile<Value>(path: string, file: File): Promise<Answer<Value>> {
+  const headers = { "content-type": "application/octet-stream" };
+  return ask(path, { method: "POST", headers, body: file }, ACTION_MS);
+}
+
 /**
  * Encrypts a passphrase so that only the gateway can read it.
  *

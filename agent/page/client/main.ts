@@ -6,7 +6,7 @@ import type { OwnerState } from "../owner/ownerState.ts";
 import { askOwnerState } from "./gateway.ts";
 import { language } from "./locale.ts";
 
-type Part = "wizard" | "prices" | "gateway" | "dashboard";
+type Part = "wizard" | "accounts" | "prices" | "gateway" | "dashboard";
 
 const RETRY_MS = 2_000;
 
@@ -16,6 +16,7 @@ void open();
 async function open(): Promise<void> {
   const answer = await askOwnerState();
   if (answer.kind !== "done") return void setTimeout(open, RETRY_MS);
+  if (answer.value.isSite && location.hash === "") history.replaceState(null, "", "#/accounts");
   const part = partOf(answer.value);
   addEventListener("hashchange", () => {
     if ((location.hash !== "" || part === "prices" || part === "gateway") && linkedPart() !== part)
@@ -24,6 +25,7 @@ async function open(): Promise<void> {
   if (part === "wizard") await import("./setupWizard.ts");
   else if (part === "prices") (await import("./prices/changePrices.ts")).openPrices(answer.value);
   else if (part === "gateway") (await import("./ownGateway/gatewayPage.ts")).openGateway();
+  else if (part === "accounts") await (await import("./accounts/accountsPage.ts")).openAccounts(answer.value);
   else await (await import("./home/dashboard.ts")).openDashboard(answer.value);
 }
 
@@ -36,6 +38,7 @@ function partOf({ isInStreet, isInstaller, right }: OwnerState): Part {
 /** Returns the part that the URL fragment names. A fragment that is not a route is a setup code. */
 function linkedPart(): Part {
   if (location.hash === "#/prices") return "prices";
+  if (/^#\/accounts(\/|$)/.test(location.hash)) return "accounts";
   if (location.hash === "#/gateway") return "gateway";
   return location.hash.startsWith("#/") ? "dashboard" : "wizard";
 }

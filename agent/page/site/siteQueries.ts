@@ -75,9 +75,25 @@ export class SiteQueries {
   }
 
   with<View>(look: (open: OpenAccounts) => Promise<View>): Promise<View | ReadProgress> {
+    return this.inTurn(async (keeper, settings) => {
+      const siteAccounts = await readForAWhile(keeper);
+      if ("readPercent" in siteAccounts) return siteAccounts;
+      const disconnections = await this.#modules.disconnections();
+      return look({
+        keeper,
+        siteAccounts,
+        settings,
+        disconnections,
+        tenants: await readTenants(this.#dataDirectory),
+      });
+    });
+  }
+
+  /** Gives `act` the sole use of the keeper, with the current settings. */
+  inTurn<Result>(act: (keeper: Bookkeeper, settings: BillSettings) => Promise<Result>): Promise<Result> {
     const dataDirectory = this.#dataDirectory;
     return this.#turns.take(async () => {
-      const { ledger, street, disconnections } = this.#modules;
+      const { ledger, street } = this.#modules;
       const context = await street();
       const settings = readBillSettings(dataDirectory, process.env, await siteTariff(ledger, context));
       const place = this.#keeper?.place;
@@ -88,16 +104,7 @@ export class SiteQueries {
         new Bookkeeper(ledger, { context, dataDirectory, time: new LocalTime(settings.timeZone) });
       this.#keeper = keeper;
       await readDirectory(dataDirectory, keeper.place.context.genesis);
-      const siteAccounts = await readForAWhile(keeper);
-      return "readPercent" in siteAccounts
-        ? siteAccounts
-        : look({
-            keeper,
-            siteAccounts,
-            settings,
-            disconnections: await disconnections(),
-            tenants: await readTenants(dataDirectory),
-          });
+      return act(keeper, settings);
     });
   }
 }

@@ -9,6 +9,8 @@ import { eventsOf } from "../../billing/accounts/siteAccounts.ts";
 import { billLostError, loadBill } from "../../billing/bills/billFiles.ts";
 import { BILL_STYLE } from "../../billing/bills/billStyle.ts";
 import { documentOf } from "../../billing/bills/documentOf.ts";
+import { loadBillDocument } from "../../billing/bills/siteDocuments.ts";
+import { billFileName } from "../../billing/document/billExports.ts";
 import { billHtml } from "../../billing/document/billHtml.ts";
 import { readTenants } from "../../config/stored/tenantsFile.ts";
 import { toHex } from "../../core/bytes.ts";
@@ -30,7 +32,7 @@ import {
   dayView,
   housePageView,
   type OpenAccounts,
-  SiteQueries,
+  type SiteQueries,
   totalsView,
 } from "./siteQueries.ts";
 import type { SiteVisitor } from "./siteViews.ts";
@@ -52,9 +54,8 @@ const intervalQuery = z.object({
   from: whole.transform(intervalIndex),
 });
 
-export function siteRoutes(parts: PageParts, base: string): Hono {
-  const { dataDirectory, site } = parts.modules;
-  const queries = new SiteQueries(site, dataDirectory);
+export function siteRoutes(parts: PageParts, queries: SiteQueries, base: string): Hono {
+  const { site } = parts.modules;
   const app = new Hono().basePath(base);
   const serve = <Asked>(
     path: string,
@@ -71,6 +72,7 @@ export function siteRoutes(parts: PageParts, base: string): Hono {
           ? await queries.with((open) => look(open, account, asked.data))
           : null;
       if (view === null) return refuse(context, 403, "ACCOUNT_NOT_YOURS");
+      if (view instanceof Response) return view;
       return typeof view === "string" ? context.html(view) : context.json(view);
     });
   serveSignIn(app, parts);
@@ -82,6 +84,7 @@ export function siteRoutes(parts: PageParts, base: string): Hono {
   );
   serve("/accounts/:account/day", dayQuery, (open, account, { date }) => dayView(open, account, date));
   serve("/accounts/:account/bill", z.object({ number: whole }), issuedPage);
+  serve("/accounts/:account/bill.pdf", z.object({ number: whole }), issuedPdf);
   serve("/accounts/:account/proof", intervalQuery, async (open, account, asked) => {
     const proven = await proofOfRow(open.keeper, open.siteAccounts, account, asked);
     return proven && { ...proven, genesis: toHex(await site.genesisFile()) };
@@ -149,6 +152,23 @@ async function issuedPage(
   const bill = await loadBill(keeper.place.dataDirectory, entry);
   if (bill === null) throw billLostError(entry);
   return billHtml([documentOf(bill)], STYLE_PATH);
+}
+
+async function issuedPdf(
+  { siteAccounts, keeper }: OpenAccounts,
+  account: SiteAccount,
+  { number }: { readonly number: number },
+): Promise<Response | null> {
+  const entry = eventsOf(siteAccounts, "bill").find(
+    (one) => one.number === number && one.account === account,
+  );
+  if (entry === undefined) return null;
+  const bill = await loadBillDocument(keeper.place.dataDirectory, siteAccounts, entry);
+  const { bytes } = await (await import("../../billing/document/billPdf.ts")).billPdf([bill]);
+  const disposition = `attachment; filename="${billFileName(bill)}.pdf"`;
+  return new Response(Uint8Array.from(bytes), {
+    headers: { "content-type": "application/pdf", "content-disposition": disposition },
+  });
 }
 
 async function visitorOf(context: Context, parts: PageParts): Promise<SiteVisitor | null> {

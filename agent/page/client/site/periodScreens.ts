@@ -26,18 +26,6 @@ const YEAR_LENGTH = "2027".length;
 export function accountScreen(view: AccountPageView): Child {
   const { own, figures, parts, bills } = view;
   const w = localBillMessages(view.style);
-  const billRow = (bill: (typeof bills)[number]) =>
-    tableRow([
-      withNote(
-        h(
-          "a",
-          { href: `${SITE_API}/accounts/${own.account}/bill?number=${bill.number}` },
-          `${siteMessages.bill} ${bill.number}`,
-        ),
-        bill.isReplaced && siteMessages.replaced,
-      ),
-      w.span(bill),
-    ]);
   return [
     h("h1", {}, titleOf(own, w)),
     h("p", {}, staysText(own, w)),
@@ -47,7 +35,15 @@ export function accountScreen(view: AccountPageView): Child {
       w.money(Math.abs(own.dueCents)),
       siteMessages.asOf(w.instant(view.settledMs, true)),
     ]),
-    bills.length > 0 && titledSection(siteMessages.bills, tableOf("bills", [], bills.map(billRow))),
+    bills.length > 0 &&
+      titledSection(
+        siteMessages.bills,
+        tableOf(
+          "bills",
+          [],
+          bills.map((bill) => billRow(own, bill, w)),
+        ),
+      ),
     periodLinks(view, own.account, w),
     tiles(
       [w.used, w.kwh(figures.meteredWh + figures.gapWh, 0)],
@@ -123,6 +119,28 @@ export function totalsScreen(view: TotalsView): Child {
     ),
     h("section", {}, sourceChart(view.parts, w, linkOf)),
   ];
+}
+
+function billRow(own: Own, bill: AccountPageView["bills"][number], w: BillMessages): Child {
+  return tableRow([
+    withNote(
+      h(
+        "a",
+        { href: `${SITE_API}/accounts/${own.account}/bill?number=${bill.number}` },
+        `${siteMessages.bill} ${bill.number}`,
+      ),
+      bill.isReplaced && siteMessages.replaced,
+    ),
+    w.span(bill),
+    h(
+      "a",
+      {
+        href: `${SITE_API}/accounts/${own.account}/bill.pdf?number=${bill.number}`,
+        "aria-label": `PDF, ${siteMessages.bill} ${bill.number}`,
+      },
+      "PDF",
+    ),
+  ]);
 }
 
 function unbilledText(unbilledWh: number, w: BillMessages): string {

@@ -43,6 +43,7 @@ async function enter(): Promise<void> {
     "div",
     { class: "top" },
     h("a", { href: "#/" }, own === null ? siteMessages.all : siteMessages.tenantDoor),
+    own === null && h("a", { href: "/#/accounts" }, siteMessages.manage),
     h("button", { onclick: leave }, siteMessages.signOut),
   );
   const redraw = (screen: Child) => put(top, screen);

@@ -8,5 +8,6 @@ testShortRuns([
     prints: [/^page-code.png \d+ bytes/m, /^page-settled.png \d+ bytes/m],
   },
   { rig: "page-setup", does: "loads and prints its usage", prints: [/^npm run rig -- page-setup/] },
+  { rig: "month", does: "loads and prints its usage", prints: [/^npm run rig -- month/] },
   { rig: "page-load", does: "measures commits while phones ask", prints: [/^and a flood\n +commit after/m] },
 ]);

@@ -50,6 +50,8 @@ export function prices(live: Live): Child {
     currency === null && quiet(t.prices.inUnits),
     hasLines && byHour(day, names),
     h("a", { class: "aside", href: "#/prices" }, t.prices.change),
+    " ",
+    h("a", { class: "aside", href: "#/accounts" }, t.prices.treasury),
   );
 }
 

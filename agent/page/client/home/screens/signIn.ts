@@ -17,7 +17,8 @@ export function firstRun(linked: string): Child {
   const { code = linked, password = "", again = "" } = view.typed;
   const claim = async () => {
     if (password !== again) change({ fault: t.door.differs });
-    else if (await perform("claim", { code, isOpen: view.isOn }, password)) location.replace("#/compare");
+    else if (await perform("claim", { code, isOpen: view.isOn }, password))
+      location.replace(rights.isSite ? "#/accounts" : "#/compare");
   };
   const tick = h("input", {
     type: "checkbox",

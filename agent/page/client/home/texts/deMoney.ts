@@ -17,6 +17,7 @@ export const deMoney: typeof enMoney = {
     chart: "Preise pro Stunde. Mit den Pfeiltasten wählen Sie eine Stunde aus.",
     fee: (fee) => `Beim Kauf von Nachbarn kommt eine Gebühr von ${fee} pro kWh hinzu.`,
     credit: (source) => `Diese Preise sind aus Day-Ahead-Preisen abgeleitet. Quelle: ${source}`,
+    treasury: "Seiten für die Kasse",
     inUnits: "Die Preise sind in Verrechnungseinheiten angegeben.",
     none: "Ohne Preise wird Energie weder berechnet noch vergütet.",
     coming: (when) => `Energie wird ab ${when} berechnet und vergütet.`,

@@ -16,6 +16,7 @@ export const enMoney = {
     chart: "Prices by hour. Use the arrow keys to select an hour.",
     fee: (fee: string) => `Buying from neighbours also costs a fee of ${fee} per kWh.`,
     credit: (source: string) => `These prices are derived from day-ahead prices. Source: ${source}`,
+    treasury: "Treasurer’s pages",
     inUnits: "Prices are in ledger units.",
     none: "Energy is not charged or paid for, because there are no prices.",
     coming: (when: string) => `Energy is charged and paid for from ${when}.`,

@@ -1,0 +1,86 @@
+/** Schemas for the requests of the accounts screens. They bound the input, and the billing code validates it. */
+import * as z from "zod";
+import { columnMapping } from "../../config/stored/bankImportsFile.ts";
+import { signInRequest } from "../requestSchemas.ts";
+
+/** Longer than any valid value, so that the billing code can say what is wrong with one. */
+const text = z.string().max(1_000);
+const key = z.string().max(128);
+const day = z.iso.date().startsWith("2");
+const days = z.object({ from: day, to: day }).refine(({ from, to }) => from < to);
+const dates = z.enum(["dmy", "mdy"]).optional();
+const page = z.int().min(0).optional();
+/** The base64 form of a key file. */
+const MAX_KEY_CHARACTERS = 16_000;
+
+function texts<const Name extends string>(...names: readonly Name[]) {
+  return z.strictObject(Object.fromEntries(names.map((name) => [name, text])) as Record<Name, typeof text>);
+}
+
+/** A change that is reviewed before it is made. `upload` is the id that the upload of a file has returned. */
+export const changeRequest = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("bills"), days, corrects: z.boolean() }),
+  z.object({
+    kind: z.literal("import"),
+    upload: key,
+    mapping: columnMapping.optional(),
+    answers: z.record(key, key),
+    /** The page to show of each group of rows. It has no effect on what is booked. */
+    pages: z.object({ questions: page, book: page, recorded: page, skipped: page }).optional(),
+  }),
+  z.object({
+    kind: z.literal("payment"),
+    account: key,
+    amount: text,
+    direction: z.enum(["in", "out"]),
+    date: day,
+  }),
+  z.object({ kind: z.literal("move"), move: texts("flat", "to", "on", "name", "address", "register") }),
+  z.object({ kind: z.literal("moves"), upload: key, dates }),
+  z.object({ kind: z.literal("move-out"), account: key }),
+  z.object({ kind: z.literal("sepa"), order: z.enum(["debit", "payout"]) }),
+]);
+export type ChangeRequest = z.infer<typeof changeRequest>;
+
+export const commitRequest = z.object({
+  change: changeRequest,
+  /** The digest of the review that the user has seen. */
+  digest: key,
+  /** A random value that the browser chooses. It becomes the id of the job, and is accepted only once. */
+  attempt: z.string().regex(/^[0-9a-f]{32}$/),
+  /** The encrypted password or passphrase, bound to the digest and the attempt. */
+  secret: signInRequest.shape.password.optional(),
+  sealedKey: z.base64().max(MAX_KEY_CHARACTERS).optional(),
+});
+export type CommitRequest = z.infer<typeof commitRequest>;
+
+export const recipientRequest = z.object({
+  account: key,
+  recipient: texts("name", "address", "email", "holder", "iban", "bic", "mandateId", "mandateDate"),
+});
+export type Recipient = z.infer<typeof recipientRequest>["recipient"];
+
+export const accountRequest = z.object({ account: key });
+export const batchRequest = z.object({ id: key });
+
+export const billingDetailsRequest = texts(
+  "issuer",
+  "notes",
+  "footer",
+  "language",
+  "currency",
+  "taxPercent",
+  "dueDays",
+  "iban",
+  "bic",
+  "accountHolder",
+  "creditorId",
+);
+
+export const downloadRequest = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("bill"), number: z.int().min(1) }),
+  z.object({ kind: z.literal("drafts"), days, corrects: z.boolean(), account: key.optional() }),
+  z.object({ kind: z.enum(["pdf", "zip", "bookkeeping"]), days }),
+  z.object({ kind: z.literal("sepa"), id: key }),
+]);
+export type DownloadRequest = z.infer<typeof downloadRequest>;

@@ -1,0 +1,155 @@
+/** The screens on which a site's manager records one move, or imports a list of moves. */
+import type { ColumnReport } from "../../../../config/text/columnReport.ts";
+import type { AccountsState } from "../../../accounts/accountsViews.ts";
+import { type Child, h } from "../../dom.ts";
+import { choice, fileField, form, quiet } from "../../formControls.ts";
+import { review } from "../actions.ts";
+import {
+  confirmation,
+  fields,
+  head,
+  input,
+  link,
+  note,
+  section,
+  select,
+  submit,
+  table,
+  type,
+  written,
+} from "../components.ts";
+import { accountText, dayText, kwh, money, t } from "../messages.ts";
+import { change, type OpenReview, reviewOf, state } from "../state.ts";
+
+const [NEW, VACANT] = ["new", "vacant"];
+const ACCOUNT_DIGITS = 4;
+
+export function moveForm(accounts: AccountsState): Child {
+  const {
+    flat = "",
+    who = NEW,
+    day: on = accounts.today,
+    name = "",
+    address = "",
+    register = "",
+  } = state.typed;
+  const { account = nextAccount(accounts) } = state.typed;
+  const isNew = who === NEW;
+  const move = {
+    flat,
+    on,
+    register,
+    to: isNew ? account : who,
+    name: isNew ? name : "",
+    address: isNew ? address : "",
+  };
+  const open = reviewOf("move");
+  return [
+    head(t.people.move, link("people", t.back, "button")),
+    form(
+      () => void review({ kind: "move", move }),
+      tenancyFields(accounts, who, on),
+      fields(
+        isNew && [
+          input({ id: "name", label: t.people.labels.name }),
+          input({ id: "address", label: t.people.labels.address, hint: t.people.hints.address ?? "" }),
+        ],
+      ),
+      fields(
+        isNew && input({ id: "account", label: t.moves.account, hint: t.moves.accountHint }, account),
+        input({ id: "register", label: t.moves.register, hint: t.moves.registerHint, inputmode: "decimal" }),
+      ),
+      open === null && submit(t.moves.review),
+    ),
+    open !== null && movesReview(accounts, open),
+  ];
+}
+
+export function moveList(accounts: AccountsState): Child {
+  const open = reviewOf("moves");
+  const plan = () => {
+    const { dates } = state.typed;
+    if (state.file !== null)
+      void review({ kind: "moves", upload: "", ...((dates === "dmy" || dates === "mdy") && { dates }) });
+  };
+  const onFile = (file: File | null) => {
+    change({ file, review: null });
+    plan();
+  };
+  const onOrder = (order: string) => {
+    type("dates", order);
+    plan();
+  };
+  const { dates = "" } = state.typed;
+  return [
+    head(t.people.list, link("people", t.back, "button")),
+    quiet(t.moves.listText),
+    fields(
+      fileField("list", t.moves.file, onFile),
+      state.file !== null && choice("dates", t.dates.label, Object.entries(t.dates.orders), dates, onOrder),
+    ),
+    open !== null && movesReview(accounts, open),
+  ];
+}
+
+function tenancyFields(accounts: AccountsState, who: string, on: string): Child {
+  const flats = accounts.flats.map(
+    (one) =>
+      [
+        one.name,
+        `${one.name} (${one.account === null ? t.moves.isVacant : accountText(one.account)})`,
+      ] as const,
+  );
+  const known = accounts.accounts.map((one) => [one.account, accountText(one.account)] as const);
+  return fields(
+    select("flat", t.moves.flat, [["", t.choose], ...flats], ""),
+    select("who", t.moves.who, [[NEW, t.moves.newTenant], [VACANT, t.moves.nobody], ...known], NEW),
+    input({ id: "day", label: who === VACANT ? t.moves.firstVacantDay : t.moves.firstDay, type: "date" }, on),
+  );
+}
+
+function nextAccount({ accounts }: AccountsState): string {
+  const highest = Math.max(0, ...accounts.map(({ account }) => Number(account)));
+  return String(highest + 1).padStart(ACCOUNT_DIGITS, "0");
+}
+
+function movesReview(accounts: AccountsState, open: OpenReview<"move" | "moves">): Child {
+  const { report, moves, backdated } = open.preview;
+  const holder = (account: string, text: string) => (account === "house" ? t.moves.isVacant : written(text));
+  const rows = moves.map(({ flat, from, before, account, name, address, registerWh }) => [
+    flat,
+    [dayText(from), registerWh !== null && note(kwh(registerWh, 3))],
+    holder(before, accountText(before)),
+    [holder(account, [account, name].filter(Boolean).join(" · ")), note(written(address))],
+  ]);
+  const { columns } = t.moves;
+  const after = async () => ({ done: [t.moves.recorded(moves.length)] });
+  return [
+    report !== null && columnReport(report),
+    section(
+      t.moves.toRecord,
+      table([columns.flat, columns.from, columns.before, columns.after], rows),
+      backdated.length > 0 && quiet(t.moves.backdated),
+      backdated.map(({ account, cents }) =>
+        quiet((cents > 0 ? t.moves.charged : t.moves.credited)(accountText(account), money(Math.abs(cents)))),
+      ),
+      moves.length > 0 && confirmation(accounts, open, t.moves.record(moves.length), after),
+    ),
+  ];
+}
+
+function columnReport({ columns, guessedEncoding }: ColumnReport): Child {
+  const items = columns.map(({ heading, readAs }) =>
+    h(
+      "li",
+      {},
+      written(heading),
+      readAs === null ? note(t.columns.ignored, "bad") : note(t.moves.meanings[readAs] ?? readAs),
+    ),
+  );
+  return section(
+    t.columns.title,
+    h("ul", { class: "meanings" }, items),
+    guessedEncoding !== null && quiet(t.columns.encoding(guessedEncoding)),
+  );
+}

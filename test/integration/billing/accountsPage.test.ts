@@ -1,0 +1,181 @@
+/** Tests the routes of the accounts screens over HTTP, on a site with a real ledger. */
+
+import { randomBytes } from "node:crypto";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
+import { openZip } from "../../../agent/config/text/zipArchive.ts";
+import { MAX_UPLOAD_BYTES } from "../../../agent/page/accounts/accountsViews.ts";
+import { sealPassphrase } from "../../../agent/page/client/sealPassphrase.ts";
+import { boundPassphrase } from "../../../agent/page/prices/boundPassphrase.ts";
+import { agentOver, type BilledHouse, withBilledHouse } from "../../support/billedHouse.ts";
+import { type PageWorld, withPage } from "../../support/pageWorld.ts";
+import { REAL_DISK } from "../../support/realDisk.ts";
+
+const test = suite("the accounts screens");
+const API = "/page/v1/accounts";
+const PASSWORD = "teapot violin harbour";
+const DAYS = { from: "2025-03-29", to: "2025-03-30" };
+
+/** Signs in as the owner, and returns the requests that the screens make. */
+async function managerOf({ ask, url, cookie, directory }: PageWorld) {
+  const { wordKey } = (await ask("/page/v1/owner")).body;
+  const code = await new OwnerFiles(directory, randomBytes).newCode();
+  await ask("/page/v1/owner/claim", { code, password: sealPassphrase(PASSWORD, wordKey), isOpen: true });
+  const job = async (action: string, asked: object) => {
+    let { body } = await ask(`${API}/${action}`, asked);
+    while (body.kind === "running") ({ body } = await ask(`${API}/jobs/${body.id}`));
+    return {
+      ...body.result,
+      id: body.id,
+      code: body.code ?? body.refusal?.code,
+      detail: body.refusal?.detail,
+    };
+  };
+  const signed = (change: object, digest: string, password = PASSWORD) => {
+    const attempt = randomBytes(16).toString("hex");
+    return {
+      change,
+      digest,
+      attempt,
+      secret: sealPassphrase(boundPassphrase(`${digest} ${attempt}`, password), wordKey),
+    };
+  };
+  return {
+    job,
+    signed,
+    make: async (change: object) => {
+      const { digest, preview, code } = await job("review", change);
+      assert.is(code ?? (await job("commit", signed(change, digest))).code, undefined);
+      return preview;
+    },
+    upload: async (body: string, origin = url) =>
+      (
+        await fetch(`${url}${API}/upload?name=bank.csv`, {
+          method: "POST",
+          body,
+          headers: { origin, cookie: cookie() },
+        })
+      ).json() as Promise<{ id: string; code?: string }>,
+    file: async (asked: object) =>
+      Buffer.from(
+        await (
+          await fetch(`${url}${API}/files/${(await job("download", asked)).id}`, {
+            headers: { cookie: cookie() },
+          })
+        ).arrayBuffer(),
+      ),
+  };
+}
+
+function withManager(
+  act: (manager: Awaited<ReturnType<typeof managerOf>>, house: BilledHouse, page: PageWorld) => Promise<void>,
+) {
+  return withBilledHouse(async (house) => {
+    const { directory, past } = house;
+    await house.until("2025-03-30 01:00");
+    const site = {
+      ledger: past.ledger,
+      disconnections: async () => [],
+      street: async () => past.modules.context,
+      genesisFile: () => readFile(join(directory, "genesis.cbor")),
+    };
+    const accounts = {
+      agent: () => agentOver(past),
+      storedAdmin: () => REAL_DISK.loadIdentity(join(directory, "grid-admin")),
+    };
+    await withPage({ directory, site, accounts }, async (page) => act(await managerOf(page), house, page));
+  });
+}
+
+test("a manager gets from a move to bills, SEPA file, bank import and settled balances", () =>
+  withManager(async ({ job, make, upload, file }, { past, directory }, { ask }) => {
+    const settings = join(directory, "bill.yaml");
+    await writeFile(settings, `# kept\n${await readFile(settings, "utf8")}`);
+    const {
+      details,
+      accounts: [{ recipient }],
+    } = await job("state", {});
+    const bank = { iban: "DE89 3704 0044 0532 0130 00", creditorId: "DE98ZZZ09999999999" };
+    const wrong = await job("details", { ...details, iban: "DE88370400440532013000" });
+    assert.equal([wrong.code, wrong.detail.field], ["ENTRY_INVALID", "iban"]);
+    await job("details", { ...details, ...bank, taxPercent: "7,5" });
+    assert.match(await readFile(settings, "utf8"), /^# kept\n[\s\S]*usual: 7\.5/);
+    const mandate = { iban: "DE02120300000000202051", mandateId: "M-1", mandateDate: "2025-01-02" };
+    await job("recipient", { account: "0001", recipient: { ...recipient, name: "Ada Example", ...mandate } });
+
+    const move = { flat: "flat-3", to: "3", on: "2025-03-29", name: "Cy", address: "", register: "" };
+    assert.ok((await make({ kind: "move", move })).backdated[0].cents > 0);
+    const bills = { kind: "bills", days: DAYS, corrects: false };
+    const { check } = await make(bills);
+    assert.is(check.billedCents, check.ledgerCents + check.billRoundingCents);
+    assert.is((await job("download", { kind: "bill", number: 1 })).code, "PAGE_NO_BILLS", "before its block");
+    await past.settle(1);
+    const zip = openZip(await file({ kind: "zip", days: DAYS }), 1e8, (why) => new Error(why));
+    assert.match(Buffer.from(zip.get("0001-bill-1.pdf")!()).toString("latin1"), /^%PDF-/);
+    assert.match((await ask("/page/v1/site/accounts/1/bill.pdf?number=1")).body, /^%PDF-/);
+    assert.is((await ask("/page/v1/site/accounts/2/bill.pdf?number=1")).status, 403);
+    await make({ kind: "sepa", order: "debit" });
+    const { batches, accounts } = await job("state", {});
+    assert.match((await file({ kind: "sepa", id: batches[0].id })).toString(), mandate.iban);
+
+    const owed = (at: number) => (accounts[at].bill.openCents / 100).toFixed(2);
+    const { id } = await upload(
+      `date;sum total;who;account;text\n2025-03-30;${owed(1)};B;0002;\n2025-03-30;${owed(0)};Ada Example;;<b>thanks\n`,
+    );
+    const unmapped = await job("review", { kind: "import", upload: id, answers: {} });
+    assert.is(unmapped.detail.columns.length, 5);
+    const columns = { "sum total": "amount", who: "payer", text: "reference", account: "account" };
+    const change = { kind: "import", upload: id, mapping: { columns }, answers: {} };
+    const [question] = (await job("review", change)).preview.groups.questions.rows;
+    assert.equal([question.payer, question.reference], ["Ada Example", "<b>thanks"]);
+    assert.is((await make({ ...change, answers: { [question.id]: "0001" } })).bookings, 2);
+    assert.is(
+      (await job("review", { kind: "import", upload: id, answers: {} })).preview.groups.recorded.count,
+      2,
+    );
+    await make({ kind: "payment", account: "0003", amount: owed(2), direction: "in", date: "2025-03-30" });
+    await past.settle(1);
+    const after = await job("state", {});
+    assert.equal(
+      after.accounts.map(({ bill }: { bill: { openCents: number } }) => bill.openCents),
+      [0, 0, 0],
+    );
+  }));
+
+test("only the owner gets in, and only the reviewed change is signed, once and with the right password", () =>
+  withManager(async ({ job, signed, upload }, { past, directory }, { ask }) => {
+    const key = await new OwnerFiles(directory, randomBytes).newKey("script", "change");
+    for (const headers of [{ cookie: "" }, { cookie: "", authorization: `Bearer ${key}` }])
+      for (const action of ["state", "review", "commit", "upload", "download", "details", "recipient"])
+        assert.is((await ask(`${API}/${action}`, {}, headers)).status, 401, action);
+    assert.is((await ask(`${API}/state`, {}, { origin: "http://other.example" })).status, 403);
+    assert.is((await upload("x", "http://other.example")).code, "PAGE_FOREIGN_ORIGIN");
+    assert.is((await job("review", { kind: "moves", upload: "none" })).code, "PAGE_UPLOAD_GONE");
+    assert.is((await ask(`${API}/jobs/none`)).body.code, "PAGE_JOB_GONE");
+
+    const change = { kind: "payment", account: "0001", amount: "5", direction: "in", date: "2025-03-29" };
+    const { digest } = await job("review", change);
+    const [waiting, right] = [past.waiting.length, signed(change, digest)];
+    assert.is((await job("commit", signed(change, digest, "wrong"))).code, "PAGE_PASSWORD_WRONG");
+    assert.is(
+      (await job("commit", { ...signed(change, digest), secret: undefined })).code,
+      "PAGE_BAD_REQUEST",
+    );
+    assert.is(
+      (await job("commit", signed({ ...change, amount: "50" }, digest))).code,
+      "PAGE_REVIEW_OUTDATED",
+    );
+    assert.is((await job("commit", { ...right, attempt: "0".repeat(32) })).code, "PAGE_REVIEW_OUTDATED");
+    assert.is(past.waiting.length, waiting);
+    const both = await Promise.all([right, signed(change, digest)].map((asked) => job("commit", asked)));
+    assert.equal(both.map(({ code }) => code).sort(), ["PAGE_CHANGE_UNDER_WAY", undefined]);
+    await job("commit", right);
+    assert.is((await job("commit", signed(change, digest))).code, "PAGE_REVIEW_OUTDATED", "a second time");
+    assert.is(past.waiting.length, waiting + 1);
+    assert.is((await upload("x".repeat(MAX_UPLOAD_BYTES + 1))).code, "PAGE_TOO_LONG");
+  }));
+
+test.run();
