@@ -81,8 +81,8 @@ export async function keepsJournal({ home, directory }: Scene): Promise<void> {
   await home.cut();
   const { path } = home.parts.card;
   const partition = `${path}?offset=${(await readPartitions(path))[1]?.startBytes}`;
-  // e2fsck exits with 1 when it has changed the file system.
-  await runTool("sh", ["-c", 'e2fsck -p -E journal_only "$1"; [ $? -le 1 ]', "sh", partition]);
+  // e2fsck replays the journal, and then fails because it reopens the file without the offset.
+  await runTool("sh", ["-c", 'e2fsck -p -E journal_only "$1" || true', "sh", partition]);
   const copy = join(directory, "after-cut");
   mkdirSync(copy);
   await runTool("debugfs", ["-R", `rdump /var/log/journal ${copy}`, partition]);
