@@ -188,7 +188,7 @@ test("daily summaries are rebuilt when damaged, refused when false, and outlive 
     await saveDailySummary(directory, { ...sheet!, posted: {} });
     assert.is(await code("site accounts"), "BOOKS_DIFFER");
     assert.is(await code("pay statement.csv"), "BOOKS_DIFFER");
-    assert.match((await run("street households")).error, "BOOKS_NO_STREET");
+    assert.is(await code("street households"), "BOOKS_NO_STREET");
     await writeFile(join(directory, `accounts/sheets/${sheet?.from}.1.gz`), "torn");
     assert.equal(await drafted(), figures);
     await house.ok("site move flat-3 --to vacant --on 2025-03-29");

@@ -40,10 +40,10 @@ async function explained({ read }: Office): Promise<readonly string[]> {
   return Promise.all(lines.map(async ({ reference }) => (await read("explain", reference)).out));
 }
 
-test("sums are rounded to the currency's smallest unit, with halves away from zero", () => {
+test("sums are rounded to the currency's smallest unit, with halves rounded down", () => {
   assert.equal(
     [sumText(-31_205_000n, "EUR"), sumText(1_500_000n, "JPY"), sumText(1_234_400n, "KWD"), sumText(5n, null)],
-    ["-31.21", "2", "1.234", "0.000005"],
+    ["-31.21", "1", "1.234", "0.000005"],
   );
   assert.equal([signedSumText(4_999n, "EUR"), signedSumText(-4_999n, "EUR")], ["0.00", "0.00"]);
 });
