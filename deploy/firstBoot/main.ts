@@ -7,6 +7,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { runProgram, usageError } from "../deployError.ts";
 import { textIfAny, writeWhole } from "./durableFile.ts";
+import { earlierReport, REPORT } from "./earlierReport.ts";
 import { applyCard, BOOT, type Report } from "./firstBoot.ts";
 import { gatewayFacts, type NetworkState } from "./gatewayFacts.ts";
 import { installedEdso } from "./household.ts";
@@ -15,8 +16,6 @@ import { networkProblems } from "./networkProblems.ts";
 import { statusPage, statusText } from "./statusText.ts";
 
 const USAGE = "firstBoot.js [status] [--root DIR] [--edso PROGRAM]";
-/** The report for the current boot. It is under /run, so it is discarded at the next boot. */
-const REPORT = "run/edso-firstboot/report.json";
 const MODE = 0o644;
 const MAX_REWRITES = 3;
 /**
@@ -69,11 +68,6 @@ async function writeStatus(root: string, report: Report, network: NetworkState |
     console.log(text.split("\r\n")[0]);
     written = text;
   }
-}
-
-function earlierReport(root: string): Report {
-  const text = textIfAny(join(root, REPORT));
-  return text === undefined ? { file: null, applied: [], refusals: [] } : JSON.parse(text);
 }
 
 function argumentsOf(args: readonly string[]) {

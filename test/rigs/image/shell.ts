@@ -101,7 +101,10 @@ export class Shell {
 
   /** Logs in with a terminal, logs out again, and returns what the guest printed. */
   async greeting(): Promise<string> {
-    const login = run("ssh", ["-tt", ...this.#target], { timeout: COMMAND_LIMIT_MS });
+    // sshd greets only the first session of a connection, so the shared connection is not used.
+    const login = run("ssh", ["-tt", "-o", "ControlPath=none", ...this.#target], {
+      timeout: COMMAND_LIMIT_MS,
+    });
     login.child.stdin?.end("exit\n");
     return (await login).stdout;
   }

@@ -52,6 +52,14 @@ async function checkBoot({ shell, parts }: Home, { notes }: Lab): Promise<void> 
     assert.is(await shell.run("cat /etc/hostname"), "imager\n");
   });
   await notes.test("status.txt reports Imager's settings, the HAT, the RTC and the evaluation", async () => {
+    // On a busy host, the emulator can exceed the time limit that is meant for a real board.
+    if ((await shell.run("systemctl show -P Result edso-firstboot")) === "timeout\n") {
+      notes.say("edso-firstboot ran out of time, and is run again");
+      await shell.run(
+        "sudo systemctl restart edso-firstboot && sudo systemctl restart edso-status",
+        2 * LIMIT_MS,
+      );
+    }
     const status = await statusSays(shell, "Address *10");
     notes.say(`status.txt:\n${status}`);
     assert.match(status, /^3 problems need your attention/);

@@ -1,6 +1,7 @@
 /** status.txt serves a user who has only a PC. It has plain characters and puts the most important facts first. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { earlierReport } from "../../../../deploy/firstBoot/earlierReport.ts";
 import type { Report } from "../../../../deploy/firstBoot/firstBoot.ts";
 import { type GatewayFacts, statusPage, statusText } from "../../../../deploy/firstBoot/statusText.ts";
 
@@ -52,6 +53,11 @@ test("is not OK before the network has been checked, or while there is a problem
 test("says on the ready-made image, and only there, that it is for evaluation", () => {
   assert.match(statusText(WELL, { ...FACTS, system: "image" }), /\nImage +for evaluation only/);
   assert.not.match(statusText(WELL, FACTS), "evaluation");
+});
+
+test("is not OK if applying edso.toml ended without a report", () => {
+  const text = statusText(earlierReport(import.meta.dirname), FACTS);
+  assert.match(text, /^One problem[\s\S]*edso\.toml may not have been applied/);
 });
 
 test("has plain characters and Windows' line ends, however much is wrong", () => {

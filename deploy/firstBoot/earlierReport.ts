@@ -1,0 +1,22 @@
+/** Reads the result of applying edso.toml during this boot. */
+import { join } from "node:path";
+import { textIfAny } from "./durableFile.ts";
+import type { Report } from "./firstBoot.ts";
+import type { Refusal } from "./refusal.ts";
+
+/** The report for the current boot. It is under /run, so it is discarded at the next boot. */
+export const REPORT = "run/edso-firstboot/report.json";
+
+const UNFINISHED: Refusal = {
+  line: null,
+  code: "CARD_NOT_APPLIED",
+  what: "edso.toml may not have been applied completely",
+  why: "the step that applies it failed or ran out of time during this boot",
+  next: "restart the gateway; if this happens again, see `journalctl -u edso-firstboot`",
+};
+
+/** Returns the report. The status is written after edso-firstboot has ended, so a missing report is a failure. */
+export function earlierReport(root: string): Report {
+  const text = textIfAny(join(root, REPORT));
+  return text === undefined ? { file: null, applied: [], refusals: [UNFINISHED] } : JSON.parse(text);
+}
