@@ -22,7 +22,7 @@ const LOOPBACK: readonly string[] = ["127.0.0.1", "::1"];
 /** Keyed by Node's request, because the routes that load on demand get a context of their own. */
 const forwarded = new WeakMap<object, Forwarded>();
 
-/** Marks the requests that the proxy has forwarded. Forwarding headers from anywhere else are ignored. */
+/** Marks the requests that the proxy has forwarded. Forwarding headers from anywhere else are not believed. */
 export function recogniseProxy(proxy: HttpsProxy | null): MiddlewareHandler {
   return (context, next) => {
     const chain = context.req.header("x-forwarded-for");

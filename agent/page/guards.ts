@@ -101,15 +101,19 @@ export function safeHeaders(): MiddlewareHandler {
   };
 }
 
-/** Rejects requests for a host name that is neither local nor the proxy's, to prevent DNS rebinding. */
+/**
+ * Rejects requests for a host name that is neither local nor the proxy's, to prevent DNS rebinding. It also rejects
+ * what a proxy other than the configured one forwards, because those visitors would pass as the local network.
+ */
 export function ownHostOnly(hostname: string, proxy: HttpsProxy | null): MiddlewareHandler {
   const proxyHost = proxy && new URL(proxy.origin).hostname;
   return async (context, next) => {
     const host = context.req.header("host")?.toLowerCase() ?? "";
     const isForProxy = host.replace(/:\d+$/, "") === proxyHost;
-    if (isOwnHost(host, hostname, searchDomains) || (isForProxy && remoteClient(context) !== null))
-      return next();
-    const text = isForProxy
+    const isForwarded = context.req.header("x-forwarded-for") !== undefined;
+    const isMisrouted = proxy !== null && (isForProxy || isForwarded) && remoteClient(context) === null;
+    if (!isMisrouted && (isForProxy || isOwnHost(host, hostname, searchDomains))) return next();
+    const text = isMisrouted
       ? "This request did not come through the configured proxy. The proxy must send X-Forwarded-For, and connect from the address in page.proxy.\n"
       : `Open this gateway at http://${hostname}.local or by its IP address. Behind an HTTPS proxy, set page.origin in edso.yaml.\n`;
     return context.text(text, 421);

@@ -81,7 +81,8 @@ async function checkSignIn(world: PageWorld, send: Send): Promise<void> {
   assert.is(visits[0]?.address, OWNER);
   assert.is((await world.ask("/api/v1/household/now")).status, 200);
   assert.is(await statusOf(send("/api/v1/household/now", { from: STRANGER })), 401);
-  assert.is(await statusOf(send("/", { from: STRANGER, headers: { host: "evil.example" } })), 421);
+  const asLocal = { from: STRANGER, headers: { host: "localhost" } };
+  assert.is(await statusOf(send("/api/v1/household/now", asLocal)), 401);
 }
 
 async function checkLockouts(world: PageWorld, send: Send): Promise<void> {
@@ -97,8 +98,8 @@ async function checkLockouts(world: PageWorld, send: Send): Promise<void> {
 
 /** Only the proxy's address may forward, and the routes for other gateways are not for its clients. */
 async function checkWithoutProxy({ server }: PageWorld): Promise<void> {
-  const get = async (path: string, localAddress: string) => {
-    const headers = { host: HOST, "x-forwarded-for": "192.0.2.1" };
+  const get = async (path: string, localAddress: string, host = HOST) => {
+    const headers = { host, "x-forwarded-for": "192.0.2.1" };
     const asked = plainRequest({
       host: "127.0.0.1",
       port: server.port,
@@ -110,6 +111,8 @@ async function checkWithoutProxy({ server }: PageWorld): Promise<void> {
     return statusOf(once(asked.end(), "response").then(([response]) => response));
   };
   assert.equal([await get("/", "127.0.0.1"), await get("/", STRANGER)], [200, 421]);
+  assert.is(await get("/", "127.0.0.1", "evil.example"), 421);
+  assert.is(await get("/api/v1/household/now", STRANGER, "192.168.1.2"), 421);
   assert.is(await get("/street/v1/hello", "127.0.0.1"), 403);
 }
 
