@@ -61,6 +61,7 @@ export function settingsOf(root: string): readonly string[] {
 
 /** The names of the package's systemd units. */
 export type Units = {
+  /** Every unit except templates, which systemctl refuses to stop. */
   readonly all: readonly string[];
   /** The units that installing the package enables. */
   readonly enabled: readonly string[];
@@ -73,7 +74,7 @@ export type Units = {
 /** Returns the units, grouped by how the maintainer scripts treat them. */
 export function unitsOf(root: string): Units {
   const units = systemFiles(root)
-    .filter(({ to }) => to.startsWith("usr/lib/systemd/system/"))
+    .filter(({ to }) => to.startsWith("usr/lib/systemd/system/") && !to.includes("@."))
     .map(({ from, to }) => ({ name: basename(to), text: readFileSync(join(root, from), "utf8") }));
   const all = units.map(({ name }) => name);
   // One-shot units run at boot, and an upgrade must not run them again.

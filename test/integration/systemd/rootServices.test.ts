@@ -14,6 +14,7 @@ const SERVICES = [
   "edso-status",
   "edso-return",
   "edso-update",
+  "edso-clock@",
   "edso-host-keys",
   "edso-grow-data",
   "edso-compile",
@@ -30,7 +31,7 @@ async function withUnits(use: (folder: string) => Promise<void>): Promise<void> 
   await withTemporaryDirectory(async (folder) => {
     for (const from of FOLDERS)
       for (const name of await readdir(join(REPOSITORY, from))) {
-        if (!/\.(service|path)$/.test(name)) continue;
+        if (!/\.(service|path|socket)$/.test(name)) continue;
         const text = await readFile(join(REPOSITORY, from, name), "utf8");
         await writeFile(join(folder, name), text.replace(/^(Exec\w+=[-+]?)\/\S+/gm, `$1${process.execPath}`));
       }
@@ -52,6 +53,7 @@ test("systemd finds no fault in them", () =>
       "edso-firstboot.path",
       "edso-status.path",
       "edso.path",
+      "edso-clock.socket",
     ];
     const told = await analyze("verify", "--man=no", ...names.map((name) => join(folder, name)));
     // These units refer to edso.service, which has settings that older systemd versions do not know.
