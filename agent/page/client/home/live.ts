@@ -53,7 +53,13 @@ export function lastEvent(): LastEvent | null {
 
 /** Returns the text that people see for a home. */
 export function homeName(name: string): string {
-  return isolateName(shownName(name, last?.now.home?.displayNames));
+  return isolateName(homeNameLines(name).join(" "));
+}
+
+/** Returns a home's text in one line, or in two if the member name follows in brackets. */
+export function homeNameLines(name: string): readonly string[] {
+  const [shown, suffix] = [shownName(name, last?.now.home?.displayNames), ` (${name})`];
+  return shown.endsWith(suffix) ? [shown.slice(0, -suffix.length), suffix.trim()] : [shown];
 }
 
 export function liveOf(now: LastEvent): Live | null {

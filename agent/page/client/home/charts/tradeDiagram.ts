@@ -2,10 +2,12 @@
 import type { StreetView } from "../../../../api/household/accounts.ts";
 import { type Child, h } from "../../dom.ts";
 import { quiet } from "../../formControls.ts";
+import { homeNameLines } from "../live.ts";
 import { energy, isolateName, t } from "../messages.ts";
 import { total } from "../sums.ts";
 
-const [WIDTH, SIDE, GAP, LEAST, RIBBONS] = [350, 84, 10, 34, 110];
+const [WIDTH, SIDE, GAP, LEAST, RIBBONS] = [350, 84, 10, 48, 110];
+const LINE_HEIGHT = 16;
 /** The maximum number of nodes on each side. The smallest homes are combined into one node. */
 const MAX_HOMES = 5;
 const MAX_LETTERS = 10;
@@ -13,7 +15,7 @@ const MAX_LETTERS = 10;
 /** A node: one home, or all remaining homes if `name` is null. `nextY` is where its next band attaches. */
 type End = {
   readonly name: string | null;
-  readonly label: string;
+  readonly lines: readonly string[];
   readonly wh: number;
   readonly y: number;
   nextY: number;
@@ -57,12 +59,13 @@ function endsOf(
   const rest = sorted.length > MAX_HOMES ? sorted.splice(MAX_HOMES - 1) : [];
   const others = {
     name: null,
-    label: t.neighbours.others(rest.length),
+    lines: [t.neighbours.others(rest.length)],
     wh: total(rest.map((home) => home[side])),
   };
   const single = sorted.map(({ name, [side]: wh }) => ({
     name,
-    label: name === own ? t.neighbours.you : short(name),
+    // The member name has its own line, so that shortening cannot make one home look like another.
+    lines: name === own ? [t.neighbours.you] : homeNameLines(name).map(short),
     wh,
   }));
   let top = 0;
@@ -74,12 +77,13 @@ function endsOf(
   });
 }
 
-function labelOf({ label, wh, y }: End, x: number, anchor: string): Child {
+function labelOf({ lines, wh, y }: End, x: number, anchor: string): Child {
+  const baseline = (line: number) => y + 5 + (line - lines.length / 2) * LINE_HEIGHT;
   return h(
     "g",
     { "text-anchor": anchor },
-    h("text", { x, y: y - 3 }, label),
-    h("text", { class: "name", x, y: y + 13 }, energy(wh)),
+    lines.map((text, line) => h("text", { x, y: baseline(line) }, text)),
+    h("text", { class: "name", x, y: baseline(lines.length) }, energy(wh)),
   );
 }
 

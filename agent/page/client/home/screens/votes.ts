@@ -10,7 +10,7 @@ import { post } from "../../gateway.ts";
 import { language } from "../../locale.ts";
 import { startOf } from "../calendar.ts";
 import { columns, lead, section, submitButton, title, typedField } from "../components.ts";
-import type { Live } from "../live.ts";
+import { homeName, type Live } from "../live.ts";
 import { clock, currency, price, shortDay, t } from "../messages.ts";
 import { ask } from "../queries.ts";
 import type { VoteTexts } from "../texts/enVotes.ts";
@@ -60,7 +60,7 @@ function votes(live: Live): Child {
       [
         listed(messages.rules, [
           ...rules,
-          ...critical.map((name) => item(`${messages.kinds.critical}: ${name}`, "")),
+          ...critical.map((name) => item(`${messages.kinds.critical}: ${homeName(name)}`, "")),
         ]),
         listed(
           messages.decided,
@@ -81,7 +81,7 @@ function proposal(live: Live, { number, proposer, motion, ends, yes, no, needed,
     button(messages[answer], () => void say("vote", { number, isYes: answer === "yes" }));
   return item(
     motionText(motion),
-    `${messages.by(proposer ?? "GridAdmin", instant(live, ends))} ${messages.count(yes.length, no.length, needed)}`,
+    `${messages.by(proposer ? homeName(proposer) : "GridAdmin", instant(live, ends))} ${messages.count(yes.length, no.length, needed)}`,
     motion.enrolment && [quiet(messages.compare), h("code", {}, motion.enrolment.address)],
     own === null
       ? rights.right === "change" && h("p", { class: "buttons" }, cast("yes"), cast("no"))
@@ -119,7 +119,7 @@ function proposing(council: VotesView): Child {
         : choice(
             "value",
             labelFor(what),
-            offered.map((one) => [one, isBylaw ? labelFor(one) : one]),
+            offered.map((one) => [one, isBylaw ? labelFor(one) : homeName(one)]),
             value,
             (chosen) => change({ typed: { what, value: chosen } }),
           ),
@@ -161,7 +161,8 @@ async function say(endpoint: string, asked: object): Promise<void> {
 function motionText({ kind, what, member, enrolment, bylaws, constitution }: MotionView): string {
   if (bylaws !== null) return bylawsText(bylaws);
   if (constitution !== null) return messages.share(constitution.share.join("/"), constitution.period);
-  return kind in messages.kinds ? `${labelFor(kind)}: ${member ?? enrolment?.name}` : what;
+  if (!(kind in messages.kinds)) return what;
+  return `${labelFor(kind)}: ${member === null ? enrolment?.name : homeName(member)}`;
 }
 
 function bylawsText(bylaws: BylawsView): string {
