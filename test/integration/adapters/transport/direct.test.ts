@@ -9,6 +9,8 @@ import * as assert from "uvu/assert";
 import { messageIdOf } from "../../../../agent/adapters/transport/gossip/gossipOptions.ts";
 import { routerOf } from "../../../../agent/adapters/transport/gossip/gossipRouter.ts";
 import { recipientsNotes } from "../../../../agent/adapters/transport/gossip/recipientsNote.ts";
+import { MAX_DISPLAY_NAME_RECORDS_BYTES } from "../../../../agent/core/wire/displayNameRecords.ts";
+import type { PeerRequest } from "../../../../agent/ports/transport.ts";
 import { type RawGateway, startRawGateway, TEST_TOPICS } from "../../../support/rawGateway.ts";
 import { type Party, partyIn } from "../../../support/transportParty.ts";
 import { openLibp2pStreet } from "../../../support/transportStreet.ts";
@@ -75,6 +77,32 @@ test("a message arrives once, from its author, and plain gossipsub accepts it", 
     await publish("b", "second");
     await until("both are taken", () => plain.received.length === 2);
     assert.equal(sendersOf("first"), ["a"]);
+  }));
+
+test("display names have their own protocol, and an older release that refuses it stays connected", () =>
+  inScene(ALL_LINKS, async ({ street, publish, sendersOf }) => {
+    const [a, b, plain] = [street.gateway("a"), street.gateway("b"), street.gateway("plain")];
+    const [digest, records] = [
+      new Uint8Array(32).fill(7),
+      new Uint8Array(MAX_DISPLAY_NAME_RECORDS_BYTES).fill(9),
+    ];
+    const limits = { timeoutMs: 120_000, maxAnswerBytes: records.length };
+    const ask = async (peerId: string) => a.transport.displayNameChannel?.ask(peerId, digest, limits);
+    const asked: PeerRequest[] = [];
+    b.transport.displayNameChannel?.serve(async (request) => {
+      asked.push(request);
+      return records;
+    });
+    assert.ok(Buffer.from(records).equals((await ask(b.peerId)) ?? new Uint8Array()));
+    assert.equal(
+      asked.map(({ peerId, bytes }) => [peerId, [...bytes]]),
+      [[a.peerId, [...digest]]],
+    );
+    for (let attempt = 0; attempt < 3; attempt += 1)
+      assert.is(await ask(plain.peerId).catch(({ code }) => code), "TRANSPORT_UNANSWERED");
+    assert.is(await publish("a", "afterwards"), 2);
+    await until("the plain one has the message", () => sendersOf("afterwards").length > 0);
+    assert.equal([a.faults, b.faults], [[], []]);
   }));
 
 test("a gateway without a link to the author gets the message from a neighbour without asking", () =>
