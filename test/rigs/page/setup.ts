@@ -100,7 +100,7 @@ async function phoneAt({ url }: EmptyGateway, name: string): Promise<Tab> {
   return tab;
 }
 
-/** Steps 4 and 5. The name of the home is already filled in from the SD card. */
+/** Steps 1 and 2. The name of the home is already filled in from the SD card. */
 async function setUpMeters(task: string, tab: Tab, { code, line }: EmptyGateway): Promise<void> {
   const photograph = (name: string) => task === TASKS.create && reader.photographs(tab, name);
   await reader.does(task, tab, ["Setup code", code]);
@@ -117,7 +117,7 @@ async function setUpMeters(task: string, tab: Tab, { code, line }: EmptyGateway)
   report(`${task}: the meters are set up`);
 }
 
-/** Step 6. The currency, the time zone, the price between neighbours and the payer keep their suggestions. */
+/** Step 3. The currency, the time zone, the price between neighbours and the payer keep their suggestions. */
 async function createStreet(tab: Tab, neighbourCode: string): Promise<void> {
   const task = TASKS.create;
   await reader.does(task, tab, "Create a street", "Yes, grid-connected", ["Name of the street", "Oak Road"]);
@@ -135,7 +135,7 @@ async function createStreet(tab: Tab, neighbourCode: string): Promise<void> {
   report("the street is created");
 }
 
-/** Ends step 6, and returns the path of the downloaded key file. */
+/** Ends step 3, and returns the path of the downloaded key file. */
 async function saveKey(tab: Tab, downloadPath: string): Promise<string> {
   await eventually("the wizard has reconnected", async () => !(await textOf(tab)).includes("not responding"));
   await reader.photographs(tab, "save");
@@ -150,7 +150,7 @@ async function saveKey(tab: Tab, downloadPath: string): Promise<string> {
   return join(downloadPath, file);
 }
 
-/** Step 8, and the household's first visit. It ends when the dashboard shows money earned and saved. */
+/** Step 5, and the household's first visit. It ends when the dashboard shows money earned and saved. */
 async function openDashboard(tab: Tab): Promise<void> {
   const password = [["Password", PASSWORD], ["Confirm password", PASSWORD], "Set password"] as const;
   await reader.does(TASKS.dashboard, tab, "Open dashboard", ...password, "Open dashboard");

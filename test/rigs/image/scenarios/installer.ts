@@ -1,6 +1,6 @@
 /**
- * Follows docs/get-started/sd-card.md with two SD cards, a PC's editor and a phone's browser. It uses real
- * quarter-hours and no SSH.
+ * Follows docs/get-started/sd-card.md and setup-wizard.md with two SD cards, a PC's editor and a phone's browser.
+ * It uses real quarter-hours and no SSH.
  */
 import { Resolver } from "node:dns/promises";
 import { readdir, readFile } from "node:fs/promises";
@@ -56,7 +56,7 @@ export async function installer(lab: Lab): Promise<void> {
   const phone = await Chromium.start("en-GB", hosts);
   try {
     await lab.notes.test(
-      "nine steps lead from two empty cards to an entry in the street's ledger",
+      "the guides lead from two empty cards to an entry in the street's ledger",
       async () => {
         for (const { home } of houses) await answersByName(home);
         reached("both pages");
@@ -78,7 +78,7 @@ export async function installer(lab: Lab): Promise<void> {
   }
 }
 
-/** Steps 1 to 3. */
+/** Steps 1 to 3 of the SD card's guide. */
 async function flashAndStart(lab: Lab, hands: Hands, number: 0 | 1): Promise<House> {
   const { name, code } = HOUSES[number];
   const card = await Card.flash(lab.boot.disk, lab.directory, name);
@@ -104,7 +104,7 @@ async function answersByName(home: Home): Promise<void> {
   assert.equal(await resolver.resolve4(`${home.parts.name}.local`), [home.address]);
 }
 
-/** Steps 4 and 5. */
+/** Steps 1 and 2 of the wizard's guide. */
 async function setUp(phone: Chromium, hands: Hands, { home, line, code }: House): Promise<Tab> {
   const tab = await phone.open("about:blank", PHONE);
   tab.patienceMs = STEP_LIMIT_MS;
@@ -119,7 +119,7 @@ async function setUp(phone: Chromium, hands: Hands, { home, line, code }: House)
   return tab;
 }
 
-/** Steps 7 and 8. */
+/** Step 3. */
 async function beginStreet(tab: Tab, hands: Hands, downloads: string): Promise<void> {
   const [{ name, code }] = HOUSES;
   await hands.on(
@@ -141,7 +141,7 @@ async function beginStreet(tab: Tab, hands: Hands, downloads: string): Promise<v
   await tab.sees("lime-street, 2 homes");
 }
 
-/** Step 9. */
+/** Step 5. */
 function firstEntry(tab: Tab): Promise<void> {
   tab.patienceMs = ENTRY_LIMIT_MS;
   return tab.sees("1 block");
