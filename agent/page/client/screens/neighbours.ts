@@ -17,7 +17,7 @@ const ENOUGH = 4;
 export function neighbours(ui: Ui): Child {
   const { neighbours: found = [], mayOpenPort = false } = ui.state ?? {};
   const homes = 1 + found.filter(({ isConfirmed }) => isConfirmed).length;
-  const go = () => updateDraft({ isEverybodyIn: true });
+  const go = () => void addAndContinue(ui, found);
   const back = () => void perform("street/terms", null);
   return [
     heading(2, t.neighbours.title),
@@ -46,6 +46,20 @@ export function neighbours(ui: Ui): Child {
   ];
 }
 
+/** Continues, but first adds each home whose code was typed without selecting Add. */
+async function addAndContinue(ui: Ui, found: readonly Neighbour[]): Promise<void> {
+  for (const { name, member, isConfirmed } of found) {
+    const code = ui.typed[fieldOf(member)] ?? "";
+    if (isConfirmed || code === "") continue;
+    if (!(await perform("street/confirm", { name, code }, fieldOf(member)))) return;
+  }
+  updateDraft({ isEverybodyIn: true });
+}
+
+function fieldOf(member: string): string {
+  return `code-${member}`;
+}
+
 /** Renders one home. Its name is unverified until its setup code has been entered. */
 function neighbourPart(ui: Ui, { name, member, isConfirmed }: Neighbour): Child {
   if (isConfirmed)
@@ -55,7 +69,7 @@ function neighbourPart(ui: Ui, { name, member, isConfirmed }: Neighbour): Child 
       h("b", {}, name),
       h("span", { class: "right" }, t.neighbours.confirmed),
     );
-  const id = `code-${member}`;
+  const id = fieldOf(member);
   const code = ui.typed[id] ?? "";
   return h(
     "li",

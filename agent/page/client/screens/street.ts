@@ -84,7 +84,11 @@ function join({ name, code }: Extract<FoundingState, { kind: "waiting" }>): Chil
     h("p", { class: "lead" }, t.street.codeText),
     notice(name, h("p", { role: "status" }, t.street.waiting)),
     quiet(t.street.notListed),
-    backButton(() => updateDraft({ street: null })),
+    h(
+      "p",
+      { class: "buttons" },
+      backButton(() => updateDraft({ street: null })),
+    ),
   ];
 }
 

@@ -1,6 +1,7 @@
 /** The setup wizard's German texts. They address the user as "Sie" and call a street a "Gemeinschaft". */
 import { deGateway } from "./deGateway.ts";
 import { deInvitations } from "./deInvitations.ts";
+import { deMeters } from "./deMeters.ts";
 import { dePrices } from "./dePrices.ts";
 import type { Texts } from "./en.ts";
 
@@ -34,99 +35,7 @@ export const de: Texts = {
       `Der Einrichtungscode ist falsch. Noch ${tries === 1 ? "1 Versuch" : `${tries} Versuche`} bis zu einer einminütigen Sperre.`,
     closed: (seconds) => `Zu viele Fehlversuche. Versuchen Sie es in ${seconds} Sekunden erneut.`,
   },
-  meters: {
-    title: "Zähler einrichten",
-    noPort: "Kein Zähleradapter gefunden",
-    noPortText:
-      "Schließen Sie den Adapter des Zählers an das Gateway an. Er wird automatisch erkannt. Die Adresse eines Netzwerkzählers geben Sie unten ein. Ein RS-485-HAT müssen Sie zuerst mit „sudo edso board enable“ aktivieren.",
-    search: "Zähler suchen",
-    searching: "Zähler werden gesucht",
-    asked: (asked, all) => `${asked} von ${all} Adressen geprüft`,
-    left: (seconds) =>
-      seconds < 100 ? `noch etwa ${Math.max(1, seconds)} s` : `noch etwa ${Math.ceil(seconds / 60)} min`,
-    stop: "Suche beenden",
-    found: (count) => (count === 1 ? "1 Zähler gefunden" : `${count} Zähler gefunden`),
-    none: "Keine Zähler gefunden",
-    noneText:
-      "Prüfen Sie, ob das Display des Zählers an ist und ob die Adern A und B am Zähler oder am Adapter vertauscht sind. Suchen Sie dann erneut, bei Bedarf mit der vollständigen Suche.",
-    again: "Erneut suchen",
-    full: "Vollständig suchen",
-    fullText:
-      "Die vollständige Suche prüft alle Baudraten und Adressen. Sie dauert etwa 17 Minuten pro Adapter.",
-    missing: "Fehlt ein Zähler?",
-    network: "Netzwerkadresse des Zählers",
-    networkHint: "Zum Beispiel tcp://192.168.1.20:502",
-    networkSearch: "Adresse abfragen",
-    address: (unit) => `Adresse ${unit}`,
-    unknownKind: "Nicht unterstütztes Gerät",
-    kind: "Zählermodell",
-    serial: "Seriennummer",
-    serialHint: "Dieser Zähler übermittelt keine Seriennummer. Geben Sie die Nummer vom Typenschild ein.",
-    serialOf: (serial) => `Seriennummer ${serial}`,
-    role: "Was misst dieser Zähler?",
-    roles: {
-      none: "Zähler nicht verwenden",
-      consumption: "Hausverbrauch",
-      generation: "Erzeugung (z. B. PV)",
-      grid: "Netzbezug und Einspeisung",
-    },
-    fuel: "Energiequelle",
-    feedIn: "Wo speist die Anlage ein?",
-    feedIns: { behind: "Hinter diesem Zähler", separate: "Eigener Netzanschluss" },
-    fuels: {
-      solar: "Photovoltaik",
-      wind: "Windkraft",
-      hydro: "Wasserkraft",
-      biogas: "Biogas",
-      diesel: "Diesel",
-      battery: "Batteriespeicher",
-      "grid-mix": "Netzstrom",
-    },
-    reading: "Der Zähler wird ausgelesen …",
-    silent: "Der Zähler antwortet nicht mehr.",
-    uses: "Verbrauch",
-    gives: "Erzeugung",
-    takes: "Netzbezug",
-    feeds: "Einspeisung",
-    kettle:
-      "Schalten Sie einen Wasserkocher ein, um die Zählrichtung zu prüfen. Der Wert muss steigen, bei Einspeisung sinken.",
-    rose: (power) => `Zählrichtung korrekt: Die Last stieg um ${power}.`,
-    generates: "Zählrichtung korrekt: Der Zähler misst Erzeugung.",
-    dark: "Zurzeit wird kein Strom erzeugt. Prüfen Sie die Zählrichtung, sobald die Anlage läuft.",
-    reversed: "Der Zähler misst in die falsche Richtung (Stromwandler oder Anschlüsse vertauscht).",
-    turn: "Zählrichtung umkehren",
-    turned: "Zählrichtung umgekehrt",
-    turnBack: "Umkehrung aufheben",
-    fell: "Falsch herum? Richtung umkehren",
-    contradicts:
-      "Leistung und Zählerstand widersprechen sich. Stellen Sie den Zähler so ein, dass er Bezug und Einspeisung getrennt erfasst.",
-    set: {
-      empty: "Wählen Sie aus, was jeder Zähler misst.",
-      wrong:
-        "Diese Zähler lassen sich nicht kombinieren. Verwenden Sie entweder Verbrauchszähler oder Netzzähler. Erzeugungszähler können hinzukommen, insgesamt sind höchstens vier Zähler möglich.",
-      battery:
-        "Ein Batteriespeicher erfordert einen Zweirichtungszähler am Netzanschluss. Installieren Sie einen und wählen Sie ihn hier aus.",
-      importOnly:
-        "Eine Erzeugungsanlage erfordert einen Zweirichtungszähler am Netzanschluss. Wählen Sie einen solchen Zähler aus oder installieren Sie einen.",
-      serial: "Geben Sie die fehlende Seriennummer ein.",
-      name: "Geben Sie einen Namen für diesen Haushalt ein.",
-      shortName: "Geben Sie einen Kurznamen mit Buchstaben (a bis z) oder Ziffern ein.",
-      reversed: "Ein Zähler misst noch in die falsche Richtung. Kehren Sie zuerst seine Zählrichtung um.",
-    },
-    name: "Name des Haushalts",
-    nameHint: "Ihre Nachbarn sehen diesen Namen. Sie können ihn später ändern.",
-    nameLetters: "Der Name muss Buchstaben (a bis z) oder Ziffern enthalten.",
-    nameSeen: (name) => `Ihre Nachbarn sehen ihn als \u2068${name}\u2069.`,
-    openPort: "Portfreigabe im Router für dieses Gateway erlauben",
-    openPortHint:
-      "Fragen Sie vorher den Haushalt. Wenn jeder Haushalt einen eigenen Router hat, müssen ein oder zwei die Freigabe erlauben. Zugelassen werden nur Gateways der Gemeinschaft und eingeladene Gateways.",
-    rating: "Hauptsicherung",
-    ratingHint: "Messwerte über dieser Anschlussleistung werden abgelehnt.",
-    done: "Speichern und weiter",
-    shortName: "Kurzname",
-    shortNameHint:
-      "Verwenden Sie Buchstaben (a bis z), Ziffern und Bindestriche. Er kennzeichnet den Haushalt dauerhaft und muss zur Einladung passen.",
-  },
+  meters: deMeters,
   street: {
     title: "Gemeinschaft gründen oder beitreten",
     lead: (name) => `${name} ist bereit. In einer Energiegemeinschaft teilen mehrere Haushalte ihren Strom.`,

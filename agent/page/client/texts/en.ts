@@ -1,6 +1,7 @@
-/** The setup wizard's English texts. To add a language, translate a copy of this file. */
+/** The setup wizard's English texts. To add a language, translate copies of this file and its imports. */
 import { enGateway } from "./enGateway.ts";
 import { enInvitations } from "./enInvitations.ts";
+import { enMeters } from "./enMeters.ts";
 import { enPrices } from "./enPrices.ts";
 
 const homes = (count: number) => (count === 1 ? "1 home" : `${count} homes`);
@@ -32,96 +33,7 @@ export const en = {
       `Incorrect setup code. ${tries === 1 ? "1 attempt" : `${tries} attempts`} left before a one-minute lockout.`,
     closed: (seconds: number) => `Too many failed attempts. Try again in ${seconds} seconds.`,
   },
-  meters: {
-    title: "Set up the meters",
-    noPort: "No meter adapter found",
-    noPortText:
-      "Plug the meter’s adapter into the gateway. It is detected automatically. For a meter on the network, open “Is a meter missing?”. An RS-485 HAT must first be enabled with “sudo edso board enable”.",
-    search: "Scan for meters",
-    searching: "Scanning for meters",
-    asked: (asked: number, all: number) => `${asked} of ${all} addresses scanned`,
-    left: (seconds: number) =>
-      seconds < 100 ? `about ${Math.max(1, seconds)} s left` : `about ${Math.ceil(seconds / 60)} min left`,
-    stop: "Stop scan",
-    found: (count: number) => (count === 1 ? "1 meter found" : `${count} meters found`),
-    none: "No meters found",
-    noneText:
-      "Check that the meter’s display is on and that wires A and B are not swapped at the meter or the adapter. Then scan again, or run a full scan.",
-    again: "Scan again",
-    full: "Run full scan",
-    fullText: "A full scan tries every baud rate and address. It takes about 17 minutes per adapter.",
-    missing: "Is a meter missing?",
-    network: "Network meter address",
-    networkHint: "For example, tcp://192.168.1.20:502",
-    networkSearch: "Scan this address",
-    address: (unit: number) => `Address ${unit}`,
-    unknownKind: "Unsupported device",
-    kind: "Meter model",
-    serial: "Serial number",
-    serialHint: "This meter does not report its serial number. Enter the number printed on it.",
-    serialOf: (serial: string) => `Serial number ${serial}`,
-    role: "What does this meter measure?",
-    roles: {
-      none: "Do not use this meter",
-      consumption: "Home consumption",
-      generation: "Generation (such as solar)",
-      grid: "Grid meter (import/export)",
-    },
-    fuel: "Energy source",
-    feedIn: "Where does the generator feed in?",
-    feedIns: { behind: "Behind this meter", separate: "Separate grid connection" },
-    fuels: {
-      solar: "Solar",
-      wind: "Wind",
-      hydro: "Hydro",
-      biogas: "Biogas",
-      diesel: "Diesel",
-      battery: "Battery",
-      "grid-mix": "Grid mix",
-    },
-    reading: "Reading the meter …",
-    silent: "The meter has stopped responding.",
-    uses: "consumption",
-    gives: "generation",
-    takes: "grid import",
-    feeds: "grid export",
-    kettle: "To check the direction, turn on a kettle. The reading should rise, or fall if it shows export.",
-    rose: (power: string) => `Direction OK: the load rose by ${power}.`,
-    generates: "Direction OK: the meter shows generation.",
-    dark: "Nothing is being generated right now. Check the direction again when generation starts.",
-    reversed: "The meter reads backwards (CT or wiring reversed).",
-    turn: "Reverse direction",
-    turned: "Direction reversed",
-    turnBack: "Undo reversal",
-    fell: "Wrong way? Reverse direction",
-    contradicts:
-      "The meter’s power and energy readings contradict each other. Set the meter to count import and export separately.",
-    set: {
-      empty: "Select what each meter measures.",
-      wrong:
-        "These meters cannot be combined. Use either consumption meters or grid meters, but not both. You can add generation meters, up to four meters in total.",
-      battery: "A battery requires a bidirectional grid meter. Install one and select it here.",
-      importOnly:
-        "A home with generation requires a bidirectional grid meter. Select one as the grid meter, or install one.",
-      serial: "Enter the missing serial number.",
-      name: "Enter a name for this home.",
-      shortName: "Enter a short name with letters (a to z) or digits.",
-      reversed: "One meter still reads backwards. Reverse its direction first.",
-    },
-    name: "Name of this home",
-    nameHint: "Your neighbours will see this name. You can change it later.",
-    nameLetters: "The name must contain letters (a to z) or digits.",
-    nameSeen: (name: string) => `Your neighbours will see it as \u2068${name}\u2069.`,
-    openPort: "Allow this gateway to open a port on the router",
-    openPortHint:
-      "Ask the owner first. If each home has its own router, one or two homes must allow this. Only the street’s gateways and invited gateways are admitted.",
-    rating: "Main fuse rating",
-    ratingHint: "Readings above this rating are rejected.",
-    done: "Save and continue",
-    shortName: "Short name",
-    shortNameHint:
-      "Use letters (a to z), digits and hyphens. It identifies this home permanently, and must match its invitation.",
-  },
+  meters: enMeters,
   street: {
     title: "Join or create a street",
     lead: (name: string) => `${name} is ready. A street is a group of homes that share energy.`,
