@@ -10,6 +10,7 @@ import {
 } from "../../agent/founding/founderRequestHandler.ts";
 import type { PageParts } from "../../agent/page/pageParts.ts";
 import { pageRoutes } from "../../agent/page/routes.ts";
+import type { SiteQueries } from "../../agent/page/site/siteQueries.ts";
 import { siteRoutes } from "../../agent/page/site/siteRoutes.ts";
 import type { Schema } from "./jsonSchema.ts";
 import { outputPhrases } from "./outputPhrases.ts";
@@ -101,7 +102,9 @@ async function webPhrases(): Promise<Surface> {
   const owner = { visitor: async () => ({ as: "owner" }) };
   const parts = { ...stubs, owner, assets: [], eventClients: [] } as unknown as PageParts;
   const found: Surface[] = [];
-  for (const route of [pageRoutes(parts), siteRoutes(parts, SITE_PATH)].flatMap(endpointsOf)) {
+  for (const route of [pageRoutes(parts), siteRoutes(parts, STUB as SiteQueries, SITE_PATH)].flatMap(
+    endpointsOf,
+  )) {
     found.push({ [`endpoint ${nameOf(route)} of the web UI`]: "" });
     if (route.path.startsWith("/page/")) found.push(await requestPhrases(route));
   }

@@ -29,7 +29,7 @@ function run({ file }: Office, args: readonly string[], overrides: CliOverrides 
 
 async function signed(office: Office, ...args: readonly string[]) {
   const { error, out } = await run(office, [...args, "--yes"]);
-  assert.is(error, "");
+  assert.is(error.replace(/^columns read: .*\n/, ""), "");
   return out;
 }
 
