@@ -55,6 +55,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("open nat --seconds 3 --interval-seconds 2 --ignore-timing"),
   },
   {
+    name: "health",
+    description: "causes faults in real gateways and times every place that reports health",
+    module: "rigs/health/run.ts",
+    needs: ["root", "ip", "nft"],
+    short: { kind: "load" },
+  },
+  {
     name: "invitations",
     description: "lets homes behind routers join a street by invitation",
     module: "rigs/homes/invitations/run.ts",

@@ -40,7 +40,8 @@ const LIMIT_BESIDE_AGENT_MS = 3_600_000;
  */
 export async function startCrashWatch(directory: string, progress?: StartProgress): Promise<CrashWatch> {
   const unwritable = (cause: unknown): never => {
-    const fix = "check the free space, and that the user running edso can write to this directory";
+    const fix =
+      "check the free space and the directory's owner; if `dmesg` shows that the SD card has become read-only, replace the card";
     throw new StoreError("STORE_WRITE", { directory, fix }, cause);
   };
   const bootId = await bootIdOfMachine();

@@ -16,7 +16,8 @@ export async function prepareDirectory(directory: string): Promise<void> {
     await makeDirectoryDurably(directory);
     names = await readdir(directory);
   } catch (cause) {
-    const fix = "check the free space, and that the user running edso can write to this directory";
+    const fix =
+      "check the free space and the directory's owner; if `dmesg` shows that the SD card has become read-only, replace the card";
     throw new StoreError("STORE_WRITE", { directory, fix }, cause);
   }
   const hasData = names.some((name) => /^(\d+\.(log|ldb|sst)|MANIFEST-\d+)$/.test(name));

@@ -2,6 +2,7 @@
 import { Command } from "commander";
 import type { PeersView } from "../../api/diagnostics.ts";
 import type { StatusView } from "../../api/status.ts";
+import { type DisplayNames, shownName } from "../../core/membership/displayName.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
 import { type AgentFlags, findAgent, withAgentOptions } from "../options/gatewayFlags.ts";
@@ -15,7 +16,8 @@ const LINK_NAMES = { near: "LAN", far: "internet", relay: "relay" } as const;
 
 export function peersCommand(dependencies: BaseDependencies): Command {
   return withAgentOptions(new Command()).action(async (flags: AgentFlags) => {
-    const view = peersViewOf(await (await findAgent(flags, dependencies)).status());
+    const status = await (await findAgent(flags, dependencies)).status();
+    const view = peersViewOf(status);
     const advice = view.reach.map(
       ({ says, next }) => `${escapeControls(says)}\n${next === null ? "" : `  next: ${next}\n`}`,
     );
@@ -23,7 +25,8 @@ export function peersCommand(dependencies: BaseDependencies): Command {
       flags,
       dependencies,
       view,
-      () => `${peerLines(view).join("\n")}\n${wrapped(advice.join(""), dependencies.terminal.columns)}`,
+      () =>
+        `${peerLines(view, status.displayNames).join("\n")}\n${wrapped(advice.join(""), dependencies.terminal.columns)}`,
     );
   });
 }
@@ -33,14 +36,17 @@ export function peersViewOf({ voters, neighbours = [], reach = [], office }: Sta
 }
 
 /** Formats the voter count and the table of neighbours. Offline neighbours come first. */
-export function peerLines({ voters, neighbours, dso }: PeersView): readonly string[] {
+export function peerLines(
+  { voters, neighbours, dso }: PeersView,
+  displayNames?: DisplayNames,
+): readonly string[] {
   const rows = [...neighbours]
     .sort(
       (a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state) || a.name.localeCompare(b.name),
     )
     .map(({ name, isVoter, state, way, clockAheadMs, addresses: [address = "unknown"] }) =>
       [
-        name,
+        shownName(name, displayNames),
         name === dso ? "DSO" : isVoter ? "voter" : "guest",
         STATE_NAMES[state],
         way === null ? "-" : LINK_NAMES[way],

@@ -38,7 +38,7 @@ export function topLines(status: StatusView, newest: IntervalView | null): reado
     "",
     ...meterLines(status),
     "",
-    ...peerLines(peersViewOf(status)),
+    ...peerLines(peersViewOf(status), status.displayNames),
   ].map(escapeControls);
 }
 

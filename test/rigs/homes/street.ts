@@ -48,7 +48,7 @@ export class HomesStreet {
   readonly homes: readonly Home[];
   /** Null if the run has no relay. */
   readonly relay: HomeProcess | null;
-  readonly #lines: readonly SimulatedLine[];
+  readonly lines: readonly SimulatedLine[];
 
   private constructor(
     laidOut: Street,
@@ -59,7 +59,7 @@ export class HomesStreet {
     this.laidOut = laidOut;
     this.homes = homes;
     this.relay = relay;
-    this.#lines = lines;
+    this.lines = lines;
   }
 
   /** Sets up the street in a built lab, and starts only its meters. */
@@ -93,7 +93,7 @@ export class HomesStreet {
   /** Stops all processes and meters. */
   async close(): Promise<void> {
     await Promise.all([this.relay, ...this.homes.map((home) => home.process)].map((one) => one?.stop()));
-    await Promise.allSettled(this.#lines.map((line) => line.stop()));
+    await Promise.allSettled(this.lines.map((line) => line.stop()));
     await this.laidOut.removeSockets();
   }
 }

@@ -1,6 +1,7 @@
 /** Creates the findings of `edso doctor`. */
 import type { Finding } from "../../../api/diagnostics.ts";
 import { CODES, type Code } from "../../../codes/codes.ts";
+import { faultText } from "../../../config/text/configError.ts";
 import { explain } from "../../failures/failures.ts";
 
 /**
@@ -25,8 +26,9 @@ export function findingsOf(check: Finding["check"]) {
     warn: coded("warn"),
     fail: coded("fail"),
     thrown: (error: unknown): Finding => {
-      const { code, what, why, next } = explain(error);
-      return { check, state: "fail", says: `${what}: ${why}`, code, next };
+      const { code, what, why, next, faults, detail } = explain(error);
+      const lines = faults.map((fault) => faultText(fault, String(detail.path ?? "")).split("\n")[0]);
+      return { check, state: "fail", says: [`${what}: ${why}`, ...lines].join("; "), code, next };
     },
   };
 }

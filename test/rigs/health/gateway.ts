@@ -1,0 +1,88 @@
+/** A real gateway in a network namespace, with its own MQTT broker and runtime directory. */
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { parse, stringify } from "yaml";
+import { agentClient } from "../../../agent/adapters/http/client.ts";
+import type { HealthView } from "../../../agent/api/health.ts";
+import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
+import { MOSQUITTO } from "../../support/mosquitto.ts";
+import { HomeProcess } from "../homes/process.ts";
+
+export const PAGE = "http://127.0.0.1:8080";
+/** Makes SIGUSR2 set a gateway's clock two minutes ahead, and back again. */
+const CLOCK_SWITCH = `const { now } = Date; let by = 0; Date.now = () => now() + by;
+process.on("SIGUSR2", () => { by = 120000 - by; });`;
+
+/** Changes settings in a gateway's configuration file. */
+export function amendConfig(directory: string, settings: object): void {
+  const path = join(directory, "edso.yaml");
+  writeFileSync(path, stringify({ ...parse(readFileSync(path, "utf8")), ...settings }));
+}
+
+/** Owns the processes of one gateway. */
+export class Gateway {
+  readonly directory: string;
+  /** Stands for the root of the gateway's file system, as far as status.txt needs one. */
+  readonly root: string;
+  readonly agent: HomeProcess;
+  /** The last state of each of Home Assistant's entities. */
+  readonly states = new Map<string, string>();
+  readonly #inside: readonly string[];
+  readonly #children: ChildProcess[] = [];
+
+  constructor(directory: string, inside: readonly string[], program: string) {
+    this.directory = directory;
+    this.root = `${directory}-root`;
+    this.#inside = inside;
+    const clock = `--import=data:text/javascript,${encodeURIComponent(CLOCK_SWITCH)}`;
+    const variables = [
+      `RUNTIME_DIRECTORY=${this.root}/run/edso`,
+      `NODE_OPTIONS=${process.env.NODE_OPTIONS} ${clock}`,
+    ];
+    const [args, logFile] = [["start", "--data", directory], join(directory, "log.jsonl")];
+    this.agent = new HomeProcess({ inside: [...inside, "env", ...variables], program, args, logFile });
+  }
+
+  async start(): Promise<void> {
+    for (const folder of ["run/edso", "etc"]) mkdirSync(join(this.root, folder), { recursive: true });
+    writeFileSync(join(this.root, "etc/passwd"), "edso:x:0:0::/:/bin/false\n");
+    amendConfig(this.directory, { profile: {}, page: { port: 8080 }, mqtt: { url: "mqtt://127.0.0.1" } });
+    await new OwnerFiles(this.directory, randomBytes).choose({ isOpen: true });
+    this.#spawn(MOSQUITTO);
+    const subscribe = "until mosquitto_pub -t up -n; do sleep 0.2; done; exec mosquitto_sub -v -t 'edso/#'";
+    createInterface({ input: this.#spawn("sh", "-c", subscribe).stdout }).on("line", (line) => {
+      const [, entity = "", state = ""] = /^\S+\/(\w+) (.*)$/.exec(line) ?? [];
+      this.states.set(entity, state);
+    });
+    this.agent.start();
+  }
+
+  async stop(): Promise<void> {
+    await this.agent.stop();
+    for (const child of this.#children) child.kill();
+  }
+
+  /** Returns the agent's health, or undefined if it does not answer. */
+  async health(): Promise<HealthView | undefined> {
+    const status = agentClient(join(this.directory, "agent.sock"), { timeoutMs: 10_000 }).status();
+    return (await status.catch(() => undefined))?.health;
+  }
+
+  /** Runs a command in the gateway's network, and returns its output whatever its exit status. */
+  run(...command: readonly string[]): Promise<string> {
+    const [first = "", ...rest] = [...this.#inside, ...command];
+    return new Promise((resolve) =>
+      execFile(first, rest, { timeout: 60_000 }, (_, stdout) => resolve(stdout)),
+    );
+  }
+
+  #spawn(...command: readonly string[]) {
+    const [first = "", ...rest] = [...this.#inside, ...command];
+    const child = spawn(first, rest, { stdio: ["ignore", "pipe", "ignore"] });
+    this.#children.push(child);
+    return child;
+  }
+}

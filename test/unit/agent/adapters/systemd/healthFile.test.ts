@@ -1,0 +1,30 @@
+/** The file from which status.txt takes the agent's faults. */
+import { existsSync, mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { keepHealthFile } from "../../../../../agent/adapters/systemd/healthFile.ts";
+import { agentProblems } from "../../../../../deploy/firstBoot/agentProblems.ts";
+import { eventLog } from "../../../../support/eventLog.ts";
+import { healthWith, statusAt } from "../../../../support/fakeAgentView.ts";
+import { FakeClock } from "../../../../support/fakeClock.ts";
+import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+
+const test = suite("the health file");
+
+test("passes errors and warnings on to status.txt, but no notes", () =>
+  withTemporaryDirectory(async (root) => {
+    mkdirSync(join(root, "run/edso"), { recursive: true });
+    const [path, clock] = [join(root, "run/edso/health.json"), new FakeClock()];
+    const health = healthWith(["error", "DISK_READ_ONLY"], ["info", "VOTE_DUE"]);
+    const view = { status: async () => ({ ...statusAt(1), health }), onHealthChange: () => () => {} };
+    const stop = keepHealthFile(path, view, { clock, logger: eventLog() });
+    while (!existsSync(path)) await clock.advance(1);
+    stop();
+    assert.equal(
+      agentProblems(root).map(({ why }) => /\((\w+)\)/.exec(why)?.[1]),
+      ["DISK_READ_ONLY"],
+    );
+  }));
+
+test.run();

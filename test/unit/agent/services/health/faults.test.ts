@@ -1,0 +1,123 @@
+/** Which faults follow from the requests to a meter and from the links with the neighbours. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { gatewaysOf } from "../../../../../agent/core/membership/roster.ts";
+import { heardMembers } from "../../../../../agent/services/exchange/heardMembers.ts";
+import { PeerPresence } from "../../../../../agent/services/exchange/peerPresence.ts";
+import { meterFaults } from "../../../../../agent/services/health/meterFaults.ts";
+import { peerFaults } from "../../../../../agent/services/health/peerFaults.ts";
+import { liveSample, watchMeter } from "../../../../../agent/services/metering/meterWatch.ts";
+import { memberNamed, testContext } from "../../../../support/chainBuilder.ts";
+import { counterMeter } from "../../../../support/counterMeter.ts";
+import { FakeClock } from "../../../../support/fakeClock.ts";
+
+const test = suite("faults");
+const context = testContext(3);
+const id = (name: string) => memberNamed(context, name).id;
+
+function meterScene(role: "generation" | "consumption", powerW: number) {
+  const clock = new FakeClock();
+  const device = counterMeter(clock, role);
+  device.show(powerW);
+  const meter = watchMeter({ role, definition: "x", unitId: 1, port: "/dev/x", meter: device }, clock);
+  const after = async (failure: Parameters<typeof device.fail>[0], samples: number) => {
+    device.fail(failure);
+    for (let left = samples; left > 0; left -= 1) {
+      await meter.meter.sample("profile").catch(() => {});
+      await clock.advance(10_000);
+    }
+    const shown = { meter, live: liveSample(meter, undefined), hasWorked: true };
+    const faults = meterFaults([shown], { nowMs: clock.nowMs(), runningMs: 0 });
+    return faults.map(({ severity, code }) => `${severity} ${code}`).join();
+  };
+  return { clock, after };
+}
+
+test("one failed sample is no fault, two are, and a response ends it", async () => {
+  const { after } = meterScene("consumption", 500);
+  await after(null, 1);
+  const found = [await after("DRIVER_TIMEOUT", 1), await after("DRIVER_TIMEOUT", 1), await after(null, 1)];
+  assert.equal(found, ["", "error METER_UNREADABLE", ""]);
+});
+
+test("an idle inverter may sleep for a day, but a producing one may not, and a missing adapter is a fault", async () => {
+  const [idle, producing, unplugged] = [-20, -2_000, -20].map((powerW) => meterScene("generation", powerW));
+  for (const scene of [idle, producing, unplugged]) await scene?.after(null, 1);
+  assert.is(await idle?.after("DRIVER_TIMEOUT", 2), "info METER_ASLEEP");
+  assert.is(await producing?.after("DRIVER_TIMEOUT", 2), "warning METER_UNREADABLE");
+  assert.is(await unplugged?.after("DRIVER_PORT_GONE", 2), "warning DRIVER_PORT_GONE");
+  await idle?.clock.advance(86_400_000);
+  assert.is(await idle?.after("DRIVER_TIMEOUT", 1), "warning METER_UNREADABLE");
+});
+
+/** The view of dep1, which is linked with dep2 and knows of dep3 only through it. */
+async function streetScene() {
+  const clock = new FakeClock();
+  const hub = { isConnected: true, isResponding: true };
+  const others = gatewaysOf(context.roster).filter(({ name }) => name !== "dep1");
+  const hubId = memberNamed(context, "dep2").peerId;
+  const presence = new PeerPresence({
+    self: id("dep1"),
+    ledger: { next: { ...context, genesis: { ...context.genesis, intervalMs: 900_000 } } },
+    presence: heardMembers(clock, 900_000),
+    clock,
+    transport: {
+      peers: () =>
+        others.map(({ peerId }) => ({
+          peerId,
+          connected: peerId === hubId && hub.isConnected,
+          addresses: [],
+        })),
+      isResponding: () => hub.isResponding,
+    },
+  });
+  const report = (...names: string[]) => presence.noteExchange(hubId, presence.ownList(), names.map(id));
+  const faults = (hasNetwork = true) => {
+    const peers = presence.peers();
+    const voters = {
+      total: 3,
+      quorum: 2,
+      connected: 1 + peers.filter(({ state }) => state !== "away").length,
+    };
+    return peerFaults({ peers, voters, hasNetwork, hasTakenPart: () => true, shown: String });
+  };
+  report("dep1", "dep3");
+  await clock.advance(60_000);
+  const codes = (hasNetwork = true) =>
+    faults(hasNetwork).map(({ code, subject }) => `${code} ${subject ?? ""}`.trim());
+  assert.equal([codes(), presence.exchangesDue()], [[], []]);
+  return { clock, hub, report, faults, codes };
+}
+
+test("a gateway behind a neighbour is offline as soon as that neighbour says so, without advice about ports", async () => {
+  const { report, faults, codes } = await streetScene();
+  report("dep1");
+  assert.equal(codes(), ["PEER_OFFLINE dep3"]);
+  assert.not.match(faults()[0]?.next ?? "", "port");
+});
+
+test("a neighbour's restart raises no alarm, although it lists nobody at first", async () => {
+  const { clock, hub, report, codes } = await streetScene();
+  hub.isConnected = false;
+  assert.equal(codes(), ["PEERS_CONNECTING"]);
+  await clock.advance(15_000);
+  hub.isConnected = true;
+  report("dep1");
+  assert.equal(codes(), []);
+  await clock.advance(22_000);
+  assert.equal(codes(), ["PEER_OFFLINE dep3"]);
+});
+
+test("a link that stops responding takes the gateways behind it offline, and a missing network comes first", async () => {
+  const { hub, codes } = await streetScene();
+  hub.isResponding = false;
+  assert.equal(codes(false).toSorted(), [
+    "NETWORK_DOWN",
+    "PEERS_TOO_FEW",
+    "PEER_OFFLINE dep2",
+    "PEER_OFFLINE dep3",
+  ]);
+  assert.is(codes(false)[0], "NETWORK_DOWN");
+});
+
+test.run();
