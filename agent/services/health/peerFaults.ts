@@ -28,11 +28,11 @@ export function peerFaults(facts: PeerFacts): readonly FoundFault[] {
   const { peers, hasNetwork, shown } = facts;
   const isCutOff = peers.every(({ state }) => state === "away");
   const awaited = peers.filter(({ state, offlineMs }) => state === "away" && offlineMs === null);
+  // Neighbours on the same computer need no network, so the fault counts only once none is online.
+  const afterMs = isCutOff ? NETWORK_MS : Number.POSITIVE_INFINITY;
   const says = `Waiting for ${someOf(awaited.map(({ member }) => shown(member.name)))} to connect.`;
   return [
-    ...(hasNetwork || !isCutOff
-      ? []
-      : [fault("NETWORK_DOWN", peers.length === 0 ? "warning" : "error", { afterMs: NETWORK_MS })]),
+    ...(hasNetwork ? [] : [fault("NETWORK_DOWN", peers.length === 0 ? "warning" : "error", { afterMs })]),
     ...quorumFaults(facts, isCutOff),
     ...peers.flatMap((peer) => offlineFaults(facts, peer, isCutOff)),
     ...(awaited.length > 0 ? [fault("PEERS_CONNECTING", "info", { says })] : []),

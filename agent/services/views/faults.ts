@@ -47,7 +47,7 @@ const FEW_YEARS = 0.25;
 
 /** Returns the current faults, with causes before their effects. */
 export function findFaults(facts: FaultFacts): readonly FoundFault[] {
-  const { clock, transport, ledger } = facts;
+  const { clock, ledger } = facts;
   const street = streetStatus(facts);
   const times = { nowMs: clock.nowMs(), runningMs: clock.monotonicMs() - facts.startedAtMs };
   const blockers = facts.votingRight.blockers();
@@ -63,7 +63,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
       ...street,
       hasTakenPart: (peer) => hasTakenPart(ledger.state, peer),
       shown: (name) => shownName(name, facts.displayNames.all()),
-      hasNetwork: transport.peers().some(({ connected }) => connected) || (facts.hasNetwork?.() ?? true),
+      hasNetwork: facts.hasNetwork?.() ?? true,
     }),
     ...notices(facts).map(noticeFault),
     ...(clock.trust() === "peers" ? [fault("CLOCK_FROM_PEERS", "info")] : []),

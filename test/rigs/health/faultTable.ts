@@ -14,7 +14,7 @@ import { DEPENDENCIES, startHouseholdLine } from "../chaos/simulatedMeters.ts";
 import type { Lab } from "../homes/lab.ts";
 import type { HomesStreet } from "../homes/street.ts";
 import type { Totals } from "../rig.ts";
-import { Gateway } from "./gateway.ts";
+import { Gateway, PAGE } from "./gateway.ts";
 import { measure, PLACES, type Row } from "./places.ts";
 
 type Closers = (() => unknown)[];
@@ -214,7 +214,11 @@ async function healthy(gateways: readonly Gateway[], { signal }: Scene): Promise
     const isGreen = all.every(
       (health) => health?.verdict === "ok" && !health.faults.some(({ code }) => code === "PEERS_CONNECTING"),
     );
-    if (isGreen && gateways.every(({ states }) => states.get("problem") === "OFF")) return;
+    const isQuiet = isGreen && gateways.every(({ states }) => states.get("problem") === "OFF");
+    const pages = isQuiet
+      ? await Promise.all(gateways.map((one) => one.run("curl", "-s", `${PAGE}/metrics`)))
+      : [""];
+    if (pages.every((text) => /^edso_healthy 1$/m.test(text))) return;
     if (performance.now() > untilMs)
       throw new Error(`the gateways did not become healthy: ${JSON.stringify(all)}`);
   }

@@ -16,6 +16,14 @@ export const PAGE = "http://127.0.0.1:8080";
 const CLOCK_SWITCH = `const { now } = Date; let by = 0; Date.now = () => now() + by;
 process.on("SIGUSR2", () => { by = 120000 - by; });`;
 
+/** A child that inherited a simulated adapter's pseudo-terminal would keep it from being unplugged. */
+const WITHOUT_INHERITED_FILES = [
+  "bash",
+  "-c",
+  'for fd in $(ls /proc/$$/fd); do [ $fd -gt 3 ] && eval "exec $fd>&-"; done; exec "$@"',
+  "bash",
+];
+
 /** Changes settings in a gateway's configuration file. */
 export function amendConfig(directory: string, settings: object): void {
   const path = join(directory, "edso.yaml");
@@ -36,14 +44,14 @@ export class Gateway {
   constructor(directory: string, inside: readonly string[], program: string) {
     this.directory = directory;
     this.root = `${directory}-root`;
-    this.#inside = inside;
+    this.#inside = [...WITHOUT_INHERITED_FILES, ...inside];
     const clock = `--import=data:text/javascript,${encodeURIComponent(CLOCK_SWITCH)}`;
     const variables = [
       `RUNTIME_DIRECTORY=${this.root}/run/edso`,
       `NODE_OPTIONS=${process.env.NODE_OPTIONS} ${clock}`,
     ];
     const [args, logFile] = [["start", "--data", directory], join(directory, "log.jsonl")];
-    this.agent = new HomeProcess({ inside: [...inside, "env", ...variables], program, args, logFile });
+    this.agent = new HomeProcess({ inside: [...this.#inside, "env", ...variables], program, args, logFile });
   }
 
   async start(): Promise<void> {
