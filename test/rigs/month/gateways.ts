@@ -9,6 +9,7 @@ import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import { sealAdminKey } from "../../../agent/cli/street/sealedAdminKey.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
+import { graceMs } from "../../../agent/core/consensus/timing.ts";
 import { makeDemoSite } from "../../../agent/siteDemo/demoSite.ts";
 import { BilledStreet, HOUR_MS, VIENNA } from "../../support/billedStreet.ts";
 import { PROGRAM } from "../../support/demoProcess.ts";
@@ -22,8 +23,12 @@ export type MonthGateway = {
   readonly agent: LocalApi;
   /** The admin key file of a street, or null for a house. */
   readonly keyFile: string | null;
-  /** Lets an interval pass without waiting for it. */
-  nextBlock(): Promise<void>;
+  /**
+   * Lets an interval pass without waiting for it.
+   *
+   * @param attempt counts from 0; a house's gateway gets twice as long to start with each attempt
+   */
+  nextBlock(attempt: number): Promise<void>;
   /** Returns the process id of the web UI. */
   readonly pageId: number;
   stop(): Promise<void>;
@@ -32,6 +37,8 @@ export type MonthGateway = {
 export const MONTH = { from: "2026-03-01", to: "2026-04-01", today: "2026-04-02" } as const;
 export const PASSPHRASE = "copper lantern meadow river";
 const POLL_MS = 200;
+/** A restarted gateway must have submitted the pending changes before its block is due. */
+const LEAD_MS = 8_000;
 /** The limits of systemd/edso-page.service. */
 const PAGE_HEAP = ["--max-old-space-size=160", "--max-semi-space-size=4"];
 const realNow = Date.now;
@@ -62,10 +69,10 @@ export async function startHouse(dataDirectory: string): Promise<MonthGateway> {
     ...page,
     agent,
     keyFile: null,
-    nextBlock: async () => {
-      const { height } = (await agent.status()).ledger;
+    nextBlock: async (attempt) => {
+      const { height, lastInterval } = (await agent.status()).ledger;
       await stopped(child);
-      setClock(Date.now() + HOUR_MS);
+      setClock(((lastInterval ?? 0) + 2) * HOUR_MS + graceMs(HOUR_MS) - LEAD_MS * 2 ** attempt);
       child = await start();
       while ((await agent.status()).ledger.height === height) await sleep(POLL_MS);
     },
@@ -111,9 +118,13 @@ async function started(
     ...process.env,
     NODE_OPTIONS: [...options, `--import=data:text/javascript,${clock}`].join(" "),
   };
-  const child = spawn(process.execPath, [PROGRAM, ...words], { env, stdio: ["ignore", "ignore", "inherit"] });
+  const child = spawn(process.execPath, [PROGRAM, ...words], { env, stdio: ["ignore", "ignore", "pipe"] });
+  let errors = "";
+  child.stderr.on("data", (text) => {
+    errors += text;
+  });
   while (!(await probe().catch(() => null))) {
-    if (child.exitCode !== null) throw new Error(`edso ${words[0]} exited with ${child.exitCode}`);
+    if (child.exitCode !== null) throw new Error(`edso ${words[0]} exited with ${child.exitCode}: ${errors}`);
     await sleep(POLL_MS);
   }
   return child;

@@ -149,7 +149,7 @@ async function untilFinal({ tab }: MonthReader, gateway: MonthGateway): Promise<
   })()`;
   for (let blocks = 0; !(await tab.evaluate(ask)); blocks += 1) {
     if (blocks === MAX_BLOCKS) throw new Error(`a change is not final after ${MAX_BLOCKS} blocks`);
-    await gateway.nextBlock();
+    await gateway.nextBlock(blocks);
   }
 }
 
