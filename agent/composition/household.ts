@@ -16,7 +16,7 @@ import { MAX_GENESIS_FILE_BYTES } from "../core/membership/genesisFile.ts";
 import { readInputFile } from "../files/inputFile.ts";
 import { currentGridAdmin } from "../founding/gridAdminSuccession.ts";
 import { genesisPath } from "../founding/ownGateway.ts";
-import type { AccountsModules } from "../page/accounts/accountingTurns.ts";
+import type { AccountsModules } from "../page/accounts/accountsModules.ts";
 import {
   type HouseholdDependencies,
   type HouseholdModules,

@@ -7,7 +7,7 @@ import type { Founding } from "../ports/founding.ts";
 import type { Invitations } from "../ports/invitations.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { SettableClock } from "../ports/settableClock.ts";
-import type { AccountsModules } from "./accounts/accountingTurns.ts";
+import type { AccountsModules } from "./accounts/accountsModules.ts";
 import type { HttpsProxy } from "./clients.ts";
 import type { HouseholdModules } from "./householdModules.ts";
 import type { ScannerTools } from "./meterScanner.ts";

@@ -1,6 +1,5 @@
 /** Opens the accounts of a site or of a street, for one job at a time. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { LocalApi } from "../../api/endpoints.ts";
 import type { Accounting, OpenAccounting } from "../../billing/accounting.ts";
 import type { Bookkeeper } from "../../billing/accounts/bookkeeper.ts";
 import { openAccounts } from "../../billing/accounts/openAccounts.ts";
@@ -9,21 +8,9 @@ import { siteAccounting } from "../../billing/accounts/siteAccounting.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
-import type { Identity } from "../../ports/signer.ts";
 import type { PageModules } from "../pageModules.ts";
 import type { SiteQueries } from "../site/siteQueries.ts";
 import type { Report } from "./jobs.ts";
-
-/** What the accounts screens need beyond the modules of the site's pages and of the form for prices. */
-export type AccountsModules = {
-  agent(): Pick<LocalApi, "charter" | "dso" | "status" | "submit">;
-  /**
-   * Loads the GridAdmin's keys that a site stores in its data directory, and checks that they are current.
-   *
-   * @throws FoundingError `FOUNDING_KEY_…`
-   */
-  storedAdmin(): Promise<Identity>;
-};
 
 const POLL_EVERY_MS = 2_000;
 /** The notice lists this many transactions that had no effect. The log has all of them. */

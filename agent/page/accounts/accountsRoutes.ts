@@ -29,7 +29,8 @@ import { type AccountsState, type Download, MAX_UPLOAD_BYTES, type Review } from
 import { Changes } from "./changes.ts";
 import { prepareDownload } from "./downloads.ts";
 import { Jobs, type Report } from "./jobs.ts";
-import { type ChangeSources, planChange } from "./planChange.ts";
+import { planChange } from "./planChange.ts";
+import type { ChangeSources } from "./plannedChange.ts";
 
 /** Enough for the answers to a few thousand questions about a bank file. */
 const MAX_REQUEST_BYTES = 262_144;

@@ -8,7 +8,8 @@ import type { AccountingTurns } from "./accountingTurns.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { CommitRequest } from "./accountsRequests.ts";
 import type { Report } from "./jobs.ts";
-import { type ChangeSources, planChange } from "./planChange.ts";
+import { planChange } from "./planChange.ts";
+import type { ChangeSources } from "./plannedChange.ts";
 
 export class Changes {
   /** The progress of the change that is under way, or null. */

@@ -8,7 +8,7 @@ import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { keepBankImport, readBankImports } from "../../config/stored/bankImportsFile.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
 import { type ImportPreview, type ImportRow, ROWS_PER_PAGE, type RowGroup } from "./accountsViews.ts";
-import type { ChangeSources, PlannedChange } from "./planChange.ts";
+import type { ChangeSources, PlannedChange } from "./plannedChange.ts";
 
 /** An archive or a workbook may unpack to this size, which the memory of the web UI can hold. */
 const MAX_UNPACKED_BYTES = 24 * 1_048_576;

@@ -1,5 +1,5 @@
 /** Plans each kind of change that the accounts screens can make. */
-import type { Accounting, NamedFile, Plan } from "../../billing/accounting.ts";
+import type { Accounting, Plan } from "../../billing/accounting.ts";
 import { centsOf, microCoinsPerCent } from "../../billing/bills/figures.ts";
 import { EntryError, entered } from "../../billing/entryError.ts";
 import { amountReader } from "../../billing/payments/valueParsers.ts";
@@ -11,14 +11,8 @@ import { hashOf } from "../../core/hash.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
 import { existingAccount } from "./accountsState.ts";
-import type { PaymentPreview, Review, SepaPreview } from "./accountsViews.ts";
-
-export type PlannedChange = Review & Plan<unknown>;
-export type ChangeSources = {
-  readonly dataDirectory: string;
-  /** @throws AccountsError `PAGE_UPLOAD_GONE` */
-  upload(id: string): NamedFile;
-};
+import type { PaymentPreview, SepaPreview } from "./accountsViews.ts";
+import type { ChangeSources, PlannedChange } from "./plannedChange.ts";
 
 /**
  * Plans a change without making it.

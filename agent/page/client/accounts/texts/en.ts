@@ -1,5 +1,6 @@
 /** The English texts of the accounts screens. They define the shape of every translation. */
 import { enPayments } from "./enPayments.ts";
+import { enRefusals } from "./enRefusals.ts";
 
 type ByKey = Readonly<Partial<Record<string, string>>>;
 
@@ -7,6 +8,7 @@ const count = (number: number, one: string, many = `${one}s`) => `${number} ${nu
 
 export const en = {
   ...enPayments,
+  ...enRefusals,
   pages: "Pages",
   tabs: {
     balances: "Balances",
@@ -237,61 +239,6 @@ export const en = {
       creditorId: "Only for direct debits",
     } as ByKey,
   },
-  faults: {
-    name: "The name must be one line of at most 160 characters.",
-    address: "The address must be one line of at most 160 characters.",
-    email: "This e-mail address is not valid.",
-    holder: "The account holder must be one line of at most 160 characters.",
-    accountHolder: "The account holder needs an IBAN, and has at most 70 characters.",
-    iban: "Check the IBAN.",
-    bic: "A BIC has 8 or 11 characters, and needs an IBAN.",
-    creditorId: "Check the creditor identifier. It also needs an IBAN.",
-    mandateId: "A mandate needs a reference of at most 35 Latin letters and digits.",
-    mandateDate: "A mandate needs the day on which it was signed.",
-    issuer: "The issuer has at most 300 characters.",
-    notes: "The note has at most 800 characters.",
-    footer: "The closing text has at most 800 characters.",
-    currency: "The currency is a code of three letters, such as EUR.",
-    taxPercent: "The tax is a percentage from 0 to 100.",
-    dueDays: "Enter a whole number of days from 0 to 365.",
-    flat: "Choose a flat.",
-    account: "Check the account.",
-    day: "Check the day.",
-    date: "Check the date.",
-    register: "Enter the meter reading in kWh.",
-    amount: "Enter an amount above zero, such as 31.20.",
-  } as ByKey,
-  refused: (code: string) => `The gateway has refused this (${code}).`,
-  refusals: {
-    LOST: "The gateway is not responding. Check the result of your last change before you repeat it.",
-    API_UNREACHABLE: "The gateway software is not running. The meters keep counting.",
-    PAGE_BAD_REQUEST: "Some entries are missing or not valid.",
-    PAGE_NO_BILLS: "These bills are not issued yet, or their block has not arrived.",
-    BILL_FILE_LOST: "The file of an issued bill is missing. Restore it from a backup, or issue a correction.",
-    SEPA_NOT_SET_UP: "The billing details are not sufficient for a SEPA file.",
-    PAGE_CHANGE_UNDER_WAY: "An earlier change is still being submitted. Try again when it has ended.",
-    PAGE_DOOR_CLOSED: "There were too many failed attempts. Try again in 15 minutes.",
-    PAGE_JOB_GONE: "The web UI has restarted. Check the result of your last change before you repeat it.",
-    PAGE_PASSWORD_WRONG: "The password is incorrect.",
-    PAGE_REVIEW_OUTDATED: "The accounts have changed, so nothing was signed. Check the updated review.",
-    PAGE_SECRET_MISSING: "Fill in the fields above the button to sign this change.",
-    PAGE_TOO_LONG: "The file is larger than 8 MB. Export a shorter period from your bank.",
-    ADMIN_KEY_PASSPHRASE: "The passphrase is incorrect.",
-    ADMIN_KEY_FOREIGN: "This is not an admin key file.",
-    ADMIN_KEY_DAMAGED: "The key file is damaged. Use another copy.",
-    FOUNDING_KEY_OTHER: "This key does not belong to this street or site.",
-    FOUNDING_KEY_FORMER: "This key has been replaced by a newer one.",
-    TABLE_INVALID: "The file cannot be read as it is.",
-    BANK_FILE_FORMAT: "This kind of file cannot be read. Export CAMT.053, MT940, CSV or xlsx.",
-    BANK_FILE_INVALID: "The bank file is damaged or incomplete.",
-    BANK_OTHER_ACCOUNT: "This statement belongs to another bank account.",
-    BANK_OTHER_CURRENCY: "This statement is in another currency.",
-    BILL_NOT_SETTLED: "The ledger has not settled this period yet.",
-    BILL_OVERLAPS: "An issued bill reaches beyond this period. Choose a period that contains it.",
-    BOOKS_BUSY: "Another change was signed first. Try again after the next block.",
-    BOOKS_GONE: "The gateway no longer has the data for that time.",
-    MOVE_REGISTER: "This meter reading does not fit the meter’s own readings.",
-  } as ByKey,
 };
 
 export type Texts = typeof en;

@@ -1,0 +1,14 @@
+/** What planning a change needs, and what it returns. */
+import type { NamedFile, Plan } from "../../billing/accounting.ts";
+import type { Review } from "./accountsViews.ts";
+
+export type PlannedChange = Review & Plan<unknown>;
+export type ChangeSources = {
+  readonly dataDirectory: string;
+  /**
+   * Returns an uploaded file.
+   *
+   * @throws AccountsError `PAGE_UPLOAD_GONE`
+   */
+  upload(id: string): NamedFile;
+};

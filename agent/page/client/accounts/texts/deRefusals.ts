@@ -1,0 +1,66 @@
+/** The German texts for invalid fields and for error codes. */
+import type { enRefusals } from "./enRefusals.ts";
+
+export const deRefusals: typeof enRefusals = {
+  faults: {
+    name: "Der Name muss eine Zeile mit höchstens 160 Zeichen sein.",
+    address: "Die Anschrift muss eine Zeile mit höchstens 160 Zeichen sein.",
+    email: "Diese E-Mail-Adresse ist ungültig.",
+    holder: "Der Kontoinhaber muss eine Zeile mit höchstens 160 Zeichen sein.",
+    accountHolder: "Der Kontoinhaber braucht eine IBAN und hat höchstens 70 Zeichen.",
+    iban: "Prüfen Sie die IBAN.",
+    bic: "Eine BIC hat 8 oder 11 Zeichen und braucht eine IBAN.",
+    creditorId: "Prüfen Sie die Gläubiger-Identifikationsnummer. Sie braucht außerdem eine IBAN.",
+    mandateId: "Ein Mandat braucht eine Referenz aus höchstens 35 lateinischen Buchstaben und Ziffern.",
+    mandateDate: "Ein Mandat braucht den Tag, an dem es unterschrieben wurde.",
+    issuer: "Der Aussteller hat höchstens 300 Zeichen.",
+    notes: "Der Hinweis hat höchstens 800 Zeichen.",
+    footer: "Der Schlusstext hat höchstens 800 Zeichen.",
+    currency: "Die Währung ist ein Code aus drei Buchstaben, zum Beispiel EUR.",
+    taxPercent: "Die Steuer ist ein Prozentsatz von 0 bis 100.",
+    dueDays: "Geben Sie eine ganze Zahl von 0 bis 365 ein.",
+    flat: "Wählen Sie eine Wohnung.",
+    account: "Prüfen Sie das Konto.",
+    day: "Prüfen Sie den Tag.",
+    date: "Prüfen Sie das Datum.",
+    register: "Geben Sie den Zählerstand in kWh ein.",
+    amount: "Geben Sie einen Betrag über null ein, zum Beispiel 31,20.",
+  },
+  refused: (code) => `Das Gateway hat die Anfrage abgelehnt (${code}).`,
+  refusals: {
+    LOST: "Das Gateway antwortet nicht. Prüfen Sie das Ergebnis Ihrer letzten Änderung, bevor Sie sie wiederholen.",
+    API_UNREACHABLE: "Die Gateway-Software läuft nicht. Die Zähler zählen weiter.",
+    PAGE_BAD_REQUEST: "Einige Eingaben fehlen oder sind ungültig.",
+    PAGE_NO_BILLS: "Diese Rechnungen sind noch nicht ausgestellt, oder ihr Block fehlt noch.",
+    BILL_FILE_LOST:
+      "Die Datei einer ausgestellten Rechnung fehlt. Stellen Sie sie aus einer Sicherung wieder her, oder stellen Sie eine Korrektur aus.",
+    SEPA_NOT_SET_UP: "Die Rechnungsangaben reichen für eine SEPA-Datei nicht aus.",
+    PAGE_CHANGE_UNDER_WAY: "Eine frühere Änderung wird noch übermittelt. Versuchen Sie es danach erneut.",
+    PAGE_DOOR_CLOSED: "Es gab zu viele Fehlversuche. Versuchen Sie es in 15 Minuten erneut.",
+    PAGE_JOB_GONE:
+      "Die Weboberfläche wurde neu gestartet. Prüfen Sie das Ergebnis Ihrer letzten Änderung, bevor Sie sie wiederholen.",
+    PAGE_PASSWORD_WRONG: "Das Passwort ist falsch.",
+    PAGE_REVIEW_OUTDATED:
+      "Die Konten haben sich geändert, daher wurde nichts signiert. Prüfen Sie die neue Vorschau.",
+    PAGE_SECRET_MISSING: "Füllen Sie die Felder über der Schaltfläche aus, um diese Änderung zu signieren.",
+    PAGE_TOO_LONG: "Die Datei ist größer als 8 MB. Exportieren Sie bei Ihrer Bank einen kürzeren Zeitraum.",
+    ADMIN_KEY_PASSPHRASE: "Die Passphrase ist falsch.",
+    ADMIN_KEY_FOREIGN: "Das ist keine Admin-Schlüsseldatei.",
+    ADMIN_KEY_DAMAGED: "Die Schlüsseldatei ist beschädigt. Verwenden Sie eine andere Kopie.",
+    FOUNDING_KEY_OTHER: "Dieser Schlüssel gehört nicht zu dieser Straße oder diesem Gebäude.",
+    FOUNDING_KEY_FORMER: "Dieser Schlüssel wurde durch einen neueren ersetzt.",
+    TABLE_INVALID: "Die Datei kann so nicht gelesen werden.",
+    BANK_FILE_FORMAT:
+      "Diese Art von Datei kann nicht gelesen werden. Exportieren Sie CAMT.053, MT940, CSV oder xlsx.",
+    BANK_FILE_INVALID: "Die Bankdatei ist beschädigt oder unvollständig.",
+    BANK_OTHER_ACCOUNT: "Dieser Kontoauszug gehört zu einem anderen Bankkonto.",
+    BANK_OTHER_CURRENCY: "Dieser Kontoauszug lautet auf eine andere Währung.",
+    BILL_NOT_SETTLED: "Das Ledger hat diesen Zeitraum noch nicht abgeschlossen.",
+    BILL_OVERLAPS:
+      "Eine ausgestellte Rechnung reicht über diesen Zeitraum hinaus. Wählen Sie einen Zeitraum, der sie enthält.",
+    BOOKS_BUSY:
+      "Eine andere Änderung wurde zuerst signiert. Versuchen Sie es nach dem nächsten Block erneut.",
+    BOOKS_GONE: "Das Gateway hat die Daten für diese Zeit nicht mehr.",
+    MOVE_REGISTER: "Dieser Zählerstand passt nicht zu den Messwerten des Zählers.",
+  },
+};
