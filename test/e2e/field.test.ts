@@ -35,17 +35,14 @@ const SCHEMAS = {
 /** The conditions that fire each alert, all on one gateway. */
 const TROUBLE = {
   'up{job="edso"}': "0x60",
-  edso_meter_up: "0x60",
   'edso_modbus_requests_total{result="crc"}': "0+1x60",
   'edso_modbus_requests_total{result="ok"}': "0+9x60",
-  edso_voters_in_reach: "2x60",
-  edso_voters_quorum: "3x60",
-  edso_unsettled_intervals: "3x60",
   edso_hindrance: "1x60",
-  'edso_notice{code="PRICES_NOT_SET"}': "1x60",
-  edso_clock_trusted: "0x60",
-  edso_clock_offset_seconds: "-25x60",
-  edso_disk_free_bytes: "1e8x60",
+  ...Object.fromEntries(
+    "METER_UNREADABLE PEERS_TOO_FEW LEDGER_STANDS CLOCK_NOT_SET CLOCK_APART DISK_FILLING PRICES_NOT_SET PEER_OFFLINE"
+      .split(" ")
+      .map((code) => [`edso_faults{code="${code}",severity="warning"}`, "1x60"]),
+  ),
 };
 
 if (hasPrograms("the field engineer's commands", "promtool", "tmux")) {

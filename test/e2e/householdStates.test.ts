@@ -7,7 +7,7 @@ import type { StatusView } from "../../agent/api/status.ts";
 import type { TariffView } from "../../agent/api/tariff.ts";
 import type { HouseholdDependencies } from "../../agent/page/householdModules.ts";
 import { Chromium, type Tab } from "../support/chromium.ts";
-import { ACCOUNTS, POLICIES, statusAt, TARIFF } from "../support/fakeAgentView.ts";
+import { ACCOUNTS, healthWith, POLICIES, statusAt, TARIFF } from "../support/fakeAgentView.ts";
 import { MemoryStreet } from "../support/memoryStreet.ts";
 import { pageFlaws } from "../support/pageFlaws.ts";
 import { householdIn, withPage } from "../support/pageWorld.ts";
@@ -94,9 +94,17 @@ test("it says what is missing, keeps the last figure with its age, and never use
     } as const;
     const states: readonly [Partial<StatusView>, ...string[]][] = [
       [{}, "800W", "Measured 2 seconds ago", "5 minutes ago", "All OK"],
-      [{ meters: [SOLAR, SILENT] }, "A meter is not providing readings", "Last known export", "800W"],
       [
-        { meters: [{ ...SOLAR, role: "grid", activePowerW: 300 }], clock: "peers" },
+        { meters: [SOLAR, SILENT], health: healthWith(["error", "METER_UNREADABLE"]) },
+        "A meter is not providing readings",
+        "Last known export",
+        "800W",
+      ],
+      [
+        {
+          meters: [{ ...SOLAR, role: "grid", activePowerW: 300 }],
+          health: healthWith(["info", "CLOCK_FROM_PEERS"]),
+        },
         "Importing",
         "unknown",
         "using your neighbours’ time",
@@ -104,7 +112,7 @@ test("it says what is missing, keeps the last figure with its age, and never use
       [{ curtailment: { orders: [order], actuators: [] } }, "Please import at most 120"],
       [{ name: "dep2" }, "0.00 units of credit left"],
       [
-        { clock: "unsynchronised", notices: [{ code: "CLOCK_NOT_SET", says: "", next: "" }] },
+        { clock: "unsynchronised", health: healthWith(["error", "CLOCK_NOT_SET"]) },
         "The clock is not synchronised",
       ],
     ];
@@ -145,7 +153,7 @@ test("a street without prices is a warning with a link to the form, and shows no
     await tab.press("Warning");
     await shows(tab, "No prices are set", "Set prices");
   };
-  await withHome({}, "en-GB", act, { policies });
+  await withHome({ health: healthWith(["warning", "PRICES_NOT_SET"]) }, "en-GB", act, { policies });
 });
 
 test("a day of 25 hours with negative prices has every hour in the chart and its table, in German", async () => {
