@@ -32,7 +32,7 @@ import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 /** In this zone the clocks go forward in the house's second night. */
 export const HOUSE_TIME = new LocalTime("Europe/Berlin");
 export const QUARTER_MS = 900_000;
-const FIRST_DAY = "2025-03-29";
+export const HOUR_MS = 3_600_000;
 
 export type BilledHouse = {
   readonly directory: string;
@@ -50,24 +50,28 @@ export type BilledHouse = {
 };
 
 /** Returns the interval at a local time such as `2025-03-29` or `2025-03-29 06:00`. */
-export function houseInterval(local: string): IntervalIndex {
-  return intervalIndex(HOUSE_TIME.instantOf(local) / QUARTER_MS);
+export function houseInterval(local: string, intervalMs = QUARTER_MS): IntervalIndex {
+  return intervalIndex(HOUSE_TIME.instantOf(local) / intervalMs);
 }
 
 /**
  * Runs `act` with the house. Accounts 1 and 2 rent the first two flats from the first day on, and the third is vacant.
  */
-export function withBilledHouse(act: (house: BilledHouse) => Promise<void>): Promise<void> {
+export function withBilledHouse(
+  act: (house: BilledHouse) => Promise<void>,
+  { firstDay = "2025-03-29", intervalMs = QUARTER_MS } = {},
+): Promise<void> {
   return withTemporaryDirectory(async (directory) => {
     const past = await createHouse(
-      { dataDirectory: directory, flats: 3, intervalMs: QUARTER_MS, timeZone: HOUSE_TIME.zone },
-      houseInterval(FIRST_DAY),
+      { dataDirectory: directory, flats: 3, intervalMs, timeZone: HOUSE_TIME.zone },
+      houseInterval(firstDay, intervalMs),
       REAL_DISK,
     );
     const house = houseOf(directory, past);
+    const day = firstDay.split("-").reverse().join(".");
     try {
       await house.ok(
-        `site move --file ${await house.file("Wohnung;Konto;Einzug;Mieter\nFlat 1;1;29.03.2025;Jörg <b>\nflat-2;0002;29.03.2025;=Two\n")}`,
+        `site move --file ${await house.file(`Wohnung;Konto;Einzug;Mieter\nFlat 1;1;${day};Jörg <b>\nflat-2;0002;${day};=Two\n`)}`,
       );
       await act(house);
     } finally {
@@ -97,7 +101,7 @@ function houseOf(directory: string, past: HistoryGateway): BilledHouse {
       return out;
     },
     code: async (words) => /(?:why: +|code: )([A-Z_]{5,})/.exec((await run(words)).error)?.[1] ?? "none",
-    until: (local) => settleUntil(past, houseInterval(local)),
+    until: (local) => settleUntil(past, houseInterval(local, past.modules.context.genesis.intervalMs)),
     file: async (content) => {
       const path = join(directory, `${++files}.csv`);
       await writeFile(path, content);

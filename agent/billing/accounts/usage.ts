@@ -109,9 +109,9 @@ export function sumOfKinds(items: readonly UsageItem[], ...kinds: readonly ItemK
 
 /**
  * Returns true if an interval is the first of a local day that does not have 24 hours. A `tariff` posting with
- * that date adjusts the day's standing charge, whereas one for a fixed price is dated to a bill's last interval.
+ * that date adjusts the day's standing charge, whereas one for a fixed price is dated to the end of its bill.
  */
-function beginsClockChangeDay({ time, genesis: { intervalMs } }: SiteAccounts, at: number): boolean {
+export function beginsClockChangeDay({ time, genesis: { intervalMs } }: SiteAccounts, at: number): boolean {
   const { from, to } = periodOfDate(time, dateAt(time, at * intervalMs), intervalMs);
   return from === at && (to - from) * intervalMs !== DAY_MS;
 }

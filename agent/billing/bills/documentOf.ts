@@ -16,7 +16,7 @@ import { streetMessages } from "./streetMessages.ts";
  * @param corrected the bill that it corrects; only needed if the bill has no copy of it in `replaced`
  */
 export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocument {
-  const { figures, style, account, labels = {}, lastYearWh } = bill;
+  const { figures, style, account, labels = {} } = bill;
   const { fromMs, toMs, gapWh, totalCents, taxes, openingCents, payments, dueCents } = figures;
   const w = bill.isStreet ? streetMessages(billMessages(style), style) : billMessages(style);
   const lines = billLinesOf(figures, w, bill.prices, (amount) => centsOf(amount, style));
@@ -35,7 +35,7 @@ export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocum
     places: figures.stays.map(({ point, ...span }) => ({ name: nameOf(point), ...span })),
     meters: figures.meters.map((meter) => ({ ...meter, point: nameOf(meter.point) })),
     billedWh: figures.lines.reduce((sum, { wh }) => sum + wh, 0),
-    comparison: lastYearWh === undefined ? null : { wh: figures.meteredWh, lastYearWh },
+    comparison: comparisonOf(bill),
     months: figures.lines[0]?.kind === "energy" ? [] : figures.months,
     roundingCents: totalCents - centsIn(lines),
     paymentsSince: bill.paymentsSince ?? [],
@@ -43,6 +43,11 @@ export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocum
     checkText: `${figures.meters.length > 0 ? `${w.checkHow} ` : ""}${w.keep}`,
     marks: marksOf(bill, w.marks),
   };
+}
+
+/** A negative figure is net generation, which must not be presented as use. */
+function comparisonOf({ figures: { meteredWh: wh }, lastYearWh }: Bill): BillDocument["comparison"] {
+  return lastYearWh === undefined || Math.min(wh, lastYearWh) < 0 ? null : { wh, lastYearWh };
 }
 
 /** Rebuilds enough of the replaced bill from a correction to compare the two and to reverse it. */

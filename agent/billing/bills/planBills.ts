@@ -18,7 +18,13 @@ import type { AccountStep, BillEntry } from "../../core/site/accountSteps.ts";
 import { bookingOf, moveBookings } from "../accounts/balances.ts";
 import type { Bookkeeper } from "../accounts/bookkeeper.ts";
 import { eventsOf, localText, type SiteAccounts, withSteps } from "../accounts/siteAccounts.ts";
-import { type PeriodUsage, sumOfKinds, type UsageItem, usageOf } from "../accounts/usage.ts";
+import {
+  beginsClockChangeDay,
+  type PeriodUsage,
+  sumOfKinds,
+  type UsageItem,
+  usageOf,
+} from "../accounts/usage.ts";
 import { BillingError } from "../billingError.ts";
 import { asCorrection, isUnchanged } from "./billChanges.ts";
 import { billHash, billLostError, loadBill } from "./billFiles.ts";
@@ -150,7 +156,9 @@ function tariffBookings(
     const { items } = usageIn({ from, to }).of(account);
     const lacking =
       costOf(sumOfKinds(items, "metered").wh, price) + sumOfKinds(items, ...ENERGY_KINDS).amount;
-    return bookingOf("tariff", [account, HOUSE], lacking, to - 1);
+    // A posting in the first interval of such a day would count as a standing charge.
+    const at = beginsClockChangeDay(siteAccounts, to - 1) ? Math.max(from, to - 2) : to - 1;
+    return bookingOf("tariff", [account, HOUSE], lacking, at);
   });
 }
 

@@ -79,15 +79,17 @@ export type ReplacedBill = {
  * Returns the amount that is still to be paid, or the credit that is still to be paid out.
  *
  * Money that arrives beyond the balance is an advance on the next bill, so it neither creates nor increases a
- * credit. Likewise, a refund can use up a credit but never creates a debt.
+ * credit. Likewise, a refund can use up a credit or take back such a payment, but never increases the debt.
  */
 export function openCents({
   dueCents,
   paymentsSince,
 }: Pick<BillDocument, "dueCents" | "paymentsSince">): number {
   const refunded = centsIn(paymentsSince.filter(({ kind }) => kind === "refund"));
-  const balance = dueCents + centsIn(paymentsSince) - refunded;
-  return Math.max(balance, Math.min(balance + refunded, 0), Math.min(dueCents + refunded, 0));
+  const received = refunded - centsIn(paymentsSince);
+  const sentBack = Math.min(refunded, Math.max(received, 0));
+  const balance = dueCents - received;
+  return Math.max(balance + sentBack, Math.min(balance + refunded, 0), Math.min(dueCents + refunded, 0));
 }
 
 /** Returns true if the recipient earned more than they were charged, and has nothing to pay. */

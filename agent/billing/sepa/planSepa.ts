@@ -177,10 +177,12 @@ function notYetBooked<Order extends SepaOrder & { readonly batch: SepaBatch }>(
   const unmatched = new Set(
     payments.filter((payment) => payment.kind === (kind === "debit" ? "payment" : "refund")),
   );
+  // On a street, a payout that came back is a refund with the opposite sign, which must not match.
+  const sign = kind === "debit" ? -1 : 1;
   // The newest order is matched first, so that an order which was never executed cannot claim its payment.
   const waiting = orders.toReversed().filter(({ cents, batch }) => {
     const payment = [...unmatched].findLast(
-      (one) => Math.abs(one.cents) === cents && dateAt(time, one.atMs) >= batch.createdOn,
+      (one) => one.cents === sign * cents && dateAt(time, one.atMs) >= batch.createdOn,
     );
     return payment === undefined || !unmatched.delete(payment);
   });

@@ -7,7 +7,7 @@ import * as assert from "uvu/assert";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
 import type { SepaPlanView } from "../../../agent/api/printed/sepa.ts";
 import { saveBatch } from "../../../agent/billing/sepa/batchFiles.ts";
-import { withBilledHouse } from "../../support/billedHouse.ts";
+import { HOUR_MS, withBilledHouse } from "../../support/billedHouse.ts";
 import { failsWith } from "../../support/failure.ts";
 
 const test = suite("payable bills");
@@ -71,5 +71,47 @@ test("a bill counts whole days and later payments, and is collected once", () =>
     await rm(join(directory, "accounts/sepa"), { recursive: true });
     assert.is(await code("sepa debits"), "SEPA_NOT_SET_UP");
   }));
+
+test("bank details come from a list, a lost file is written again, and a returned debit needs --retry", () =>
+  withBilledHouse(
+    async ({ ok, run, until, file, directory }) => {
+      const out = join(directory, "out");
+      const debits = async (more = ""): Promise<SepaPlanView> =>
+        JSON.parse(await ok(`sepa debits --json --out ${out}${more}`));
+      const reasons = async (more = "") => (await debits(more)).skipped.map(({ reason }) => reason);
+      const listed = (rows: string) => file(`Konto;Inhaber;IBAN;Mandat;Mandatsdatum;Etage\n${rows}`);
+      const first = "1;Müller & <Söhne>;at61 1904 3002 3457 3201;M/1;13.03.2025;2\n";
+      await until("2025-03-29 06:00");
+      const wrong = await run(
+        `sepa details --file ${await listed(`${first}2;;NL91ABNA0417164301;;;\n9;;;;;\n1;;;;;\n`)}`,
+      );
+      assert.match(wrong.error, /wrong check digits.*not the account of a recipient.*listed twice/s);
+      assert.not.match(await ok("sepa details"), "AT61");
+      const taken = await run(`sepa details --file ${await listed(first)}`);
+      assert.match(taken.error + taken.out, /Etage.*M\/1 of 2025-03-13/s, taken.error + taken.out);
+      await ok(`bill 1 --from 2025-03-29 --to 2025-03-29T06:00 --yes --out ${out}`);
+
+      const { batch, file: path } = await debits();
+      const xml = await readFile(path!, "utf8");
+      assert.match(xml, "<Nm>Mueller + .Soehne.</Nm>");
+      await rm(path!);
+      assert.match(await ok("sepa files"), /^1 +direct debits +\S+ +1 +0 /m);
+      await ok(`sepa files 1 --out ${out}`);
+      assert.is(await readFile(path!, "utf8"), xml);
+
+      const [cents, today] = [batch!.orders[0]!.cents, batch!.createdOn];
+      const pay = async (amount: number) =>
+        ok(`site pay ${await file(`date,account,amount\n${today},0001,${(amount / 100).toFixed(2)}\n`)}`);
+      assert.equal(await reasons(" --retry"), ["waiting"]);
+      await pay(cents);
+      assert.equal([(await debits(" --retry")).batch, await reasons()], [null, []]);
+      await pay(-cents);
+      assert.equal(await reasons(), ["returned"]);
+      const [again] = (await debits(" --retry")).batch?.orders ?? [];
+      assert.equal([again?.cents, again?.endToEndId.slice(-5)], [cents, "-D1-2"]);
+      assert.equal(await reasons(" --retry"), ["waiting"]);
+    },
+    { intervalMs: HOUR_MS },
+  ));
 
 test.run();
