@@ -282,7 +282,7 @@ export interface BaseDependencies {
   createDemoSite(plan: DemoSitePlan): Promise<DemoSite>;
   startSimulatedLine(plan: PlannedLine): Promise<SimulatedLine>;
   agentClient(socketPath: string, options?: { readonly timeoutMs: number }): LocalApi;
-  openFounding(dataDirectory: string): Promise<OpenFounding>;
+  openFounding(dataDirectory: string, isReadOnly?: boolean): Promise<OpenFounding>;
   /**
    * Decrypts the GridAdmin's key file into a new directory of the form that `--admin-keys` takes.
    *

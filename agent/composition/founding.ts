@@ -1,6 +1,7 @@
 /** Assembles the street founding for a data directory, for both the commands and the web UI. */
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
+import { stat } from "node:fs/promises";
 import { hostname, networkInterfaces } from "node:os";
 import { join, resolve } from "node:path";
 import { openClock } from "../adapters/clock/openClock.ts";
@@ -31,12 +32,17 @@ const { verify } = nodeVerifier();
  */
 const gridAdminKeys = () => import("./gridAdminKeys.ts");
 
-/** Opens the founding for one command. It serves and announces nothing. */
-export function openFounding(dataDirectory: string): OpenFounding {
+/**
+ * Opens the founding for one command. It serves and announces nothing.
+ *
+ * @param isReadOnly lets root read another user's keys. Any other command would leave files that only root can use.
+ */
+export function openFounding(dataDirectory: string, isReadOnly = false): OpenFounding {
   // Logs go to stderr, because stdout is for the command's output.
   const write = (line: string) => void process.stderr.write(line);
   const options = optionsOf(dataDirectory, openLogger({ level: "warn", write }));
-  return { founding: foundingOf(options), stop: () => options.neighbourhood.stop() };
+  const gateway = gatewayIn(dataDirectory, isReadOnly && process.geteuid?.() === 0);
+  return { founding: foundingOf({ ...options, gateway }), stop: () => options.neighbourhood.stop() };
 }
 
 /**
@@ -69,12 +75,16 @@ function optionsOf(dataDirectory: string, logger: Logger) {
 }
 
 /** Returns the founding's view of the gateway in `dataDirectory`. */
-export function gatewayIn(dataDirectory: string): OwnGateway {
+export function gatewayIn(dataDirectory: string, acceptsAnyOwner = false): OwnGateway {
+  const keys = join(dataDirectory, "keys");
   return {
     dataDirectory,
     isConfigured: () => configIn(dataDirectory) !== null,
-    identity: async () =>
-      (await import("./identity.ts")).identityOf(await loadKeys(join(dataDirectory, "keys"))),
+    identity: async () => {
+      // If the directory is missing, loadKeys reports that.
+      const found = acceptsAnyOwner ? await stat(keys).catch(() => null) : null;
+      return (await import("./identity.ts")).identityOf(await loadKeys(keys, found?.uid));
+    },
     addresses: () => {
       const config = configIn(dataDirectory);
       const listen = config === null ? DEFAULT_LISTEN : loadListen(config, process.env);

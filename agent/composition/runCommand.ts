@@ -38,7 +38,8 @@ const dependencies: BaseDependencies = {
   startPage: async (run) => (await import("./page.ts")).startPage(run, await withMeters(dependencies)),
   offerPage: async (offer) => (await import("./offerPage.ts")).offerPage(offer),
   verifierPage: async () => (await import("../page/verifierPage.ts")).verifierPage(),
-  openFounding: async (dataDirectory) => (await import("./founding.ts")).openFounding(dataDirectory),
+  openFounding: async (dataDirectory, isReadOnly) =>
+    (await import("./founding.ts")).openFounding(dataDirectory, isReadOnly),
   openInvitations: async (dataDirectory) => (await import("./invitations.ts")).openInvitations(dataDirectory),
   openPort: async (port) =>
     (await import("../adapters/router/homeRouter.ts")).homeRouter().open(port, TRIAL_SECONDS),

@@ -211,7 +211,10 @@ function wrongMode(path: string, mode: number, wanted: number): SignerError {
 }
 
 function wrongOwner(path: string, uid: number, wantedUid: number): SignerError {
-  const fix = `run edso as the user with uid ${uid}, or run chown ${wantedUid} ${path}`;
+  // Giving the keys to root would lock the service out of them.
+  const other =
+    wantedUid === 0 ? "for example with `sudo -u edso edso …`" : `or run chown ${wantedUid} ${path}`;
+  const fix = `run edso as the user with uid ${uid}, ${other}`;
   return new SignerError("KEY_FILE_MODE", { path, ownerUid: uid, wantedUid, fix });
 }
 

@@ -55,7 +55,8 @@ function dataDirectoryOf(flags: CodeFlags, dependencies: BaseDependencies): stri
 }
 
 async function ownCode(directory: string, dependencies: BaseDependencies): Promise<OwnCode> {
-  const { founding, stop } = await dependencies.openFounding(directory);
+  const isReadOnly = true;
+  const { founding, stop } = await dependencies.openFounding(directory, isReadOnly);
   const own = await founding.own().finally(stop);
   if (own.kind !== "new") return own;
   const code = await ownClaimCode(directory, () => randomBytes(SHORT_CODE_BYTES)).catch((cause: Error) => {
