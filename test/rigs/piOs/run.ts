@@ -21,6 +21,7 @@ import { leftOut, parseFlags, runRig, type Totals } from "../rig.ts";
 import { guestDisk } from "./guestDisk.ts";
 import { HOST_NAME, KEY_FILE } from "./guestSystem.ts";
 import { Installer } from "./installer.ts";
+import { takesPhonesTime } from "./phonesTime.ts";
 import { answersByName, install, joinStreet, type Scene, settles } from "./route.ts";
 import * as system from "./systemChecks.ts";
 
@@ -139,9 +140,10 @@ async function checkSystem(scene: Scene, { upgrade }: Options): Promise<void> {
   await test("the time comes from the router, and edso recognises it", system.usesRoutersTime);
   await test("the watchdog and the restart after a panic are configured", system.restartsWhenHung);
   await test("a HAT is enabled and disabled on the FAT partition", system.togglesHat);
-  if (upgrade) {
+  if (upgrade)
     await test("apt upgrades edso from a signed repository, and the street settles again", system.upgrades);
-    await test("a purge leaves nothing behind", system.purges);
-  }
+  // This disturbs the agent's clock, so it follows everything that needs the street.
+  await test("a phone sets the clock, unless a time server has set it", takesPhonesTime);
+  if (upgrade) await test("a purge leaves nothing behind", system.purges);
   await test("the agent's log survives a power cut", system.keepsJournal);
 }

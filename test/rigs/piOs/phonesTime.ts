@@ -1,0 +1,43 @@
+/** Checks that the sandboxed web UI can set the guest's clock through edso-clock.socket. */
+import * as assert from "uvu/assert";
+import type { Home } from "../image/home.ts";
+import type { Scene } from "./route.ts";
+
+const HOUR_MS = 3_600_000;
+/** An emulated board can take this long to handle a request and a command. */
+const TOLERATED_MS = 120_000;
+
+/** Sends a wrong time while timesyncd has set the clock, and then the right time to a clock that is an hour behind. */
+export async function takesPhonesTime({ home }: Scene): Promise<void> {
+  const { shell } = home;
+  const sendTime = await signIn(home);
+  const offsetMs = async () => Math.abs(Number(await shell.run("date +%s%3N")) - Date.now());
+  assert.match(await (await sendTime(Date.now() - HOUR_MS)).text(), "PAGE_CLOCK_SYNCHRONISED");
+  await shell.run("sudo systemctl stop systemd-timesyncd && sudo rm -f /run/systemd/timesync/synchronized");
+  try {
+    await shell.run("sudo date --set '1 hour ago'");
+    assert.ok((await offsetMs()) > TOLERATED_MS, "the clock was not set back");
+    const answer = await sendTime(Date.now());
+    assert.is(answer.status, 200, await answer.text());
+    assert.ok((await offsetMs()) < TOLERATED_MS, "the clock is still wrong");
+  } finally {
+    await shell.run("sudo systemctl start systemd-timesyncd");
+  }
+}
+
+/** Signs in with the code that the guide's command prints, and returns a function that sends a phone's time. */
+async function signIn(home: Home): Promise<(nowMs: number) => Promise<Response>> {
+  const origin = `http://${home.address}`;
+  const post = (route: string, body: object, cookie = "") =>
+    fetch(`${origin}/page/v1/${route}`, {
+      method: "POST",
+      headers: { origin, cookie, "content-type": "application/json" },
+      body: JSON.stringify(body),
+    });
+  const { code } = JSON.parse(await home.shell.run("sudo edso street code --json"));
+  await home.showsPage();
+  const session = await post("session", { code });
+  assert.is(session.status, 200, await session.text());
+  const [cookie] = session.headers.getSetCookie().map((header) => header.split(";")[0]);
+  return (nowMs) => post("gateway/clock", { nowMs }, cookie);
+}
