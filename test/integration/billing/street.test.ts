@@ -122,21 +122,19 @@ test("an import settles every bill over two blocks, and no gateway books it agai
   const [all, first] = [await bankFile("all.csv", rows), await bankFile("first.csv", rows.slice(0, 2))];
   assert.is((await runSecond(["pay", first, ...AS_ADMIN])).exit, 0);
   await street.street.clock.advance(500);
-  const waits: Promise<void>[] = [];
   const done = await run(["pay", all, ...AS_ADMIN, "--json"], {
     agentClient: (path) => {
       const client = agentClient(path);
       const submit: typeof client.submit = async (...args) => {
         const view = await client.submit(...args);
         if (view.sequence === headStateOf(storeDisk).sequences.get("grid-admin")! + 4)
-          waits.push(street.nextBlock());
+          await street.nextBlock();
         return view;
       };
       return { ...client, submit };
     },
   });
   assert.is((done.json().sequences as number[]).length, 5, done.error);
-  await Promise.all(waits);
   await street.nextBlock();
   assert.equal((await runSecond(["pay", all, ...AS_ADMIN, "--json"])).json().sequences, []);
   assert.equal(postedReasons(), Array(7).fill("2026-04-01"));
