@@ -274,6 +274,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("--points 2 --days 2 --hourly"),
   },
   {
+    name: "sepa",
+    description: "validates SEPA files against their schemas, and decodes a bill's QR code",
+    module: "rigs/bills/sepa.ts",
+    needs: ["xmllint", "zbarimg", "pdftoppm", "pdftotext"],
+    short: { kind: "load" },
+  },
+  {
     name: "unreached-codes",
     description: "lists the error codes that no test reached",
     module: "rigs/unreachedCodes.ts",

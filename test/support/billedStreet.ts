@@ -41,6 +41,8 @@ export type BilledPlan = {
   /** The GridAdmin's other transactions, by local time. */
   readonly transactions?: Readonly<Record<string, TransactionContent>>;
   readonly tariff?: TariffRequest;
+  /** The power of the solar panels, which every second household has. */
+  readonly solarPeakW?: number;
   /** A version below 5 has no currency, so the street then counts in ledger units. */
   readonly protocolVersion?: number;
   /** The number of hours that a block of the history settles. The default is 24. */
@@ -87,6 +89,7 @@ export class BilledStreet {
 
   constructor(plan: BilledPlan) {
     this.#plan = plan;
+    if (plan.solarPeakW !== undefined) this.#households.solarPeakW = plan.solarPeakW;
     const earliest = intervalIndex(hourAt(plan.from));
     const { protocolVersion: rules = NEWEST_PROTOCOL_VERSION } = plan;
     const policy =
