@@ -124,7 +124,7 @@ async function importStatement(
     camt053([...rows, { name: "Roofing Ltd", reference: "Invoice 4711", cents: -48_000 }]),
   );
   await reader.does("payments", "Payments", ["Bank statement", { file }]);
-  await reader.tab.sees("Your decision");
+  await reader.tab.sees("Open questions");
   const payers: string[] = await reader.tab.evaluate(
     '[...document.querySelectorAll("label.unseen")].map((one) => one.innerText.replace("Account for ", ""))',
   );
