@@ -6,6 +6,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
+import type { SepaPlanView } from "../../../agent/api/printed/sepa.ts";
 import { streetAccounting } from "../../../agent/billing/street/streetAccounting.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { headStateOf } from "../../support/agedStreet.ts";
@@ -115,6 +116,17 @@ test("another gateway confirms a bill, and finds a changed amount", async () => 
   assert.match((await runSecond(["street", "check-bill", path])).error, /closing balance.*BILL_DIFFERS/s);
 });
 
+test("a SEPA file collects a household's bill once", async () => {
+  const bank = "iban: DE89370400440532013000\ncreditorId: DE98ZZZ09999999999\n";
+  await writeFile(join(root, "a", "bill.yaml"), `issuer: Test Street Association\n${bank}`);
+  const mandate = ["--mandate-id", "M-1", "--mandate-date", "2026-03-01"];
+  await run(["sepa", "details", "0002", "--iban", "AT611904300234573201", "--holder", "Holder", ...mandate]);
+  const planned = async () =>
+    (await run(["sepa", "debits", "0002", "--json", "--out", join(root, "sepa")])).json() as SepaPlanView;
+  assert.is((await planned()).batch?.orders[0]?.cents, issued[1]?.figures.dueCents);
+  assert.is((await planned()).skipped[0]?.reason, "waiting");
+});
+
 test("an import settles every bill over two blocks, and no gateway books it again", async () => {
   const rows = issued.map(
     ({ figures, terms }) => `2026-04-01,${(figures.dueCents / 100).toFixed(2)},Payer,${terms?.reference}`,
@@ -139,6 +151,10 @@ test("an import settles every bill over two blocks, and no gateway books it agai
   assert.equal((await runSecond(["pay", all, ...AS_ADMIN, "--json"])).json().sequences, []);
   assert.equal(postedReasons(), Array(7).fill("2026-04-01"));
   assert.ok(owedNow().every((owed) => owed >= -5_000n && owed < 5_000n));
+  for (const kind of ["debits", "payouts"]) {
+    const { batch, skipped } = (await run(["sepa", kind, "--json"])).json();
+    assert.equal([batch, skipped], [null, []]);
+  }
 });
 
 test("an import stops if another transaction took its number while the question was open", async () => {
