@@ -1,11 +1,11 @@
 /**
- * Checks of serial ports and meters. The agent's polling is paused only to test a meter that has never
- * responded.
+ * Checks of serial ports and meters. The agent's polling is paused only to test a meter that has not
+ * responded since the agent started.
  */
 import { constants } from "node:fs";
 import { access } from "node:fs/promises";
 import type { Finding } from "../../../api/diagnostics.ts";
-import type { StatusView } from "../../../api/status.ts";
+import type { MeterView, StatusView } from "../../../api/status.ts";
 import { isNetworkAddress } from "../../../config/settings/lineAddress.ts";
 import type { Config, LineConfig, MeterConfig } from "../../../config/settings/schema.ts";
 import { isAgentError } from "../../../core/errors.ts";
@@ -60,8 +60,7 @@ async function checkMeter(meter: MeterTarget & MeterConfig, examined: Examined):
     ({ serial }) => serial === meter.serial,
   );
   if (seen?.state === "measured") return [METER.ok(`${name}: read ${seen.sampleAgeSeconds} s ago`)];
-  // The agent reports these faults. The wiring and the settings of a meter that has worked need no test.
-  if (status?.health !== undefined && (seen?.hasWorked || seen?.answeredBy)) return [];
+  if (status?.health !== undefined && seen !== undefined && isExplainedByAgent(seen)) return [];
   const fault = await withBorrowedLines([meter.port], flags, dependencies, () =>
     faultOf({ ...meter, ...withDefinitionDefaults(meter, dependencies) }, name, dependencies),
   );
@@ -71,6 +70,14 @@ async function checkMeter(meter: MeterTarget & MeterConfig, examined: Examined):
       ? METER.ok(`${name}: responds`)
       : METER.warn("CONFIG_NOT_IN_USE", `${name}: responds now, but the agent has no recent value from it`),
   ];
+}
+
+/**
+ * The settings of a meter that has responded in this run need no test. Those of any other meter may have been
+ * changed before the start, except that an inverter is also silent after a start at night.
+ */
+function isExplainedByAgent({ role, answeredBy, hasWorked, sampleAgeSeconds }: MeterView): boolean {
+  return answeredBy !== null || (hasWorked === true && (sampleAgeSeconds !== null || role === "generation"));
 }
 
 async function faultOf(

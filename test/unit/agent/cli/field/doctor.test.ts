@@ -46,8 +46,10 @@ const away = (outcome: DialOutcome): Case => ({
   status: { neighbours: [AWAY], health: OFFLINE },
   machine: { dial: async () => outcome },
 });
-const unread = (verdict: LineVerdict): Case => ({
-  status: { meters: METERS.map((meter) => ({ ...meter, state: "missing", hasWorked: false })) },
+const unread = (verdict: LineVerdict, hasWorked = false): Case => ({
+  status: {
+    meters: METERS.map((meter) => ({ ...meter, state: "missing", hasWorked, sampleAgeSeconds: null })),
+  },
   more: {
     openLine: linesThatRead(() => Promise.reject(new AgentError("DRIVER_TIMEOUT"))),
     testLine: async () => ({ verdict, tries: [], unasked: [], hasEcho: false }),
@@ -105,6 +107,15 @@ for (const [wanted, given] of Object.entries(CASES))
     assert.is(ran.exit, wanted.includes("fail") ? 69 : 0);
     if (ran.exit !== 0) assert.is(ran.errorJson().code, "DOCTOR_FOUND_FAULTS");
   });
+
+doctor("tests a meter that worked only before the start, unless it may be an inverter at night", async () => {
+  const before = { state: "missing", hasWorked: true, sampleAgeSeconds: null } as const;
+  const status = { meters: METERS.map((meter) => ({ ...meter, ...before })) };
+  const ran = await runOn({ ...unread({ kind: "garbled" }), status }, "doctor", "--json");
+  const tested = doctorView.parse(ran.json()).findings.filter(({ code }) => code === "METER_UNREADABLE");
+  assert.is(tested.length, 1);
+  assert.not.match(tested[0]?.says ?? "", "generation");
+});
 
 doctor("dials eight of 200 offline gateways, and treats what they report as plain text", async () => {
   const status = {
