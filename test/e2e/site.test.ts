@@ -61,7 +61,7 @@ test("settles what its main meter counts, and continues on a successor from the 
         await edso(`ledger show ${header.height} --data ~/site`),
         /flat-1[\s\S]*main +metering difference -?\d+ Wh/,
       );
-      assert.match(await edso("status --data ~/site"), /flat-2 +eastron-sdm120/);
+      assert.match(await edso("status --verbose --data ~/site"), /flat-2 +eastron-sdm120/);
 
       await killOldest();
       await killOldest();

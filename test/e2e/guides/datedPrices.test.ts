@@ -32,7 +32,8 @@ test("the GridAdmin sets a zone, imports a file, and returns to the weekly tarif
       adapt: (text) => text.replaceAll("2027-06-01", TOMORROW),
       answers: (text) => (text.includes("--admin-key") ? `${PASSPHRASE}y\n` : "y\n"),
       before: async (text) => {
-        if (text.includes("--zone none")) await shell.until("edso status", /priceService\.url is not set/);
+        if (text.includes("--zone none"))
+          await shell.until("edso status --verbose", /priceService\.url is not set/);
         if (text.includes("--off"))
           await shell.until("edso tariff show --upcoming", /13:00 +0\.0568 +0\.1356 +-0\.022/);
       },

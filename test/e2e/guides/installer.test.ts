@@ -64,7 +64,7 @@ test("the guides for invitations, networking and batteries work", async () => {
       },
     });
     shell.env.EDSO_CONFIG = join(shell.directory, "oak-2/edso.yaml");
-    await shell.until("edso status", /role +voter[\s\S]*may discharge and charge(?!; OFFER)/);
+    await shell.until("edso status --verbose", /role +voter[\s\S]*may discharge and charge(?!; OFFER)/);
     await shell.follow("docs/guides/installer/batteries.md");
     await shell.run("cp oak-1/genesis.cbor .");
     await shell.follow("docs/guides/installer/networking.md", {

@@ -34,7 +34,7 @@ class OakRoad {
       for home in oak-?; do cp genesis.cbor $home; done`);
     this.#shell.env.EDSO_CONFIG = `${this.#shell.directory}/oak-1/edso.yaml`;
     this.start(...HOMES);
-    await this.#shell.until("edso status", /interval \d+ settled[\s\S]*4 of 4 gateways/);
+    await this.#shell.until("edso status --verbose", /interval \d+ settled[\s\S]*4 of 4 gateways/);
   }
 
   start(...homes: readonly number[]): void {
@@ -112,7 +112,7 @@ async function troubleshoot(shell: GuideShell, street: OakRoad): Promise<void> {
   const before = async (text: string) => {
     if (!text.includes("edso peers")) return;
     await street.stop(3, 4);
-    await shell.until("edso status", /2 of 4 gateways online[\s\S]*settlement +no quorum/);
+    await shell.until("edso status --verbose", /settled: 2 of 4 gateways online[\s\S]*LEDGER_STANDS/);
   };
   const reader = street.reader({ before, answers: () => "y\n" });
   await shell.follow("docs/guides/operator/troubleshooting.md", reader);

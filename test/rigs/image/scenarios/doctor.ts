@@ -41,7 +41,7 @@ const FAULTS: Readonly<Record<string, (visit: Visit) => Promise<void>>> = {
   },
   "silent meter": async (visit) => {
     await logged(visit, "meter.silent", async () => visit.line.setFault(1, { kind: "silent" }));
-    await doctorSays(visit, /✖ meter .*no response: swap A and B/);
+    await doctorSays(visit, /✖ meter +No response from .*METER_UNREADABLE/);
     assert.match(await enter(visit, "edso logs meter --since 30m"), /error meter.silent DRIVER_TIMEOUT/);
     await enter(visit, "# the loose wire is clamped again");
     await logged(visit, "meter.back", async () => visit.line.setFault(1, { kind: "none" }));
