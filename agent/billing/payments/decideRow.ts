@@ -47,14 +47,16 @@ export function decideRow(open: OpenRow, answer: string | undefined, facts: Deci
     candidates: candidatesOf(match),
     note,
   });
+  // This question comes first, because the answer to any other one could record the payment a second time.
+  const isListed = match.kind === "certain" && match.reason === "account-column";
+  const [twin] = isListed ? [] : candidatesOf(match).flatMap((account) => twinOf(open, account, facts) ?? []);
+  if (twin !== undefined) return ask("possible-duplicate", twin);
   if (row.status.kind === "unknown") return ask("unknown-status", row.status.text);
   if (match.kind === "weak") {
     if (match.reason !== "number-only") return ask(match.reason);
     return ask(open.amount < 0n ? "money-out" : match.purpose.isReturn ? "money-returned" : match.reason);
   }
-  if (match.reason === "account-column") return booked(open, match.account, match.reason, facts);
-  const twin = twinOf(open, match.account, facts);
-  if (twin !== null) return ask("possible-duplicate", twin);
+  if (isListed) return booked(open, match.account, match.reason, facts);
   const doubt = doubtAbout(open, match.account, match.reason === "reference", facts);
   return doubt === null ? booked(open, match.account, match.reason, facts) : ask(doubt);
 }

@@ -135,6 +135,19 @@ test("a payment that was recorded under a nearby date is a question, except in a
   assert.equal(outcomes("date,account,amount\n2026-12-15,1,20", { earlier }), ["payment 0001 20"]);
 });
 
+test("the question about a weak match says that an equal payment is already recorded", () => {
+  const earlier = [paid("0001", 14, 20)];
+  for (const file of [
+    csvOf("15;Jörg Müller;Danke;20"),
+    csvOf("15;Anybody;Rechnung 0001;20"),
+    "Buchungstag;Verwendungszweck;Betrag;Status\n15.12.2026;Strom 0001;20;Valmis",
+  ]) {
+    assert.equal(outcomes(file, { earlier }), ["question possible-duplicate 0001"]);
+    assert.is(planOf(file, { earlier }).rows[0]?.note, "0001, 2026-12-14");
+  }
+  assert.equal(outcomes(csvOf("15;Jörg Müller;Danke;21"), { earlier }), ["question name-only 0001"]);
+});
+
 test("rows that an older release booked are not booked again, even where it booked them wrongly", () => {
   const earlier = [paid("0001", 15, 61.5), paid("0005", 16, -480), paid("0006", 17, -24.11)];
   assert.equal(outcomes(bankFile("others.csv"), { earlier }), [
