@@ -1,11 +1,13 @@
 /** A street's side of the operations with which the web UI does the month's accounts. */
 
+import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { dateAt, firstOfDate } from "../../config/policy/calendar.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
 import type { Signer } from "../../ports/signer.ts";
 import type { Accounting, Days, OpenAccounting, Progress } from "../accounting.ts";
 import type { AccountsOverview, BillsPreview } from "../accountingViews.ts";
+import { totalOf } from "../accounts/tally.ts";
 import { documentOf } from "../bills/documentOf.ts";
 import { openCents } from "../document/billDocument.ts";
 import { currentBillsOf, issuedBill, issueStreetBills, streetClaims } from "./issuedBills.ts";
@@ -45,8 +47,14 @@ export function streetOverview(street: StreetAccounts): AccountsOverview {
 }
 
 /** Summarises a plan of all households' bills, and compares their total with the ledger. */
-export function billsPreview({ bills, ledgerCents, unread }: StreetBillPlan): BillsPreview {
+export function billsPreview(
+  { bills, ledgerCents, unread }: StreetBillPlan,
+  settings: Pick<BillSettings, "digits">,
+): BillsPreview {
   const billedCents = bills.reduce((sum, { bill }) => sum + bill.figures.totalCents, 0);
+  // The rounding comes from the bills alone, so that a difference from the ledger cannot pass as rounding.
+  const lines = bills.flatMap(({ bill }) => bill.figures.lines);
+  const unroundedCents = owedCents(-totalOf(lines, ({ microCoins }) => BigInt(microCoins)), settings);
   return {
     bills: bills.map(
       ({ standing, bill: { number, corrects, account, letter, figures, paymentsSince = [] } }) => ({
@@ -56,7 +64,7 @@ export function billsPreview({ bills, ledgerCents, unread }: StreetBillPlan): Bi
         openCents: openCents({ ...figures, paymentsSince }),
       }),
     ),
-    check: { billedCents, ledgerCents, billRoundingCents: billedCents - ledgerCents, unbilledWh: 0 },
+    check: { billedCents, ledgerCents, billRoundingCents: billedCents - unroundedCents, unbilledWh: 0 },
     unread,
   };
 }
@@ -75,7 +83,10 @@ function accountingOf(street: StreetAccounts, report: (progress: Progress) => vo
     claims: () => streetClaims(street),
     planBills: async (days, corrects) => {
       const planned = await plan(days, corrects);
-      return { preview: billsPreview(planned), commit: () => issueStreetBills(street, planned.bills) };
+      return {
+        preview: billsPreview(planned, street.settings),
+        commit: () => issueStreetBills(street, planned.bills),
+      };
     },
     bills: async (days, standing, corrects) => {
       if (standing === "issued") return issuedDocuments(street, periodOf(street, days));

@@ -7,7 +7,7 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import type { SepaPlanView } from "../../../agent/api/printed/sepa.ts";
-import { streetAccounting } from "../../../agent/billing/street/streetAccounting.ts";
+import { billsPreview, streetAccounting } from "../../../agent/billing/street/streetAccounting.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { headStateOf } from "../../support/agedStreet.ts";
 import { BilledStreet, memberIdOfKey } from "../../support/billedStreet.ts";
@@ -85,6 +85,20 @@ test("every household gets a bill that equals its balance, also after a move and
   assert.equal(local?.sort(), [160_000, 210_000]);
   assert.ok(issued.some(({ figures }) => figures.lines.some(({ kind }) => kind === "late")));
   assert.ok((await readdir(join(root, "march"))).includes("all.pdf"));
+});
+
+test("a difference between the bills and the ledger does not pass as rounding", async () => {
+  const { out } = await run(["bill", "--all", "--draft", ...MARCH]);
+  assert.not.match(out, "not billed");
+  const ledgerCents = Math.round(100 * Number(/other accounts +(\S+)/.exec(out)?.[1]));
+  const missingFrom = (some: readonly Bill[]) => {
+    const planned = some.map((bill) => ({ standing: "issued" as const, bill }));
+    const { check } = billsPreview({ bills: planned, ledgerCents, unread: [] }, { digits: 2 });
+    return check.ledgerCents + check.billRoundingCents - check.billedCents;
+  };
+  const left = issued[0]?.figures.totalCents ?? 0;
+  assert.is(missingFrom(issued), 0);
+  assert.ok(Math.abs(left) > 1 && Math.abs(missingFrom(issued.slice(1)) - left) <= 1);
 });
 
 test("a successor's statement does not include the household that had its name", async () => {

@@ -88,7 +88,7 @@ async function confirm({ dependencies: { terminal } }: StreetSession, { yes, jso
 }
 
 function billLines(street: StreetAccounts, plan: StreetBillPlan, { draft }: Flags): readonly string[] {
-  const rows = billsPreview(plan).bills.map(
+  const rows = billsPreview(plan, street.settings).bills.map(
     ({ standing, number, corrects, account, wh, totalCents, openCents }) => [
       `${draft && standing === "new" ? "draft" : number}${corrects === null ? "" : ` (corrects ${corrects})`}${standing === "new" ? "" : `, ${standing}`}`,
       householdText(street, householdOf(street, account)),
@@ -101,9 +101,11 @@ function billLines(street: StreetAccounts, plan: StreetBillPlan, { draft }: Flag
 }
 
 function checkLines(street: StreetAccounts, plan: StreetBillPlan): readonly string[] {
-  const { ledgerCents, billRoundingCents, billedCents } = billsPreview(plan).check;
+  const { ledgerCents, billRoundingCents, billedCents } = billsPreview(plan, street.settings).check;
+  const differenceCents = billedCents - ledgerCents - billRoundingCents;
   const rows = [
     ["supplier, fees and the street's other accounts", centsText(street, ledgerCents)],
+    ...(differenceCents === 0 ? [] : [["not billed", centsText(street, differenceCents)]]),
     ["rounding of bills", centsText(street, billRoundingCents)],
     ["total of all bills", centsText(street, billedCents)],
   ];
