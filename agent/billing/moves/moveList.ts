@@ -13,7 +13,7 @@ import type { IntervalIndex } from "../../core/units.ts";
 import { localText, pointName, type SiteAccounts } from "../accounts/siteAccounts.ts";
 import { intervalOf } from "../accounts/typedValues.ts";
 import { type DateOrder, dateReader, type Parsed } from "../payments/valueParsers.ts";
-import { type Move, parseAccount, parseFlat, type Take, typedMove } from "./typedMove.ts";
+import { type Move, parseAccount, parseFlat, type Take, typedMove, typedTenant } from "./typedMove.ts";
 
 const HEADINGS = {
   flat: ["point", "pitch", "berth", "wohnung", "platz"],
@@ -80,15 +80,17 @@ export function parseMoveList(
     const move = isOnlyOut ? null : typedMove(siteAccounts, textsOf(row), take, readDate);
     if (move !== null && take("flat", unlessTaken(moves, move, row.cells.flat))) moves.push(move);
     const isOut = row.cells.until !== "" && (isOnlyOut || move !== null);
-    return { take, out: isOut ? moveOutOf(siteAccounts, row, move?.from ?? null, take, readDate) : null };
+    const out = isOut ? moveOutOf(siteAccounts, row, move?.from ?? null, take, readDate) : null;
+    return { take, out, tenant: isOnlyOut ? leavingTenantOf(row, take) : {} };
   });
   const tenancies = moves.reduce(withTenancy, siteAccounts.tenancies);
-  const vacancies = movesOut.flatMap(
-    ({ take, out }) => (out && take("last day", vacancyAfter(siteAccounts, tenancies, out))) ?? [],
-  );
+  const endings = movesOut.flatMap(({ take, out, tenant }) => {
+    const vacancy = out && take("last day", vacancyAfter(siteAccounts, tenancies, out));
+    return out && vacancy ? [...restated(tenancies, out, tenant), ...vacancy] : [];
+  });
   if (faults.length > 0) throw new ConfigError("TABLE_INVALID", name, faults);
   const named = columns.map(({ heading, readAs }) => ({ heading, readAs: MEANINGS[readAs ?? ""] ?? readAs }));
-  return { moves: [...moves, ...vacancies], columns: named, guessedEncoding };
+  return { moves: [...moves, ...endings], columns: named, guessedEncoding };
 }
 
 function faultRecorder(faults: ConfigFault[], line: number): Take {
@@ -119,6 +121,28 @@ function unlessTaken(moves: readonly Move[], move: Move, flat: string): Parsed<M
     : { value: move };
 }
 
+/** Reads the name and the forwarding address from a row that has a last day but no first day. */
+function leavingTenantOf(row: Row, take: Take): Move["tenant"] {
+  if (row.cells.register !== "")
+    take("register", {
+      message: "is the reading on a first day, which this row does not have",
+      fix: "give it in a row of the next tenant, or of the account vacant",
+    });
+  return typedTenant(textsOf(row), take);
+}
+
+/** Repeats the tenancy that ends, so that the tenant's details are checked and stored as for any move. */
+function restated(
+  tenancies: readonly Tenancy[],
+  { point, account, last }: MoveOut,
+  tenant: Move["tenant"],
+): readonly Move[] {
+  const held = tenancies.findLast(
+    (one) => one.point === point && one.account === account && one.from <= last,
+  );
+  return held === undefined || Object.keys(tenant).length === 0 ? [] : [{ ...held, register: null, tenant }];
+}
+
 /** A tenancy includes the whole of its last day, unless the cell also gives a time. */
 function moveOutOf(
   siteAccounts: SiteAccounts,
@@ -147,10 +171,14 @@ function vacancyAfter(
   if (movedIn !== null && end <= movedIn)
     return { message: "is before the first day", fix: "check both days" };
   const holders = [last - 1, last].map((at) => holderAt(tenancies, point, at));
-  if (!holders.includes(account))
+  // The next tenant may take over on the last day, but a vacancy must not shorten that day.
+  const isVacant = holders[1] === HOUSE && account !== HOUSE && last < end;
+  if (isVacant || !holders.includes(account))
     return {
       message: `is ${localText(siteAccounts, last)}, when ${pointName(siteAccounts, point)} belongs to account ${holders[1]} and not to ${account}`,
-      fix: "check the last day, and the first day of the next tenant",
+      fix: isVacant
+        ? "to extend a tenancy that has a last day, add a row that begins on the first vacant day"
+        : "check the last day, and the first day of the next tenant",
     };
   const isHandedOver = tenancies.some(
     (one) => one.point === point && one.account !== account && last <= one.from && one.from <= end,

@@ -35,12 +35,17 @@ export function typedMove(
   const account = take("account", parseAccount(texts.to ?? ""));
   const from = take("day", intervalOf(siteAccounts, texts.on ?? "", readDate));
   const register = texts.register ? take("register", parseRegister(texts.register)) : null;
-  const name = take("name", parseTenantText(texts.name ?? ""));
-  const address = take("address", parseTenantText(texts.address ?? ""));
-  const tenant = { ...(name && { name }), ...(address && { address }) };
+  const tenant = typedTenant(texts, take);
   return point === null || account === null || from === null
     ? null
     : { point, account, from, register, tenant };
+}
+
+/** Returns the tenant's name and address, as far as they are given. */
+export function typedTenant(texts: MoveTexts, take: Take): Move["tenant"] {
+  const name = take("name", parseTenantText(texts.name ?? ""));
+  const address = take("address", parseTenantText(texts.address ?? ""));
+  return { ...(name && { name }), ...(address && { address }) };
 }
 
 /** Finds a flat by its name, however that is spelt. */

@@ -36,6 +36,25 @@ test("a flat is vacant from the day after the tenant's last day, unless the next
     const path = await house.file(`${OUT}\n${first}\n`);
     await house.ok(`site move --file ${path}`);
     assert.match(await house.ok(`site move --file ${path}`), "no changes");
+
+    const later = await previewOf(house, OUT, first.replace("31.03.", "01.04."));
+    assert.match(later.error, /belongs to account house and not to 0041.*first vacant day/);
+    assert.equal(await movesOf(OUT, "Flat 1;41;;01.04.2027;01.04.2027"), [
+      "flat-1 2027-04-01 0041",
+      "flat-1 2027-04-02 house",
+    ]);
+  }));
+
+test("a row with only a last day stores the forwarding address, and drops no other cell in silence", () =>
+  withBilledHouse(async (house) => {
+    const headings = `${OUT};Adresse;Zählerstand`;
+    const errorOf = async (row: string) => (await previewOf(house, headings, row)).error;
+    await house.ok(`site move --file ${await house.file(`${headings}\nFlat 1;41;A;01.01.2027;;Altweg 1;`)}`);
+    assert.match(await errorOf("Flat 1;41;B;;31.03.2027;;"), "account 0041 belongs to A, not to B");
+    assert.match(await errorOf("Flat 1;41;A;;31.03.2027;;4711"), /register is the reading on a first day/);
+    await house.ok(`site move --file ${await house.file(`${headings}\nFlat 1;41;A;;31.03.2027;Neuweg 2;`)}`);
+    const tenants: Record<string, Tenant | undefined> = await readTenants(house.directory);
+    assert.is(tenants["0041"]?.address, "Neuweg 2");
   }));
 
 test("a last day that contradicts the list or the ledger is refused with its line", () =>
