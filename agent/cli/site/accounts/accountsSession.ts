@@ -16,11 +16,15 @@ import { BILL_FILE_NAME, type BillSettings, readBillSettings } from "../../../co
 import { LocalTime } from "../../../config/policy/localTime.ts";
 import { equalBytes } from "../../../core/bytes.ts";
 import { holderOf } from "../../../core/ledger/state/successions.ts";
-import { GRID_ADMIN, type Transaction } from "../../../core/ledger/state/transaction.ts";
+import {
+  GRID_ADMIN,
+  MAX_WAITING_PER_SIGNER,
+  type Transaction,
+} from "../../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../../core/ledger/transactions/validateTransaction.ts";
 import { currencyOf } from "../../../core/market/policy.ts";
 import { isSiteAccount } from "../../../core/market/siteAccount.ts";
-import { type AccountStep, accountStepText } from "../../../core/site/accountSteps.ts";
+import { type AccountStep, accountStepText, MAX_STEPS } from "../../../core/site/accountSteps.ts";
 import type { Identity } from "../../../ports/signer.ts";
 import type { CliDependencies } from "../../dependencies.ts";
 import { CliError } from "../../failures/cliError.ts";
@@ -145,6 +149,7 @@ export async function signAndSubmit(
   steps: readonly AccountStep[],
   onConsent?: () => Promise<unknown>,
 ): Promise<readonly Transaction[]> {
+  printLines(session, durationLines(session, steps));
   const signer = steps.length === 0 ? null : await confirmedSigner(session);
   await onConsent?.();
   if (signer === null) return [];
@@ -153,6 +158,17 @@ export async function signAndSubmit(
     byCashier: session.flags.cashierKeys !== undefined,
     untilSettled: (sequence) => untilSettled(session, sequence),
   });
+}
+
+/** Says how long the command has to run if the steps need more than the next block. */
+function durationLines({ siteAccounts }: AccountsSession, steps: readonly AccountStep[]): readonly string[] {
+  const perBlock = MAX_STEPS * MAX_WAITING_PER_SIGNER;
+  const waits = Math.ceil(steps.length / perBlock) - 1;
+  if (waits < 1) return [];
+  const minutes = Math.ceil((waits * siteAccounts.genesis.intervalMs) / 60_000);
+  return [
+    `note: a block takes ${perBlock} of these ${steps.length} entries, so this command runs for about ${minutes} min`,
+  ];
 }
 
 /**
