@@ -3,14 +3,15 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Command } from "commander";
 import type { TransactionView } from "../../api/governance.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
+import { storePendingTransaction } from "../../config/stored/pendingTransactions.ts";
 import { readBlock } from "../../core/ledger/blocks/block.ts";
-import { transactionId } from "../../core/ledger/state/transaction.ts";
+import { encodeTransaction, GRID_ADMIN, transactionId } from "../../core/ledger/state/transaction.ts";
 import { PUT_TO_VOTE } from "../../core/ledger/transactions/council/applyCouncilAct.ts";
 import { height } from "../../core/units.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { readTransactionFile } from "../terminal/files.ts";
+import { type AgentFlags, agentOf, placesOf, withAgentOptions } from "../options/gatewayOption.ts";
+import { readTransactionFile, TRANSACTION_FILE } from "../terminal/files.ts";
 import { print, waitingText } from "../terminal/print.ts";
 
 type Flags = AgentFlags & { readonly wait?: boolean };
@@ -40,7 +41,31 @@ export function submitCommand(dependencies: CliDependencies): Command {
 
 async function submit(path: string, flags: Flags, dependencies: CliDependencies): Promise<void> {
   const bytes = await readTransactionFile(path);
-  await submitAndReport(flags, dependencies, (agent) => agent.submit(bytes));
+  await submitAndReport(flags, dependencies, async (agent) => {
+    const view = await agent.submit(bytes);
+    // The transaction is submitted, so a user who may not write to the data directory only gets a warning.
+    await saveForLoneVoter(bytes, agent, flags, dependencies).catch(() =>
+      dependencies.terminal.error(
+        "edso: warning: the transaction could not be saved; submit it again if the agent restarts before the next block\n",
+      ),
+    );
+    return view;
+  });
+}
+
+/** Saves a transaction of which no other voter has a copy, because it would be lost when the agent restarts. */
+async function saveForLoneVoter(
+  bytes: Uint8Array,
+  agent: Agent,
+  flags: Flags,
+  dependencies: CliDependencies,
+): Promise<void> {
+  const read = TRANSACTION_FILE.validate(bytes);
+  if (flags.socket !== undefined || read.kind !== "accept") return;
+  const [{ signer, sequence }, { neighbours = [] }] = [read.value.transaction, await agent.status()];
+  if (signer !== GRID_ADMIN || neighbours.some(({ isVoter }) => isVoter)) return;
+  const { dataDirectory } = placesOf(flags, dependencies);
+  await storePendingTransaction(dataDirectory, sequence, encodeTransaction(read.value));
 }
 
 /**

@@ -122,6 +122,10 @@ test("saves the transaction of a lone voter, but not one that the gateway refuse
     await signed(office, ...payment, ...AS_ADMIN);
     const [saved] = await readPendingTransactions(office.file("."));
     assert.equal([saved?.name, saved?.read.kind], ["1.tx", "accept"]);
+    await run(office, [...issue(3), "--out", office.file("a.tx")]);
+    assert.is((await run(office, ["submit", office.file("a.tx")])).error, "");
+    const [, submitted] = await readPendingTransactions(office.file("."));
+    assert.equal([submitted?.name, submitted?.read.kind], ["2.tx", "accept"]);
   }));
 
 test("writes a file with --out, and does not mix offline options with a gateway", () =>
