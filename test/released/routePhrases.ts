@@ -121,7 +121,7 @@ async function requestPhrases(route: Route): Promise<Surface> {
     Object.assign(context.req, { json: async () => 0, query: () => query });
     return handler(context, next);
   });
-  const schema = await rejectingSchema(() => app.request(path, { method }));
+  const schema = await rejectingSchema(() => app.request(path, { method }, { incoming: {} }));
   return {
     ...(schema === null ? {} : settingPhrases(schema, `the request of ${nameOf(route)}`)),
     ...Object.fromEntries(keys.map((key) => [`setting ${key} of the query of ${nameOf(route)}`, ""])),

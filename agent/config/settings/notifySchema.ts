@@ -17,6 +17,7 @@ export const notifySchema = z
       }),
     format: z.enum(["ntfy", "webhook"]).meta({
       description: "Whether the URL takes plain text with ntfy's headers, or JSON.",
+      examples: ["ntfy"],
     }),
     tokenFile: z
       .string()

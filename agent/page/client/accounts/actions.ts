@@ -141,7 +141,7 @@ function withFile<Result>(
 async function signature(purpose: string): Promise<object> {
   const { secret, keyFile, accounts } = state;
   const needsFile = accounts?.signer === "key-file";
-  if (secret === "" || (needsFile && keyFile === null)) throw new Refused("PAGE_SECRET_MISSING");
+  if (secret === "" || (needsFile && keyFile === null)) throw new Refused("secretMissing");
   const sealedKey = needsFile && keyFile !== null ? await keyFileText(keyFile) : undefined;
   if (sealedKey === null) throw new Refused("ADMIN_KEY_FOREIGN");
   return { sealedKey, secret: await encrypted(boundPassphrase(purpose, secret)) };

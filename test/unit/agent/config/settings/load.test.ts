@@ -74,8 +74,13 @@ sound("parses the environment variable of every numeric setting as a number", as
     await writeFile(path, SOUND);
     const numbers = environmentSettings().filter(({ type }) => type === "integer");
     assert.ok(numbers.length >= 3);
+    const required = {
+      EDSO_MQTT_URL: "mqtt://127.0.0.1",
+      EDSO_NOTIFY_URL: "http://127.0.0.1/a",
+      EDSO_NOTIFY_FORMAT: "ntfy",
+    };
     for (const { variable, path: keys } of numbers) {
-      const config = loadConfig(path, { EDSO_MQTT_URL: "mqtt://127.0.0.1", [variable]: "30" });
+      const config = loadConfig(path, { ...required, [variable]: "30" });
       assert.is(
         keys.reduce<unknown>((value, key) => (value as Record<string, unknown>)[key], config),
         30,
