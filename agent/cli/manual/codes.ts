@@ -9,6 +9,7 @@ import { print } from "../terminal/print.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { wrapped } from "../terminal/text.ts";
 import { markdownTable } from "./markdownTable.ts";
+import { missingReasonText } from "./missingReasons.ts";
 
 const PAGE_HEAD = `# Error codes
 
@@ -25,7 +26,8 @@ export function codesCommand(dependencies: BaseDependencies): Command {
     .addOption(new Option("--markdown", "print all codes as a Markdown page").conflicts("json"))
     .action((given: string | undefined, flags: { readonly json?: boolean; readonly markdown?: boolean }) => {
       if (flags.markdown) return terminal.out(codesPage());
-      const names = codesLike(given ?? "");
+      const names =
+        given !== undefined && missingReasonText(given) !== null ? [given] : codesLike(given ?? "");
       const codes = names.map((code) => ({ code, exit: null, ...textOf(code) }));
       const view: CodesView = { schema: "edso.codes/1", codes };
       print(flags, dependencies, view, () => names.map((code) => codeEntryText(code, terminal)).join(""));
@@ -55,7 +57,7 @@ export function codeEntryText(code: string, { columns }: Terminal, indent = ""):
 }
 
 function textOf(code: string): CodeText {
-  return codeText(code) ?? CODES.UNEXPECTED;
+  return codeText(code) ?? missingReasonText(code) ?? CODES.UNEXPECTED;
 }
 
 function codesPage(): string {

@@ -4,6 +4,7 @@ import * as assert from "uvu/assert";
 import { COMMAND_GROUPS, COMMANDS } from "../../../../agent/cli/commands.ts";
 import { commandTree } from "../../../../agent/cli/manual/commandTree.ts";
 import { EXAMPLES } from "../../../../agent/cli/manual/examples.ts";
+import { MISSING_REASONS } from "../../../../agent/core/metering/reading.ts";
 import { edso } from "../../../support/cliWorld.ts";
 import { edsoArguments, inertProgram, usageFault } from "../../../support/commandLines.ts";
 
@@ -53,6 +54,11 @@ test("a renamed command or option shows the same help under both names", async (
 
 test("an error code is found in lower case and with hyphens", async () => {
   assert.match((await edso(["codes", "driver-crc"])).out, /^DRIVER_CRC: /);
+});
+
+test("every reason for a missing reading is explained", async () => {
+  for (const reason of MISSING_REASONS)
+    assert.match((await edso(["codes", reason])).out, new RegExp(`^${reason.replaceAll("-", ".")}: `, "i"));
 });
 
 for (const page of ["cli", "configuration"])
