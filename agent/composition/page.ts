@@ -21,6 +21,7 @@ import { codeOf } from "../page/pageError.ts";
 import type { PageModules } from "../page/pageModules.ts";
 import { type ListenTarget, PageServer } from "../page/pageServer.ts";
 import type { AgentState } from "../page/pageState.ts";
+import { isFailedDisk } from "../page/pageStore.ts";
 import { serialPorts } from "../page/serialPorts.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { MeterReadOut } from "../ports/meter.ts";
@@ -77,9 +78,7 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
     await stop();
     throw error;
   });
-  // Create the setup code now, so that `edso street code` and status.txt can show it to the person who has to
-  // enter it.
-  const code = showShortCode(await modules.claimCode());
+  const code = await shownSetupCode(modules);
   logger.info("page.listening", { port: page.port });
   const withdraw = place.kind === "own" ? announce(page.port, place.address, logger) : null;
   const end = async () => {
@@ -89,8 +88,21 @@ export async function startPage(run: PageRun, dependencies: LineTools & GatewayT
   return {
     done: page.idle.then(end),
     stop: end,
-    welcome: place.kind === "own" ? { port: page.port, code } : null,
+    welcome: place.kind === "own" && code !== null ? { port: page.port, code } : null,
   };
+}
+
+/**
+ * Creates the setup code at the start, so that `edso street code` and status.txt can show it. Returns null if a
+ * failed disk cannot store it, because the web UI must still run to report that fault.
+ */
+async function shownSetupCode({ claimCode }: Pick<PageModules, "claimCode">): Promise<string | null> {
+  try {
+    return showShortCode(await claimCode());
+  } catch (error) {
+    if (isFailedDisk(error)) return null;
+    throw error;
+  }
 }
 
 /** Returns the settings that the web UI uses. It also runs with a broken configuration, in order to report it. */

@@ -35,7 +35,8 @@ export class PageStore {
   }
 
   /**
-   * Loads the state. A missing or damaged file is replaced with a new one, which signs out every device.
+   * Loads the state. A missing or damaged file is replaced with a new one, which signs out every device. If
+   * the disk has failed, the new state stays in memory, so that the web UI can report the fault.
    *
    * @throws PageError `PAGE_MEMORY_UNWRITABLE`
    */
@@ -50,7 +51,9 @@ export class PageStore {
       sessionKey: randomBytes(KEY_BYTES).toString("hex"),
       terms: null,
     });
-    await memory.#write();
+    await memory.#write().catch((error: Error) => {
+      if (!isFailedDisk(error.cause)) throw error;
+    });
     return memory;
   }
 
@@ -104,6 +107,11 @@ export class PageStore {
       throw new PageError("PAGE_MEMORY_UNWRITABLE", { path }, cause);
     });
   }
+}
+
+/** Returns true for a system error that means a read-only, full or broken disk. */
+export function isFailedDisk(error: unknown): boolean {
+  return error instanceof Error && "code" in error && ["EROFS", "ENOSPC", "EIO"].includes(String(error.code));
 }
 
 function parsed(text: string): unknown {
