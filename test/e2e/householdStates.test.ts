@@ -114,6 +114,7 @@ test("it says what is missing, keeps the last figure with its age, and never use
       [
         { clock: "unsynchronised", health: healthWith(["error", "CLOCK_NOT_SET"]) },
         "The clock is not synchronised",
+        "Set the clock",
       ],
     ];
     for (const [status, ...texts] of states) {

@@ -1,5 +1,8 @@
 /** Selects the single most important notice to show above the dashboard's figures. */
 import { type Child, h } from "../dom.ts";
+import { language } from "../locale.ts";
+import { deGateway } from "../texts/deGateway.ts";
+import { enGateway } from "../texts/enGateway.ts";
 import { intervalText } from "./components.ts";
 import { isLost, type LastEvent, type Live, liveOf } from "./live.ts";
 import { amount, energy, t, unitWord } from "./messages.ts";
@@ -19,12 +22,18 @@ export function noticeOf(status: LastEvent | null, tab: string): Child {
   const [worst] = status.health;
   if (worst?.state === "bad") {
     const { bad, means } = t.parts[worst.part];
-    return box("bad", bad, means, h("a", { href: "#/health" }, t.health.todo));
+    const todo = h("a", { href: "#/health" }, t.health.todo);
+    return box("bad", bad, means, worst.part === "clock" ? [todo, " ", clockLink()] : todo);
   }
   const live = liveOf(status);
   if (live === null) return null;
   if (tab !== "now") return tab === "money" && noPrices(live);
   return order(live) ?? vote(live) ?? records(live) ?? noPrices(live) ?? credit(live) ?? calm(live);
+}
+
+/** Returns the link to the page on which the owner can give the gateway the time of this device. */
+export function clockLink(): Child {
+  return h("a", { href: "#/gateway" }, (language === "de" ? deGateway : enGateway).clock.title);
 }
 
 function noPrices(live: Live): Child {

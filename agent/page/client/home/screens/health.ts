@@ -5,6 +5,7 @@ import { quiet } from "../../formControls.ts";
 import { head, icon, lead, settledText } from "../components.ts";
 import { isLost, type LastEvent, liveOf } from "../live.ts";
 import { age, number, t } from "../messages.ts";
+import { clockLink } from "../notices.ts";
 import { noPricesText } from "./prices.ts";
 
 const GIGABYTE = 1e9;
@@ -45,6 +46,7 @@ function part({ part, state, since, causes }: FindingView, status: LastEvent): C
     h("p", { class: "quiet" }, factOf(part, status), " ", began),
     state === "bad" && [h("p", {}, texts.means), h("p", {}, h("b", {}, `${t.health.todo}: `), texts.todo)],
     part === "prices" && state !== "well" && h("a", { class: "button", href: "#/prices" }, t.prices.set),
+    part === "clock" && state === "bad" && h("p", {}, clockLink()),
     causes.map(({ code, what, next }) =>
       h("p", { class: "quiet", lang: "en" }, h("b", {}, code), what !== null && ` ${what}: ${next}`),
     ),
