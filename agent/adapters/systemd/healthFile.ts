@@ -11,6 +11,8 @@ import type { Logger } from "../../ports/logger.ts";
 const BATCH_MS = 200;
 /** After a burst of this many writes, good news waits for its turn. That allows about 300 writes a day. */
 const WRITES = { burst: 30, everyMs: 300_000 } as const;
+/** A fault's sentence can change after it has begun, as when the meters of a missing port fall silent in turn. */
+const REVIEW_MS = 30_000;
 const MAX_FAULTS = 30;
 const NO_FAULTS = "[]";
 
@@ -23,6 +25,8 @@ export function keepHealthFile(
   let written: string | null = null;
   let paidAtMs = clock.monotonicMs();
   let cancel: Cancel = () => {};
+  let cancelReview: Cancel = () => {};
+  let isStopped = false;
   let writing = Promise.resolve();
   const write = async () => {
     const faults = ((await view.status()).health?.faults ?? []).filter(({ severity }) => severity !== "info");
@@ -35,9 +39,12 @@ export function keepHealthFile(
     await rename(`${path}.new`, path);
     written = text;
     paidAtMs = Math.max(paidAtMs, clock.monotonicMs()) + WRITES.everyMs;
+    cancelReview();
+    if (text !== NO_FAULTS && !isStopped) cancelReview = clock.after(REVIEW_MS, () => writeIn(0));
   };
   const writeIn = (delayMs: number): void => {
     cancel();
+    if (isStopped) return;
     cancel = clock.after(delayMs, () => {
       writing = writing.then(write).catch((error: unknown) => logger.error("health.not-written", error));
     });
@@ -45,7 +52,9 @@ export function keepHealthFile(
   writeIn(0);
   const unsubscribe = view.onHealthChange(() => writeIn(BATCH_MS));
   return () => {
+    isStopped = true;
     unsubscribe();
     cancel();
+    cancelReview();
   };
 }

@@ -1,5 +1,5 @@
 /** The file from which status.txt takes the agent's faults. */
-import { existsSync, mkdirSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -25,6 +25,18 @@ test("passes errors and warnings on to status.txt, but no notes", () =>
       agentProblems(root).map(({ why }) => /\((\w+)\)/.exec(why)?.[1]),
       ["DISK_READ_ONLY"],
     );
+  }));
+
+test("takes up a fault that has changed although nothing began or ended", () =>
+  withTemporaryDirectory(async (root) => {
+    const [path, clock] = [join(root, "health.json"), new FakeClock()];
+    let health = healthWith(["warning", "DRIVER_PORT_GONE"]);
+    const view = { status: async () => ({ ...statusAt(1), health }), onHealthChange: () => () => {} };
+    const stop = keepHealthFile(path, view, { clock, logger: eventLog() });
+    while (!existsSync(path)) await clock.advance(1);
+    health = healthWith(["error", "DRIVER_PORT_GONE"]);
+    while (!readFileSync(path, "utf8").includes('"error"')) await clock.advance(1_000);
+    stop();
   }));
 
 test.run();
