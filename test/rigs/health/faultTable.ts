@@ -4,6 +4,7 @@ import { mkdirSync, renameSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { StatusView } from "../../../agent/api/status.ts";
 import { figureTable } from "../../../agent/cli/terminal/text.ts";
 import { intervalAt } from "../../../agent/core/metering/interval.ts";
 import { unixMs } from "../../../agent/core/units.ts";
@@ -30,6 +31,8 @@ const INTERVAL_MS = 900_000;
 /** With the house's own meters, this many flats nearly fill one bus. */
 const FLATS = 20;
 const HEALTHY_WITHIN_MS = 180_000;
+/** No fault is caused this close to a boundary, because a full bus is then not polled. */
+const BOUNDARY_MS = { before: 45_000, after: 15_000 } as const;
 
 /** Runs all faults. It passes if every place shows every fault within 30 s. */
 export async function faultTable(street: HomesStreet, lab: Lab, signal: AbortSignal): Promise<Totals> {
@@ -210,16 +213,25 @@ async function healthy(gateways: readonly Gateway[], { signal }: Scene): Promise
   const untilMs = performance.now() + HEALTHY_WITHIN_MS;
   for (;;) {
     await sleep(2_000, undefined, { signal });
-    const all = await Promise.all(gateways.map((gateway) => gateway.health()));
-    const isGreen = all.every(
-      (health) => health?.verdict === "ok" && !health.faults.some(({ code }) => code === "PEERS_CONNECTING"),
-    );
-    const isQuiet = isGreen && gateways.every(({ states }) => states.get("problem") === "OFF");
+    if ((Date.now() + BOUNDARY_MS.before) % INTERVAL_MS < BOUNDARY_MS.before + BOUNDARY_MS.after) continue;
+    const all = await Promise.all(gateways.map((gateway) => gateway.status()));
+    const isQuiet = all.every(isReady) && gateways.every(({ states }) => states.get("problem") === "OFF");
     const pages = isQuiet
       ? await Promise.all(gateways.map((one) => one.run("curl", "-s", `${PAGE}/metrics`)))
       : [""];
     if (pages.every((text) => /^edso_healthy 1$/m.test(text))) return;
     if (performance.now() > untilMs)
-      throw new Error(`the gateways did not become healthy: ${JSON.stringify(all)}`);
+      throw new Error(
+        `the gateways did not become healthy: ${JSON.stringify(all.map((one) => one?.health))}`,
+      );
   }
+}
+
+/** Every meter must have been read, because `edso doctor` takes a long time to test one that has not. */
+function isReady(status: StatusView | undefined): boolean {
+  if (status?.health?.verdict !== "ok") return false;
+  return (
+    !status.health.faults.some(({ code }) => code === "PEERS_CONNECTING") &&
+    [...status.meters, ...(status.points ?? [])].every(({ state }) => state === "measured")
+  );
 }

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { parse, stringify } from "yaml";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
-import type { HealthView } from "../../../agent/api/health.ts";
+import type { StatusView } from "../../../agent/api/status.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { MOSQUITTO } from "../../support/mosquitto.ts";
 import { HomeProcess } from "../homes/process.ts";
@@ -48,7 +48,7 @@ export class Gateway {
     const clock = `--import=data:text/javascript,${encodeURIComponent(CLOCK_SWITCH)}`;
     const variables = [
       `RUNTIME_DIRECTORY=${this.root}/run/edso`,
-      `NODE_OPTIONS=${process.env.NODE_OPTIONS} ${clock}`,
+      `NODE_OPTIONS=${process.env.NODE_OPTIONS ?? ""} ${clock}`,
     ];
     const [args, logFile] = [["start", "--data", directory], join(directory, "log.jsonl")];
     this.agent = new HomeProcess({ inside: [...this.#inside, "env", ...variables], program, args, logFile });
@@ -73,10 +73,10 @@ export class Gateway {
     for (const child of this.#children) child.kill();
   }
 
-  /** Returns the agent's health, or undefined if it does not answer. */
-  async health(): Promise<HealthView | undefined> {
-    const status = agentClient(join(this.directory, "agent.sock"), { timeoutMs: 10_000 }).status();
-    return (await status.catch(() => undefined))?.health;
+  /** Returns the agent's status, or undefined if it does not answer. */
+  status(): Promise<StatusView | undefined> {
+    const agent = agentClient(join(this.directory, "agent.sock"), { timeoutMs: 10_000 });
+    return agent.status().catch(() => undefined);
   }
 
   /** Runs a command in the gateway's network, and returns its output whatever its exit status. */

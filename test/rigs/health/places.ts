@@ -1,6 +1,4 @@
 /** Causes one fault, and measures when each place that reports health shows it. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NowView } from "../../../agent/api/household/now.ts";
 import { gatewayFacts } from "../../../deploy/firstBoot/gatewayFacts.ts";
@@ -49,13 +47,16 @@ export const PLACES: Readonly<Record<string, Shows>> = {
     const text = await gateway.run("curl", "-s", `${PAGE}/metrics`);
     return /^edso_healthy 0$/m.test(text) && text.includes(`edso_faults{code="${code}"`);
   },
-  "Home Assistant": async ({ states, root }, code) => {
-    const faults: readonly Record<string, string>[] = JSON.parse(
-      readFileSync(join(root, "run/edso/health.json"), "utf8"),
+  // The sensor has the sentence of the worst fault, which may be a different one, and which may have changed.
+  "Home Assistant": async (gateway, code) => {
+    const { states, directory } = gateway;
+    const current = (await gateway.status())?.health?.faults ?? [];
+    const begun = eventsOf(directory).filter(({ event }) => event === "notice.begun");
+    const isCurrent = (wanted: string | undefined) => current.some((one) => one.code === wanted);
+    const isNamed = [...current, ...begun].some(
+      (one) => isCurrent(one.code) && one.says === states.get("health"),
     );
-    const isNamed =
-      faults.some((one) => one.code === code) && faults.some(({ says }) => says === states.get("health"));
-    return states.get("problem") === "ON" && isNamed;
+    return states.get("problem") === "ON" && isCurrent(code) && isNamed;
   },
 };
 
