@@ -55,7 +55,6 @@ export async function takePictures(
         Number(/\/Count (\d+)/.exec(pdf.toString("latin1"))?.[1]) <= 2,
       ]);
     }
-    await take("site-bill", "Electricity bill");
     while (page.exitCode === null && !(await fetch(url).catch(() => null))) await sleep(500);
     await tab.look(PHONE);
     await tab.go(url);
