@@ -9,6 +9,7 @@ import { balanceOf } from "../core/market/accounts.ts";
 import { creditLimitOf } from "../core/market/policy.ts";
 import type { AgentModules } from "../services/agentModules.ts";
 import type { Closers } from "../services/base/closers.ts";
+import { withEachDueVote } from "../services/notifications/dueVotes.ts";
 import { flatCreditReminders, ownCreditReminder } from "../services/notifications/lowCredit.ts";
 import { Notifier } from "../services/notifications/notifier.ts";
 import type { StartedAgent } from "../services/startAgent.ts";
@@ -29,7 +30,7 @@ export function startNotifications(
   notified: Notified,
   closers: Closers,
 ): void {
-  const { agent, clock, logger } = notified;
+  const { agent, clock, logger, self } = notified;
   const stopping = new AbortController();
   const faults = new Map<string, FaultView>();
   const unsubscribe = agent.view.onHealthChange(({ kind, fault }) => {
@@ -40,7 +41,10 @@ export function startNotifications(
   const tokenFile = notify.tokenFile && resolve(dataDirectory, notify.tokenFile);
   const notifier = new Notifier({
     sender: { street: agent.ledger.next.genesis.microgridId, gateway: name, timeText },
-    current: () => [...faults.values(), ...lowCredit()],
+    current: () => [
+      ...withEachDueVote([...faults.values()], agent.ledger.state.council?.open ?? [], self.id),
+      ...lowCredit(),
+    ],
     afterMs: notify.afterMinutes * MINUTE_MS,
     channel: httpChannel({ ...notify, tokenFile, stopped: stopping.signal }),
     store: sentNotificationFile(join(dataDirectory, "notified.json")),

@@ -102,7 +102,7 @@ function softwareFaults(facts: FaultFacts): readonly FoundFault[] {
   if (last?.code == null) return outdated;
   const failed: FoundFault = {
     code: last.code,
-    severity: last.state === "failed" ? "error" : "warning",
+    severity: "warning",
     part: "software",
     subject: null,
     says: sentence(`${last.what}: ${last.why}`),

@@ -2,7 +2,9 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { DisconnectionView } from "../../../../../agent/api/disconnections.ts";
 import type { FaultView } from "../../../../../agent/api/health.ts";
+import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import type { Notification, SentNotifications } from "../../../../../agent/ports/notifications.ts";
+import { withEachDueVote } from "../../../../../agent/services/notifications/dueVotes.ts";
 import {
   flatCreditReminders,
   ownCreditReminder,
@@ -103,6 +105,24 @@ test("a vote and low credit are sent at once and have no end, and other informat
   assert.equal(await pass(1, vote, credit), ["2 reminders"]);
   assert.equal(await pass(600, vote, credit, fault("METER_ASLEEP", "generation", "info")), []);
   assert.equal([await pass(60), await pass(1, credit)], [[], ["1 reminder"]]);
+});
+
+test("a second proposal gets a message while the vote on the first is still due", async () => {
+  const { world, pass } = await gateway();
+  const own = "own" as MemberId;
+  const due = (...numbers: number[]) =>
+    withEachDueVote(
+      [fault("VOTE_DUE", null, "info")],
+      [{ number: 3, yes: [], no: [own] }, ...numbers.map((number) => ({ number, yes: [], no: [] }))],
+      own,
+    );
+  await pass(5, ...due(4));
+  await pass(5, ...due(4, 5));
+  await pass(5, ...due(4));
+  assert.equal(
+    world.sent.map(({ events }) => events.map(({ subject }) => subject)),
+    [["4"], ["5"]],
+  );
 });
 
 test("200 silent flats give one message that fits into an ntfy notification", async () => {
