@@ -54,7 +54,7 @@ export function submit(ui: Ui, text: string, action: string, kind: "main" | "pla
   const isBusy = ui.busy === action;
   return h(
     "button",
-    { type: "submit", class: kind, "aria-disabled": isBusy && "true" },
+    { type: "submit", class: kind, "aria-disabled": ui.busy !== null && "true" },
     isBusy ? t.busy : text,
   );
 }

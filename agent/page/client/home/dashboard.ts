@@ -2,9 +2,6 @@
 import type { OwnerState } from "../../owner/ownerState.ts";
 import { type Child, draw, h } from "../dom.ts";
 import { quiet } from "../formControls.ts";
-import { language } from "../locale.ts";
-import { deGateway } from "../texts/deGateway.ts";
-import { enGateway } from "../texts/enGateway.ts";
 import { head, icon } from "./components.ts";
 import { homeName, isLost, type LastEvent, lastEvent, liveOf, maintainStream } from "./live.ts";
 import { isolateName, loadTexts, number, t } from "./messages.ts";
@@ -119,11 +116,10 @@ function top(status: LastEvent | null): Child {
 
 function foot(status: LastEvent | null): Child {
   const timeLapse = status?.street?.timeLapse ?? 1;
-  const { title } = (language === "de" ? deGateway : enGateway).own;
   return h(
     "footer",
     {},
-    h("p", {}, h("a", { class: "button link", href: "#/gateway" }, title)),
+    h("p", {}, h("a", { class: "button link", href: "#/gateway" }, t.thisGateway)),
     timeLapse > 1 && `${t.timeLapse(number(timeLapse))} `,
     t.foot,
   );

@@ -1,8 +1,5 @@
 /** Selects the single most important notice to show above the dashboard's figures. */
 import { type Child, h } from "../dom.ts";
-import { language } from "../locale.ts";
-import { deGateway } from "../texts/deGateway.ts";
-import { enGateway } from "../texts/enGateway.ts";
 import { intervalText } from "./components.ts";
 import { isLost, type LastEvent, type Live, liveOf } from "./live.ts";
 import { amount, energy, t, unitWord } from "./messages.ts";
@@ -33,7 +30,7 @@ export function noticeOf(status: LastEvent | null, tab: string): Child {
 
 /** Returns the link to the page on which the owner can give the gateway the time of this device. */
 export function clockLink(): Child {
-  return h("a", { href: "#/gateway" }, (language === "de" ? deGateway : enGateway).clock.title);
+  return h("a", { href: "#/gateway" }, t.setClock);
 }
 
 function noPrices(live: Live): Child {

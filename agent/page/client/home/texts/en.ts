@@ -9,6 +9,8 @@ const attempts = (count: number) => (count === 1 ? "1 attempt left" : `${count} 
 export const en = {
   title: "Your gateway",
   pages: "Pages",
+  thisGateway: "This gateway",
+  setClock: "Set the clock",
   screens: { now: "Now", history: "History", neighbours: "Neighbours", money: "Money", data: "My data", health: "Health" },
   states: { well: "All OK", unusual: "Warning", bad: "Action needed" },
   period: "Period",
