@@ -23,6 +23,7 @@ process.exitCode = await runRig({
 
 async function run({ only, pictures }: ReturnType<typeof read>) {
   await buildProgram();
+  if (pictures !== undefined) await mkdir(pictures, { recursive: true });
   const browser = await Chromium.start();
   const claims: MonthReader["claims"] = [];
   try {

@@ -46,7 +46,10 @@ async function setUp(reader: MonthReader, { keyFile, ownerCode, url }: MonthGate
   await tab.type("Enter");
   await tab.sees(keyFile === null ? "Balances" : "display");
   if (keyFile !== null) {
+    // A change of the fragment alone would make the page reload itself while the rig is reading it.
+    await tab.go("about:blank");
     await tab.go(`${url}/#/accounts`);
+    await tab.sees("Households");
   }
   const issuer = "Example Management\n1 Example Street, 12345 Exampletown";
   await reader.does("once", "Settings", ["Issuer", issuer], ["IBAN", OWN_IBAN], "Save");
