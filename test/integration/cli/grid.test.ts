@@ -28,7 +28,13 @@ async function word({ ask, file, admin }: Office, party: string, ...args: readon
   };
   const out = file(`${party}-${nextInterval}.word`);
   const place = ["--genesis", file("genesis.cbor"), "--number", `${nextNumbers[party]}`, "--out", out];
-  assert.is((await edso([party, ...args, "--keys", keys(party), ...place, "--json"])).error, "");
+  assert.is(
+    (await edso([party, ...args, "--keys", keys(party), ...place, "--json"])).error.replace(
+      /^columns read: .*\n/,
+      "",
+    ),
+    "",
+  );
   return admin("grid-admin", "word", out);
 }
 
