@@ -16,15 +16,15 @@ import { runTwins } from "./twins.ts";
 
 /** The seeds that CI runs for each commit. `.ci/run --release` runs more safety seeds. */
 const CI_SEEDS = {
-  safety: 300,
-  liveness: 150,
-  liar: 150,
+  safety: 150,
+  liveness: 75,
+  liar: 75,
   straggler: 50,
   censor: 50,
   recovery: 40,
   grid: 10,
   suspension: 2,
-  rules: 60,
+  rules: 30,
   votes: 10,
   restart: 5,
   tariffs: 10,

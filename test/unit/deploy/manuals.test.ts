@@ -20,7 +20,7 @@ test("has no relative link that leads outside the package", () =>
 
 test("has broken links if the changelog, the licence or a picture is missing", () =>
   withPackagedManual((folder) => {
-    for (const file of ["CHANGELOG.md", "LICENSE", "docs/pictures/site-bill.png"]) {
+    for (const file of ["CHANGELOG.md", "LICENSE", "docs/pictures/bill-pdf.png"]) {
       rmSync(join(folder, file));
       assert.ok(
         brokenLinks(folder).some((link) => link.endsWith(` links to ${file}`)),
