@@ -40,6 +40,7 @@ for (const [name, aheadMs] of [
       clockAheadMs: { dep1: aheadMs },
     });
     assert.is(status.clock, "peers");
+    assert.is(status.health?.faults.find(({ part }) => part === "clock")?.code, "CLOCK_FROM_PEERS");
     assert.ok(readings.length >= 4, `${readings.length} readings`);
     for (const { time, content } of readings) {
       assert.is(time, "peers");
