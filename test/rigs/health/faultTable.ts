@@ -15,7 +15,7 @@ import { DEPENDENCIES, startHouseholdLine } from "../chaos/simulatedMeters.ts";
 import type { Lab } from "../homes/lab.ts";
 import type { HomesStreet } from "../homes/street.ts";
 import type { Totals } from "../rig.ts";
-import { Gateway, PAGE } from "./gateway.ts";
+import { Gateway } from "./gateway.ts";
 import { measure, PLACES, type Row } from "./places.ts";
 
 type Closers = (() => unknown)[];
@@ -216,9 +216,7 @@ async function healthy(gateways: readonly Gateway[], { signal }: Scene): Promise
     if ((Date.now() + BOUNDARY_MS.before) % INTERVAL_MS < BOUNDARY_MS.before + BOUNDARY_MS.after) continue;
     const all = await Promise.all(gateways.map((gateway) => gateway.status()));
     const isQuiet = all.every(isReady) && gateways.every(({ states }) => states.get("problem") === "OFF");
-    const pages = isQuiet
-      ? await Promise.all(gateways.map((one) => one.run("curl", "-s", `${PAGE}/metrics`)))
-      : [""];
+    const pages = isQuiet ? await Promise.all(gateways.map((one) => one.metrics())) : [""];
     if (pages.every((text) => /^edso_healthy 1$/m.test(text))) return;
     if (performance.now() > untilMs)
       throw new Error(

@@ -73,6 +73,13 @@ export class Gateway {
     for (const child of this.#children) child.kill();
   }
 
+  /** Returns the metrics from the web UI. A site shows them only with an API key, so its agent is asked directly. */
+  async metrics(): Promise<string> {
+    const text = await this.run("curl", "-s", `${PAGE}/metrics`);
+    if (!text.startsWith("{")) return text;
+    return this.run("curl", "-s", "--unix-socket", `${this.directory}/agent.sock`, "http://edso/metrics");
+  }
+
   /** Returns the agent's status, or undefined if it does not answer. */
   status(): Promise<StatusView | undefined> {
     const agent = agentClient(join(this.directory, "agent.sock"), { timeoutMs: 10_000 });

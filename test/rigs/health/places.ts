@@ -44,7 +44,7 @@ export const PLACES: Readonly<Record<string, Shows>> = {
   },
   log: async ({ directory }, code) => isLogged(directory, code),
   metrics: async (gateway, code) => {
-    const text = await gateway.run("curl", "-s", `${PAGE}/metrics`);
+    const text = await gateway.metrics();
     return /^edso_healthy 0$/m.test(text) && text.includes(`edso_faults{code="${code}"`);
   },
   // The sensor has the sentence of the worst fault, which may be a different one, and which may have changed.
