@@ -17,6 +17,7 @@ import { MESSAGES } from "./messages.ts";
 import { METERS } from "./meters.ts";
 import { PROOFS } from "./proofs.ts";
 import { RECORDS } from "./records.ts";
+import { REGION } from "./region.ts";
 import { REQUESTS } from "./requests.ts";
 import { SITE } from "./site.ts";
 import { STORAGE } from "./storage.ts";
@@ -54,6 +55,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Grid: GRID,
   Surplus: SURPLUS,
   Records: RECORDS,
+  Region: REGION,
   Accounts: { ...ACCOUNTS, ...TREASURY },
   Site: SITE,
   Votes: VOTES,
@@ -78,6 +80,7 @@ export const CODES = {
   ...GRID,
   ...SURPLUS,
   ...RECORDS,
+  ...REGION,
   ...ACCOUNTS,
   ...TREASURY,
   ...SITE,

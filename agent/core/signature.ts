@@ -36,6 +36,7 @@ export type SignedType =
   | "addresses"
   | "display-name"
   | "surplus-note"
+  | "upload"
   | "pass"
   | "deed"
   | "record-slip"

@@ -95,7 +95,10 @@ export function gridLeaves(at: IntervalIndex, record: GridRecord | undefined): r
 }
 
 /** Returns the record's leaves for the Merkle tree of street totals, which may be shown to outsiders. */
-export function feedInLeaves(at: IntervalIndex, record: GridRecord | undefined): readonly Uint8Array[] {
+export function feedInLeaves(
+  at: IntervalIndex,
+  record: Pick<GridRecord, "answer" | "promised"> | undefined,
+): readonly Uint8Array[] {
   const { answer = null, promised = null } = record ?? {};
   return [
     ...(answer === null ? [] : [encode(["answer", at, cborAnswer(answer)])]),
@@ -145,7 +148,8 @@ function cborTariff({ supplierSells, supplierBuys }: Tariff): Cbor {
   return [supplierSells, supplierBuys];
 }
 
-function cborAnswer(answer: FeedInResponse): Cbor {
+/** Converts the response to a feed-in request to its CBOR value. */
+export function cborAnswer(answer: FeedInResponse): Cbor {
   return [answer.asked, answer.promised, answer.given, answer.price, answer.paid];
 }
 
@@ -161,7 +165,8 @@ function cborRestrictionOutcome({ member, met, rest }: RestrictionOutcome): Cbor
   return [memberIdBytes(member), met, rest];
 }
 
-function answerDecoder(value: unknown): FeedInResponse {
+/** Decoder of {@link cborAnswer}. */
+export function answerDecoder(value: unknown): FeedInResponse {
   const [asked, promised, given, offered, paid] = tuple(
     energy,
     nullable(energy),

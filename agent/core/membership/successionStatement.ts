@@ -61,9 +61,19 @@ export function gridAdminKeyAfter(
   chain: readonly SuccessionStatement[],
   verify: Verify,
 ): Uint8Array | null {
-  let key = gridAdminKey;
+  return keyAfter({ chainId, authority: "grid-admin", firstKey: gridAdminKey }, chain, verify);
+}
+
+/** Like {@link gridAdminKeyAfter}, for either authority. `firstKey` is its key in the genesis. */
+export function keyAfter(
+  line: { readonly chainId: Hash; readonly authority: Authority; readonly firstKey: Uint8Array },
+  chain: readonly SuccessionStatement[],
+  verify: Verify,
+): Uint8Array | null {
+  const { chainId, authority } = line;
+  let key = line.firstKey;
   for (const statement of chain) {
-    const message = successionSignBytes(chainId, { authority: "grid-admin", step: "name" }, statement);
+    const message = successionSignBytes(chainId, { authority, step: "name" }, statement);
     if (!verify(key, message, statement.signature)) return null;
     key = statement.successor;
   }

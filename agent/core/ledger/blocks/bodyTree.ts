@@ -53,8 +53,20 @@ export function transactionLeaf(settled: SettledTransaction): Uint8Array {
   return encode(["transaction", cborSettledTransaction(settled)]);
 }
 
+/** Returns the leaves of the parent's certificate and of the mandate, which come first in the tree. */
+export function certificateLeaves(body: BlockBody): readonly [Uint8Array, Uint8Array] {
+  return [encode(["parent", body.parentCertificate]), encode(["mandate", body.mandateProof])];
+}
+
+/** Returns the root of the households' subtree. The block must have street totals. */
+export function householdsRoot({ header, body }: Block): Uint8Array {
+  const { halves } = treeOf(body, header.rules);
+  if (halves === null) throw new RangeError("the block has no street totals");
+  return halves[1].hash;
+}
+
 function treeOf(body: BlockBody, rules: number): MerkleNode {
-  const certificates = [encode(["parent", body.parentCertificate]), encode(["mandate", body.mandateProof])];
+  const certificates = certificateLeaves(body);
   const street = body.intervals.flatMap(intervalStreetLeaves);
   const households = [
     ...body.late.flatMap(lateLeaves),

@@ -75,7 +75,8 @@ const SIGNER: Form<TransactionSigner> = {
 };
 const COUNT = plain(count());
 const OFFENCE = fieldsOf<Offence>({ votes: COUNT, readings: COUNT, provenAt: COUNT });
-const PENDING_CHANGE = orNull(
+/** The encoding of a roster change that is not yet active. */
+export const PENDING_CHANGE: Form<PendingChange | null> = orNull(
   fieldsOf<PendingChange>({
     change: { write: cborRosterChange, read: rosterChangeDecoder },
     activeAt: plain((value) => height(count()(value))),

@@ -1,0 +1,144 @@
+/**
+ * Verifies an upload against a street's genesis and membership history. The caller still has to check that the
+ * blocks continue the chain that it has stored.
+ *
+ * @source docs/reference/protocol/uploads.md, "Verification"
+ */
+import type { Hash } from "../hash.ts";
+import { type BlockHeader, blockHash, MAX_INTERVALS_PER_BLOCK } from "../ledger/blocks/block.ts";
+import type { KnownVoters, RosterHistoryRefusal } from "../ledger/chain/knownVoters.ts";
+import { readRosterHistoryEntry } from "../ledger/chain/rosterHistoryEntry.ts";
+import {
+  contextFromRosters,
+  epochEndAt,
+  type HeaderRefusal,
+  type KnownRosters,
+  rosterAfterEntry,
+  validateDecision,
+  validateEpoch,
+} from "../ledger/proofs/knownRosters.ts";
+import type { LedgerContext } from "../ledger/state/context.ts";
+import { type MemberId, memberIdOf } from "../membership/address.ts";
+import { policySignBytes } from "../membership/policy.ts";
+import { type Authority, keyAfter } from "../membership/successionStatement.ts";
+import { height } from "../units.ts";
+import { accept, reject, type Verdict } from "../verdict.ts";
+import { areTotalsProven, type BlockTotals } from "./blockTotals.ts";
+import type { StreetStatus } from "./streetStatus.ts";
+import { MAX_UPLOAD_INTERVALS, type Upload } from "./upload.ts";
+
+/** A block whose totals are proven, with its hash. */
+export type ProvenBlock = BlockTotals & { readonly hash: Hash };
+
+/** The current keys of a street's GridAdmin and Regulator. */
+export type AuthorityKeys = Readonly<Record<Authority, Uint8Array>>;
+
+/**
+ * Follows the entries of the membership history, and returns the voters after each new one. It skips entries that
+ * are already known or that a recovery has discarded.
+ *
+ * @param rosters the known voters; the last of them is enough
+ */
+export function verifyRosterHistory(
+  context: LedgerContext,
+  rosters: KnownRosters,
+  entries: readonly Uint8Array[],
+): Verdict<KnownRosters, RosterHistoryRefusal | HeaderRefusal> {
+  const added: KnownVoters[] = [];
+  for (const entry of entries) {
+    const read = readRosterHistoryEntry(entry);
+    if (read.kind !== "accept") return read;
+    const at = read.value.header.height;
+    if (at <= (rosters.at(-1)?.height ?? 0) || epochEndAt(context, at) !== null) continue;
+    const after = rosterAfterEntry(context, added.length > 0 ? added : rosters, entry);
+    if (after.kind !== "accept") return after;
+    added.push(after.value);
+  }
+  return accept(added);
+}
+
+/**
+ * Checks that a key belongs to a gateway of the newest known roster, and returns that member.
+ *
+ * @param rosters the known voters; the last of them is enough
+ */
+export function verifySender(
+  context: LedgerContext,
+  rosters: KnownRosters,
+  senderKey: Uint8Array,
+): Verdict<MemberId, "UPLOAD_UNKNOWN_SENDER"> {
+  const sender = memberIdOf(senderKey);
+  const { roster } = contextFromRosters(context, rosters, height(Number.MAX_SAFE_INTEGER));
+  const member = roster.byId.get(sender);
+  return member !== undefined && member.point === undefined
+    ? accept(sender)
+    : reject("UPLOAD_UNKNOWN_SENDER", sender);
+}
+
+/**
+ * Verifies that the blocks follow each other, that their totals lead to their headers, and that the last one is
+ * final. Its certificate then proves all the earlier ones.
+ *
+ * @param rosters the known voters, which must include the last entry below the last block
+ */
+export function verifyBlocks(
+  context: LedgerContext,
+  rosters: KnownRosters,
+  { blocks, certificate }: Pick<Upload, "blocks" | "certificate">,
+): Verdict<readonly ProvenBlock[], HeaderRefusal | "UPLOAD_NOT_CHAINED" | "UPLOAD_UNPROVEN"> {
+  const proven: ProvenBlock[] = [];
+  for (const block of blocks) {
+    const { header } = block;
+    const placed = validateEpoch(context, header);
+    if (placed.kind !== "accept") return placed;
+    const isTooLong = header.to - (proven[0]?.header ?? header).from >= MAX_UPLOAD_INTERVALS;
+    if (isTooLong || !follows(proven.at(-1), header))
+      return reject("UPLOAD_NOT_CHAINED", `height ${header.height}`);
+    const [hash, end] = [blockHash(header), epochEndAt(context, header.height)];
+    if (end !== null && end !== hash) return reject("RECOVERED_OTHERWISE", `height ${header.height}`);
+    if (!areTotalsProven(block)) return reject("UPLOAD_UNPROVEN", `the totals at height ${header.height}`);
+    proven.push({ ...block, hash });
+  }
+  const last = proven.at(-1);
+  if (last === undefined) return accept(proven);
+  const decided = validateDecision(context, rosters, last.header, certificate);
+  return decided.kind === "accept" ? accept(proven) : decided;
+}
+
+/** Verifies the key successions and the policies of a status, and returns the keys to which the successions lead. */
+export function verifyStatus(
+  { genesis, epochs, voters: { verify, chainId: own } }: LedgerContext,
+  { successions, policies }: StreetStatus,
+): Verdict<AuthorityKeys, "UPLOAD_UNPROVEN"> {
+  const chainId = epochs[0]?.chainId ?? own;
+  const keyOf = (authority: Authority, firstKey: Uint8Array) =>
+    keyAfter({ chainId, authority, firstKey }, successions[authority], verify);
+  const [gridAdmin, regulator] = [
+    keyOf("grid-admin", genesis.gridAdminKey),
+    keyOf("regulator", genesis.regulatorKey),
+  ];
+  if (gridAdmin === null || regulator === null) return reject("UPLOAD_UNPROVEN", "a key succession");
+  // A policy that is still in force may carry the signature of a former Regulator.
+  const signers = [
+    genesis.regulatorKey,
+    ...successions.regulator.map(({ successor }) => successor),
+  ].toReversed();
+  const forged = policies.find(
+    ({ policy, signature }) =>
+      policy.microgridId !== genesis.microgridId ||
+      !signers.some((key) => verify(key, policySignBytes(policy), signature)),
+  );
+  if (forged !== undefined) return reject("UPLOAD_UNPROVEN", `policy ${forged.policy.version}`);
+  return accept({ "grid-admin": gridAdmin, regulator });
+}
+
+function follows(parent: ProvenBlock | undefined, header: BlockHeader): boolean {
+  if (header.height === 0 || header.to < header.from || header.to - header.from >= MAX_INTERVALS_PER_BLOCK)
+    return false;
+  if (parent === undefined) return true;
+  return (
+    header.parentHash === parent.hash &&
+    header.height === parent.header.height + 1 &&
+    header.from === parent.header.to + 1
+  );
+}
