@@ -1,0 +1,16 @@
+/**
+ * Lists the steps that build the schema, oldest first. A released migration never changes. So that one schema runs
+ * on all three engines, there are no triggers and no foreign keys, and every unique key of a street's table begins
+ * with `street_id`.
+ */
+import { STREETS } from "./schema/streets.ts";
+
+/** One step of the schema. */
+export type Migration = {
+  readonly name: string;
+  readonly statements: readonly string[];
+  /** The new tables that Citus distributes by `street_id`. The others stay on its coordinator. */
+  readonly byStreet: readonly string[];
+};
+
+export const MIGRATIONS: readonly Migration[] = [STREETS];

@@ -1,0 +1,70 @@
+/** Connects to PostgreSQL or Citus. */
+import pg from "pg";
+import { type Database, parseBigint, type Queries, type SqlValue, TYPE_IDS } from "./database.ts";
+import { called } from "./databaseFailure.ts";
+
+/** The service verifies on one core, which cannot keep more connections busy. */
+const MAX_CONNECTIONS = 10;
+/** How long a request waits for a connection before the service answers that its database is down. */
+const CONNECT_TIMEOUT_MS = 10_000;
+
+/**
+ * Opens a pool of connections, and checks that the server answers.
+ *
+ * @throws RegionError `REGION_DATABASE_DOWN`
+ */
+export async function openPostgres(url: string): Promise<Database> {
+  const types = new pg.TypeOverrides();
+  types.setTypeParser(TYPE_IDS.bigint, parseBigint);
+  types.setTypeParser(TYPE_IDS.date, (text) => text);
+  const pool = new pg.Pool({
+    connectionString: url,
+    max: MAX_CONNECTIONS,
+    connectionTimeoutMillis: CONNECT_TIMEOUT_MS,
+    keepAlive: true,
+    application_name: "edso-region",
+    types,
+  });
+  // A lost connection emits `error` on the pool and on its client, and the process ends unless both have a
+  // listener. The statement that was running fails too, and reports the cause.
+  pool.on("error", () => {});
+  pool.on("connect", (client) => client.on("error", () => {}));
+  const { query } = queriesOf(pool);
+  try {
+    const citus = await query("select 1 from pg_extension where extname = 'citus'");
+    const engine = citus.length > 0 ? "citus" : "postgresql";
+    return { engine, query, transaction: (work) => inTransaction(pool, work), close: () => pool.end() };
+  } catch (error) {
+    await pool.end();
+    throw error;
+  }
+}
+
+function queriesOf(client: pg.Pool | pg.PoolClient): Queries {
+  return {
+    query: async <Row>(text: string, values: readonly SqlValue[] = []) =>
+      (await called(client.query(text, [...values]))).rows as Row[],
+  };
+}
+
+async function inTransaction<Result>(
+  pool: pg.Pool,
+  work: (queries: Queries) => Promise<Result>,
+): Promise<Result> {
+  const client = await called(pool.connect());
+  const queries = queriesOf(client);
+  try {
+    await queries.query("begin");
+    const result = await work(queries);
+    await queries.query("commit");
+    client.release();
+    return result;
+  } catch (error) {
+    // A client that cannot roll back is broken, and must not return to the pool.
+    await client.query("rollback").then(
+      () => client.release(),
+      () => client.release(true),
+    );
+    throw error;
+  }
+}

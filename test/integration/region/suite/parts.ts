@@ -1,0 +1,6 @@
+/** Lists the tests that run on every engine. */
+import { databaseTests } from "./database.ts";
+
+export const PARTS = {
+  database: databaseTests,
+};
