@@ -297,6 +297,7 @@ export const LAYER_ORDERS: readonly LayerOrder[] = [
       ["consensus"],
       ["ledger"],
       ["wire", "region"],
+      ["exchange"],
     ],
   },
   {
@@ -402,7 +403,7 @@ export const LAYERS: readonly RegExp[] = [
   /^agent\/cli\/(program|commands|commandLine|help|dependencies|lazyObject)\.ts$/,
   /^agent\/cli\/(failures|bankImport|records|field|manual|proof|terminal|options|gateway|meter|ledger|statement|market|tariff|admin|backup|site|street|update|board|demo|estimate|council|grid|surplus)\//,
   /^agent\/core\/(errors|units|bytes|integers|cbor|cborDecoder|codec|hash|portableSha256|signature|sealing|verdict)\.ts$/,
-  /^agent\/core\/(council|forecast|metering|records|market|grid|site|surplus|membership|consensus|ledger|wire|region)\//,
+  /^agent\/core\/(council|forecast|metering|records|market|grid|site|surplus|membership|consensus|ledger|wire|region|exchange)\//,
   /^agent\/adapters\/(clock|machine|metrics|notifications|homeAssistant|evcc|router|transport|signer|journal|store|rings|records|prices|log|http|systemd|mdns)\//,
   /^firmware-config\/(boards|bootPartition|main)\.ts$/,
   /^firmware-config\/(boot|edit|lint|settings|system)\//,
