@@ -68,7 +68,10 @@ const forNode = {
   mainFields: ["module", "main"],
   external,
   define: { EDSO_PAGE: JSON.stringify(await pageFiles()) },
-  plugins: [{ name: "pdf", setup: selfContainedPdf }],
+  plugins: [
+    { name: "pdf", setup: selfContainedPdf },
+    { name: "region", setup: withoutRegion },
+  ],
   logLevel: "warning",
   metafile: true,
   write: false,
@@ -125,6 +128,16 @@ function manifestFromLauncher(build) {
       ? { path: "edso:manifest", external: true }
       : null,
   );
+}
+
+/** Keeps the regional service out of the gateway's program. */
+function withoutRegion(build) {
+  build.onResolve({ filter: /\/runRegion\.ts$/ }, ({ path, importer }) =>
+    importer === resolve(root, MAIN) ? { path, namespace: "no-region" } : null,
+  );
+  build.onLoad({ filter: /./, namespace: "no-region" }, () => ({
+    contents: "export const runRegion = null;",
+  }));
 }
 
 /**

@@ -8,6 +8,16 @@ import "./compat.ts";
  * Resolves when the command has finished. The launcher awaits it, because the parts are scripts and cannot
  * use top-level `await`.
  */
-export const ended = import("./composition/runCommand.ts").then(async ({ runCommand }) => {
-  process.exitCode = await runCommand(process.argv);
+export const ended = run(process.argv).then((exit) => {
+  process.exitCode = exit;
 });
+
+async function run(argv: readonly string[]): Promise<number> {
+  const words = argv.slice(2);
+  if (words[words[0] === "help" ? 1 : 0] === "region") {
+    // Only the sources have the regional service. In the gateway's program, this function is null.
+    const { runRegion } = await import("./region/cli/runRegion.ts");
+    if (runRegion !== null) return runRegion(words);
+  }
+  return (await import("./composition/runCommand.ts")).runCommand(argv);
+}

@@ -5,6 +5,7 @@ import { usageError } from "./failures/cliError.ts";
 import { explain, explanationJson, explanationText } from "./failures/failures.ts";
 import { whileStarting } from "./failures/whileStarting.ts";
 import { helpLayout } from "./help.ts";
+import type { ExamplesOf } from "./manual/examples.ts";
 import { normaliseArguments, suggestedCommands } from "./options/helpArguments.ts";
 import { warnOfIgnoredOptions } from "./options/ignoredOptions.ts";
 import type { Terminal } from "./terminal/terminal.ts";
@@ -18,13 +19,14 @@ const EXIT_USAGE = 64;
 export function programOf(
   commands: readonly Command[],
   { terminal, version }: Pick<BaseDependencies, "terminal" | "version">,
+  examples?: ExamplesOf,
 ): Command {
   const program = new Command("edso")
     .description("peer-to-peer energy sharing for neighbourhoods")
     .version(version, "--version", "print the version (also -v)")
     .helpOption("-h, --help", "show this help")
     .helpCommand(false)
-    .configureHelp(helpLayout(terminal.columns))
+    .configureHelp(helpLayout(terminal.columns, examples))
     .exitOverride()
     .configureOutput({
       writeOut: (text) => terminal.out(text),

@@ -1,7 +1,7 @@
 /** Lays out `--help`: the overview grouped by task, and each command's help with its examples. */
 import { type Command, Help, type HelpConfiguration } from "commander";
 import { COMMAND_GROUPS, COMMANDS, type CommandGroup } from "./commands.ts";
-import { examplesOf } from "./manual/examples.ts";
+import { type Example, type ExamplesOf, examplesOf } from "./manual/examples.ts";
 import { NARROW_COLUMNS, wrapped } from "./terminal/text.ts";
 
 /** A longer option gets a line of its own, so that the descriptions keep a readable width. */
@@ -9,7 +9,7 @@ const MAX_TERM_COLUMNS = 26;
 const NAME_COLUMNS = Math.max(...COMMANDS.map(({ name }) => name.length));
 
 /** Returns commander's help settings for a terminal of this width. A pipe gets 80 columns. */
-export function helpLayout(columns = NARROW_COLUMNS): HelpConfiguration {
+export function helpLayout(columns = NARROW_COLUMNS, examples: ExamplesOf = examplesOf): HelpConfiguration {
   return {
     // Lists show only the current name of a command. Its own help also shows its alias.
     subcommandTerm: (command) => command.name(),
@@ -18,7 +18,7 @@ export function helpLayout(columns = NARROW_COLUMNS): HelpConfiguration {
       if (command.parent === null) return overviewText("main", columns);
       help.helpWidth = columns;
       const text = Help.prototype.formatHelp.call(help, command, help);
-      return wrapped(text, columns) + examplesText(pathOf(command), columns);
+      return wrapped(text, columns) + examplesText(examples(pathOf(command)), columns);
     },
   };
 }
@@ -66,8 +66,8 @@ function item(term: string, termWidth: number, description: string, columns: num
   return start.length > indent.length ? `  ${term}\n${indent}${text}` : start.padEnd(indent.length) + text;
 }
 
-function examplesText(path: string, columns: number): string {
-  const examples = examplesOf(path).map(
+function examplesText(given: readonly Example[], columns: number): string {
+  const examples = given.map(
     ([line, purpose]) =>
       `  # ${wrapped(purpose, columns - 4).replaceAll("\n", "\n  # ")}\n  ${continued(line, columns)}\n`,
   );

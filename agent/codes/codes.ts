@@ -18,6 +18,7 @@ import { METERS } from "./meters.ts";
 import { PROOFS } from "./proofs.ts";
 import { RECORDS } from "./records.ts";
 import { REGION } from "./region.ts";
+import { REGION_SERVICE } from "./regionService.ts";
 import { REQUESTS } from "./requests.ts";
 import { SITE } from "./site.ts";
 import { STORAGE } from "./storage.ts";
@@ -56,6 +57,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Surplus: SURPLUS,
   Records: RECORDS,
   Region: REGION,
+  "Regional service": REGION_SERVICE,
   Accounts: { ...ACCOUNTS, ...TREASURY },
   Site: SITE,
   Votes: VOTES,
@@ -81,6 +83,7 @@ export const CODES = {
   ...SURPLUS,
   ...RECORDS,
   ...REGION,
+  ...REGION_SERVICE,
   ...ACCOUNTS,
   ...TREASURY,
   ...SITE,

@@ -1,5 +1,5 @@
 /** Failures of the regional service and its commands. */
-import type { REGION } from "../codes/region.ts";
+import type { Code } from "../codes/codes.ts";
 import { AgentError } from "../core/errors.ts";
 
-export class RegionError extends AgentError<keyof typeof REGION> {}
+export class RegionError extends AgentError<Code> {}

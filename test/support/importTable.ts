@@ -82,7 +82,7 @@ export const ROWS: readonly Row[] = [
     from: /^agent\/region\//,
     may: [
       /^agent\/(codes|core|files|config|cli|region|adapters\/(signer|log|systemd))\//,
-      /^agent\/(compat|markup|turns)\.ts$/,
+      /^agent\/(compat|markup|turns|page\/lruCache)\.ts$/,
       /^drivers\/simulator\/seededRandom\.ts$/,
       /^package\.json$/,
       NODE,
@@ -90,6 +90,8 @@ export const ROWS: readonly Row[] = [
     ],
     mayTypes: [/^agent\/(ports|api)\//],
   },
+  // The gateway's build replaces the service with a stub.
+  { rule: "main-imports", from: /^agent\/main\.ts$/, may: [/^agent\/(?!region\/(?!cli\/runRegion\.ts$))/] },
   {
     rule: "main-imports",
     from: /^agent\/(main\.ts$|composition\/)/,

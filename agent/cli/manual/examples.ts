@@ -3,6 +3,9 @@
 /** A command line, and what it does. */
 export type Example = readonly [line: string, purpose: string];
 
+/** Returns the examples of a command, given by its full name. */
+export type ExamplesOf = (path: string) => readonly Example[];
+
 export const EXAMPLES: readonly Example[] = [
   ["edso demo", "Run four simulated gateways until Ctrl-C."],
   [
@@ -109,6 +112,6 @@ export const EXAMPLES: readonly Example[] = [
 ];
 
 /** Returns the examples of a command, given by its full name, including those of its subcommands. */
-export function examplesOf(path: string): readonly Example[] {
-  return path === "edso" ? [] : EXAMPLES.filter(([line]) => `${line} `.startsWith(`${path} `));
+export function examplesOf(path: string, all = EXAMPLES): readonly Example[] {
+  return path === "edso" ? [] : all.filter(([line]) => `${line} `.startsWith(`${path} `));
 }

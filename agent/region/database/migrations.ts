@@ -3,6 +3,7 @@
  * on all three engines, there are no triggers and no foreign keys, and every unique key of a street's table begins
  * with `street_id`.
  */
+import { LOGINS } from "./schema/logins.ts";
 import { STREETS } from "./schema/streets.ts";
 
 /** One step of the schema. */
@@ -13,4 +14,4 @@ export type Migration = {
   readonly byStreet: readonly string[];
 };
 
-export const MIGRATIONS: readonly Migration[] = [STREETS];
+export const MIGRATIONS: readonly Migration[] = [STREETS, LOGINS];
