@@ -4,6 +4,7 @@
  * with `street_id`.
  */
 import { LOGINS } from "./schema/logins.ts";
+import { STEERING } from "./schema/steering.ts";
 import { STREETS } from "./schema/streets.ts";
 
 /** One step of the schema. */
@@ -14,4 +15,4 @@ export type Migration = {
   readonly byStreet: readonly string[];
 };
 
-export const MIGRATIONS: readonly Migration[] = [STREETS, LOGINS];
+export const MIGRATIONS: readonly Migration[] = [STREETS, LOGINS, STEERING];

@@ -1,0 +1,81 @@
+/** A policy or a grid instruction with its party's signature, as the region stores and deploys it. */
+import { decode, encode } from "../../core/codec.ts";
+import {
+  cborSignedInstruction,
+  instructionSignBytes,
+  type SignedInstruction,
+  signedInstructionDecoder,
+} from "../../core/grid/instruction.ts";
+import type { Hash } from "../../core/hash.ts";
+import { GRID_ADMIN, MAX_TRANSACTION_BYTES, type Transaction } from "../../core/ledger/state/transaction.ts";
+import {
+  cborSignedPolicy,
+  policySignBytes,
+  type SignedPolicy,
+  signedPolicy,
+} from "../../core/membership/policy.ts";
+import type { Verify } from "../../core/signature.ts";
+import type { DeploymentKind } from "./api.ts";
+
+/** A street counts its policies, the Regulator's instructions and the supplier's instructions separately. */
+export const COUNTER_OF = {
+  prices: "policy",
+  "supplier-key": "regulator",
+  "feed-in": "regulator",
+  deficit: "supplier",
+} as const satisfies Record<DeploymentKind, string>;
+
+const INSTRUCTION_KINDS = { "supplier-key": "supplier", deficit: "supply", "feed-in": "call" } as const;
+
+export type Counter = (typeof COUNTER_OF)[DeploymentKind];
+export type Deployable = SignedPolicy | SignedInstruction;
+
+export function encodeDeployable(content: Deployable): Uint8Array {
+  return encode("policy" in content ? cborSignedPolicy(content) : cborSignedInstruction(content));
+}
+
+/** Decodes untrusted bytes. Returns null unless they are what a deployment of this kind brings. */
+export function readDeployable(kind: DeploymentKind, bytes: Uint8Array): Deployable | null {
+  const decoder = kind === "prices" ? signedPolicy : signedInstructionDecoder;
+  const read = decode<Deployable>(bytes, decoder, MAX_TRANSACTION_BYTES);
+  if (read.kind !== "accept") return null;
+  const isOther =
+    kind !== "prices" && "word" in read.value && read.value.word.kind !== INSTRUCTION_KINDS[kind];
+  return isOther ? null : read.value;
+}
+
+/** Returns the version of a policy, or the number of an instruction. */
+export function numberOf(content: Deployable): number {
+  return "policy" in content ? content.policy.version : content.word.number;
+}
+
+/** Returns the first interval to which the content applies, or null for the supplier's key. */
+export function startOf(content: Deployable): number | null {
+  if ("policy" in content) return content.policy.from;
+  return content.word.kind === "supplier" ? null : (content.word.spans[0]?.from ?? null);
+}
+
+/** Returns true if a key signed the content for this street. `chainId` is that of its genesis. */
+export function isSignedBy(
+  content: Deployable,
+  key: Uint8Array,
+  street: { readonly chainId: Hash; readonly microgridId: string },
+  verify: Verify,
+): boolean {
+  if ("word" in content)
+    return verify(key, instructionSignBytes(street.chainId, content.word), content.signature);
+  return (
+    content.policy.microgridId === street.microgridId &&
+    verify(key, policySignBytes(content.policy), content.signature)
+  );
+}
+
+/** Returns the GridAdmin's transaction that deploys the content. */
+export function transactionOf(signed: Deployable, sequence: number): Transaction {
+  return {
+    signer: GRID_ADMIN,
+    sequence,
+    content:
+      "policy" in signed ? { kind: "policy", signed } : { kind: "grid", request: { kind: "word", signed } },
+  };
+}
