@@ -4,7 +4,8 @@
  * packages to dist/THIRD-PARTY-NOTICES, and lists the sources in dist/metafile.json.
  *
  * `build.js ENTRY OUTFILE` builds to another path. Any other entry, or any entry followed by `--plain`,
- * becomes one readable file. `build.js --page` prints the files of the web UI as JSON.
+ * becomes one readable file. `build.js --page` prints the files of the web UI as JSON, and
+ * `build.js --region-ui` those of the regional service.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -44,7 +45,11 @@ const banner = [
   "const require = createBundleRequire(import.meta.url);",
 ].join("\n");
 
-if (entry !== "--page" && !existsSync(resolve(root, entry))) {
+const uiFiles = new Map([
+  ["--page", pageFiles],
+  ["--region-ui", regionUiFiles],
+]).get(entry);
+if (uiFiles === undefined && !existsSync(resolve(root, entry))) {
   console.error(`build: the entry point ${entry} does not exist`);
   process.exit(EXIT_NO_INPUT);
 }
@@ -53,8 +58,8 @@ const esbuild = await import("esbuild").catch((error) => {
   if (error.code !== "ERR_MODULE_NOT_FOUND") throw error;
   process.exit(withoutEsbuild());
 });
-if (entry === "--page") {
-  const files = await pageFiles();
+if (uiFiles !== undefined) {
+  const files = await uiFiles();
   await new Promise((written) => process.stdout.write(files, written));
   process.exit();
 }
@@ -234,24 +239,15 @@ function indexed(parts) {
 async function pageFiles() {
   const folder = resolve(root, "agent/page/client");
   const options = {
-    absWorkingDir: root,
+    ...forBrowser(),
+    splitting: true,
+    alias: { "@ipld/dag-cbor": join(folder, "messageCbor.ts") },
     entryPoints: {
       page: join(folder, "main.ts"),
       style: join(folder, "style.css"),
       home: join(folder, "home/styles/home.css"),
       accounts: join(folder, "accounts/accounts.css"),
     },
-    outdir: "/",
-    bundle: true,
-    splitting: true,
-    minify: true,
-    alias: { "@ipld/dag-cbor": join(folder, "messageCbor.ts") },
-    plugins: [{ name: "core", setup: onlyWhatIsUsed }],
-    charset: "utf8",
-    format: "esm",
-    target: ["es2022", "safari15.4", "chrome100", "firefox100"],
-    logLevel: "warning",
-    write: false,
   };
   // These files are copied elsewhere, so each must be self-contained.
   const entryPoints = ["verify.ts", "verifier.ts", "verifier.css"].map((name) =>
@@ -264,11 +260,41 @@ async function pageFiles() {
   const builds = await Promise.all(
     [options, { ...options, entryPoints, splitting: false }, { ...options, ...site }].map(esbuild.build),
   );
-  const built = builds.flatMap(({ outputFiles }) => outputFiles.map(({ path, text }) => [path, text]));
+  return packedFiles({ "/": join(folder, "index.html"), "/site": join(folder, "site/index.html") }, builds);
+}
+
+/** Builds the regional service's web UI, in the same form as `pageFiles`. */
+async function regionUiFiles() {
+  const folder = resolve(root, "agent/region/ui/client");
+  const entryPoints = ["main.ts", "styles/region.css"].map((name) => ({
+    in: join(folder, name),
+    out: "region",
+  }));
+  return packedFiles({ "/": join(folder, "index.html") }, [
+    await esbuild.build({ ...forBrowser(), entryPoints }),
+  ]);
+}
+
+function forBrowser() {
+  return {
+    absWorkingDir: root,
+    outdir: "/",
+    bundle: true,
+    minify: true,
+    plugins: [{ name: "core", setup: onlyWhatIsUsed }],
+    charset: "utf8",
+    format: "esm",
+    target: ["es2022", "safari15.4", "chrome100", "firefox100"],
+    logLevel: "warning",
+    write: false,
+  };
+}
+
+/** Packs the outputs of some builds, together with HTML files that are given by the path that serves them. */
+function packedFiles(documents, builds) {
   const files = [
-    ["/", readFileSync(join(folder, "index.html"), "utf8")],
-    ["/site", readFileSync(join(folder, "site/index.html"), "utf8")],
-    ...built,
+    ...Object.entries(documents).map(([path, file]) => [path, readFileSync(file, "utf8")]),
+    ...builds.flatMap(({ outputFiles }) => outputFiles.map(({ path, text }) => [path, text])),
   ];
   const packed = files.map(([path, text]) => [path, gzipSync(text, { level: 9 }).toString("base64")]);
   return JSON.stringify(Object.fromEntries(packed));

@@ -25,8 +25,13 @@ const TYPES: Readonly<Record<string, string>> = { ".css": "text/css", ".js": "te
 let built: string | undefined;
 
 export function pageAssets(): readonly Asset[] {
-  built ??= typeof EDSO_PAGE === "undefined" ? buildNow() : EDSO_PAGE;
-  const files: Readonly<Record<string, string>> = JSON.parse(built);
+  built ??= typeof EDSO_PAGE === "undefined" ? buildNow("--page") : EDSO_PAGE;
+  return assetsOf(built);
+}
+
+/** Reads the JSON in which `build.js` gives the files of a web UI. */
+export function assetsOf(json: string): readonly Asset[] {
+  const files: Readonly<Record<string, string>> = JSON.parse(json);
   return Object.entries(files).map(([path, base64]) => assetOf(path, base64));
 }
 
@@ -50,14 +55,15 @@ export function serveAsset(context: Context, { type, gzipped, etag }: Asset): Re
   return context.body(takesGzip ? gzipped : new Uint8Array(gunzipSync(gzipped)));
 }
 
+/** Builds the files of a web UI from the sources, and returns their JSON. */
+export function buildNow(flag: "--page" | "--region-ui"): string {
+  const program = fileURLToPath(new URL("../../build.js", import.meta.url));
+  return execFileSync(process.execPath, [program, flag], { encoding: "utf8", maxBuffer: 16_777_216 });
+}
+
 function assetOf(path: string, base64: string): Asset {
   const gzipped = Buffer.from(base64, "base64");
   const hash = createHash("sha256").update(gzipped).digest("base64url").slice(0, 22);
   const type = `${TYPES[extname(path)] ?? "text/html"}; charset=utf-8`;
   return { path, type, gzipped, etag: `"${hash}"` };
-}
-
-function buildNow(): string {
-  const program = fileURLToPath(new URL("../../build.js", import.meta.url));
-  return execFileSync(process.execPath, [program, "--page"], { encoding: "utf8", maxBuffer: 16_777_216 });
 }

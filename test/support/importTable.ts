@@ -77,6 +77,18 @@ const NPM = /^npm:/;
 
 /** The row of each layer. A layer without a row may import nothing. Tests may import everything except main.ts. */
 export const ROWS: readonly Row[] = [
+  // The region's web UI runs in a browser, and shares the parts of the gateway's web UI that keep no state of a gateway.
+  {
+    rule: "region-imports",
+    from: /^agent\/region\/ui\/client\//,
+    may: [
+      /^agent\/(core|region\/ui\/client)\//,
+      /^agent\/page\/client\/(dom|formControls|locale|slider|tickStep|home\/messages)\.ts$/,
+      /^agent\/(config\/policy\/localTime|region\/steering\/api)\.ts$/,
+    ],
+    mayTypes: [/^agent\/region\//],
+  },
+  { rule: "region-imports", from: /^agent\/region\/ui\//, may: [/^agent\/(region\/|page\/assets\.ts$)/] },
   {
     rule: "region-imports",
     from: /^agent\/region\//,

@@ -3,11 +3,12 @@
  * that text keeps its size at any width.
  */
 import { type Child, h } from "../../dom.ts";
+import { tickStep } from "../../tickStep.ts";
 import { number, t } from "../messages.ts";
 import type { Bucket } from "../queries.ts";
 import { energyOf, type Side, sharesOf } from "../sums.ts";
 import { change, view } from "../view.ts";
-import { slider, tickStep } from "./axes.ts";
+import { slider } from "./axes.ts";
 
 const [HEIGHT, ABOVE, BELOW] = [300, 16, 28];
 const BAR_SHARE = 0.74;

@@ -1,10 +1,11 @@
 /** A chart of a day's prices with one stepped line for each price. The axis always includes zero. */
 import type { PriceName } from "../../../../core/membership/tariff.ts";
 import { type Child, h } from "../../dom.ts";
+import { tickStep } from "../../tickStep.ts";
 import type { PriceDay } from "../dayPrices.ts";
 import { clock, number, t } from "../messages.ts";
 import { change, view } from "../view.ts";
-import { slider, tickStep } from "./axes.ts";
+import { slider } from "./axes.ts";
 
 const [HEIGHT, ABOVE, BELOW] = [170, 10, 26];
 const MAX_TICKS = 5;
