@@ -4,6 +4,7 @@
  * with `street_id`.
  */
 import { LOGINS } from "./schema/logins.ts";
+import { REPORTS } from "./schema/reports.ts";
 import { STEERING } from "./schema/steering.ts";
 import { STREETS } from "./schema/streets.ts";
 
@@ -15,4 +16,4 @@ export type Migration = {
   readonly byStreet: readonly string[];
 };
 
-export const MIGRATIONS: readonly Migration[] = [STREETS, LOGINS, STEERING];
+export const MIGRATIONS: readonly Migration[] = [STREETS, LOGINS, STEERING, REPORTS];

@@ -1,0 +1,41 @@
+/** Counts in the days of a region's time zone, which have 23 or 25 hours when the clocks change. */
+import { dateAt, laterDate } from "../../config/policy/calendar.ts";
+import { LocalTime } from "../../config/policy/localTime.ts";
+import type { Region } from "../region.ts";
+import type { ReportPeriod } from "./reportsApi.ts";
+
+/** The time from `fromMs` up to, but not including, `untilMs`. */
+export type TimeRange = { readonly fromMs: number; readonly untilMs: number };
+
+type Zoned = Pick<Region, "settings">;
+
+/** A converter takes long to create, and a process has only one region. */
+const converters = new Map<string, LocalTime>();
+
+/** Returns the day that contains an instant. */
+export function dayAt(region: Zoned, atMs: number): string {
+  return dateAt(localTimeOf(region), atMs);
+}
+
+/** Returns the first instant of a day. */
+export function startOf(region: Zoned, day: string): number {
+  return localTimeOf(region).instantOf(day);
+}
+
+/** Returns the time of a day. */
+export function rangeOf(region: Zoned, day: string): TimeRange {
+  return { fromMs: startOf(region, day), untilMs: startOf(region, laterDate(day, 1)) };
+}
+
+/** Lists the days of a period. */
+export function daysOf({ from, to }: ReportPeriod): readonly string[] {
+  const days: string[] = [];
+  for (let day = from; day < to; day = laterDate(day, 1)) days.push(day);
+  return days;
+}
+
+function localTimeOf({ settings: { timeZone } }: Zoned): LocalTime {
+  const converter = converters.get(timeZone) ?? new LocalTime(timeZone);
+  converters.set(timeZone, converter);
+  return converter;
+}
