@@ -1,7 +1,8 @@
 /**
  * Builds agent/main.ts into dist/edso.js with its parts and their bytecode (docs/contributing/program.md). The result runs
  * on Node 20 with the production node_modules next to it. The build also writes the licences of the bundled
- * packages to dist/THIRD-PARTY-NOTICES, and lists the sources in dist/metafile.json.
+ * packages to dist/THIRD-PARTY-NOTICES, and lists the sources in dist/metafile.json. It builds the regional service
+ * into dist/region, which is complete and can be copied to a server.
  *
  * `build.js ENTRY OUTFILE` builds to another path. Any other entry, or any entry followed by `--plain`,
  * becomes one readable file. `build.js --page` prints the files of the web UI as JSON, and
@@ -24,6 +25,8 @@ import { gzipSync } from "node:zlib";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
 const MAIN = "agent/main.ts";
+/** The regional service's program, relative to the launcher. */
+const REGION = "./region/edso-region.mjs";
 const [entry = MAIN, outfile = "dist/edso.js", form] = process.argv.slice(2);
 /** Exit codes. @source sysexits.h, EX_NOINPUT and EX_UNAVAILABLE */
 const EXIT_NO_INPUT = 66;
@@ -83,7 +86,8 @@ const forNode = {
 };
 const metafile = entry === MAIN && form !== "--plain" ? await buildParts() : await buildPlain();
 if (process.argv.length === 2) {
-  writeWhole(resolve(root, "dist/THIRD-PARTY-NOTICES"), notices());
+  await buildRegion();
+  writeWhole(resolve(root, "dist/THIRD-PARTY-NOTICES"), notices(metafile, "dist/edso.js"));
   writeWhole(resolve(root, "dist/metafile.json"), JSON.stringify(metafile));
 }
 
@@ -110,9 +114,39 @@ async function buildParts() {
   });
   const parts = await Promise.all(outputFiles.map(asScript));
   writeWhole(resolve(root, `${outfile}.parts`), indexed(parts));
-  await buildPlain({ entryPoints: ["deploy/launch/main.ts"], banner: { js: ANY_NODE } });
+  await buildPlain({ entryPoints: ["deploy/launch/main.ts"], banner: { js: ANY_NODE }, external: [REGION] });
   spawnSync(process.execPath, [resolve(root, outfile), "--compile"], { stdio: "inherit" });
   return metafile;
+}
+
+/**
+ * Builds the regional service as one file, in which a module runs only when it is imported. PGlite finds its
+ * WebAssembly and its data next to that file.
+ */
+async function buildRegion() {
+  const program = resolve(root, "dist", REGION);
+  const put = (name, contents) => writeWhole(join(dirname(program), name), contents);
+  const { outputFiles, metafile } = await esbuild.build({
+    ...forNode,
+    entryPoints: ["agent/region/main.ts"],
+    outfile: program,
+    banner: { js: banner },
+    // pg looks for its optional native driver only when it is asked for.
+    external: ["pg-native"],
+    define: {},
+    plugins: [],
+    legalComments: "none",
+  });
+  const copied = [
+    ...["pglite.wasm", "pglite.data", "initdb.wasm"].map(
+      (name) => `node_modules/@electric-sql/pglite/dist/${name}`,
+    ),
+    ...["LICENSE", "deploy/region/edso-region.service", "deploy/region/Containerfile"],
+  ];
+  for (const path of copied) put(basename(path), readFileSync(resolve(root, path)));
+  const withinPglite = readFileSync(resolve(root, "deploy/region/PGLITE-NOTICES"), "utf8");
+  put("THIRD-PARTY-NOTICES", `${notices(metafile, basename(program))}\n${"-".repeat(80)}\n\n${withinPglite}`);
+  writeWhole(program, inAscii(outputFiles[0].text));
 }
 
 /** Marks the core and its CBOR library as free of side effects, so that unused files are left out. */
@@ -329,7 +363,7 @@ function writeWhole(path, contents) {
   const unfinished = `${path}.${process.pid}`;
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(unfinished, contents);
-  if (path.endsWith(".js")) chmodSync(unfinished, 0o755);
+  if (/\.m?js$/.test(path)) chmodSync(unfinished, 0o755);
   renameSync(unfinished, path);
 }
 
@@ -337,21 +371,21 @@ function writeWhole(path, contents) {
  * Returns the third-party notices. Each licence text appears once, below the packages that use it. The same
  * bundle always gives the same output.
  */
-function notices() {
+function notices(metafile, program) {
   const packagesByText = new Map();
-  for (const folder of bundledPackages()) {
+  for (const folder of bundledPackages(metafile)) {
     const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
     const text = licenceText(folder, name, license);
     packagesByText.set(text, [...(packagesByText.get(text) ?? []), `${name} ${version} (${license})`]);
   }
   const parts = [...packagesByText].map(([text, packages]) => `${packages.join("\n")}\n\n${text}\n`);
-  return ["dist/edso.js contains these packages, each under the terms that follow it.\n", ...parts].join(
+  return [`${program} contains these packages, each under the terms that follow it.\n`, ...parts].join(
     `\n${"-".repeat(80)}\n\n`,
   );
 }
 
 /** Returns the sorted folders of the packages that contribute code to the bundle. */
-function bundledPackages() {
+function bundledPackages(metafile) {
   const inputs = Object.values(metafile.outputs).flatMap((output) => Object.entries(output.inputs));
   const folders = inputs
     .filter(([, { bytesInOutput }]) => bytesInOutput > 0)
@@ -367,6 +401,9 @@ function licenceText(folder, name, license) {
       .sort()
       .map((file) => readFileSync(join(folder, file), "utf8").replaceAll("\r\n", "\n").trim())
       .join("\n\n");
+  // Some packages of pg have their licence at the end of their README.
+  const inReadme = /^Copyright \(c\)[\s\S]*?IN\s+THE\s+SOFTWARE\./m.exec(readmeOf(folder))?.[0];
+  if (inReadme !== undefined) return inReadme;
   // This package names its licence and its author, but ships no licence text.
   if (name === "varint" && license === "MIT")
     return "By Chris Dickinson, under the MIT License, whose full text is given for other packages in this file.";
@@ -375,4 +412,9 @@ function licenceText(folder, name, license) {
   throw new Error(
     `${name} is bundled but ships no licence text, and its licence is not Apache-2.0: ${license}`,
   );
+}
+
+function readmeOf(folder) {
+  const path = join(folder, "README.md");
+  return existsSync(path) ? readFileSync(path, "utf8") : "";
 }

@@ -4,8 +4,7 @@ import type { BaseDependencies } from "./dependencies.ts";
 import { usageError } from "./failures/cliError.ts";
 import { explain, explanationJson, explanationText } from "./failures/failures.ts";
 import { whileStarting } from "./failures/whileStarting.ts";
-import { helpLayout } from "./help.ts";
-import type { ExamplesOf } from "./manual/examples.ts";
+import { type HelpTexts, helpLayout } from "./help.ts";
 import { normaliseArguments, suggestedCommands } from "./options/helpArguments.ts";
 import { warnOfIgnoredOptions } from "./options/ignoredOptions.ts";
 import type { Terminal } from "./terminal/terminal.ts";
@@ -19,14 +18,14 @@ const EXIT_USAGE = 64;
 export function programOf(
   commands: readonly Command[],
   { terminal, version }: Pick<BaseDependencies, "terminal" | "version">,
-  examples?: ExamplesOf,
+  help: HelpTexts,
 ): Command {
   const program = new Command("edso")
     .description("peer-to-peer energy sharing for neighbourhoods")
     .version(version, "--version", "print the version (also -v)")
     .helpOption("-h, --help", "show this help")
     .helpCommand(false)
-    .configureHelp(helpLayout(terminal.columns, examples))
+    .configureHelp(helpLayout(help, terminal.columns))
     .exitOverride()
     .configureOutput({
       writeOut: (text) => terminal.out(text),

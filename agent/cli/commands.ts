@@ -229,6 +229,10 @@ const ADMINISTRATION: Rows = {
     summary: "prepare to recover a street that has lost its quorum",
     load: async (base) => (await import("./admin/renounce.ts")).renounceCommand(await withMeters(base)),
   },
+  region: {
+    summary: "run and use a regional service for many streets",
+    load: async () => (await import("./gateway/region.ts")).regionCommand(),
+  },
   relay: {
     summary: "relay traffic between gateways behind NAT",
     load: async (base) => (await import("./gateway/relay.ts")).relayCommand(await withVerify(base)),

@@ -1,21 +1,27 @@
-/** Lays out `--help`: the overview grouped by task, and each command's help with its examples. */
+/** Lays out the help of a command, with its examples. */
 import { type Command, Help, type HelpConfiguration } from "commander";
-import { COMMAND_GROUPS, COMMANDS, type CommandGroup } from "./commands.ts";
-import { type Example, type ExamplesOf, examplesOf } from "./manual/examples.ts";
+import type { Example } from "./manual/examples.ts";
 import { NARROW_COLUMNS, wrapped } from "./terminal/text.ts";
 
 /** A longer option gets a line of its own, so that the descriptions keep a readable width. */
 const MAX_TERM_COLUMNS = 26;
-const NAME_COLUMNS = Math.max(...COMMANDS.map(({ name }) => name.length));
+
+/** The parts of the help that a program supplies. */
+export type HelpTexts = {
+  /** The help of the program itself. */
+  readonly overview: (columns: number) => string;
+  /** The examples of a command, given by its full name. */
+  readonly examples: (path: string) => readonly Example[];
+};
 
 /** Returns commander's help settings for a terminal of this width. A pipe gets 80 columns. */
-export function helpLayout(columns = NARROW_COLUMNS, examples: ExamplesOf = examplesOf): HelpConfiguration {
+export function helpLayout({ overview, examples }: HelpTexts, columns = NARROW_COLUMNS): HelpConfiguration {
   return {
     // Lists show only the current name of a command. Its own help also shows its alias.
     subcommandTerm: (command) => command.name(),
-    formatItem: (term, termWidth, description) => item(term, termWidth, description, columns),
+    formatItem: (term, termWidth, description) => helpItem(term, termWidth, description, columns),
     formatHelp: (command, help) => {
-      if (command.parent === null) return overviewText("main", columns);
+      if (command.parent === null) return overview(columns);
       help.helpWidth = columns;
       const text = Help.prototype.formatHelp.call(help, command, help);
       return wrapped(text, columns) + examplesText(examples(pathOf(command)), columns);
@@ -23,42 +29,8 @@ export function helpLayout(columns = NARROW_COLUMNS, examples: ExamplesOf = exam
   };
 }
 
-/** Returns the list of commands. With "main", the less common ones are named without their summaries. */
-export function overviewText(detail: "main" | "all", columns = NARROW_COLUMNS): string {
-  const described = COMMAND_GROUPS.filter(({ isMain }) => isMain || detail === "all");
-  const named = COMMAND_GROUPS.filter((group) => !described.includes(group));
-  const lines = [
-    "Usage: edso <command> [options]",
-    "",
-    "Peer-to-peer energy sharing for neighbourhoods.",
-    ...described.flatMap(({ heading, commands }) => [
-      "",
-      `${heading}:`,
-      ...commands.map(({ name, summary }) => item(name, NAME_COLUMNS, summary, columns)),
-    ]),
-    ...namesOnly(named, columns),
-    "",
-    "Run `edso <command> --help` for a command's options and examples.",
-    "Run `edso --version` to print the version.",
-    "The Debian package installs the manual in /usr/share/doc/edso/docs.",
-  ];
-  return wrapped(`${lines.join("\n")}\n`, columns);
-}
-
-function namesOnly(groups: readonly CommandGroup[], columns: number): readonly string[] {
-  if (groups.length === 0) return [];
-  const width = Math.max(...groups.map(({ heading }) => heading.length));
-  return [
-    "",
-    "More commands (`edso help --all` describes them):",
-    ...groups.map(({ heading, commands }) =>
-      item(heading, width, commands.map(({ name }) => name).join(", "), columns),
-    ),
-  ];
-}
-
 /** Returns a term with its description in a second column. */
-function item(term: string, termWidth: number, description: string, columns: number): string {
+export function helpItem(term: string, termWidth: number, description: string, columns: number): string {
   const indent = " ".repeat(Math.min(termWidth, MAX_TERM_COLUMNS, Math.floor(columns / 3)) + 4);
   const text = wrapped(description, columns - indent.length).replaceAll("\n", `\n${indent}`);
   const start = `  ${term}  `;

@@ -3,9 +3,12 @@ import { Command } from "commander";
 import { programOf, runProgram } from "./commandLine.ts";
 import { COMMANDS, type CommandEntry } from "./commands.ts";
 import type { BaseDependencies } from "./dependencies.ts";
-import { overviewText } from "./help.ts";
+import type { HelpTexts } from "./help.ts";
+import { examplesOf } from "./manual/examples.ts";
 import { VERSION_ARGUMENTS } from "./options/helpArguments.ts";
+import { overviewText } from "./overview.ts";
 
+const HELP: HelpTexts = { overview: (columns) => overviewText("main", columns), examples: examplesOf };
 const HELP_WORDS = ["--help", "-h", "help"];
 /** Each of these, as the only argument, prints the list of commands or the version. */
 const OVERVIEW_WORDS = [...HELP_WORDS, "--version", ...VERSION_ARGUMENTS];
@@ -22,7 +25,7 @@ export async function createProgram(
       .description(summary)
       .helpGroup(group),
   );
-  return programOf(await Promise.all(commands), dependencies);
+  return programOf(await Promise.all(commands), dependencies, HELP);
 }
 
 /** Runs one command line, as {@link runProgram} does. */
@@ -52,5 +55,6 @@ function overview(dependencies: BaseDependencies): Command {
   return programOf(
     COMMANDS.map(({ name }) => new Command(name)),
     dependencies,
+    HELP,
   );
 }

@@ -11,7 +11,9 @@ const EXIT_CANNOT_CREATE = 73;
 
 const program = new Program(import.meta.filename, { version: manifest.version });
 const command = process.argv[2] ?? "";
-if (command !== "--compile") await program.run(LONG_RUNNING.includes(command) ? keepHeapSmall() : undefined);
+if (isForRegion()) await import("./region/edso-region.mjs");
+else if (command !== "--compile")
+  await program.run(LONG_RUNNING.includes(command) ? keepHeapSmall() : undefined);
 else {
   try {
     program.compile();
@@ -21,4 +23,10 @@ else {
     );
     process.exitCode = EXIT_CANNOT_CREATE;
   }
+}
+
+/** Only a build in a clone has the regional service next to the launcher. */
+function isForRegion(): boolean {
+  if ((command === "help" ? process.argv[3] : command) !== "region") return false;
+  return process.getBuiltinModule("node:fs").existsSync(`${import.meta.dirname}/region/edso-region.mjs`);
 }

@@ -1,6 +1,6 @@
 /**
- * The entry point of `npm run release`, which builds the packages for both architectures, signs their
- * checksums and their APT repository, and verifies the result.
+ * The entry point of `npm run release`, which builds the packages for both architectures and the archive of the
+ * regional service, signs their checksums and the APT repository, and verifies the result.
  */
 import { createPublicKey, type KeyObject } from "node:crypto";
 import { basename, resolve } from "node:path";
@@ -9,6 +9,7 @@ import { CODES } from "../../agent/codes/codes.ts";
 import { buildDeb, bundlePrograms } from "../deb/buildDeb.ts";
 import { sourceEpoch } from "../deb/sourceEpoch.ts";
 import { DeployError, runProgram, usageError } from "../deployError.ts";
+import { packRegion } from "../region/archive.ts";
 import { runTool } from "../runTool.ts";
 import { writeRepository } from "./aptRepository.ts";
 import { withArchiveKey } from "./archiveKey.ts";
@@ -64,7 +65,7 @@ async function release(
   await refuseUncommitted();
   const epochSeconds = await sourceEpoch(process.env, ROOT);
   await bundlePrograms();
-  const names: string[] = [];
+  const names = [basename(await packRegion(out, epochSeconds))];
   for (const architecture of ["amd64", "arm64"] as const) {
     const { path, sbom } = await buildDeb({ architecture, out, compression: "xz", epochSeconds, trust });
     await bundleDeb(path, key);

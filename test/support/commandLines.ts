@@ -2,6 +2,8 @@
 import type { Command } from "commander";
 import type { BaseDependencies } from "../../agent/cli/dependencies.ts";
 import { createProgram } from "../../agent/cli/program.ts";
+import type { RegionDependencies } from "../../agent/region/cli/dependencies.ts";
+import { regionProgram } from "../../agent/region/cli/program.ts";
 
 const WORD = /(?:"[^"]*"|'[^']*'|[^\s"'])+/g;
 const ENDS_COMMAND = /^(\||\|\||&&?|;|\d?>|<|#)/;
@@ -34,7 +36,7 @@ export function edsoArguments(script: string): readonly (readonly string[])[] {
 /** Returns commander's complaint about a command line, or null if it parses. */
 export async function usageFault(words: readonly string[]): Promise<string | null> {
   if (words[0] === "help") return null;
-  const program = await inertProgram();
+  const program = await (words[0] === "region" ? inertRegionProgram() : inertProgram());
   disarm(program);
   try {
     await program.parseAsync(words, { from: "user" });
@@ -43,6 +45,11 @@ export async function usageFault(words: readonly string[]): Promise<string | nul
     const { exitCode, message } = error as { exitCode?: number; message: string };
     return exitCode === 0 ? null : message;
   }
+}
+
+function inertRegionProgram(): Promise<Command> {
+  const terminal = { out: () => {}, error: () => {} };
+  return regionProgram({ version: "0.0.0", env: {}, terminal } as unknown as RegionDependencies);
 }
 
 function disarm(command: Command): void {

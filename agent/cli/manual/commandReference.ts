@@ -1,27 +1,40 @@
 /** Generates the command reference of the manual from the commands themselves. */
 import type { Described } from "./commandTree.ts";
-import { examplesOf } from "./examples.ts";
+import { type Example, examplesOf } from "./examples.ts";
 import { markdownTable } from "./markdownTable.ts";
 
 const PAGE_HEAD = `# Command reference
 
-This page lists every command with its options. \`edso COMMAND --help\` and the man pages give the same information on a gateway. Where a command or option has two names, the second is its name in an earlier release, and both work.
+This page lists every command with its options. \`edso COMMAND --help\` and the man pages give the same information on a gateway. Where a command or option has two names, the second is its name in an earlier release, and both work. The [commands of the regional service](region/commands.md) have their own page.
 
 A command exits with status 0 on success. On failure it prints an [error code](error-codes.md) and exits with a status from 64 to 78. If an option has no effect, because a later value replaces it or because it does not apply together with the others, the command warns on stderr and continues. \`npm run docs\` generates this page.
 `;
 
 /** Returns the page as Markdown: an index grouped by task, then a section for each command. */
 export function commandReference(tree: readonly Described[]): string {
-  const commands = tree[0]?.commands ?? [];
-  const index = [...new Set(commands.map((command) => command.helpGroup()))].map((heading) => {
-    const names = commands.filter((command) => command.helpGroup() === heading).map((one) => one.name());
-    return [heading, names.map((name) => link(name, `edso ${name}`)).join(", ")];
-  });
-  const sections = tree.filter(({ command }) => command.parent !== null).map(section);
-  return [PAGE_HEAD, markdownTable(["Task", "Commands"], index), ...sections].join("\n");
+  const sections = tree.slice(1).map((one) => commandSection(one, 0, examplesOf(one.path)));
+  return [PAGE_HEAD, commandsByHeading(tree[0]?.commands ?? [], "edso"), ...sections].join("\n");
 }
 
-function section({ path, command, commands, options, operands }: Described): string {
+/** Returns a table that links to the subcommands of `parent`, with a row for each heading of its help. */
+export function commandsByHeading(commands: Described["commands"], parent: string): string {
+  const index = [...new Set(commands.map((command) => command.helpGroup()))].map((heading) => {
+    const names = commands.filter((command) => command.helpGroup() === heading).map((one) => one.name());
+    return [heading.replace(/:$/, ""), names.map((name) => link(name, `${parent} ${name}`)).join(", ")];
+  });
+  return markdownTable(["Task", "Commands"], index);
+}
+
+/**
+ * Returns the section of one command.
+ *
+ * @param depth how many words after `edso` all commands of the page share
+ */
+export function commandSection(
+  { path, command, commands, options, operands }: Described,
+  depth: number,
+  given: readonly Example[],
+): string {
   const help = command.createHelp();
   const parameters = [
     ...operands.map((one) => [`\`${one.name()}\``, help.argumentDescription(one)]),
@@ -33,9 +46,9 @@ function section({ path, command, commands, options, operands }: Described): str
       ]),
   ];
   const subcommands = commands.map((one) => link(one.name(), `${path} ${one.name()}`));
-  const examples = commands.length > 0 ? [] : examplesOf(path);
+  const examples = commands.length > 0 ? [] : given;
   return [
-    `${command.parent?.parent === null ? "##" : "###"} ${path}\n`,
+    `${path.split(" ").length === depth + 2 ? "##" : "###"} ${path}\n`,
     `${command.description().replace(/^./, (first) => first.toUpperCase())}.\n`,
     ...command.aliases().map((alias) => `Its earlier name is \`${alias}\`.\n`),
     `Usage: \`${path} ${command.usage()}\`\n`,

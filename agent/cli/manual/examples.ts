@@ -3,9 +3,6 @@
 /** A command line, and what it does. */
 export type Example = readonly [line: string, purpose: string];
 
-/** Returns the examples of a command, given by its full name. */
-export type ExamplesOf = (path: string) => readonly Example[];
-
 export const EXAMPLES: readonly Example[] = [
   ["edso demo", "Run four simulated gateways until Ctrl-C."],
   [

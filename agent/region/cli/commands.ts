@@ -15,7 +15,60 @@ export type RegionCommand = {
 
 type Rows = Readonly<Record<string, RegionCommand>>;
 
-const OPERATOR: Rows = {};
+const OPERATOR: Rows = {
+  init: {
+    summary: "create a region with its name, time zone and currency",
+    examples: [
+      [
+        'edso region init --name "Upper Valley" --time-zone Europe/Berlin --currency EUR',
+        "Create a region in the embedded database.",
+      ],
+      [
+        'edso region init --name "Upper Valley" --time-zone Europe/Berlin --currency EUR --database-url-file url.txt',
+        "Create it in PostgreSQL.",
+      ],
+    ],
+    load: async (dependencies) => (await import("../operator/initCommand.ts")).initCommand(dependencies),
+  },
+  serve: {
+    summary: "run the service in the foreground",
+    examples: [
+      [
+        "edso region serve --listen [::]:8443 --tls-cert fullchain.pem --tls-key key.pem",
+        "Serve HTTPS on all addresses.",
+      ],
+      [
+        "edso region serve --behind-proxy 127.0.0.1 --metrics-listen 127.0.0.1:9464",
+        "Serve a local HTTPS proxy, and metrics.",
+      ],
+    ],
+    load: async (dependencies) => (await import("../operator/serveCommand.ts")).serveCommand(dependencies),
+  },
+  login: {
+    summary: "add, list, renew and remove logins",
+    examples: [
+      [
+        "edso region login add authority --role regulator --area north --area south",
+        "Print the token of a new Regulator's login.",
+      ],
+      ["edso region login renew authority", "Replace a token that was lost or revealed."],
+    ],
+    load: async (dependencies) => (await import("../operator/loginCommand.ts")).loginCommand(dependencies),
+  },
+  backup: {
+    summary: "save the region to a file, also while it runs",
+    examples: [["edso region backup monday.backup", "Save the region, and check the file."]],
+    load: async (dependencies) => (await import("../operator/backupCommands.ts")).backupCommand(dependencies),
+  },
+  restore: {
+    summary: "restore a backup into an empty database of any kind",
+    examples: [
+      ["edso region restore monday.backup --database-url-file url.txt", "Restore a region into PostgreSQL."],
+    ],
+    load: async (dependencies) =>
+      (await import("../operator/backupCommands.ts")).restoreCommand(dependencies),
+  },
+};
 
 const GRID_ADMIN: Rows = {};
 
@@ -34,6 +87,11 @@ const ANY_ROLE: Rows = {
     ],
     load: async (dependencies) => (await import("./whoami.ts")).whoamiCommand(dependencies),
   },
+  manual: {
+    summary: "print the reference of these commands as Markdown",
+    examples: [],
+    load: async (dependencies) => (await import("./manual.ts")).manualCommand(dependencies, regionExamples()),
+  },
 };
 
 /** The commands under the headings of `edso region --help`. */
@@ -44,3 +102,10 @@ export const REGION_COMMANDS: Readonly<Record<string, Rows>> = {
   "For the supplier": SUPPLIER,
   "For several roles": ANY_ROLE,
 };
+
+/** Returns the examples of all commands. */
+export function regionExamples(): readonly Example[] {
+  return Object.values(REGION_COMMANDS).flatMap((rows) =>
+    Object.values(rows).flatMap(({ examples }) => examples),
+  );
+}

@@ -10,4 +10,6 @@ export type RegionDependencies = {
   /** Returns the time in Unix milliseconds. */
   readonly now: () => number;
   readonly send: Send;
+  /** Receives the lines of the log instead of stdout. */
+  readonly writeLog?: (line: string) => void;
 };

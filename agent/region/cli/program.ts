@@ -1,27 +1,22 @@
 /** Builds as much of `edso region` as a command line needs, and runs it. */
 import { Command } from "commander";
 import { programOf, runProgram } from "../../cli/commandLine.ts";
-import { type Example, examplesOf } from "../../cli/manual/examples.ts";
-import { REGION_COMMANDS } from "./commands.ts";
+import { examplesOf } from "../../cli/manual/examples.ts";
+import { REGION_COMMANDS, regionExamples } from "./commands.ts";
 import type { RegionDependencies } from "./dependencies.ts";
 
 const ROWS = Object.entries(REGION_COMMANDS).flatMap(([heading, rows]) =>
   Object.entries(rows).map(([name, row]) => ({ ...row, name, heading })),
 );
 
-export const REGION_EXAMPLES = ROWS.flatMap(({ examples }) => examples);
-
-/** Returns the examples of a command. `edso region` itself has none, because it would show all of them. */
-export function regionExamples(path: string): readonly Example[] {
-  return path === "edso region" ? [] : examplesOf(path, REGION_EXAMPLES);
-}
-
 /** Returns the program `edso`, with `region` as its only command. Only the commands that `isNeeded` accepts are loaded. */
 export async function regionProgram(
   dependencies: RegionDependencies,
   isNeeded: (name: string) => boolean = () => true,
 ): Promise<Command> {
-  const region = new Command("region").description("run and use a regional service for many streets");
+  const region = new Command("region")
+    .helpCommand(false)
+    .description("run and use a regional service for many streets");
   const commands = ROWS.map(async ({ name, heading, summary, load }) =>
     (isNeeded(name) ? await load(dependencies) : new Command())
       .name(name)
@@ -29,7 +24,11 @@ export async function regionProgram(
       .helpGroup(`${heading}:`),
   );
   for (const command of await Promise.all(commands)) region.addCommand(command);
-  return programOf([region], dependencies, regionExamples);
+  return programOf([region], dependencies, {
+    overview: () => region.helpInformation(),
+    // The help of `edso region` itself would otherwise show the examples of all its commands.
+    examples: (path) => (path === "edso region" ? [] : examplesOf(path, regionExamples())),
+  });
 }
 
 /**
@@ -41,7 +40,10 @@ export async function runRegionCommand(
   words: readonly string[],
   dependencies: RegionDependencies,
 ): Promise<number> {
-  const program = await regionProgram(dependencies, (name) => words.slice(0, 2).includes(name));
+  const program = await regionProgram(
+    dependencies,
+    (name) => words[0] === "manual" || words.slice(0, 2).includes(name),
+  );
   const line = words.length === 1 && words[0] === "--version" ? words : ["region", ...words];
   return runProgram(program, ["", "", ...line], dependencies.terminal);
 }

@@ -10,25 +10,53 @@ import { RegionError } from "../regionError.ts";
  * @throws RegionError `REGION_EXISTS`, and the errors of a migration
  */
 export async function createRegion(database: Database, settings: RegionSettings): Promise<void> {
+  await requireEmpty(database);
   await migrate(database);
-  const created = await database.query(
-    "insert into region (name, time_zone, currency) values ($1, $2, $3) on conflict do nothing returning name",
-    [settings.name, settings.timeZone, settings.currency],
-  );
-  if (created.length > 0) return;
-  const { name, timeZone, currency } = await storedSettings(database);
-  throw new RegionError("REGION_EXISTS", { why: `the database holds "${name}" (${timeZone}, ${currency})` });
+  await database.query("insert into region (name, time_zone, currency) values ($1, $2, $3)", [
+    settings.name,
+    settings.timeZone,
+    settings.currency,
+  ]);
 }
 
 /** @throws RegionError `REGION_NOT_CREATED`, and the errors of a query */
 export async function storedSettings(queries: Queries): Promise<RegionSettings> {
-  const [table] = await queries.query<{ found: boolean }>(
-    "select to_regclass('region') is not null as found",
-  );
-  const [settings] = table?.found
-    ? await queries.query<RegionSettings>('select name, time_zone as "timeZone", currency from region')
-    : [];
-  if (settings === undefined)
-    throw new RegionError("REGION_NOT_CREATED", { why: "the database has no region" });
+  const settings = await settingsIn(queries);
+  if (settings === null) throw new RegionError("REGION_NOT_CREATED", { why: "the database has no region" });
   return settings;
+}
+
+/**
+ * Refuses a database that holds a region, or that the service cannot use. A schema without a region is accepted,
+ * because an interrupted `init` or `restore` leaves one.
+ *
+ * @throws RegionError `REGION_EXISTS`, `REGION_DATABASE_UNSUITABLE`
+ */
+export async function requireEmpty(queries: Queries): Promise<void> {
+  const [found] = await queries.query<{ fault: string | null }>(
+    `select case
+       when current_setting('server_version_num')::integer < 150000 then 'it is older than PostgreSQL 15'
+       when current_setting('server_encoding') <> 'UTF8' then 'its encoding is not UTF8'
+       when has_schema_privilege(current_schema(), 'create') is not true then 'its user may not create tables'
+       when to_regclass('migration') is null and exists (select from pg_tables where schemaname = current_schema())
+         then 'it has tables of another program'
+     end as fault`,
+  );
+  if (found?.fault) throw new RegionError("REGION_DATABASE_UNSUITABLE", { why: found.fault });
+  const held = await settingsIn(queries);
+  if (held !== null)
+    throw new RegionError("REGION_EXISTS", {
+      why: `the database holds "${held.name}" (${held.timeZone}, ${held.currency})`,
+    });
+}
+
+async function settingsIn(queries: Queries): Promise<RegionSettings | null> {
+  const [tables] = await queries.query<{ exist: boolean }>(
+    "select to_regclass('region') is not null and to_regclass('migration') is not null as exist",
+  );
+  if (!tables?.exist) return null;
+  const [settings] = await queries.query<RegionSettings>(
+    'select name, time_zone as "timeZone", currency from region',
+  );
+  return settings ?? null;
 }

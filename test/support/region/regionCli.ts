@@ -67,6 +67,7 @@ export async function edsoRegion(words: readonly string[], options: RunOptions =
     now: Date.now,
     send,
     terminal,
+    writeLog: print,
     ...given,
   });
   const code = /(?:^ {2}code: |"code":")([A-Z0-9_]+)/m.exec(error)?.[1] ?? null;

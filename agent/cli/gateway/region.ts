@@ -1,0 +1,18 @@
+/** `edso region` in a program without the regional service, which is installed separately. */
+import { Command } from "commander";
+import { CODES } from "../../codes/codes.ts";
+import { CliError } from "../failures/cliError.ts";
+import { NARROW_COLUMNS, wrapped } from "../terminal/text.ts";
+
+export function regionCommand(): Command {
+  const { what, next } = CODES.REGION_NOT_INSTALLED;
+  return new Command()
+    .argument("[command...]", "command of the regional service, which is installed separately")
+    .allowUnknownOption()
+    .addHelpText("after", wrapped(`\nNote that ${what}. To use it, ${next}.\n`, NARROW_COLUMNS))
+    .action(() => {
+      throw new CliError("REGION_NOT_INSTALLED", {
+        why: "gateways do not need it, so their package leaves it out",
+      });
+    });
+}
