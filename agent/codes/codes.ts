@@ -19,6 +19,7 @@ import { PROOFS } from "./proofs.ts";
 import { RECORDS } from "./records.ts";
 import { REGION } from "./region.ts";
 import { REGION_SERVICE } from "./regionService.ts";
+import { REGION_STREETS } from "./regionStreets.ts";
 import { REQUESTS } from "./requests.ts";
 import { SITE } from "./site.ts";
 import { STORAGE } from "./storage.ts";
@@ -58,6 +59,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Records: RECORDS,
   Region: REGION,
   "Regional service": REGION_SERVICE,
+  "Streets of a region": REGION_STREETS,
   Accounts: { ...ACCOUNTS, ...TREASURY },
   Site: SITE,
   Votes: VOTES,
@@ -84,6 +86,7 @@ export const CODES = {
   ...RECORDS,
   ...REGION,
   ...REGION_SERVICE,
+  ...REGION_STREETS,
   ...ACCOUNTS,
   ...TREASURY,
   ...SITE,

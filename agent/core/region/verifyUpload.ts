@@ -86,6 +86,18 @@ export function verifyBlocks(
   rosters: KnownRosters,
   { blocks, certificate }: Pick<Upload, "blocks" | "certificate">,
 ): Verdict<readonly ProvenBlock[], HeaderRefusal | "UPLOAD_NOT_CHAINED" | "UPLOAD_UNPROVEN"> {
+  const chained = verifyChain(context, blocks);
+  const last = blocks.at(-1);
+  if (chained.kind !== "accept" || last === undefined) return chained;
+  const decided = validateDecision(context, rosters, last.header, certificate);
+  return decided.kind === "accept" ? chained : decided;
+}
+
+/** Like {@link verifyBlocks}, without the certificate. The blocks are proven only if the last one is known to be final. */
+export function verifyChain(
+  context: LedgerContext,
+  blocks: readonly BlockTotals[],
+): Verdict<readonly ProvenBlock[], HeaderRefusal | "UPLOAD_NOT_CHAINED" | "UPLOAD_UNPROVEN"> {
   const proven: ProvenBlock[] = [];
   for (const block of blocks) {
     const { header } = block;
@@ -99,10 +111,7 @@ export function verifyBlocks(
     if (!areTotalsProven(block)) return reject("UPLOAD_UNPROVEN", `the totals at height ${header.height}`);
     proven.push({ ...block, hash });
   }
-  const last = proven.at(-1);
-  if (last === undefined) return accept(proven);
-  const decided = validateDecision(context, rosters, last.header, certificate);
-  return decided.kind === "accept" ? accept(proven) : decided;
+  return accept(proven);
 }
 
 /** Verifies the key successions and the policies of a status, and returns the keys to which the successions lead. */

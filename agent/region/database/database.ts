@@ -30,6 +30,10 @@ export interface Database extends Queries {
 /** The type ids whose default conversions differ between the drivers. @source PostgreSQL, pg_type.dat */
 export const TYPE_IDS = { bigint: 20, date: 1082 } as const;
 
+/** The largest values of the types `integer` and `smallint`. */
+export const MAX_INTEGER = 2_147_483_647;
+export const MAX_SMALLINT = 32_767;
+
 /** Converts the text of a `bigint`. It throws rather than round, so larger sums must be selected as `numeric`. */
 export function parseBigint(text: string): number {
   const value = Number(text);

@@ -12,9 +12,14 @@ const MAX_MESSAGE_CHARACTERS = 400;
 /**
  * Reads a request's body, and stops as soon as it exceeds the bound.
  *
+ * @param onChunk gets what has arrived so far, and may throw to stop the reading
  * @throws RegionError `REGION_REQUEST_TOO_LARGE`, `REGION_BAD_REQUEST` if the client disconnects
  */
-export async function bodyBytes(context: Context, maxBytes: number): Promise<Uint8Array> {
+export async function bodyBytes(
+  context: Context,
+  maxBytes: number,
+  onChunk?: (chunks: readonly Uint8Array[], length: number) => void,
+): Promise<Uint8Array> {
   const tooLarge = () => new RegionError("REGION_REQUEST_TOO_LARGE", { maxBytes });
   if (Number(context.req.header("content-length")) > maxBytes) throw tooLarge();
   const reader = context.req.raw.body?.getReader();
@@ -27,6 +32,7 @@ export async function bodyBytes(context: Context, maxBytes: number): Promise<Uin
     length += value.length;
     if (length > maxBytes) throw tooLarge();
     chunks.push(value);
+    onChunk?.(chunks, length);
   }
   return new Uint8Array(Buffer.concat(chunks));
 }

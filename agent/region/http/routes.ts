@@ -1,9 +1,14 @@
 /** Lists the routes of the service. Each function is called once for an app, so it may hold state such as a limiter. */
+
+import { uploadRoutes } from "../ingest/uploadRoutes.ts";
 import { sessionRoutes } from "../logins/sessionRoutes.ts";
 import type { Region } from "../region.ts";
+import { streetRoutes } from "../streets/streetRoutes.ts";
 import type { Route } from "./route.ts";
 
 // biome-ignore format: a line an area
 export const ROUTES: readonly ((region: Region) => readonly Route[])[] = [
   sessionRoutes,
+  uploadRoutes,
+  streetRoutes,
 ];

@@ -1,6 +1,8 @@
 /** Lists the background jobs of the service. */
+import { maintainPartitions } from "../ingest/partitions.ts";
 import type { Job } from "./job.ts";
 
 // biome-ignore format: a line a job
 export const JOBS: readonly Job[] = [
+  { name: "partitions", everyMs: 3_600_000, run: maintainPartitions },
 ];

@@ -1,8 +1,12 @@
 /** Lists the tests that run on every engine. */
 import { databaseTests } from "./database.ts";
 import { loginTests } from "./logins.ts";
+import { streetTests } from "./streets.ts";
+import { uploadTests } from "./uploads.ts";
 
 export const PARTS = {
   database: databaseTests,
   logins: loginTests,
+  streets: streetTests,
+  uploads: uploadTests,
 };

@@ -1,0 +1,71 @@
+/** Finds out whether a gateway of the street sent an upload. It only reads. */
+import type { KnownRosters } from "../../core/ledger/proofs/knownRosters.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { openGenesisFile } from "../../core/membership/genesisFile.ts";
+import type { OpenedUpload } from "../../core/region/upload.ts";
+import { verifyRosterHistory, verifySender } from "../../core/region/verifyUpload.ts";
+import { accept, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
+import type { Queries } from "../database/database.ts";
+import type { Region } from "../region.ts";
+import type { StoredStreet } from "../streets/storedStreet.ts";
+import { rosterUpTo, type StreetVoters } from "../streets/storedVoters.ts";
+import { hasRetiredKey, type Recovery, recoveryIn } from "./recovery.ts";
+
+/** The sender of an upload, and the membership as the upload leaves it. */
+export type Membership = {
+  readonly sender: MemberId;
+  readonly recovery: Recovery | null;
+  readonly context: LedgerContext;
+  /** The newest stored roster that stays, if there is one. */
+  readonly stored: KnownRosters;
+  readonly added: KnownRosters;
+};
+
+/** Verifies an upload's genesis and membership history, and that its sender is a gateway after them. */
+export async function authenticateUpload(
+  region: Region,
+  queries: Queries,
+  street: StoredStreet & { readonly voters: StreetVoters },
+  upload: OpenedUpload,
+): Promise<Verdict<Membership>> {
+  const recovered = await verifiedRecovery(region, queries, street, upload.genesis);
+  if (recovered.kind !== "accept") return recovered;
+  const recovery = recovered.value;
+  const { context } = recovery ?? street.voters;
+  const stored = recovery
+    ? await rosterUpTo(queries, street.streetId, recovery.keptHeight)
+    : street.voters.rosters;
+  const added = verifyRosterHistory(context, stored, upload.rosterHistory);
+  if (added.kind !== "accept") return added;
+  const sender = verifySender(context, [...stored, ...added.value], upload.senderKey);
+  if (sender.kind !== "accept") return sender;
+  return accept({ sender: sender.value, recovery, context, stored, added: added.value });
+}
+
+/**
+ * Returns the refusal for a sender that the stored membership does not include. After a backup was restored, a new
+ * member leaves out entries that the region has lost. `UPLOAD_UNKNOWN_SENDER` makes it send all of them.
+ */
+export function refusalForStranger(refusal: Refusal): Refusal {
+  return refusal.code === "TRAIL_GAP"
+    ? reject("UPLOAD_UNKNOWN_SENDER", "entries of the membership history are missing")
+    : refusal;
+}
+
+async function verifiedRecovery(
+  { verify }: Region,
+  queries: Queries,
+  street: StoredStreet & { readonly voters: StreetVoters },
+  genesis: Uint8Array | null,
+): Promise<Verdict<Recovery | null>> {
+  if (genesis === null) return accept(null);
+  // A file that has nothing new is not used, so its signatures need not be verified.
+  const read = openGenesisFile(genesis, () => true);
+  if (read.kind !== "accept") return read;
+  const recovery = await recoveryIn(queries, street, street.voters.context, read.value);
+  if (recovery.kind !== "accept" || recovery.value === null) return recovery;
+  const verified = openGenesisFile(genesis, verify);
+  if (verified.kind !== "accept") return verified;
+  return hasRetiredKey(street, recovery.value) ? reject("UPLOAD_RETIRED_KEY") : recovery;
+}

@@ -1,0 +1,65 @@
+/**
+ * Decides what the region takes from a status that only one gateway has signed. A false number lasts until an honest
+ * gateway uploads the next block, because no stated height counts for more than the street can have reached.
+ */
+import { equalBytes } from "../../core/bytes.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import type { GenesisBody } from "../../core/membership/genesis.ts";
+import type { SuccessionStatement } from "../../core/membership/successionStatement.ts";
+import type { StreetStatus } from "../../core/region/streetStatus.ts";
+import type { StoredStreet } from "../streets/storedStreet.ts";
+
+/** A verified status, and who stated it. */
+export type Statement = {
+  readonly genesis: GenesisBody;
+  readonly status: StreetStatus;
+  readonly sender: MemberId;
+  readonly nowMs: number;
+};
+
+/** Returns true if a status is not older than the street's head or than the stored status. */
+export function isCurrent(street: StoredStreet, statement: Statement): boolean {
+  const stated = Math.min(street.statedHeight, reachableHeight(street, statement));
+  return statement.status.height >= Math.max(street.height, stated);
+}
+
+/** Returns the street with the numbers of a current status. They replace the stored ones even if they are lower. */
+export function withStatus(street: StoredStreet, statement: Statement): StoredStreet {
+  const { status, sender } = statement;
+  const statedHeight = Math.min(status.height, reachableHeight(street, statement));
+  return {
+    ...street,
+    ...{ statedBy: sender, statedHeight, statedOldest: Math.min(status.oldest, statedHeight + 1) },
+    ...{ adminSequence: status.adminSequence, supplierKey: status.supplierKey },
+    ...{ regulatorNumber: status.instructions.regulator, supplierNumber: status.instructions.supplier },
+  };
+}
+
+/**
+ * Returns the street with the keys to which the successions lead. A key is replaced only by its own successors, so
+ * whoever has a former key cannot bring it back or name another successor with it.
+ */
+export function withKeys(
+  street: StoredStreet,
+  { genesis, status: { successions } }: Statement,
+): StoredStreet {
+  return {
+    ...street,
+    gridAdminKey: keyFrom(street.gridAdminKey, genesis.gridAdminKey, successions["grid-admin"]),
+    regulatorKey: keyFrom(street.regulatorKey, genesis.regulatorKey, successions.regulator),
+  };
+}
+
+function keyFrom(stored: Uint8Array, first: Uint8Array, line: readonly SuccessionStatement[]): Uint8Array {
+  const keys = [first, ...line.map(({ successor }) => successor)];
+  return keys.some((key) => equalBytes(key, stored)) ? (keys.at(-1) ?? first) : stored;
+}
+
+/** Each block settles at least one interval that has ended. */
+function reachableHeight(
+  { height, settledUntil, intervalMs }: StoredStreet,
+  { genesis, nowMs }: Statement,
+): number {
+  const settledMs = settledUntil?.getTime() ?? genesis.firstInterval * intervalMs;
+  return height + Math.max(0, Math.floor((nowMs - settledMs) / intervalMs));
+}

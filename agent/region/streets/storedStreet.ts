@@ -1,0 +1,87 @@
+/** Reads and writes a street's row. Whoever changes any table of a street locks this row first. */
+import { type Hash, hashBytes } from "../../core/hash.ts";
+import type { Queries } from "../database/database.ts";
+
+/** A street's row, without its genesis and the proof of its head. The schema explains the columns. */
+export type StoredStreet = {
+  readonly streetId: number;
+  readonly chainId: Hash;
+  readonly name: string;
+  readonly area: string;
+  readonly intervalMs: number;
+  readonly addedAt: Date;
+  readonly epoch: number;
+  readonly votersTag: string;
+  readonly height: number;
+  /** Null while the height is 0. */
+  readonly head: Hash | null;
+  readonly protocolVersion: number | null;
+  readonly policyVersion: number | null;
+  readonly settledUntil: Date | null;
+  readonly seenAt: Date | null;
+  readonly revision: number;
+  readonly forkedAtHeight: number | null;
+  readonly abandoned: Hash | null;
+  readonly gapUntilHeight: number | null;
+  readonly isGapAllowed: boolean;
+  readonly skippedBlocks: number;
+  /** The newest versions, newest first. */
+  readonly policyVersions: readonly number[];
+  readonly otherCurrencyVersions: readonly number[];
+  /** The currency of the newest policy, or null if it has none. */
+  readonly currency: string | null;
+  readonly gridAdminKey: Uint8Array;
+  readonly regulatorKey: Uint8Array;
+  readonly statedBy: string | null;
+  readonly statedHeight: number;
+  readonly statedOldest: number;
+  readonly adminSequence: number;
+  readonly regulatorNumber: number;
+  readonly supplierNumber: number;
+  readonly supplierKey: Uint8Array | null;
+};
+
+/** The fields that {@link saveStreet} writes as they are. Each has the name of its column. */
+// biome-ignore format: one list
+const SAVED = [
+  "epoch", "votersTag", "height", "protocolVersion", "policyVersion", "settledUntil", "seenAt", "revision",
+  "forkedAtHeight", "gapUntilHeight", "isGapAllowed", "skippedBlocks", "policyVersions", "otherCurrencyVersions",
+  "currency", "gridAdminKey", "regulatorKey", "statedBy", "statedHeight", "statedOldest", "adminSequence",
+  "regulatorNumber", "supplierNumber", "supplierKey",
+] as const satisfies readonly (keyof StoredStreet)[];
+
+const LOCK = `select encode(chain_id, 'hex') as "chainId", encode(head, 'hex') as head,
+    encode(abandoned, 'hex') as abandoned,
+    ${["streetId", "name", "area", "intervalMs", "addedAt", ...SAVED].map((field) => `${columnOf(field)} as "${field}"`)}
+  from street where street_id = $1 for update`;
+
+const SAVE = `update street set head = $2, head_proof = case when head = $2 then head_proof else $3 end,
+    abandoned = $4, ${SAVED.map((field, place) => `${columnOf(field)} = $${place + 5}`)}
+  where street_id = $1`;
+
+/** Locks a street's row until the transaction ends, and returns it. Returns null if there is no such street. */
+export async function lockStreet(queries: Queries, streetId: number): Promise<StoredStreet | null> {
+  const [street] = await queries.query<StoredStreet>(LOCK, [streetId]);
+  return street ?? null;
+}
+
+/**
+ * Writes everything that an upload can change.
+ *
+ * @param headProof the header and certificate of the head, which are written only if the head has changed
+ */
+export async function saveStreet(
+  queries: Queries,
+  street: StoredStreet,
+  headProof: Uint8Array | null = null,
+): Promise<void> {
+  const { streetId, head, abandoned } = street;
+  await queries.query(SAVE, [
+    ...[streetId, head && hashBytes(head), headProof, abandoned && hashBytes(abandoned)],
+    ...SAVED.map((field) => street[field]),
+  ]);
+}
+
+function columnOf(field: string): string {
+  return field.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+}

@@ -1,0 +1,150 @@
+/** `edso region street`: the GridAdmin's commands for the streets of a region. */
+import { Command, Option } from "commander";
+import { usageError } from "../../cli/failures/cliError.ts";
+import { escapeControls } from "../../cli/failures/escapeControls.ts";
+import { writeNewFile } from "../../cli/terminal/files.ts";
+import { print } from "../../cli/terminal/print.ts";
+import { type ApiClient, type ApiFlags, apiClient, withApiOptions } from "../cli/apiClient.ts";
+import type { RegionDependencies } from "../cli/dependencies.ts";
+import { parseStreetId } from "../region.ts";
+import { RegionError } from "../regionError.ts";
+import { addCommand } from "./addCommand.ts";
+import {
+  BRANCHES,
+  type Branch,
+  FILTERS,
+  type ForkEvidence,
+  MAX_PAGE,
+  type Street,
+  type StreetList,
+  type StreetName,
+  type StreetNameList,
+} from "./streetsApi.ts";
+import { evidenceText, linesText, listText, streetText } from "./streetText.ts";
+
+type ListFlags = ApiFlags &
+  Readonly<Partial<Record<"area" | "search" | "filter" | "offset" | "limit", string>>>;
+type ChangeFlags = ApiFlags & { readonly name?: string; readonly area?: string };
+type ConfirmFlags = ApiFlags & { readonly yes?: boolean };
+type ForkFlags = ConfirmFlags & { readonly evidence?: string; readonly keep?: Branch };
+
+export function streetCommand(dependencies: RegionDependencies): Command {
+  const command = new Command();
+  for (const build of [addCommand, list, show, change, remove, allowGap, fork])
+    command.addCommand(build(dependencies));
+  return command;
+}
+
+function list(dependencies: RegionDependencies): Command {
+  return withApiOptions(new Command("list"))
+    .description("list the streets with their conditions")
+    .option("--area <area>", "only this area")
+    .option("--search <text>", "only names that contain this text, or ids that begin with it")
+    .addOption(new Option("--filter <filter>", "only streets in this condition").choices(FILTERS))
+    .option("--offset <number>", "streets to skip")
+    .option("--limit <number>", `streets to show, at most ${MAX_PAGE}`, "50")
+    .action(async (flags: ListFlags) => {
+      const { area, search, filter, offset, limit } = flags;
+      const api = await apiClient(flags, dependencies);
+      const page = await api.get<StreetList>("/streets", { area, search, filter, offset, limit });
+      print(flags, dependencies, page, listText);
+    });
+}
+
+function show(dependencies: RegionDependencies): Command {
+  return aboutStreet("show", "show a street's condition, and what to do about it").action(
+    async (street: string, flags: ApiFlags) => {
+      const { api, path } = await find(street, flags, dependencies);
+      print(flags, dependencies, await api.get<Street>(path), streetText);
+    },
+  );
+}
+
+function change(dependencies: RegionDependencies): Command {
+  return aboutStreet("change", "rename a street, or move it with its history to another area")
+    .option("--name <name>", "new name")
+    .option("--area <area>", "new area")
+    .action(async (street: string, flags: ChangeFlags) => {
+      const { name, area } = flags;
+      if (name === undefined && area === undefined)
+        throw usageError("there is nothing to change", "add --name or --area");
+      const { api, path } = await find(street, flags, dependencies);
+      print(flags, dependencies, await api.patch<Street>(path, { name, area }), streetText);
+    });
+}
+
+function remove(dependencies: RegionDependencies): Command {
+  return aboutStreet("remove", "delete a street with its intervals and its share of the sums")
+    .option("--yes", "do not ask")
+    .action(async (street: string, flags: ConfirmFlags) => {
+      const { api, path } = await find(street, flags, dependencies);
+      const { name, area } = await api.get<Street>(path);
+      await confirm(flags, dependencies, `Delete ${name} and its history from the area ${area}?`);
+      print(flags, dependencies, await api.delete<StreetName>(path), () => linesText([`Removed ${name}.`]));
+    });
+}
+
+function allowGap(dependencies: RegionDependencies): Command {
+  return aboutStreet("allow-gap", "go on without the blocks that a street no longer has").action(
+    async (street: string, flags: ApiFlags) => {
+      const { api, path } = await find(street, flags, dependencies);
+      print(flags, dependencies, await api.patch<Street>(path, { isGapAllowed: true }), streetText);
+    },
+  );
+}
+
+function fork(dependencies: RegionDependencies): Command {
+  return aboutStreet("fork", "show the evidence of a fork, and choose the branch that counts")
+    .option("--evidence <file>", "save the headers and certificates of both branches as JSON")
+    .addOption(new Option("--keep <branch>", "go on with this branch").choices(BRANCHES))
+    .option("--yes", "do not ask")
+    .action(async (street: string, flags: ForkFlags) => {
+      const { api, path } = await find(street, flags, dependencies);
+      const evidence = await api.get<ForkEvidence>(`${path}/fork`);
+      if (flags.evidence !== undefined) await writeNewFile(flags.evidence, `${JSON.stringify(evidence)}\n`);
+      if (flags.keep === undefined) return print(flags, dependencies, evidence, evidenceText);
+      const { name, forkedAtHeight } = evidence.street;
+      if (flags.keep === "other" && forkedAtHeight !== null)
+        await confirm(
+          flags,
+          dependencies,
+          `Delete the intervals of ${name} from height ${forkedAtHeight} on?`,
+        );
+      print(flags, dependencies, await api.post<Street>(`${path}/fork`, { keep: flags.keep }), streetText);
+    });
+}
+
+function aboutStreet(name: string, description: string): Command {
+  return withApiOptions(new Command(name)).description(description).argument("<street>", "its name or id");
+}
+
+async function find(
+  street: string,
+  flags: ApiFlags,
+  dependencies: RegionDependencies,
+): Promise<{ readonly api: ApiClient; readonly path: string }> {
+  const api = await apiClient(flags, dependencies);
+  if (parseStreetId(street) !== null) return { api, path: `/streets/${street}` };
+  const ids: string[] = [];
+  for (let [offset, total] = [0, 1]; offset < total; offset += MAX_PAGE) {
+    const page = await api.get<StreetNameList>("/street-names", { search: street, offset, limit: MAX_PAGE });
+    ids.push(...page.streets.filter(({ name }) => name === street).map(({ id }) => id));
+    total = page.streets.length === 0 ? 0 : page.total;
+  }
+  if (ids[0] === undefined)
+    throw new RegionError("REGION_STREET_UNKNOWN", { why: `none is named ${street}` });
+  if (ids.length > 1)
+    throw new RegionError("REGION_STREET_AMBIGUOUS", { why: `their ids are ${ids.join(", ")}` });
+  return { api, path: `/streets/${encodeURIComponent(ids[0])}` };
+}
+
+async function confirm(
+  { yes }: ConfirmFlags,
+  { terminal }: RegionDependencies,
+  question: string,
+): Promise<void> {
+  if (yes === true) return;
+  if (!terminal.isAttended) throw usageError("this deletes data, and nobody can be asked", "add --yes");
+  const { text } = await terminal.ask(`${escapeControls(question)} [y/N] `, "shown");
+  if (!/^y(es)?$/i.test(text.trim())) throw usageError("nothing was deleted", "answer y to delete");
+}
