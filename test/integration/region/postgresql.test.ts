@@ -9,6 +9,8 @@ import { runRegionSuite } from "../../support/region/regionSuite.ts";
 import { PARTS } from "./suite/parts.ts";
 
 const given = process.env.EDSO_TEST_DATABASE_URL;
+// The driver would connect to its default database, which the suite would then empty.
+if (given === "") throw new Error("EDSO_TEST_DATABASE_URL is empty");
 
 async function open() {
   const cluster = given === undefined ? await new PostgresCluster().start() : null;
