@@ -70,7 +70,17 @@ const OPERATOR: Rows = {
   },
 };
 
-const GRID_ADMIN: Rows = {};
+const GRID_ADMIN: Rows = {
+  street: {
+    summary: "add, list, change and remove the region's streets",
+    examples: [
+      ["edso region street add --area north streets/*.cbor", "Add many streets from their genesis files."],
+      ["edso region street list --filter attention", "List the streets that are not simply running."],
+      ["edso region street fork birch-road --evidence fork.json", "Save the evidence of a fork."],
+    ],
+    load: async (dependencies) => (await import("../streets/streetCommand.ts")).streetCommand(dependencies),
+  },
+};
 
 const REGULATOR: Rows = {};
 
