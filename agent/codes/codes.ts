@@ -8,6 +8,7 @@ import { COMMANDS } from "./commands.ts";
 import { DEPLOYMENT } from "./deployment.ts";
 import { DISCONNECTIONS } from "./disconnections.ts";
 import { ESTIMATES } from "./estimates.ts";
+import { EXCHANGE } from "./exchange.ts";
 import { FAULTS } from "./faults.ts";
 import { FOUNDING } from "./founding.ts";
 import { GRID } from "./grid.ts";
@@ -60,6 +61,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Region: REGION,
   "Regional service": REGION_SERVICE,
   "Streets of a region": REGION_STREETS,
+  "Exchange between streets": EXCHANGE,
   Accounts: { ...ACCOUNTS, ...TREASURY },
   Site: SITE,
   Votes: VOTES,
@@ -87,6 +89,7 @@ export const CODES = {
   ...REGION,
   ...REGION_SERVICE,
   ...REGION_STREETS,
+  ...EXCHANGE,
   ...ACCOUNTS,
   ...TREASURY,
   ...SITE,

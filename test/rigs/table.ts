@@ -186,6 +186,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("--from 2027-10-29 --days 3"),
   },
   {
+    name: "exchange",
+    description: "settles a month between simulated streets, and compares it with a calculation in Python",
+    module: "rigs/exchange/run.ts",
+    needs: ["python3"],
+    short: run("--streets 6 --days 1"),
+  },
+  {
     name: "mutation",
     description: "measures how many random code changes the quick tests catch",
     module: "rigs/mutation/run.ts",

@@ -63,3 +63,19 @@ export const joinedView = z.object({
   microgridId: z.string(),
   through: z.enum(["door", "relay"]),
 });
+
+/** The output of `edso street check-exchange`. */
+export const exchangeCheckView = z.object({
+  schema: z.literal("edso.exchange-check/1"),
+  ok: z.boolean(),
+  area: z.string(),
+  month: z.string(),
+  state: z.enum(["provisional", "closed"]),
+  currency: z.string(),
+  amountMicroCoins: z.string(),
+  confirmedQuarterHours: z.int(),
+  unconfirmedQuarterHours: z.int(),
+  notUploadedQuarterHours: z.int(),
+  differences: z.array(z.object({ month: z.string(), start: z.string().nullable(), what: z.string() })),
+});
+export type ExchangeCheckView = z.infer<typeof exchangeCheckView>;

@@ -5,7 +5,8 @@
 
 import { Command } from "commander";
 import type { Neighbour } from "../../ports/founding.ts";
-import type { BaseDependencies } from "../dependencies.ts";
+import { type BaseDependencies, withVerify } from "../dependencies.ts";
+import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { print } from "../terminal/print.ts";
 import { textTable } from "../terminal/text.ts";
 import { admitCommand } from "./admit.ts";
@@ -31,6 +32,7 @@ export function streetCommand(dependencies: BaseDependencies): Command {
     householdsCommand(dependencies),
     recipientCommand(dependencies),
     checkBillCommand(dependencies),
+    checkExchangeCommand(dependencies),
   ])
     street.addCommand(command);
   return street;
@@ -80,6 +82,16 @@ function forgetCommand(dependencies: BaseDependencies): Command {
       ].join("\n"),
     );
   });
+}
+
+function checkExchangeCommand(dependencies: BaseDependencies): Command {
+  return withGateway(new Command("check-exchange"))
+    .description("recompute a region's exchange statement from this ledger")
+    .argument("<file>", "the street's file from `edso region exchange file`")
+    .option("--json", "print the result as JSON")
+    .action(async (path: string, flags: GatewayFlags & { readonly json?: boolean }) =>
+      (await import("./checkExchange.ts")).checkExchange(path, flags, await withVerify(dependencies)),
+    );
 }
 
 function foundText(neighbours: readonly Neighbour[]): string {

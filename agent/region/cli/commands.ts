@@ -87,6 +87,25 @@ const REGULATOR: Rows = {};
 const SUPPLIER: Rows = {};
 
 const ANY_ROLE: Rows = {
+  exchange: {
+    summary: "state, show and recompute the exchange between streets",
+    examples: [
+      [
+        "edso region exchange set-terms --area north --from 2027-03 --price 0.18 --supplier-sells 0.30 --supplier-buys 0.08 --closing-day 5",
+        "Begin the exchange in March, and close each month on the 5th of the next.",
+      ],
+      [
+        "edso region exchange statement --area north --month 2027-03",
+        "Show what each street gave, took and gets.",
+      ],
+      [
+        "edso region exchange file --area north --month 2027-03 --street oak-road --out oak-road.json",
+        "Save the file for the street's treasurer.",
+      ],
+    ],
+    load: async (dependencies) =>
+      (await import("../exchange/exchangeCommand.ts")).exchangeCommand(dependencies),
+  },
   whoami: {
     summary: "check the connection, and show the login's role and areas",
     examples: [

@@ -3,6 +3,7 @@
  * on all three engines, there are no triggers and no foreign keys, and every unique key of a street's table begins
  * with `street_id`.
  */
+import { EXCHANGE } from "./schema/exchange.ts";
 import { LOGINS } from "./schema/logins.ts";
 import { REPORTS } from "./schema/reports.ts";
 import { STEERING } from "./schema/steering.ts";
@@ -16,4 +17,4 @@ export type Migration = {
   readonly byStreet: readonly string[];
 };
 
-export const MIGRATIONS: readonly Migration[] = [STREETS, LOGINS, STEERING, REPORTS];
+export const MIGRATIONS: readonly Migration[] = [STREETS, LOGINS, STEERING, REPORTS, EXCHANGE];

@@ -7,7 +7,9 @@ import type {
   AreaStatement,
   AreaTotals,
   ExchangeTerms,
+  Figures,
   StatementHeading,
+  StreetLines,
 } from "../../core/exchange/statement.ts";
 
 export type {
@@ -35,4 +37,15 @@ export type MonthList = {
 export type AreaStatementPage = AreaStatement & {
   /** The number of streets that match the search. */
   readonly matching: number;
+};
+
+/** The result of `edso region exchange recompute`. */
+export type Recomputation = Pick<StatementHeading, "area" | "month" | "currency" | "terms"> & {
+  readonly ok: boolean;
+  readonly streets: readonly (Pick<StreetLines, "streetId" | "chainId" | "name"> & {
+    /** The sum of the statements' lines for the month. */
+    readonly stated: Figures;
+    readonly recomputed: Figures;
+    readonly differing: readonly (keyof Figures)[];
+  })[];
 };

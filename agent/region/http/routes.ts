@@ -1,5 +1,6 @@
 /** Lists the routes of the service. Each function is called once for an app, so it may hold state such as a limiter. */
 
+import { exchangeRoutes } from "../exchange/exchangeRoutes.ts";
 import { uploadRoutes } from "../ingest/uploadRoutes.ts";
 import { sessionRoutes } from "../logins/sessionRoutes.ts";
 import type { Region } from "../region.ts";
@@ -11,4 +12,5 @@ export const ROUTES: readonly ((region: Region) => readonly Route[])[] = [
   sessionRoutes,
   uploadRoutes,
   streetRoutes,
+  exchangeRoutes,
 ];

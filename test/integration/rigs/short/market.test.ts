@@ -27,6 +27,15 @@ testShortRuns([
       /^14 balances passed, 0 failed$/m,
     ],
   },
+  {
+    rig: "exchange",
+    does: "finds the same statements as Python, also after a late upload",
+    prints: [
+      /^ +2972 {2}quarter hours in the month$/m,
+      /^ +[1-9]\d* {2}divisions that the lot/m,
+      /^8 checks passed, 0 failed$/m,
+    ],
+  },
   { rig: "mutation", does: "finds that the tests catch its mutations", prints: [/^total: 3 of 3 caught/m] },
   { rig: "site-sim", does: "checks the accounts of one site", prints: [/^1 seeds, 0 failed$/m] },
   {

@@ -1,0 +1,193 @@
+/**
+ * The file with which a street recomputes its statement, and that recomputation.
+ *
+ * @source docs/reference/region/exchange.md, "The statement file"
+ */
+import { PROVENANCES } from "../market/provenance.ts";
+import {
+  differenceOf,
+  differingFigures,
+  energyOf,
+  priced,
+  type SettledQuarterHour,
+  sumOfFigures,
+} from "./figures.ts";
+import type { Flow, QuarterHourRange } from "./flows.ts";
+import { fromWhByFuel, hasSameFuels, partOfFuels, totalOf, totalWhOf, toWhByFuel } from "./fuels.ts";
+import type { AreaMatch } from "./matching.ts";
+import type { ExchangePrices, Figures, StatementLine, StreetStatement, WhByFuel } from "./statement.ts";
+
+export const STATEMENT_FILE_SCHEMA = "edso.exchange-file/1";
+
+/** What a street has to know about the other streets in order to compute its share of a quarter hour. */
+export type DisclosedSums = {
+  /** The offers of all streets if this street offered energy, and otherwise what all streets wanted. */
+  readonly sideWh: number;
+  readonly matchedWh: number;
+  /** The fuels of the matched energy. They are empty for a street that offered energy. */
+  readonly matchedByFuelWh: WhByFuel;
+};
+
+/** A quarter hour of a file. It has no `area` if the street or the area had nothing to match. */
+export type FileQuarterHour = SettledQuarterHour & { readonly area?: DisclosedSums | undefined };
+
+/** The data behind one line of a statement. */
+export type FileMonth = {
+  readonly month: string;
+  readonly prices: ExchangePrices;
+  /** What earlier statements have settled for this month. */
+  readonly settled: Figures;
+  /** Every quarter hour from the start of the month. A running month ends with the last one that has passed. */
+  readonly quarterHours: readonly FileQuarterHour[];
+};
+
+/** A street's statement with one entry of `months` for each of its lines. */
+export type StatementFile = {
+  readonly schema: typeof STATEMENT_FILE_SCHEMA;
+  readonly statement: StreetStatement;
+  readonly months: readonly FileMonth[];
+};
+
+/** A difference between a file and its recomputation. */
+export type Difference = {
+  readonly month: string;
+  readonly quarterHour: number | null;
+  readonly what: string;
+};
+
+/** What the street knows by itself about one month of a file. */
+export type OwnMonth = QuarterHourRange & { readonly flows: readonly Flow[] };
+
+/** The result of {@link checkStatementFile}. The counts are quarter hours. */
+export type StatementCheck = {
+  readonly amountMicroCoins: string;
+  /** The file has the street's own figures for these. */
+  readonly confirmed: number;
+  /** The file has figures for these, but the street has none to compare them with. */
+  readonly unconfirmed: number;
+  /** The street has figures for these, but the file says that they were not uploaded. */
+  readonly notUploaded: number;
+  readonly differences: readonly Difference[];
+};
+
+/** Adds to a street's quarter hour the sums of the area that its share depends on, and no others. */
+export function withDisclosedSums(own: SettledQuarterHour, area: AreaMatch): FileQuarterHour {
+  const position = own.kind === "included" ? totalWhOf(own.fedInWh) - own.drawnWh : 0;
+  const matchedWh = Number(totalOf(area.fuels));
+  if (position === 0 || matchedWh === 0) return own;
+  const sideWh = Number(position > 0 ? area.offered : area.wanted);
+  return { ...own, area: { sideWh, matchedWh, matchedByFuelWh: position > 0 ? {} : toWhByFuel(area.fuels) } };
+}
+
+/**
+ * Recomputes every share, line and amount of a file, and compares its figures with the street's own.
+ *
+ * @param own the street's own flows for each entry of `file.months`
+ * @param minorDigits the decimal places of the currency's smallest unit
+ */
+export function checkStatementFile(
+  { statement, months }: StatementFile,
+  own: readonly OwnMonth[],
+  minorDigits: number,
+): StatementCheck {
+  const differences: Difference[] = [];
+  const counts = { confirmed: 0, unconfirmed: 0, notUploaded: 0 };
+  const lines = months.map((entry, place) => {
+    const { month, quarterHours, prices, settled } = entry;
+    const { first, count, flows } = own[place] ?? { first: 0, count: 0, flows: [] };
+    for (const [index, stated] of quarterHours.entries()) {
+      const flow = flows[index] ?? { kind: "missing" };
+      const what = ownFiguresFault(stated, flow) ?? shareFault(stated);
+      if (what !== null) differences.push({ month, quarterHour: first + index, what });
+      else if (stated.kind === "included") counts[flow.kind === "included" ? "confirmed" : "unconfirmed"]++;
+      else if (stated.kind === "missing" && flow.kind === "included") counts.notUploaded++;
+    }
+    const line = differenceOf(priced(energyOf(quarterHours), prices, minorDigits), settled);
+    const faults = [
+      ...monthFaults(statement, entry, count),
+      ...lineFaults(statement.lines[place], month, line),
+    ];
+    differences.push(...faults.map((what) => ({ month, quarterHour: null, what })));
+    return line;
+  });
+  const { amountMicroCoins } = sumOfFigures(lines);
+  const isEachMonthOnce = new Set(months.map(({ month }) => month)).size === statement.lines.length;
+  if (!isEachMonthOnce || amountMicroCoins !== statement.amountMicroCoins)
+    differences.push({
+      month: statement.month,
+      quarterHour: null,
+      what: "the lines do not add up to the amount",
+    });
+  return { amountMicroCoins, ...counts, differences };
+}
+
+function ownFiguresFault(stated: FileQuarterHour, own: Flow): string | null {
+  if (stated.kind !== "included" || own.kind !== "included") return null;
+  if (stated.drawnWh !== Number(own.drawn))
+    return `the street drew ${own.drawn} Wh, but the file says ${stated.drawnWh} Wh`;
+  const [fedIn, statedFedIn] = [Number(totalOf(own.fedIn)), totalWhOf(stated.fedInWh)];
+  if (fedIn !== statedFedIn) return `the street fed in ${fedIn} Wh, but the file says ${statedFedIn} Wh`;
+  return hasSameFuels(stated.fedInWh, toWhByFuel(own.fedIn)) ? null : "the street fed in other fuels";
+}
+
+function shareFault(stated: FileQuarterHour): string | null {
+  if (stated.kind !== "included") return null;
+  const { fedInWh, drawnWh, exchangedWh, area } = stated;
+  const [position, share] = [totalWhOf(fedInWh) - drawnWh, totalWhOf(exchangedWh)];
+  const isShare =
+    area === undefined ? share === 0 : isQuota(share, area.matchedWh, Math.abs(position), area.sideWh);
+  if (!isShare) return `${share} Wh are not the street's share of the matched energy`;
+  if (area === undefined) return null;
+  const hasItsFuels =
+    position > 0
+      ? hasSameFuels(exchangedWh, toWhByFuel(partOfFuels(BigInt(share), fromWhByFuel(fedInWh))))
+      : hasShareOfEachFuel(exchangedWh, area);
+  return hasItsFuels ? null : "the exchanged energy has other fuels than the rule gives";
+}
+
+function hasShareOfEachFuel(taken: WhByFuel, { matchedWh, matchedByFuelWh }: DisclosedSums): boolean {
+  let [ownOpen, allOpen] = [totalWhOf(taken), matchedWh];
+  for (const fuel of PROVENANCES) {
+    const [part, matched] = [taken[fuel] ?? 0, matchedByFuelWh[fuel] ?? 0];
+    if (!isQuota(part, matched, ownOpen, allOpen)) return false;
+    [ownOpen, allOpen] = [ownOpen - part, allOpen - matched];
+  }
+  return allOpen === 0;
+}
+
+/** Returns true if `share` is `total` · `own` / `all`, rounded up or down. Only all streets' figures tell which. */
+function isQuota(share: number, total: number, own: number, all: number): boolean {
+  if (total > all || own > all) return false;
+  if (all === 0) return share === 0;
+  const excess = BigInt(share) * BigInt(all) - BigInt(total) * BigInt(own);
+  return -BigInt(all) < excess && excess < BigInt(all);
+}
+
+function monthFaults(statement: StreetStatement, entry: FileMonth, count: number): readonly string[] {
+  const { month, prices, settled, quarterHours } = entry;
+  const isOwnMonth = month === statement.month;
+  const mayBeShort = isOwnMonth && statement.state === "provisional";
+  const names = Object.keys(prices) as (keyof ExchangePrices)[];
+  const faults: readonly (readonly [boolean, string])[] = [
+    [
+      mayBeShort ? quarterHours.length > count : quarterHours.length !== count,
+      `the month has ${count} quarter hours, but the file has ${quarterHours.length}`,
+    ],
+    [
+      isOwnMonth && names.some((name) => prices[name] !== statement.terms[name]),
+      "the prices are not the terms",
+    ],
+    [
+      isOwnMonth && differingFigures(settled, sumOfFigures([])).length > 0,
+      "the file deducts an earlier settlement from the statement's own month",
+    ],
+  ];
+  return faults.filter(([isFault]) => isFault).map(([, what]) => what);
+}
+
+function lineFaults(stated: StatementLine | undefined, month: string, line: Figures): readonly string[] {
+  if (stated?.month !== month) return ["the statement has no line for this month"];
+  return differingFigures(stated, line).map(
+    (name) => `${name} should be ${JSON.stringify(line[name])}, but is ${JSON.stringify(stated[name])}`,
+  );
+}

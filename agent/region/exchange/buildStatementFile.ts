@@ -1,0 +1,77 @@
+/**
+ * Builds the file with which a street recomputes its statement.
+ *
+ * @source docs/reference/region/exchange.md, "The statement file"
+ */
+import { quarterHoursOfDay } from "../../config/policy/months.ts";
+import { NO_FIGURES, sumOfFigures } from "../../core/exchange/figures.ts";
+import {
+  type FileMonth,
+  type FileQuarterHour,
+  STATEMENT_FILE_SCHEMA,
+  type StatementFile,
+  withDisclosedSums,
+} from "../../core/exchange/statementFile.ts";
+import type { Queries } from "../database/database.ts";
+import type { Region } from "../region.ts";
+import { RegionError } from "../regionError.ts";
+import { lockArea, timeOf } from "./exchangeArea.ts";
+import { oldestKeptMonth } from "./settleExchange.ts";
+import { daysOfMonth, type Selection, settledBefore } from "./statementLines.ts";
+import { streetStatement } from "./statements.ts";
+import { storedMatches, storedQuarterHours } from "./storedDays.ts";
+import { termsIn, termsOf } from "./terms.ts";
+
+type StreetSelection = Selection & { readonly streetId: number };
+
+/** @throws RegionError `EXCHANGE_NO_STATEMENT`, `EXCHANGE_FILE_EXPIRED` */
+export function buildStatementFile(region: Region, selection: StreetSelection): Promise<StatementFile> {
+  return region.database.transaction(async (queries) => {
+    const oldest = oldestKeptMonth((await lockArea(queries, selection.area)) ?? selection.month);
+    const statement = await streetStatement(region, queries, selection);
+    const allTerms = await termsOf(queries, selection.area);
+    const months: FileMonth[] = [];
+    for (const line of statement.lines) {
+      const { month } = line;
+      const terms = termsIn(allTerms, month);
+      if (terms === null || month < oldest)
+        throw new RegionError("EXCHANGE_FILE_EXPIRED", {
+          why: `the quarter hours of ${month} were deleted`,
+          month,
+        });
+      const { exchangeMicroCoinsPerKwh, supplierSellsMicroCoinsPerKwh, supplierBuysMicroCoinsPerKwh } = terms;
+      const prices = {
+        exchangeMicroCoinsPerKwh,
+        supplierSellsMicroCoinsPerKwh,
+        supplierBuysMicroCoinsPerKwh,
+      };
+      const settled = (await settledBefore(queries, selection, month)).get(selection.streetId) ?? NO_FIGURES;
+      const total = sumOfFigures([settled, line]);
+      const passed = total.includedQuarterHours + total.withheldQuarterHours + total.missingQuarterHours;
+      const all = await quarterHoursOf(region, queries, selection, month);
+      // A gateway whose clock is ahead may have uploaded a quarter hour that has not passed here.
+      const count = Math.max(passed, all.findLastIndex(({ kind }) => kind !== "missing") + 1);
+      months.push({ month, prices, settled, quarterHours: all.slice(0, count) });
+    }
+    return { schema: STATEMENT_FILE_SCHEMA, statement, months };
+  });
+}
+
+async function quarterHoursOf(
+  region: Region,
+  queries: Queries,
+  selection: StreetSelection,
+  month: string,
+): Promise<readonly FileQuarterHour[]> {
+  const period = daysOfMonth(region, selection.area, month);
+  const own = await storedQuarterHours(queries, selection.streetId, period, selection.month);
+  const matches = await storedMatches(queries, period, selection.month);
+  return period.days.flatMap((day) =>
+    Array.from({ length: quarterHoursOfDay(timeOf(region), day).count }, (_, place): FileQuarterHour => {
+      const [settled, match] = [own.get(day)?.[place], matches.get(day)?.[place]];
+      return settled === undefined || match === undefined
+        ? { kind: "missing" }
+        : withDisclosedSums(settled, match);
+    }),
+  );
+}

@@ -1,0 +1,156 @@
+/**
+ * The routes of the exchange between streets.
+ *
+ * @source docs/reference/region/exchange.md, "Routes"
+ */
+import * as z from "zod";
+import { laterDate } from "../../config/policy/calendar.ts";
+import { monthText, PRICE_FIELDS } from "../../config/stored/exchangeFiles.ts";
+import { type Route, route } from "../http/route.ts";
+import { areaName, requireArea } from "../logins/areas.ts";
+import { type Login, parseStreetId, type Region, ROLES, streetIdText } from "../region.ts";
+import { logAccess } from "../reports/accessLog.ts";
+import { buildStatementFile } from "./buildStatementFile.ts";
+import type { AreaStatementPage, StreetLines, TermsList } from "./exchangeApi.ts";
+import { lockArea } from "./exchangeArea.ts";
+import { areaCsv, streetCsv } from "./statementCsv.ts";
+import { areaStatement, monthList, streetStatement } from "./statements.ts";
+import { LAST_CLOSING_DAY, stateTerms, termsOf } from "./terms.ts";
+
+const AREA = "/exchange/areas/:area";
+const MONTH = `${AREA}/months/:month`;
+const STREET = `${MONTH}/streets/:streetId`;
+const SEPARATORS = { comma: ",", semicolon: ";", tab: "\t" } as const;
+const MAX_SEARCH_LENGTH = 100;
+
+const ofArea = z.strictObject({ area: areaName });
+const ofMonth = ofArea.extend({ month: monthText });
+const ofStreet = ofMonth.extend({
+  streetId: z
+    .string()
+    .transform(parseStreetId)
+    .pipe(z.number("must be a street's id of 13 hexadecimal digits")),
+});
+const count = z
+  .string()
+  .regex(/^\d{1,9}$/, "must be a whole number")
+  .transform(Number);
+const asCsv = z.strictObject({
+  format: z.literal("csv"),
+  separator: z.enum(["comma", "semicolon", "tab"]).default("comma"),
+});
+const asJson = z.strictObject({ format: z.literal("json").optional() });
+const asPage = asJson.extend({
+  search: z.string().max(MAX_SEARCH_LENGTH).default(""),
+  name: z.string().max(MAX_SEARCH_LENGTH).optional(),
+  offset: count.default(0),
+  limit: count.optional(),
+});
+const termsBody = z.strictObject({
+  fromMonth: monthText,
+  ...PRICE_FIELDS,
+  closingDay: z.int().min(1).max(LAST_CLOSING_DAY),
+});
+
+export function exchangeRoutes(): readonly Route[] {
+  return [...termsRoutes(), ...areaRoutes(), ...streetRoutes()];
+}
+
+function termsRoutes(): readonly Route[] {
+  const path = `${AREA}/terms`;
+  return [
+    route(
+      { method: "get", path, roles: ROLES, params: ofArea },
+      async ({ region, login, params: { area } }) => {
+        requireArea(login, area);
+        return { area, terms: await termsOf(region.database, area) } satisfies TermsList;
+      },
+    ),
+    route(
+      { method: "post", path, roles: ["regulator"], params: ofArea, body: termsBody },
+      ({ region, login, params, body }) => stateTerms(region, login, params.area, body),
+    ),
+  ];
+}
+
+function areaRoutes(): readonly Route[] {
+  const list = { method: "get", path: `${AREA}/months`, roles: ROLES, params: ofArea } as const;
+  const one = {
+    ...list,
+    path: MONTH,
+    params: ofMonth,
+    query: z.discriminatedUnion("format", [asCsv, asPage]),
+  };
+  return [
+    route(list, async ({ region, login, params: { area } }) => {
+      requireArea(login, area);
+      return monthList(region, area);
+    }),
+    route(one, async ({ region, login, params: { area, month }, query }) => {
+      requireArea(login, area);
+      const statement = await areaStatement(region, area, month);
+      if (query.format === "csv") {
+        await logReading(region, login, month, statement.streets);
+        return download(`exchange-${area}-${month}.csv`, areaCsv(statement, SEPARATORS[query.separator]));
+      }
+      const search = query.search.toLowerCase();
+      const found = statement.streets
+        .filter(({ name }) => name === (query.name ?? name))
+        .filter(({ name, streetId }) => streetId === search || name.toLowerCase().includes(search));
+      const streets = found.slice(query.offset).slice(0, query.limit);
+      await logReading(region, login, month, streets);
+      return { ...statement, streets, matching: found.length } satisfies AreaStatementPage;
+    }),
+  ];
+}
+
+function streetRoutes(): readonly Route[] {
+  const query = z.discriminatedUnion("format", [asCsv, asJson]);
+  const one = { method: "get", path: STREET, roles: ROLES, params: ofStreet, query } as const;
+  const file = {
+    method: "get",
+    path: `${STREET}/file`,
+    roles: ["grid-admin", "regulator"],
+    params: ofStreet,
+  } as const;
+  const nameOf = ({ streetId, month }: z.infer<typeof ofStreet>) =>
+    `exchange-${streetIdText(streetId)}-${month}`;
+  return [
+    route(one, async ({ region, login, params, query }) => {
+      requireArea(login, params.area);
+      const statement = await region.database.transaction(async (queries) => {
+        await lockArea(queries, params.area);
+        return streetStatement(region, queries, params);
+      });
+      await logReading(region, login, params.month, [statement]);
+      if (query.format !== "csv") return statement;
+      return download(`${nameOf(params)}.csv`, streetCsv(statement, SEPARATORS[query.separator]));
+    }),
+    route(file, async ({ region, login, params }) => {
+      requireArea(login, params.area);
+      const built = await buildStatementFile(region, params);
+      await logReading(region, login, params.month, [built.statement]);
+      return download(`${nameOf(params)}.json`, `${JSON.stringify(built)}\n`);
+    }),
+  ];
+}
+
+/** The GridAdmin administers the streets, and the log shows it who else has seen their figures. */
+async function logReading(
+  region: Region,
+  login: Login,
+  month: string,
+  streets: readonly StreetLines[],
+): Promise<void> {
+  if (login.role === "grid-admin") return;
+  const streetIds = streets.flatMap(({ streetId }) => parseStreetId(streetId) ?? []);
+  const period = { from: `${month}-01`, to: `${laterDate(month, 1)}-01` };
+  await logAccess(region, login, { report: "exchange", streetIds, ...period, reason: null });
+}
+
+function download(name: string, text: string): Response {
+  const type = name.endsWith(".csv") ? "text/csv; charset=utf-8" : "application/json";
+  return new Response(text, {
+    headers: { "content-type": type, "content-disposition": `attachment; filename="${name}"` },
+  });
+}

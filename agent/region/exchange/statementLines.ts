@@ -1,0 +1,133 @@
+/**
+ * Computes and stores the lines of statements. A line is the month's present result less all that closed statements
+ * have settled for it, so the lines of a month always add up to its result and nothing is lost or paid twice.
+ *
+ * @source docs/reference/region/exchange.md, "Closing and corrections"
+ */
+import { laterDate } from "../../config/policy/calendar.ts";
+import { daysBetween, monthStartMs, quarterHoursOfMonth } from "../../config/policy/months.ts";
+import { minorDigits } from "../../config/policy/writtenAmount.ts";
+import {
+  differenceOf,
+  differingFigures,
+  NO_FIGURES,
+  priced,
+  sumOfFigures,
+} from "../../core/exchange/figures.ts";
+import { QUARTER_HOUR_MS } from "../../core/region/quarterHours.ts";
+import type { Queries } from "../database/database.ts";
+import type { Region } from "../region.ts";
+import type { ExchangeTerms, Figures, StatementLine } from "./exchangeApi.ts";
+import { timeOf } from "./exchangeArea.ts";
+import { membersOf } from "./members.ts";
+import { type AreaDays, changedMonths, storedSums } from "./storedDays.ts";
+import { termsIn } from "./terms.ts";
+
+/** A statement of an area, or one street's part of it. */
+export type Selection = { readonly area: string; readonly month: string; readonly streetId: number | null };
+
+/** A line with its street. */
+export type LineRow = {
+  readonly street_id: number;
+  readonly chain_id: string;
+  readonly name: string;
+  readonly line: StatementLine;
+};
+
+/** Computes the lines of a statement that is not closed, in the order of their months. */
+export async function openLines(
+  region: Region,
+  queries: Queries,
+  selection: Selection,
+  allTerms: readonly ExchangeTerms[],
+): Promise<readonly LineRow[]> {
+  const rows: (readonly LineRow[])[] = [];
+  for (const month of [...(await changedMonths(queries, selection.area, selection.month)), selection.month]) {
+    const terms = termsIn(allTerms, month);
+    if (terms !== null) rows.push(await linesOfMonth(region, queries, selection, month, terms));
+  }
+  return rows.flat();
+}
+
+/** Returns the lines of a closed statement, in the order of their months. */
+export function closedLines(
+  queries: Queries,
+  { area, month, streetId }: Selection,
+): Promise<readonly LineRow[]> {
+  return queries.query<LineRow>(
+    `select street_id, chain_id, name, line from exchange_line
+     where area = $1 and statement_month = $2 and ($3::bigint is null or street_id = $3) order by month`,
+    [area, month, streetId],
+  );
+}
+
+/** Stores the lines of a statement that closes. */
+export async function storeLines(
+  queries: Queries,
+  { area, month }: Selection,
+  rows: readonly LineRow[],
+): Promise<void> {
+  await queries.query(
+    `insert into exchange_line (street_id, area, statement_month, month, chain_id, name, line)
+     select street_id, $1::text, $2::text, line ->> 'month', chain_id, name, line
+     from json_to_recordset($3::text::json) as given (street_id bigint, chain_id text, name text, line json)`,
+    [area, month, JSON.stringify(rows)],
+  );
+}
+
+/** Returns what the statements before the selected one have settled for a month, by street. */
+export async function settledBefore(
+  queries: Queries,
+  selection: Selection,
+  month: string,
+): Promise<ReadonlyMap<number, Figures>> {
+  const rows = await queries.query<Pick<LineRow, "street_id" | "line">>(
+    `select street_id, line from exchange_line
+     where area = $1 and month = $2 and statement_month < $3 and ($4::bigint is null or street_id = $4)`,
+    [selection.area, month, selection.month, selection.streetId],
+  );
+  const sums = new Map<number, Figures>();
+  for (const { street_id, line } of rows)
+    sums.set(street_id, sumOfFigures([sums.get(street_id) ?? NO_FIGURES, line]));
+  return sums;
+}
+
+/** Returns the days of a month. */
+export function daysOfMonth(
+  region: Region,
+  area: string,
+  month: string,
+): AreaDays & { readonly days: readonly string[] } {
+  const time = timeOf(region);
+  const days = daysBetween(time, monthStartMs(time, month), monthStartMs(time, laterDate(month, 1)));
+  return { area, from: `${month}-01`, to: days.at(-1) ?? `${month}-01`, days };
+}
+
+async function linesOfMonth(
+  region: Region,
+  queries: Queries,
+  selection: Selection,
+  month: string,
+  terms: ExchangeTerms,
+): Promise<readonly LineRow[]> {
+  const { area, streetId } = selection;
+  const { first, count } = quarterHoursOfMonth(timeOf(region), month);
+  const passed = Math.min(count, Math.floor(region.now() / QUARTER_HOUR_MS) - first);
+  const sums = await storedSums(queries, streetId, daysOfMonth(region, area, month), selection.month);
+  const settled = await settledBefore(queries, selection, month);
+  const digits = minorDigits(region.settings.currency);
+  const kind = month === selection.month ? "month" : "correction";
+  const members = (await membersOf(queries, area, month)).filter(
+    (one) => one.street_id === (streetId ?? one.street_id),
+  );
+  return members.flatMap(({ street_id, chain_id, name, added_ms }) => {
+    const own = { ...NO_FIGURES, ...sums.get(street_id) };
+    const uploaded = own.includedQuarterHours + own.withheldQuarterHours;
+    // A street that was added after the month and has no figures for it probably did not exist yet.
+    if (uploaded === 0 && !settled.has(street_id) && added_ms >= (first + count) * QUARTER_HOUR_MS) return [];
+    const total = priced({ ...own, missingQuarterHours: Math.max(0, passed - uploaded) }, terms, digits);
+    const figures = differenceOf(total, settled.get(street_id) ?? NO_FIGURES);
+    if (kind === "correction" && differingFigures(figures, NO_FIGURES).length === 0) return [];
+    return [{ street_id, chain_id, name, line: { month, kind, ...figures } }];
+  });
+}

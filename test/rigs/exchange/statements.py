@@ -1,0 +1,156 @@
+"""Calculates one month of the exchange between streets from docs/reference/region/exchange.md.
+
+It shares no code with edso. Standard input has the terms and the totals in the streets' own blocks, and standard
+output gets each street's figures.
+"""
+
+import hashlib
+import json
+import math
+import sys
+from collections import Counter, defaultdict
+from datetime import datetime
+from decimal import ROUND_HALF_UP, Decimal
+from fractions import Fraction
+from zoneinfo import ZoneInfo
+
+FUELS = ["solar", "wind", "hydro", "biogas", "diesel", "battery", "grid-mix", "undeclared"]
+QUARTER = 900_000
+
+given = json.load(sys.stdin)
+plant = given.get("plant")
+seen = Counter()
+
+
+def month_start(year, month):
+    zone = ZoneInfo(given["timeZone"])
+    if plant == "one-offset":
+        zone = ZoneInfo("Etc/GMT-1")
+    return int(datetime(year + (month - 1) // 12, (month - 1) % 12 + 1, 1, tzinfo=zone).timestamp()) * 1000
+
+
+def split(total, by_fuel):
+    whole = sum(by_fuel.values())
+    if total >= whole:
+        return Counter(by_fuel) + Counter(undeclared=total - whole)
+    exact = {fuel: Fraction(total * by_fuel.get(fuel, 0), whole) for fuel in FUELS}
+    shares = Counter({fuel: math.floor(share) for fuel, share in exact.items()})
+    ranked = sorted(FUELS, key=lambda fuel: (-(exact[fuel] % 1), FUELS.index(fuel)))
+    shares.update(ranked[: total - sum(shares.values())])
+    return +shares
+
+
+def divide(total, weights, quarter):
+    whole = sum(weights.values())
+    exact = {street: Fraction(total * weight, whole) for street, weight in weights.items()}
+    shares = {street: math.floor(share) for street, share in exact.items()}
+    left = total - sum(shares.values())
+    for remainder in sorted({share % 1 for share in exact.values()}, reverse=True):
+        if left == 0:
+            break
+        equal = sorted(street for street in exact if exact[street] % 1 == remainder)
+        if len(equal) > left:
+            seen["divisions that the lot decided"] += 1
+            lot = int.from_bytes(hashlib.sha256(str(quarter).encode("ascii")).digest()[:4], "big")
+            lot = 0 if plant == "no-lot" else lot
+            equal = [equal[(lot + i) % len(equal)] for i in range(left)]
+        for street in equal:
+            shares[street] += 1
+        left -= len(equal)
+    return shares
+
+
+def feed_in_fuels(totals):
+    fuels = dict(totals["fuels"])
+    delivered = sum(fuels.values()) - totals["traded"] - totals["fedIn"]
+    if delivered > 0:
+        large = [fuel for fuel in fuels if fuels[fuel] >= delivered]
+        fuels[min(large, key=lambda fuel: (fuels[fuel], -FUELS.index(fuel)))] -= delivered
+    return split(totals["fedIn"], fuels)
+
+
+def quarter_hours(street):
+    """Returns {quarter: "withheld" or (feed-in by fuel, draw)}, without the missing ones."""
+    length = street["intervalMs"]
+    covered, withheld, draw, feed_in = Counter(), set(), Counter(), defaultdict(Counter)
+    for number, totals in street["intervals"]:
+        start = number * length
+        fuels = feed_in_fuels(totals) if totals else {}
+        for quarter in range(start // QUARTER, -(-(start + length) // QUARTER)):
+            t1, t2 = max(quarter * QUARTER - start, 0), min((quarter + 1) * QUARTER - start, length)
+            covered[quarter] += t2 - t1
+            if totals is None:
+                withheld.add(quarter)
+                continue
+            draw[quarter] += totals["baseLoad"] * t2 // length - totals["baseLoad"] * t1 // length
+            for fuel, energy in fuels.items():
+                feed_in[quarter][fuel] += energy * t2 // length - energy * t1 // length
+    whole = {quarter: (feed_in[quarter], draw[quarter]) for quarter in covered if covered[quarter] == QUARTER}
+    return whole | {quarter: "withheld" for quarter in withheld}
+
+
+def match(quarter, flows, results):
+    position = {street: sum(fuels.values()) - draw for street, (fuels, draw) in flows.items()}
+    offers = {street: energy for street, energy in position.items() if energy > 0}
+    wants = {street: -energy for street, energy in position.items() if energy < 0}
+    if plant == "with-itself":
+        offers = {street: sum(flows[street][0].values()) for street in offers}
+    matched = min(sum(offers.values()), sum(wants.values()))
+    if matched == 0:
+        return
+    seen["quarter hours in which " + ("offers" if sum(offers.values()) == matched else "wants") + " were the limit"] += 1
+    pool = Counter()
+    for street, energy in divide(matched, offers, quarter).items():
+        fuels = split(energy, flows[street][0])
+        results[street]["given"] += fuels
+        pool += fuels
+    lacking = divide(matched, wants, quarter)
+    for fuel in FUELS:
+        for street, energy in (divide(pool[fuel], lacking, quarter) if pool[fuel] else {}).items():
+            results[street]["taken"] += Counter({fuel: energy})
+            lacking[street] -= energy
+
+
+def cents(wh_times_price):
+    """Returns millionths of a euro, rounded to whole cents."""
+    return int((Decimal(wh_times_price) / 10**9).quantize(Decimal("0.01"), ROUND_HALF_UP) * 10**6)
+
+
+def figures(result):
+    gave, took = sum(result["given"].values()), sum(result["taken"].values())
+    price, sells, buys = (int(given[name]) for name in ("price", "supplierSells", "supplierBuys"))
+    exchange, supplier = cents((gave - took) * price), cents(gave * buys - took * sells)
+    return {
+        **{f"{kind}QuarterHours": result["counts"][kind] for kind in ("included", "withheld", "missing")},
+        "fedInWh": result["counts"]["fed in"],
+        "drawnWh": result["counts"]["drawn"],
+        "givenWh": gave,
+        "takenWh": took,
+        "givenByFuelWh": result["given"],
+        "takenByFuelWh": result["taken"],
+        "atExchangePriceMicroCoins": str(exchange),
+        "atSupplierPricesMicroCoins": str(supplier),
+        "amountMicroCoins": str(exchange - supplier),
+    }
+
+
+def main():
+    year, month = map(int, given["month"].split("-"))
+    streets = {one["chainId"]: quarter_hours(one) for one in given["streets"] if one["mode"] == "grid-tied"}
+    results = {street: defaultdict(Counter) for street in streets}
+    for quarter in range(month_start(year, month) // QUARTER, month_start(year, month + 1) // QUARTER):
+        seen["quarter hours in the month"] += 1
+        flows = {}
+        for street, own in streets.items():
+            flow = own.get(quarter, "missing")
+            if isinstance(flow, str):
+                results[street]["counts"][flow] += 1
+                continue
+            flows[street] = flow
+            results[street]["counts"].update({"included": 1, "fed in": sum(flow[0].values()), "drawn": flow[1]})
+            seen["quarter hours of a street with both feed-in and draw"] += sum(flow[0].values()) > 0 and flow[1] > 0
+        match(quarter, flows, results)
+    json.dump({"streets": {street: figures(result) for street, result in results.items()}, "seen": seen}, sys.stdout)
+
+
+main()
