@@ -133,7 +133,7 @@ async function buildRegion() {
     banner: { js: banner },
     // pg looks for its optional native driver only when it is asked for.
     external: ["pg-native"],
-    define: {},
+    define: { EDSO_REGION_UI: JSON.stringify(await regionUiFiles()) },
     plugins: [],
     legalComments: "none",
   });

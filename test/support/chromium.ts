@@ -167,9 +167,15 @@ export class Tab {
     );
   }
 
-  /** Waits until a file was saved. */
-  hasDownloaded(): Promise<void> {
-    return this.#until(() => this.#downloads > 0, "no file was saved");
+  /** Waits until a JavaScript expression is true. */
+  waitsFor(expression: string): Promise<void> {
+    return this.#until(expression, `${expression} did not become true`);
+  }
+
+  /** Waits until a file was saved that no earlier call has waited for. */
+  async hasDownloaded(): Promise<void> {
+    await this.#until(() => this.#downloads > 0, "no file was saved");
+    this.#downloads -= 1;
   }
 
   /** Clicks the visible control with this text exactly once. If the page moves the control, the driver aims again. */

@@ -5,6 +5,7 @@ import { uploadRoutes } from "../ingest/uploadRoutes.ts";
 import { sessionRoutes } from "../logins/sessionRoutes.ts";
 import type { Region } from "../region.ts";
 import { streetRoutes } from "../streets/streetRoutes.ts";
+import { uiRoutes } from "../ui/uiRoutes.ts";
 import type { Route } from "./route.ts";
 
 // biome-ignore format: a line an area
@@ -13,4 +14,5 @@ export const ROUTES: readonly ((region: Region) => readonly Route[])[] = [
   uploadRoutes,
   streetRoutes,
   exchangeRoutes,
+  uiRoutes,
 ];

@@ -1,0 +1,51 @@
+/** Compares each fuel's share with its target. It is a table, so it needs no text alternative. */
+import { type Child, h } from "../../../../page/client/dom.ts";
+import type { FuelShare } from "../../../reports/reportsApi.ts";
+import { section } from "../components.ts";
+import { WHOLE_PERMILLE } from "../coverage.ts";
+import { ENERGY, share } from "../measures.ts";
+import { t } from "../messages.ts";
+import { csvRowsOf, measureColumn, type TableColumn, table, textColumn } from "../table.ts";
+
+export function mixBars(mix: readonly FuelShare[]): Child {
+  const most = Math.max(1, ...mix.flatMap(({ permille, targetPermille }) => [permille, targetPermille ?? 0]));
+  const columns: readonly TableColumn<FuelShare>[] = [
+    textColumn(
+      t.energy.fuel,
+      ({ fuel }) => t.fuels[fuel],
+      (row) => [t.fuels[row.fuel], bar(row, most)],
+    ),
+    measureColumn(t.energy.amount, ENERGY, ({ wh }) => wh),
+    shareColumn(t.energy.share, ({ permille }) => permille),
+    shareColumn(t.energy.target, ({ targetPermille }) => targetPermille),
+  ];
+  const title = t.energy.mixTitle;
+  const key = h("p", { class: "quiet" }, h("span", { class: "key target" }, t.energy.target));
+  const hasTarget = mix.some(({ targetPermille }) => targetPermille !== null);
+  return section(
+    "mix",
+    title,
+    async () => csvRowsOf(columns, mix),
+    table(title, columns, mix),
+    hasTarget && key,
+  );
+}
+
+function bar({ fuel, permille, targetPermille }: FuelShare, most: number): Child {
+  const place = (value: number) => `${(100 * value) / most}%`;
+  const target = targetPermille !== null && place(targetPermille);
+  return h(
+    "svg",
+    { class: "share", "aria-hidden": "true" },
+    h("rect", { class: fuel, y: 3, width: place(permille), height: 8, rx: 2 }),
+    target && h("line", { x1: target, x2: target, y2: 14 }),
+  );
+}
+
+function shareColumn(heading: string, permille: (row: FuelShare) => number | null): TableColumn<FuelShare> {
+  return {
+    heading,
+    cell: (row) => share(permille(row), WHOLE_PERMILLE),
+    csv: { heading: `${heading} (‰)`, cell: (row) => permille(row) ?? "" },
+  };
+}

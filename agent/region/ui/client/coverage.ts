@@ -1,0 +1,18 @@
+/** Says how much of the expected data a figure contains. */
+import type { Coverage } from "../../reports/reportsApi.ts";
+import type { Tile } from "./components.ts";
+import { count, share } from "./measures.ts";
+import { t } from "./messages.ts";
+
+export const WHOLE_PERMILLE = 1_000;
+
+/** Returns the covered share from 0 to 1, or null if no data is expected. */
+export function coveredShare({ coveredPermille }: Coverage): number | null {
+  return coveredPermille === null ? null : coveredPermille / WHOLE_PERMILLE;
+}
+
+export function coverageTile(coverage: Coverage): Tile {
+  const streets = t.streetsOf(count(coverage.streets), count(coverage.expectedStreets));
+  const withheld = coverage.withheldStreets > 0 ? `, ${t.withholding(coverage.withheldStreets)}` : "";
+  return { name: t.coverage, value: share(coveredShare(coverage)), note: `${streets}${withheld}` };
+}

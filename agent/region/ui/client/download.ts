@@ -1,0 +1,62 @@
+/** Saves CSV files and other downloads. */
+import { type CsvCell, csvText } from "../../../core/ledger/reports/csv.ts";
+import { type Child, h } from "../../../page/client/dom.ts";
+import { faultText } from "../../../page/client/formControls.ts";
+import { number } from "../../../page/client/home/messages.ts";
+import { askFile, valueOrThrow } from "./api.ts";
+import { icon } from "./icons.ts";
+import { t } from "./messages.ts";
+import { currentRoute } from "./route.ts";
+import { faultOf, perform, state } from "./state.ts";
+
+/** How long the file's URL stays valid, so that the browser has time to download it. */
+const OFFERED_MS = 60_000;
+/** The separator that spreadsheets expect in the user's locale, by its name in the API. */
+export const SEPARATOR = number(0.5, 1).includes(",") ? "semicolon" : "comma";
+
+/** The rows of a CSV file, with the headings first. */
+export type CsvRows = readonly (readonly CsvCell[])[];
+
+/** The API path of a file, a path with the name to save it under, or a function that returns the rows of a CSV file. */
+export type Download = string | { readonly path: string; readonly name: string } | (() => Promise<CsvRows>);
+
+/** Renders the button that saves a chart or table. `id` names the file, and `title` is for screen readers. */
+export function csvButton(id: string, title: string, download: Download): Child {
+  return downloadButton(id, ["CSV", h("span", { class: "unseen" }, t.csvOf(title))], download);
+}
+
+export function downloadButton(id: string, label: Child, download: Download): Child {
+  const action = `download-${id}`;
+  const onclick = () =>
+    perform(action, async () => {
+      save(await fileOf(id, download));
+      return null;
+    });
+  const fault = faultOf(action);
+  const props = {
+    type: "button",
+    class: "download",
+    onclick,
+    "aria-disabled": state.busy === action && "true",
+  };
+  return [h("button", props, icon("download"), label), fault !== null && faultText(fault)];
+}
+
+async function fileOf(id: string, download: Download): Promise<File> {
+  if (typeof download === "function") return csvFile(id, await download());
+  if (typeof download === "string") return valueOrThrow(await askFile(download));
+  return new File([valueOrThrow(await askFile(download.path))], download.name);
+}
+
+function csvFile(id: string, rows: CsvRows): File {
+  const { item, parameters } = currentRoute();
+  const parts = ["edso", id, item, parameters.area, parameters.date].filter(Boolean);
+  const text = csvText(rows, SEPARATOR === "semicolon" ? ";" : ",");
+  return new File(["\ufeff", text], `${parts.join("-")}.csv`, { type: "text/csv" });
+}
+
+function save(file: File): void {
+  const href = URL.createObjectURL(file);
+  Object.assign(document.createElement("a"), { href, download: file.name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), OFFERED_MS);
+}

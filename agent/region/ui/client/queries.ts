@@ -1,0 +1,89 @@
+/** Loads what the current screen shows. Each part of a screen has one query, which follows the path that it asks for. */
+import { type Child, h } from "../../../page/client/dom.ts";
+import { button } from "../../../page/client/formControls.ts";
+import { type Answer, ask, type Failure } from "./api.ts";
+import { t } from "./messages.ts";
+import { redraw } from "./state.ts";
+
+/** A part of a screen, and the API path of its data. */
+export type Source<Value> = {
+  readonly part: string;
+  readonly path: string;
+  /** Returns true if the service has logged the request for a value. Only the user may repeat such a request. */
+  isLogged?(value: Value): boolean;
+  /** Replaces the GET request, if the data needs another or several. */
+  read?(path: string): Promise<Answer<Value>>;
+};
+
+type Query = {
+  readonly source: Source<unknown>;
+  /** The newest result, with the path that it answers. It stays on the screen, dimmed, until the next one arrives. */
+  result: { readonly path: string; readonly value: unknown } | null;
+  failure: Failure | null;
+  isLoading: boolean;
+};
+
+const queries = new Map<string, Query>();
+const used = new Set<string>();
+
+/** Renders a result once it is available, and until then that it is loading or why it failed. */
+export function whenLoaded<Value>(source: Source<Value>, show: (value: Value) => Child): Child {
+  const query = queryOf(source);
+  const { result, failure } = query;
+  const isCurrent = result?.path === source.path;
+  const retry = button(t.retry, () => void load(query), "link");
+  const problem =
+    failure !== null &&
+    h(
+      "div",
+      { class: "notice bad", role: "alert" },
+      h("p", {}, failure.text, " ", isCurrent && t.outdated),
+      retry,
+    );
+  const content =
+    result !== null && (isCurrent || failure === null)
+      ? show(result.value as Value)
+      : failure === null && h("p", { class: "loading", role: "status" }, t.loading);
+  return h(
+    "div",
+    { class: "loaded", key: source.part, "aria-busy": String(!isCurrent && failure === null) },
+    h("div", {}, problem),
+    h("div", { class: "stack" }, content),
+  );
+}
+
+/** Drops the queries that the screen has not asked for since the last call. */
+export function forgetUnusedQueries(): void {
+  for (const part of queries.keys()) if (!used.has(part)) queries.delete(part);
+  used.clear();
+}
+
+/** Loads the current screen's data again, except what the service might log. */
+export function refreshQueries(): void {
+  for (const query of queries.values()) {
+    const { source, result } = query;
+    if (source.isLogged === undefined || (result?.path === source.path && !source.isLogged(result.value)))
+      void load(query);
+  }
+}
+
+function queryOf(source: Source<unknown>): Query {
+  used.add(source.part);
+  const former = queries.get(source.part);
+  if (former?.source.path === source.path) return former;
+  const query = { source, result: former?.result ?? null, failure: null, isLoading: false };
+  queries.set(source.part, query);
+  void load(query);
+  return query;
+}
+
+async function load(query: Query): Promise<void> {
+  if (query.isLoading) return;
+  const { path, read = ask } = query.source;
+  query.isLoading = true;
+  const answer = await read(path);
+  query.isLoading = false;
+  query.failure = answer.kind === "failed" ? answer : null;
+  if (answer.kind === "done") query.result = { path, value: answer.value };
+  redraw();
+}

@@ -1,0 +1,45 @@
+/**
+ * Keeps everything that selects a view in the URL fragment, such as `#/energy?area=north&period=week`. Every view can
+ * therefore be bookmarked, and the browser's history works.
+ */
+
+/** The parameters of a view. An empty value stands for the default. */
+export type Parameters = Readonly<Record<string, string>>;
+
+/** A screen, the street or other item that it shows, and its parameters. */
+export type Route = { readonly screen: string; readonly item: string; readonly parameters: Parameters };
+
+/** The parameters that stay the same when the user opens another screen. */
+const SHARED = ["area", "period", "date"];
+
+export function currentRoute(): Route {
+  const [, screen = "", item = "", query = ""] = /^#\/([\w-]*)\/?([\w-]*)\??(.*)$/.exec(location.hash) ?? [];
+  return { screen, item, parameters: Object.fromEntries(new URLSearchParams(query)) };
+}
+
+/** Returns a parameter of the current view, or an empty string. */
+export function parameter(name: string): string {
+  return currentRoute().parameters[name] ?? "";
+}
+
+/** Returns the link to a screen, with the current area and period. */
+export function linkTo(path: string, parameters: Parameters = {}): string {
+  const shared = Object.fromEntries(SHARED.map((name) => [name, parameter(name)]));
+  return `#/${withQuery(path, { ...shared, ...parameters })}`;
+}
+
+/**
+ * Returns the link to the current view with other parameters. Its list begins at the first page again. The parameter
+ * `at` names a section to scroll to.
+ */
+export function linkWith(changes: Parameters): string {
+  const { screen, item, parameters } = currentRoute();
+  return `#/${withQuery(item === "" ? screen : `${screen}/${item}`, { ...parameters, page: "", at: "", ...changes })}`;
+}
+
+/** Appends the parameters that are not empty to a path. */
+export function withQuery(path: string, parameters: Readonly<Record<string, string | number>>): string {
+  const given = Object.entries(parameters).filter(([, value]) => value !== "");
+  const query = new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString();
+  return query === "" ? path : `${path}?${query}`;
+}

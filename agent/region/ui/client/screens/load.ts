@@ -1,0 +1,166 @@
+/** The supplier's view: residual load and feed-in by quarter hour, with the forecast and its measured error. */
+import { type Child, h } from "../../../../page/client/dom.ts";
+import { quiet } from "../../../../page/client/formControls.ts";
+import type { SessionView } from "../../../logins/sessionApi.ts";
+import type { MeasuredError, QuarterHourLoad, SupplierReport } from "../../../reports/reportsApi.ts";
+import type { Series } from "../charts/series.ts";
+import { timeChart } from "../charts/timeChart.ts";
+import { empty, head, section, type Tile, tiles } from "../components.ts";
+import { areaFilter, chosenPeriod, type PeriodChoice, periodControls, toolbar } from "../controls.ts";
+import { coveredShare } from "../coverage.ts";
+import { SEPARATOR } from "../download.ts";
+import { count, ENERGY, POWER, share } from "../measures.ts";
+import { t } from "../messages.ts";
+import { daysLater } from "../periods.ts";
+import { whenLoaded } from "../queries.ts";
+import { linkTo, parameter, withQuery } from "../route.ts";
+import { countColumn, csvRowsOf, measureColumn, type TableColumn, table, textColumn } from "../table.ts";
+import { localTime, time } from "../times.ts";
+import { hasLoggedAreas, reportNotes } from "./reportNotes.ts";
+
+const PERIODS: PeriodChoice = { units: ["twoDays", "week", "month"], usual: "twoDays" };
+const QUARTER_HOUR_MS = 900_000;
+const QUARTERS_PER_HOUR = 4;
+const FLOWS = ["residualLoad", "feedIn"] as const;
+
+type Flow = (typeof FLOWS)[number];
+type ErrorRow = { readonly name: string; readonly error: MeasuredError | null };
+
+export function loadScreen({ areas }: SessionView): Child {
+  const { first: from, after: to } = chosenPeriod(PERIODS);
+  const query = { area: parameter("area"), from, to };
+  const download = withQuery("reports/supplier.csv", { ...query, separator: SEPARATOR });
+  const source = { part: "report", path: withQuery("reports/supplier", query), isLogged: hasLoggedAreas };
+  return [
+    head(t.load.title, h("a", { class: "button", href: linkTo("requests") }, t.requests.deficits)),
+    toolbar(areaFilter(areas), periodControls(PERIODS)),
+    whenLoaded<SupplierReport>(source, (report) => [
+      summary(report.quarterHours),
+      chart(report.quarterHours, download),
+      forecastErrors(report),
+      reportNotes(report),
+    ]),
+  ];
+}
+
+function summary(quarters: readonly QuarterHourLoad[]): Child {
+  const known = quarters.filter(({ residualLoad }) => residualLoad.estimatedWh !== null);
+  const total = (flow: Flow): Tile => ({
+    name: t.load[flow],
+    value: ENERGY.text(
+      known.length === 0 ? null : known.reduce((sum, one) => sum + (one[flow].estimatedWh ?? 0), 0),
+    ),
+    note: t.load.inQuarters(count(known.length)),
+  });
+  const ahead = quarters.filter(({ start }) => start > (known.at(-1)?.start ?? ""));
+  const shares = quarters.flatMap(({ coverage }) => coveredShare(coverage) ?? []);
+  const last = known.at(-1)?.coverage;
+  return tiles(
+    total("residualLoad"),
+    total("feedIn"),
+    peak(t.load.peak, known, ({ residualLoad }) => residualLoad.estimatedWh),
+    peak(t.load.peakAhead, ahead, ({ residualLoad }) => residualLoad.forecastWh),
+    {
+      name: t.coverage,
+      value: share(
+        shares.reduce((sum, one) => sum + one, 0),
+        shares.length,
+      ),
+      note: last === undefined ? "" : t.load.lastStreets(count(last.streets), count(last.expectedStreets)),
+    },
+  );
+}
+
+function peak(
+  name: string,
+  quarters: readonly QuarterHourLoad[],
+  wh: (quarter: QuarterHourLoad) => number | null,
+): Tile | false {
+  const [highest] = quarters
+    .filter((one) => wh(one) !== null)
+    .sort((one, other) => (wh(other) ?? 0) - (wh(one) ?? 0));
+  return (
+    highest !== undefined && {
+      name,
+      value: POWER.text(watts(wh(highest))),
+      note: time("moment", highest.start),
+    }
+  );
+}
+
+function chart(quarters: readonly QuarterHourLoad[], download: string): Child {
+  const columns = quarters.map(({ start, coverage }) => ({
+    fromMs: Date.parse(start),
+    toMs: Date.parse(start) + QUARTER_HOUR_MS,
+    coverage: coveredShare(coverage),
+  }));
+  const values = (flow: Flow, kind: "estimatedWh" | "forecastWh") =>
+    quarters.map((one) => watts(one[flow][kind]));
+  const forecast = { shape: "line", isDashed: true } as const;
+  const series: readonly Series[] = [
+    {
+      name: t.load.residualLoad,
+      colour: "grid",
+      shape: "bars",
+      values: values("residualLoad", "estimatedWh"),
+    },
+    {
+      name: t.load.feedIn,
+      colour: "solar",
+      shape: "bars",
+      isDown: true,
+      values: values("feedIn", "estimatedWh"),
+    },
+    {
+      name: t.load.forecastOf.residualLoad,
+      colour: "grid-forecast",
+      ...forecast,
+      values: values("residualLoad", "forecastWh"),
+    },
+    {
+      name: t.load.forecastOf.feedIn,
+      colour: "solar-forecast",
+      ...forecast,
+      isDown: true,
+      values: values("feedIn", "forecastWh"),
+    },
+  ];
+  if (series.every((one) => one.values.every((value) => value === null))) return empty(t.noTotals);
+  const title = t.load.chartTitle;
+  return timeChart(
+    { id: "load", title, measure: POWER, columns, series, height: 280, download },
+    quiet(t.load.chartNote),
+  );
+}
+
+function forecastErrors({ forecastError }: SupplierReport): Child {
+  const rows = FLOWS.flatMap((flow) =>
+    (["sameDay", "nextDay"] as const).map((ahead) => ({
+      name: `${t.load[flow]}, ${t.load[ahead]}`,
+      error: forecastError[ahead][flow],
+    })),
+  );
+  const columns: readonly TableColumn<ErrorRow>[] = [
+    textColumn(t.load.forecast, ({ name }) => name),
+    measureColumn(t.load.mean, POWER, ({ error }) => watts(error?.meanWh ?? null)),
+    measureColumn(t.load.error, POWER, ({ error }) => watts(error?.meanAbsoluteErrorWh ?? null)),
+    {
+      heading: t.load.relativeError,
+      cell: ({ error }) => share(error?.meanAbsoluteErrorWh ?? null, error?.meanWh),
+    },
+    measureColumn(t.load.naiveError, POWER, ({ error }) => watts(error?.naiveMeanAbsoluteErrorWh ?? null)),
+    countColumn(t.load.compared, ({ error }) => error?.quarterHours ?? 0),
+  ];
+  const day = (date: string) => time("date", localTime.instantOf(date));
+  const note = quiet(t.load.errorNote(day(forecastError.from), day(daysLater(forecastError.to, -1))));
+  const title = t.load.errorTitle;
+  const content = rows.some(({ error }) => error !== null)
+    ? [note, table(title, columns, rows)]
+    : empty(t.load.noError);
+  return section("forecast-error", title, async () => csvRowsOf(columns, rows), content);
+}
+
+/** Converts the energy of a quarter hour into its mean power. */
+function watts(wh: number | null): number | null {
+  return wh === null ? null : wh * QUARTERS_PER_HOUR;
+}

@@ -1,0 +1,20 @@
+/** The notes that belong to every report of areas. */
+import type { Child } from "../../../../page/client/dom.ts";
+import { quiet } from "../../../../page/client/formControls.ts";
+import type { AreasHead } from "../../../reports/reportsApi.ts";
+import { notice } from "../components.ts";
+import { t } from "../messages.ts";
+import { dateAt } from "../times.ts";
+
+/** Says which sums lack uploads, and which areas were logged. Today is nearly always pending, so it needs no note. */
+export function reportNotes({ pendingDays, loggedAreas, madeAt }: AreasHead): Child {
+  const pending = pendingDays.filter((day) => day < dateAt(Date.parse(madeAt)));
+  return [
+    loggedAreas.length > 0 && notice(t.loggedAreas(loggedAreas.join(", "))),
+    pending.length > 0 && quiet(t.pendingDays(pending.length)),
+  ];
+}
+
+export function hasLoggedAreas({ loggedAreas }: AreasHead): boolean {
+  return loggedAreas.length > 0;
+}

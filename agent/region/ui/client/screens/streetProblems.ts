@@ -1,0 +1,73 @@
+/** Says what is wrong with a street, and what its GridAdmin can do. */
+import { type Child, h } from "../../../../page/client/dom.ts";
+import { age } from "../../../../page/client/home/messages.ts";
+import type { Filter, Street } from "../../../streets/streetsApi.ts";
+import { badge } from "../components.ts";
+import { count } from "../measures.ts";
+import { t } from "../messages.ts";
+import { nowMs } from "../session.ts";
+
+export type Problem = Exclude<Filter, "running" | "attention">;
+
+/** Returns a street's problems, the most serious first. */
+export function problemsOf({
+  condition,
+  isLagging,
+  otherCurrency,
+  isClockAhead,
+}: Street): readonly Problem[] {
+  const found = [
+    condition !== "running" && condition,
+    isLagging && "lagging",
+    otherCurrency !== null && "other-currency",
+    isClockAhead && "clock-ahead",
+  ] as const;
+  return found.filter((problem) => problem !== false);
+}
+
+export function conditionBadges(street: Street): Child {
+  const problems = problemsOf(street);
+  if (problems.length === 0) return badge("well", t.streets.filters.running);
+  return problems.map((problem) => h("div", {}, problemBadge(problem)));
+}
+
+export function problemBadge(problem: Problem): Child {
+  return badge(problem === "never-uploaded" ? "open" : "bad", t.streets.filters[problem]);
+}
+
+/** Returns the fact that shows a problem. */
+export function problemFact(street: Street, problem: Problem): string {
+  const { facts } = t.streets;
+  switch (problem) {
+    case "forked":
+      return facts.forked(count(street.forkedAtHeight));
+    case "gap":
+      return facts.gap(count(street.gap?.fromHeight ?? null), count(street.gap?.toHeight ?? null));
+    case "never-uploaded":
+      return facts.added(ageOf(street.addedAt));
+    case "stopped":
+      return facts.settled(ageOf(street.settledUntil ?? street.addedAt));
+    case "lagging":
+      return facts.policy(count(street.policyVersion));
+    case "other-currency":
+      return street.otherCurrency ?? "";
+    case "clock-ahead":
+      return facts.ahead;
+    default:
+      return problem satisfies never;
+  }
+}
+
+/** Renders what to do about a problem, with the command if there is one. */
+export function advice({ id }: Street, problem: Problem): Child {
+  const commands: Partial<Record<Problem, string>> = {
+    forked: `edso region street fork ${id}`,
+    gap: `edso region street allow-gap ${id}`,
+  };
+  const command = commands[problem];
+  return [h("p", {}, t.streets.advice[problem]), command !== undefined && h("code", {}, command)];
+}
+
+function ageOf(at: string): string {
+  return age(Math.max(1, (nowMs() - Date.parse(at)) / 1_000));
+}

@@ -1,0 +1,126 @@
+/** The GridAdmin's view: first the streets that need attention, and then all streets. */
+import { type Child, h } from "../../../../page/client/dom.ts";
+import type { SessionView } from "../../../logins/sessionApi.ts";
+import type { Filter, Street, StreetCounts, StreetList } from "../../../streets/streetsApi.ts";
+import { empty, head, section, tiles, userText } from "../components.ts";
+import { areaFilter, filter, toolbar } from "../controls.ts";
+import { SEPARATOR } from "../download.ts";
+import { icon } from "../icons.ts";
+import { pageQuery, pager, searchField } from "../lists.ts";
+import { count } from "../measures.ts";
+import { t } from "../messages.ts";
+import { whenLoaded } from "../queries.ts";
+import { linkTo, linkWith, type Parameters, parameter, withQuery } from "../route.ts";
+import { countColumn, type TableColumn, table, timeColumn } from "../table.ts";
+import { addStreetScreen } from "./addStreet.ts";
+import { streetScreen } from "./street.ts";
+import { advice, conditionBadges, problemBadge, problemFact, problemsOf } from "./streetProblems.ts";
+
+/** More streets in trouble are left to the list, which has pages. */
+const ATTENTION_ROWS = 6;
+const USUAL_TILES: readonly Filter[] = ["running", "stopped", "forked", "never-uploaded", "lagging"];
+const RARE_TILES: readonly Filter[] = ["gap", "other-currency", "clock-ahead"];
+
+export function streetsScreen(view: SessionView, item: string): Child {
+  if (item === "add") return addStreetScreen(view);
+  if (item !== "") return streetScreen(item);
+  const query = { area: parameter("area"), filter: "attention" };
+  const path = withQuery("streets", { ...query, limit: ATTENTION_ROWS });
+  return [
+    head(
+      t.screens.streets,
+      areaFilter(view.areas),
+      h("a", { class: "button", href: linkTo("streets/add") }, t.add.title),
+    ),
+    whenLoaded<StreetList>({ part: "attention", path }, (list) =>
+      list.counts.all === 0
+        ? empty(t.streets.none)
+        : [
+            summary(list.counts),
+            section("attention", t.streets.filters.attention, csvPath(query), attentionList(list)),
+          ],
+    ),
+    allStreets(),
+  ];
+}
+
+function allStreets(): Child {
+  const query = { area: parameter("area"), search: parameter("search"), filter: parameter("filter") };
+  const path = withQuery("streets", { ...query, ...pageQuery() });
+  const title = t.streets.all;
+  return section(
+    "streets",
+    title,
+    csvPath(query),
+    toolbar(
+      searchField(),
+      filter("filter", t.state, [["", t.allStates], ...Object.entries(t.streets.filters)]),
+    ),
+    whenLoaded<StreetList>({ part: "list", path }, ({ streets, total }) =>
+      h(
+        "div",
+        {},
+        total === 0 ? empty(t.list.noMatch) : table(title, columns(), streets),
+        pager(title, total),
+      ),
+    ),
+  );
+}
+
+function csvPath(query: Parameters): string {
+  return withQuery("reports/streets.csv", { ...query, separator: SEPARATOR });
+}
+
+function summary(counts: StreetCounts): Child {
+  const shown = [...USUAL_TILES, ...RARE_TILES.filter((name) => counts[name] > 0)];
+  return tiles(
+    { name: t.screens.streets, value: count(counts.all), href: listLink("") },
+    ...shown.map((name) => ({
+      name: t.streets.filters[name],
+      value: count(counts[name]),
+      isBad: counts[name] > 0 && name !== "running" && name !== "never-uploaded",
+      href: listLink(name),
+    })),
+  );
+}
+
+function attentionList({ streets, total }: StreetList): Child {
+  if (total === 0) return h("p", { class: "all-well" }, icon("well"), t.streets.allWell);
+  const entries = streets.flatMap((street) =>
+    problemsOf(street)
+      .slice(0, 1)
+      .map((problem) =>
+        h(
+          "li",
+          {},
+          h("div", {}, streetLink(street), h("small", {}, street.area)),
+          h("div", {}, problemBadge(problem), h("small", {}, problemFact(street, problem))),
+          h("div", {}, advice(street, problem)),
+        ),
+      ),
+  );
+  const more =
+    total > streets.length &&
+    h("a", { class: "aside", href: listLink("attention") }, t.streets.showAll(count(total)));
+  return [h("ul", { class: "attention" }, entries), more];
+}
+
+function columns(): readonly TableColumn<Street>[] {
+  return [
+    { heading: t.street, cell: streetLink },
+    { heading: t.area, cell: ({ area }) => area, isText: true },
+    { heading: t.state, cell: conditionBadges, isText: true },
+    countColumn(t.streets.height, ({ height }) => height),
+    countColumn(t.streets.policy, ({ policyVersion }) => policyVersion),
+    timeColumn(t.streets.settledUntil, ({ settledUntil }) => settledUntil),
+    timeColumn(t.streets.seenAt, ({ seenAt }) => seenAt),
+  ];
+}
+
+function streetLink({ id, name }: Street): Child {
+  return h("a", { href: linkTo(`streets/${id}`) }, userText(name));
+}
+
+function listLink(name: Filter | ""): string {
+  return linkWith({ filter: name, search: "", at: "streets" });
+}
