@@ -20,6 +20,7 @@ import { PROOFS } from "./proofs.ts";
 import { RECORDS } from "./records.ts";
 import { REGION } from "./region.ts";
 import { REGION_SERVICE } from "./regionService.ts";
+import { REGION_STEERING } from "./regionSteering.ts";
 import { REGION_STREETS } from "./regionStreets.ts";
 import { REQUESTS } from "./requests.ts";
 import { SITE } from "./site.ts";
@@ -62,6 +63,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   "Regional service": REGION_SERVICE,
   "Streets of a region": REGION_STREETS,
   "Exchange between streets": EXCHANGE,
+  "Regional deployments": REGION_STEERING,
   Accounts: { ...ACCOUNTS, ...TREASURY },
   Site: SITE,
   Votes: VOTES,
@@ -88,6 +90,7 @@ export const CODES = {
   ...RECORDS,
   ...REGION,
   ...REGION_SERVICE,
+  ...REGION_STEERING,
   ...REGION_STREETS,
   ...EXCHANGE,
   ...ACCOUNTS,

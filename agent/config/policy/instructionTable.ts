@@ -72,6 +72,15 @@ export async function readSupplyTable(path: string, clock: TableClock): Promise<
   }));
 }
 
+/** Converts a date or a time to Unix milliseconds, or returns null. It is local unless it has a UTC offset. */
+export function instantOfText(text: string, time: LocalTime): number | null {
+  const [, date = "", minute = "00:00", second = "00", offset] = TIME.exec(text) ?? [];
+  if (!isDate(date)) return null;
+  const minuteMs =
+    offset === undefined ? time.instantOf(`${date} ${minute}`) : Date.parse(`${date}T${minute}${offset}`);
+  return minuteMs + Number(second) * 1_000;
+}
+
 function periodsOf<Column extends string, Some extends GridPeriod>(
   path: string,
   { rows, ...report }: Table<Column | keyof GridPeriod>,
@@ -124,15 +133,12 @@ function cellsOf<Column extends string>(
 }
 
 function intervalOf(text: string, { time, intervalMs }: TableClock): bigint | FaultAdvice {
-  const [, date = "", minute = "00:00", second = "00", offset] = TIME.exec(text) ?? [];
-  if (!isDate(date))
+  const atMs = instantOfText(text, time);
+  if (atMs === null)
     return {
       message: "is not a valid time",
       fix: "use the format 2027-01-04 18:00 or 2027-01-04T18:00+01:00",
     };
-  const minuteMs =
-    offset === undefined ? time.instantOf(`${date} ${minute}`) : Date.parse(`${date}T${minute}${offset}`);
-  const atMs = minuteMs + Number(second) * 1_000;
   if (atMs % intervalMs === 0) return BigInt(atMs / intervalMs);
   return {
     message: "is not on an interval boundary",

@@ -80,11 +80,63 @@ const GRID_ADMIN: Rows = {
     ],
     load: async (dependencies) => (await import("../streets/streetCommand.ts")).streetCommand(dependencies),
   },
+  deploy: {
+    summary: "sign and deploy what the other parties have signed",
+    examples: [["edso region deploy --admin-key admin.key", "Deploy everything that waits for this key."]],
+    load: async (dependencies) =>
+      (await import("../steering/commands/signingCommands.ts")).deployCommand(dependencies),
+  },
 };
 
-const REGULATOR: Rows = {};
+const REGULATOR: Rows = {
+  prices: {
+    summary: "change the prices of many streets",
+    examples: [
+      [
+        "edso region prices --area north --supplier-sells 0.34 --trade halfway --keys regulator",
+        "Sign new prices for every street of an area.",
+      ],
+    ],
+    load: async (dependencies) =>
+      (await import("../steering/commands/signingCommands.ts")).pricesCommand(dependencies),
+  },
+  "name-supplier": {
+    summary: "name the supplier's key for many streets",
+    examples: [
+      [
+        "edso region name-supplier 02b1c3f0a95d7e4468f2a1d09c5be37780e64f1a2d93c8b5f07a6e41d2c9b8a357 --area north --keys regulator",
+        "Let the holder of this key declare deficits in an area.",
+      ],
+    ],
+    load: async (dependencies) =>
+      (await import("../steering/commands/signingCommands.ts")).nameSupplierCommand(dependencies),
+  },
+  "request-feed-in": {
+    summary: "divide a feed-in request among many streets",
+    examples: [
+      [
+        "edso region request-feed-in --area north --from '2027-03-02 18:00' --to '2027-03-02 20:00' --energy 400kWh --price 0.35 --keys regulator",
+        "Ask an area for 400 kWh within two hours.",
+      ],
+    ],
+    load: async (dependencies) =>
+      (await import("../steering/commands/signingCommands.ts")).requestFeedInCommand(dependencies),
+  },
+};
 
-const SUPPLIER: Rows = {};
+const SUPPLIER: Rows = {
+  deficit: {
+    summary: "declare a deficit and a tariff for many streets",
+    examples: [
+      [
+        "edso region deficit --area north --from '2027-03-02 18:00' --to '2027-03-02 20:00' --energy 500kWh --keys supplier",
+        "Declare that the supplier would take 500 kWh from an area.",
+      ],
+    ],
+    load: async (dependencies) =>
+      (await import("../steering/commands/signingCommands.ts")).deficitCommand(dependencies),
+  },
+};
 
 const ANY_ROLE: Rows = {
   exchange: {
@@ -120,6 +172,24 @@ const ANY_ROLE: Rows = {
     summary: "print the reference of these commands as Markdown",
     examples: [],
     load: async (dependencies) => (await import("./manual.ts")).manualCommand(dependencies, regionExamples()),
+  },
+  deployments: {
+    summary: "show which streets have taken what was signed",
+    examples: [["edso region deployments 7 --state refused", "List the streets that refused deployment 7."]],
+    load: async (dependencies) =>
+      (await import("../steering/commands/reportCommands.ts")).deploymentsCommand(dependencies),
+  },
+  cancel: {
+    summary: "cancel a deployment that streets have not fetched",
+    examples: [["edso region cancel 7", "Stop offering deployment 7."]],
+    load: async (dependencies) =>
+      (await import("../steering/commands/reportCommands.ts")).cancelCommand(dependencies),
+  },
+  delivery: {
+    summary: "report what was delivered for a feed-in request",
+    examples: [["edso region delivery 7 --csv", "Export the result of the request in deployment 7."]],
+    load: async (dependencies) =>
+      (await import("../steering/commands/reportCommands.ts")).deliveryCommand(dependencies),
   },
 };
 

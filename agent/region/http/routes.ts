@@ -4,6 +4,7 @@ import { exchangeRoutes } from "../exchange/exchangeRoutes.ts";
 import { uploadRoutes } from "../ingest/uploadRoutes.ts";
 import { sessionRoutes } from "../logins/sessionRoutes.ts";
 import type { Region } from "../region.ts";
+import { steeringRoutes } from "../steering/steeringRoutes.ts";
 import { streetRoutes } from "../streets/streetRoutes.ts";
 import { uiRoutes } from "../ui/uiRoutes.ts";
 import type { Route } from "./route.ts";
@@ -11,6 +12,7 @@ import type { Route } from "./route.ts";
 // biome-ignore format: a line an area
 export const ROUTES: readonly ((region: Region) => readonly Route[])[] = [
   sessionRoutes,
+  steeringRoutes,
   uploadRoutes,
   streetRoutes,
   exchangeRoutes,

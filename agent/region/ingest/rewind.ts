@@ -40,6 +40,7 @@ export async function rewind(
     ...(await dropPoliciesAfter(region, queries, rewound, keptVersion)),
     ...{ votersTag: newVotersTag(), gapUntilHeight: null },
     statedHeight: Math.min(street.statedHeight, rewound.height),
+    statedBy: null,
   };
 }
 

@@ -5,6 +5,9 @@
  * @source docs/reference/region/steering.md
  */
 
+/** The most rows in a page. The commands ask for so many, because each page of a delivery report sums all streets. */
+export const MAX_PAGE = 10_000;
+
 /** What a deployment brings to its streets. */
 export const DEPLOYMENT_KINDS = ["prices", "supplier-key", "deficit", "feed-in"] as const;
 export type DeploymentKind = (typeof DEPLOYMENT_KINDS)[number];
@@ -25,7 +28,7 @@ export type DeploymentState = (typeof DEPLOYMENT_STATES)[number];
 
 /** Why a street was left out, or why a deployment did not go on in it. */
 export const REASONS = {
-  "no-upload": "it has not uploaded a block yet",
+  "no-upload": "it has not uploaded since it was added or recovered",
   stopped: "it has stopped uploading",
   forked: "it has forked",
   islanded: "it is islanded",

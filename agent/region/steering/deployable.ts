@@ -6,6 +6,7 @@ import {
   type SignedInstruction,
   signedInstructionDecoder,
 } from "../../core/grid/instruction.ts";
+import type { FeedInPeriod, SupplyPeriod } from "../../core/grid/periods.ts";
 import type { Hash } from "../../core/hash.ts";
 import { GRID_ADMIN, MAX_TRANSACTION_BYTES, type Transaction } from "../../core/ledger/state/transaction.ts";
 import {
@@ -49,10 +50,14 @@ export function numberOf(content: Deployable): number {
   return "policy" in content ? content.policy.version : content.word.number;
 }
 
+/** Returns the periods of a deficit or a feed-in request, and null for any other content. */
+export function spansOf(content: Deployable): readonly (FeedInPeriod | SupplyPeriod)[] | null {
+  return "word" in content && "spans" in content.word ? content.word.spans : null;
+}
+
 /** Returns the first interval to which the content applies, or null for the supplier's key. */
 export function startOf(content: Deployable): number | null {
-  if ("policy" in content) return content.policy.from;
-  return content.word.kind === "supplier" ? null : (content.word.spans[0]?.from ?? null);
+  return "policy" in content ? content.policy.from : (spansOf(content)?.[0]?.from ?? null);
 }
 
 /** Returns true if a key signed the content for this street. `chainId` is that of its genesis. */

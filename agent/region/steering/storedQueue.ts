@@ -8,7 +8,7 @@ import { type Entry, type LedgerPosition, type Queue, queueOf } from "./streetQu
 /** The columns of {@link PositionRow}, for a statement that selects from `street`. */
 export const POSITION_COLUMNS = `street.epoch, street.admin_sequence, street.regulator_number, street.supplier_number,
   street.grid_admin_key, street.regulator_key, street.supplier_key, street.height, street.stated_height,
-  street.settled_until,
+  street.settled_until, street.stated_by,
   (select max(version) from street_policy where street_policy.street_id = street.street_id) as newest_policy`;
 
 export type PositionRow = Readonly<
@@ -21,6 +21,8 @@ export type PositionRow = Readonly<
   readonly regulator_key: Uint8Array;
   readonly supplier_key: Uint8Array | null;
   readonly settled_until: Date | null;
+  /** Null until the street has stated its numbers, also after a recovery. */
+  readonly stated_by: string | null;
   readonly newest_policy: number | null;
 };
 
@@ -60,7 +62,7 @@ export function positionOf(row: PositionRow): LedgerPosition {
     gridAdminKey: row.grid_admin_key,
     regulatorKey: row.regulator_key,
     supplierKey: row.supplier_key,
-    isCurrent: row.height >= row.stated_height,
+    isCurrent: row.stated_by !== null && row.height >= row.stated_height,
     settledUntilMs: row.settled_until?.getTime() ?? 0,
   };
 }
@@ -120,7 +122,11 @@ export async function updateQueue(
 }
 
 /** Stores the state of an entry, and the GridAdmin's signature. */
-export async function writeState(queries: Queries, streetId: number, entry: Entry): Promise<void> {
+export async function writeState(
+  queries: Queries,
+  streetId: number,
+  entry: Omit<Entry, "kind" | "place" | "signerKey" | "expiresMs">,
+): Promise<void> {
   const { admin, content } = entry;
   await queries.query(
     `update deployment_street set state = $3, is_open = $4, code = $5, reason = $6, height = $7,

@@ -70,6 +70,8 @@ export type Queue = Pick<LedgerPosition, "numbers" | "supplierKey"> & {
   readonly undeployed: readonly Entry[];
   /** The entries of both lists that the street is expected to take. */
   readonly expected: readonly Entry[];
+  /** The entries whose sequence numbers are used up in blocks that the region still lacks. */
+  readonly unconfirmed: readonly Entry[];
   readonly nextSequence: number;
 };
 
@@ -115,6 +117,9 @@ export function queueOf(open: readonly Entry[], position: LedgerPosition, nowMs:
     ...{ entries: [...entries.values()], offered, expected },
     ...{ numbers: after.numbers, supplierKey: after.supplierKey },
     undeployed: expected.filter(({ admin }) => admin === null),
+    unconfirmed: [...entries.values()].filter(
+      (entry) => entry.isOpen && entry.admin && !offered.includes(entry),
+    ),
     nextSequence: position.adminSequence + offered.length + 1,
   };
 }

@@ -33,7 +33,7 @@ export function newVotersTag(): string {
 export async function votersOf(
   { verify }: Region,
   queries: Queries,
-  { streetId, votersTag: tag }: StoredStreet,
+  { streetId, votersTag: tag }: Pick<StoredStreet, "streetId" | "votersTag">,
 ): Promise<StreetVoters> {
   const cache = caches.get(verify) ?? new LruCache(MAX_CACHED_MEMBERS);
   caches.set(verify, cache);

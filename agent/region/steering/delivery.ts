@@ -1,0 +1,150 @@
+/**
+ * Reports what the streets delivered for a feed-in request, from their proven totals.
+ *
+ * @source docs/reference/region/steering.md, "Delivery"
+ */
+import { type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
+import type { Login, Region } from "../region.ts";
+import { RegionError } from "../regionError.ts";
+import type { DeliveryFigures, DeliveryPoint, DeliveryReport, StreetDelivery } from "./api.ts";
+import {
+  deploymentOf,
+  type Paging,
+  STATE_NOW,
+  STREET_COLUMNS,
+  type StreetRow,
+  streetView,
+  VISIBLE_ENTRIES,
+} from "./deployments.ts";
+
+/** The number of an entry's intervals, and the place of one of them. */
+const COUNT = "((extract(epoch from entry.ends_at - entry.starts_at) * 1000)::bigint / street.interval_ms)";
+const PLACE = "((extract(epoch from proven.at - entry.starts_at) * 1000)::bigint / street.interval_ms)";
+/**
+ * The uploaded intervals of the streets that have fetched the request, each with its part of the share as `spread`
+ * divides it. `$4` and `$5` are the period, which limits the partitions, and `$6` is the price.
+ */
+const INTERVALS = `(
+  select *, asked = part and request_price = $6 as is_own from (
+    select entry.street_id, proven.at, proven.fed_in, proven.asked, proven.promised, proven.delivered, proven.rewards,
+      proven.request_price, entry.share_wh / ${COUNT} + (${PLACE} < entry.share_wh % ${COUNT})::integer as part
+    from ${VISIBLE_ENTRIES} join street_interval proven on proven.street_id = entry.street_id
+    where ${STATE_NOW} in ('fetched', 'taken') and proven.at >= $4 and proven.at < $5
+      and proven.at >= entry.starts_at and proven.at < entry.ends_at) parts) intervals`;
+const PROVEN_SUMS = `coalesce(sum(part) filter (where is_own), 0)::bigint as "provenWh",
+  coalesce(sum(promised) filter (where is_own), 0)::bigint as "promisedWh",
+  coalesce(sum(delivered) filter (where is_own), 0)::bigint as "deliveredWh"`;
+
+const ENERGIES = [
+  "askedWh",
+  "provenWh",
+  "promisedWh",
+  "deliveredWh",
+  "unknownWh",
+  "withheldWh",
+  "replacedWh",
+] as const;
+
+type Sums = Omit<DeliveryFigures, "askedWh" | "unknownWh">;
+
+const NOTHING: Sums = {
+  provenWh: 0,
+  promisedWh: 0,
+  deliveredWh: 0,
+  rewardsMicro: "0",
+  withheldWh: 0,
+  replacedWh: 0,
+};
+
+/**
+ * Returns the report with one page of its streets, or with all of them. The sums always cover all.
+ *
+ * @throws RegionError `DEPLOYMENT_UNKNOWN`, `REGION_AREA_FORBIDDEN`
+ */
+export async function deliveryReport(
+  region: Region,
+  login: Login,
+  id: number,
+  page?: Paging,
+): Promise<DeliveryReport> {
+  const deployment = await deploymentOf(region, login, id);
+  const [{ terms }, { database }] = [deployment, region];
+  if (terms.kind !== "feed-in")
+    throw new RegionError("DEPLOYMENT_UNKNOWN", { why: `deployment ${id} is not a feed-in request` });
+  const visible = [new Date(region.now()), [id], login.areas];
+  const values = [...visible, new Date(terms.from), new Date(terms.to), terms.priceMicroPerKwh];
+  const rows = await database.query<StreetRow & { is_open: boolean }>(
+    `select ${STREET_COLUMNS}, entry.is_open from ${VISIBLE_ENTRIES} where entry.share_wh is not null
+     order by street.name, entry.street_id`,
+    visible,
+  );
+  const sums = await database.query<Sums & { street_id: number }>(
+    `select street_id, ${PROVEN_SUMS}, coalesce(sum(rewards) filter (where is_own), 0)::text as "rewardsMicro",
+       coalesce(sum(part) filter (where fed_in is null), 0)::bigint as "withheldWh",
+       coalesce(sum(part) filter (where fed_in is not null and is_own is not true), 0)::bigint as "replacedWh"
+     from ${INTERVALS} group by street_id`,
+    values,
+  );
+  const series = await database.query<Omit<DeliveryPoint, "at"> & { quarter: number }>(
+    `select extract(epoch from at)::bigint / 900 * 900 as quarter, ${PROVEN_SUMS} from ${INTERVALS}
+     where is_own group by 1 order by 1`,
+    values,
+  );
+  const sumsOf = new Map(sums.map(({ street_id, ...own }) => [street_id, own]));
+  const streets = rows.map((row) => streetDelivery(row, sumsOf.get(row.street_id) ?? NOTHING));
+  return {
+    ...{ deployment, currency: region.settings.currency, sum: sumOf(streets), total: streets.length },
+    areas: deployment.areas
+      .toSorted()
+      .map((area) => ({ area, ...sumOf(streets.filter((one) => one.area === area)) })),
+    series: series.map(({ quarter, ...point }) => ({
+      at: new Date(quarter * 1_000).toISOString(),
+      ...point,
+    })),
+    streets: page === undefined ? streets : streets.slice(page.offset, page.offset + page.limit),
+  };
+}
+
+/** Writes a row for each street, and one without a street for the sum of each area. */
+export function deliveryCsv(
+  { streets, areas, currency }: DeliveryReport,
+  separator: CsvSeparator = ",",
+): string {
+  const figures = (one: DeliveryFigures) => [
+    ...ENERGIES.map((name) => one[name]),
+    { coins: one.rewardsMicro },
+  ];
+  const headings = [...ENERGIES.map((name) => name.replace("Wh", " Wh")), `rewards ${currency}`];
+  return csvText(
+    [
+      ["area", "street", "id", "state", "code", "share Wh", ...headings],
+      ...streets.map((one) => [
+        one.area,
+        one.name,
+        one.street,
+        one.state,
+        one.code ?? "",
+        one.shareWh ?? 0,
+        ...figures(one),
+      ]),
+      ...areas.map((one) => [one.area, "", "", "sum", "", "", ...figures(one)]),
+    ],
+    separator,
+  );
+}
+
+function streetDelivery({ is_open, ...row }: StreetRow & { is_open: boolean }, sums: Sums): StreetDelivery {
+  const askedWh = row.state === "taken" || (is_open && row.state !== "expired") ? (row.shareWh ?? 0) : 0;
+  return {
+    ...streetView(row),
+    askedWh,
+    ...sums,
+    unknownWh: askedWh - sums.provenWh - sums.withheldWh - sums.replacedWh,
+  };
+}
+
+function sumOf(streets: readonly DeliveryFigures[]): DeliveryFigures {
+  const energies = ENERGIES.map((name) => [name, streets.reduce((sum, one) => sum + one[name], 0)]);
+  const rewards = streets.reduce((sum, { rewardsMicro }) => sum + BigInt(rewardsMicro), 0n);
+  return { ...Object.fromEntries(energies), rewardsMicro: rewards.toString() };
+}

@@ -1,0 +1,99 @@
+/**
+ * The routes of deployments.
+ *
+ * @source docs/reference/region/steering.md, "Routes"
+ */
+import * as z from "zod";
+import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
+import { type Route, route } from "../http/route.ts";
+import { areaName } from "../logins/areas.ts";
+import { ROLES } from "../region.ts";
+import { DEPLOYMENT_KINDS, DEPLOYMENT_STATES, MAX_PAGE } from "./api.ts";
+import { deliveryCsv, deliveryReport } from "./delivery.ts";
+import { cancelDeployment, deploymentDetail, listDeployments } from "./deployments.ts";
+import { localSteering } from "./localSteering.ts";
+import { MAX_BATCH, REQUESTS } from "./signingApi.ts";
+
+const MAX_BATCH_BYTES = 2 * MAX_BATCH * MAX_TRANSACTION_BYTES;
+const USUAL_PAGE = 50;
+
+const whole = (least: number, most: number) => z.coerce.number<string>().int().min(least).max(most);
+const params = z.strictObject({ id: whole(1, 2 ** 31 - 1) });
+const paging = z.strictObject({
+  offset: whole(0, 2 ** 31).default(0),
+  limit: whole(1, MAX_PAGE).default(USUAL_PAGE),
+});
+const reading = { method: "get", roles: ROLES } as const;
+/** Which role may sign depends on the kind of deployment, so the functions check it. */
+const signing = { method: "post", roles: ROLES } as const;
+const deploying = { method: "post", roles: ["grid-admin"] } as const;
+
+export function steeringRoutes(): readonly Route[] {
+  return [...signingRoutes(), ...readingRoutes()];
+}
+
+function signingRoutes(): readonly Route[] {
+  return [
+    route(
+      { ...signing, path: "/deployments/candidates", body: REQUESTS.candidates },
+      ({ region, login, body }) => localSteering(region, login).candidates(body),
+    ),
+    route({ ...signing, path: "/deployments", body: REQUESTS.open }, ({ region, login, body }) =>
+      localSteering(region, login).open(body),
+    ),
+    route(
+      {
+        ...signing,
+        path: "/deployments/:id/streets",
+        params,
+        body: REQUESTS.submit,
+        maxBodyBytes: MAX_BATCH_BYTES,
+      },
+      ({ region, login, params, body }) => localSteering(region, login).submit(params.id, body),
+    ),
+    route({ ...signing, path: "/deployments/:id/cancel", params }, ({ region, login, params }) =>
+      cancelDeployment(region, login, params.id),
+    ),
+    route(
+      { ...deploying, path: "/deployments/undeployed", body: REQUESTS.undeployed },
+      ({ region, login, body }) => localSteering(region, login).undeployed(body),
+    ),
+    route(
+      {
+        ...deploying,
+        path: "/deployments/transactions",
+        body: REQUESTS.deploy,
+        maxBodyBytes: MAX_BATCH_BYTES,
+      },
+      ({ region, login, body }) => localSteering(region, login).deploy(body),
+    ),
+  ];
+}
+
+function readingRoutes(): readonly Route[] {
+  const ofList = paging.extend({ kind: z.enum(DEPLOYMENT_KINDS).optional(), area: areaName.optional() });
+  const ofDetail = paging.extend({ state: z.enum(DEPLOYMENT_STATES).optional() });
+  return [
+    route({ ...reading, path: "/deployments", query: ofList }, ({ region, login, query }) =>
+      listDeployments(region, login, query),
+    ),
+    route(
+      { ...reading, path: "/deployments/:id", params, query: ofDetail },
+      ({ region, login, params, query }) => deploymentDetail(region, login, params.id, query),
+    ),
+    route(
+      { ...reading, path: "/deployments/:id/delivery", params, query: paging },
+      ({ region, login, params, query }) => deliveryReport(region, login, params.id, query),
+    ),
+    route(
+      { ...reading, path: "/deployments/:id/delivery.csv", params },
+      async ({ region, login, params }) => {
+        const headers = {
+          "content-type": "text/csv; charset=utf-8",
+          "content-disposition": `attachment; filename="delivery-${params.id}.csv"`,
+        };
+        return new Response(deliveryCsv(await deliveryReport(region, login, params.id)), { headers });
+      },
+    ),
+  ];
+}

@@ -1,0 +1,356 @@
+/** Prices for many streets, and what becomes of a deployment. The streets apply it by the ledger's own rules. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import * as assert from "uvu/assert";
+import { generateKeys } from "../../../../agent/adapters/signer/keyFiles.ts";
+import { randomNonceSigner } from "../../../../agent/adapters/signer/randomNonceSigner.ts";
+import { sealAdminKey } from "../../../../agent/cli/street/sealedAdminKey.ts";
+import { toHex } from "../../../../agent/core/bytes.ts";
+import {
+  GRID_ADMIN,
+  type TransactionContent,
+  transactionSignBytes,
+} from "../../../../agent/core/ledger/state/transaction.ts";
+import { lastSequence } from "../../../../agent/core/ledger/transactions/validateTransaction.ts";
+import {
+  type Authority,
+  successionSignBytes,
+} from "../../../../agent/core/membership/successionStatement.ts";
+import { microCoins } from "../../../../agent/core/units.ts";
+import type { Signer } from "../../../../agent/ports/signer.ts";
+import type { Send } from "../../../../agent/region/cli/send.ts";
+import { RegionError } from "../../../../agent/region/regionError.ts";
+import type { SimulatedStreet } from "../../../../agent/region/simulation/simulatedStreet.ts";
+import { simulatedPolicy } from "../../../../agent/region/simulation/streetGenesis.ts";
+import type { DeploymentList } from "../../../../agent/region/steering/api.ts";
+import { encodeDeployable } from "../../../../agent/region/steering/deployable.ts";
+import { type ReadyStreet, toBase64 } from "../../../../agent/region/steering/signingApi.ts";
+import { LAGS_BEHIND_POLICY } from "../../../../agent/region/steering/streetHooks.ts";
+import { secretKeyOf } from "../../../support/memoryStreet.ts";
+import { syncStreet } from "../../../support/region/addedStreet.ts";
+import { loginAs } from "../../../support/region/regionApi.ts";
+import { regionCommand, sendTo } from "../../../support/region/regionCli.ts";
+import type { RegionTest } from "../../../support/region/regionSuite.ts";
+import {
+  type SteeredRegion,
+  SUPPLIER_KEY,
+  withSteeredRegion,
+} from "../../../support/region/steeredRegion.ts";
+import { PARTIES, TEST_SETTINGS, TEST_START_MS } from "../../../support/region/testRegion.ts";
+import { signPolicy } from "../../../support/testPolicy.ts";
+
+const OTHER = randomNonceSigner(secretKeyOf("other"));
+const PRICES = "prices --area north --supplier-sells 0.34 --keys @regulator";
+const ADMIN = "--admin-keys @grid-admin";
+const NAMING = `name-supplier ${SUPPLIER_KEY} --area north --keys @regulator ${ADMIN}`;
+
+const newest = (street: SimulatedStreet) => street.state.policies.at(-1)!.policy;
+
+/** Submits a transaction in the street itself, as its GridAdmin does on a gateway. */
+async function submitLocally(
+  street: SimulatedStreet,
+  content: TransactionContent,
+  signer: Signer = PARTIES.gridAdmin,
+) {
+  const transaction = {
+    signer: GRID_ADMIN,
+    sequence: lastSequence(street.state, GRID_ADMIN) + 1,
+    content,
+  } as const;
+  const signature = await signer.sign(transactionSignBytes(transaction, street.chainId, 0));
+  assert.is(street.submit({ transaction, signature }), null);
+}
+
+/** Hands a role to the key `other`, in two blocks. */
+async function handOver(world: SteeredRegion, street: SimulatedStreet, authority: Authority) {
+  const holder = authority === "regulator" ? PARTIES.regulator : PARTIES.gridAdmin;
+  for (const [step, signer] of [
+    ["name", holder],
+    ["take-over", OTHER],
+  ] as const) {
+    const statement = { successor: OTHER.publicKey, sequence: lastSequence(street.state, GRID_ADMIN) + 1 };
+    const signature = await signer.sign(successionSignBytes(street.chainId, { authority, step }, statement));
+    const content = { kind: "succession", authority, step, deed: { ...statement, signature } } as const;
+    await submitLocally(street, content, authority === "grid-admin" ? signer : PARTIES.gridAdmin);
+    await world.pass(1, []);
+    street.settleUntil(world.region.now());
+  }
+  await syncStreet(world.region, street);
+}
+
+async function lagging({ region }: SteeredRegion): Promise<readonly string[]> {
+  const text = `select name from street where ${LAGS_BEHIND_POLICY} order by name`;
+  return (await region.database.query<{ name: string }>(text, [new Date(region.now())])).map(
+    ({ name }) => name,
+  );
+}
+
+/** Changes the first street of each list that the service answers, or of each batch that it is sent. */
+function changing<Street>(
+  world: SteeredRegion,
+  path: string,
+  change: (street: Street) => object,
+  isRequest = false,
+): Send {
+  const changed = (bytes: Uint8Array) => {
+    const body = JSON.parse(Buffer.from(bytes).toString());
+    return Buffer.from(
+      JSON.stringify({ ...body, streets: [{ ...body.streets[0], ...change(body.streets[0]) }] }),
+    );
+  };
+  return async (outgoing) => {
+    const isMeant = outgoing.url.pathname.endsWith(path);
+    const sent = isMeant && isRequest ? { ...outgoing, body: changed(outgoing.body!) } : outgoing;
+    const incoming = await sendTo(world.region)(sent);
+    return isMeant && !isRequest ? { ...incoming, bytes: changed(incoming.bytes) } : incoming;
+  };
+}
+
+export function steeringPriceTests(register: RegionTest): void {
+  const test = (name: string, run: (world: SteeredRegion, oak: SimulatedStreet) => Promise<void>) =>
+    register(name, (region) =>
+      withSteeredRegion(region, async (world) => {
+        const oak = await world.add("oak");
+        await world.pass(1);
+        await run(world, oak);
+      }),
+    );
+
+  test("one command gives each street its own next policy, and the totals prove it", async (world, oak) => {
+    const lisbon = simulatedPolicy({ ...TEST_SETTINGS, timeZone: "Europe/Lisbon" }, TEST_START_MS, 1_800_000);
+    const elm = await world.add("elm", {
+      intervalMs: 1_800_000,
+      policy: { ...lisbon, creditLimit: microCoins(77_000_000n) },
+    });
+    await world.add("ash", { authorities: { gridAdmin: OTHER, regulator: OTHER } });
+    await world.add("yew", { authorities: { gridAdmin: PARTIES.supplier, regulator: PARTIES.supplier } });
+    const south = await world.add("fir", {}, "south");
+    await world.pass(1);
+    const out = await world.sign("regulator", `${PRICES} ${ADMIN} --admin-keys @other`);
+    assert.match(out, /1 street: yew\n {2}left out: its key for this role was not given/);
+    assert.match(out, "2 streets: ash, oak");
+    const states = async () => Object.values(await world.states(1)).join();
+    assert.is(await states(), "waiting,waiting,waiting,left-out other-key");
+    await world.pass(1);
+    assert.is((await world.states(1)).oak, "fetched");
+    await world.pass(1);
+    assert.is((await world.states(1)).oak, "taken");
+    await world.pass(8);
+    assert.is(await states(), "proven,proven,proven,left-out other-key");
+    const terms = [oak, elm]
+      .map(newest)
+      .map(({ creditLimit, tariff }) => [creditLimit, tariff?.timeZone, tariff?.week[0]?.supplierSells]);
+    assert.equal(terms, [
+      [500_000_000n, "Europe/Berlin", 340_000n],
+      [77_000_000n, "Europe/Lisbon", 340_000n],
+    ]);
+    assert.is(newest(south).version, 1);
+    assert.match(await world.sign("regulator", `${PRICES} ${ADMIN}`), "it already has these terms");
+    assert.equal([await lagging(world), (await world.states(1)).oak], [[], "proven"]);
+  });
+
+  test("the GridAdmin deploys what the Regulator signed, in order and more than a block takes", async (world, oak) => {
+    assert.is((await world.run("regulator", PRICES, { answers: ["n"] })).code, "SIGNING_UNCONFIRMED");
+    for (const day of [2, 3, 4, 5, 6])
+      await world.sign("regulator", `${PRICES} --fee 0.00${day} --from 2027-03-0${day}`);
+    await world.pass(1);
+    assert.equal([await world.states(5), newest(oak).version], [{ oak: "signed" }, 1]);
+    assert.match(
+      await world.sign("grid-admin", "deploy --admin-keys @other"),
+      "its key for this role was not given",
+    );
+    const keys = { ...generateKeys(), ledger: secretKeyOf("grid-admin") };
+    await writeFile(
+      join(world.directory, "admin.key"),
+      await sealAdminKey(keys, "correct horse battery staple"),
+    );
+    const deployed = await world.run("grid-admin", "deploy --admin-key @admin.key", {
+      answers: ["correct horse battery staple", "y"],
+    });
+    assert.match(deployed.out, /deployment 5, policy 6, from 2027-03-06 00:00[\s\S]*Deployed to 1 street/);
+    await world.pass(3);
+    assert.equal(
+      [await world.states(5), newest(oak).version, newest(oak).fee],
+      [{ oak: "taken" }, 6, 6_000n],
+    );
+    assert.match(await world.sign("grid-admin", `deploy ${ADMIN}`), "Nothing waits");
+  });
+
+  test("an interrupted command continues its deployment, and signs for no street twice", async (world) => {
+    await world.add("elm");
+    await world.pass(1);
+    const firstOnly = changing(world, "/streets", () => ({}), true);
+    const send: Send = async (outgoing) => {
+      const incoming = await firstOnly(outgoing);
+      if (outgoing.url.pathname.endsWith("/streets")) throw new RegionError("REGION_UNREACHABLE");
+      return incoming;
+    };
+    assert.is(
+      (await world.run("regulator", `${PRICES} ${ADMIN} --yes`, { send })).code,
+      "REGION_UNREACHABLE",
+    );
+    assert.match(
+      await world.sign("regulator", `${PRICES} ${ADMIN}`),
+      /^1 street: oak[\s\S]*deployment 1: 2 waiting/,
+    );
+    await world.pass(2);
+    assert.equal(
+      world.streets.map((street) => newest(street).version),
+      [2, 2],
+    );
+  });
+
+  test("an overtaken transaction is deployed again without the Regulator", async (world, oak) => {
+    await world.sign("regulator", `${PRICES} --from 2027-03-02 ${ADMIN}`);
+    await submitLocally(oak, { kind: "present" });
+    await world.pass(1);
+    assert.equal([await world.states(1), await lagging(world)], [{ oak: "overtaken" }, ["oak"]]);
+    await world.sign("grid-admin", `deploy ${ADMIN}`);
+    await world.pass(2);
+    assert.equal([await world.states(1), await lagging(world)], [{ oak: "taken" }, []]);
+  });
+
+  test("a street that is offline past the start lags, and still takes what follows", async (world, oak) => {
+    await world.sign("regulator", `${PRICES} ${ADMIN}`);
+    await world.sign("regulator", NAMING);
+    await world.pass(6, []);
+    assert.equal([await world.states(1), await lagging(world)], [{ oak: "expired" }, ["oak"]]);
+    await world.pass(2);
+    assert.equal(
+      [await world.states(1), await world.states(2)],
+      [{ oak: "expired POLICY_PAST" }, { oak: "taken" }],
+    );
+    await world.sign("regulator", `${PRICES} ${ADMIN}`);
+    await world.pass(2);
+    assert.equal([newest(oak).version, await lagging(world)], [2, []]);
+  });
+
+  test("only what no street has fetched can be cancelled, and what follows is deployed again", async (world, oak) => {
+    await world.sign("regulator", `${PRICES} ${ADMIN}`);
+    await world.sign("regulator", `${PRICES} --fee 0.004 --from 2027-03-02 ${ADMIN}`);
+    await world.sign("regulator", NAMING);
+    assert.equal((await world.run("regulator", "cancel 1 --json")).json(), { cancelled: 1, tooLate: 0 });
+    assert.equal(
+      [await world.states(2), await world.states(3)],
+      [{ oak: "cancelled earlier-failed" }, { oak: "signed sequence-changed" }],
+    );
+    await world.sign("grid-admin", `deploy ${ADMIN}`);
+    await world.pass(1);
+    assert.match((await world.run("regulator", "cancel 3")).out, "too late for 1 street");
+    await world.pass(1);
+    assert.equal([await world.states(3), newest(oak).version], [{ oak: "taken" }, 1]);
+  });
+
+  test("a restored database learns that a street took what it lists as not deployed", async (world) => {
+    const { database } = world.region;
+    await world.sign("regulator", PRICES);
+    await world.sign("grid-admin", `deploy ${ADMIN}`);
+    await world.pass(1);
+    await database.query(
+      "update deployment_street set state = 'signed', sequence = null, transaction_id = null",
+    );
+    await world.pass(1);
+    assert.equal(await world.states(1), { oak: "taken" });
+  });
+
+  test("the GridAdmin's successor deploys what the former key had signed", async (world, oak) => {
+    await world.sign("regulator", `${PRICES} --from 2027-03-02 ${ADMIN}`);
+    await handOver(world, oak, "grid-admin");
+    assert.match(await world.sign("grid-admin", `deploy ${ADMIN}`), "left out");
+    await world.sign("grid-admin", "deploy --admin-keys @other");
+    await world.pass(2);
+    assert.equal(await world.states(1), { oak: "taken" });
+  });
+
+  test("the Regulator's successor builds on former policies only if told to", async (world, oak) => {
+    await world.sign("regulator", `${PRICES} --from 2027-03-02`);
+    await handOver(world, oak, "regulator");
+    assert.equal(await world.states(1), { oak: "cancelled signer-changed" });
+    const prices = "prices --street oak --fee 0.004 --keys @other";
+    assert.match((await world.run("regulator", prices)).out, "you did not sign policy 1");
+    await world.sign("regulator", `${prices} --regulator-key ${toHex(PARTIES.regulator.publicKey)}`);
+    assert.match(await world.sign("grid-admin", `deploy ${ADMIN}`), "an unknown key signed deployment 2");
+    await world.sign("grid-admin", `deploy ${ADMIN} --regulator-key ${toHex(OTHER.publicKey)}`);
+    await world.pass(2);
+    assert.is(newest(oak).fee, 4_000n);
+  });
+
+  test("a command signs nothing on the strength of what it cannot verify", async (world, oak) => {
+    const elm = await world.add("elm", {}, "south");
+    const own = oak.state.policies[0]!;
+    const changed = { ...own, policy: { ...own.policy, creditLimit: microCoins(0n) } };
+    const policies = (...signed: (typeof own)[]) => ({
+      policies: signed.map((one) => toBase64(encodeDeployable(one))),
+    });
+    const answers = [
+      policies(changed),
+      policies(signPolicy(changed.policy, "other")),
+      policies(elm.state.policies[0]!),
+      policies(),
+      { number: 3 },
+      { name: "elm" },
+      { genesis: toBase64(elm.genesisFile), ...policies(elm.state.policies[0]!) },
+    ];
+    for (const answer of answers) {
+      const send = changing<ReadyStreet>(world, "/candidates", () => answer);
+      const run = await world.run("regulator", "prices --street oak --fee 0.004 --keys @regulator --yes", {
+        send,
+      });
+      assert.equal([run.code, run.out.includes("could not be verified")], ["DEPLOYMENT_NO_STREET", true]);
+    }
+    await world.sign("regulator", PRICES);
+    const entries = [{ deployment: 1, kind: "prices", content: policies(changed).policies[0] }];
+    const send = changing(world, "/undeployed", () => ({ entries }));
+    assert.match(
+      (await world.run("grid-admin", `deploy ${ADMIN} --yes`, { send })).out,
+      "could not be verified",
+    );
+    assert.equal(await world.states(1), { oak: "signed" });
+  });
+
+  test("the service stores no wrong signature, and no transaction out of turn", async (world, oak) => {
+    const run = (change: (street: { admin: object }) => object) =>
+      world.run("regulator", `${PRICES} ${ADMIN} --yes`, { send: changing(world, "/streets", change, true) });
+    const content = toBase64(encodeDeployable(signPolicy({ ...newest(oak), version: 2 }, "other")));
+    const signature = toBase64(await OTHER.sign(Uint8Array.of(1)));
+    for (const change of [{ content }, { content: "AAAA" }, { admin: { sequence: 1, signature } }])
+      assert.is((await run(() => change)).code, "DEPLOYMENT_INVALID");
+    assert.equal(await world.states(1), {});
+    await run(({ admin }) => ({ admin: { ...admin, sequence: 2 } }));
+    assert.equal(await world.states(1), { oak: "left-out changed" });
+  });
+
+  test("a login keeps to its role and its areas, and a wrong name is refused", async (world) => {
+    await world.add("elm", {}, "south");
+    await world.pass(1);
+    await world.sign("regulator", PRICES);
+    await world.sign("regulator", `${NAMING} --area south`);
+    const south = await loginAs(world.region, "regulator", ["south"]);
+    const { deployments } = (await south.get<DeploymentList>("/deployments")).body;
+    assert.equal(
+      deployments.map(({ id, areas, streets }) => [id, areas, streets.signed + streets.waiting]),
+      [[2, ["south"], 1]],
+    );
+    const keys = ["--fee", "0.004", "--keys", join(world.directory, "regulator")];
+    for (const words of [
+      ["cancel", "1"],
+      ["deployments", "1"],
+      ["prices", "--area", "north", ...keys],
+      ["prices", "--street", "oak", ...keys],
+    ])
+      assert.is((await regionCommand(world.region, south, words)).code, "REGION_AREA_FORBIDDEN");
+    const refusals = [
+      ["supplier", PRICES, "REGION_ROLE_FORBIDDEN"],
+      ["supplier", "deployments 1", "REGION_ROLE_FORBIDDEN"],
+      ["supplier", "cancel 2", "REGION_ROLE_FORBIDDEN"],
+      ["regulator", `deploy ${ADMIN}`, "REGION_ROLE_FORBIDDEN"],
+      ["regulator", `${PRICES} --area west`, "DEPLOYMENT_SELECTION"],
+      ["regulator", `${PRICES} --street oka`, "DEPLOYMENT_SELECTION"],
+      ["regulator", `${PRICES} --from 2027-02-01`, "DEPLOYMENT_NO_STREET"],
+      ["regulator", "deployments 9", "DEPLOYMENT_UNKNOWN"],
+      ["regulator", "delivery 1", "DEPLOYMENT_UNKNOWN"],
+      ["regulator", "prices --fee 0.004 --keys @regulator", "CLI_USAGE"],
+    ] as const;
+    for (const [role, line, code] of refusals) assert.is((await world.run(role, line)).code, code, line);
+  });
+}
