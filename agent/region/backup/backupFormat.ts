@@ -3,7 +3,7 @@
  *
  * @source docs/reference/region/service.md, "Backup file"
  */
-import { Readable } from "node:stream";
+import { pipeline } from "node:stream";
 import { createGunzip } from "node:zlib";
 import * as z from "zod";
 import { isAgentError } from "../../core/errors.ts";
@@ -73,7 +73,8 @@ export async function checkBackup(path: string): Promise<BackupSummary> {
 async function* linesOf(path: string): AsyncGenerator<unknown, void> {
   let [parts, length]: [Buffer[], number] = [[], 0];
   try {
-    for await (const chunk of Readable.from(streamInputFile(path)).compose(createGunzip())) {
+    // The loop gets every error of the pipeline, so its callback has nothing to do.
+    for await (const chunk of pipeline(streamInputFile(path), createGunzip(), () => {})) {
       let rest: Buffer = chunk;
       for (let end = rest.indexOf(NEWLINE); end >= 0; end = rest.indexOf(NEWLINE)) {
         yield JSON.parse(Buffer.concat([...parts, rest.subarray(0, end)]).toString("utf8"));

@@ -1,8 +1,10 @@
 /** Lists the background jobs of the service. */
 import { maintainPartitions } from "../ingest/partitions.ts";
+import { EMBEDDED_MAINTENANCE } from "./embeddedMaintenance.ts";
 import type { Job } from "./job.ts";
 
 // biome-ignore format: a line a job
 export const JOBS: readonly Job[] = [
+  EMBEDDED_MAINTENANCE,
   { name: "partitions", everyMs: 3_600_000, run: maintainPartitions },
 ];

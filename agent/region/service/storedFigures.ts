@@ -1,8 +1,14 @@
 /** Reads the figures of the metrics that only the database knows. */
 import type { Region } from "../region.ts";
+import { countStreets } from "../streets/listStreets.ts";
+import { CONDITIONS } from "../streets/streetsApi.ts";
 
 type Counts = Readonly<Record<string, number>>;
 
-export async function storedFigures(_region: Region): Promise<{ streets: Counts; backlog: Counts }> {
-  return { streets: {}, backlog: {} };
+export async function storedFigures(region: Region): Promise<{ streets: Counts; backlog: Counts }> {
+  const [counts, { streetDays, areaDays }] = [await countStreets(region), { streetDays: 0, areaDays: 0 }];
+  return {
+    streets: Object.fromEntries(CONDITIONS.map((condition) => [condition, counts[condition]])),
+    backlog: { "street-days": streetDays, "area-days": areaDays },
+  };
 }
