@@ -8,10 +8,11 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { StatementFile } from "../../../agent/core/exchange/statementFile.ts";
 import { migrate } from "../../../agent/region/database/migrate.ts";
-import { openPglite } from "../../../agent/region/database/pglite.ts";
+import { openPostgres } from "../../../agent/region/database/postgres.ts";
 import type { AreaStatement, Figures } from "../../../agent/region/exchange/exchangeApi.ts";
 import { settleExchange } from "../../../agent/region/exchange/settleExchange.ts";
 import { BERLIN, checkWithBlocks, MARCH_TERMS, settledFor } from "../../support/region/exchangeSteps.ts";
+import { hasPostgres, PostgresCluster } from "../../support/region/postgresCluster.ts";
 import { loginAs, type Party } from "../../support/region/regionApi.ts";
 import { regionCommand } from "../../support/region/regionCli.ts";
 import { emptyRegion, TEST_SETTINGS, type TestRegion } from "../../support/region/testRegion.ts";
@@ -53,19 +54,21 @@ function read(args: readonly string[]): Options {
 async function run({ streets: count, days, plant }: Options): Promise<Totals | number> {
   const lacking = lackingForSecond();
   if (lacking !== null) return leftOut("the calculation in Python", lacking);
+  if (!hasPostgres("the exchange between streets")) return 0;
   console.log(
     `exchange: ${count} grid-tied streets and an island upload the last ${days} days of March 2027`,
   );
-  const database = await openPglite(null);
-  await migrate(database);
+  const cluster = await new PostgresCluster().start();
   const checks = await withTemporaryDirectory(async (directory) => {
+    const database = await openPostgres(cluster.url);
+    await migrate(database);
     const region = await emptyRegion(database);
     region.clock.nowMs = BERLIN.instantOf(`${MARCH}-${String(32 - days).padStart(2, "0")}`);
     const streets = await addStreets(region, count, directory);
     const regulator = await loginAs(region, "regulator");
     await regulator.post(`${NORTH}/terms`, MARCH_TERMS);
-    return settleMarch({ region, regulator, streets, directory, plant });
-  }).finally(() => database.close());
+    return settleMarch({ region, regulator, streets, directory, plant }).finally(() => database.close());
+  }).finally(() => cluster.remove());
   for (const [what, isMet] of checks) console.log(`${isMet ? "ok    " : "FAILED"}  ${what}`);
   const passed = checks.filter(([, isMet]) => isMet).length;
   return { passed, failed: checks.length - passed, what: "checks" };

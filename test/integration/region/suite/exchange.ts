@@ -5,6 +5,7 @@ import * as assert from "uvu/assert";
 import type { StatementFile } from "../../../../agent/core/exchange/statementFile.ts";
 import type { Queries } from "../../../../agent/region/database/database.ts";
 import type { AreaStatementPage, MonthList } from "../../../../agent/region/exchange/exchangeApi.ts";
+import { noteChanges } from "../../../../agent/region/exchange/members.ts";
 import { settleExchange } from "../../../../agent/region/exchange/settleExchange.ts";
 import { receiveUpload } from "../../../../agent/region/ingest/receiveUpload.ts";
 import { rewind } from "../../../../agent/region/ingest/rewind.ts";
@@ -120,6 +121,28 @@ export function exchangeTests(test: RegionTest): void {
     assert.equal([closed.state, closed.streets], ["closed", provisional.streets]);
     assert.ok(BigInt(closed.streetsMicroCoins) > 0n);
     assert.equal(await database.query("select count(*) from exchange_line"), [{ count: 3 }]);
+  });
+
+  test("a day that changes while it is matched is matched again before the month closes", async (region) => {
+    const { mill, oak, statement, settleAt } = await northOf(region);
+    await runUntil(region, END_MS, mill);
+    region.clock.nowMs = BERLIN.instantOf("2027-04-05");
+    oak.settleUntil(END_MS);
+    const { database } = region;
+    let hasRead = false;
+    const query: Queries["query"] = async (sql, values) => {
+      hasRead ||= sql.includes("from street_interval") && Number(values?.[2]) > START_MS;
+      return database.query(sql, values);
+    };
+    const transaction = async <Result>(work: (queries: Queries) => Promise<Result>) => {
+      if (hasRead) await syncStreet(region, oak).then(() => noteChanges(region));
+      return database.transaction(work);
+    };
+    await settleExchange({ ...region, database: { ...database, query, transaction } });
+    assert.is((await statement("2027-03")).state, "provisional");
+    await settleAt("2027-04-05");
+    const { state, lines } = await statement("2027-03");
+    assert.equal([state, lines[0]?.includedQuarterHours], ["closed", 48]);
   });
 
   test("replaced rows are corrected, and withheld ones take no part", async (region) => {
