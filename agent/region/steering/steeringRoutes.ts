@@ -16,9 +16,11 @@ import { MAX_BATCH, REQUESTS } from "./signingApi.ts";
 
 const MAX_BATCH_BYTES = 2 * MAX_BATCH * MAX_TRANSACTION_BYTES;
 const USUAL_PAGE = 50;
+const SEPARATORS = { comma: ",", semicolon: ";", tab: "\t" } as const;
 
 const whole = (least: number, most: number) => z.coerce.number<string>().int().min(least).max(most);
 const params = z.strictObject({ id: whole(1, 2 ** 31 - 1) });
+const asCsv = z.strictObject({ separator: z.enum(["comma", "semicolon", "tab"]).default("comma") });
 const paging = z.strictObject({
   offset: whole(0, 2 ** 31).default(0),
   limit: whole(1, MAX_PAGE).default(USUAL_PAGE),
@@ -86,13 +88,14 @@ function readingRoutes(): readonly Route[] {
       ({ region, login, params, query }) => deliveryReport(region, login, params.id, query),
     ),
     route(
-      { ...reading, path: "/deployments/:id/delivery.csv", params },
-      async ({ region, login, params }) => {
+      { ...reading, path: "/deployments/:id/delivery.csv", params, query: asCsv },
+      async ({ region, login, params, query }) => {
         const headers = {
           "content-type": "text/csv; charset=utf-8",
           "content-disposition": `attachment; filename="delivery-${params.id}.csv"`,
         };
-        return new Response(deliveryCsv(await deliveryReport(region, login, params.id)), { headers });
+        const report = await deliveryReport(region, login, params.id);
+        return new Response(deliveryCsv(report, SEPARATORS[query.separator]), { headers });
       },
     ),
   ];

@@ -81,15 +81,18 @@ export function withSteeredRegion(
   region: TestRegion,
   use: (steered: SteeredRegion) => Promise<void>,
 ): Promise<void> {
-  return withTemporaryDirectory(async (directory) => {
-    await region.database.query("alter table deployment alter column deployment_id restart");
-    for (const name of KEY_NAMES)
-      await createKeys(join(directory, name), { ...generateKeys(), ledger: secretKeyOf(name) });
-    const logins = {
-      "grid-admin": await loginAs(region, "grid-admin"),
-      regulator: await loginAs(region, "regulator"),
-      supplier: await loginAs(region, "supplier"),
-    };
-    await use(new SteeredRegion(region, directory, logins));
-  });
+  return withTemporaryDirectory(async (directory) => use(await steeredRegion(region, directory)));
+}
+
+/** Like {@link withSteeredRegion}, with the keys in a directory that the caller removes. */
+export async function steeredRegion(region: TestRegion, directory: string): Promise<SteeredRegion> {
+  await region.database.query("alter table deployment alter column deployment_id restart");
+  for (const name of KEY_NAMES)
+    await createKeys(join(directory, name), { ...generateKeys(), ledger: secretKeyOf(name) });
+  const logins = {
+    "grid-admin": await loginAs(region, "grid-admin"),
+    regulator: await loginAs(region, "regulator"),
+    supplier: await loginAs(region, "supplier"),
+  };
+  return new SteeredRegion(region, directory, logins);
 }

@@ -6,6 +6,7 @@ import type { DeliveryFigures, DeliveryPoint, DeliveryReport } from "../../../st
 import type { Series } from "../charts/series.ts";
 import { timeChart } from "../charts/timeChart.ts";
 import { backLink, empty, head, section, tiles } from "../components.ts";
+import { SEPARATOR } from "../download.ts";
 import { pageQuery, pager } from "../lists.ts";
 import { count, ENERGY, share } from "../measures.ts";
 import { t } from "../messages.ts";
@@ -37,7 +38,7 @@ export function deliveryScreen(id: string): Child {
       section(
         "delivery-by-street",
         t.byStreet,
-        `deployments/${id}/delivery.csv`,
+        `deployments/${id}/delivery.csv?separator=${SEPARATOR}`,
         table<DeliveryReport["streets"][number]>(
           t.byStreet,
           [...streetColumns(), ...figureColumns()],
