@@ -32,6 +32,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("--kills 5 --blocks 2 --seed 1"),
   },
   {
+    name: "region-faults",
+    description: "causes faults in a regional service and compares every row with the blocks",
+    module: "rigs/regionFaults/run.ts",
+    needs: ["root", "mount", "unshare", "openssl"],
+    short: run("--streets 2 --kills 1 --days 1 --changed 10 --seed 1"),
+  },
+  {
     name: "chaos",
     description: "kills real gateways at random and checks that nothing is lost",
     module: "rigs/chaos/run.ts",

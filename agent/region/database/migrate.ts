@@ -16,6 +16,7 @@ export async function migrate(
   await database.query(
     "create table if not exists migration (name text primary key, applied_at timestamptz not null default now())",
   );
+  if (database.engine === "citus") await distributeLocalTables(database, migrations);
   const applied: string[] = [];
   for (const { name } of await pendingMigrations(database, migrations))
     await database.transaction(async (queries) => {
@@ -41,6 +42,24 @@ export async function pendingMigrations(
   const unknown = names.find((name) => !migrations.some((migration) => migration.name === name));
   if (unknown !== undefined) throw new RegionError("REGION_SCHEMA_NEWER", { migration: unknown });
   return migrations.filter(({ name }) => !names.includes(name));
+}
+
+/** Distributes the tables of a database that has got the Citus extension after they were created. */
+async function distributeLocalTables(database: Database, migrations: readonly Migration[]): Promise<void> {
+  const localTables = (queries: Queries) =>
+    queries.query<{ name: string }>(
+      `select name from unnest($1::text[]) as name where to_regclass(name) is not null
+         and not exists (select from pg_dist_partition where logicalrelid = to_regclass(name))`,
+      [migrations.flatMap(({ byStreet }) => byStreet)],
+    );
+  if ((await localTables(database)).length === 0) return;
+  await database.transaction(async (queries) => {
+    await queries.query("lock table migration in exclusive mode");
+    for (const { name } of await localTables(queries)) {
+      await queries.query("select create_distributed_table($1, 'street_id')", [name]);
+      await queries.query("select truncate_local_data_after_distributing_table($1)", [name]);
+    }
+  });
 }
 
 async function apply(

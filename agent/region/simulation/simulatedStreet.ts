@@ -74,6 +74,11 @@ export class SimulatedStreet {
     return this.context.voters.chainId;
   }
 
+  /** The gateway that signs the uploads. */
+  get sender(): Signer {
+    return this.#dso().signer;
+  }
+
   /** The content of the street's `genesis.cbor`. */
   get genesisFile(): Uint8Array {
     return encodeGenesis(this.#founded.genesis);
@@ -136,7 +141,7 @@ export class SimulatedStreet {
   }
 
   /** Signs and encodes an upload. By default the sender is the street's first gateway. */
-  async sign(upload: Upload, sender: Signer = this.#dso().signer): Promise<Uint8Array> {
+  async sign(upload: Upload, sender: Signer = this.sender): Promise<Uint8Array> {
     const body = encodeUploadBody(upload);
     return encodeUpload(sender.publicKey, body, await sender.sign(uploadSignBytes(upload.chainId, body)));
   }
