@@ -19,6 +19,7 @@ import { METERS } from "./meters.ts";
 import { PROOFS } from "./proofs.ts";
 import { RECORDS } from "./records.ts";
 import { REGION } from "./region.ts";
+import { REGION_REPORTS } from "./regionReports.ts";
 import { REGION_SERVICE } from "./regionService.ts";
 import { REGION_STEERING } from "./regionSteering.ts";
 import { REGION_STREETS } from "./regionStreets.ts";
@@ -61,6 +62,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Records: RECORDS,
   Region: REGION,
   "Regional service": REGION_SERVICE,
+  "Regional reports": REGION_REPORTS,
   "Streets of a region": REGION_STREETS,
   "Exchange between streets": EXCHANGE,
   "Regional deployments": REGION_STEERING,
@@ -91,6 +93,7 @@ export const CODES = {
   ...REGION,
   ...REGION_SERVICE,
   ...REGION_STEERING,
+  ...REGION_REPORTS,
   ...REGION_STREETS,
   ...EXCHANGE,
   ...ACCOUNTS,

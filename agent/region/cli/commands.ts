@@ -139,6 +139,21 @@ const SUPPLIER: Rows = {
 };
 
 const ANY_ROLE: Rows = {
+  report: {
+    summary: "print a party's report or the access log, also as CSV",
+    examples: [
+      [
+        "edso region report regulator --from 2027-03 --to 2027-04",
+        "Compare a month's mix and prices with the policies.",
+      ],
+      [
+        "edso region report supplier --area north --csv",
+        "Export the load of today and tomorrow, with its forecast.",
+      ],
+      ["edso region report streets --filter attention", "List the streets that need attention."],
+    ],
+    load: async (dependencies) => (await import("../reports/reportCommand.ts")).reportCommand(dependencies),
+  },
   exchange: {
     summary: "state, show and recompute the exchange between streets",
     examples: [

@@ -4,6 +4,7 @@ import { exchangeRoutes } from "../exchange/exchangeRoutes.ts";
 import { uploadRoutes } from "../ingest/uploadRoutes.ts";
 import { sessionRoutes } from "../logins/sessionRoutes.ts";
 import type { Region } from "../region.ts";
+import { reportRoutes } from "../reports/reportRoutes.ts";
 import { steeringRoutes } from "../steering/steeringRoutes.ts";
 import { streetRoutes } from "../streets/streetRoutes.ts";
 import { uiRoutes } from "../ui/uiRoutes.ts";
@@ -17,4 +18,5 @@ export const ROUTES: readonly ((region: Region) => readonly Route[])[] = [
   streetRoutes,
   exchangeRoutes,
   uiRoutes,
+  reportRoutes,
 ];

@@ -74,8 +74,9 @@ export function rowsOf(street: StoredStreet, block: ProvenBlock): readonly Inter
   return Array.from({ length: to - from + 1 }, (_, place) => {
     const row = { atMs: intervalStartMs(street, from + place), block, figures: null, isTooLarge: false };
     const interval = block.proof?.intervals[place];
-    // The sender should have withheld the totals of so few households.
-    if (interval === undefined || interval.totals.measured < MIN_HOUSEHOLDS) return row;
+    // The sender should have withheld the totals of so few households. If it measured none, they are missing instead.
+    const measured = interval?.totals.measured ?? 0;
+    if (interval === undefined || (measured > 0 && measured < MIN_HOUSEHOLDS)) return row;
     const hasOtherCurrency = street.otherCurrencyVersions.includes(interval.totals.policyVersion ?? 0);
     const figures = COLUMNS.map(([, , figureOf], column) =>
       hasOtherCurrency && column < MONEY.length ? null : (figureOf(interval) ?? null),

@@ -14,17 +14,27 @@ const converters = new Map<string, LocalTime>();
 
 /** Returns the day that contains an instant. */
 export function dayAt(region: Zoned, atMs: number): string {
-  return dateAt(localTimeOf(region), atMs);
+  return dateAt(localTimeOf(region.settings.timeZone), atMs);
+}
+
+/** Formats an ISO 8601 time as local time, such as `2027-03-28 03:00:00`. */
+export function localText(timeZone: string, time: string): string {
+  return localTimeOf(timeZone).textOf(Date.parse(time));
 }
 
 /** Returns the first instant of a day. */
 export function startOf(region: Zoned, day: string): number {
-  return localTimeOf(region).instantOf(day);
+  return localTimeOf(region.settings.timeZone).instantOf(day);
 }
 
 /** Returns the time of a day. */
 export function rangeOf(region: Zoned, day: string): TimeRange {
-  return { fromMs: startOf(region, day), untilMs: startOf(region, laterDate(day, 1)) };
+  return rangeOfPeriod(region, { from: day, to: laterDate(day, 1) });
+}
+
+/** Returns the time of a period. */
+export function rangeOfPeriod(region: Zoned, { from, to }: ReportPeriod): TimeRange {
+  return { fromMs: startOf(region, from), untilMs: startOf(region, to) };
 }
 
 /** Lists the days of a period. */
@@ -34,7 +44,7 @@ export function daysOf({ from, to }: ReportPeriod): readonly string[] {
   return days;
 }
 
-function localTimeOf({ settings: { timeZone } }: Zoned): LocalTime {
+function localTimeOf(timeZone: string): LocalTime {
   const converter = converters.get(timeZone) ?? new LocalTime(timeZone);
   converters.set(timeZone, converter);
   return converter;

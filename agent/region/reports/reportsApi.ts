@@ -47,11 +47,13 @@ export type FuelShare = {
 
 /** The prices of the trades between neighbours. The means are weighted by the traded energy. */
 export type TradePrices = {
+  /** The traded energy that has a price in the region's currency. */
+  readonly pricedWh: number;
   readonly lowestMicroPerKwh: string;
   readonly meanMicroPerKwh: string;
   readonly highestMicroPerKwh: string;
-  readonly floorMicroPerKwh: string | null;
-  readonly capMicroPerKwh: string | null;
+  readonly floorMicroPerKwh: string;
+  readonly capMicroPerKwh: string;
   readonly atCapWh: number;
   readonly aboveCapWh: number;
   readonly belowFloorWh: number;
@@ -120,6 +122,8 @@ export type IntervalFigures = Energies &
     readonly policyVersion: number | null;
     readonly measured: number;
     readonly missing: number;
+    /** The currency of the three prices. Null if the policy is unknown or names none. */
+    readonly currency: string | null;
     readonly priceMicroPerKwh: string | null;
     readonly floorMicroPerKwh: string | null;
     readonly capMicroPerKwh: string | null;

@@ -1,5 +1,7 @@
 /** Lists the background jobs of the service. */
+
 import { maintainPartitions } from "../ingest/partitions.ts";
+import { SUMS_JOB } from "../reports/sums/recompute.ts";
 import { EMBEDDED_MAINTENANCE } from "./embeddedMaintenance.ts";
 import type { Job } from "./job.ts";
 
@@ -7,4 +9,5 @@ import type { Job } from "./job.ts";
 export const JOBS: readonly Job[] = [
   EMBEDDED_MAINTENANCE,
   { name: "partitions", everyMs: 3_600_000, run: maintainPartitions },
+  SUMS_JOB,
 ];

@@ -6,9 +6,8 @@ import { writeNewFile } from "../../cli/terminal/files.ts";
 import { print } from "../../cli/terminal/print.ts";
 import { type ApiClient, type ApiFlags, apiClient, withApiOptions } from "../cli/apiClient.ts";
 import type { RegionDependencies } from "../cli/dependencies.ts";
-import { parseStreetId } from "../region.ts";
-import { RegionError } from "../regionError.ts";
 import { addCommand } from "./addCommand.ts";
+import { findStreetId } from "./findStreetId.ts";
 import {
   BRANCHES,
   type Branch,
@@ -18,7 +17,6 @@ import {
   type Street,
   type StreetList,
   type StreetName,
-  type StreetNameList,
 } from "./streetsApi.ts";
 import { evidenceText, linesText, listText, streetText } from "./streetText.ts";
 
@@ -124,18 +122,7 @@ async function find(
   dependencies: RegionDependencies,
 ): Promise<{ readonly api: ApiClient; readonly path: string }> {
   const api = await apiClient(flags, dependencies);
-  if (parseStreetId(street) !== null) return { api, path: `/streets/${street}` };
-  const ids: string[] = [];
-  for (let [offset, total] = [0, 1]; offset < total; offset += MAX_PAGE) {
-    const page = await api.get<StreetNameList>("/street-names", { search: street, offset, limit: MAX_PAGE });
-    ids.push(...page.streets.filter(({ name }) => name === street).map(({ id }) => id));
-    total = page.streets.length === 0 ? 0 : page.total;
-  }
-  if (ids[0] === undefined)
-    throw new RegionError("REGION_STREET_UNKNOWN", { why: `none is named ${street}` });
-  if (ids.length > 1)
-    throw new RegionError("REGION_STREET_AMBIGUOUS", { why: `their ids are ${ids.join(", ")}` });
-  return { api, path: `/streets/${encodeURIComponent(ids[0])}` };
+  return { api, path: `/streets/${encodeURIComponent(await findStreetId(api, street))}` };
 }
 
 async function confirm(

@@ -5,7 +5,7 @@ const SUMS = `streets integer, withheld_streets integer, covered_ms numeric, wit
   generated numeric, consumed numeric, traded numeric, base_load numeric, fed_in numeric, uncovered numeric,
   unsold numeric, curtailed numeric, orders numeric, complied numeric, exceeded numeric,
   priced_wh numeric, price_by_wh numeric, lowest_price bigint, highest_price bigint,
-  bounded_wh numeric, floor_by_wh numeric, cap_by_wh numeric,
+  floor_by_wh numeric, cap_by_wh numeric,
   at_cap_wh numeric, above_cap_wh numeric, below_floor_wh numeric,
   co2_mg numeric, unrated_wh numeric, targeted_wh numeric,
   fuel_solar numeric, fuel_wind numeric, fuel_hydro numeric, fuel_biogas numeric, fuel_diesel numeric,

@@ -2,6 +2,8 @@
 import { backupTests } from "./backup.ts";
 import { databaseTests } from "./database.ts";
 import { loginTests } from "./logins.ts";
+import { reportSumTests } from "./reportSums.ts";
+import { reportTests } from "./reports.ts";
 import { streetTests } from "./streets.ts";
 import { uploadTests } from "./uploads.ts";
 
@@ -9,6 +11,8 @@ export const PARTS = {
   database: databaseTests,
   logins: loginTests,
   backup: backupTests,
+  reportSums: reportSumTests,
+  reports: reportTests,
   streets: streetTests,
   uploads: uploadTests,
 };
