@@ -20,6 +20,7 @@ import type { IntervalView } from "./interval.ts";
 import type { AccountsView, PoliciesView } from "./money.ts";
 import type { PricesApi } from "./priceQueue.ts";
 import type { RecordsApi } from "./records.ts";
+import type { UploadFilesApi } from "./region.ts";
 import type { StatusView } from "./status.ts";
 import type { StreetInfoView } from "./streetInfo.ts";
 import type { SurplusApi } from "./surplus.ts";
@@ -54,6 +55,8 @@ export interface AgentView {
   readonly surplus: SurplusApi;
   /** Returns the records API, or a refusal if the street does not keep records. */
   records(): Promise<Verdict<RecordsApi>>;
+  /** Returns the operations for upload files, or a refusal if this agent cannot build uploads. */
+  uploadFiles(): Promise<Verdict<UploadFilesApi>>;
   /** Calls `listener` with the height of each committed block. Returns a function that unsubscribes it. */
   onCommit(listener: (height: Height) => void): () => void;
   /**

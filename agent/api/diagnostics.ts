@@ -23,6 +23,7 @@ export const finding = z.object({
     "board",
     "watchdog",
     "rtc",
+    "region",
   ]),
   state: z.enum(["ok", "warn", "fail", "unknown"]),
   says: z.string(),

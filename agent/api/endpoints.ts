@@ -42,6 +42,7 @@ import { type AccountsView, accountsView, type PoliciesView, policiesView } from
 import { QUEUE_PRICES } from "./priceQueue.ts";
 import { PROFILE, PROFILE_QUERY } from "./profile.ts";
 import { RECORD_ENDPOINTS } from "./recordEndpoints.ts";
+import { BUILD_UPLOAD, TAKE_ANSWER } from "./region.ts";
 import { PROBE_HARDWARE } from "./selftest.ts";
 import { type StatusView, statusView } from "./status.ts";
 import { STATUS_PATH } from "./statusEndpoint.ts";
@@ -273,7 +274,11 @@ export const ENDPOINTS = {
 } as const;
 
 /** The endpoints that the web UI's port does not forward. Only the gateway's own commands can call them. */
-export const SOCKET_ENDPOINTS = { probeHardware: PROBE_HARDWARE } as const;
+export const SOCKET_ENDPOINTS = {
+  probeHardware: PROBE_HARDWARE,
+  buildUpload: BUILD_UPLOAD,
+  takeAnswer: TAKE_ANSWER,
+} as const;
 
 /** The event that {@link STREAMS}`.commits` sends for each committed block. */
 export const commitEvent = z.object({

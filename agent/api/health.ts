@@ -3,7 +3,16 @@ import * as z from "zod";
 import type { InferReadonly } from "./commonSchemas.ts";
 
 /** The parts of a gateway that a fault can concern. `books` is the ledger. */
-export const healthPart = z.enum(["meters", "clock", "disk", "neighbours", "books", "prices", "software"]);
+export const healthPart = z.enum([
+  "meters",
+  "clock",
+  "disk",
+  "neighbours",
+  "books",
+  "prices",
+  "software",
+  "region",
+]);
 export type HealthPart = InferReadonly<typeof healthPart>;
 
 /** One current fault. Its code and its subject identify it for as long as it lasts. */

@@ -13,6 +13,7 @@ import { healthView } from "./health.ts";
 import { diskUsageView } from "./history.ts";
 import { updateView } from "./lastUpdate.ts";
 import { meterView } from "./meterView.ts";
+import { regionView } from "./region.ts";
 import { STATUS_SCHEMA } from "./statusEndpoint.ts";
 import { protocolVersionView } from "./streetInfo.ts";
 import { surplusView } from "./surplus.ts";
@@ -183,6 +184,7 @@ export const statusView = z.object({
     .describe("The display names that homes have chosen, by member name. They need not be unique."),
   ownVote: ownVoteView.optional().describe("Absent if member voting is not enabled."),
   surplus: surplusView.optional().describe("The surplus signal. Absent in older versions."),
+  region: regionView.optional().describe("The uploads to a regional service. Absent if none is configured."),
   boostRelay: boostRelayView.optional().describe("Absent if no boost relay is configured."),
   dispatchables: z
     .array(dispatchableView)

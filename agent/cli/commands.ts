@@ -216,6 +216,10 @@ const ADMINISTRATION: Rows = {
     summary: "submit a signed transaction to the street",
     load: async (base) => (await import("./gateway/submit.ts")).submitCommand(await withVerify(base)),
   },
+  upload: {
+    summary: "exchange uploads and answers with a region as files",
+    load: async (base) => (await import("./gateway/upload.ts")).uploadCommand(base),
+  },
   regulator: {
     summary: "report on a street and sign requests as the Regulator",
     load: async (base) => (await import("./market/regulator.ts")).regulatorCommand(await withVerify(base)),

@@ -24,6 +24,7 @@ import { REGION_SERVICE } from "./regionService.ts";
 import { REGION_STEERING } from "./regionSteering.ts";
 import { REGION_STREETS } from "./regionStreets.ts";
 import { REQUESTS } from "./requests.ts";
+import { SENDER } from "./sender.ts";
 import { SITE } from "./site.ts";
 import { STORAGE } from "./storage.ts";
 import { STREET } from "./street.ts";
@@ -61,6 +62,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Surplus: SURPLUS,
   Records: RECORDS,
   Region: REGION,
+  "Uploads of a gateway": SENDER,
   "Regional service": REGION_SERVICE,
   "Regional reports": REGION_REPORTS,
   "Streets of a region": REGION_STREETS,
@@ -98,6 +100,7 @@ export const CODES = {
   ...EXCHANGE,
   ...ACCOUNTS,
   ...TREASURY,
+  ...SENDER,
   ...SITE,
   ...VOTES,
   ...ESTIMATES,

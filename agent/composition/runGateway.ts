@@ -46,6 +46,7 @@ import { openMetrics, startMonitoring } from "./monitoring.ts";
 import { directoryForGridAdmin, ownStreet } from "./ownStreet.ts";
 import { priceModulesOf } from "./prices.ts";
 import { publicPeerModulesOf, routesOf } from "./reachability.ts";
+import { regionAccessOf } from "./region.ts";
 import { releaseDevices } from "./releaseDevices.ts";
 import { pointMetersOf, submitMeteringPoints } from "./site.ts";
 import { controllersOf } from "./surplusControllers.ts";
@@ -131,7 +132,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     transport,
     ...publicPeerModulesOf(config),
     ...priceModulesOf(config, context.genesis.intervalMs, closers),
-    inviter: await readInviter(config.dataDirectory),
+    ...(await contactsOf(config)),
     ...reportsOf(config),
     openRecords: async () =>
       (await import("./records.ts")).openRecordsIo(config, keys.records, { ...shared, visitorAccess }),
@@ -154,6 +155,12 @@ async function devicesOf(config: Config, lines: readonly OpenedLine[], logger: L
     ...(await actuatorsOf(lines, config.dataDirectory, logger)),
     ...(await controllersOf(config, lines)),
   };
+}
+
+/** Returns the member that invited this gateway, and the access to the region. */
+async function contactsOf(config: Config) {
+  const inviter = await readInviter(config.dataDirectory);
+  return { inviter, region: await regionAccessOf(config, verifier.verify) };
 }
 
 /** Returns the stores of what the household chooses while the agent runs. */

@@ -16,6 +16,7 @@ import type { Logger } from "../ports/logger.ts";
 import type { Outbox } from "../ports/outbox.ts";
 import type { PriceQueueStore, PriceSource } from "../ports/prices.ts";
 import type { Random } from "../ports/random.ts";
+import type { RegionAccess } from "../ports/region.ts";
 import type { Router } from "../ports/router.ts";
 import type { Signer } from "../ports/signer.ts";
 import type { StartProgress } from "../ports/startProgress.ts";
@@ -79,6 +80,8 @@ export type AgentModules = OpenRecords &
     readonly priceQueue?: PriceQueueStore;
     /** The service for day-ahead prices. If absent, none are fetched. */
     readonly priceSource?: PriceSource;
+    /** The ways to a regional service. If absent, no upload is built. */
+    readonly region?: RegionAccess;
     /** The directory of plaintext names. If absent, no names are fetched. */
     readonly ownDirectory?: OwnDirectory;
     /** Stores the homes' display names. If absent, none are exchanged. */

@@ -5,6 +5,8 @@
 
 import type { AgentView } from "../api/agentView.ts";
 import { evidenceOfReadings } from "../core/ledger/state/evidence.ts";
+import type { SignedTransaction } from "../core/ledger/state/transaction.ts";
+import type { Verdict } from "../core/verdict.ts";
 import type { AgentModules } from "./agentModules.ts";
 import { type Closers, closeAll } from "./base/closers.ts";
 import { CurtailmentService, restoreLimits } from "./curtailment/curtailment.ts";
@@ -17,6 +19,7 @@ import type { LedgerService } from "./ledger/ledger.ts";
 import { readingPool } from "./pools/readingPool.ts";
 import { startDatedPrices } from "./prices/datedPrices.ts";
 import { RecordsOnDemand } from "./records/onDemand.ts";
+import { startUploads } from "./region/onDemand.ts";
 import { type SharedServices, startSharedServices } from "./sharedServices.ts";
 import { startDisconnections } from "./site/startDisconnections.ts";
 import { startAgreement } from "./startAgreement.ts";
@@ -26,6 +29,7 @@ import { startControllers } from "./surplus/startControllers.ts";
 import { type AgentViewModules, agentView } from "./views/agentView.ts";
 import { findFaults } from "./views/faults.ts";
 import { shownMeters } from "./views/meterViews.ts";
+import { takeSubmitted } from "./views/submission.ts";
 import { VotingRight } from "./voting/votingRight.ts";
 
 /** A running agent. */
@@ -102,19 +106,34 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
   return { view, ledger, onFault: shared.onFault };
 }
 
-/** Starts the controllers of the surplus signal and the health check, and returns the implementation of the local API. */
+/**
+ * Starts the controllers of the surplus signal, the uploads and the health check, and returns the implementation of
+ * the local API.
+ */
 async function startReporting(
-  services: SharedServices & Omit<AgentViewModules, "health" | "update" | "startedAtMs" | "controllers">,
+  services: SharedServices &
+    Omit<AgentViewModules, "health" | "update" | "startedAtMs" | "controllers" | "uploads">,
   closers: Closers,
 ): Promise<AgentView> {
   const update = { last: (await services.lastUpdate?.()) ?? null };
   const controllers = await startControllers({ ...services, sampled: () => shownMeters(services) }, closers);
-  const facts = { ...services, controllers, update, startedAtMs: services.clock.monotonicMs() };
+  const uploads = await startUploads(
+    { ...services, submit: (signed) => submitDelivered(services, signed) },
+    closers,
+  );
+  const facts = { ...services, controllers, uploads, update, startedAtMs: services.clock.monotonicMs() };
   const health = new HealthMonitor({ ...services, find: () => findFaults(facts) });
   closers.push(async () => health.stop());
   services.peerPresence.onChange(() => health.check());
   health.start();
   return agentView({ ...facts, health });
+}
+
+/** Submits a region's transaction even if it will have no effect, because the next one needs its number to be used. */
+function submitDelivered(services: SharedServices, signed: SignedTransaction): Verdict<SignedTransaction> {
+  const verdict = takeSubmitted(services, signed, "taken");
+  if (verdict.kind === "accept") services.publisher.transaction(signed);
+  return verdict;
 }
 
 function logStart({ ledger, store, logger, self, enrolled }: SharedServices, votingRight: VotingRight): void {

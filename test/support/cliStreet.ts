@@ -110,6 +110,8 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     accounts: () => agent.money.accounts(),
     headers: never,
     probeHardware: never,
+    buildUpload: never,
+    takeAnswer: never,
     castBallot: never,
     grid: never,
     placeOffer: never,

@@ -221,6 +221,8 @@ function fakeDependencies(): Omit<MeterDependencies, "terminal" | "loadVerify" |
         surplusClaim: unreachable,
         surplusWithdraw: unreachable,
         probeHardware: unreachable,
+        buildUpload: unreachable,
+        takeAnswer: unreachable,
         votes: unreachable,
         propose: unreachable,
         vote: unreachable,

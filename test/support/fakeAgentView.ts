@@ -409,6 +409,10 @@ export class FakeAgentView implements AgentView {
     return stored === null ? [] : [stored, ...(await this.blocks({ from: height(from + 1), to }))];
   }
 
+  async uploadFiles(): ReturnType<AgentView["uploadFiles"]> {
+    return reject("SENDER_LEDGER");
+  }
+
   async records(): ReturnType<AgentView["records"]> {
     return reject("RECORDS_NOT_PERMITTED");
   }

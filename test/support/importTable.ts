@@ -333,7 +333,7 @@ export const LAYER_ORDERS: readonly LayerOrder[] = [
       ["consensus"],
       ["exchange", "duties"],
       ["time"],
-      ["records", "surplus"],
+      ["records", "region", "surplus"],
       ["health", "notifications"],
       ["views"],
       [
@@ -418,7 +418,7 @@ export const LAYERS: readonly RegExp[] = [
   /^agent\/cli\/(failures|bankImport|records|field|manual|proof|terminal|options|gateway|meter|ledger|statement|market|tariff|admin|backup|site|street|update|board|demo|estimate|council|grid|surplus)\//,
   /^agent\/core\/(errors|units|bytes|integers|cbor|cborDecoder|codec|hash|portableSha256|signature|sealing|verdict)\.ts$/,
   /^agent\/core\/(council|forecast|metering|records|market|grid|site|surplus|membership|consensus|ledger|wire|region|exchange)\//,
-  /^agent\/adapters\/(clock|machine|metrics|notifications|homeAssistant|evcc|router|transport|signer|journal|store|rings|records|prices|log|http|systemd|mdns)\//,
+  /^agent\/adapters\/(clock|machine|metrics|notifications|homeAssistant|evcc|router|transport|signer|journal|store|rings|records|region|prices|log|http|systemd|mdns)\//,
   /^firmware-config\/(boards|bootPartition|main)\.ts$/,
   /^firmware-config\/(boot|edit|lint|settings|system)\//,
   /^systemd\/(bin\/set-clock|edso(-[a-z]+@?)?\.(service|path|socket|timer)|(sysusers|tmpfiles)\.d\/edso\.conf)$/,

@@ -94,7 +94,14 @@ export type StreetOptions = {
     name: string,
   ) => Pick<
     AgentModules,
-    "profile" | "openRecords" | "agePerBlock" | "clockNotes" | "priceQueue" | "priceSource" | "surplusConsent"
+    | "profile"
+    | "openRecords"
+    | "agePerBlock"
+    | "clockNotes"
+    | "priceQueue"
+    | "priceSource"
+    | "surplusConsent"
+    | "region"
   >;
   /** Gateways that are not in the genesis. */
   readonly newcomers?: readonly string[];

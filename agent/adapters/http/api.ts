@@ -68,6 +68,7 @@ export function createApi(modules: ApiModules): Hono {
     accepted(await view.prices.queuePrices(request), "the prices were not queued"),
   );
   serveRecords(api, view);
+  serveUploadFiles(api, view);
   serveSurplus(api, view);
   serveVotes(api, view.votes);
   serveCall(api, ENDPOINTS.headers, (from) => headersFrom(view, from));
@@ -123,6 +124,16 @@ function serveRecords(api: Hono, view: AgentView): void {
     accepted(await (await records()).order(order), "the request would have no effect"),
   );
   serveCall(api, ENDPOINTS.askDesk, async (question) => (await records()).answer(question));
+}
+
+function serveUploadFiles(api: Hono, view: AgentView): void {
+  const files = async () => accepted(await view.uploadFiles(), "this gateway builds no uploads");
+  serveCall(api, SOCKET_ENDPOINTS.buildUpload, async (request) =>
+    accepted(await (await files()).build(request), "the upload was not built"),
+  );
+  serveCall(api, SOCKET_ENDPOINTS.takeAnswer, async (answer) =>
+    accepted((await files()).take(answer), "the answer was refused"),
+  );
 }
 
 function serveSurplus(api: Hono, { surplus }: AgentView): void {

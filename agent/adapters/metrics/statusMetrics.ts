@@ -137,6 +137,22 @@ export const STATUS_METRICS: Readonly<Record<string, StatusMetric>> = {
     "Notes sent since the surplus signal started.",
     ({ surplus }) => surplus?.notesSent,
   ),
+  edso_region_up: single("1 if the last contact with the regional service succeeded.", ({ region }) =>
+    region?.failure ? 0 : region?.lastContact ? 1 : null,
+  ),
+  edso_region_height: single(
+    "Height of the newest block that the regional service held at the last contact.",
+    ({ region }) => region?.height,
+  ),
+  edso_region_requests_total: single("Requests to the regional service.", ({ region }) => region?.requests),
+  edso_region_failures_total: single(
+    "Failed contacts with the regional service.",
+    ({ region }) => region?.failures,
+  ),
+  edso_region_sent_bytes_total: single(
+    "Size of the requests that the regional service has answered.",
+    ({ region }) => region?.sentBytes,
+  ),
   edso_disk_free_bytes: single(
     "Free space on the file system of the data directory.",
     ({ room: disk }) => disk?.freeBytes,

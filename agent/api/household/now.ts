@@ -22,7 +22,7 @@ const powerView = z.object({
 export type PowerView = InferReadonly<typeof powerView>;
 
 const findingView = z.object({
-  part: z.enum(["agent", "meters", "clock", "neighbours", "books", "disk", "software", "prices"]),
+  part: z.enum(["agent", "meters", "clock", "neighbours", "books", "disk", "software", "prices", "region"]),
   state: z.enum(["well", "unusual", "bad"]).describe("`bad` means that someone needs to take action."),
   since: z.string().nullable(),
   causes: z.array(z.object({ code: z.string(), what: z.string().nullable(), next: z.string().nullable() })),

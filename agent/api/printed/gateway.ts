@@ -1,6 +1,7 @@
 /** Schemas for the --json output of the setup and maintenance commands, and for the errors of any command. */
 import * as z from "zod";
-import { fact } from "../commonSchemas.ts";
+import { fact, type InferReadonly } from "../commonSchemas.ts";
+import { builtUploadView, takenAnswerView } from "../region.ts";
 
 const faults = z.array(
   z.object({
@@ -88,3 +89,11 @@ export const firmwareCheckView = z.object({
     z.object({ file: z.string(), line: z.int(), severity: z.enum(["error", "warning"]), ...explanation }),
   ),
 });
+
+/** The output of `edso upload --json`. */
+export const uploadFilesView = z.object({
+  schema: z.literal("edso.upload-files/1"),
+  answer: takenAnswerView.nullable().describe("Null without `--answer`."),
+  files: z.array(z.object({ path: z.string(), bytes: z.int(), blocks: builtUploadView.shape.blocks })),
+});
+export type UploadFilesView = InferReadonly<typeof uploadFilesView>;

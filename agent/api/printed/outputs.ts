@@ -131,6 +131,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
       .describe("Present if that block turned the transaction into a proposal for a member vote."),
   }),
   "edso.update/1": gateway.updateView,
+  "edso.upload-files/1": gateway.uploadFilesView,
   "edso.votes/1": votesView,
   "edso.wire-frame/1": meter.wireFrameView,
   "edso.word/1": instructionView,

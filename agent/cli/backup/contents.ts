@@ -88,8 +88,20 @@ export async function gatherFiles(configFile: string, config: Config): Promise<r
 }
 
 /** Returns the paths of the passwords and certificates for other services. No backup contains these files. */
-export function serviceFiles({ dataDirectory, mqtt, notify, objectStore }: Config): readonly string[] {
-  const files = [mqtt?.passwordFile, mqtt?.caFile, notify?.tokenFile, objectStore?.secretFile];
+export function serviceFiles({
+  dataDirectory,
+  mqtt,
+  notify,
+  objectStore,
+  region,
+}: Config): readonly string[] {
+  const files = [
+    mqtt?.passwordFile,
+    mqtt?.caFile,
+    notify?.tokenFile,
+    objectStore?.secretFile,
+    region?.caFile,
+  ];
   return files.flatMap((file) => (file === undefined ? [] : [resolve(dataDirectory, file)]));
 }
 

@@ -13,7 +13,7 @@ import { configPath, type GatewayFlags } from "../options/gatewayOption.ts";
 import { checkDisk, checkOwnership, checkPorts, checkPower } from "./checks/computer.ts";
 import { findingsOf } from "./checks/finding.ts";
 import { checkLine, type Examined } from "./checks/lines.ts";
-import { agentFindingsOf, checkClock, checkLedger, checkPeers } from "./checks/street.ts";
+import { agentFindingsOf, checkClock, checkLedger, checkPeers, checkRegion } from "./checks/street.ts";
 
 /**
  * Timeout for the agent's response. A board that is under-powered or catching up responds slowly, but is
@@ -101,6 +101,7 @@ function checksOf(examined: Examined, { agent, isStarting }: Asked): readonly Ch
     ofAgent("clock", checkClock),
     ofAgent("peers", (reported) => checkPeers(reported, machine)),
     ofAgent("ledger", checkLedger),
+    ["region", () => checkRegion(status)],
   ];
 }
 

@@ -12,6 +12,7 @@ import { textTable, wrapped } from "../terminal/text.ts";
 import { dispatchableLine } from "./dispatchableLine.ts";
 import { faultLines, healthIn, localTime, verdictLine } from "./healthText.ts";
 import { protocolVersionLines } from "./protocolVersionLines.ts";
+import { regionLines } from "./regionText.ts";
 import { statusSummary } from "./statusSummary.ts";
 import { boostRelayLines, surplusLines } from "./surplusText.ts";
 
@@ -66,6 +67,7 @@ export function statusText(status: StatusView, hasColour: boolean, columns?: num
     ...(status.dispatchables ?? []).map(dispatchableLine),
     ...surplusLines(status.surplus),
     ...boostRelayLines(status.boostRelay),
+    ...regionLines(status.region),
     ...indented(counterLines(status)),
   ];
   const faults = healthIn(status).faults.flatMap((one) =>
@@ -123,6 +125,7 @@ function mainFacts(status: StatusView, hasColour: boolean): readonly (readonly s
     (status.dispatchables ?? []).map(dispatchableLine),
     status.surplus?.reason === "off" ? [] : surplusLines(status.surplus),
     boostRelayLines(status.boostRelay),
+    regionLines(status.region).slice(0, 1),
     reachLines(status).slice(0, 1),
   ];
 }

@@ -35,6 +35,10 @@ export const EXAMPLES: readonly Example[] = [
     "Create the street with the confirmed neighbours and its first prices.",
   ],
   ["edso street invite oak-5 --admin-key ./grid-admin.sealed", "Invite a home on another network."],
+  [
+    "edso upload --answer /media/usb/oak-road.answer --out /media/usb/uploads",
+    "Submit the region's transactions, and write the blocks that it lacks.",
+  ],
   ["edso site demo", "Run a simulated building with tenants."],
   ["edso site accounts", "List the tenants' accounts."],
   ["edso start --data ./gateway", "Run the gateway that `edso init` set up in this directory."],

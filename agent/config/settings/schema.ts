@@ -21,6 +21,7 @@ import { pageSchema } from "./pageSchema.ts";
 import { priceServiceSchema } from "./priceServiceSchema.ts";
 import { profileSchema } from "./profileSchema.ts";
 import { ipfsSchema, objectStoreSchema, recordsSchema } from "./recordsSchema.ts";
+import { regionSchema } from "./regionSchema.ts";
 import { surplusSchema } from "./surplusSchema.ts";
 
 /** The baud rates that meters use. */
@@ -213,6 +214,7 @@ export const configSchema = z.strictObject({
   mqtt: mqttSchema,
   notify: notifySchema,
   priceService: priceServiceSchema,
+  region: regionSchema,
   surplus: surplusSchema,
   records: recordsSchema,
   objectStore: objectStoreSchema,

@@ -9,10 +9,11 @@ const STATES = { error: "bad", warning: "unusual", info: "well" } as const;
 /** A site can have hundreds of silent meters, and every browser gets this list once a second. */
 const MAX_CAUSES = 20;
 
-/** Returns the state of every part, worst first. */
-export function healthOf({ health }: StatusView): readonly FindingView[] {
+/** Returns the state of every part, worst first. The region is a part only of a gateway that uploads to one. */
+export function healthOf({ health, region }: StatusView): readonly FindingView[] {
   if (health === undefined) return [finding("software", "unusual", ["AGENT_OUTDATED"])];
-  const parts = healthPart.options.map((part) =>
+  const shown = healthPart.options.filter((part) => part !== "region" || region !== undefined);
+  const parts = shown.map((part) =>
     findingOfPart(
       part,
       health.faults.filter((one) => one.part === part),

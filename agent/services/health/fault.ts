@@ -32,6 +32,7 @@ const PARTS: Readonly<Record<string, HealthPart>> = {
   UPDATE: "software",
   POLICY: "prices",
   PRICES: "prices",
+  SENDER: "region",
 };
 
 /** Builds a fault with the texts of its code, unless `details` replaces them. */

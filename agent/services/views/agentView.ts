@@ -22,6 +22,7 @@ import type { CounterSeries } from "../metering/counterSeries.ts";
 import type { Profile } from "../metering/profile.ts";
 import type { DatedPrices } from "../prices/datedPrices.ts";
 import type { RecordsOnDemand } from "../records/onDemand.ts";
+import type { Uploads } from "../region/onDemand.ts";
 import type { Controllers } from "../surplus/startControllers.ts";
 import { bidApi } from "./bidApi.ts";
 import { councilApi } from "./councilApi.ts";
@@ -54,6 +55,7 @@ export type AgentViewModules = Pick<StatusFacts, "version" | "outbox" | "refusal
     readonly duties: Duties;
     readonly records: RecordsOnDemand;
     readonly prices: DatedPrices;
+    readonly uploads: Uploads;
     readonly surplus: SurplusApi;
     readonly controllers: Controllers;
     readonly curtailment: CurtailmentService;
@@ -77,6 +79,7 @@ export function agentView(modules: AgentViewModules): AgentView {
     prices: modules.prices,
     surplus: modules.surplus,
     records: () => modules.records.opened(),
+    uploadFiles: modules.uploads.files,
     status: () => statusOf(modules),
     history: ledgerHistory(modules.store, modules.statements),
     block,
@@ -133,6 +136,7 @@ async function statusOf(modules: AgentViewModules): Promise<StatusView> {
     ...ownVoteOf(modules),
     surplus: modules.surplus.advice(),
     ...modules.controllers.views(),
+    ...(modules.uploads.sender && { region: modules.uploads.sender.view() }),
     notices: notices(modules),
     neighbours: neighbourViews(modules),
     displayNames: modules.displayNames.all(),

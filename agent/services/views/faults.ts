@@ -14,6 +14,7 @@ import type { DisplayNameExchange } from "../exchange/displayNameExchange.ts";
 import { type FoundFault, fault, partOf, sentence } from "../health/fault.ts";
 import { meterFaults } from "../health/meterFaults.ts";
 import { peerFaults } from "../health/peerFaults.ts";
+import type { Uploads } from "../region/onDemand.ts";
 import { type ShownMeterFacts, shownMeters } from "./meterViews.ts";
 import { type NoticeFacts, notices } from "./notices.ts";
 import { protocolVersionView } from "./streetInfoView.ts";
@@ -30,6 +31,7 @@ export type FaultFacts = NoticeFacts &
     readonly displayNames: Pick<DisplayNameExchange, "all">;
     readonly hasNetwork?: () => boolean;
     readonly update: { readonly last: LastUpdate | null };
+    readonly uploads: Pick<Uploads, "sender">;
   };
 
 /** Notices are warnings, except for those that stop metering or voting, and those that only inform. */
@@ -71,6 +73,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     ...(clock.trust() === "peers" ? [fault("CLOCK_FROM_PEERS", "info")] : []),
     ...ledgerFaults(street, times.nowMs),
     ...softwareFaults(facts),
+    ...regionFaults(facts),
   ];
 }
 
@@ -93,6 +96,12 @@ function ledgerFaults(
   if (sync.behindBy > 0) return [fault("LEDGER_CATCHES_UP", "warning", { afterMs: BEHIND_MS })];
   if (settlement.since === null) return [];
   return [fault("LEDGER_STANDS", "error", { lastedMs: nowMs - Date.parse(settlement.since) })];
+}
+
+function regionFaults({ uploads }: FaultFacts): readonly FoundFault[] {
+  const found = uploads.sender?.fault();
+  if (!found) return [];
+  return [fault(found.code, found.severity, { says: found.says, ...(found.next && { next: found.next }) })];
 }
 
 function softwareFaults(facts: FaultFacts): readonly FoundFault[] {

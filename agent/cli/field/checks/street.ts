@@ -3,6 +3,7 @@ import type { Finding } from "../../../api/diagnostics.ts";
 import type { StatusView } from "../../../api/status.ts";
 import type { Machine } from "../../../ports/machine.ts";
 import { faultText, healthIn, localTime } from "../../gateway/healthText.ts";
+import { regionText } from "../../gateway/regionText.ts";
 import { clockText } from "../../gateway/status.ts";
 import { votersText } from "../peers.ts";
 import { findingsOf } from "./finding.ts";
@@ -21,6 +22,7 @@ const CHECK_OF: readonly (readonly [RegExp, Finding["check"]])[] = [
   [/^(DISK|STORE|JOURNAL)_/, "disk"],
   [/^(REACH|NEIGHBOUR|NETWORK|PEERS?)_/, "peers"],
   [/^KEY_/, "keys"],
+  [/^SENDER_/, "region"],
   [/^(METER|DRIVER)_/, "meter"],
   [/^(LEDGER|RULES|EPOCH|POLICY|PRICES)_/, "ledger"],
 ];
@@ -44,6 +46,13 @@ export function checkClock(status: StatusView): readonly Finding[] {
 
 export function checkLedger({ ledger }: StatusView): readonly Finding[] {
   return [findingsOf("ledger").ok(`height ${ledger.height}, settling`)];
+}
+
+/** Describes the uploads, unless they are off or the agent reports their failure. */
+export function checkRegion(status: StatusView | null): readonly Finding[] {
+  if (status?.region === undefined || status.region.failure !== null) return [];
+  const state = status.region.lastContact === null ? "unknown" : "ok";
+  return [findingsOf("region")[state](regionText(status.region))];
 }
 
 /** Counts the voters, and looks for the reason why each offline neighbour is offline. */

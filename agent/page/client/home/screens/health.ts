@@ -61,6 +61,7 @@ function factOf(part: FindingView["part"], status: LastEvent): Child {
   return {
     agent: null,
     clock: null,
+    region: null,
     prices: home.prices === null && noPricesText(live),
     meters: power && `${t.now.measured(age(power.ageSeconds + seconds))}.`,
     neighbours: t.health.reach(home.voters.connected, home.voters.total),

@@ -110,7 +110,7 @@ export const de: Texts = {
     well: "Alles funktioniert.",
     unusual: "Ihr Gateway funktioniert, es liegt aber eine Warnung vor.",
     bad: "Es liegt eine Störung vor.",
-    noted: { agent: "Gateway", meters: "Zähler", clock: "Uhrzeit", neighbours: "Nachbarn", books: "Teilnahme", disk: "SD-Karte", prices: "Preise", software: "Software" },
+    noted: { agent: "Gateway", meters: "Zähler", clock: "Uhrzeit", neighbours: "Nachbarn", books: "Teilnahme", disk: "SD-Karte", prices: "Preise", software: "Software", region: "Region" },
     checked: (age) => `Zuletzt geprüft: ${age}.`,
     since: (age) => `Aufgetreten: ${age}.`,
     todo: "Was Sie tun können",
@@ -167,6 +167,13 @@ export const de: Texts = {
       unusual: "Es sind keine Preise festgelegt",
       bad: "Es sind keine Preise festgelegt",
       means: "Die Energie wird erfasst, aber weder berechnet noch vergütet. Die Verwaltung Ihrer Gemeinschaft kann Preise festlegen.",
+      todo: "Wenden Sie sich an die Verwaltung Ihrer Gemeinschaft.",
+    },
+    region: {
+      well: "Ihre Gemeinschaft meldet ihre Summen an die Region",
+      unusual: "Die Region erhält keine Daten von diesem Gateway",
+      bad: "Die Region erhält keine Daten von diesem Gateway",
+      means: "Ihre Messwerte werden weiterhin abgerechnet.",
       todo: "Wenden Sie sich an die Verwaltung Ihrer Gemeinschaft.",
     },
     software: {

@@ -106,7 +106,7 @@ export const en = {
     well: "Everything is working.",
     unusual: "Your gateway is working, but there is a warning.",
     bad: "There is a problem that needs your attention.",
-    noted: { agent: "Gateway", meters: "Meters", clock: "Clock", neighbours: "Neighbours", books: "Participation", disk: "SD card", prices: "Prices", software: "Software" },
+    noted: { agent: "Gateway", meters: "Meters", clock: "Clock", neighbours: "Neighbours", books: "Participation", disk: "SD card", prices: "Prices", software: "Software", region: "Region" },
     checked: (age: string) => `Last checked ${age}.`,
     since: (age: string) => `This started ${age}.`,
     todo: "What to do",
@@ -163,6 +163,13 @@ export const en = {
       unusual: "No prices are set",
       bad: "No prices are set",
       means: "Your street records energy, but nobody is charged or paid for it. Your street’s administrator can set prices.",
+      todo: "Contact your street’s administrator.",
+    },
+    region: {
+      well: "Your street reports its totals to the region",
+      unusual: "The region is not getting this gateway’s uploads",
+      bad: "The region is not getting this gateway’s uploads",
+      means: "Your readings are still settled.",
       todo: "Contact your street’s administrator.",
     },
     software: {

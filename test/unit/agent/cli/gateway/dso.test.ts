@@ -72,6 +72,8 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     surplusClaim: never,
     surplusWithdraw: never,
     probeHardware: never,
+    buildUpload: never,
+    takeAnswer: never,
     votes: never,
     propose: never,
     vote: never,

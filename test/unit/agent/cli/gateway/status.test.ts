@@ -234,6 +234,8 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       surplusClaim: never,
       surplusWithdraw: never,
       probeHardware: never,
+      buildUpload: never,
+      takeAnswer: never,
       votes: never,
       propose: never,
       vote: never,

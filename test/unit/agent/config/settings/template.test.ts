@@ -94,6 +94,8 @@ test("has a variable for every setting outside the lines", () => {
       "EDSO_NOTIFY_TOKEN_FILE",
       "EDSO_NOTIFY_AFTER_MINUTES",
       "EDSO_PRICE_SERVICE_URL",
+      "EDSO_REGION_URL",
+      "EDSO_REGION_CA_FILE",
       "EDSO_SURPLUS_CLAIMS",
       "EDSO_SURPLUS_SHARES_POWER",
       "EDSO_SURPLUS_EVCC_URL",

@@ -1,0 +1,67 @@
+/** Submits the transactions that a regional service delivers, and keeps the refusals until they are reported. */
+import type { TakenAnswerView } from "../../api/region.ts";
+import { type SignedTransaction, transactionId } from "../../core/ledger/state/transaction.ts";
+import { isDeployable, type TransactionOutcome } from "../../core/region/streetStatus.ts";
+import { reject, type Verdict } from "../../core/verdict.ts";
+import type { Logger } from "../../ports/logger.ts";
+
+type Taken = TakenAnswerView["transactions"][number];
+
+/** The refusals that need no report, because the sequence number is in use or will be offered again. */
+const HARMLESS: Readonly<Record<string, Taken["state"]>> = {
+  TRANSACTION_DUPLICATE: "known",
+  TRANSACTION_REPLAYED: "known",
+  TRANSACTION_CONTRADICTED: "deferred",
+  TRANSACTION_AHEAD: "deferred",
+};
+
+/** The dependencies of {@link AnswerIntake}. */
+export type AnswerIntakeModules = {
+  /** Validates a transaction, and queues and publishes it even if it will have no effect. */
+  readonly submit: (signed: SignedTransaction) => Verdict<unknown>;
+  readonly logger: Logger;
+};
+
+/** Takes the transactions of one answer after another. */
+export class AnswerIntake {
+  readonly #modules: AnswerIntakeModules;
+  #refused: readonly TransactionOutcome[] = [];
+
+  constructor(modules: AnswerIntakeModules) {
+    this.#modules = modules;
+  }
+
+  /** The refusal of the latest answer, if there was one. */
+  get refused(): readonly TransactionOutcome[] {
+    return this.#refused;
+  }
+
+  /** Submits the transactions up to the first that is refused. The later ones could not be included without it. */
+  take(transactions: readonly SignedTransaction[]): readonly Taken[] {
+    const { logger } = this.#modules;
+    const taken: Taken[] = [];
+    for (const signed of transactions) {
+      const { sequence, content } = signed.transaction;
+      const id = transactionId(signed.transaction);
+      const isBlocked = taken.some(({ state }) => state === "refused");
+      const { state, code } = isBlocked ? ({ state: "deferred", code: null } as const) : this.#submit(signed);
+      taken.push({ id, sequence, state, code });
+      const fields = { id, sequence, content: content.kind };
+      if (state === "submitted") logger.info("region.transaction-submitted", fields);
+      if (state === "refused" && this.#refused[0]?.transaction !== id)
+        logger.warn("region.transaction-refused", { ...fields, code });
+    }
+    this.#refused = taken.flatMap(({ id, state, code }) =>
+      state === "refused" ? [{ transaction: id, height: null, refusal: code }] : [],
+    );
+    return taken;
+  }
+
+  #submit(signed: SignedTransaction): Pick<Taken, "state" | "code"> {
+    const verdict = isDeployable(signed.transaction)
+      ? this.#modules.submit(signed)
+      : reject("SENDER_NOT_DEPLOYABLE");
+    if (verdict.kind === "accept") return { state: "submitted", code: null };
+    return { state: HARMLESS[verdict.code] ?? "refused", code: verdict.code };
+  }
+}

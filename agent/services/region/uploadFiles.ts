@@ -1,0 +1,34 @@
+/** Builds the uploads that `edso upload` writes to files, and takes the answers that come back as files. */
+import type { BuiltUploadView, UploadFilesApi, UploadRequest } from "../../api/region.ts";
+import { readUploadAnswer } from "../../core/region/uploadAnswer.ts";
+import { accept, reject, type Verdict } from "../../core/verdict.ts";
+import { Turns } from "../../turns.ts";
+import { AnswerIntake, type AnswerIntakeModules } from "./answerIntake.ts";
+import { UploadBuilder, type UploadBuilderModules } from "./uploadBuilder.ts";
+
+const OTHER_STREET = reject("SENDER_ANSWER_FILE", "it is the answer to another street");
+
+/** Returns the operations for files. They work whether or not a service is configured. */
+export function uploadFiles(modules: UploadBuilderModules & AnswerIntakeModules): UploadFilesApi {
+  const [builder, intake] = [new UploadBuilder(modules), new AnswerIntake(modules)];
+  const isOwn = (wanted: UploadRequest["wanted"]) => wanted === null || wanted.chainId === builder.chainId;
+  const build = async ({ wanted }: UploadRequest): Promise<Verdict<BuiltUploadView>> => {
+    if (!isOwn(wanted)) return OTHER_STREET;
+    const order = { wanted: wanted ?? builder.everything, hasBlocks: true, refused: intake.refused };
+    const { bytes, ...built } = await builder.build(order);
+    return accept({ schema: "edso.built-upload/1", cbor: Buffer.from(bytes).toString("base64"), ...built });
+  };
+  const turns = new Turns();
+  return {
+    build: (request) => turns.take(() => build(request)),
+    take: (bytes) => {
+      const read = readUploadAnswer(bytes);
+      if (read.kind !== "accept")
+        return reject("SENDER_ANSWER_FILE", `it is damaged, or another kind of file (${read.code})`);
+      const { refusal, wanted, transactions } = read.value;
+      if (!isOwn(wanted)) return OTHER_STREET;
+      const taken = intake.take(transactions);
+      return accept({ schema: "edso.taken-answer/1", refusal, wanted, transactions: taken });
+    },
+  };
+}
