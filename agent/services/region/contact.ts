@@ -126,9 +126,11 @@ function afterRefusal(
   if (retryAfterMs !== undefined) return { failure: { ...failure, isPassing: true } };
   if (LACKS_MEMBERSHIP.test(code) && !hasRepaired)
     return { wanted: builder.everything, hasBlocks: false, isRepair: true };
-  // The service holds less than it did, as after a restore. A probe lets the usual rules decide what to send.
-  const isOutdated = step.hasBlocks && step.wanted && answer.wanted && !isSame(step.wanted, answer.wanted);
-  return isOutdated ? { wanted: null, hasBlocks: false } : { failure };
+  // The service holds less than it did, as after a restore, or it is looking for the start of a fork.
+  const [sent, { wanted }] = [step.hasBlocks ? step.wanted : null, answer];
+  const wantsOlder = sent && wanted && (wanted.next < sent.next || wanted.rosterHeight < sent.rosterHeight);
+  if (!wantsOlder) return { failure };
+  return { wanted, hasBlocks: wanted.next >= builder.oldest };
 }
 
 function isSame(left: Wanted, right: Wanted): boolean {

@@ -119,7 +119,9 @@ export class UploadBuilder {
     const first = Math.max(wanted?.next ?? 0, oldest);
     // The service can verify a block only if it has the whole history below that block.
     const highest = membership.isComplete ? state.height : membership.rosterHeight;
-    const last = hasBlocks && wanted ? Math.min(highest, first + MAX_UPLOAD_BLOCKS - 1) : 0;
+    // The service may refuse a gap for days, so the upload that proposes one has a single block.
+    const count = first === wanted?.next ? MAX_UPLOAD_BLOCKS : 1;
+    const last = hasBlocks && wanted ? Math.min(highest, first + count - 1) : 0;
     const { deployed, ...run } = await this.#run(first, last);
     const heldPolicies = wanted?.policies ?? [];
     const status = streetStatusOf({ state, oldest, blocks: deployed, heldPolicies, refused });
