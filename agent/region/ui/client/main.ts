@@ -8,7 +8,7 @@ import { head, notice, userText } from "./components.ts";
 import { icon } from "./icons.ts";
 import { t } from "./messages.ts";
 import { forgetUnusedQueries, refreshQueries } from "./queries.ts";
-import { currentRoute, linkTo, parameter } from "./route.ts";
+import { currentRoute, linkTo, parameter, screenPath } from "./route.ts";
 import { signInScreen } from "./screens/signIn.ts";
 import { SCREENS, TABS } from "./screens.ts";
 import { endSession, nowMs, refreshSession, session, signOut } from "./session.ts";
@@ -19,7 +19,7 @@ import { time } from "./times.ts";
 const REFRESH_MS = 60_000;
 
 /** The screen and item that were drawn last. When they change, the new screen's title gets the focus. */
-let shownPath = pathOfRoute();
+let shownPath = screenPath();
 
 document.documentElement.lang = language;
 onChange(show);
@@ -31,14 +31,14 @@ show();
 void refreshSession();
 
 function navigate(): void {
-  if (pathOfRoute() === shownPath) {
+  if (screenPath() === shownPath) {
     const { search: _, ...others } = state.typed;
     const isSearching = document.activeElement?.id === "search";
     change({ chosen: {}, fault: null, reason: null, typed: isSearching ? state.typed : others });
     document.getElementById(parameter("at"))?.scrollIntoView();
     return;
   }
-  shownPath = pathOfRoute();
+  shownPath = screenPath();
   change();
   document.querySelector("h1")?.focus();
   scrollTo(0, 0);
@@ -89,7 +89,7 @@ function frame(view: SessionView): Child {
     h("nav", { class: "tabs", "aria-label": t.pages }, links),
     h(
       "main",
-      { key: pathOfRoute() },
+      { key: screenPath() },
       h("div", {}, fault !== null && faultText(fault)),
       tab === undefined
         ? [head(t.unknownScreen.title), notice(t.unknownScreen.text)]
@@ -97,9 +97,4 @@ function frame(view: SessionView): Child {
     ),
     h("footer", {}, t.foot(region.timeZone, time("fullMoment", nowMs()))),
   );
-}
-
-function pathOfRoute(): string {
-  const { screen, item } = currentRoute();
-  return `${screen}/${item}`;
 }

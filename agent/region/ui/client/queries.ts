@@ -3,6 +3,7 @@ import { type Child, h } from "../../../page/client/dom.ts";
 import { button } from "../../../page/client/formControls.ts";
 import { type Answer, ask, type Failure } from "./api.ts";
 import { t } from "./messages.ts";
+import { screenPath } from "./route.ts";
 import { redraw } from "./state.ts";
 
 /** A part of a screen, and the API path of its data. */
@@ -54,7 +55,7 @@ export function whenLoaded<Value>(source: Source<Value>, show: (value: Value) =>
 
 /** Drops the queries that the screen has not asked for since the last call. */
 export function forgetUnusedQueries(): void {
-  for (const part of queries.keys()) if (!used.has(part)) queries.delete(part);
+  for (const key of queries.keys()) if (!used.has(key)) queries.delete(key);
   used.clear();
 }
 
@@ -68,11 +69,12 @@ export function refreshQueries(): void {
 }
 
 function queryOf(source: Source<unknown>): Query {
-  used.add(source.part);
-  const former = queries.get(source.part);
+  const key = `${screenPath()} ${source.part}`;
+  used.add(key);
+  const former = queries.get(key);
   if (former?.source.path === source.path) return former;
   const query = { source, result: former?.result ?? null, failure: null, isLoading: false };
-  queries.set(source.part, query);
+  queries.set(key, query);
   void load(query);
   return query;
 }

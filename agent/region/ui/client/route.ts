@@ -17,6 +17,12 @@ export function currentRoute(): Route {
   return { screen, item, parameters: Object.fromEntries(new URLSearchParams(query)) };
 }
 
+/** Returns the current screen and its item, without the parameters. */
+export function screenPath(): string {
+  const { screen, item } = currentRoute();
+  return item === "" ? screen : `${screen}/${item}`;
+}
+
 /** Returns a parameter of the current view, or an empty string. */
 export function parameter(name: string): string {
   return currentRoute().parameters[name] ?? "";
@@ -33,8 +39,7 @@ export function linkTo(path: string, parameters: Parameters = {}): string {
  * `at` names a section to scroll to.
  */
 export function linkWith(changes: Parameters): string {
-  const { screen, item, parameters } = currentRoute();
-  return `#/${withQuery(item === "" ? screen : `${screen}/${item}`, { ...parameters, page: "", at: "", ...changes })}`;
+  return `#/${withQuery(screenPath(), { ...currentRoute().parameters, page: "", at: "", ...changes })}`;
 }
 
 /** Appends the parameters that are not empty to a path. */

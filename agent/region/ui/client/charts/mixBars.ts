@@ -37,6 +37,7 @@ function bar({ fuel, permille, targetPermille }: FuelShare, most: number): Child
   return h(
     "svg",
     { class: "share", "aria-hidden": "true" },
+    h("rect", { class: "track", y: 3, width: "100%", height: 8, rx: 2 }),
     h("rect", { class: fuel, y: 3, width: place(permille), height: 8, rx: 2 }),
     target && h("line", { x1: target, x2: target, y2: 14 }),
   );

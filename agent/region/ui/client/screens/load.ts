@@ -125,12 +125,35 @@ function chart(quarters: readonly QuarterHourLoad[], download: string): Child {
       values: values("feedIn", "forecastWh"),
     },
   ];
-  if (series.every((one) => one.values.every((value) => value === null))) return empty(t.noTotals);
+  const drawn = [...series, ...provenParts(quarters)];
+  if (drawn.every((one) => one.values.every((value) => value === null))) return empty(t.noTotals);
   const title = t.load.chartTitle;
   return timeChart(
-    { id: "load", title, measure: POWER, columns, series, height: 280, download },
+    { id: "load", title, measure: POWER, columns, series: drawn, height: 280, download },
     quiet(t.load.chartNote),
   );
+}
+
+/** Returns the proven sums of the quarter hours in which too many streets are missing for an estimate. */
+function provenParts(quarters: readonly QuarterHourLoad[]): readonly Series[] {
+  const values = (flow: Flow) =>
+    quarters.map((one) => (one[flow].estimatedWh === null ? watts(one[flow].provenWh) : null));
+  const series: readonly Series[] = [
+    {
+      name: t.load.provenOf.residualLoad,
+      colour: "grid pale",
+      shape: "bars",
+      values: values("residualLoad"),
+    },
+    {
+      name: t.load.provenOf.feedIn,
+      colour: "solar pale",
+      shape: "bars",
+      isDown: true,
+      values: values("feedIn"),
+    },
+  ];
+  return series.filter((one) => one.values.some((value) => value !== null));
 }
 
 function forecastErrors({ forecastError }: SupplierReport): Child {

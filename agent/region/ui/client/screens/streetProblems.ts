@@ -9,6 +9,17 @@ import { nowMs } from "../session.ts";
 
 export type Problem = Exclude<Filter, "running" | "attention">;
 
+/** All problems, the most serious first. */
+export const PROBLEMS: readonly Problem[] = [
+  "forked",
+  "gap",
+  "stopped",
+  "lagging",
+  "clock-ahead",
+  "other-currency",
+  "never-uploaded",
+];
+
 /** Returns a street's problems, the most serious first. */
 export function problemsOf({
   condition,
@@ -16,13 +27,13 @@ export function problemsOf({
   otherCurrency,
   isClockAhead,
 }: Street): readonly Problem[] {
-  const found = [
+  const found: readonly (Problem | false)[] = [
     condition !== "running" && condition,
     isLagging && "lagging",
     otherCurrency !== null && "other-currency",
     isClockAhead && "clock-ahead",
-  ] as const;
-  return found.filter((problem) => problem !== false);
+  ];
+  return PROBLEMS.filter((problem) => found.includes(problem));
 }
 
 export function conditionBadges(street: Street): Child {

@@ -2,6 +2,7 @@
 import { type Child, h } from "../../../../page/client/dom.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type { Filter, Street, StreetCounts, StreetList } from "../../../streets/streetsApi.ts";
+import { answerOf, ask, valueOrThrow } from "../api.ts";
 import { empty, head, section, tiles, userText } from "../components.ts";
 import { areaFilter, filter, toolbar } from "../controls.ts";
 import { SEPARATOR } from "../download.ts";
@@ -14,9 +15,16 @@ import { linkTo, linkWith, type Parameters, parameter, withQuery } from "../rout
 import { countColumn, type TableColumn, table, timeColumn } from "../table.ts";
 import { addStreetScreen } from "./addStreet.ts";
 import { streetScreen } from "./street.ts";
-import { advice, conditionBadges, problemBadge, problemFact, problemsOf } from "./streetProblems.ts";
+import {
+  advice,
+  conditionBadges,
+  PROBLEMS,
+  problemBadge,
+  problemFact,
+  problemsOf,
+} from "./streetProblems.ts";
 
-/** More streets in trouble are left to the list, which has pages. */
+/** About so many streets in trouble are shown. The others are left to the list, which has pages. */
 const ATTENTION_ROWS = 6;
 const USUAL_TILES: readonly Filter[] = ["running", "stopped", "forked", "never-uploaded", "lagging"];
 const RARE_TILES: readonly Filter[] = ["gap", "other-currency", "clock-ahead"];
@@ -25,23 +33,43 @@ export function streetsScreen(view: SessionView, item: string): Child {
   if (item === "add") return addStreetScreen(view);
   if (item !== "") return streetScreen(item);
   const query = { area: parameter("area"), filter: "attention" };
-  const path = withQuery("streets", { ...query, limit: ATTENTION_ROWS });
+  const path = withQuery("streets", query);
   return [
     head(
       t.screens.streets,
       areaFilter(view.areas),
       h("a", { class: "button", href: linkTo("streets/add") }, t.add.title),
     ),
-    whenLoaded<StreetList>({ part: "attention", path }, (list) =>
-      list.counts.all === 0
-        ? empty(t.streets.none)
-        : [
-            summary(list.counts),
-            section("attention", t.streets.filters.attention, csvPath(query), attentionList(list)),
-          ],
+    whenLoaded<StreetList>(
+      { part: "attention", path, read: () => answerOf(() => mostSerious(query.area)) },
+      (list) =>
+        list.counts.all === 0
+          ? empty(t.streets.none)
+          : [
+              summary(list.counts),
+              section("attention", t.streets.filters.attention, csvPath(query), attentionList(list)),
+            ],
     ),
     allStreets(),
   ];
+}
+
+/** Loads a few streets with each problem, so that many streets with a minor one cannot hide a serious one. */
+async function mostSerious(area: string): Promise<StreetList> {
+  const list = async (name: Filter, limit: number) =>
+    valueOrThrow(await ask<StreetList>(withQuery("streets", { area, filter: name, limit })));
+  const first = await list("attention", ATTENTION_ROWS);
+  const present = PROBLEMS.filter((problem) => first.counts[problem] > 0);
+  const share = Math.ceil(ATTENTION_ROWS / present.length);
+  const lists =
+    first.total <= ATTENTION_ROWS
+      ? [first]
+      : await Promise.all(present.map((problem) => list(problem, share)));
+  const found = new Map(lists.flatMap(({ streets }) => streets.map((street) => [street.id, street])));
+  const streets = PROBLEMS.flatMap((problem) =>
+    [...found.values()].filter((street) => problemsOf(street)[0] === problem),
+  );
+  return { ...first, streets };
 }
 
 function allStreets(): Child {

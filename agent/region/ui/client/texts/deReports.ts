@@ -82,6 +82,7 @@ export const deReports: typeof enReports = {
     chartTitle: "Mittlere Leistung je Viertelstunde",
     chartNote: "Die Residuallast liegt über der Linie, die Einspeisung darunter. Wo Gemeinschaften fehlen, sind die nachgewiesenen Summen hochgerechnet.",
     forecastOf: { residualLoad: "Lastprognose", feedIn: "Einspeiseprognose" },
+    provenOf: { residualLoad: "Nachgewiesener Teil der Last", feedIn: "Nachgewiesener Teil der Einspeisung" },
     errorTitle: "Gemessener Prognosefehler",
     errorNote: (first, last) => `Die Tabelle vergleicht die Prognosen vom ${first} bis ${last} mit dem tatsächlichen Verlauf.`,
     noError: "Es gibt zu wenige Tage mit Daten, um den Fehler zu messen.",

@@ -81,6 +81,7 @@ export const enReports = {
     chartTitle: "Mean power by quarter hour",
     chartNote: "Residual load is above the line, and feed-in is below it. Where streets are missing, the proven sums are scaled up.",
     forecastOf: { residualLoad: "Load forecast", feedIn: "Feed-in forecast" },
+    provenOf: { residualLoad: "Proven part of the load", feedIn: "Proven part of the feed-in" },
     errorTitle: "Measured error of the forecast",
     errorNote: (first: string, last: string) => `The table compares the forecasts for ${first} to ${last} with what followed.`,
     noError: "There are too few days with data to measure the error.",
