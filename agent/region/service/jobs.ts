@@ -1,5 +1,6 @@
 /** Lists the background jobs of the service. */
 
+import { EXCHANGE_JOB } from "../exchange/settleExchange.ts";
 import { maintainPartitions } from "../ingest/partitions.ts";
 import { SUMS_JOB } from "../reports/sums/recompute.ts";
 import { EMBEDDED_MAINTENANCE } from "./embeddedMaintenance.ts";
@@ -10,4 +11,5 @@ export const JOBS: readonly Job[] = [
   EMBEDDED_MAINTENANCE,
   { name: "partitions", everyMs: 3_600_000, run: maintainPartitions },
   SUMS_JOB,
+  EXCHANGE_JOB,
 ];

@@ -1,10 +1,13 @@
 /** Lists the tests that run on every engine. */
+
 import { backupTests } from "./backup.ts";
 import { databaseTests } from "./database.ts";
+import { exchangeTests } from "./exchange.ts";
 import { loginTests } from "./logins.ts";
 import { reportSumTests } from "./reportSums.ts";
 import { reportTests } from "./reports.ts";
 import { streetTests } from "./streets.ts";
+import { treasurerTests } from "./treasurer.ts";
 import { uploadTests } from "./uploads.ts";
 
 export const PARTS = {
@@ -15,4 +18,6 @@ export const PARTS = {
   reports: reportTests,
   streets: streetTests,
   uploads: uploadTests,
+  exchange: exchangeTests,
+  treasurer: treasurerTests,
 };
