@@ -29,7 +29,11 @@ const SHOWN_DIFFERENCES = 10;
 
 type Flags = GatewayFlags & { readonly json?: boolean };
 
-/** @throws ExchangeError `EXCHANGE_FILE_INVALID`, `EXCHANGE_DIFFERS` */
+/**
+ * Recomputes a statement file, and prints the result.
+ *
+ * @throws ExchangeError `EXCHANGE_FILE_INVALID`, `EXCHANGE_DIFFERS`
+ */
 export async function checkExchange(
   path: string,
   flags: Flags,

@@ -24,7 +24,11 @@ import { termsIn, termsOf } from "./terms.ts";
 
 type StreetSelection = Selection & { readonly streetId: number };
 
-/** @throws RegionError `EXCHANGE_NO_STATEMENT`, `EXCHANGE_FILE_EXPIRED` */
+/**
+ * Returns the file of one street's statement.
+ *
+ * @throws RegionError `EXCHANGE_NO_STATEMENT`, `EXCHANGE_FILE_EXPIRED`
+ */
 export function buildStatementFile(region: Region, selection: StreetSelection): Promise<StatementFile> {
   return region.database.transaction(async (queries) => {
     const oldest = oldestKeptMonth((await lockArea(queries, selection.area)) ?? selection.month);

@@ -35,7 +35,11 @@ const PIECE = 96;
 type Flags = { readonly statement: readonly string[]; readonly json?: boolean };
 type Street = Omit<StreetLines, "lines" | "amountMicroCoins"> & { readonly stated: Figures };
 
-/** @throws ExchangeError `EXCHANGE_FILE_INVALID`, `EXCHANGE_DIFFERS` */
+/**
+ * Recomputes the month of the oldest statement, and prints the comparison.
+ *
+ * @throws ExchangeError `EXCHANGE_FILE_INVALID`, `EXCHANGE_DIFFERS`
+ */
 export async function recompute(
   paths: readonly string[],
   flags: Flags,

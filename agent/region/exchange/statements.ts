@@ -39,7 +39,11 @@ export function monthList(region: Region, area: string): Promise<MonthList> {
   });
 }
 
-/** @throws RegionError `EXCHANGE_NO_STATEMENT` */
+/**
+ * Returns an area's statement with all its streets.
+ *
+ * @throws RegionError `EXCHANGE_NO_STATEMENT`
+ */
 export function areaStatement(region: Region, area: string, month: string): Promise<AreaStatement> {
   return region.database.transaction(async (queries) => {
     await lockArea(queries, area);
