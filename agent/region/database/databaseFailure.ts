@@ -13,7 +13,9 @@ export function databaseFailure(cause: unknown): unknown {
   // Errors of the socket have codes such as EPIPE, which look like an SQLSTATE but have no severity.
   const state = typeof code === "string" && SQL_STATE.test(code) && severity !== undefined ? code : null;
   const detail = { why: String(message || code) };
-  if (state === DISK_FULL || code === "ENOSPC") return new RegionError("REGION_DATABASE_FULL", detail, cause);
+  // Citus passes on only the message of a worker's failed insert.
+  if (state === DISK_FULL || code === "ENOSPC" || (state === "XX000" && detail.why.includes("No space left")))
+    return new RegionError("REGION_DATABASE_FULL", detail, cause);
   return state === null || UNAVAILABLE.test(state)
     ? new RegionError("REGION_DATABASE_DOWN", detail, cause)
     : cause;

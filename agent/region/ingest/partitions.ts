@@ -13,8 +13,8 @@ const AHEAD_MS = 31 * DAY_MS;
 const LOCK_TIMEOUT = "set local lock_timeout = '2s'";
 const NAME = /^street_interval_(\d{4})_(\d{2})$/;
 
-/** @source PostgreSQL manual, "PostgreSQL Error Codes": check_violation and lock_not_available */
-const [NO_PARTITION, LOCK_NOT_AVAILABLE] = ["23514", "55P03"];
+/** @source PostgreSQL manual, "PostgreSQL Error Codes": check_violation, internal_error and lock_not_available */
+const [NO_PARTITION, INTERNAL, LOCK_NOT_AVAILABLE] = ["23514", "XX000", "55P03"];
 
 /** The times from `fromMs` up to, but not including, `untilMs`. */
 export type TimeRange = { readonly fromMs: number; readonly untilMs: number };
@@ -26,9 +26,10 @@ export function retainedRange(nowMs: number): TimeRange {
   return { fromMs: Math.max(0, from.getTime()), untilMs: nowMs + AHEAD_MS };
 }
 
-/** Returns true if a statement failed because a row's month has no partition. */
-export function isPartitionMissing(error: unknown): boolean {
-  return (error as { code?: unknown } | null)?.code === NO_PARTITION;
+/** Returns true if a row's month may have no partition. Citus reports a worker's failed insert as an internal error. */
+export function mayLackPartition(error: unknown): boolean {
+  const code = (error as { code?: unknown } | null)?.code;
+  return code === NO_PARTITION || code === INTERNAL;
 }
 
 /** Creates the partitions that a range lacks. It must not run within another transaction. */

@@ -9,7 +9,7 @@ import { lockStreet, type StoredStreet } from "../streets/storedStreet.ts";
 import { votersOf } from "../streets/storedVoters.ts";
 import { type Applied, applyUpload } from "./applyUpload.ts";
 import { authenticateUpload, type Membership, refusalForStranger } from "./authenticateUpload.ts";
-import { createPartitions, isPartitionMissing, retainedRange, type TimeRange } from "./partitions.ts";
+import { createPartitions, mayLackPartition, retainedRange, type TimeRange } from "./partitions.ts";
 import type { Ingestion } from "./storeBlocks.ts";
 
 /** The answer to an upload. Only a gateway of the street is told what the region wants. */
@@ -33,7 +33,7 @@ export async function receiveOpened(region: Region, upload: OpenedUpload): Promi
   try {
     return await inTransaction(region, upload);
   } catch (error) {
-    if (!isPartitionMissing(error)) throw error;
+    if (!mayLackPartition(error)) throw error;
     // The upload's transaction has ended, because creating a partition within it could deadlock with others.
     await createPartitions(region.database, await timesOf(region, upload));
     return inTransaction(region, upload);

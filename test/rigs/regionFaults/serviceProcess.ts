@@ -91,6 +91,7 @@ export class ServiceProcess {
   async post(bytes: Uint8Array): Promise<UploadAnswer> {
     const options = {
       method: "POST",
+      agent: false,
       ca: readFileSync(this.#path("cert")),
       headers: { "content-type": UPLOAD_MEDIA_TYPE },
     };

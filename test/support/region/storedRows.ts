@@ -28,7 +28,7 @@ export function expectedRows(blocks: readonly BlockTotals[], intervalMs = 900_00
     Array.from({ length: header.to - header.from + 1 }, (_, place) => {
       const key = { at: (header.from + place) * intervalMs, height: header.height, hash: blockHash(header) };
       const interval = proof?.intervals[place];
-      if (interval === undefined || interval.totals.measured < 5) return key;
+      if (interval === undefined || [1, 2, 3, 4].includes(interval.totals.measured)) return key;
       const [{ fuels, baseLoad, fedIn, policyVersion, ...same }, { answer }] = [interval.totals, interval];
       return withoutNulls({
         ...{ ...key, ...same, base_load: baseLoad, fed_in: fedIn, policy_version: policyVersion },

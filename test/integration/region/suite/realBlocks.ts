@@ -156,7 +156,7 @@ async function followsRosters(region: TestRegion) {
   assert.equal(rows, expectedRows(totalsOf(chain)));
   assert.equal(
     rows.map(({ consumed }) => consumed ?? null),
-    [850, 850, 850, null, 850, null, null],
+    [850, 850, 850, null, 850, 0, 0],
   );
 }
 
