@@ -6,6 +6,8 @@ import { exchangeTests } from "./exchange.ts";
 import { loginTests } from "./logins.ts";
 import { reportSumTests } from "./reportSums.ts";
 import { reportTests } from "./reports.ts";
+import { steeringFeedInTests } from "./steeringFeedIn.ts";
+import { steeringPriceTests } from "./steeringPrices.ts";
 import { streetTests } from "./streets.ts";
 import { treasurerTests } from "./treasurer.ts";
 import { uploadTests } from "./uploads.ts";
@@ -20,4 +22,6 @@ export const PARTS = {
   uploads: uploadTests,
   exchange: exchangeTests,
   treasurer: treasurerTests,
+  prices: steeringPriceTests,
+  "feed-in": steeringFeedInTests,
 };
