@@ -32,7 +32,11 @@ const DAYS = `select day, ${SUM_COLUMNS.join(", ")} from street_day where street
 const PENDING =
   "select distinct day from street_change where street_id = $1 and day >= $2 and day < $3 order by day";
 
-/** @throws RegionError `REGION_BAD_REQUEST`, `REGION_AREA_FORBIDDEN`, `REGION_STREET_UNKNOWN` */
+/**
+ * Returns the figures of one street, after it has logged the request.
+ *
+ * @throws RegionError `REGION_BAD_REQUEST`, `REGION_AREA_FORBIDDEN`, `REGION_STREET_UNKNOWN`
+ */
 export async function oneStreetReport(
   region: Region,
   login: Login,

@@ -23,7 +23,11 @@ const SUMS = `select day, area, ${COMBINED_SUMS}, max(streets) as most_streets, 
   from area_day where day >= $1 and day < $2 and ($3::text[] is null or area = any($3))
   group by grouping sets (day, area)`;
 
-/** @throws RegionError `REGION_BAD_REQUEST`, `REGION_AREA_FORBIDDEN`, `REGION_AREA_UNKNOWN` */
+/**
+ * Returns the report, and logs it if it shows a single street.
+ *
+ * @throws RegionError `REGION_BAD_REQUEST`, `REGION_AREA_FORBIDDEN`, `REGION_AREA_UNKNOWN`
+ */
 export async function regulatorReport(
   region: Region,
   login: Login,

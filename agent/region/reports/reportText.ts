@@ -2,7 +2,7 @@
 import { escapeControls } from "../../cli/failures/escapeControls.ts";
 import { figureTable } from "../../cli/terminal/text.ts";
 import { laterDate } from "../../config/policy/calendar.ts";
-import { shortCoins } from "../../core/market/coins.ts";
+import { coinsText, shortCoins } from "../../core/market/coins.ts";
 import { localText } from "./days.ts";
 import type {
   AccessLog,
@@ -146,7 +146,7 @@ function rowOf(label: string, { coverage, figures }: CoveredFigures): readonly s
     label,
     ...coverageCells(coverage),
     kilo(figures?.tradedWh),
-    price(figures?.prices?.meanMicroPerKwh),
+    figures?.prices ? coinsText(figures.prices.meanMicroPerKwh) : UNKNOWN,
     price(figures?.prices?.capMicroPerKwh),
     kilo(figures?.curtailedWh),
     kilo(figures?.co2.grams),

@@ -45,7 +45,11 @@ export function periodByDay(region: Region, wanted: WantedPeriod): ReportPeriod 
   return checkedPeriod({ from: wanted.from ?? `${laterDate(to, -1).slice(0, -2)}01`, to }, MAX_DAYS);
 }
 
-/** @throws RegionError `REGION_BAD_REQUEST` if the period is empty or too long */
+/**
+ * Refuses a period that is empty or too long.
+ *
+ * @throws RegionError `REGION_BAD_REQUEST`
+ */
 export function checkedPeriod({ from, to }: ReportPeriod, maxDays: number): ReportPeriod {
   const days = (Date.parse(to) - Date.parse(from)) / DAY_MS;
   if (days >= 1 && days <= maxDays) return { from, to };

@@ -28,7 +28,11 @@ type Loads = Readonly<Record<"residualLoad" | "feedIn", LoadHistory>> & {
   readonly placeOf: (day: string) => number;
 };
 
-/** @throws RegionError `REGION_BAD_REQUEST`, `REGION_AREA_FORBIDDEN`, `REGION_AREA_UNKNOWN` */
+/**
+ * Returns the report, and logs it if it shows a single street.
+ *
+ * @throws RegionError `REGION_BAD_REQUEST`, `REGION_AREA_FORBIDDEN`, `REGION_AREA_UNKNOWN`
+ */
 export async function supplierReport(region: Region, login: Login, wanted: Wanted): Promise<SupplierReport> {
   const today = dayAt(region, region.now());
   const period = periodOf(wanted, today);

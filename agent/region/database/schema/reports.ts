@@ -16,7 +16,7 @@ const SUMS = `streets integer, withheld_streets integer, covered_ms numeric, wit
 export const REPORTS = {
   name: "reports",
   statements: [
-    // It has no rows. Whoever writes sums locks it.
+    // It has no rows. A process locks it while it writes sums.
     "create table sums_lock (unused boolean)",
     `create table street_change (
       street_id bigint not null,
