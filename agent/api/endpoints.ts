@@ -22,7 +22,7 @@ import {
   type ResponseOf,
   type UrlRequestFormat,
 } from "./endpoint.ts";
-import { FRAMES } from "./frames.ts";
+import { FRAMES, FRAMES_HASH } from "./frames.ts";
 import {
   type BallotRequest,
   ballotRequest,
@@ -62,13 +62,6 @@ export const HEIGHT: UrlRequestFormat<Height> = {
     .transform((asked) => height(Number(asked.height))),
   write: (at) => ({ height: String(at) }),
   refusal: { code: "API_BAD_HEIGHT", message: "height must be a non-negative integer" },
-};
-
-const FRAMES_HASH: UrlRequestFormat<Hash> = {
-  in: "url",
-  schema: z.object({ hash }).transform((asked) => asked.hash),
-  write: (framesHash) => ({ hash: framesHash }),
-  refusal: { code: "API_BAD_HASH", message: "hash must be 64 lower-case hex digits" },
 };
 
 const BALLOT: JsonRequestFormat<BallotRequest> = {
@@ -149,6 +142,12 @@ export const ENDPOINTS = {
     says: "Returns block headers and certificates starting at a height, for a light node.",
     asked: HEIGHT,
     answer: cborResponse("edso.headers/1"),
+  }),
+  pointers: get<Height, Uint8Array>({
+    path: "/api/v1/pointers/:height",
+    says: "Returns the pointers to records and their erasures starting at a height, with Merkle paths, for a light node.",
+    asked: HEIGHT,
+    answer: cborResponse("edso.pointers/1"),
   }),
   stateAfter: get<Height, Uint8Array | null>({
     path: "/api/v1/states/:height",

@@ -1,12 +1,22 @@
 /** The format in which the local API sends the raw frames of one of this gateway's readings. */
+
 import * as z from "zod";
+import type { Hash } from "../core/hash.ts";
 import { intervalIndex, unixMs } from "../core/units.ts";
 import type { FrameSet } from "../ports/frameStore.ts";
 import { hash } from "./commonSchemas.ts";
-import type { ResponseFormat } from "./endpoint.ts";
+import type { ResponseFormat, UrlRequestFormat } from "./endpoint.ts";
 
 /** Bytes in hex, two digits each. */
 const hexText = z.string().regex(/^([0-9a-f]{2})*$/);
+
+/** The hash of a set of frames as a path parameter. */
+export const FRAMES_HASH: UrlRequestFormat<Hash> = {
+  in: "url",
+  schema: z.object({ hash }).transform((asked) => asked.hash),
+  write: (framesHash) => ({ hash: framesHash }),
+  refusal: { code: "API_BAD_HASH", message: "hash must be 64 lower-case hex digits" },
+};
 
 /** The response of `GET /api/v1/frames/:hash`. */
 const framesBody = z.object({

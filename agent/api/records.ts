@@ -2,7 +2,9 @@
  * Schemas for a household's records (encrypted load profiles), for access to them, and for the commands that
  * manage them.
  */
+
 import * as z from "zod";
+import { INQUIRY_STATES } from "../core/records/inquiry.ts";
 import { LATEST_SECONDS } from "../core/records/timeRange.ts";
 import type { Verdict } from "../core/verdict.ts";
 import type { InferReadonly } from "./commonSchemas.ts";
@@ -77,6 +79,21 @@ const accessRequestView = z.object({
   atSeconds: seconds,
 });
 
+export const inquiryView = z.object({
+  owner: z.string().describe("The address of the household."),
+  span: timeRangeView,
+  atSeconds: seconds.describe("When the Regulator asked."),
+  dueSeconds: seconds.describe("The inquiry is unanswered if the ledger has no answer by this time."),
+  state: z.enum(INQUIRY_STATES),
+  answer: z
+    .object({
+      atSeconds: seconds,
+      records: z.int().describe("The number of records of these days that the household's gateway had."),
+    })
+    .nullable(),
+});
+export type InquiryView = InferReadonly<typeof inquiryView>;
+
 /** The response of `GET /api/v1/access`. */
 export const accessView = z.object({
   schema: z.literal("edso.access/1"),
@@ -95,6 +112,10 @@ export const accessView = z.object({
   ),
   waiting: z.array(accessRequestView),
   inquiries: z.array(accessRequestView).describe("The Regulator's reads without a grant, newest first."),
+  ledgerInquiries: z
+    .array(inquiryView)
+    .optional()
+    .describe("The Regulator's inquiries on the ledger, newest first. Older releases omit this field."),
   audit: z
     .array(
       z.object({

@@ -49,6 +49,13 @@ const openGapView = z.object({
   hasBothEnds: z.boolean().describe("True if the ledger also has the meter registers at the end of the gap."),
 });
 
+/** What a street's terms for records mean for a household. */
+export const recordOfferView = z.object({
+  copies: z.int().describe("The number of other gateways that hold each record."),
+  inquiryDays: z.int().describe("How many days back the Regulator can read without a grant."),
+  regulatorKey: publicKey,
+});
+
 /** The response of `GET /api/v1/charter`. */
 export const streetInfoView = z.object({
   schema: z.literal("edso.charter/1"),
@@ -67,6 +74,11 @@ export const streetInfoView = z.object({
     .optional()
     .describe("The key of the street's name directory, encrypted for the GridAdmin and its successor."),
   currency: currencyField,
+  records: recordOfferView.optional().describe("The terms for records. Absent if the street keeps none."),
+  critical: z
+    .array(z.string())
+    .optional()
+    .describe("The names of the members that are served first and curtailed last. Absent if there are none."),
   nextAdminSequence: z.int(),
   waitingAdminTransactions: z
     .array(z.hex())

@@ -70,6 +70,7 @@ export const REQUESTS = {
   PAGE_PASSWORD_WRONG: { what: "the owner's password is incorrect", next: "enter it again, or set a new one with the owner code from `edso owner code`" },
   PAGE_PORT_FORBIDDEN: { exit: 77, what: "listening on this port requires root privileges", next: "choose a port of 1024 or higher with --port, or let systemd open the port with `systemctl start edso-page.socket`" },
   PAGE_PORT_TAKEN: { exit: 75, what: "another program is already listening on the port", next: "choose a different port with --port" },
+  PAGE_REGULATOR_INVALID: { what: "the Regulator's key is not a valid public key, or prices were given that only the Regulator can sign", next: "enter the 66 hexadecimal digits that `edso admin regulator-key` prints, and leave out the prices" },
   PAGE_PRICES_INVALID: { what: "a price or another setting of the tariff cannot be used", next: "correct the field that the web UI marks" },
   PAGE_PRICES_OUTDATED: { what: "the start is too close or the street's prices have changed since the review, so nothing was signed", next: "check the updated summary, then sign again" },
   PAGE_REVIEW_OUTDATED: { what: "the change is no longer the one that was reviewed, so nothing was signed", next: "review it again" },

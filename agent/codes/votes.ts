@@ -5,7 +5,9 @@ const SEE_PROPOSALS = "list the proposals and decisions with `edso vote`";
 // biome-ignore format: a row a code
 export const VOTES = {
   BYLAWS_TOO_OFTEN: { exit: 65, what: "the bylaws have already been changed 64 times within 35 days", next: "propose the change again in a few days" },
-  CRITICAL_TOO_MANY: { exit: 65, what: "at most a third of the households can be critical", next: "first end another household's critical status with `edso vote propose ordinary NAME`" },
+  CRITICAL_NEEDS_VOTE: { exit: 65, what: "the street has member voting, so only the households can decide who is critical", next: "ask a household to run `edso vote propose critical NAME` or `edso vote propose ordinary NAME`" },
+  CRITICAL_NO_CHANGE: { exit: 65, what: "the household already has that status", next: "see who is critical with `edso street-info`" },
+  CRITICAL_TOO_MANY: { exit: 65, what: "at most a third of the households can be critical", next: "first end another household's critical status with `edso admin ordinary NAME`, or with `edso vote propose ordinary NAME` if the street has member voting" },
   KEY_STOPPED: { exit: 77, what: "this key was reported stolen, so its signatures are not accepted", next: "ask the neighbours to vote to lift the stop or to approve a new key (see docs/reference/protocol/member-voting.md, \"A stolen key\")" },
   PROPOSALS_TOO_MANY: { exit: 65, what: "the proposer already has the maximum number of open proposals", next: "propose it again when one of them has closed" },
   PROPOSAL_NOT_HOUSEHOLD: { exit: 77, what: "only a household in the street can propose this", next: "ask a household to propose it" },

@@ -30,8 +30,9 @@ export function openInvitations(dataDirectory: string): OpenInvitations {
   const options = optionsOf(dataDirectory);
   return {
     invite: (order, sealed, passphrase) => invite(options, order, sealed, passphrase),
-    join: (code, addresses) => joinStreet(options, code, addresses),
-    joinForPage: () => runJoinRequest(options.gateway, (...asked) => joinStreet(options, ...asked)),
+    join: (...asked) => joinStreet(options, ...asked),
+    joinForPage: () =>
+      runJoinRequest(options.gateway, (code, addresses) => joinStreet(options, code, addresses, true)),
   };
 }
 
@@ -44,7 +45,7 @@ export function pageInvitations(dataDirectory: string, isService: boolean): Page
   const own = openInvitations(dataDirectory);
   return isService
     ? { ...own, join: (code, addresses) => submitJoinRequest(dataDirectory, code, addresses, clock) }
-    : own;
+    : { ...own, join: (code, addresses) => own.join(code, addresses, true) };
 }
 
 function optionsOf(dataDirectory: string): InviteOptions & JoinOptions {

@@ -41,6 +41,8 @@ export type SignedType =
   | "deed"
   | "record-slip"
   | "access-request"
+  | "inquiry"
+  | "inquiry-list"
   | "erasure-receipt"
   | "proposal"
   | "prepare"

@@ -3,10 +3,12 @@
  * client learns only this gateway's name and public key. Only a client that has proved that it knows the
  * setup code can change anything.
  */
+
 import { readFile } from "node:fs/promises";
 import { ownClaimCode, renewClaimCode } from "../config/stored/claimCodeFile.ts";
+import { forgetOfferedTerms, keepOfferedTerms } from "../config/stored/recordConsentFiles.ts";
 import { equalBytes } from "../core/bytes.ts";
-import { encode } from "../core/codec.ts";
+import { decode, encode } from "../core/codec.ts";
 import { SCALAR_RANDOM_BYTES } from "../core/membership/cpace.ts";
 import { cborEnrolment } from "../core/membership/enrolment.ts";
 import { openGenesisFile } from "../core/membership/genesisFile.ts";
@@ -28,6 +30,7 @@ import {
   verifyNote,
   writeNote,
 } from "../core/membership/pairing.ts";
+import { recordOfferDecoder } from "../core/membership/recordOffer.ts";
 import { SHORT_CODE_BYTES } from "../core/membership/shortCode.ts";
 import { createDurably } from "../files/durableFile.ts";
 import type { Clock } from "../ports/clock.ts";
@@ -66,6 +69,7 @@ type Run = { readonly founder: Founder; readonly keys: PairingKeys; readonly unt
  */
 const MAX_RUNS = 8;
 const RUN_MS = 30_000;
+const MAX_OFFER_BYTES = 64;
 const NOTHING = new Uint8Array();
 
 /** The reason for refusing a request. It is thrown and caught only within this file. */
@@ -117,6 +121,8 @@ export class FounderRequestHandler {
           return answer(await this.#code(body));
         case "renew":
           return answer(await this.#renew(body));
+        case "terms":
+          return answer(await this.#terms(body));
         case "genesis":
           return answer(await this.#genesis(body));
         default:
@@ -171,6 +177,7 @@ export class FounderRequestHandler {
     this.#lockout = NO_LOCKOUT;
     const { microgridId, name } = run.founder;
     const enrolled = await renewEnrolment(gateway, household, microgridId);
+    await forgetOfferedTerms(gateway.dataDirectory);
     await keepOwnFounder(gateway.dataDirectory, { ...run.founder, key: run.keys.notes });
     logger.info("founding.confirmed", { founder: name, microgridId });
     return writeNote("enrolled", run.keys.notes, note.id, encode(cborEnrolment(enrolled)));
@@ -182,6 +189,15 @@ export class FounderRequestHandler {
     const { note, founder } = await this.#fromFounder(accepted(readNote(body, 0)), "renew");
     const enrolled = await renewEnrolment(this.#options.gateway, household, founder.microgridId);
     return writeNote("renewed", founder.key, note.id, encode(cborEnrolment(enrolled)));
+  }
+
+  /** Stores the street's terms for records, and responds whether the household has accepted them. */
+  async #terms(body: Uint8Array): Promise<Uint8Array> {
+    await this.#waiting();
+    const { note, founder } = await this.#fromFounder(accepted(readNote(body, MAX_OFFER_BYTES)), "terms");
+    const offer = accepted(decode(note.content, recordOfferDecoder, MAX_OFFER_BYTES));
+    const isAccepted = await keepOfferedTerms(this.#options.gateway.dataDirectory, offer);
+    return writeNote("terms seen", founder.key, note.id, encode(isAccepted));
   }
 
   /**
@@ -210,7 +226,7 @@ export class FounderRequestHandler {
     return kept;
   }
 
-  async #fromFounder(note: Note, kind: "renew" | "genesis") {
+  async #fromFounder(note: Note, kind: "renew" | "terms" | "genesis") {
     const founder = await readOwnFounder(this.#options.gateway.dataDirectory);
     if (founder === null || verifyNote(note, kind, founder.key).kind !== "accept")
       throw new Refused("NOT_YOURS");

@@ -1,6 +1,8 @@
 /** Implements the operations that the setup wizard and the CLI use to create a street. */
+
 import { join } from "node:path";
 import { renewClaimCode } from "../config/stored/claimCodeFile.ts";
+import { forgetOfferedTerms } from "../config/stored/recordConsentFiles.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import {
   encodeTransaction,
@@ -12,6 +14,7 @@ import { enrolmentOnLedger, enrolmentWithPlainNames } from "../core/membership/a
 import { DIRECTORY_KEY_BYTES } from "../core/membership/directory.ts";
 import { enclose } from "../core/membership/enclosure.ts";
 import { type Enrolment, enrolledMember } from "../core/membership/enrolment.ts";
+import { recordOfferOf } from "../core/membership/recordOffer.ts";
 import { sealPlainNamesOf } from "../core/membership/sealedDirectory.ts";
 import { SHORT_CODE_BYTES } from "../core/membership/shortCode.ts";
 import { createDurably, replaceDurably } from "../files/durableFile.ts";
@@ -23,6 +26,7 @@ import { forgetFounding, forgetOwnFounder, type Home, keepHome, readHomes } from
 import type { FoundingOptions } from "./foundingOptions.ts";
 import { gridAdminLine, refuseOtherKey } from "./gridAdminSuccession.ts";
 import { findNeighbour, seenNeighbours } from "./neighbours.ts";
+import { requireConsent } from "./offerTerms.ts";
 import { genesisPath, isInStreet, placeOf } from "./ownGateway.ts";
 import {
   alone,
@@ -67,8 +71,7 @@ export function foundingOf(options: FoundingOptions): FoundingWithDelivery {
     neighbours: () => neighbours(options),
     confirm: (name, code, microgridId) => turns.take(() => confirm(options, name, code, microgridId)),
     createStreet: (terms, passphrase, keep) => turns.take(() => begin(options, terms, passphrase, keep)),
-    admit: (name, code, sealed, passphrase) =>
-      turns.take(() => admit(options, name, code, sealed, passphrase)),
+    admit: (...asked) => turns.take(() => admit(options, ...asked)),
     forget: () => turns.take(() => forget(options)),
     deliver: () => deliver(options),
     outstanding: async () => (await outstandingHomes(options)).length,
@@ -127,6 +130,8 @@ async function begin(
   const admin = await options.drawAdmin();
   const sealedAdminKey = await admin.seal(passphrase);
   const members = await foundingEnrolments(options, terms);
+  const offer = recordOfferOf(terms.records, terms.regulatorKey ?? admin.identity.publicKey);
+  if (offer !== null) await requireConsent(options, await readHomes(dataDirectory), offer);
   const seed = gateway.drawBytes(SEED_BYTES);
   const order = { terms, members, admin: admin.identity, seed, nowMs: clock.nowMs(), verify };
   const genesis = await signStreetGenesis({ ...order, directoryKey: gateway.drawBytes(DIRECTORY_KEY_BYTES) });
@@ -160,6 +165,7 @@ async function admit(
   typed: string,
   sealed: Uint8Array,
   passphrase: string,
+  needsConsent = false,
 ): Promise<Neighbour> {
   const { gateway, logger } = options;
   const code = codeOf(typed);
@@ -177,6 +183,8 @@ async function admit(
     street.roster.members.map(({ alias: _, ...body }) => enrolmentWithPlainNames(street.genesis, body)),
   );
   const isMember = street.roster.byId.has(enrolledMember(home.enrolment.body));
+  const offer = needsConsent && !isMember ? (await options.agent().charter()).records : undefined;
+  if (offer !== undefined) await requireConsent(options, [home], offer);
   if (!isMember) await submitAdmission(options, street, admin, home.enrolment);
   await keepHome(gateway.dataDirectory, home);
   logger.info("founding.home-admitted", { name: home.enrolment.body.name });
@@ -210,6 +218,7 @@ async function submitAdmission(
 async function forget({ gateway }: FoundingOptions): Promise<void> {
   if (isInStreet(gateway)) throw inStreet();
   await forgetFounding(gateway.dataDirectory);
+  await forgetOfferedTerms(gateway.dataDirectory);
 }
 
 function neighbourOf({ enrolment, hasGenesis }: Home, hasStreet: boolean): Neighbour {

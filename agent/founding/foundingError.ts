@@ -26,6 +26,8 @@ export type FoundingErrorCode =
   | "FOUNDING_REFUSED"
   /** Another founder has since confirmed the neighbour. */
   | "FOUNDING_LEFT"
+  /** A home has not accepted the terms for records. */
+  | "FOUNDING_TERMS_OPEN"
   | "FOUNDING_ALONE"
   | "FOUNDING_INTERVAL"
   /** The clock is not set, and the first interval would be derived from it. */

@@ -39,11 +39,11 @@ export async function seenNeighbours(options: FoundingOptions): Promise<readonly
  * Tries a request at the home's last known address, and then at any other address announced for it. A false
  * announcement is harmless, because only the gateway with the shared key can respond.
  */
-export async function tryEachAddress(
+export async function tryEachAddress<Answer>(
   options: FoundingOptions,
   home: Home,
-  ask: (home: Home) => Promise<Home>,
-): Promise<Home> {
+  ask: (home: Home) => Promise<Answer>,
+): Promise<Answer> {
   const member = enrolledMember(home.enrolment.body);
   const seen = (await seenNeighbours(options)).filter((one) => one.member === member);
   const moved = seen.filter(({ host, port }) => host !== home.host || port !== home.port);

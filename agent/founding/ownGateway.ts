@@ -1,9 +1,11 @@
 /** Gives the founding code access to this gateway's keys, files, network and setup state. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { ownClaimCode } from "../config/stored/claimCodeFile.ts";
 import { readOwnStreet } from "../config/stored/directoryFiles.ts";
 import { readOwnEnrolment } from "../config/stored/ownEnrolment.ts";
+import { readOfferedTerms } from "../config/stored/recordConsentFiles.ts";
 import { isAgentError } from "../core/errors.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import { type Enrolment, enrolledMember } from "../core/membership/enrolment.ts";
@@ -90,6 +92,8 @@ export async function placeOf(gateway: OwnGateway): Promise<FoundingState> {
     return { kind: "member", ...self, microgridId: street.roster.microgridId, members, code };
   }
   const founder = await readOwnFounder(gateway.dataDirectory);
-  if (founder === null) return { kind: "waiting", ...self, code };
-  return { kind: "confirmed", ...self, microgridId: founder.microgridId, founder: founder.name, code };
+  const offered = await readOfferedTerms(gateway.dataDirectory);
+  const waiting = { ...self, code, ...(offered && { offered }) };
+  if (founder === null) return { kind: "waiting", ...waiting };
+  return { kind: "confirmed", ...waiting, microgridId: founder.microgridId, founder: founder.name };
 }

@@ -2,8 +2,9 @@
  * The founder's side of a confirmation. It proves to a neighbour that it knows the neighbour's setup code,
  * and obtains the neighbour's enrolment for the street.
  */
+
 import { equalBytes } from "../core/bytes.ts";
-import { decode } from "../core/codec.ts";
+import { decode, encode } from "../core/codec.ts";
 import { SCALAR_RANDOM_BYTES } from "../core/membership/cpace.ts";
 import {
   type Enrolment,
@@ -26,6 +27,7 @@ import {
   verifyNote,
   writeNote,
 } from "../core/membership/pairing.ts";
+import { cborRecordOffer, type RecordOffer } from "../core/membership/recordOffer.ts";
 import type { ShortCode } from "../core/membership/shortCode.ts";
 import type { Verify } from "../core/signature.ts";
 import type { SeenGateway } from "../ports/neighbourhood.ts";
@@ -101,6 +103,25 @@ export async function sendGenesis(home: Home, genesis: Uint8Array, gateway: OwnG
   const answered = await ask(address, "genesis", writeNote("genesis", home.key, id, genesis));
   validateResponse(home, answered, { kind: "genesis kept", key: home.key, id });
   return { ...home, hasGenesis: true };
+}
+
+/**
+ * Shows a home the street's terms for records, and returns true if its household has accepted them.
+ *
+ * @throws FoundingError the same codes as {@link renewHome}
+ */
+export async function sendTerms(home: Home, offer: RecordOffer, gateway: OwnGateway): Promise<boolean> {
+  const id = gateway.drawBytes(ID_BYTES);
+  const address = { ...home, name: home.enrolment.body.name };
+  const answered = await ask(
+    address,
+    "terms",
+    writeNote("terms", home.key, id, encode(cborRecordOffer(offer))),
+  );
+  return equalBytes(
+    validateResponse(home, answered, { kind: "terms seen", key: home.key, id }),
+    encode(true),
+  );
 }
 
 type Expected = { readonly kind: NoteKind; readonly key: Uint8Array; readonly id: Uint8Array };

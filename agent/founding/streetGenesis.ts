@@ -1,6 +1,6 @@
 /**
- * Builds the genesis of a street that is created with setup codes. The GridAdmin is also the Regulator, so
- * its key signs the first policy too.
+ * Builds the genesis of a street that is created with setup codes. Unless the founder names a Regulator, the
+ * GridAdmin has that role too, and its key signs the first policy.
  */
 
 import { newGenesis } from "../config/stored/newGenesis.ts";
@@ -55,7 +55,7 @@ export async function signStreetGenesis(order: GenesisInputs): Promise<Uint8Arra
   const body: GenesisBody = {
     ...street,
     gridAdminKey: admin.publicKey,
-    regulatorKey: admin.publicKey,
+    regulatorKey: terms.regulatorKey ?? admin.publicKey,
     seed,
     timeLapse: 1,
     termMax: TERM_MAX,
@@ -63,6 +63,7 @@ export async function signStreetGenesis(order: GenesisInputs): Promise<Uint8Arra
     contracts: CONTRACTS,
     policies: policy === undefined ? [] : [{ policy, signature: await admin.sign(policySignBytes(policy)) }],
     ...constitutionOf(terms, intervalMs),
+    ...(terms.records && { records: terms.records }),
   };
   const signed = await newGenesis(body, admin, order.directoryKey);
   const genesis = encodeGenesis(signed);

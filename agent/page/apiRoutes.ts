@@ -20,7 +20,7 @@ import type { PageParts } from "./pageParts.ts";
 
 const EVENT_EVERY_MS = 1_000;
 
-const FOR_LIGHT_NODES = /^\/api\/v1\/(headers|trail)\/\d+$/;
+const FOR_LIGHT_NODES = /^\/api\/v1\/(headers|trail|pointers)\/\d+$/;
 /**
  * The only routes that a site opens without a password. They describe the prices and this gateway's own meters,
  * whereas blocks, trades, balances and the status describe flats.

@@ -23,6 +23,7 @@ export type PageErrorCode =
   | "PAGE_METER_ADDRESS"
   /** A typed price or another field of a tariff cannot be used. */
   | "PAGE_PRICES_INVALID"
+  | "PAGE_REGULATOR_INVALID"
   /** The policy that would be signed now is not the one that the preview showed. */
   | "PAGE_PRICES_OUTDATED";
 

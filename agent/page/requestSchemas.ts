@@ -6,7 +6,9 @@ import { isMicrogridId } from "../core/membership/address.ts";
 import { isMajority } from "../core/membership/constitution.ts";
 import { isDisplayName } from "../core/membership/displayName.ts";
 import { FUELS, MAX_METERS, MEMBER_NAME, METER_ROLES, METER_SERIAL } from "../core/membership/enrolment.ts";
+import { RECORD_DAYS } from "../core/membership/recordTerms.ts";
 import { SUPPLIER_PAYERS } from "../core/membership/tariff.ts";
+import { PUBLIC_KEY_HEX } from "../core/signature.ts";
 
 /** Upper bound for an encrypted passphrase, which always has the same length. */
 const MAX_PASSPHRASE = 2_048;
@@ -91,6 +93,12 @@ export const typedTariff = z.strictObject({
 });
 export type TypedTariff = z.infer<typeof typedTariff>;
 
+const inquiryDays = z.int().min(0).max(RECORD_DAYS);
+const regulatorKey = z.string().regex(PUBLIC_KEY_HEX);
+
+/** The terms for records that the screen showed, and that the household accepts. */
+export const acceptTermsRequest = z.strictObject({ inquiryDays, regulatorKey });
+
 const streetTerms = z.strictObject({
   microgridId: z.string().refine(isMicrogridId),
   mode: z.enum(["islanded", "grid-tied"]),
@@ -98,6 +106,10 @@ const streetTerms = z.strictObject({
   intervalSeconds: z.literal(3_600).optional(),
   share: z.tuple([z.int(), z.int()]).readonly().refine(isMajority).optional(),
   tariff: typedTariff.omit({ from: true }).optional(),
+  /** Absent if the street keeps no records. A right of inquiry needs a Regulator with a key of its own. */
+  records: z
+    .strictObject({ inquiry: z.strictObject({ days: inquiryDays.min(1), regulatorKey }).optional() })
+    .optional(),
 });
 export type TermsRequest = z.infer<typeof streetTerms>;
 /** The settings of a new street. Null withdraws them, as long as no home has been added. */

@@ -30,6 +30,7 @@ import type { PageState } from "./pageState.ts";
 import type { PageStore } from "./pageStore.ts";
 import { priceRoutes } from "./prices/priceRoutes.ts";
 import {
+  acceptTermsRequest,
   admitRequest,
   confirmRequest,
   createStreetRequest,
@@ -121,6 +122,7 @@ function serveActions(app: Hono, installer: SetupActions): void {
   serve("household", householdRequest, (asked) => installer.make(asked));
   serve("household/port", openPortRequest, ({ isAllowed }) => installer.allowPort(isAllowed));
   serve("street/leave", emptyRequest, () => installer.leave());
+  serve("street/accept", acceptTermsRequest, (shown) => installer.acceptTerms(shown));
   serve("street/terms", termsRequest, (terms) => installer.decide(terms));
   serve("street/confirm", confirmRequest, ({ name, code }) => installer.confirm(name, code));
   serve("street/begin", createStreetRequest, ({ passphrase, mayBeAlone = false, shown }) =>

@@ -10,9 +10,11 @@ import {
   readDisplayNames,
   readOwnDisplayName,
 } from "../config/stored/displayNameFiles.ts";
+import { keepRecordConsent } from "../config/stored/recordConsentFiles.ts";
 import { fromHex, toHex } from "../core/bytes.ts";
 import type { DisplayNames } from "../core/membership/displayName.ts";
 import { INVITATION_DAYS } from "../core/membership/invitationCode.ts";
+import type { RecordConsent } from "../core/membership/recordOffer.ts";
 import {
   decryptPassphrase,
   encryptPassphrase,
@@ -21,6 +23,7 @@ import {
 } from "../core/membership/sealedPassphrase.ts";
 import type { NewStreet } from "../ports/founding.ts";
 import { Turns } from "../turns.ts";
+import { chosenRecordTerms } from "./chosenRecordTerms.ts";
 import { makeHousehold } from "./household.ts";
 import { typedMeterKey } from "./meterKeys.ts";
 import { MeterScanner } from "./meterScanner.ts";
@@ -150,15 +153,24 @@ export class SetupActions {
     });
   }
 
+  /** Accepts the terms for records that the screen showed. A street with wider terms has to ask again. */
+  acceptTerms(shown: RecordConsent): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#expect("waiting", "confirmed");
+      await keepRecordConsent(this.#modules.dataDirectory, shown);
+    });
+  }
+
   /**
    * Saves or clears the new street's settings. Homes are added for a particular street name, so changing the
    * name removes them.
    *
-   * @throws PageError `PAGE_PRICES_INVALID`, before anything is changed
+   * @throws PageError `PAGE_PRICES_INVALID`, `PAGE_REGULATOR_INVALID`, before anything is changed
    */
   decide(terms: TermsRequest | null): Promise<void> {
     return this.#turns.take(async () => {
       await this.#expect("waiting");
+      if (terms !== null) chosenRecordTerms(terms);
       this.#previewOf(terms);
       const { terms: before } = this.#memory;
       if (before !== null && before.microgridId !== terms?.microgridId) await this.#modules.founding.forget();
@@ -186,10 +198,14 @@ export class SetupActions {
       const homes = (await founding.neighbours()).filter((home) => home.isConfirmed).map(({ name }) => name);
       if (shown !== undefined && !isDeepStrictEqual(shown, { terms, homes }))
         throw new PageError("PAGE_NOT_NOW", { place: "changed" });
-      const { tariff, ...street } = terms;
+      const { tariff, records: _, ...street } = terms;
       const firstPolicy = tariff && ((planned: NewStreet) => planFirstPrices(tariff, planned).policy);
       const keep = (sealed: Uint8Array) => this.#memory.keepSealedKey(sealed);
-      await founding.createStreet({ ...street, mayBeAlone, firstPolicy }, passphrase, keep);
+      await founding.createStreet(
+        { ...street, ...chosenRecordTerms(terms), mayBeAlone, firstPolicy },
+        passphrase,
+        keep,
+      );
     });
   }
 
@@ -202,7 +218,7 @@ export class SetupActions {
   admit(name: string, code: string, sealedKey: Uint8Array, sealed: Uint8Array): Promise<void> {
     return this.withSecret(sealed, async (passphrase) => {
       await this.#expect("member");
-      await this.#modules.founding.admit(name, code, sealedKey, passphrase);
+      await this.#modules.founding.admit(name, code, sealedKey, passphrase, true);
     });
   }
 

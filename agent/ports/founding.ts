@@ -2,19 +2,30 @@
  * Lets gateways on one network form a street without exchanging files. Each gateway shows a short setup code,
  * the founder enters the other gateways' codes, and the signed genesis is delivered to them automatically.
  */
+
 import type { MemberId } from "../core/membership/address.ts";
 import type { Majority } from "../core/membership/constitution.ts";
 import type { GenesisBody, GridMode } from "../core/membership/genesis.ts";
 import type { Policy } from "../core/membership/policy.ts";
+import type { RecordOffer } from "../core/membership/recordOffer.ts";
+import type { RecordTerms } from "../core/membership/recordTerms.ts";
+
+/** The terms for records that a street has shown to this home, if any. */
+type Offered = { readonly offered?: RecordOffer & { readonly isAccepted: boolean } };
 
 /** This gateway's stage in the founding. */
 export type FoundingState =
   /** It has no keys yet, because the meters are set up first. */
   | { readonly kind: "new" }
   /** It can be discovered and confirmed with its code, or it can create a street itself. */
-  | { readonly kind: "waiting"; readonly name: string; readonly member: MemberId; readonly code: string }
+  | (Offered & {
+      readonly kind: "waiting";
+      readonly name: string;
+      readonly member: MemberId;
+      readonly code: string;
+    })
   /** A founder has proved that it knows this gateway's code, and the genesis has not arrived yet. */
-  | {
+  | (Offered & {
       readonly kind: "confirmed";
       readonly name: string;
       readonly member: MemberId;
@@ -22,7 +33,7 @@ export type FoundingState =
       readonly founder: string;
       /** The code stays valid, so that another founder can use it if this one disappears. */
       readonly code: string;
-    }
+    })
   | {
       readonly kind: "member";
       readonly name: string;
@@ -63,6 +74,10 @@ export type StreetTerms = {
   readonly share?: Majority | undefined;
   /** Number of intervals for which a proposal is open. The default is one week. */
   readonly period?: number;
+  /** The terms for records, which every confirmed home must accept. Without them, the street keeps none. */
+  readonly records?: RecordTerms | undefined;
+  /** The public key of a separate Regulator. Only it can sign prices, so it excludes `firstPolicy`. */
+  readonly regulatorKey?: Uint8Array | undefined;
   /** Allows the street to be created without any confirmed neighbour. The other homes are invited later. */
   readonly mayBeAlone?: boolean;
   /**
@@ -109,8 +124,16 @@ export interface Founding {
   /**
    * Adds a home to a running street. The GridAdmin's key signs its admission, which is submitted to the
    * street.
+   *
+   * @param needsConsent true if the home must first accept the street's terms for records
    */
-  admit(name: string, code: string, sealedAdminKey: Uint8Array, passphrase: string): Promise<Neighbour>;
+  admit(
+    name: string,
+    code: string,
+    sealedAdminKey: Uint8Array,
+    passphrase: string,
+    needsConsent?: boolean,
+  ): Promise<Neighbour>;
   /**
    * Forgets which gateways this one has confirmed and which has confirmed it. This is only possible before
    * the street is created.

@@ -45,8 +45,9 @@ export interface Invitations {
    * Joins a street with an invitation code, as the user typed it.
    *
    * @param addresses addresses to dial instead of those in the code
+   * @param needsConsent true if the household must first accept the street's terms for records
    */
-  join(code: string, addresses?: readonly string[]): Promise<Joined>;
+  join(code: string, addresses?: readonly string[], needsConsent?: boolean): Promise<Joined>;
 }
 
 /** An open connection to the inviter. */

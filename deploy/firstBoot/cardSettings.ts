@@ -57,6 +57,8 @@ export type CardSettings = {
   readonly sshKeys: Placed<readonly string[]> | null;
   /** The URL that is checked for updates daily. Its value is null if automatic updates are disabled. */
   readonly updateUrl: Placed<string | null> | null;
+  /** The most days of inquiry that the household accepts with records. Its value is null if it accepts no records. */
+  readonly recordConsent: Placed<number | null> | null;
   readonly rs485: BusSettings;
   /** The meters. If the list is empty, the setup wizard searches for them. */
   readonly meters: readonly CardMeter[];
@@ -73,7 +75,7 @@ export function readCardSettings(text: string): CardSettings {
   const { entries, refusals } = readEntries(text);
   const sorted = sortEntries(entries);
   const reading = new SettingsReader([...refusals, ...sorted.refusals]);
-  const { "": own, wifi, ssh, line, update } = sorted.tables;
+  const { "": own, wifi, ssh, line, records, update } = sorted.tables;
   const wanted = {
     name: reading.placed(own, "name", values.gatewayName),
     code: reading.placed(own, "code", values.code),
@@ -83,6 +85,7 @@ export function readCardSettings(text: string): CardSettings {
     wifi: wifiOf(wifi, reading),
     sshKeys: sshKeysOf(ssh.get("keys"), reading),
     updateUrl: reading.placed(update, "url", values.updateUrl),
+    recordConsent: recordConsentOf(records, reading),
     rs485: {
       port: reading.placed(line, "port", values.port),
       board: reading.placed(line, "board", values.board),
@@ -143,6 +146,16 @@ function wifiOf(fields: Fields, reading: SettingsReader): Placed<WifiSettings> |
   }
   if (ssid === null || password === null) return null;
   return { value: { ssid: ssid.value, password, country }, line: ssid.line };
+}
+
+function recordConsentOf(fields: Fields, reading: SettingsReader): Placed<number | null> | null {
+  const accept = reading.placed(fields, "accept", values.yesOrNo);
+  const days = reading.placed(fields, "inquiry", values.inquiryDays);
+  if (days !== null && days.value > 0 && accept?.value !== true) {
+    const why = "a right of inquiry needs encrypted load profiles";
+    reading.missing(days.line, "inquiry was not applied", why, 'write accept = "yes" under [records]');
+  }
+  return accept && { line: accept.line, value: accept.value ? (days?.value ?? 0) : null };
 }
 
 function sshKeysOf(entry: Entry | undefined, reading: SettingsReader): Placed<readonly string[]> | null {

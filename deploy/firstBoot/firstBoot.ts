@@ -2,6 +2,7 @@
  * Applies each setting in edso.toml independently. A setting that fails is reported, and the others are still
  * applied.
  */
+
 import { join } from "node:path";
 import { CLAIM_CODE_FILE_NAME } from "../../agent/config/stored/claimCodeFile.ts";
 import { showShortCode } from "../../agent/core/membership/shortCode.ts";
@@ -16,6 +17,7 @@ import { missingOverlay } from "./findPort.ts";
 import { createHousehold, type Household, type RunEdso, readHousehold, STATE, USER } from "./household.ts";
 import { refuseImagerSettings } from "./imagerFiles.ts";
 import { maskValue, overwrite } from "./maskValue.ts";
+import { applyRecordConsent } from "./recordConsent.ts";
 import type { Fault, Refusal } from "./refusal.ts";
 import { type Applied, SettingResults } from "./settingResults.ts";
 import {
@@ -74,6 +76,7 @@ export async function applyCard(root: string, edso: RunEdso): Promise<Report> {
   if (owner !== undefined && !isRefused) {
     if ((await applyCode(root, owner, wanted, work)) && wanted.code?.value != null)
       await maskSecret(root, file, "code", wanted.code.line, work);
+    await applyRecordConsent(root, owner, wanted.recordConsent, work);
     await work.guard(wanted.meters[0]?.line ?? null, "the household could not be set up", () =>
       applyHousehold(root, owner, edso, household, wanted, work),
     );

@@ -13,6 +13,7 @@ export const SETTINGS = {
   ssh: ["keys"],
   line: ["port", "board", "baud", "parity"],
   meter: ["role", "definition", "unit", "serial", "fuel"],
+  records: ["accept", "inquiry"],
   update: ["url"],
 } as const;
 
@@ -35,7 +36,14 @@ const TABLES = Object.keys(SETTINGS) as readonly Table[];
 /** Groups the entries by section. An empty value counts as not set. */
 export function sortEntries(entries: readonly Entry[]): SortedEntries {
   const refusals: Refusal[] = [];
-  const tables = { "": new Map(), wifi: new Map(), ssh: new Map(), line: new Map(), update: new Map() };
+  const tables = {
+    "": new Map(),
+    wifi: new Map(),
+    ssh: new Map(),
+    line: new Map(),
+    records: new Map(),
+    update: new Map(),
+  };
   const meters = new Map<number, Map<string, Entry>>();
   for (const entry of entries.filter(({ value }) => value !== "")) {
     const place = placeOf(entry);

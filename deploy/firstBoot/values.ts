@@ -9,6 +9,7 @@ import { isUnitOn, unitForm } from "../../agent/config/settings/lineSettings.ts"
 import { settingAt } from "../../agent/config/settings/schema.ts";
 import { nearest } from "../../agent/config/text/nearest.ts";
 import { FUELS, MEMBER_NAME, METER_ROLES, METER_SERIAL } from "../../agent/core/membership/enrolment.ts";
+import { RECORD_DAYS } from "../../agent/core/membership/recordTerms.ts";
 import { readShortCode, type ShortCode } from "../../agent/core/membership/shortCode.ts";
 import { BOARDS } from "../../firmware-config/boards.ts";
 import { countryMeant, isCountry } from "./country.ts";
@@ -271,4 +272,18 @@ function plain(text: string): string {
 
 function invalid(why: string, next: string): { readonly fault: Fault } {
   return { fault: { code: "CARD_VALUE", why, next } };
+}
+
+/** Validates a setting that is either yes or no. */
+export function yesOrNo(text: string): Validated<boolean> {
+  const answer = text.trim().toLowerCase();
+  if (answer === "yes" || answer === "no") return { value: answer === "yes" };
+  return { fault: { code: "CARD_VALUE", why: "it is neither yes nor no", next: 'write "yes" or "no"' } };
+}
+
+/** Validates how many days back a household lets the Regulator read. */
+export function inquiryDays(text: string): Validated<number> {
+  if (/^\d{1,3}$/.test(text) && Number(text) <= RECORD_DAYS) return { value: Number(text) };
+  const next = `write a number from 0 to ${RECORD_DAYS}, such as "30"`;
+  return { fault: { code: "CARD_VALUE", why: "it is not a valid number of days", next } };
 }

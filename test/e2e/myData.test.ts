@@ -6,7 +6,7 @@ import { choosePassword } from "../support/householdTour.ts";
 import { PHONE, pageFlaws } from "../support/pageFlaws.ts";
 import { householdIn, withPage } from "../support/pageWorld.ts";
 import { withCommands } from "../support/recordsCommands.ts";
-import { type RecordsStreet, withRecords } from "../support/recordsStreet.ts";
+import { idNamed, type RecordsStreet, withRecords } from "../support/recordsStreet.ts";
 import { until } from "../support/until.ts";
 
 const test = suite("My data");
@@ -15,8 +15,16 @@ const MARKUP = `<img src=x onerror=alert(1)>${"W".repeat(80)}`;
 async function answer(tab: Tab, records: RecordsStreet): Promise<void> {
   await tab.evaluate('location.hash = "#/now"');
   await tab.sees("Someone has requested access to your load profile");
+  await tab.evaluate('location.hash = "#/neighbours"');
+  await tab.sees("served first and curtailed last: dep2");
   await tab.press("My data");
-  for (const text of [MARKUP, "The Regulator has read", "a meter is doubted", "31 Dec 2025"])
+  for (const text of [
+    MARKUP,
+    "The Regulator has read",
+    "a meter is doubted",
+    "31 Dec 2025",
+    "Answered on 1 Jan 2026",
+  ])
     await tab.sees(text);
   assert.equal(await pageFlaws(tab), []);
   await tab.press("Grant access");
@@ -37,10 +45,14 @@ async function answer(tab: Tab, records: RecordsStreet): Promise<void> {
 
 test("shows who asks and who has read, and confirms, refuses and revokes", () =>
   withRecords({ gateways: 2, terms: { inquiryDays: 30 } }, (records) =>
-    withCommands(records, async (_, directory) => {
+    withCommands(records, async (run, directory) => {
       await records.verdict("dep2", records.request("adviser", { reason: MARKUP }));
       for (const name of ["seller", "regulator"]) await records.read(name, "dep2");
-      await records.pass(2);
+      await run(
+        `access request ${idNamed("dep1")} --keys regulator --genesis --from yesterday --reason doubt`,
+      );
+      await run("admin critical dep2 --admin-keys grid-admin --yes");
+      await records.pass(5);
       const household = householdIn(directory, { street: async () => records.street.context });
       const browser = await Chromium.start();
       await withPage({ directory, household }, async ({ url, ask }) => {

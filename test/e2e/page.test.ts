@@ -51,6 +51,7 @@ test("two homes with meters found a street, with no browser error and no request
             const { roster, genesis } = await streetAt(directory);
             const { currency, supplierPaidBy, week } = genesis.policies[0]?.policy.tariff ?? {};
             assert.equal([currency, supplierPaidBy, week], ["EUR", "street", [PRICES]]);
+            assert.equal(genesis.records, { keepers: null, copies: 3, inquiryDays: 0 });
             assert.equal(roster.members.map(({ name }) => name).sort(), ["haus-5", "haus-7"]);
           }
           const renewed = (await readFile(join(other.directory, "claim-code"), "utf8")).trim();
@@ -111,6 +112,11 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.press("Create a street");
   await founder.press("Yes, grid-connected");
   await founder.fill("Name of the street", "Lindenstraße");
+  await founder.choose("Should the street keep load profiles?", "30");
+  await founder.sees("can read the last 30 days of any home");
+  await founder.press("Continue");
+  await founder.sees("Enter all 66 characters");
+  await founder.choose("Should the street keep load profiles?", "Yes, encrypted");
   await founder.press("Continue");
   await founder.fill("Setup code of haus-7", code);
   await founder.press("Add");
@@ -130,6 +136,12 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.sees("€0.20/kWh");
   await founder.fill("Passphrase", PASSPHRASE);
   await founder.fill("Confirm passphrase", PASSPHRASE);
+  await founder.press("Create the street");
+  await founder.sees("Not every home has accepted");
+  assert.match(founder.faults.pop() ?? "", "status of 409");
+  await neighbour.sees("Up to 3 neighbours keep copies");
+  await neighbour.press("Accept for this home");
+  await neighbour.sees("Accepted.");
   await founder.press("Create the street");
   await founder.sees("Save the admin key now");
   // A user who reloads the page or loses the phone still gets the key.

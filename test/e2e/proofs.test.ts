@@ -61,6 +61,7 @@ async function followsNewBlocks(url: string, cwd: string): Promise<void> {
     401,
     "its key opens no block",
   );
+  assert.is((await fetch(new URL("/api/v1/pointers/1", url), { headers })).status, 200);
   const args = ["light", url, "--genesis", "genesis.cbor", "--dir", "light", "--key-file", "key"];
   const node = spawn(process.execPath, [PROGRAM, ...args], { cwd, stdio: ["ignore", "pipe", "inherit"] });
   const [heads, ended] = [[] as Buffer[], once(node, "exit")];

@@ -109,6 +109,7 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     tariff: () => agent.money.tariff(),
     accounts: () => agent.money.accounts(),
     headers: never,
+    pointers: never,
     probeHardware: never,
     buildUpload: never,
     takeAnswer: never,

@@ -199,6 +199,7 @@ function fakeDependencies(): Omit<MeterDependencies, "terminal" | "loadVerify" |
         blocks: unreachable,
         frames: unreachable,
         headers: unreachable,
+        pointers: unreachable,
         stateAfter: unreachable,
         changeAbove: unreachable,
         volumes: unreachable,

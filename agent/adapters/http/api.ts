@@ -1,4 +1,5 @@
 /** The routes of the local API. Errors are returned as JSON with a stable error code. */
+
 import type { RequestListener } from "node:http";
 import { getRequestListener } from "@hono/node-server";
 import { type Context, Hono } from "hono";
@@ -24,6 +25,7 @@ import type { Expose } from "../../ports/metrics.ts";
 import type { CommitFeed } from "./commitFeed.ts";
 import { headersFrom } from "./headersFrom.ts";
 import { loanRoute } from "./lineLoans.ts";
+import { pointersFrom } from "./pointersFrom.ts";
 import { accepted, type Refused, RefusedCall, refuse, serveCall } from "./serveCall.ts";
 
 /** Dependencies of the routes. */
@@ -72,6 +74,7 @@ export function createApi(modules: ApiModules): Hono {
   serveSurplus(api, view);
   serveVotes(api, view.votes);
   serveCall(api, ENDPOINTS.headers, (from) => headersFrom(view, from));
+  serveCall(api, ENDPOINTS.pointers, (from) => pointersFrom(view, from));
   api.on(STREAMS.commits.method, STREAMS.commits.path, commitsRoute(modules));
   api.on(STREAMS.lineLoan.method, STREAMS.lineLoan.path, loanRoute(modules));
   api.notFound((context) =>

@@ -107,6 +107,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.street-neighbour/1": street.confirmedView,
   "edso.street-neighbours/1": street.neighboursView,
   "edso.street-report/1": market.streetReportView,
+  "edso.street-terms/1": street.termsView,
   "edso.street/1": street.createdStreetView,
   "edso.successor-key/1": admin.successorKeyView,
   "edso.supplier-key/1": admin.supplierKeyView,

@@ -48,7 +48,12 @@ export const provenView = z.object({
   untradedWh: z.int().describe("Energy in the readings that no trade in the proof accounts for."),
 });
 
-export const lightView = z.object({ schema: z.literal("edso.light/1"), height: z.int(), blockHash: hash });
+export const lightView = z.object({
+  schema: z.literal("edso.light/1"),
+  height: z.int(),
+  blockHash: hash,
+  pointersHeight: z.int().describe("The last block that was searched for pointers to records."),
+});
 
 export const ocmfView = z.object({
   schema: z.literal("edso.ocmf/1"),

@@ -1,6 +1,8 @@
 /** Schemas for the --json output of `edso street`. */
+
 import * as z from "zod";
 import { GRID_MODES } from "../../core/membership/genesis.ts";
+import { recordOfferView } from "../streetInfo.ts";
 
 const neighbour = z.object({
   name: z.string(),
@@ -11,11 +13,26 @@ const neighbour = z.object({
 const unnamed = z.object({ schema: z.literal("edso.street-code/1") });
 const named = unnamed.extend({ name: z.string(), member: z.string(), code: z.string() });
 
+const offered = recordOfferView
+  .extend({ isAccepted: z.boolean() })
+  .optional()
+  .describe("The terms for records that a street has shown to this home.");
+
+/** The output of `edso street terms`. */
+export const termsView = z.object({
+  schema: z.literal("edso.street-terms/1"),
+  source: z.enum(["genesis", "ledger", "offer", "none"]),
+  records: recordOfferView
+    .nullable()
+    .describe("Null if the street keeps no records, or none has made an offer."),
+  isAccepted: z.boolean().optional().describe("Present only for an offer."),
+});
+
 /** The output of `edso street code`. */
 export const codeView = z.discriminatedUnion("kind", [
   unnamed.extend({ kind: z.literal("new"), code: z.string() }),
-  named.extend({ kind: z.literal("waiting") }),
-  named.extend({ kind: z.literal("confirmed"), microgridId: z.string(), founder: z.string() }),
+  named.extend({ kind: z.literal("waiting"), offered }),
+  named.extend({ kind: z.literal("confirmed"), microgridId: z.string(), founder: z.string(), offered }),
   named.extend({ kind: z.literal("member"), microgridId: z.string(), members: z.array(z.string()) }),
 ]);
 

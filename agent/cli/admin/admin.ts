@@ -1,8 +1,10 @@
 /** `edso admin`: the GridAdmin's commands. Most of them sign and submit a transaction. */
+
 import { Command } from "commander";
 import type { CliDependencies } from "../dependencies.ts";
 import { closeGapCommand } from "./closeGap.ts";
 import { majorityCommand, stopCommand } from "./council.ts";
+import { criticalCommands } from "./critical.ts";
 import { genesisCommand } from "./genesis.ts";
 import { instructionCommand } from "./instruction.ts";
 import { deployCommand, issueCommand } from "./money.ts";
@@ -28,6 +30,7 @@ export function adminCommand(dependencies: CliDependencies): Command {
     reinstateCommand(dependencies),
     majorityCommand(dependencies),
     stopCommand(dependencies),
+    ...criticalCommands(dependencies),
     deployCommand(dependencies),
     instructionCommand(dependencies),
     issueCommand(dependencies),

@@ -1,4 +1,5 @@
 /** `edso admin genesis`: validates the enrolments of a new street and signs its genesis. */
+
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
@@ -20,6 +21,7 @@ import {
   INTERVAL_RANGE_MS,
 } from "../../core/membership/genesis.ts";
 import { readGenesis } from "../../core/membership/readGenesis.ts";
+import { recordOfferLines, recordOfferOf } from "../../core/membership/recordOffer.ts";
 import { intervalAt, laterInterval } from "../../core/metering/interval.ts";
 import { termsText } from "../../core/records/act.ts";
 import { PUBLIC_KEY_HEX } from "../../core/signature.ts";
@@ -40,7 +42,7 @@ import { hasPriceOptions, type PriceFlags, withPriceOptions } from "../tariff/pr
 import { writeNewFile } from "../terminal/files.ts";
 import { textTable, wrapped } from "../terminal/text.ts";
 import { AT_NIGHT, askMode } from "./gridMode.ts";
-import { type RecordTermsFlags, recordsInGenesis, withRecordTerms } from "./recordTerms.ts";
+import { RECORDS_OPTION, type RecordTermsFlags, recordsInGenesis, withRecordTerms } from "./recordTerms.ts";
 
 export const SEED_BYTES = 32;
 const MAX_TERM = 1_000_000_000;
@@ -65,9 +67,7 @@ type GenesisFlags = RecordTermsFlags &
   };
 
 export function genesisCommand(dependencies: CliDependencies): Command {
-  const genesis = withRecordTerms(
-    new Command("genesis").option("--records", "let every member store encrypted load profiles"),
-  )
+  const genesis = withRecordTerms(new Command("genesis").option(...RECORDS_OPTION))
     .description("create a street's genesis from its members' enrolments")
     .argument("<enrolments...>", "enrolment.cbor of every member")
     .requiredOption("--out <file>", "genesis file to write")
@@ -270,7 +270,7 @@ function printGenesis(
   const summary = [
     `street     ${body.microgridId}, ${body.mode}, ${body.members.length} ${body.members.length === 1 ? "member" : "members"}, intervals of ${body.intervalMs / 1000} s from ${body.firstInterval}`,
     `${body.mode.padEnd(10)} ${AT_NIGHT[body.mode]}`,
-    ...(body.records ? [`records    ${termsText(body.records)}`] : []),
+    ...recordsLines(body),
     `GridAdmin  ${gridAdmin}`,
     ...(body.constitution ? [`voting     ${constitutionText(body.constitution)}`] : []),
     ...prices,
@@ -280,6 +280,11 @@ function printGenesis(
     "",
   ].join("\n");
   terminal.out(`${table.join("\n")}\n\n${wrapped(summary, terminal.columns)}`);
+}
+
+function recordsLines({ records, regulatorKey }: GenesisBody): readonly string[] {
+  if (records === undefined) return [];
+  return [`records    ${termsText(records)}`, ...recordOfferLines(recordOfferOf(records, regulatorKey))];
 }
 
 function membersOf(body: GenesisBody) {

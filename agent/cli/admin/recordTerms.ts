@@ -5,7 +5,13 @@
 import { Command } from "commander";
 import { INQUIRY_NOTICE_DAYS } from "../../core/ledger/transactions/applyRecords.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
-import { MAX_COPIES, MAX_KEEPERS, RECORD_DAYS, type RecordTerms } from "../../core/membership/recordTerms.ts";
+import {
+  DEFAULT_COPIES,
+  MAX_COPIES,
+  MAX_KEEPERS,
+  RECORD_DAYS,
+  type RecordTerms,
+} from "../../core/membership/recordTerms.ts";
 import { termsText } from "../../core/records/act.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { usageError } from "../failures/cliError.ts";
@@ -13,7 +19,12 @@ import { hasOneKey } from "../options/authority.ts";
 import { wholeNumber } from "../options/values.ts";
 import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
 
-const DEFAULT_COPIES = "3";
+/** The option that enables records in a new street. */
+export const RECORDS_OPTION = ["--records", "let every member store encrypted load profiles"] as const;
+
+/** What a command that creates a street says if no option about records was given. */
+export const NO_RECORDS =
+  "Each home's load profile stays on its own gateway. `edso admin records` can later let the neighbours keep encrypted copies, and give a separate Regulator a right of inquiry.";
 
 /** Options that {@link withRecordTerms} adds. */
 export type RecordTermsFlags = { readonly copies?: string; readonly inquiryDays?: string };
@@ -87,7 +98,7 @@ function termsOf(
     );
   return {
     keepers,
-    copies: wholeNumber("--copies", flags.copies ?? DEFAULT_COPIES, 0, MAX_COPIES),
+    copies: wholeNumber("--copies", flags.copies ?? `${DEFAULT_COPIES}`, 0, MAX_COPIES),
     inquiryDays,
   };
 }

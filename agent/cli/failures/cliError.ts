@@ -47,6 +47,7 @@ export type CliErrorCode =
   | "LIGHT_DAMAGED"
   | "LIGHT_FORKED"
   | "LIGHT_NO_BLOCK"
+  | "LIGHT_NO_RECORD"
   | "LIGHT_REFUSED"
   | "LIGHT_UNANSWERED"
   | "GENESIS_REFUSED"

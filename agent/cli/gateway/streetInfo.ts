@@ -34,6 +34,9 @@ function streetInfoText(streetInfo: StreetInfoView, hasColour: boolean): string 
     ...protocolVersionLines(streetInfo.rules, hasColour),
     ...keyLines("GridAdmin", streetInfo.gridAdmin),
     ...keyLines("Regulator", streetInfo.regulator),
+    ...(streetInfo.critical
+      ? [`  critical     ${streetInfo.critical.join(", ")}: served first and curtailed last`]
+      : []),
     "",
     ...textTable(["member", "address", "voter", "supports protocol"], rows),
     ...(ending === undefined ? [] : [`each full address ends with ${ending}`]),

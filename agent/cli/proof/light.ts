@@ -1,12 +1,13 @@
 /**
- * `edso light`: follows a street's headers and certificates, which it downloads from a gateway that it need
- * not trust.
+ * `edso light`: follows a street's headers, certificates and pointers to records, which it downloads from a
+ * gateway that it need not trust.
  */
 
 import { Command } from "commander";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { type CertifiedHeader, MAX_RUN_BYTES, readHeaderRun } from "../../core/ledger/proofs/headerRun.ts";
+import { MAX_POINTER_RUN_BYTES, readPointerRun } from "../../core/ledger/proofs/recordPointers.ts";
 import { type Refusal, reject } from "../../core/verdict.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { decodeText } from "../../files/textEncoding.ts";
@@ -15,6 +16,7 @@ import { CliError, usageError } from "../failures/cliError.ts";
 import { explain, explanationText } from "../failures/failures.ts";
 import { pause, untilInterrupted } from "../terminal/terminal.ts";
 import { LightNode } from "./lightNode.ts";
+import { LightPointers } from "./lightPointers.ts";
 
 type Flags = {
   readonly genesis: string;
@@ -25,14 +27,15 @@ type Flags = {
 };
 
 /**
- * Requests a route and returns the CBOR in one field of the response, or null at the end of the membership
- * history.
+ * Requests a route and returns the CBOR in one field of the response. Returns null at the end of the
+ * membership history, and if the gateway does not serve pointers.
  */
 type Ask = (route: string, field: string) => Promise<Uint8Array | null>;
 
 const ANSWER_LIMIT_MS = 30_000;
 /** Allows for Base64 encoding and the JSON around it. */
-const MAX_ANSWER_BYTES = 2 * MAX_RUN_BYTES;
+const MAX_ANSWER_BYTES = 2 * Math.max(MAX_RUN_BYTES, MAX_POINTER_RUN_BYTES);
+const UNKNOWN_ROUTE = [401, 403, 404];
 const MAX_KEY_BYTES = 1_024;
 /** The web UI serves at most 60 requests per second. */
 const BETWEEN_REQUESTS_MS = 17;
@@ -64,13 +67,22 @@ async function follow(
   const context = await readGenesisFile(flags.genesis, verify);
   const ask = requester(url, await keyHeaders(flags.keyFile), signal);
   const node = await LightNode.open(flags.dir, context);
+  const pointers = await LightPointers.open(flags.dir, node);
+  const note = notesOnce(terminal, flags);
   for (let printedHeight = -1; !signal.aborted; printedHeight = node.height) {
-    await catchUp(node, ask).catch((error: unknown) => {
-      const isTransient = isAgentError(error) && error.code === "LIGHT_UNANSWERED";
-      if (!isTransient || flags.once === true) throw error;
-      if (!signal.aborted) terminal.error(explanationText(explain(error)));
-    });
-    const head = { schema: "edso.light/1", height: node.height, blockHash: node.head };
+    await catchUp(node, ask)
+      .then(() => followPointers(node, pointers, ask, note))
+      .catch((error: unknown) => {
+        const isTransient = isAgentError(error) && error.code === "LIGHT_UNANSWERED";
+        if (!isTransient || flags.once === true) throw error;
+        if (!signal.aborted) terminal.error(explanationText(explain(error)));
+      });
+    const head = {
+      schema: "edso.light/1",
+      height: node.height,
+      blockHash: node.head,
+      pointersHeight: pointers.height,
+    };
     if (node.height > printedHeight)
       terminal.out(
         flags.json === true ? `${JSON.stringify(head)}\n` : `block ${node.height}  ${node.head}\n`,
@@ -97,6 +109,38 @@ async function catchUp(node: LightNode, ask: Ask): Promise<void> {
     await followRosterHistory(node, ask, run.value.at(-1)?.header.height ?? 0);
     await take(run.value);
   }
+}
+
+/** Downloads the pointers of the blocks whose headers the light node has. */
+async function followPointers(
+  node: LightNode,
+  pointers: LightPointers,
+  ask: Ask,
+  note: (text: string) => void,
+): Promise<void> {
+  for (let reached = -1; pointers.height > reached && pointers.height < node.height; ) {
+    reached = pointers.height;
+    const encoded = await ask(`pointers/${reached + 1}`, "cbor");
+    if (encoded === null)
+      return note("this gateway serves no pointers to records; they are fetched once it is updated");
+    const run = readPointerRun(encoded);
+    if (run.kind !== "accept") throw refused(run);
+    const { first } = run.value;
+    if (first > reached + 1 && (await node.headerAt(Math.min(first - 1, node.height))) !== null)
+      note(`this gateway has pruned the blocks before ${first}, so their pointers and erasures are missing`);
+    const refusal = await pointers.add(run.value);
+    if (refusal !== null) throw refused(refusal);
+  }
+  await pointers.prune();
+}
+
+/** Returns a function that prints each remark once on standard error, unless the output is JSON. */
+function notesOnce(terminal: CliDependencies["terminal"], { json }: Flags): (text: string) => void {
+  let last = "";
+  return (text) => {
+    if (text !== last && json !== true) terminal.error(`edso: ${text}\n`);
+    last = text;
+  };
 }
 
 async function followRosterHistory(node: LightNode, ask: Ask, until: number): Promise<void> {
@@ -136,6 +180,8 @@ function requester(url: string, headers: Record<string, string>, interrupted: Ab
       const answer = await fetch(new URL(`/api/v1/${route}`, url), { headers, signal, redirect: "error" });
       const body = JSON.parse(await boundedText(answer));
       if (body.code === "API_NO_SUCH_CHANGE") return null;
+      // An older release does not know this route, and does not let a light node's key open it.
+      if (route.startsWith("pointers/") && UNKNOWN_ROUTE.includes(answer.status)) return null;
       if (typeof body[field] !== "string")
         throw new Error(`HTTP ${answer.status} ${String(body.code).slice(0, 64)}`);
       return Uint8Array.from(Buffer.from(body[field], "base64"));

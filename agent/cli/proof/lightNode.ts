@@ -8,7 +8,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { type Hash, ZERO_HASH } from "../../core/hash.ts";
-import { blockHash } from "../../core/ledger/blocks/block.ts";
+import { type BlockHeader, blockHash } from "../../core/ledger/blocks/block.ts";
 import type { KnownVoters } from "../../core/ledger/chain/knownVoters.ts";
 import {
   MAX_ROSTER_HISTORY_ENTRY_BYTES,
@@ -23,12 +23,15 @@ import {
 } from "../../core/ledger/proofs/headerRun.ts";
 import {
   certificateOf,
+  contextFromRosters,
   epochEndAt,
   rosterAfterEntry,
   validateDecision,
   validateEpoch,
 } from "../../core/ledger/proofs/knownRosters.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { settledSeconds } from "../../core/records/register.ts";
 import { accept, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import { replaceDurably } from "../../files/durableFile.ts";
 import { readInputFile } from "../../files/inputFile.ts";
@@ -77,6 +80,20 @@ export class LightNode {
   get head(): Hash {
     const last = this.#run.at(-1);
     return last === undefined ? ZERO_HASH : blockHash(last.header);
+  }
+
+  /** The end of the newest block's last interval in Unix seconds, or 0 if there is no header yet. */
+  get ledgerSeconds(): number {
+    return settledSeconds(this.#context.genesis, { nextInterval: (this.#run.at(-1)?.header.to ?? -1) + 1 });
+  }
+
+  /** Returns true for a key that is in the roster of the newest block. */
+  isMember(id: MemberId): boolean {
+    const last = this.#run.at(-1);
+    return (
+      last !== undefined &&
+      contextFromRosters(this.#context, this.#rosters, last.header.height).roster.byId.has(id)
+    );
   }
 
   /** The height of the newest known membership change. */
@@ -142,6 +159,19 @@ export class LightNode {
     if (seen !== claimed) throw new CliError("LIGHT_FORKED", { height: at, seen, claimed });
   }
 
+  /** Returns the stored header of a height after verifying it again, or null if there is none. */
+  async headerAt(at: number): Promise<BlockHeader | null> {
+    const run = runOf(at) >= runOf(this.height) ? this.#run : await this.#runAt(runOf(at));
+    const found = run.find(({ header }) => header.height === at);
+    if (found === undefined) return null;
+    this.#valueOrThrow(
+      validateDecision(this.#context, this.#rosters, found.header, found.certificate),
+      runOf(at),
+      "headers",
+    );
+    return found.header;
+  }
+
   /**
    * Throws if a header conflicts with the stored chain. The conflicting header is saved, because together
    * with the stored one it proves who signed both histories.
@@ -157,15 +187,8 @@ export class LightNode {
   }
 
   async #hashAt(at: number): Promise<Hash | null> {
-    const run = runOf(at) >= runOf(this.height) ? this.#run : await this.#runAt(runOf(at));
-    const found = run.find(({ header }) => header.height === at);
-    if (found === undefined) return null;
-    this.#valueOrThrow(
-      validateDecision(this.#context, this.#rosters, found.header, found.certificate),
-      runOf(at),
-      "headers",
-    );
-    return blockHash(found.header);
+    const header = await this.headerAt(at);
+    return header && blockHash(header);
   }
 
   async #runAt(at: number): Promise<readonly CertifiedHeader[]> {

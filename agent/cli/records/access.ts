@@ -18,6 +18,7 @@ import {
 import { print } from "../terminal/print.ts";
 import { type DayFlags, dayOption, dayRangeOption, dayRangeText, instantText, withDays } from "./days.ts";
 import { downloadRecords } from "./download.ts";
+import { inquiriesCommand } from "./inquiries.ts";
 import { keysOption, type ReaderFlags, readerContextOf, withReaderOptions } from "./readerContext.ts";
 import { accessText, allowedText, auditText, recordEntryView } from "./recordsText.ts";
 import { sendOrder } from "./sendOrder.ts";
@@ -66,6 +67,7 @@ export function accessCommand(dependencies: CliDependencies): Command {
       ),
     )
     .addCommand(showing("audit", "list past requests for your records and their outcomes", auditText))
+    .addCommand(inquiriesCommand(dependencies))
     .addCommand(requestCommand(dependencies))
     .addCommand(keyCommand(dependencies));
 }
@@ -98,13 +100,20 @@ function granting(kind: "grant" | "confirm", description: string, dependencies: 
 function requestCommand(dependencies: CliDependencies): Command {
   return withReaderOptions(new Command("request"), "request access to another household's records").action(
     async (owner: string | undefined, flags: ReaderFlags) =>
-      downloadRecords(await readerContextOf(owner, flags, dependencies), async ({ rule, keyEnvelopes }) =>
-        print(
-          flags,
-          dependencies,
-          { schema: "edso.access-allowed/1", rule, records: keyEnvelopes.map(recordEntryView) },
-          allowedText,
-        ),
+      downloadRecords(
+        await readerContextOf(owner, flags, dependencies),
+        async ({ rule, inquiryRefusal, keyEnvelopes }) =>
+          print(
+            flags,
+            dependencies,
+            {
+              schema: "edso.access-allowed/1",
+              rule,
+              inquiryRefusal,
+              records: keyEnvelopes.map(recordEntryView),
+            },
+            allowedText,
+          ),
       ),
   );
 }

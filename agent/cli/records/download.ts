@@ -2,6 +2,7 @@
  * Downloads records over one connection to a gateway. The gateway is not trusted, so every key envelope and
  * every block is checked here.
  */
+
 import { randomBytes } from "node:crypto";
 import type { Hash } from "../../core/hash.ts";
 import type { AccessRule } from "../../core/records/decision.ts";
@@ -22,10 +23,13 @@ import { REQUEST_NONCE_BYTES, requestSignBytes } from "../../core/records/reques
 import { covers } from "../../core/records/timeRange.ts";
 import type { ReaderConnection } from "../../ports/records.ts";
 import type { ReaderContext } from "./readerContext.ts";
+import { recordInquiry } from "./recordInquiry.ts";
 
 /** The result of a request that was allowed. */
 export type AllowedRecords = {
   readonly rule: AccessRule;
+  /** Set if the request is an inquiry, and the gateway refused to put it on the ledger. */
+  readonly inquiryRefusal?: string;
   /** The key envelopes of the records, oldest first. */
   readonly keyEnvelopes: readonly KeyEnvelope[];
   /** Downloads the block of a record. Returns an empty block if it is unavailable. */
@@ -45,8 +49,15 @@ export async function downloadRecords(
   const connection = await readerContext.connect();
   try {
     const client = new RecordsClient(readerContext, connection);
-    await use({ ...(await client.list()), blockOf: (keyEnvelope) => client.block(keyEnvelope) });
-    throwIfUnavailable(client.lacking);
+    const listed = await client.list();
+    const refusal = listed.rule === "inquiry" ? await recordInquiry(readerContext, connection) : null;
+    await use({
+      ...listed,
+      ...(refusal !== null && { inquiryRefusal: refusal }),
+      blockOf: (keyEnvelope) => client.block(keyEnvelope),
+    });
+    const isPointedMissing = readerContext.digest !== null && listed.keyEnvelopes.length === 0;
+    throwIfUnavailable(isPointedMissing ? 1 : client.lacking);
   } finally {
     await connection.end();
   }
@@ -61,8 +72,14 @@ export function throwIfUnavailable(records: number): void {
     });
 }
 
-/** Throws RecordsError `RECORD_FORGED` unless the requested owner signed the key envelope for this street. */
-export function throwIfForged({ asked, street }: ReaderContext, keyEnvelope: KeyEnvelope): void {
+/**
+ * Throws RecordsError `RECORD_FORGED` unless the requested owner signed the key envelope for this street, and
+ * `RECORD_WRONG_CID` if a light node has a pointer to another record for these days.
+ */
+export function throwIfForged({ asked, street, digest }: ReaderContext, keyEnvelope: KeyEnvelope): void {
+  const { entry } = keyEnvelope.body;
+  if (digest !== null && entry.digest !== digest && covers(asked.span, entry.span))
+    throw new RecordsError("RECORD_WRONG_CID", { cid: `${cidOf(entry.digest)}` });
   if (!isKeyEnvelopeOf(asked.owner, keyEnvelope, street))
     throw new RecordsError("RECORD_FORGED", {
       why: `expected records of ${asked.owner} in this street, but received one that names ${keyEnvelopeOwner(keyEnvelope)}`,

@@ -2,10 +2,13 @@
  * Works out from the options who reads whose records, and how to connect. On a gateway the reader uses the
  * agent's socket. On another computer it needs keys and the genesis, and uses the network.
  */
+
 import { join } from "node:path";
 import type { Command } from "commander";
 import { DIAL_FORM, isDialAddress, isRelayAddress, RELAY_FORM } from "../../config/settings/multiaddress.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
+import type { Hash } from "../../core/hash.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import {
   gridAdminIdOf,
   isMemberId,
@@ -18,7 +21,7 @@ import { gatewaysOf, type Roster } from "../../core/membership/roster.ts";
 import type { Street } from "../../core/records/keyEnvelope.ts";
 import { readerOf } from "../../core/records/reader.ts";
 import { type AccessRequest, REASON } from "../../core/records/request.ts";
-import { LATEST_SECONDS } from "../../core/records/timeRange.ts";
+import { LATEST_SECONDS, type TimeRange } from "../../core/records/timeRange.ts";
 import type { ReaderConnection, ReaderTools } from "../../ports/records.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { KEYS_DIRECTORY } from "../backup/contents.ts";
@@ -33,6 +36,7 @@ import {
 } from "../options/gatewayOption.ts";
 import { collect } from "../options/values.ts";
 import { type DayFlags, dayRangeOption, withDays } from "./days.ts";
+import { pointerTo } from "./find.ts";
 
 /** A long timeout, because the gateway may have to ask several holders in turn. */
 const REQUEST_TIMEOUT_MS = 120_000;
@@ -43,6 +47,7 @@ export type ReaderFlags = AgentFlags &
     readonly keys?: string;
     readonly genesis?: string;
     readonly reason?: string;
+    readonly light?: string;
     readonly via?: readonly string[];
     readonly relay?: readonly string[];
   };
@@ -54,17 +59,30 @@ export type ReaderContext = {
   readonly identity: Identity;
   readonly secret: Uint8Array;
   readonly asked: Omit<AccessRequest, "atSeconds" | "nonce">;
+  /** The hash that the ledger has for the one requested record, if a light node was used. */
+  readonly digest: Hash | null;
+  /** Prints a remark on standard error, unless the output is JSON. */
+  readonly note: (text: string) => void;
   /** Opens a connection, which the caller must close. */
   readonly connect: () => Promise<ReaderConnection>;
 };
 
 export function withReaderOptions(command: Command, description: string): Command {
-  return withDays(withAgentOptions(command, description))
+  return withConnectionOptions(withDays(withAgentOptions(command, description)))
     .argument(
       "[owner]",
       "owner's address, or its name when run on a gateway (default: this household, and all days unless --from is given)",
     )
     .option("--reason <text>", "why you need the records; the owner sees this")
+    .option(
+      "--light <dir>",
+      "a light node's directory; give a CID from `edso records find` instead of the owner",
+    );
+}
+
+/** Adds the options that select the reader's keys and the gateways to ask. */
+export function withConnectionOptions(command: Command): Command {
+  return command
     .option("--keys <dir>", "directory with the reader's keys (default: the gateway's keys)")
     .option("--genesis <file>", "the street's genesis file, to connect to its gateways from another computer")
     .option("--via <multiaddr>", "with --genesis: current address of a gateway; may be repeated", collect)
@@ -84,19 +102,23 @@ export async function readerContextOf(
 ): Promise<ReaderContext> {
   validateFlags(flags);
   const { verify } = dependencies;
-  const mayBeAll = (named === undefined || flags.car !== undefined) && (flags.from ?? flags.to) === undefined;
-  const span = mayBeAll ? { from: 0, to: LATEST_SECONDS } : dayRangeOption(flags);
+  const days = flags.light === undefined ? daysOf(named, flags) : null;
   const tools = await dependencies.readerTools();
   const keys = keysOption(flags, dependencies);
   const identity = await dependencies.loadIdentity(keys);
-  const { genesis, roster } = await readGenesisFile(
-    flags.genesis ?? placesOf(flags, dependencies).genesisFile,
-    verify,
-  );
-  const owner =
-    named === undefined
-      ? memberIdOf(identity.publicKey)
-      : await ownerOf(shortName(named, genesis), flags, dependencies);
+  const context = await readGenesisFile(flags.genesis ?? placesOf(flags, dependencies).genesisFile, verify);
+  const { genesis, roster } = context;
+  const { owner, span, digest } =
+    days === null
+      ? await pointedRecord(named, flags, context)
+      : {
+          owner:
+            named === undefined
+              ? memberIdOf(identity.publicKey)
+              : await ownerOf(shortName(named, genesis), flags, dependencies),
+          span: days,
+          digest: null,
+        };
   const address = {
     owner,
     microgridId: genesis.microgridId,
@@ -109,6 +131,8 @@ export async function readerContextOf(
     identity,
     secret: await tools.recordsSecret(keys),
     asked: { ...address, reader: readerOf(identity), span, reason: flags.reason ?? "" },
+    digest,
+    note: (text) => void (flags.json === true || dependencies.terminal.error(`edso: ${text}\n`)),
     connect: async () =>
       flags.genesis === undefined
         ? localConnection(flags, dependencies)
@@ -142,6 +166,24 @@ function validateFlags({ reason = "", genesis, via = [], relay = [] }: ReaderFla
   if (!via.every(isDialAddress)) throw usageError("--via is not a valid address", `use ${DIAL_FORM}`);
   if (!relay.every(isRelayAddress))
     throw usageError("--relay is not a valid relay address", `use ${RELAY_FORM}`);
+}
+
+function daysOf(named: string | undefined, flags: ReaderFlags & { readonly car?: string }): TimeRange {
+  const mayBeAll = (named === undefined || flags.car !== undefined) && (flags.from ?? flags.to) === undefined;
+  return mayBeAll ? { from: 0, to: LATEST_SECONDS } : dayRangeOption(flags);
+}
+
+function pointedRecord(
+  cid: string | undefined,
+  { light = "", from, to }: ReaderFlags,
+  context: LedgerContext,
+) {
+  if (cid === undefined || (from ?? to) !== undefined)
+    throw usageError(
+      "--light needs a CID, which determines the owner and the days",
+      "give one CID from `edso records find`, and leave out --from and --to",
+    );
+  return pointerTo(cid, light, context);
 }
 
 async function ownerOf(named: string, flags: ReaderFlags, dependencies: CliDependencies): Promise<MemberId> {

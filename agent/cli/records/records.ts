@@ -11,6 +11,7 @@ import { print } from "../terminal/print.ts";
 import { exportCommand, importCommand } from "./carCommands.ts";
 import { type DayFlags, dayRangeOption, dayRangeText, withDays } from "./days.ts";
 import { fetchCommand } from "./fetch.ts";
+import { findCommand } from "./find.ts";
 import { erasuresText, recordsText } from "./recordsText.ts";
 import { sendOrder } from "./sendOrder.ts";
 
@@ -22,6 +23,7 @@ export function recordsCommand(dependencies: CliDependencies): Command {
         async (flags: AgentFlags) => print(flags, dependencies, await fetchView(flags), recordsText),
       ),
     )
+    .addCommand(findCommand(dependencies))
     .addCommand(fetchCommand(dependencies))
     .addCommand(
       withAgentOptions(

@@ -1,5 +1,5 @@
 /** Formats records, grants and access decisions as text. All times are in UTC. */
-import type { AccessView, ReaderView, RecordsView } from "../../api/records.ts";
+import type { AccessView, InquiryView, ReaderView, RecordsView } from "../../api/records.ts";
 import { termsText } from "../../core/records/act.ts";
 import { cidOf } from "../../core/records/entry.ts";
 import type { KeyEnvelope } from "../../core/records/keyEnvelope.ts";
@@ -119,6 +119,40 @@ export function auditText({ audit, inquiries, unlisted }: AccessView): string {
       inquiries.map(requestRow),
     ),
   ]);
+}
+
+export function pointersText({
+  height,
+  records,
+}: {
+  readonly height: number;
+  readonly records: readonly (ReturnType<typeof recordEntryView> & { readonly owner: string })[];
+}): string {
+  const rows = records.map(({ owner, span, cid }) => [owner, dayRangeText(span), cid]);
+  return linesText([
+    `as of block ${height}`,
+    ...tableOr("no records found", ["owner", "day (UTC)", "CID"], rows),
+    ...(rows.length === 0 ? [] : ["next: `edso records fetch CID --light DIR --genesis FILE --keys DIR`"]),
+  ]);
+}
+
+export function inquiriesText({ inquiries }: { readonly inquiries: readonly InquiryView[] }): string {
+  const rows = inquiries.map((one) => [
+    instantText(one.atSeconds),
+    one.owner,
+    dayRangeText(one.span),
+    inquiryStateText(one),
+  ]);
+  return linesText(
+    tableOr("no inquiries on the ledger", ["asked (UTC)", "household", "days", "state"], rows).slice(1),
+  );
+}
+
+function inquiryStateText({ state, dueSeconds, answer }: InquiryView): string {
+  if (answer === null)
+    return `${state} ${state === "waiting" ? "until" : "since"} ${instantText(dueSeconds)}`;
+  const late = answer.atSeconds > dueSeconds ? " late" : "";
+  return `answered${late} ${instantText(answer.atSeconds)}; records: ${answer.records}`;
 }
 
 function termsLine(terms: RecordsView["terms"]): string {

@@ -2,6 +2,7 @@
  * `edso street admit`: adds a home to a running street by its setup code. The GridAdmin's key is decrypted
  * only while the command runs.
  */
+
 import { Command } from "commander";
 import { readInputFile } from "../../files/inputFile.ts";
 import type { Neighbour } from "../../ports/founding.ts";
@@ -9,15 +10,17 @@ import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../bac
 import { MAX_SEALED_BYTES } from "../backup/sealedFile.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { print } from "../terminal/print.ts";
+import { ASK_TERMS_OPTION } from "./terms.ts";
 import { type StreetFlags, withFounding, withStreetCommandOptions } from "./withFounding.ts";
 
-type Flags = StreetFlags & PassphraseFlags & { readonly adminKey: string };
+type Flags = StreetFlags & PassphraseFlags & { readonly adminKey: string; readonly askTerms?: boolean };
 
 export function admitCommand(dependencies: BaseDependencies): Command {
   return withStreetCommandOptions(new Command("admit"), "add a home to this gateway's running street")
     .argument("<name>", "name from `edso street find`, or the gateway's address")
     .argument("<code>", "setup code of the new gateway")
     .requiredOption("--admin-key <file>", "the GridAdmin's key file from `edso street create`")
+    .option(...ASK_TERMS_OPTION)
     .option(...PASSPHRASE_OPTION)
     .action((name: string, code: string, flags: Flags) => admit(name, code, flags, dependencies));
 }
@@ -31,7 +34,7 @@ async function admit(
   const sealed = await readInputFile(flags.adminKey, MAX_SEALED_BYTES);
   const passphrase = await givenPassphrase(flags, dependencies.terminal, "the GridAdmin's key");
   const neighbour = await withFounding(flags, dependencies, (founding) =>
-    founding.admit(name, code, sealed, passphrase),
+    founding.admit(name, code, sealed, passphrase, flags.askTerms ?? dependencies.terminal.isAttended),
   );
   print(flags, dependencies, { schema: "edso.street-neighbour/1", ...neighbour }, () =>
     admittedText(neighbour),

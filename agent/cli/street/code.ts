@@ -36,7 +36,12 @@ async function printCode(flags: CodeFlags, dependencies: BaseDependencies): Prom
   if (flags.welcome !== true) {
     // Only the service's port is known here.
     const known = directory === SERVICE_PAGE.dataDirectory ? urls : [];
-    print(flags, dependencies, { schema: "edso.street-code/1", ...own }, () => codeText(own, known));
+    print(
+      flags,
+      dependencies,
+      { schema: "edso.street-code/1", ...own },
+      () => codeText(own, known) + offerText(own),
+    );
   } else if (own.kind !== "member")
     terminal.out(welcomeText(urls, terminal.isTerminal ? own.code : "run `sudo edso street code`"));
 }
@@ -63,6 +68,13 @@ async function ownCode(directory: string, dependencies: BaseDependencies): Promi
     throw new CliError("CLI_FILE_UNWRITABLE", { path: directory, why: cause.message }, cause);
   });
   return { ...own, code: showShortCode(code) };
+}
+
+function offerText(own: OwnCode): string {
+  const isOpen = "offered" in own && own.offered?.isAccepted === false;
+  return isOpen
+    ? "the street keeps load profiles, and waits for this home to accept: see `edso street terms`\n"
+    : "";
 }
 
 function codeText(own: OwnCode, urls: readonly string[]): string {

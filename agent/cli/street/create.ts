@@ -2,17 +2,28 @@
  * `edso street create`: signs the genesis for all confirmed neighbours, with the first prices, and writes the GridAdmin's key to an
  * encrypted file.
  */
+
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { Command, Option } from "commander";
+import { toHex } from "../../core/bytes.ts";
 import { GRID_MODES, type GridMode } from "../../core/membership/genesis.ts";
 import type { Policy } from "../../core/membership/policy.ts";
+import { recordOfferLines } from "../../core/membership/recordOffer.ts";
 import { intervalIndex } from "../../core/units.ts";
 import { syncDirectory } from "../../files/durableFile.ts";
-import type { CreatedStreet, Neighbour, NewStreet } from "../../ports/founding.ts";
+import type { CreatedStreet, Neighbour, NewStreet, StreetTerms } from "../../ports/founding.ts";
+import {
+  NO_RECORDS,
+  RECORDS_OPTION,
+  type RecordTermsFlags,
+  recordsInGenesis,
+  withRecordTerms,
+} from "../admin/recordTerms.ts";
 import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
+import { publicKeyOption } from "../options/authority.ts";
 import {
   type CouncilFlags,
   councilInGenesis,
@@ -21,7 +32,13 @@ import {
 } from "../options/councilOptions.ts";
 import { wholeNumber } from "../options/values.ts";
 import { firstTariff, NO_PRICES } from "../tariff/firstTariff.ts";
-import { type PriceFlags, plannedTariff, requestOf, withPriceOptions } from "../tariff/priceOptions.ts";
+import {
+  hasPriceOptions,
+  type PriceFlags,
+  plannedTariff,
+  requestOf,
+  withPriceOptions,
+} from "../tariff/priceOptions.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { print } from "../terminal/print.ts";
 import { wrapped } from "../terminal/text.ts";
@@ -30,10 +47,13 @@ import { type StreetFlags, withFounding, withStreetCommandOptions } from "./with
 type Flags = StreetFlags &
   CouncilFlags &
   PriceFlags &
+  RecordTermsFlags &
   PassphraseFlags & {
     readonly street: string;
     readonly mode?: GridMode;
     readonly alone?: boolean;
+    readonly records?: boolean;
+    readonly regulator?: string;
     readonly adminKey: string;
     readonly intervalSeconds: string;
   };
@@ -60,8 +80,12 @@ export function createStreetCommand(dependencies: BaseDependencies): Command {
     .option(...MAJORITY_OPTION)
     .option(...OPEN_FOR_OPTION)
     .option("--alone", "start without neighbours; add them later with `edso street invite`")
-    .option(...PASSPHRASE_OPTION);
-  return withPriceOptions(command, "street").action((flags: Flags) => createStreet(flags, dependencies));
+    .option(...PASSPHRASE_OPTION)
+    .option("--regulator <hex>", "public key of a separate Regulator, who then sets the prices")
+    .option(...RECORDS_OPTION);
+  return withPriceOptions(withRecordTerms(command), "street").action((flags: Flags) =>
+    createStreet(flags, dependencies),
+  );
 }
 
 async function createStreet(flags: Flags, dependencies: BaseDependencies): Promise<void> {
@@ -70,19 +94,10 @@ async function createStreet(flags: Flags, dependencies: BaseDependencies): Promi
   if (existsSync(path)) throw new CliError("CLI_FILE_EXISTS", { path });
   const intervalSeconds = wholeNumber("--interval-seconds", flags.intervalSeconds, 1, MAX_INTERVAL_SECONDS);
   const council = councilInGenesis(flags, intervalSeconds * 1_000);
-  const mode = flags.mode ?? (await askedMode(dependencies));
-  const prices = await shownPrices(
-    flags,
-    { microgridId, mode, intervalMs: intervalSeconds * 1_000 },
-    dependencies,
-  );
-  const terms = {
-    microgridId,
-    mode,
-    intervalSeconds,
-    mayBeAlone: flags.alone === true,
-    ...council.constitution,
-  };
+  const chosen = { ...council.constitution, ...shownRecordTerms(flags, dependencies) };
+  const street = { microgridId, mode: flags.mode ?? (await askedMode(dependencies)) };
+  const prices = await shownPrices(flags, { ...street, intervalMs: intervalSeconds * 1_000 }, dependencies);
+  const terms = { ...street, ...chosen, intervalSeconds, mayBeAlone: flags.alone === true };
   const passphrase = await newPassphrase(flags, terminal, microgridId, ADMIN_KEY);
   const keep = async (sealed: Uint8Array): Promise<void> => {
     await writeNewFile(path, sealed, FILE_MODE);
@@ -94,7 +109,7 @@ async function createStreet(flags: Flags, dependencies: BaseDependencies): Promi
   }));
   const waiting = neighbours.filter(({ isConfirmed, hasGenesis }) => isConfirmed && hasGenesis === false);
   const { members } = begun;
-  const output = { schema: "edso.street/1", microgridId, mode, intervalSeconds, members, adminKey: path };
+  const output = { schema: "edso.street/1", ...street, intervalSeconds, members, adminKey: path };
   print(
     flags,
     dependencies,
@@ -102,6 +117,28 @@ async function createStreet(flags: Flags, dependencies: BaseDependencies): Promi
     () => createdText(begun, path, waiting),
   );
   if (prices === null && flags.json !== true) terminal.error(wrapped(`${NO_PRICES}\n`, terminal.columns));
+}
+
+/** Checks the options about records and the Regulator, and explains them before the passphrase is asked. */
+function shownRecordTerms(
+  flags: Flags,
+  { terminal }: BaseDependencies,
+): Pick<StreetTerms, "records" | "regulatorKey"> {
+  const regulatorKey =
+    flags.regulator === undefined
+      ? undefined
+      : publicKeyOption("--regulator", flags.regulator, "regulator-key");
+  if (regulatorKey !== undefined && hasPriceOptions(flags))
+    throw usageError(
+      "with --regulator, only the Regulator can sign prices",
+      "leave out the price options, and set the prices with the Regulator once the street runs",
+    );
+  const { records } = recordsInGenesis(flags);
+  const lines = records
+    ? recordOfferLines({ ...records, regulatorKey: toHex(regulatorKey ?? new Uint8Array()) })
+    : [NO_RECORDS];
+  if (flags.json !== true) terminal.out(wrapped(`${lines.join("\n")}\n`, terminal.columns));
+  return { ...(records && { records }), ...(regulatorKey && { regulatorKey }) };
 }
 
 /**

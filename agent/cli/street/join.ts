@@ -10,12 +10,14 @@ import { usageError } from "../failures/cliError.ts";
 import { placesOf } from "../options/gatewayOption.ts";
 import { collect } from "../options/values.ts";
 import { print } from "../terminal/print.ts";
+import { ASK_TERMS_OPTION } from "./terms.ts";
 import { type StreetFlags, withStreetCommandOptions } from "./withFounding.ts";
 
 type Flags = StreetFlags & {
   readonly file?: string;
   readonly address?: readonly string[];
   readonly fromPage?: boolean;
+  readonly askTerms?: boolean;
 };
 
 export function joinCommand(dependencies: BaseDependencies): Command {
@@ -27,6 +29,7 @@ export function joinCommand(dependencies: BaseDependencies): Command {
       "current address of the inviting gateway or its relay, if it has changed",
       collect,
     )
+    .option(...ASK_TERMS_OPTION)
     .option("--from-page", "use the invitation that was entered in the web UI, as edso.service does")
     .action((groups: readonly string[], flags: Flags) => join(groups, flags, dependencies));
 }
@@ -43,7 +46,11 @@ async function join(groups: readonly string[], flags: Flags, dependencies: BaseD
   if (fromPage) return invitations.joinForPage();
   const code =
     file === undefined ? groups.join("") : decodeText(await readInputFile(file, 2 * MAX_TYPED_INVITATION));
-  const joined = await invitations.join(code, flags.address);
+  const joined = await invitations.join(
+    code,
+    flags.address,
+    flags.askTerms ?? dependencies.terminal.isAttended,
+  );
   print(flags, dependencies, { schema: "edso.street-joined/1", ...joined }, joinedText);
 }
 

@@ -16,6 +16,7 @@ import { createStreetCommand } from "./create.ts";
 import { householdsCommand, recipientCommand } from "./households.ts";
 import { inviteCommand } from "./invite.ts";
 import { joinCommand } from "./join.ts";
+import { termsCommand } from "./terms.ts";
 import { type StreetFlags, withFounding, withStreetCommandOptions } from "./withFounding.ts";
 
 export function streetCommand(dependencies: BaseDependencies): Command {
@@ -28,6 +29,7 @@ export function streetCommand(dependencies: BaseDependencies): Command {
     admitCommand(dependencies),
     inviteCommand(dependencies),
     joinCommand(dependencies),
+    termsCommand(dependencies),
     forgetCommand(dependencies),
     householdsCommand(dependencies),
     recipientCommand(dependencies),

@@ -74,6 +74,12 @@ export type Council = {
  */
 export type CouncilFacts = { readonly council: Council | null };
 
+/** The critical members of a street without member voting. */
+export type NamedCriticalFacts = {
+  /** The members that the GridAdmin has named, oldest first. Absent while there are none. */
+  readonly namedCritical?: readonly MemberId[];
+};
+
 /**
  * Limits on open proposals. A household can always open its first proposal, so that others cannot crowd it
  * out. It can open more only while the street is below its limit.
@@ -100,8 +106,20 @@ export function newCouncil(constitution: Constitution): Council {
 }
 
 /** Returns the critical members, which are served first and curtailed last. */
-export function criticalOf({ council }: CouncilFacts): readonly MemberId[] {
-  return council?.critical ?? [];
+export function criticalOf({
+  council,
+  namedCritical,
+}: CouncilFacts & NamedCriticalFacts): readonly MemberId[] {
+  return council?.critical ?? namedCritical ?? [];
+}
+
+/** Returns the state with the members that the GridAdmin has named. An empty list is left out of the state. */
+export function withNamedCritical<State extends NamedCriticalFacts>(
+  state: State,
+  namedCritical: readonly MemberId[],
+): State {
+  const { namedCritical: _, ...without } = state;
+  return (namedCritical.length === 0 ? without : { ...without, namedCritical }) as State;
 }
 
 /** Returns how many members may be made critical: a third of them, or one in a street of two. */
@@ -165,18 +183,27 @@ export function neededVotes(roster: Roster, council: Council, { motion, proposer
  */
 export function councilAfterRosterChange(
   council: Council,
-  { byId }: Roster,
+  roster: Roster,
   change: RosterChange | undefined,
 ): Council {
-  const stays = (id: MemberId) => byId.has(id);
-  const followed = (id: MemberId) =>
-    change?.kind === "rekey" && change.member === id ? enrolledMember(change.enrolment.body) : id;
+  const stays = (id: MemberId) => roster.byId.has(id);
   return {
     ...council,
     open: votesKept(council.open, stays),
-    critical: council.critical.map(followed).filter(stays),
+    critical: criticalAfterRosterChange(council.critical, roster, change),
     stops: council.stops.filter(([id]) => stays(id)),
   };
+}
+
+/** Moves the critical status to a household's new key, and removes the members that have left the roster. */
+export function criticalAfterRosterChange(
+  critical: readonly MemberId[],
+  { byId }: Roster,
+  change: RosterChange | undefined,
+): readonly MemberId[] {
+  const followed = (id: MemberId) =>
+    change?.kind === "rekey" && change.member === id ? enrolledMember(change.enrolment.body) : id;
+  return critical.map(followed).filter((id) => byId.has(id));
 }
 
 function votesKept(

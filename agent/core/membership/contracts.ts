@@ -58,6 +58,8 @@ export const SINCE = {
   meterArrangements: 5,
   tariffs: 5,
   policiesReplace: 5,
+  namedCritical: 5,
+  inquiries: 5,
 } as const;
 
 /** For each rule set, the protocol versions that introduced a new version of it. */

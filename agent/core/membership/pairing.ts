@@ -8,6 +8,8 @@
  *                                               ◄─  point, identity
  *       note "code known"                       ─►  checks it, and counts a wrong code
  *                                               ◄─  note "enrolled": its enrolment, signed for this street
+ *       note "terms", if it keeps records       ─►  shows them to the household
+ *                                               ◄─  note "terms seen": whether the household has accepted them
  *       note "genesis", as often as needed      ─►
  *                                               ◄─  note "genesis kept"
  */
@@ -39,7 +41,15 @@ export type Note = {
 };
 
 /** The type of a note. Its proof covers this string, so the values must never change. */
-export type NoteKind = "code known" | "enrolled" | "renew" | "renewed" | "genesis" | "genesis kept";
+export type NoteKind =
+  | "code known"
+  | "enrolled"
+  | "renew"
+  | "renewed"
+  | "terms"
+  | "terms seen"
+  | "genesis"
+  | "genesis kept";
 
 /** The keys from one run: one to prove knowledge of the setup code, and one for all later notes. */
 export type PairingKeys = { readonly proof: Uint8Array; readonly notes: Uint8Array };

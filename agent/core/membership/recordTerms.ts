@@ -13,6 +13,9 @@ export const RECORD_DAYS = 400;
 /** The maximum number of copies. Each copy costs every gateway as much disk space as its own records. */
 export const MAX_COPIES = 8;
 
+/** The usual number of copies, which lets a record survive the loss of three gateways. */
+export const DEFAULT_COPIES = 3;
+
 /** The number of gateways in the largest street. */
 export const MAX_KEEPERS = 200;
 

@@ -13,6 +13,7 @@ import type { Verdict } from "../verdict.ts";
 import { ACCESS_RULES, type AccessRule } from "./decision.ts";
 import { MAX_RECORD_BYTES } from "./entry.ts";
 import { DIGEST, fieldsOf, hexOf, kindsOf, listOf, MEMBER, plain } from "./form.ts";
+import { INQUIRIES, type ListedInquiry, SIGNED_INQUIRY, type SignedInquiry } from "./inquiry.ts";
 import { KEY_ENVELOPE, KEY_ENVELOPES, type KeyEnvelope } from "./keyEnvelope.ts";
 import { SIGNED_REQUEST, type SignedRequest } from "./request.ts";
 import { INSTANT, TIME_RANGE, type TimeRange } from "./timeRange.ts";
@@ -40,10 +41,14 @@ const TICKET = hexOf(32);
 /** A record that a gateway stores. `mark` is a checksum over its key envelopes. */
 export type StoredRecordSummary = { readonly span: TimeRange; readonly mark: string };
 
-/** A request about records. Readers may send only the first two kinds. */
+/** A request about records. Readers may send only the first four kinds. */
 export type RecordsQuestion =
   | { readonly kind: "request"; readonly signed: SignedRequest }
   | { readonly kind: "block"; readonly ticket: string; readonly digest: Hash }
+  /** Asks the gateway to put the Regulator's inquiry on the ledger. */
+  | { readonly kind: "inquiry"; readonly signed: SignedInquiry }
+  /** The Regulator asks for the inquiries on the ledger. */
+  | { readonly kind: "inquiries"; readonly atSeconds: number; readonly signature: Uint8Array }
   /** Asks which of an owner's records the gateway stores. */
   | { readonly kind: "stock"; readonly owner: MemberId }
   /** Asks the gateway to store a record. The block is empty if only the key envelopes are new. */
@@ -75,6 +80,11 @@ export type RecordsAnswer =
   | { readonly kind: "block"; readonly block: Uint8Array }
   | { readonly kind: "stock"; readonly records: readonly StoredRecordSummary[]; readonly roomBytes: number }
   | { readonly kind: "receipt"; readonly signature: Uint8Array }
+  | {
+      readonly kind: "inquiries";
+      readonly ledgerSeconds: number;
+      readonly inquiries: readonly ListedInquiry[];
+    }
   | { readonly kind: "done" };
 
 /** The response of one kind. */
@@ -85,6 +95,8 @@ const CARRIED = plain(bytes(0, MAX_RECORDS_MESSAGE_BYTES));
 const QUESTION = kindsOf<RecordsQuestion>({
   request: { signed: SIGNED_REQUEST },
   block: { ticket: TICKET, digest: DIGEST },
+  inquiry: { signed: SIGNED_INQUIRY },
+  inquiries: { atSeconds: INSTANT, signature: plain(bytes(SIGNATURE_BYTES)) },
   stock: { owner: MEMBER },
   hold: { keyEnvelopes: KEY_ENVELOPES, block: CARRIED },
   lost: { gateway: MEMBER },
@@ -110,6 +122,7 @@ const ANSWER = kindsOf<RecordsAnswer>({
     roomBytes: plain(count()),
   },
   receipt: { signature: plain(bytes(SIGNATURE_BYTES)) },
+  inquiries: { ledgerSeconds: INSTANT, inquiries: INQUIRIES },
   done: {},
 });
 

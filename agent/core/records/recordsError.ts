@@ -7,6 +7,7 @@ import { ACCESS_REFUSALS } from "./decision.ts";
 export const RECORDS_ERROR_CODES = [
   ...ACCESS_REFUSALS,
   "ACCESS_NOT_NOW",
+  "INQUIRY_NOT_PERMITTED",
   "RECORDS_CAR",
   "RECORDS_DISK",
   "RECORDS_NOT_PERMITTED",

@@ -11,9 +11,10 @@ import { type MemberId, memberIdOf } from "../membership/address.ts";
 import { SIGNATURE_BYTES, signBytes, type Verify } from "../signature.ts";
 import { type AccessRefusal, type Decision, type Outcome, REQUEST_ID_BYTES } from "./decision.ts";
 import { fieldsOf, MEMBER, plain } from "./form.ts";
+import { isOpenToInquiry, type ListedInquiry } from "./inquiry.ts";
 import { READER, type Reader } from "./reader.ts";
 import { type GivenGrant, isGrantActive, type Register, registerEntryOf } from "./register.ts";
-import { covers, DAY_SECONDS, dayStart, INSTANT, TIME_RANGE, type TimeRange } from "./timeRange.ts";
+import { covers, INSTANT, TIME_RANGE, type TimeRange } from "./timeRange.ts";
 
 /**
  * How far a request's time may differ from the gateway's in either direction, because a reader's clock is not
@@ -52,6 +53,7 @@ export type AccessFacts = {
   readonly microgridId: string;
   readonly gridAdminId: string;
   readonly register: Register;
+  readonly inquiries: readonly ListedInquiry[];
   readonly isMember: (member: MemberId) => boolean;
   /** Returns true for a key that was reported stolen or has left the street. */
   readonly isBarred: (member: MemberId) => boolean;
@@ -164,10 +166,11 @@ export function isKnownKey(key: string, { isMember, regulatorKey, register }: Ac
 }
 
 function isInquiry(
-  { reader, span }: AccessRequest,
-  { regulatorKey, register, nowSeconds }: AccessFacts,
+  { reader, owner, span }: AccessRequest,
+  { regulatorKey, register, inquiries, nowSeconds }: AccessFacts,
 ): boolean {
-  const { inquiryDays } = register.terms;
-  const from = Math.max(register.inquiryFrom, dayStart(nowSeconds) - inquiryDays * DAY_SECONDS);
-  return reader.key === regulatorKey && inquiryDays > 0 && span.from >= from;
+  return (
+    reader.key === regulatorKey &&
+    isOpenToInquiry({ owner, span, atSeconds: nowSeconds }, register, inquiries)
+  );
 }

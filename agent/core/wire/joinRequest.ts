@@ -4,9 +4,11 @@
  *
  * @source docs/reference/protocol/invitations.md, "How it works"
  */
+
 import { bytes, type Decoder, decode, encode, list, nullable, oneOf, text, tuple } from "../codec.ts";
 import { cborEnrolment, type Enrolment, enrolment, MAX_ENROLMENT_BYTES } from "../membership/enrolment.ts";
 import { cborPass, type Pass, passDecoder } from "../membership/pass.ts";
+import { cborRecordOffer, type RecordOffer, recordOfferDecoder } from "../membership/recordOffer.ts";
 import type { Verdict } from "../verdict.ts";
 
 /** The codes with which the inviter refuses a request. */
@@ -53,6 +55,22 @@ const MAX_RELAY_CHARACTERS = 340;
 const MAX_DETAIL_CHARACTERS = 160;
 /** A refusal's detail is shown on a terminal, so it must be printable ASCII. */
 const PRINTABLE = /^[\x20-\x7e]*$/;
+
+/**
+ * The request for the street's current terms for records, which an invited gateway can send between the other two.
+ * An older release does not respond to it.
+ */
+export const TERMS_REQUEST = encode("terms");
+
+/** Encodes the response to {@link TERMS_REQUEST}. Null means that the street keeps no records. */
+export function encodeTermsAnswer(offer: RecordOffer | null): Uint8Array {
+  return encode(offer && cborRecordOffer(offer));
+}
+
+/** Decodes an untrusted response to {@link TERMS_REQUEST}. */
+export function readTermsAnswer(encoded: Uint8Array): Verdict<RecordOffer | null> {
+  return decode(encoded, nullable(recordOfferDecoder), MAX_JOIN_ANSWER_BYTES);
+}
 
 /** Encodes an invited gateway's request. */
 export function encodeJoinRequest(request: JoinRequest): Uint8Array {

@@ -16,6 +16,7 @@ const TEXTS = {
   INVITATION_REFUSED: "the inviting gateway reported: %",
   INVITATION_UNREACHABLE: "no response from %",
   INVITATION_ANSWER: "%",
+  INVITATION_TERMS: "%",
   INVITATION_NO_WAY: "this gateway does not know a public address of its own, and has no relay",
   INVITATION_ADDRESS: "% is not an address that can be dialled",
   INVITATION_NAME: "% is not a valid name for a home",

@@ -5,17 +5,20 @@
 
 import { genesisFor } from "../../config/stored/newGenesis.ts";
 import { equalBytes } from "../../core/bytes.ts";
+import { currentRecordOffer } from "../../core/ledger/state/currentRecordOffer.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import { validateEnrolment } from "../../core/membership/enrolment.ts";
 import { isExpired, isPassPeerId, isStillAnswered } from "../../core/membership/pass.ts";
 import {
   encodeJoinAnswer,
+  encodeTermsAnswer,
   type JoinAnswer,
   type JoinFiles,
   type JoinRefusal,
   type JoinRequest,
   MAX_JOIN_ANSWER_BYTES,
   readJoinRequest,
+  TERMS_REQUEST,
 } from "../../core/wire/joinRequest.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { VisitorAccess } from "../../ports/invitations.ts";
@@ -142,6 +145,8 @@ export class InvitationService {
   }
 
   async #serve({ peerId, bytes }: PeerRequest): Promise<Uint8Array | null> {
+    const { next, state } = this.#modules.ledger;
+    if (equalBytes(bytes, TERMS_REQUEST)) return encodeTermsAnswer(currentRecordOffer(next.genesis, state));
     const read = readJoinRequest(bytes);
     if (read.kind !== "accept") return null;
     await this.#check();

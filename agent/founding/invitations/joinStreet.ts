@@ -5,9 +5,10 @@
 
 import { isRelayAddress } from "../../config/settings/multiaddress.ts";
 import { renewClaimCode } from "../../config/stored/claimCodeFile.ts";
+import { keepOfferedTerms } from "../../config/stored/recordConsentFiles.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import { enrolledMember } from "../../core/membership/enrolment.ts";
-import { chainIdOf } from "../../core/membership/genesis.ts";
+import { chainIdOf, type GenesisBody } from "../../core/membership/genesis.ts";
 import { openGenesisFile } from "../../core/membership/genesisFile.ts";
 import {
   type Invitation,
@@ -16,8 +17,15 @@ import {
   readInvitation,
 } from "../../core/membership/invitationCode.ts";
 import { isExpired, isPassOf } from "../../core/membership/pass.ts";
+import { recordOfferLines, recordOfferOf } from "../../core/membership/recordOffer.ts";
 import { SHORT_CODE_BYTES } from "../../core/membership/shortCode.ts";
-import { encodeJoinRequest, type JoinAnswer, readJoinAnswer } from "../../core/wire/joinRequest.ts";
+import {
+  encodeJoinRequest,
+  type JoinAnswer,
+  readJoinAnswer,
+  readTermsAnswer,
+  TERMS_REQUEST,
+} from "../../core/wire/joinRequest.ts";
 import { createDurably } from "../../files/durableFile.ts";
 import type { AddressStore } from "../../ports/addressStore.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -65,12 +73,14 @@ export function invitationOf(typed: string): Invitation {
  * Contacts the inviting gateway, obtains this gateway's admission and stores the genesis.
  *
  * @param named addresses to use instead of those in the invitation code
+ * @param needsConsent true if the household must first accept the street's terms for records
  * @throws InvitationError, FoundingError `FOUNDING_IN_STREET`, `FOUNDING_NO_HOUSEHOLD`
  */
 export async function joinStreet(
   options: JoinOptions,
   typed: string,
   named: readonly string[] = [],
+  needsConsent = false,
 ): Promise<Joined> {
   const { gateway } = options;
   const { dataDirectory } = gateway;
@@ -80,9 +90,10 @@ export async function joinStreet(
   const request = encodeJoinRequest({ enrolment: household.enrolment, half: null });
   const visit = await reach(options, invitation, named.length > 0 ? named : invitation.routes, request);
   try {
-    const { papers, microgridId } = validatePapers(visit, gateway);
+    const { papers, body } = validatePapers(visit, gateway);
+    if (needsConsent) await requireConsent(visit, body, dataDirectory);
     const { inviter, address, through } = visit;
-    const enrolment = await renewEnrolment(gateway, household, microgridId);
+    const enrolment = await renewEnrolment(gateway, household, body.microgridId);
     // Write these before the admission, so that a disk error cannot leave the street waiting for a voter that
     // never starts.
     await options.addRelays(papers.relays);
@@ -97,7 +108,7 @@ export async function joinStreet(
       await forgetHome(dataDirectory, enrolledMember(home.enrolment.body));
     if (!(await createDurably(genesisPath(dataDirectory), papers.genesis))) throw inStreet();
     await renewClaimCode(dataDirectory, gateway.drawBytes(SHORT_CODE_BYTES));
-    return { name: enrolment.body.name, microgridId, through };
+    return { name: enrolment.body.name, microgridId: body.microgridId, through };
   } finally {
     await visit.end();
   }
@@ -130,6 +141,18 @@ async function reach(
   throw new InvitationError(isUnknown ? "INVITATION_UNKNOWN" : "INVITATION_UNREACHABLE", ways.join(", "));
 }
 
+/** Asks for the street's current terms for records. With an older release, only those in the genesis are known. */
+async function requireConsent(
+  visit: InviterConnection,
+  genesis: GenesisBody,
+  dataDirectory: string,
+): Promise<void> {
+  const read = readTermsAnswer((await visit.ask(TERMS_REQUEST)) ?? new Uint8Array());
+  const offer = read.kind === "accept" ? read.value : recordOfferOf(genesis.records, genesis.regulatorKey);
+  if (offer !== null && !(await keepOfferedTerms(dataDirectory, offer)))
+    throw new InvitationError("INVITATION_TERMS", recordOfferLines(offer).join(" "));
+}
+
 function validatePapers(visit: InviterConnection, { verify }: OwnGateway) {
   const answer = answerIn(visit.answer);
   if (answer.kind !== "papers") throw unusable("the response contains no genesis");
@@ -141,7 +164,7 @@ function validatePapers(visit: InviterConnection, { verify }: OwnGateway) {
   if (!isPassOf(papers.pass, issuer, verify) || papers.pass.inviter !== visit.inviter)
     throw unusable("the invitation is not signed by the GridAdmin of that street");
   if (!papers.relays.every(isRelayAddress)) throw unusable("the response contains an invalid relay address");
-  return { papers, microgridId: body.microgridId };
+  return { papers, body };
 }
 
 function answerIn(encoded: Uint8Array): JoinAnswer {

@@ -38,6 +38,9 @@ export type Draft = {
   readonly share: string;
   /** The length of an interval in seconds. Empty for the usual length. */
   readonly interval: string;
+  /** Empty for no records, `0` for records alone, or the days of the Regulator's right of inquiry. */
+  readonly records: string;
+  readonly regulatorKey: string;
   /** True once the installer has finished adding homes. */
   readonly isEverybodyIn: boolean;
   /** The price fields that were edited, or null if none has been edited on this device. */
@@ -79,6 +82,8 @@ const NOTHING_DECIDED: Draft = {
   mode: null,
   share: "",
   interval: "",
+  records: "",
+  regulatorKey: "",
   isEverybodyIn: false,
   prices: null,
   arePricesChosen: false,

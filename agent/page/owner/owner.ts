@@ -74,8 +74,8 @@ export class Owner {
   }
 
   /**
-   * Returns the light node that has this key, or null. A light node may read only headers and the membership
-   * history.
+   * Returns the light node that has this key, or null. A light node may read only headers, the membership
+   * history and the pointers to records.
    */
   async lightNode(key: string): Promise<Visitor | null> {
     const found = (await this.#files.choices()).keys.find(({ hash }) => hash === lightKeyHash(key));

@@ -1,6 +1,6 @@
 /**
  * Handles one message of the records protocol. An outside reader can request and fetch records, but cannot
- * change anything.
+ * change them.
  */
 
 import { isAgentError } from "../../core/errors.ts";
@@ -41,12 +41,14 @@ export async function answerQuestion(
 
 async function answerTo(
   modules: RecordsModules,
-  { desk: accessRequests, holdings, repair, receipts }: RecordsParts,
+  { desk: accessRequests, holdings, repair, receipts, inquiries }: RecordsParts,
   question: RecordsQuestion,
   asker: Asker,
 ): Promise<RecordsAnswer> {
   if (question.kind === "request") return accessRequests.request(question.signed, asker);
   if (question.kind === "block") return accessRequests.block(question.ticket, question.digest, asker);
+  if (question.kind === "inquiry") return inquiries.take(question.signed);
+  if (question.kind === "inquiries") return inquiries.list(question.atSeconds, question.signature);
   if (asker === "reader") return refusedWith("ACCESS_READ_ONLY");
   switch (question.kind) {
     case "stock":

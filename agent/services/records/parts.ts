@@ -5,6 +5,7 @@ import { Audit } from "./audit.ts";
 import { Decisions } from "./decisions.ts";
 import { ExternalCopy } from "./externalCopy.ts";
 import { Holdings } from "./holdings.ts";
+import { Inquiries } from "./inquiries.ts";
 import { Receipts } from "./receipts.ts";
 import type { RecordsModules } from "./recordsContext.ts";
 import { Repair } from "./repair.ts";
@@ -24,6 +25,7 @@ export async function openParts(modules: RecordsModules) {
   const noted = {
     decisions: new Decisions(modules),
     requestInbox: new RequestInbox(modules),
+    inquiries: new Inquiries(modules, holdings),
     audit: new Audit(modules),
     receipts: new Receipts(modules, holdings),
   };

@@ -98,6 +98,7 @@ export class Records {
       desk: accessRequests,
       audit,
       decisions,
+      inquiries,
       sealer,
       repair,
       receipts,
@@ -109,6 +110,7 @@ export class Records {
     await this.#attempt("audit", () => audit.follow());
     if (!isCurrent(this.#modules)) return;
     await this.#attempt("erase", () => eraseIfUnwanted(this.#modules, holdings));
+    await this.#attempt("inquiries", () => inquiries.submit());
     await this.#attempt("decisions", () => decisions.submit());
     await this.#attempt("seal", () => sealer.submitNext());
     await this.#attempt("wrap", () => sealer.wrapForGrants());

@@ -6,13 +6,14 @@
 import { toHex } from "../../core/bytes.ts";
 import { isStopped } from "../../core/council/council.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
-import { holderOf } from "../../core/ledger/state/successions.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
+import { inquirerKeyOf } from "../../core/ledger/transactions/applyInquiry.ts";
 import { applyRecords } from "../../core/ledger/transactions/applyRecords.ts";
 import { gridAdminIdOf, type MemberId } from "../../core/membership/address.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { RecordsAct } from "../../core/records/act.ts";
 import { type RecordEntry, validateRecordBlock } from "../../core/records/entry.ts";
+import { keptInquiries } from "../../core/records/inquiry.ts";
 import type { Street } from "../../core/records/keyEnvelope.ts";
 import { RecordsError } from "../../core/records/recordsError.ts";
 import {
@@ -134,8 +135,7 @@ export function accessFacts(context: RecordsContext): AccessFacts {
   const { state, next } = context.ledger;
   const { genesis, roster, voters } = next;
   const withdrawals = context.transactionPool.held().filter((signed) => isActOf(signed, "revoke", "erase"));
-  const regulatorKey = toHex(holderOf(genesis, state, "regulator"));
-  const adminKeys = [genesis.gridAdminKey, holderOf(genesis, state, "grid-admin")].map(toHex);
+  const regulatorKey = inquirerKeyOf(genesis, state);
   return {
     microgridId: genesis.microgridId,
     gridAdminId: gridAdminIdOf(genesis.gridAdminKey),
@@ -143,7 +143,8 @@ export function accessFacts(context: RecordsContext): AccessFacts {
     // A household that has left the street can still read its records locally.
     isMember: (member) => member === context.self || roster.byId.has(member),
     isBarred: (member) => isStopped(state, member) || state.roster.removed.includes(member),
-    regulatorKey: adminKeys.includes(regulatorKey) ? null : regulatorKey,
+    regulatorKey: regulatorKey && toHex(regulatorKey),
+    inquiries: keptInquiries(state, ledgerSeconds(context)),
     nowSeconds: nowSeconds(context),
     verify: voters.verify,
   };

@@ -1,18 +1,26 @@
 /** Builds the views that show an owner its records and who reads them. */
 
-import type { AccessView, RecordsView } from "../../api/records.ts";
+import type { AccessView, ReaderView, RecordsView } from "../../api/records.ts";
 import type { Code } from "../../codes/codes.ts";
 import { fromHex, toHex } from "../../core/bytes.ts";
 import { type MemberId, memberIdOf } from "../../core/membership/address.ts";
 import { cidOf } from "../../core/records/entry.ts";
+import { inquiryState, keptInquiries, type ListedInquiry } from "../../core/records/inquiry.ts";
 import { receiptSignBytes } from "../../core/records/keyEnvelope.ts";
 import { fingerprint } from "../../core/records/reader.ts";
 import { isGrantActive } from "../../core/records/register.ts";
-import type { AccessRequest } from "../../core/records/request.ts";
+import { type AccessRequest, REQUEST_SECONDS } from "../../core/records/request.ts";
 import { DAY_SECONDS, overlaps } from "../../core/records/timeRange.ts";
 import { pendingOwnPage } from "./ownerCommands.ts";
 import type { RecordsParts } from "./parts.ts";
-import { accessFacts, nowSeconds, ownPage, type RecordsModules, settledRegister } from "./recordsContext.ts";
+import {
+  accessFacts,
+  ledgerSeconds,
+  nowSeconds,
+  ownPage,
+  type RecordsModules,
+  settledRegister,
+} from "./recordsContext.ts";
 
 /** How long a read by the Regulator is shown as a notice. It stays in the audit log afterwards. */
 const NOTICE_SECONDS = 14 * DAY_SECONDS;
@@ -60,11 +68,7 @@ export function accessView(
   { requestInbox, audit, holdings, copies }: RecordsParts,
 ): AccessView {
   const { regulatorKey, nowSeconds: now } = accessFacts(modules);
-  const who = (key: string) => ({
-    fingerprint: fingerprint(key),
-    member: memberName(modules, memberIdOf(fromHex(key))),
-    isRegulator: key === regulatorKey,
-  });
+  const who = (key: string) => readerView(modules, key, regulatorKey);
   const requestView = ({ reader, span, reason, atSeconds }: AccessRequest) => ({
     reader: who(reader.key),
     span,
@@ -87,6 +91,9 @@ export function accessView(
     })),
     waiting: waiting.map(requestView),
     inquiries: inquiries.map(requestView).toReversed(),
+    ledgerInquiries: ownInquiries(modules)
+      .map((one) => ({ ...one, state: inquiryState(one, ledgerSeconds(modules)) }))
+      .toReversed(),
     audit: audit.entries.map(
       ({ decision: { request, reader, span, atSeconds, outcome }, gateway, height }) => ({
         request,
@@ -113,6 +120,10 @@ export function recordNotices(
   const found: RecordNotice[] = [];
   if (inquiries.some(({ atSeconds }) => now < atSeconds + NOTICE_SECONDS))
     found.push({ code: "RECORDS_READ_BY_REGULATOR" });
+  const isUnread = ({ atSeconds, answer }: ListedInquiry) =>
+    now < (answer?.atSeconds ?? now) + NOTICE_SECONDS &&
+    !inquiries.some((read) => read.atSeconds >= atSeconds - REQUEST_SECONDS);
+  if (ownInquiries(modules).some(isUnread)) found.push({ code: "RECORDS_INQUIRY_MADE" });
   if (inquiryDays > 0 && now < inquiryFrom) found.push({ code: "RECORDS_INQUIRY_COMING" });
   if (waiting.length > 0) found.push({ code: "RECORDS_ASKED_FOR" });
   for (const { store, fault } of copies)
@@ -123,6 +134,20 @@ export function recordNotices(
 
 /** A notice about records. `says` replaces the code's standard text. */
 export type RecordNotice = { readonly code: Code; readonly says?: string };
+
+function ownInquiries(modules: RecordsModules): readonly ListedInquiry[] {
+  return keptInquiries(modules.ledger.state, ledgerSeconds(modules)).filter(
+    ({ owner }) => owner === modules.self,
+  );
+}
+
+function readerView(modules: RecordsModules, key: string, regulatorKey: string | null): ReaderView {
+  return {
+    fingerprint: fingerprint(key),
+    member: memberName(modules, memberIdOf(fromHex(key))),
+    isRegulator: key === regulatorKey,
+  };
+}
 
 function termsView(modules: RecordsModules): RecordsView["terms"] {
   const { terms, inquiryFrom } = settledRegister(modules);

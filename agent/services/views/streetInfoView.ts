@@ -2,9 +2,11 @@
 
 import type { ProtocolVersionView, StreetInfoView } from "../../api/streetInfo.ts";
 import { toHex } from "../../core/bytes.ts";
+import { criticalOf } from "../../core/council/council.ts";
 import { requiredProtocolVersion } from "../../core/ledger/blocks/blockProtocolVersion.ts";
 import { type OpenGap, openGapsOf } from "../../core/ledger/reports/openGaps.ts";
 import { contextAt } from "../../core/ledger/state/context.ts";
+import { currentRecordOffer } from "../../core/ledger/state/currentRecordOffer.ts";
 import { protocolVersionInForce } from "../../core/ledger/state/protocolVersion.ts";
 import { gridAdminKeys, holderOf, successionsOf } from "../../core/ledger/state/successions.ts";
 import {
@@ -44,7 +46,7 @@ export function streetInfoOf(facts: StreetInfoFacts, waiting: readonly SignedTra
     const { named } = successionsOf(state)[authority];
     return { key: toHex(holderOf(genesis, state, authority)), successor: named && toHex(named.successor) };
   };
-  const currency = currencyOf(state);
+  const [currency, records] = [currencyOf(state), currentRecordOffer(genesis, state)];
   return {
     schema: "edso.charter/1",
     chainId: chainIdOf(genesis),
@@ -59,6 +61,8 @@ export function streetInfoOf(facts: StreetInfoFacts, waiting: readonly SignedTra
     })),
     ...directoryKeyOf(facts.ledger),
     ...(currency !== null && { currency }),
+    ...(records !== null && { records }),
+    ...criticalNamesOf(facts.ledger),
     nextAdminSequence: lastSequence(state, GRID_ADMIN) + 1,
     ...waitingOfGridAdmin(waiting),
     members: contextAt(next, state, height(state.height + ACTIVE_AFTER))
@@ -113,6 +117,12 @@ function directoryKeyOf({
   const { directory } = genesis;
   if (state.successions === null || directory?.isOpen !== true) return {};
   return { directoryKey: toHex(sealDirectory(directory.key, [], gridAdminKeys(genesis, state))) };
+}
+
+function criticalNamesOf({ state, next }: StreetInfoFacts["ledger"]): Pick<StreetInfoView, "critical"> {
+  const { byId } = contextAt(next, state, state.height).roster;
+  const critical = criticalOf(state).map((id) => byId.get(id)?.name ?? id);
+  return critical.length === 0 ? {} : { critical: critical.sort() };
 }
 
 function waitingOfGridAdmin(

@@ -1,4 +1,7 @@
 /** Tests the way from an invitation to the roster, and the ways in which it can fail. */
+import { keepRecordConsent, readOfferedTerms } from "../../../agent/config/stored/recordConsentFiles.ts";
+import { TERMS_REQUEST } from "../../../agent/core/wire/joinRequest.ts";
+import { byAdmin } from "../../support/governedChain.ts";
 import "../../../agent/compat.ts";
 import { existsSync } from "node:fs";
 import { copyFile, readdir, readFile } from "node:fs/promises";
@@ -253,6 +256,23 @@ test("a join request that no service picks up is abandoned, and the number of op
     for (let copy = 1; copy < MAX_INVITATIONS; copy++)
       await copyFile(`${dataDirectory}/${pass}`, `${dataDirectory}/${pass}${copy}.pass`);
     await failsWith(() => street.invite("carl"), "INVITATION_TOO_MANY");
+  }));
+
+test("an invited home sees the street's current terms for records, and is admitted only after it accepts them", () =>
+  withInvitingStreet(async (street) => {
+    const terms = { keepers: null, copies: 2, inquiryDays: 7 };
+    street.commit(byAdmin(street.next, 1, { kind: "records", act: { kind: "terms", terms } }));
+    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const { detail } = await failsWith(() => joinStreet(bert, code, [], true), "INVITATION_TERMS");
+    assert.match(String(detail.why), "the last 7 days of any home");
+    assert.equal([isInStreet(bert.gateway), (await halvesOf(street)).length], [false, 1]);
+    const { dataDirectory } = bert.gateway;
+    await keepRecordConsent(dataDirectory, await readOfferedTerms(dataDirectory));
+    await joinStreet(bert, code, [], true);
+    const viaOlderRelease = disturbed(await street.home("cora"), ({ ask }) => ({
+      ask: async (request) => (request === TERMS_REQUEST ? null : ask(request)),
+    }));
+    assert.is((await joinStreet(viaOlderRelease, await street.invite("cora"), [], true)).name, "cora");
   }));
 
 test.run();

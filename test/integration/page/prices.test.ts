@@ -1,9 +1,11 @@
 /** Tests the routes that set and change prices in the web UI: rights, previews, and what is signed. */
+
 import { randomBytes } from "node:crypto";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { readPendingTransactions } from "../../../agent/config/stored/pendingTransactions.ts";
+import { toHex } from "../../../agent/core/bytes.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { IntervalIndex } from "../../../agent/core/units.ts";
 import { sealPassphrase } from "../../../agent/page/client/sealPassphrase.ts";
@@ -11,6 +13,7 @@ import { boundPassphrase } from "../../../agent/page/prices/boundPassphrase.ts";
 import type { ChangePreview, PricesState } from "../../../agent/page/prices/priceViews.ts";
 import type { TypedTariff } from "../../../agent/page/requestSchemas.ts";
 import { fakeHome } from "../../support/fakeFounding.ts";
+import { keyOf } from "../../support/governedChain.ts";
 import { type PageAnswer, type PageWorld, withPage } from "../../support/pageWorld.ts";
 import { KEY_PASSPHRASE, keyFileOf, withPrices } from "../../support/pricesWorld.ts";
 import { signPolicy, testPolicy } from "../../support/testPolicy.ts";
@@ -127,6 +130,12 @@ test("the wizard checks prices before it stores them, and creates only the stree
     const inCents = await ask(`${API}/street/terms`, { ...terms, tariff: { ...EUROS, supplierBuys: "8" } });
     const { field, fault } = inCents.body.detail;
     assert.equal([said(inCents), field, fault], ["409 PAGE_PRICES_INVALID", "supplierBuys", "too-high"]);
+    const inquiryBy = (regulatorKey: string) => ({ records: { inquiry: { days: 30, regulatorKey } } });
+    for (const wrong of [
+      { ...terms, ...inquiryBy(toHex(keyOf("regulator"))) },
+      { ...terms, tariff: undefined, ...inquiryBy(`02${"ff".repeat(32)}`) },
+    ])
+      assert.is(said(await ask(`${API}/street/terms`, wrong)), "409 PAGE_REGULATOR_INVALID");
     assert.is((await ask(`${API}/state`)).body.terms, null);
     assert.is((await ask(`${API}/street/terms`, terms)).body.firstPrices.prices.week[0].trade, "200000");
     await ask(`${API}/street/confirm`, { name: "oak-2", code: "AAAABBBB" });

@@ -1,12 +1,15 @@
 /** `edso records`, `edso access` and `edso admin records`, as an owner, a reader and a GridAdmin type them. */
+
 import { createHash } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { CarReader } from "@ipld/car";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
+import type { InquiryView } from "../../../agent/api/records.ts";
 import { fromHex, joinBytes } from "../../../agent/core/bytes.ts";
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
+import { contractsOf } from "../../../agent/core/membership/contracts.ts";
 import { formatReader } from "../../../agent/core/records/reader.ts";
 import { PLANTED, plantedDay } from "../../support/plantedDay.ts";
 import { type RunLine, withCommands } from "../../support/recordsCommands.ts";
@@ -76,6 +79,75 @@ test("a running street adopts terms, a reader asks, is confirmed, fetches and is
       assert.is(await printed(run, "records receipts"), "erased 2025-12-31\n  signed by  dep1, dep2\n");
       for (const line of ["records list", "records receipts", "access audit"])
         await printed(run, `${line} --json`);
+    }),
+  ));
+
+test("an inquiry that the owner's gateway misses becomes unanswered, and is answered late when it returns", () =>
+  withRecords({ terms: { inquiryDays: 5 }, intervalMs: 86_400_000 }, (records) =>
+    withCommands(records, async (run) => {
+      const asRegulator = "--keys regulator --genesis --via /ip4/127.0.0.1/tcp/1/p2p/dep2";
+      const fetch = `records fetch ${OWNER} ${asRegulator} --from 2025-12-31 --reason tampering`;
+      const states = async (flags: string) =>
+        ((await run(`access inquiries ${flags}--json`)).json().inquiries as InquiryView[]).map(
+          ({ state }) => state,
+        );
+      const others = ["dep2", "dep3", "dep4"];
+      for (const other of others) records.street.hub.cut("dep1", other);
+      for (const attempt of [1, 2]) {
+        assert.match(
+          (await run(fetch)).error,
+          /goes on the ledger.*RECORD_UNAVAILABLE/s,
+          `attempt ${attempt}`,
+        );
+        await records.street.clock.advance(2_000);
+      }
+      await records.pass(2);
+      assert.equal(await states(`${asRegulator} `), ["waiting"]);
+      await records.pass(3);
+      assert.match(await printed(run, `access inquiries ${asRegulator}`), /2025-12-31 +unanswered since/);
+      assert.is(
+        await refusal(run, `access inquiries ${asRegulator.replace("regulator", "grid-admin")}`),
+        "INQUIRY_NOT_PERMITTED",
+      );
+      records.street.hub.heal();
+      await records.pass(2);
+      assert.equal([await states(""), await records.notices()], [["answered"], ["RECORDS_INQUIRY_MADE"]]);
+      for (const flags of ["", ` ${asRegulator}`])
+        assert.match(await printed(run, `access inquiries${flags}`), /answered late .*; records: 1\n/);
+      assert.match(
+        await printed(run, fetch),
+        `Z,0,generation,${PLANTED[0]},,`,
+        "although the day is too old by now",
+      );
+      assert.is(await refusal(run, fetch.replace("2025-12-31", "2025-12-30")), "ACCESS_WAITS");
+    }),
+  ));
+
+test("under protocol version 4 the Regulator reads as before, and is told that the ledger lists no inquiry", () =>
+  withRecords(
+    { gateways: 1, terms: { inquiryDays: 5 }, amendGenesis: () => ({ contracts: contractsOf(4) }) },
+    (records) =>
+      withCommands(records, async (run) => {
+        const allowed = (
+          await run(`access request ${OWNER} --keys regulator --genesis --from yesterday --reason x --json`)
+        ).json();
+        assert.equal([allowed.rule, allowed.inquiryRefusal], ["inquiry", "TRANSACTION_NEEDS_RULES"]);
+      }),
+  ));
+
+test("the GridAdmin names and removes a critical household, and any gateway shows it and the terms for records", () =>
+  withRecords({ gateways: 2, terms: { inquiryDays: 5 } }, (records) =>
+    withCommands(records, async (run) => {
+      const sign = (line: string) => `admin ${line} --admin-keys grid-admin --yes`;
+      await printed(run, sign("critical dep2"));
+      await records.pass(2);
+      assert.match(await printed(run, "street-info"), /critical +dep2: served first/);
+      assert.is(await refusal(run, sign("critical dep1")), "CRITICAL_TOO_MANY");
+      await printed(run, sign("ordinary dep2"));
+      await records.pass(2);
+      assert.is((await run("street-info --json")).json().critical, undefined);
+      for (const line of ["street terms", "street terms --genesis"])
+        assert.match(await printed(run, line), /read\sthe\slast\s5\sdays/);
     }),
   ));
 

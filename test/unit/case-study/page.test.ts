@@ -6,6 +6,7 @@ import * as assert from "uvu/assert";
 import { kwhText } from "../../case-study/amountText.ts";
 import { caseStudy } from "../../case-study/caseStudy.ts";
 import { DEFAULT_HOURS, DEFAULT_SEED } from "../../case-study/options.ts";
+import { usageFault } from "../../support/commandLines.ts";
 
 const FOLDER = fileURLToPath(new URL("../../../docs/concepts", import.meta.url));
 const PAGE = readFileSync(join(FOLDER, "case-study.md"), "utf8");
@@ -36,6 +37,18 @@ page("names a test in every row of its comparison", () => {
   const rows = comparison!.split("\n").filter((line) => /^\| (?!The paper|---)/.test(line));
   assert.ok(rows.length >= 20);
   for (const row of rows) assert.match(row, /\.ts\) \| \[\w+(\.\w+)*\.test\.ts\]\([^)]+\) "[^"]+" \|$/);
+});
+
+page("gives each part of the paper a command that exists with its options", async () => {
+  const [table = ""] = PAGE.split("## From the paper to the commands")[1]!.split("\n## ");
+  const rows = table.split("\n").filter((line) => /^\| (?!Part of the paper)/.test(line));
+  assert.ok(rows.length >= 20);
+  for (const row of rows) {
+    const lines = [...row.split(" | ")[1]!.matchAll(/`edso ([^`]+)`/g)].map(([, line]) => line!);
+    assert.ok(lines.length > 0, row);
+    for (const line of lines) assert.is(await usageFault(line.split(" ")), null, `edso ${line}`);
+  }
+  assert.match((await usageFault(["records", "find", "--lite", "DIR"])) ?? "", "--light");
 });
 
 page("shows every figure there is", () => {

@@ -15,7 +15,7 @@ export const VISIT_PROTOCOL = "/edso/invitation/1";
 export const PASSES_AT_ONCE = 60;
 /** Limits for one request and its response. */
 export const VISIT_LIMITS = { timeoutMs: 10_000, maxAnswerBytes: MAX_JOIN_ANSWER_BYTES };
-/** Maximum duration of a visit. Its two requests take only seconds. */
+/** Maximum duration of a visit. Its requests take only seconds. */
 export const VISIT_MS = 60_000;
 
 /**

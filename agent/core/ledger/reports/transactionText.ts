@@ -20,9 +20,7 @@ type NameOf = (id: MemberId) => string;
 export function transactionText(content: TransactionContent, nameOf: NameOf, currency: Currency): string {
   switch (content.kind) {
     case "ballot":
-      return content.candidate === null
-        ? "DSO ballot withdrawn"
-        : `DSO ballot for ${nameOf(content.candidate)}`;
+      return ballotText(content.candidate && nameOf(content.candidate));
     case "rejoin":
       return "asks to vote in consensus again";
     case "present":
@@ -47,6 +45,8 @@ export function transactionText(content: TransactionContent, nameOf: NameOf, cur
       return `will limit ${content.order} to ${content.max} Wh in interval ${content.interval}`;
     case "council":
       return actText(content.act, nameOf, currency);
+    case "critical":
+      return criticalText(nameOf(content.member), content.isCritical);
     case "rules":
       return `protocol version ${content.edition} from height ${content.from}`;
     case "succession":
@@ -84,9 +84,8 @@ export function motionText(motion: Motion, nameOf: NameOf, currency: Currency): 
     case "roster":
       return changeText(motion.change, nameOf);
     case "critical":
-      return `${nameOf(motion.member)} is critical`;
     case "ordinary":
-      return `${nameOf(motion.member)} is no longer critical`;
+      return criticalText(nameOf(motion.member), motion.kind === "critical");
     case "stop":
     case "resume":
       return `${motion.kind} the key of ${nameOf(motion.member)}`;
@@ -105,6 +104,14 @@ export function bylawsText(changes: Partial<Bylaws>, currency: Currency): string
     if (typeof value !== "bigint") return `${name} ${value ?? "as set by the policy"}`;
     return `${name} ${coinsWithUnit(value, currency)}${name === "credit" ? "" : " a kWh"}`;
   }).join(", ");
+}
+
+function ballotText(candidate: string | null): string {
+  return candidate === null ? "DSO ballot withdrawn" : `DSO ballot for ${candidate}`;
+}
+
+function criticalText(name: string, isCritical: boolean): string {
+  return `${name} is ${isCritical ? "" : "no longer "}critical`;
 }
 
 function moneyText(

@@ -47,7 +47,7 @@ export function creditLeft(
   return balanceOf(state.money, account) + (policy === null ? 0n : creditLimitOf(policy, point));
 }
 
-/** Returns true if the manager has protected a metering point, or the households have voted it critical. */
+/** Returns true if the manager has protected a metering point, or if it is critical. */
 export function isProtectedFromDisconnection(state: LedgerState, point: MemberId): boolean {
   return (
     (state.cuts ?? NO_DISCONNECTIONS).protectedPoints.includes(point) || criticalOf(state).includes(point)

@@ -6,7 +6,12 @@
 
 import type { CandidateFacts } from "../../consensus/candidates.ts";
 import type { VerifyContext } from "../../consensus/certificate.ts";
-import { type Council, councilAfterRosterChange, newCouncil } from "../../council/council.ts";
+import {
+  councilAfterRosterChange,
+  criticalAfterRosterChange,
+  newCouncil,
+  withNamedCritical,
+} from "../../council/council.ts";
 import { type GridFacts, gridRekeyed } from "../../grid/gridState.ts";
 import { moveBalance } from "../../market/accounts.ts";
 import { tieOrder } from "../../market/tieOrder.ts";
@@ -157,17 +162,23 @@ function activated(context: LedgerContext, state: LedgerState): LedgerState {
     const members = membersAfter(context, state);
     const money = moneyAfter(context.roster, state);
     const begun = { roster: recovery.roster, pendingChange: null, rosterChanges: 0, absences: new Map() };
-    return { ...state, members, ...money, ...begun, council: councilAfter(context, state) };
+    return { ...withStatusesOfRoster(context, state), members, ...money, ...begun };
   }
   if (pendingChange === null || state.height < pendingChange.activeAt) return state;
   const members = membersAfter(context, state);
   const money = moneyAfter(context.roster, state);
   const roster = deltaAt(context.epoch, state, state.height);
-  return { ...state, members, ...money, roster, pendingChange: null, council: councilAfter(context, state) };
+  return { ...withStatusesOfRoster(context, state), members, ...money, roster, pendingChange: null };
 }
 
-function councilAfter({ roster }: LedgerContext, { council, pendingChange }: LedgerState): Council | null {
-  return council && councilAfterRosterChange(council, roster, pendingChange?.change);
+/** Updates the council and the critical members for the roster that takes effect. */
+function withStatusesOfRoster({ roster }: LedgerContext, state: LedgerState): LedgerState {
+  const { council, namedCritical = [], pendingChange } = state;
+  const change = pendingChange?.change;
+  return withNamedCritical(
+    { ...state, council: council && councilAfterRosterChange(council, roster, change) },
+    criticalAfterRosterChange(namedCritical, roster, change),
+  );
 }
 
 /**

@@ -6,7 +6,7 @@
  */
 
 import { cborHash, count, encode, interval, list, nullable } from "../../codec.ts";
-import type { CouncilFacts } from "../../council/council.ts";
+import type { CouncilFacts, NamedCriticalFacts } from "../../council/council.ts";
 import { cborCouncil, councilDecoder } from "../../council/councilCodec.ts";
 import { cborGridState, type GridFacts, gridStateDecoder } from "../../grid/gridState.ts";
 import type { Hash } from "../../hash.ts";
@@ -35,7 +35,8 @@ import {
   signedPolicy,
 } from "../../membership/policy.ts";
 import { MAX_KEYS } from "../../membership/rosterDelta.ts";
-import { DIGEST, type Form, listOf, orAbsent, orNull, plain } from "../../records/form.ts";
+import { DIGEST, type Form, listOf, MEMBER, orAbsent, orNull, plain } from "../../records/form.ts";
+import { INQUIRIES, type InquiryFacts } from "../../records/inquiry.ts";
 import { REGISTER, type RecordsFacts } from "../../records/register.ts";
 import { type AccountsRecord, accountsRecordDecoder, cborAccountsRecord } from "../../site/accountsRecord.ts";
 import { DISCONNECTION_RECORD, type DisconnectionRecord } from "../../site/disconnectionRecord.ts";
@@ -58,7 +59,9 @@ export type LedgerState = Governance &
   GridFacts &
   ProtocolVersionFacts &
   CouncilFacts &
+  NamedCriticalFacts &
   RecordsFacts &
+  InquiryFacts &
   SeriesFacts &
   KeyFacts & {
     readonly height: Height;
@@ -207,6 +210,16 @@ export const STATE_PARTS: { readonly [Name in keyof Required<StateParts>]: State
       "series",
       orAbsent(listOf({ write: cborPublishedSeries, read: publishedSeriesDecoder }, MAX_SERIES)),
     ),
+  },
+  namedCritical: {
+    place: 20,
+    protocolVersion: SINCE.namedCritical,
+    ...leafUnlessNull("critical", orAbsent(listOf(MEMBER, MAX_KEYS))),
+  },
+  inquiries: {
+    place: 21,
+    protocolVersion: SINCE.inquiries,
+    ...leafUnlessNull("inquiries", orAbsent(INQUIRIES)),
   },
 };
 

@@ -25,8 +25,8 @@ import {
 import { cborRosterChange, type RosterChange, rosterChangeDecoder } from "../../membership/rosterDelta.ts";
 import { cborStep, type SignedStep, signedStep } from "../../membership/successionStatement.ts";
 import { cborSwap, type MeterSwap, swapDecoder } from "../../metering/swap.ts";
-import { RECORDS_ACT, type RecordsAct } from "../../records/act.ts";
-import type { Form } from "../../records/form.ts";
+import { RECORDS_ACT, type RecordsAct, recordsActProtocolVersion } from "../../records/act.ts";
+import { FLAG, type Form } from "../../records/form.ts";
 import { type AccountSteps, accountStepsDecoder, cborAccountSteps } from "../../site/accountSteps.ts";
 import { DISCONNECTION_ACT, type DisconnectionAct } from "../../site/disconnectionRecord.ts";
 import type { IntervalIndex, MicroCoins, Wh } from "../../units.ts";
@@ -84,6 +84,8 @@ export type TransactionContent =
   | ({ readonly kind: "closing" } & Closing)
   /** The member that the policy names as its publisher states market prices for coming intervals. */
   | { readonly kind: "prices"; readonly series: PriceSeries }
+  /** The GridAdmin makes a member critical or ends that status, in a street without member voting. */
+  | { readonly kind: "critical"; readonly member: MemberId; readonly isCritical: boolean }
   /** Registers encrypted load profiles and controls who may read them. */
   | { readonly kind: "records"; readonly act: RecordsAct };
 
@@ -233,7 +235,7 @@ export const TRANSACTION_KINDS: { readonly [Kind in TransactionKind]: KindRow<Co
   records: {
     wireNumber: 14,
     signer: "any",
-    protocolVersion: () => SINCE.records,
+    protocolVersion: ({ act }) => recordsActProtocolVersion(act),
     write: ({ act }) => RECORDS_ACT.write(act),
     read: (value) => ({ kind: "records", act: RECORDS_ACT.read(value) }),
   },
@@ -272,6 +274,16 @@ export const TRANSACTION_KINDS: { readonly [Kind in TransactionKind]: KindRow<Co
     protocolVersion: () => SINCE.tariffs,
     write: ({ series }) => cborPriceSeries(series),
     read: (value) => ({ kind: "prices", series: priceSeriesDecoder(value) }),
+  },
+  critical: {
+    wireNumber: 20,
+    signer: "grid-admin",
+    protocolVersion: () => SINCE.namedCritical,
+    write: ({ member, isCritical }) => [memberIdBytes(member), isCritical],
+    read: (value) => {
+      const [member, isCritical] = tuple(memberDecoder, FLAG.read)(value);
+      return { kind: "critical", member, isCritical };
+    },
   },
 };
 

@@ -3,6 +3,7 @@
  *
  * @source docs/reference/protocol/records.md; docs/guides/household/data-sharing.md
  */
+
 import { enrolledMember } from "../../membership/enrolment.ts";
 import { mayKeep, type RecordTerms } from "../../membership/recordTerms.ts";
 import type { RecordsAct } from "../../records/act.ts";
@@ -31,6 +32,7 @@ import { accept, reject, type Verdict } from "../../verdict.ts";
 import type { LedgerContext } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
 import { GRID_ADMIN, type TransactionSigner } from "../state/transaction.ts";
+import { applyAnswer, applyInquiry, type InquiryRefusal, withInquiries } from "./applyInquiry.ts";
 
 /**
  * The notice period in days before terms that widen the Regulator's access apply. It gives households time to
@@ -49,12 +51,13 @@ const ENDED_GRANT_SECONDS = 90 * DAY_SECONDS;
 
 /** The reasons for which a `records` transaction has no effect. */
 export type RecordsRefusal =
+  | InquiryRefusal
   | "RECORDS_NOT_PERMITTED"
   | "RECORDS_SPAN"
   | "RECORDS_TOO_MANY"
   | "RECORDS_NO_GRANT";
 
-type OwnAct = Exclude<RecordsAct, { kind: "terms" | "decisions" }>;
+type OwnAct = Exclude<RecordsAct, { kind: "terms" | "decisions" | "inquiry" | "answer" }>;
 type EntryVerdict = Verdict<RegisterEntry, RecordsRefusal>;
 
 /**
@@ -78,6 +81,8 @@ export function applyRecords(
   if (register === null) return reject("RECORDS_NOT_PERMITTED", "the street has no terms for records");
   if (signer === GRID_ADMIN || !context.roster.byId.has(signer))
     return reject("RECORDS_NOT_PERMITTED", `${signer} is not a member`);
+  if (act.kind === "inquiry") return applyInquiry(context, state, register, act.signed);
+  if (act.kind === "answer") return applyAnswer(context, state, signer, act);
   if (act.kind === "decisions") {
     const ofMembers = act.decisions.filter(({ owner }) => context.roster.byId.has(owner));
     return accept({ ...state, records: withDecisions(register, ofMembers, state.height) });
@@ -92,8 +97,8 @@ export function applyRecords(
 }
 
 /**
- * Removes the register entries of keys that are not in the block's roster. Records and grants end with their
- * key, because it may have been stolen. The permission to keep records moves to the household's new key.
+ * Removes the register entries of keys that are not in the block's roster. Records, grants and inquiries
+ * end with their key, because it may have been stolen. The permission to keep records moves to the household's new key.
  *
  * @param context with the roster of the block
  * @param parent the state before the block
@@ -113,8 +118,9 @@ export function withRecordsOfRoster(
       : keeper,
   );
   const pages = register.pages.filter(({ owner }) => roster.byId.has(owner));
+  const inquiries = (state.inquiries ?? []).filter(({ owner }) => roster.byId.has(owner));
   return {
-    ...state,
+    ...withInquiries(state, inquiries),
     records: { ...register, terms: { ...register.terms, keepers: keepers ?? null }, pages },
   };
 }

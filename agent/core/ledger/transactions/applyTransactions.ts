@@ -19,6 +19,7 @@ import type { ContentOf } from "../state/transactionKinds.ts";
 import { type AcknowledgeRefusal, acknowledge } from "./acknowledge.ts";
 import { applyBid, type BidEffectRefusal } from "./applyBid.ts";
 import { applyClosing, type ClosingRefusal } from "./applyClosing.ts";
+import { applyCritical, type CriticalRefusal } from "./applyCritical.ts";
 import { applyMeterSwap, type SwapEffectRefusal } from "./applyMeterSwap.ts";
 import { applyPayment, type PaymentRefusal } from "./applyPayment.ts";
 import { applyIssue, applyPolicy, type IssueEffectRefusal, type PolicyEffectRefusal } from "./applyPolicy.ts";
@@ -62,6 +63,7 @@ export type EffectRefusal =
   | SuccessionRefusal
   | PaymentRefusal
   | ClosingRefusal
+  | CriticalRefusal
   | DisconnectionRefusal
   | AccountsRefusal
   | CouncilRefusal
@@ -182,7 +184,7 @@ function adminEffect(
   context: LedgerContext,
   state: LedgerState,
   sequence: number,
-  content: ContentOf<"rules" | "succession" | "accounts" | "payment" | "closing">,
+  content: ContentOf<"rules" | "succession" | "accounts" | "payment" | "closing" | "critical">,
 ): Verdict<LedgerState, EffectRefusal> {
   switch (content.kind) {
     case "rules":
@@ -193,6 +195,8 @@ function adminEffect(
       return applyAccountSteps(context, state, content);
     case "payment":
       return applyPayment(context, state, sequence, content);
+    case "critical":
+      return applyCritical(context, state, content);
     case "closing": {
       const applied = applyClosing(context, state, content);
       return applied.kind === "accept" ? accept(applied.value.state) : applied;

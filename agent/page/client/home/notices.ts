@@ -8,7 +8,12 @@ import { creditLeft, dueOrder } from "./situation.ts";
 /** The fraction of the credit limit above which the user is warned. */
 const NEAR_LIMIT = 0.8;
 
-const OF_RECORDS = ["RECORDS_ASKED_FOR", "RECORDS_READ_BY_REGULATOR", "RECORDS_INQUIRY_COMING"] as const;
+const OF_RECORDS = [
+  "RECORDS_ASKED_FOR",
+  "RECORDS_READ_BY_REGULATOR",
+  "RECORDS_INQUIRY_MADE",
+  "RECORDS_INQUIRY_COMING",
+] as const;
 
 /**
  * Returns the notice for the current tab. The Health tab lists faults itself, and notices that are not faults

@@ -2,6 +2,7 @@
  * The screens for the admin key. The first shows what the key will sign and asks for its passphrase, and the
  * second downloads the key file.
  */
+
 import { MIN_PASSPHRASE, passphraseWeakness } from "../../../config/stored/passphraseWeakness.ts";
 import type { PricePreview } from "../../prices/priceViews.ts";
 import type { TermsRequest } from "../../requestSchemas.ts";
@@ -12,6 +13,7 @@ import { t } from "../messages.ts";
 import { summaryList, termRows, warningList } from "../prices/priceSummary.ts";
 import { backButton, faultOf, heading, homeText, submit } from "../stepParts.ts";
 import { change, perform, type, type Ui, updateDraft } from "../ui.ts";
+import { recordsSummary } from "./recordTerms.ts";
 
 /** Renders the summary and the passphrase fields. `own` is the name of this home. */
 export function key(ui: Ui, terms: TermsRequest, own: string): Child {
@@ -38,7 +40,7 @@ export function key(ui: Ui, terms: TermsRequest, own: string): Child {
       "p",
       { class: "buttons" },
       submit(ui, t.key.begin, "street/begin"),
-      backButton(() => updateDraft({ arePricesChosen: false })),
+      backButton(() => updateDraft({ arePricesChosen: false, isEverybodyIn: !terms.records?.inquiry })),
     ),
   );
 }
@@ -65,7 +67,10 @@ function summary(terms: TermsRequest, homes: readonly string[], preview: PricePr
     "div",
     {},
     preview === null
-      ? notice(t.prices.noneNew, h("p", {}, t.prices.noneText))
+      ? notice(
+          t.prices.noneNew,
+          h("p", {}, terms.records?.inquiry ? t.records.regulatorPrices : t.prices.noneText),
+        )
       : warningList(preview.warnings),
     summaryList([
       [t.summary.name, [microgridId]],
@@ -73,6 +78,7 @@ function summary(terms: TermsRequest, homes: readonly string[], preview: PricePr
       [t.terms.interval, [intervalSeconds === undefined ? t.terms.quarterHour : t.terms.hour]],
       [t.summary.homes, [homes.join(", ")]],
       [t.summary.who, [shares[majority] ?? majority]],
+      [t.records.summary, recordsSummary(terms)],
       ...(preview === null ? [] : termRows(preview.prices, { mode, isSite: false })),
     ]),
   );

@@ -14,7 +14,8 @@ const ACTION = "street/join";
 const MAX_CHARACTERS = 1_000;
 const USUAL_PORT = "4001";
 
-export function joinByInvitation(ui: Ui): Child {
+/** Renders the form. `terms` are the street's terms for load profiles, once an attempt has fetched them. */
+export function joinByInvitation(ui: Ui, terms: Child): Child {
   const { invitation = "" } = ui.typed;
   const join = async () => {
     const code = await encryptForGateway(invitation.replace(/[^0-9a-z]/gi, ""), ui.state?.wordKey ?? "");
@@ -36,6 +37,7 @@ export function joinByInvitation(ui: Ui): Child {
     fileField("invitation-file", t.invited.file, (file) => void read(file)),
     h("details", {}, h("summary", {}, t.invited.moved), addressField(ui, t.invited.address, "")),
     faultOf(ui, ACTION),
+    terms,
     renameButton(ui),
     h(
       "p",

@@ -12,6 +12,7 @@ import { firstPrices } from "./firstPrices.ts";
 import { joinByInvitation } from "./joinByInvitation.ts";
 import { changeHousehold } from "./meters.ts";
 import { neighbours } from "./neighbours.ts";
+import { offeredTerms } from "./recordTerms.ts";
 import { streetSettings } from "./streetSettings.ts";
 
 export function street(ui: Ui, place: Extract<FoundingState, { kind: "waiting" }>): Child {
@@ -25,14 +26,16 @@ export function street(ui: Ui, place: Extract<FoundingState, { kind: "waiting" }
   // The street's settings are stored on the gateway, so they apply on every device.
   const terms = ui.state?.terms;
   if (terms && !ui.draft.isEverybodyIn) return neighbours(ui);
-  if (terms) return ui.draft.arePricesChosen ? key(ui, terms, place.name) : firstPrices(ui, terms);
+  // A separate Regulator signs the prices later.
+  if (terms && (ui.draft.arePricesChosen || terms.records?.inquiry)) return key(ui, terms, place.name);
+  if (terms) return firstPrices(ui, terms);
   switch (ui.draft.street) {
     case "begin":
       return streetSettings(ui);
     case "join":
       return join(place);
     case "invited":
-      return joinByInvitation(ui);
+      return joinByInvitation(ui, offeredTerms(ui, place.offered, t.records.acceptedJoin));
     case null:
       return [
         heading(2, t.street.title),
@@ -56,11 +59,15 @@ export function street(ui: Ui, place: Extract<FoundingState, { kind: "waiting" }
 }
 
 /** Renders the wait for the street. The home can leave it, in case the other gateway never creates the street. */
-export function confirmed(ui: Ui, { founder, code }: Extract<FoundingState, { kind: "confirmed" }>): Child {
+export function confirmed(
+  ui: Ui,
+  { founder, code, offered }: Extract<FoundingState, { kind: "confirmed" }>,
+): Child {
   const leave = async () => (await perform("street/leave")) && updateDraft({ street: null });
   return [
     heading(2, t.street.confirmed(founder)),
-    h("p", { class: "lead" }, t.street.confirmedText),
+    h("p", { class: "lead" }, offered?.isAccepted === false ? "" : t.street.confirmedText),
+    offeredTerms(ui, offered, t.records.acceptedWait),
     h(
       "details",
       {},

@@ -1,4 +1,5 @@
 /** The screen for the street's permanent settings, which must be chosen before any home is added. */
+
 import type { GridMode } from "../../../core/membership/genesis.ts";
 import { labelOf } from "../../../core/membership/label.ts";
 import { type Child, h } from "../dom.ts";
@@ -6,18 +7,13 @@ import { choice, field, form, quiet, radioOption } from "../formControls.ts";
 import { t } from "../messages.ts";
 import { backButton, faultOf, heading, submit } from "../stepParts.ts";
 import { change, perform, type Ui, updateDraft } from "../ui.ts";
+import { chosenRecords, recordsChoice } from "./recordTerms.ts";
 
 export function streetSettings(ui: Ui): Child {
-  const { mode, streetName } = ui.draft;
+  const { streetName } = ui.draft;
   const microgridId = labelOf(streetName);
-  const majority = ui.draft.share === "" ? undefined : ui.draft.share.split("/").map(Number);
-  const intervalSeconds = ui.draft.interval ? Number(ui.draft.interval) : undefined;
-  const save = () =>
-    mode === null || microgridId === ""
-      ? change({ fault: { action: "street/terms", text: t.terms.missing } })
-      : void perform("street/terms", { microgridId, mode, intervalSeconds, share: majority });
   return form(
-    save,
+    () => save(ui, microgridId),
     heading(2, t.terms.title),
     h(
       "fieldset",
@@ -37,8 +33,9 @@ export function streetSettings(ui: Ui): Child {
     choice("share", t.terms.who, Object.entries(t.terms.shares), ui.draft.share, (chosen) =>
       updateDraft({ share: chosen }),
     ),
-    majority !== undefined && quiet(t.terms.shareText),
+    ui.draft.share !== "" && quiet(t.terms.shareText),
     intervalChoice(ui),
+    recordsChoice(ui),
     faultOf(ui, "street/terms"),
     h(
       "p",
@@ -47,6 +44,17 @@ export function streetSettings(ui: Ui): Child {
       backButton(() => updateDraft({ street: null })),
     ),
   );
+}
+
+function save(ui: Ui, microgridId: string): void {
+  const { mode, share: typedShare, interval } = ui.draft;
+  const share = typedShare === "" ? undefined : typedShare.split("/").map(Number);
+  const intervalSeconds = interval ? Number(interval) : undefined;
+  const records = chosenRecords(ui);
+  const text =
+    mode === null || microgridId === "" ? t.terms.missing : records === null && t.records.keyMissing;
+  if (text) change({ fault: { action: "street/terms", text } });
+  else void perform("street/terms", { microgridId, mode, intervalSeconds, share, records });
 }
 
 function intervalChoice({ draft }: Ui): Child {

@@ -1,8 +1,10 @@
 /** The setup wizard's German texts. They address the user as "Sie" and call a street a "Gemeinschaft". */
+
 import { deGateway } from "./deGateway.ts";
 import { deInvitations } from "./deInvitations.ts";
 import { deMeters } from "./deMeters.ts";
 import { dePrices } from "./dePrices.ts";
+import { deRecordTerms } from "./deRecordTerms.ts";
 import type { Texts } from "./en.ts";
 
 const homes = (count: number) => (count === 1 ? "1 Haushalt" : `${count} Haushalte`);
@@ -58,6 +60,7 @@ export const de: Texts = {
       `Ein anderes Gateway in diesem Netzwerk kann den Haushalt mit dem Einrichtungscode ${code} hinzufügen. Sie können auch das Warten beenden und neu wählen.`,
     leave: "Warten beenden",
   },
+  records: deRecordTerms,
   terms: {
     who: "Wer entscheidet über Preise und neue Haushalte?",
     shares: {
@@ -196,6 +199,10 @@ export const de: Texts = {
     FOUNDING_NOT_FOUND:
       "Der Haushalt ist im Netzwerk nicht mehr zu finden. Prüfen Sie, ob sein Gateway eingeschaltet ist.",
     FOUNDING_AMBIGUOUS: "Zwei Haushalte haben diesen Namen. Benennen Sie einen davon um.",
+    FOUNDING_TERMS_OPEN:
+      "Noch nicht alle Haushalte haben der Speicherung von Lastprofilen zugestimmt. Bitten Sie sie, in ihrem Einrichtungsassistenten zuzustimmen, und versuchen Sie es dann erneut.",
+    PAGE_REGULATOR_INVALID:
+      "Das ist kein gültiger Schlüssel einer Regulierungsstelle. Prüfen Sie ihn und versuchen Sie es erneut.",
     FOUNDING_TAKEN:
       "Ein anderer Haushalt der Gemeinschaft verwendet bereits diesen Namen oder diesen Zähler.",
     FOUNDING_LEFT:

@@ -63,6 +63,7 @@ export const deInvitations = {
     INVITATION_NAME_TAKEN: "Der Name % ist in der Gemeinschaft bereits vergeben. Wählen Sie einen anderen.",
     INVITATION_TOO_MANY:
       "Dieses Gateway hat zu viele Einladungen erstellt. Laden Sie von einem anderen Haushalt aus ein.",
+    INVITATION_TERMS: "Lesen Sie die Bedingungen für Lastprofile und stimmen Sie zu, um beizutreten.",
     INVITATION_NOT_TRIED:
       "Das Gateway hat die Einladung nicht verarbeitet. Starten Sie es neu und versuchen Sie es erneut.",
     ADMIN_KEY_NEWER:

@@ -1,8 +1,10 @@
 /** The setup wizard's English texts. To add a language, translate copies of this file and its imports. */
+
 import { enGateway } from "./enGateway.ts";
 import { enInvitations } from "./enInvitations.ts";
 import { enMeters } from "./enMeters.ts";
 import { enPrices } from "./enPrices.ts";
+import { enRecordTerms } from "./enRecordTerms.ts";
 
 const homes = (count: number) => (count === 1 ? "1 home" : `${count} homes`);
 
@@ -55,6 +57,7 @@ export const en = {
       `Another gateway on this network can add this home with the setup code ${code}. You can also stop waiting and choose again.`,
     leave: "Stop waiting",
   },
+  records: enRecordTerms,
   terms: {
     who: "Who decides on prices and new homes?",
     shares: {
@@ -189,6 +192,9 @@ export const en = {
     FOUNDING_NOT_FOUND:
       "That home is no longer visible on the network. Check that its gateway is switched on.",
     FOUNDING_AMBIGUOUS: "Two homes have this name. Rename one of them.",
+    FOUNDING_TERMS_OPEN:
+      "Not every home has accepted the terms for load profiles. Ask each household to open its setup wizard and accept them, then try again.",
+    PAGE_REGULATOR_INVALID: "This is not a valid key of a Regulator. Check it and try again.",
     FOUNDING_TAKEN: "Another home in the street already uses this name or this meter.",
     FOUNDING_LEFT:
       "A home that you added is no longer available. Go back, remove the added homes and add the others again.",

@@ -56,6 +56,7 @@ export const enInvitations = {
     INVITATION_NAME: "The home’s name is invalid. Use letters (a to z), digits and hyphens.",
     INVITATION_NAME_TAKEN: "The street already has a home named %. Choose another name.",
     INVITATION_TOO_MANY: "This gateway has created too many invitations. Invite from another home.",
+    INVITATION_TERMS: "Read the street’s terms for load profiles, and accept them to join.",
     INVITATION_NOT_TRIED: "The gateway did not process the invitation. Restart it, then try again.",
     ADMIN_KEY_NEWER: "This admin key was created by a newer version of edso. Update this gateway first.",
   },

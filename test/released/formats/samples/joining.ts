@@ -58,6 +58,8 @@ export const NOTE_KINDS: { readonly [Kind in NoteKind]: Kind } = {
   enrolled: "enrolled",
   renew: "renew",
   renewed: "renewed",
+  terms: "terms",
+  "terms seen": "terms seen",
   genesis: "genesis",
   "genesis kept": "genesis kept",
 };

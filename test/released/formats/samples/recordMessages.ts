@@ -4,7 +4,7 @@ import type { RecordContent } from "../../../../agent/core/records/content.ts";
 import type { KeyEnvelope } from "../../../../agent/core/records/keyEnvelope.ts";
 import type { RecordsAnswer, RecordsQuestion } from "../../../../agent/core/records/message.ts";
 import type { AccessRequest } from "../../../../agent/core/records/request.ts";
-import { READER, RECORD_ENTRY, SPAN } from "./records.ts";
+import { LISTED_INQUIRIES, READER, RECORD_ENTRY, SIGNED_INQUIRY, SPAN } from "./records.ts";
 import {
   ANNA,
   BEN,
@@ -41,6 +41,8 @@ export const KEY_ENVELOPE: KeyEnvelope = {
 export const RECORDS_QUESTIONS: ByKind<RecordsQuestion> = {
   request: { kind: "request", signed: { request: ACCESS_REQUEST, signature: signatureFrom(0x69) } },
   block: { kind: "block", ticket: hexFrom(0x6a, 32), digest: hashFrom(0x6b) },
+  inquiry: { kind: "inquiry", signed: SIGNED_INQUIRY },
+  inquiries: { kind: "inquiries", atSeconds: 1_791_001_620, signature: signatureFrom(0x73) },
   stock: { kind: "stock", owner: BEN },
   hold: { kind: "hold", keyEnvelopes: [KEY_ENVELOPE], block: bytesFrom(0x6c, 5) },
   lost: { kind: "lost", gateway: CARA },
@@ -61,6 +63,7 @@ export const RECORDS_ANSWERS: ByKind<RecordsAnswer> = {
   block: { kind: "block", block: bytesFrom(0x6f, 7) },
   stock: { kind: "stock", records: [{ span: SPAN, mark: hexFrom(0x70, 4) }], roomBytes: 1_604_000 },
   receipt: { kind: "receipt", signature: signatureFrom(0x71) },
+  inquiries: { kind: "inquiries", ledgerSeconds: 1_791_301_621, inquiries: LISTED_INQUIRIES },
   done: { kind: "done" },
 };
 

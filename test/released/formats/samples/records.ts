@@ -3,11 +3,12 @@
 import type { RecordsAct } from "../../../../agent/core/records/act.ts";
 import type { Decision } from "../../../../agent/core/records/decision.ts";
 import type { RecordEntry } from "../../../../agent/core/records/entry.ts";
+import type { ListedInquiry, SignedInquiry } from "../../../../agent/core/records/inquiry.ts";
 import type { Reader } from "../../../../agent/core/records/reader.ts";
 import type { Grant, Register } from "../../../../agent/core/records/register.ts";
 import type { TimeRange } from "../../../../agent/core/records/timeRange.ts";
 import { RECORD_TERMS } from "./membership.ts";
-import { ANNA, BEN, type ByKind, CARA, hashFrom, hexFrom, type Samples } from "./values.ts";
+import { ANNA, BEN, type ByKind, CARA, hashFrom, hexFrom, type Samples, signatureFrom } from "./values.ts";
 
 export const SPAN: TimeRange = { from: 1_790_000_001, to: 1_790_086_402 };
 export const READER: Reader = { key: `03${hexFrom(0x61, 32)}`, wrapTo: hexFrom(0x62, 32) };
@@ -23,6 +24,16 @@ const DECISION: Decision = {
   outcome: "grant",
 };
 
+export const SIGNED_INQUIRY: SignedInquiry = {
+  inquiry: { owner: BEN, span: SPAN, atSeconds: 1_791_000_012 },
+  signature: signatureFrom(0x72),
+};
+
+export const LISTED_INQUIRIES: readonly ListedInquiry[] = [
+  { ...SIGNED_INQUIRY.inquiry, dueSeconds: 1_791_259_213, answer: { atSeconds: 1_791_300_014, records: 15 } },
+  { owner: CARA, span: SPAN, atSeconds: 1_791_000_016, dueSeconds: 1_791_259_217, answer: null },
+];
+
 export const RECORDS_ACTS: ByKind<RecordsAct> & Samples<RecordsAct> = {
   terms: { kind: "terms", terms: RECORD_TERMS },
   "terms without keepers": { kind: "terms", terms: { ...RECORD_TERMS, keepers: null } },
@@ -34,6 +45,8 @@ export const RECORDS_ACTS: ByKind<RecordsAct> & Samples<RecordsAct> = {
     kind: "decisions",
     decisions: [DECISION, { ...DECISION, owner: CARA, outcome: "ACCESS_REVOKED" }],
   },
+  inquiry: { kind: "inquiry", signed: SIGNED_INQUIRY },
+  answer: { kind: "answer", askedSeconds: 1_791_000_018, records: 19 },
 };
 
 export const RECORDS_REGISTER: Register = {

@@ -23,7 +23,7 @@ import { GRID_STATE } from "./grid.ts";
 import { DEED, OTHER_DEED, ROSTER_CHANGES, ROSTER_DELTA, ROSTER_DELTA_OPTIONS } from "./membership.ts";
 import { FULL_POLICY, MINIMAL_POLICY } from "./policy.ts";
 import { SWAP } from "./readings.ts";
-import { RECORDS_REGISTER } from "./records.ts";
+import { LISTED_INQUIRIES, RECORDS_REGISTER } from "./records.ts";
 import { ACCOUNTS, CUTS, TENANT } from "./site.ts";
 import { BIDS } from "./transactions.ts";
 import {
@@ -173,6 +173,8 @@ const RELEASED_PARTS = {
 /** A later part goes here, so that the state with all parts keeps its bytes. */
 export const STATE_PARTS: Required<LedgerState> = {
   ...RELEASED_PARTS,
+  namedCritical: [BEN, ANNA],
+  inquiries: LISTED_INQUIRIES,
   series: [
     {
       publisher: BEN,

@@ -121,6 +121,10 @@ export const CONTENTS: { readonly [Kind in TransactionContent["kind"]]: SamplesO
       series: { from: intervalIndex(9_023), step: 3, prices: [pricePerKwh(9_024n), pricePerKwh(-9_025n)] },
     },
   },
+  critical: {
+    named: { kind: "critical", member: ANNA, isCritical: true },
+    removed: { kind: "critical", member: ANNA, isCritical: false },
+  },
   council: mapSamples("", COUNCIL_ACTS, (act) => ({ kind: "council", act })),
   records: mapSamples("", RECORDS_ACTS, (act) => ({ kind: "records", act })),
   accounts: mapSamples("", ACCOUNT_STEPS, (steps) => ({ kind: "accounts", ...steps })),

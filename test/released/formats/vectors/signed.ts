@@ -10,6 +10,7 @@ import {
   type SignedStep,
   successionSignBytes,
 } from "../../../../agent/core/membership/successionStatement.ts";
+import { inquiryListSignBytes, inquirySignBytes } from "../../../../agent/core/records/inquiry.ts";
 import { keyEnvelopeSignBytes, receiptSignBytes } from "../../../../agent/core/records/keyEnvelope.ts";
 import { requestSignBytes } from "../../../../agent/core/records/request.ts";
 import { RESOLUTIONS } from "../samples/council.ts";
@@ -17,7 +18,7 @@ import { GRID_INSTRUCTIONS } from "../samples/grid.ts";
 import { SUCCESSION_STEPS } from "../samples/membership.ts";
 import { FULL_POLICY, MINIMAL_POLICY } from "../samples/policy.ts";
 import { ACCESS_REQUEST, KEY_ENVELOPE } from "../samples/recordMessages.ts";
-import { SPAN } from "../samples/records.ts";
+import { SIGNED_INQUIRY, SPAN } from "../samples/records.ts";
 import { ANNA, CHAIN_ID, type Samples } from "../samples/values.ts";
 import { vectorsOf } from "../vector.ts";
 
@@ -35,6 +36,8 @@ export const SIGNED_VECTORS = {
   ...signBytesOfEach("key envelope", { plain: KEY_ENVELOPE }, ({ body }) =>
     keyEnvelopeSignBytes(body, CHAIN_ID),
   ),
+  ...signBytesOfEach("inquiry", { plain: SIGNED_INQUIRY.inquiry }, (one) => inquirySignBytes(one, CHAIN_ID)),
+  ...signBytesOfEach("inquiry list", { plain: 1_791_001_622 }, (at) => inquiryListSignBytes(at, CHAIN_ID)),
   ...signBytesOfEach("erasure receipt", { plain: SPAN }, (span) => receiptSignBytes(ANNA, span, CHAIN_ID)),
   ...vectorsOf(
     "motion hash",

@@ -7,8 +7,10 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { systemClock } from "../../../../agent/adapters/clock/systemClock.ts";
+import { generateKeys } from "../../../../agent/adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../../../../agent/adapters/signer/nodeVerifier.ts";
 import { openAdminKey } from "../../../../agent/cli/street/sealedAdminKey.ts";
+import { keepRecordConsent, readOfferedTerms } from "../../../../agent/config/stored/recordConsentFiles.ts";
 import { toHex } from "../../../../agent/core/bytes.ts";
 import { decode, encode } from "../../../../agent/core/codec.ts";
 import { MAX_TRANSACTION_BYTES, signedTransaction } from "../../../../agent/core/ledger/state/transaction.ts";
@@ -32,6 +34,7 @@ import {
   startPage,
   type WaitingGateway,
 } from "../../../support/foundingStreet.ts";
+import { identityOf } from "../../../support/realDisk.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 
 const test = suite("founding a street");
@@ -419,6 +422,40 @@ test("a home that comes later is admitted with the GridAdmin's key, and that key
       () => founding.admit("haus8", "K7QM-2X9F", sealedAdminKey, PASSPHRASE),
       "FOUNDING_KEY_FORMER",
     );
+  }));
+
+test("a consent covers no wider terms and no other Regulator, and a later home is asked before it is admitted", () =>
+  onNetwork(async ({ add }) => {
+    const admin = identityOf(generateKeys());
+    const offer = { copies: 3, inquiryDays: 30, regulatorKey: toHex(PUBLIC_KEY) };
+    const submitted: Uint8Array[] = [];
+    const agent = () => ({
+      charter: async () => ({ gridAdminLine: [], nextAdminSequence: 1, records: offer }),
+      submit: async (bytes: Uint8Array) => void submitted.push(bytes),
+    });
+    const founder = await add("haus1", {
+      drawAdmin: () => ({ identity: admin, seal: async () => new Uint8Array(1) }),
+      openAdmin: async () => admin,
+      agent: agent as unknown as FoundingOptions["agent"],
+    });
+    const [neighbour, late, { founding }] = [await add("haus2"), await add("haus3"), founder.running];
+    await confirm(founder, neighbour);
+    const records = { keepers: null, copies: 3, inquiryDays: 30 };
+    const create = () => founding.createStreet({ ...LINDENWEG, records, regulatorKey: PUBLIC_KEY }, "");
+    for (const narrower of [
+      { ...offer, inquiryDays: 29 },
+      { ...offer, regulatorKey: toHex(admin.publicKey) },
+    ]) {
+      await keepRecordConsent(neighbour.directory, narrower);
+      await failsWith(create, "FOUNDING_TERMS_OPEN");
+    }
+    await keepRecordConsent(neighbour.directory, { inquiryDays: 31, regulatorKey: null });
+    await create();
+    const admit = async () => founding.admit("haus3", await late.code(), new Uint8Array(1), "", true);
+    await failsWith(admit, "FOUNDING_TERMS_OPEN");
+    assert.equal([submitted, await readOfferedTerms(late.directory)], [[], { ...offer, isAccepted: false }]);
+    await keepRecordConsent(late.directory, offer);
+    assert.equal([(await admit()).hasGenesis, submitted.length], [true, 1]);
   }));
 
 test("nothing is founded without a household, under two names or with no interval", () =>

@@ -1,4 +1,5 @@
 /** Applies edso.toml to a system in a folder, and checks the result of the first start and of later ones. */
+
 import {
   cpSync,
   existsSync,
@@ -15,6 +16,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { loadConfig } from "../../../../agent/config/settings/load.ts";
+import { keepOfferedTerms } from "../../../../agent/config/stored/recordConsentFiles.ts";
 import { applyCard, type Report } from "../../../../deploy/firstBoot/firstBoot.ts";
 import { gatewayFacts } from "../../../../deploy/firstBoot/gatewayFacts.ts";
 import type { RunEdso } from "../../../../deploy/firstBoot/household.ts";
@@ -409,6 +411,29 @@ test("an update address configures the service and starts its timer, removing it
     }
     await boot('[update]\nurl = "none"');
     assert.not(isOn());
+  }));
+
+test("the card accepts load profiles in advance, up to a number of days, and can withdraw that", () =>
+  withSystem(async ({ root, boot }) => {
+    const acceptedAfter = async (lines: string) => {
+      const { refusals } = await boot(`[records]\n${lines}\n`);
+      const accepted: number[] = [];
+      for (const inquiryDays of [0, 30, 31])
+        if (
+          await keepOfferedTerms(join(root, "var/lib/edso"), {
+            copies: 3,
+            inquiryDays,
+            regulatorKey: "02".repeat(33),
+          })
+        )
+          accepted.push(inquiryDays);
+      return [accepted, refusals.map(({ code }) => code)];
+    };
+    assert.equal(await acceptedAfter('inquiry = "30"'), [[], ["CARD_MISSING"]]);
+    assert.equal(await acceptedAfter('accept = "perhaps"'), [[], ["CARD_VALUE"]]);
+    assert.equal(await acceptedAfter('accept = "yes"\ninquiry = "401"'), [[0], ["CARD_VALUE"]]);
+    assert.equal(await acceptedAfter('accept = "Yes"\ninquiry = "30"'), [[0, 30], []]);
+    assert.equal(await acceptedAfter('accept = "no"'), [[], []]);
   }));
 
 test.run();

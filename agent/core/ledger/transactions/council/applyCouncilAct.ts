@@ -8,6 +8,7 @@
 import {
   type Council,
   type CouncilFacts,
+  criticalOf,
   householdsOf,
   MAX_OPEN,
   MAX_OPEN_PROPOSALS,
@@ -15,6 +16,7 @@ import {
   type OpenProposal,
   provisionalStops,
   stopOf,
+  withNamedCritical,
 } from "../../../council/council.ts";
 import { type CouncilAct, type Motion, motionHash } from "../../../council/motion.ts";
 import type { MemberId } from "../../../membership/address.ts";
@@ -76,9 +78,10 @@ export function applyCouncilAct(
     if (signer !== GRID_ADMIN) return reject("SHARE_NOT_GRID_ADMIN");
     if (council !== null) return reject("SHARE_TAKEN");
     const validated = validateConstitution(act.constitution, context.genesis.intervalMs);
-    return validated.kind === "accept"
-      ? accept({ ...state, council: newCouncil(validated.value) })
-      : validated;
+    if (validated.kind !== "accept") return validated;
+    // The members that the GridAdmin has named stay critical until the households decide otherwise.
+    const founded = { ...newCouncil(validated.value), critical: criticalOf(state) };
+    return accept({ ...withNamedCritical(state, []), council: founded });
   }
   if (council === null) return reject("SHARE_NONE");
   const governed = { ...state, council };

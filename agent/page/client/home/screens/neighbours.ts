@@ -1,5 +1,7 @@
 /** The Neighbours screen. It shows the trades between homes and which gateway is the DSO. */
+
 import type { StreetView } from "../../../../api/household/accounts.ts";
+import type { StreetInfoView } from "../../../../api/streetInfo.ts";
 import { type Child, h } from "../../dom.ts";
 import { button, quiet } from "../../formControls.ts";
 import { tradeDiagram } from "../charts/tradeDiagram.ts";
@@ -17,12 +19,13 @@ import {
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type Live } from "../live.ts";
 import { energy, t } from "../messages.ts";
-import { askStreet } from "../queries.ts";
+import { ask, askStreet } from "../queries.ts";
 import { total } from "../sums.ts";
 import { change, redraw, view } from "../view.ts";
 
 /** The number of rows that are shown until the user expands the list. */
 const FEW = 12;
+const STREET_INFO = "/api/v1/charter";
 
 /** The Votes screen is loaded on first use, because not every street has member voting. */
 let votes: ((live: Live) => Child) | null = null;
@@ -50,7 +53,17 @@ export function neighbours(live: Live, route: readonly string[]): Child {
         ),
       ];
     }),
+    criticalHomes(live),
   ];
+}
+
+function criticalHomes(live: Live): Child {
+  const critical = ask<StreetInfoView>(live, STREET_INFO, STREET_INFO).value?.critical;
+  const messages = laterTexts.neighbours;
+  return (
+    critical !== undefined &&
+    section(messages.critical, h("p", {}, messages.criticalText(critical.map(homeName).join(", "))))
+  );
 }
 
 function votesScreen(live: Live): Child {

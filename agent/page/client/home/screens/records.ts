@@ -1,6 +1,6 @@
 /** The sections of My data about the encrypted load profile: access requests, grants and the access log. */
 
-import type { AccessView, ReaderView, RecordsOrder } from "../../../../api/records.ts";
+import type { AccessView, InquiryView, ReaderView, RecordsOrder } from "../../../../api/records.ts";
 import { type Child, h } from "../../dom.ts";
 import { button, quiet } from "../../formControls.ts";
 import { askHousehold } from "../../gateway.ts";
@@ -15,6 +15,10 @@ const ASK_EVERY_MS = 5_000;
 const GRANT_DAYS = 30;
 /** Longer lists are available through `edso access`. */
 const MAX_ROWS = 20;
+
+const REGULATOR: ReaderView = { fingerprint: "", member: null, isRegulator: true };
+/** A gateway decides a request within this time of the reader's clock. */
+const REQUEST_SECONDS = 300;
 
 const date = dateText({ dateStyle: "medium", timeZone: "UTC" });
 
@@ -57,12 +61,26 @@ export function recordSections({ nowMs }: LastEvent): Child {
   ];
 }
 
-function past({ inquiries, audit }: AccessView, nowMs: number): Child {
+function past({ inquiries, ledgerInquiries = [], audit }: AccessView, nowMs: number): Child {
   const messages = laterTexts.records;
   const ago = (atSeconds: number) => age(nowMs / 1_000 - atSeconds);
   // Each gateway that received a request logs it separately, so duplicates are merged.
   const decided = [...new Map(audit.map((one) => [one.request + one.outcome, one])).values()];
+  // A neighbour can allow the Regulator's request, but only this gateway can release the data.
+  const isRead = ({ outcome, atSeconds }: AccessView["audit"][number]) =>
+    outcome === "inquiry"
+      ? inquiries.some((read) => Math.abs(read.atSeconds - atSeconds) <= REQUEST_SECONDS)
+      : !outcome.includes("_");
   return [
+    ledgerInquiries.length > 0 &&
+      section(
+        messages.inquiries,
+        quiet(messages.inquiriesText),
+        rows(
+          ledgerInquiries.map((one) => ({ ...one, reader: REGULATOR })),
+          (one) => quiet(inquiryText(one)),
+        ),
+      ),
     inquiries.length > 0 &&
       section(
         t.notices.RECORDS_READ_BY_REGULATOR,
@@ -71,11 +89,16 @@ function past({ inquiries, audit }: AccessView, nowMs: number): Child {
     decided.length > 0 &&
       section(
         messages.audit,
-        rows(decided, ({ outcome, atSeconds }) =>
-          quiet(`${outcome.includes("_") ? messages.refused : messages.read}, ${ago(atSeconds)}`),
+        rows(decided, (one) =>
+          quiet(`${isRead(one) ? messages.read : messages.refused}, ${ago(one.atSeconds)}`),
         ),
       ),
   ];
+}
+
+function inquiryText({ state, dueSeconds, answer }: InquiryView): string {
+  const atSeconds = answer?.atSeconds ?? dueSeconds;
+  return laterTexts.records.inquiryStates[atSeconds > dueSeconds ? "late" : state](date(atSeconds * 1_000));
 }
 
 function says(reason: string): string {

@@ -192,6 +192,7 @@ export const de: Texts = {
     credit: (left) => `Noch ${left} für Käufe bei Nachbarn verfügbar`,
     RECORDS_ASKED_FOR: "Jemand hat Zugriff auf Ihr Lastprofil angefragt",
     RECORDS_READ_BY_REGULATOR: "Die Regulierungsstelle hat Ihr Lastprofil abgerufen",
+    RECORDS_INQUIRY_MADE: "Die Regulierungsstelle hat Ihr Lastprofil angefragt",
     RECORDS_INQUIRY_COMING: "Die Regulierungsstelle darf Ihr Lastprofil demnächst abrufen",
     consumption: {
       title: (energy, when) => `Bitte höchstens ${energy} beziehen (${when})`,

@@ -22,6 +22,8 @@ export const deLater: LaterTexts = {
     find: "Haushalt suchen",
     notFound: "Kein Haushalt mit diesem Namen gefunden.",
     more: (count) => `Alle ${count} anzeigen`,
+    critical: "Vorrangige Versorgung",
+    criticalText: (names) => `Bei Knappheit werden diese Haushalte zuerst versorgt und zuletzt gedrosselt: ${names}.`,
     keeper: "Wer den Handel abrechnet",
     keeperText: (name) => `${name} verteilt derzeit die Überschüsse auf den Bedarf. Die anderen Gateways prüfen jedes Ergebnis und wählen bei einem Fehler oder Ausfall einen Ersatz.`,
     noKeeper: "Die Gateways wählen gerade, welches von ihnen den Handel abrechnet.",

@@ -18,6 +18,15 @@ export const deRecords: typeof enRecords = {
   confirm: "Freigeben",
   refuse: "Ablehnen",
   revoke: "Freigabe widerrufen",
+  inquiries: "Anfragen der Regulierungsstelle",
+  inquiriesText:
+    "Ihr Gateway antwortet automatisch. Die Regulierungsstelle kann diese Tage danach abrufen, und Sie sehen dann den angegebenen Grund.",
+  inquiryStates: {
+    waiting: (date) => `Wartet bis ${date} auf die Antwort Ihres Gateways`,
+    unanswered: (date) => `Seit ${date} unbeantwortet. Ihr Gateway kann weiterhin antworten.`,
+    answered: (date) => `Am ${date} beantwortet`,
+    late: (date) => `Am ${date} verspätet beantwortet`,
+  },
   audit: "Zugriffsprotokoll",
   read: "Daten abgerufen",
   refused: "Keine Daten herausgegeben",

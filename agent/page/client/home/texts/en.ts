@@ -188,6 +188,7 @@ export const en = {
     credit: (left: string) => `${left} of credit left for buying from neighbours`,
     RECORDS_ASKED_FOR: "Someone has requested access to your load profile",
     RECORDS_READ_BY_REGULATOR: "The Regulator has read your load profile",
+    RECORDS_INQUIRY_MADE: "The Regulator has asked for your load profile",
     RECORDS_INQUIRY_COMING: "The Regulator will soon be able to read your load profile",
     consumption: {
       title: (energy: string, when: string) => `Please import at most ${energy} (${when})`,

@@ -21,6 +21,8 @@ export const enLater = {
     find: "Find a home",
     notFound: "No home matches this name.",
     more: (count: number) => `Show all ${count}`,
+    critical: "Priority supply",
+    criticalText: (names: string) => `When energy is short, these homes are served first and curtailed last: ${names}.`,
     keeper: "Who settles the trades",
     keeperText: (name: string) => `${name} currently matches surplus to demand. The other gateways verify every result, and elect a replacement if it makes an error or goes offline.`,
     noKeeper: "The gateways are electing one of them to settle the trades.",

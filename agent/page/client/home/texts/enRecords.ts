@@ -17,6 +17,15 @@ export const enRecords = {
   confirm: "Grant access",
   refuse: "Deny",
   revoke: "Revoke access",
+  inquiries: "Inquiries of the Regulator",
+  inquiriesText:
+    "Your gateway answers automatically. The Regulator can then fetch these days, and you see its reason when it does.",
+  inquiryStates: {
+    waiting: (date: string) => `Waiting for your gateway’s answer until ${date}`,
+    unanswered: (date: string) => `Unanswered since ${date}. Your gateway can still answer.`,
+    answered: (date: string) => `Answered on ${date}`,
+    late: (date: string) => `Answered late on ${date}`,
+  },
   audit: "Access log",
   read: "Data read",
   refused: "No data released",

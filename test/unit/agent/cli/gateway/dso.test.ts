@@ -57,6 +57,7 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     askDesk: never,
     profile: never,
     headers: () => Promise.reject(new Error("not expected")),
+    pointers: () => Promise.reject(new Error("not expected")),
     submit: async (bytes) => {
       asked.push(bytes.length);
       return { ...waiting, kind: "roster", signer: "grid-admin" };

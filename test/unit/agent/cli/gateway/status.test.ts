@@ -246,6 +246,7 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       askDesk: never,
       profile: never,
       headers: () => Promise.reject(new Error("not expected")),
+      pointers: () => Promise.reject(new Error("not expected")),
       submit: never,
       commits: () => {
         throw new Error("not asked here");

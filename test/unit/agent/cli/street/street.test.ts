@@ -1,4 +1,5 @@
 /** `edso street`: what is printed, asked and written on the way from a code to a street. */
+
 import { existsSync } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,6 +7,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { createKeys, loadKeys } from "../../../../../agent/adapters/signer/keyFiles.ts";
 import { openAdminKey, sealAdminKey } from "../../../../../agent/cli/street/sealedAdminKey.ts";
+import { toHex } from "../../../../../agent/core/bytes.ts";
 import { type CliOverrides, edso } from "../../../../support/cliWorld.ts";
 import {
   Board,
@@ -14,6 +16,7 @@ import {
   startPage,
   type WaitingGateway,
 } from "../../../../support/foundingStreet.ts";
+import { keyOf } from "../../../../support/governedChain.ts";
 import { streetAt } from "../../../../support/streetAt.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
@@ -89,6 +92,28 @@ test("checks and shows prices before the passphrase, and every home gets them fr
     const { policies, firstInterval } = (await streetAt(neighbour.directory)).genesis;
     const { from, tariff } = policies[0]?.policy ?? {};
     assert.equal([from, tariff?.supplierPaidBy, tariff?.week[0]?.trade], [firstInterval, "homes", 200_000n]);
+  }));
+
+test("a street with a right of inquiry needs a separate Regulator, and is signed only once each home has accepted it", () =>
+  withNeighbour(async ({ root, neighbour, street }) => {
+    await street(["confirm", "haus2", await neighbour.code(), "--street", "lindenweg"]);
+    const [file, regulator] = [join(root, "admin.sealed"), toHex(keyOf("regulator"))];
+    const create = (options: string) =>
+      street(["begin", ...`--street lindenweg --mode islanded --admin-key ${file} ${options}`.split(" ")], {
+        answers: PASSPHRASE,
+      });
+    const terms = (...args: string[]) => edso(["street", "terms", ...args, "--data", neighbour.directory]);
+    for (const wrong of ["--inquiry-days 30", "--regulator 02", `--regulator ${regulator} --currency EUR`])
+      assert.is((await create(wrong)).exit, 64, wrong);
+    assert.equal([(await terms("--json")).json().source, (await terms("--accept")).exit], ["none", 64]);
+    const asked = await create(`--inquiry-days 30 --regulator ${regulator}`);
+    assert.match(asked.out, /last\s30\sdays\sof\sany\shome/);
+    assert.equal([/haus2.*FOUNDING_TERMS_OPEN/s.test(asked.error), existsSync(file)], [true, false]);
+    assert.match((await terms()).out, new RegExp(`${regulator}.*administrator.*--accept`, "s"));
+    assert.is((await terms("--accept", "--json")).json().isAccepted, true);
+    assert.is((await create(`--inquiry-days 30 --regulator ${regulator}`)).exit, 0);
+    const { records, regulatorKey } = (await streetAt(neighbour.directory)).genesis;
+    assert.equal([records, toHex(regulatorKey)], [{ keepers: null, copies: 3, inquiryDays: 30 }, regulator]);
   }));
 
 test("signs nothing without a mode, with a weak passphrase, or over a file", () =>

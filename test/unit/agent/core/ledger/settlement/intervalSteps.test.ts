@@ -81,6 +81,18 @@ test("a street gets a grid state only when it splits equally, has a critical mem
   );
 });
 
+test("a member that the GridAdmin has named is settled exactly like one that the households voted critical", () => {
+  const [readings, inDebt] = [netReadings(20, -15, -15), holding([B, -1_000_000_000])];
+  for (const context of [TIED, ISLAND]) {
+    const named = settled(readings, { ...inDebt, namedCritical: [B] }, {}, context);
+    assert.equal(bought(named), [
+      [B, 15],
+      [C, 5],
+    ]);
+    assert.equal(named.settled, settled(readings, { ...inDebt, ...CRITICAL }, {}, context).settled);
+  }
+});
+
 test("a member without credit buys nothing from neighbours, or on an island last, unless it is critical or a point", () => {
   const inDebt = holding([B, -1_000_000_000]);
   const readings = netReadings(20, -15, -15);

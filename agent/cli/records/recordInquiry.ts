@@ -1,0 +1,33 @@
+/** Puts a request of the Regulator on the ledger, so that the household's gateway has to answer it. */
+import { inquirySignBytes } from "../../core/records/inquiry.ts";
+import { encodeQuestion, readRecordsAnswer } from "../../core/records/message.ts";
+import { DAY_SECONDS, dayStart } from "../../core/records/timeRange.ts";
+import type { ReaderConnection } from "../../ports/records.ts";
+import type { ReaderContext } from "./readerContext.ts";
+
+/**
+ * Signs an inquiry for the requested days up to today, and sends it. A refusal does not stop the download, because
+ * older releases and protocol versions list no inquiries.
+ *
+ * @returns the code with which the gateway refused it, or null
+ */
+export async function recordInquiry(
+  { asked, identity, street, note }: ReaderContext,
+  connection: ReaderConnection,
+): Promise<string | null> {
+  const atSeconds = Math.floor(Date.now() / 1_000);
+  const span = { from: asked.span.from, to: Math.min(asked.span.to, dayStart(atSeconds) + DAY_SECONDS) };
+  if (span.from >= span.to) return null;
+  const inquiry = { owner: asked.owner, span, atSeconds };
+  const signed = { inquiry, signature: await identity.sign(inquirySignBytes(inquiry, street.chainId)) };
+  const answer = readRecordsAnswer(await connection.ask(encodeQuestion({ kind: "inquiry", signed })));
+  if (answer.kind === "done") {
+    note(
+      "the inquiry goes on the ledger; `edso access inquiries` shows whether the household's gateway has answered",
+    );
+    return null;
+  }
+  const code = answer.kind === "refused" ? answer.code : answer.kind;
+  note(`the gateway did not put this inquiry on the ledger (${code}); inquiries need protocol version 5`);
+  return code;
+}
