@@ -1,8 +1,10 @@
 /** Schemas for listing the street's bids and for placing this gateway's bid. */
+
 import * as z from "zod";
 import { MAX_PRICE } from "../core/codec.ts";
 import { FUELS, MEMBER_NAME } from "../core/membership/enrolment.ts";
 import { type InferReadonly, microCoinsText } from "./commonSchemas.ts";
+import type { JsonRequestFormat } from "./endpoint.ts";
 
 /** A bid, with the member's name in place of its key. */
 export const bidView = z.object({
@@ -59,3 +61,14 @@ export const bidRequest = z.object({
   fuel: z.enum(FUELS).nullable(),
 });
 export type BidRequest = InferReadonly<typeof bidRequest>;
+
+/** The format of the body of `POST /api/v1/bid`. */
+export const BID: JsonRequestFormat<BidRequest> = {
+  in: "json",
+  schema: bidRequest,
+  maxBytes: 512,
+  refusal: {
+    code: "API_BAD_BID",
+    message: "a bid needs valid values for side, limit, capWh, from, to, area and fuel",
+  },
+};

@@ -10,7 +10,7 @@ import type { ArchiveRange } from "../ports/archiveStore.ts";
 import type { FrameSet } from "../ports/frameStore.ts";
 import type { StoredBlock, StoredChange } from "../ports/ledgerStore.ts";
 import type { ProfileQuery, ProfileSample } from "../ports/profileStore.ts";
-import { type BidRequest, type BidsView, bidRequest, bidsView } from "./bids.ts";
+import { BID, type BidRequest, type BidsView, bidsView } from "./bids.ts";
 import { BLOCK_RANGE, type BlockRange, STORED_BLOCK, STORED_BLOCKS } from "./blocks.ts";
 import { hash, type InferReadonly } from "./commonSchemas.ts";
 import {
@@ -82,16 +82,6 @@ const SWAP: JsonRequestFormat<SwapRequest> = {
     code: "API_BAD_SWAP",
     message:
       "a meter swap needs a role, two serial numbers, and one or two register values in whole Wh for each meter",
-  },
-};
-
-const BID: JsonRequestFormat<BidRequest> = {
-  in: "json",
-  schema: bidRequest,
-  maxBytes: 512,
-  refusal: {
-    code: "API_BAD_BID",
-    message: "a bid needs valid values for side, limit, capWh, from, to, area and fuel",
   },
 };
 
