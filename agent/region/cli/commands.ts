@@ -16,6 +16,14 @@ export type RegionCommand = {
 type Rows = Readonly<Record<string, RegionCommand>>;
 
 const OPERATOR: Rows = {
+  demo: {
+    summary: "run a service with 20 simulated streets",
+    examples: [
+      ["edso region demo", "Print the address of the web UI, and a token for each role."],
+      ["edso region demo --no-live --json", "Print a summary of the simulated weeks, and exit."],
+    ],
+    load: async (dependencies) => (await import("../demo/demoCommand.ts")).demoCommand(dependencies),
+  },
   init: {
     summary: "create a region with its name, time zone and currency",
     examples: [

@@ -1,0 +1,131 @@
+/** Plays the past weeks of the demo, on a clock that it moves forward to the present. */
+import { laterDate } from "../../config/policy/calendar.ts";
+import { LocalTime } from "../../config/policy/localTime.ts";
+import { settleExchange } from "../exchange/settleExchange.ts";
+import { stateTerms } from "../exchange/terms.ts";
+import type { Region } from "../region.ts";
+import { dayAt, startOf } from "../reports/days.ts";
+import { recomputePending } from "../reports/sums/recompute.ts";
+import { planShares, planSupplierKey } from "../steering/signing/planInstructions.ts";
+import { planPrices } from "../steering/signing/planPrices.ts";
+import { type DemoRegion, demoLogin, type Parties } from "./demoRegion.ts";
+import { DEMO_AREAS } from "./demoStreets.ts";
+
+/** The events below take up the last four days, and the first of them needs a day of history. */
+export const LEAST_DAYS = 5;
+/** The forecast and its measured error need three weeks. */
+const USUAL_DAYS = 21;
+/** The history includes at least this much of the previous month, so that the exchange has a closed statement. */
+const DAYS_BEFORE_MONTH = 3;
+const HOUR_MS = 3_600_000;
+const EXCHANGE_TERMS = {
+  exchangeMicroCoinsPerKwh: "170000",
+  supplierSellsMicroCoinsPerKwh: "300000",
+  supplierBuysMicroCoinsPerKwh: "80000",
+  closingDay: 1,
+} as const;
+
+/** The region and the streets whose history is played. */
+export type HistoryInput = {
+  readonly region: Region;
+  readonly demo: DemoRegion;
+  readonly parties: Parties;
+  /** Sets the time that `region.now` returns. */
+  readonly setClock: (nowMs: number) => void;
+};
+
+/** Something that happens at a time. The streets upload before it, unless it does that itself. */
+type Step = {
+  readonly atMs: number;
+  readonly act?: () => unknown;
+  readonly isBeforeUpload?: true;
+};
+
+/** Returns the first day of the history. `days` is null for the usual length. */
+export function firstDayOf(today: string, days: number | null): string {
+  const sinceLastMonth = Number(today.slice(8)) - 1 + DAYS_BEFORE_MONTH;
+  return laterDate(today, -(days ?? Math.max(USUAL_DAYS, sinceLastMonth)));
+}
+
+/**
+ * Founds the streets on the first day, and plays everything up to `nowMs`. It ends early if the signal is aborted.
+ *
+ * @param onProgress gets the share of the time that has been played, from 0 to 1
+ */
+export async function playHistory(
+  input: HistoryInput,
+  { firstDay, nowMs }: { readonly firstDay: string; readonly nowMs: number },
+  signal: AbortSignal,
+  onProgress: (share: number) => void,
+): Promise<void> {
+  const { region, demo, setClock } = input;
+  const startMs = startOf(region, firstDay);
+  setClock(startMs);
+  await demo.found(({ trait }) => trait !== "never-uploads");
+  for (const area of DEMO_AREAS)
+    await stateTerms(region, demoLogin("regulator"), area, {
+      ...EXCHANGE_TERMS,
+      fromMonth: firstDay.slice(0, 7),
+    });
+  const steps = [...weeklySteps(startMs, nowMs), ...eventsUntil(input, nowMs)];
+  for (const { atMs, act, isBeforeUpload } of steps.sort((one, other) => one.atMs - other.atMs)) {
+    if (signal.aborted) return;
+    setClock(atMs);
+    if (isBeforeUpload === undefined) await demo.upload();
+    await act?.();
+    onProgress((atMs - startMs) / (nowMs - startMs));
+  }
+  await recomputePending(region);
+  await settleExchange(region);
+}
+
+function weeklySteps(startMs: number, nowMs: number): readonly Step[] {
+  const weekMs = 7 * 24 * HOUR_MS;
+  return Array.from({ length: Math.floor((nowMs - startMs) / weekMs) }, (_, week) => ({
+    atMs: startMs + (week + 1) * weekMs,
+  }));
+}
+
+function eventsUntil(input: HistoryInput, nowMs: number): readonly Step[] {
+  const { region, demo, parties } = input;
+  const time = new LocalTime(region.settings.timeZone);
+  const day = (offset: number) => laterDate(dayAt(region, nowMs), offset);
+  const at = (offset: number, clock: string) => time.instantOf(`${day(offset)} ${clock}`);
+  const request = (area: string, offset: number, energyWh: number) => () =>
+    requestFeedIn(demo, area, { fromMs: at(offset, "17:00"), toMs: at(offset, "20:00"), energyWh });
+  const prices = { supplierSells: ["0.33"], trade: ["0.21"], from: day(-1) };
+  return [
+    {
+      atMs: at(-4, "09:00"),
+      act: () =>
+        demo.sign("regulator", DEMO_AREAS, (one) => planSupplierKey(one, parties.supplier.publicKey)),
+    },
+    { atMs: at(-3, "11:00"), act: request("valley", -3, 260_000) },
+    { atMs: at(-3, "22:30"), act: () => demo.stop("stops") },
+    {
+      atMs: at(-2, "10:00"),
+      act: () => demo.sign("regulator", DEMO_AREAS, (one) => planPrices(one, prices)),
+    },
+    { atMs: at(-1, "11:00"), act: request("hills", -1, 240_000) },
+    { atMs: nowMs - 3 * HOUR_MS, act: () => demo.fork("forks"), isBeforeUpload: true },
+    { atMs: nowMs - HOUR_MS, act: () => demo.found(({ trait }) => trait === "never-uploads") },
+    { atMs: nowMs - HOUR_MS / 2, act: request("town", 1, 300_000) },
+    { atMs: nowMs },
+  ];
+}
+
+/** The supplier declares a deficit that is a quarter larger than what the Regulator then asks for. */
+async function requestFeedIn(
+  demo: DemoRegion,
+  area: string,
+  { fromMs, toMs, energyWh }: Readonly<Record<"fromMs" | "toMs" | "energyWh", number>>,
+): Promise<void> {
+  const period = { from: new Date(fromMs).toISOString(), to: new Date(toMs).toISOString() };
+  const tariff = { sellsMicroPerKwh: null, buysMicroPerKwh: null };
+  await demo.sign("supplier", [area], (session) =>
+    planShares(session, { kind: "deficit", ...period, ...tariff, energyWh: energyWh * 1.25 }),
+  );
+  await demo.sign("regulator", [area], (session) =>
+    planShares(session, { kind: "feed-in", ...period, energyWh, priceMicroPerKwh: "350000" }),
+  );
+}
