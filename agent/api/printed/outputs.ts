@@ -58,6 +58,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.dso/1": dsoView,
   "edso.dues/1": market.duesView,
   "edso.error/1": gateway.errorView,
+  "edso.exchange-check/1": street.exchangeCheckView,
   "edso.estimate/1": estimateView,
   "edso.evidence/1": evidenceView,
   "edso.explain/1": statement.explainedLine,
