@@ -63,6 +63,16 @@ test("the help and the version load no command, and no library but commander", a
   }
 });
 
+test("the agent loads the sender only on demand", () => {
+  const [agent = ""] = Object.keys(outputs).filter((part) =>
+    outputs[part]?.entryPoint?.endsWith("/runGateway.ts"),
+  );
+  assert.equal(
+    sourcesOf(withImports(agent)).filter((path) => /^agent\/\w+\/region\//.test(path)),
+    ["agent/services/region/onDemand.ts"],
+  );
+});
+
 test("status asks a running agent without loading a schema or any cryptography", () =>
   withTemporaryDirectory(async (directory) => {
     writeFileSync(join(directory, "edso.yaml"), "dataDirectory: .\n");

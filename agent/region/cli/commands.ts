@@ -181,6 +181,16 @@ const ANY_ROLE: Rows = {
     load: async (dependencies) =>
       (await import("../exchange/exchangeCommand.ts")).exchangeCommand(dependencies),
   },
+  upload: {
+    summary: "post a street's upload files, and save the answer",
+    examples: [
+      [
+        "edso region upload oak-road-0000960-001.upload --answer oak-road.answer",
+        "Post what a street without internet has written with `edso upload`.",
+      ],
+    ],
+    load: async (dependencies) => (await import("./upload.ts")).uploadCommand(dependencies),
+  },
   whoami: {
     summary: "check the connection, and show the login's role and areas",
     examples: [

@@ -10,7 +10,7 @@ import type { BuiltUpload, UploadBuilder } from "./uploadBuilder.ts";
 /** The refusals that the genesis and the whole membership history may resolve. */
 const LACKS_MEMBERSHIP = /^(UPLOAD_UNKNOWN_SENDER|GENESIS_OUTDATED|TRAIL_(GAP|ORDER))$/;
 /** Enough for more than two years of blocks. It ends a contact with a service that keeps asking for others. */
-const MAX_REQUESTS = 100;
+const MAX_REQUESTS = 300;
 
 /** Why a contact has failed. */
 export type SenderFailure = {

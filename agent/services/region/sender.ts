@@ -57,6 +57,8 @@ export class Sender {
   #isSubstitute = true;
   #planned: Planned | null = null;
   #isBusy = false;
+  /** True once the other gateways have had their time to upload blocks that this one lacks. */
+  #hasWaited = false;
   #failing: Failing | null = null;
   #lastContactMs: number | null = null;
 
@@ -74,7 +76,7 @@ export class Sender {
       stopListening();
       this.#planned?.cancel();
     });
-    const waitMs = (Math.min(FIRST_CONTACT_MS, context.genesis.intervalMs) * (1 + random())) / 2;
+    const waitMs = Math.floor((Math.min(FIRST_CONTACT_MS, context.genesis.intervalMs) * (1 + random())) / 2);
     // The newest block may still be waiting for the DSO's offset.
     this.#plan(waitMs, ledger.state.height - (this.#rank() === 0 ? 0 : 1));
   }
@@ -150,7 +152,8 @@ export class Sender {
     const modules = { ...this.#modules, builder: this.#builder, intake: this.#intake, post };
     // No gateway has older blocks than one that holds the whole retention period.
     const hasAll = keeper.room !== null && keeper.room.heldDays >= keeper.room.keptDays;
-    const maySkip = hasAll || (this.#failing?.failure.code === "SENDER_BLOCKS_MISSING" && this.#hasLasted());
+    this.#hasWaited ||= this.#failing?.failure.code === "SENDER_BLOCKS_MISSING" && this.#hasLasted();
+    const maySkip = hasAll || this.#hasWaited;
     // Only a DSO that uploaded the previous block knows what the service wants without a probe.
     const isInformed = this.#rank() === 0 && this.#failing === null && this.#wanted?.next === due;
     try {
@@ -180,7 +183,7 @@ export class Sender {
     if (failure !== null) return;
     if (this.#failing !== null || this.#lastContactMs === null)
       logger.info("region.connected", { url: this.#link.url, height: this.view().height });
-    [this.#failing, this.#lastContactMs] = [null, clock.monotonicMs()];
+    [this.#failing, this.#hasWaited, this.#lastContactMs] = [null, false, clock.monotonicMs()];
   }
 
   #noteFailure(failure: SenderFailure): void {

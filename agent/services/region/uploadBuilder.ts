@@ -23,7 +23,6 @@ import {
 import {
   encodeUpload,
   encodeUploadBody,
-  MAX_UPLOAD_BLOCKS,
   MAX_UPLOAD_BYTES,
   MAX_UPLOAD_ENTRIES,
   MAX_UPLOAD_INTERVALS,
@@ -41,6 +40,10 @@ import { ledgerDamaged } from "../ledger/ledgerOpening.ts";
 import { changesBetween } from "../ledger/storedRosterHistory.ts";
 import { RosterCursor } from "./rosterCursor.ts";
 
+/** A quarter of what the format allows. An upload is encoded in one step, which must stay short and small. */
+const BLOCKS_PER_UPLOAD = 250;
+/** A longer run is read as a scan, so that the ledger's files do not stay mapped into memory. */
+const MAX_CACHED_BLOCKS = 16;
 /** The genesis and the membership history get half of an upload. Blocks and the status cannot fill the rest. */
 const MAX_MEMBERSHIP_BYTES = MAX_UPLOAD_BYTES / 2;
 /**
@@ -120,7 +123,7 @@ export class UploadBuilder {
     // The service can verify a block only if it has the whole history below that block.
     const highest = membership.isComplete ? state.height : membership.rosterHeight;
     // The service may refuse a gap for days, so the upload that proposes one has a single block.
-    const count = first === wanted?.next ? MAX_UPLOAD_BLOCKS : 1;
+    const count = first === wanted?.next ? BLOCKS_PER_UPLOAD : 1;
     const last = hasBlocks && wanted ? Math.min(highest, first + count - 1) : 0;
     const { deployed, ...run } = await this.#run(first, last);
     const heldPolicies = wanted?.policies ?? [];
@@ -180,7 +183,9 @@ export class UploadBuilder {
 
   #stored(first: number, last: number): AsyncIterable<StoredBlock> {
     const { store } = this.#modules;
-    const reader = { block: async () => null, blocks: blockRun.bind(null, store) };
+    const isScan = last - first >= MAX_CACHED_BLOCKS;
+    const source = { blocks: (at: Height, count: number) => store.blocks(at, count, isScan) };
+    const reader = { block: async () => null, blocks: blockRun.bind(null, source) };
     return storedBlocks(reader, { from: height(first), to: height(last) });
   }
 

@@ -6,6 +6,7 @@ import { exchangeTests } from "./exchange.ts";
 import { loginTests } from "./logins.ts";
 import { reportSumTests } from "./reportSums.ts";
 import { reportTests } from "./reports.ts";
+import { senderTests } from "./sender.ts";
 import { steeringFeedInTests } from "./steeringFeedIn.ts";
 import { steeringPriceTests } from "./steeringPrices.ts";
 import { streetTests } from "./streets.ts";
@@ -20,6 +21,7 @@ export const PARTS = {
   reports: reportTests,
   streets: streetTests,
   uploads: uploadTests,
+  sender: senderTests,
   exchange: exchangeTests,
   treasurer: treasurerTests,
   prices: steeringPriceTests,

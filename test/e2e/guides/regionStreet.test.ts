@@ -1,0 +1,72 @@
+// time limit: 600 s
+/** Follows the guide that connects a street to a region, with a real gateway and a real service on PostgreSQL. */
+import { appendFile, copyFile, readFile } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import { intervalAt, laterInterval } from "../../../agent/core/metering/interval.ts";
+import { unixMs } from "../../../agent/core/units.ts";
+import { createHouse } from "../../../agent/siteDemo/createHouse.ts";
+import { command, LoggingProcess, withRegionalService } from "../../rigs/uploads/processes.ts";
+import { edsoArguments } from "../../support/commandLines.ts";
+import { buildProgram, edso } from "../../support/demoProcess.ts";
+import { guideSteps, missingLines } from "../../support/guideSteps.ts";
+import { hasPrograms } from "../../support/hasPrograms.ts";
+import { REAL_DISK } from "../../support/realDisk.ts";
+import { hasPostgres } from "../../support/region/postgresCluster.ts";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+
+const PAGE = resolve(import.meta.dirname, "../../..", "docs/guides/region/connect-a-street.md");
+const HOUR_MS = 3_600_000;
+
+async function createSite(dataDirectory: string): Promise<void> {
+  const begin = laterInterval(intervalAt(unixMs(Date.now()), HOUR_MS), -4);
+  const past = await createHouse(
+    { dataDirectory, flats: 5, timeZone: "UTC", intervalMs: HOUR_MS },
+    begin,
+    REAL_DISK,
+  );
+  for (let block = 0; block < 4; block++) await past.settle(1);
+  await past.modules.store.close();
+}
+
+async function follow(root: string, url: string): Promise<void> {
+  const [page, data] = [await readFile(PAGE, "utf8"), join(root, "site")];
+  const adapt = (text: string) => text.replace("https://region.example.org:8443", url);
+  await appendFile(join(data, "edso.yaml"), `\n${adapt(/```yaml\n([^`]+)```/.exec(page)?.[1] ?? "")}`);
+  for (const folder of [root, data]) await copyFile(join(root, "cert.pem"), join(folder, "region-ca.pem"));
+  const gateway = new LoggingProcess(["start", "--no-page", "--data", data]);
+  try {
+    await gateway.logged("region.connected");
+    let written = "";
+    for (const step of guideSteps(page)) {
+      if (step.kind !== "run") continue;
+      const [words = []] = edsoArguments(adapt(step.text).replace("uploads/*.upload", written));
+      const output = await command(...words, ...(words[0] === "region" ? [] : ["--data", data]));
+      assert.equal(missingLines(step.expected, output), [], `line ${step.line}:\n${output}`);
+      written = /^wrote (\S+\.upload)/m.exec(output)?.[1] ?? written;
+    }
+    assert.match(
+      (await edso("upload", "--answer", "region-ca.pem", "--data", data)).stderr,
+      "SENDER_ANSWER_FILE",
+    );
+  } finally {
+    await gateway.stop();
+  }
+}
+
+if (hasPostgres("the guide that connects a street") && hasPrograms("that guide", "openssl"))
+  test("a street uploads over HTTPS and as files, as the guide says", async () => {
+    await buildProgram();
+    const before = process.cwd();
+    await withTemporaryDirectory((root) =>
+      withRegionalService(root, async ({ settings, as }) => {
+        await createSite(join(root, "site"));
+        process.chdir(root);
+        await command("region", "street", "add", "site/genesis.cbor", "--area", "north", ...as("grid-admin"));
+        await follow(root, settings.EDSO_REGION_URL);
+      }).finally(() => process.chdir(before)),
+    );
+  });
+
+test.run();
