@@ -29,7 +29,7 @@ export const regionView = z.object({
 export type RegionView = InferReadonly<typeof regionView>;
 
 /** What a regional service holds of the street. It is the `wanted` of an answer. */
-const wanted = z.strictObject({
+const wanted = z.object({
   chainId: hash,
   next: count,
   rosterHeight: count,

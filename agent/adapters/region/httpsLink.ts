@@ -60,8 +60,8 @@ export function connectionFailure(error: unknown, host: string): PostResult {
   const { code = "no error code", syscall } = error as NodeJS.ErrnoException;
   if (syscall === "getaddrinfo")
     return failed("SENDER_DNS", `The name ${host} of the regional service cannot be resolved (${code}).`);
-  if (code === "CERT_NOT_YET_VALID" || code === "CERT_HAS_EXPIRED") {
-    const state = code === "CERT_HAS_EXPIRED" ? "has expired" : "is not valid yet";
+  if (/^CERT_(NOT_YET_VALID|HAS_EXPIRED)$/.test(code)) {
+    const state = /EXPIRED/.test(code) ? "has expired" : "is not valid yet";
     return failed("SENDER_CLOCK", `By this gateway's clock, the regional service's certificate ${state}.`);
   }
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID")
