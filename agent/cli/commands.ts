@@ -2,31 +2,8 @@
  * Lists every top-level command with its group and summary. A command's module is imported only when the
  * command runs, so this file must import nothing but types and the two loaders.
  */
-import type { Command } from "commander";
-import { type BaseDependencies, withMeters, withVerify } from "./dependencies.ts";
-
-/** One top-level command. */
-export type CommandEntry = {
-  readonly name: string;
-  /** The heading under which it is listed. */
-  readonly group: string;
-  /** One line that fits beside the name in 80 columns. */
-  readonly summary: string;
-  /** The name that the command had in an earlier release. It keeps working. */
-  readonly alias?: string;
-  /** Set for a command that describes the other commands, which must then be loaded too. */
-  readonly readsAllCommands?: true;
-  /** Builds the command, without name and summary. The compiler checks that it gets the dependencies it uses. */
-  readonly load: (base: BaseDependencies) => Promise<Command>;
-};
-
-/** The commands for one kind of task. */
-export type CommandGroup = {
-  readonly heading: string;
-  /** `edso --help` describes the commands of a main group, and only names those of the others. */
-  readonly isMain: boolean;
-  readonly commands: readonly CommandEntry[];
-};
+import type { CommandEntry, CommandGroup } from "./commandEntry.ts";
+import { withMeters, withVerify } from "./dependencies.ts";
 
 type Rows = Readonly<Record<string, Omit<CommandEntry, "name" | "group">>>;
 

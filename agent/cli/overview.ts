@@ -1,5 +1,7 @@
 /** The text of `edso --help`, which lists the commands by task. */
-import { COMMAND_GROUPS, COMMANDS, type CommandGroup } from "./commands.ts";
+
+import type { CommandGroup } from "./commandEntry.ts";
+import { COMMAND_GROUPS, COMMANDS } from "./commands.ts";
 import { helpItem } from "./help.ts";
 import { NARROW_COLUMNS, wrapped } from "./terminal/text.ts";
 

@@ -1,7 +1,8 @@
 /** Builds as much of the command tree as a command line needs, and runs it. */
 import { Command } from "commander";
+import type { CommandEntry } from "./commandEntry.ts";
 import { programOf, runProgram } from "./commandLine.ts";
-import { COMMANDS, type CommandEntry } from "./commands.ts";
+import { COMMANDS } from "./commands.ts";
 import type { BaseDependencies } from "./dependencies.ts";
 import type { HelpTexts } from "./help.ts";
 import { examplesOf } from "./manual/examples.ts";

@@ -1,0 +1,26 @@
+/** What the table of commands states about each command and group. */
+import type { Command } from "commander";
+import type { BaseDependencies } from "./dependencies.ts";
+
+/** One top-level command. */
+export type CommandEntry = {
+  readonly name: string;
+  /** The heading under which it is listed. */
+  readonly group: string;
+  /** One line that fits beside the name in 80 columns. */
+  readonly summary: string;
+  /** The name that the command had in an earlier release. It keeps working. */
+  readonly alias?: string;
+  /** Set for a command that describes the other commands, which must then be loaded too. */
+  readonly readsAllCommands?: true;
+  /** Builds the command, without name and summary. The compiler checks that it gets the dependencies it uses. */
+  readonly load: (base: BaseDependencies) => Promise<Command>;
+};
+
+/** The commands for one kind of task. */
+export type CommandGroup = {
+  readonly heading: string;
+  /** `edso --help` describes the commands of a main group, and only names those of the others. */
+  readonly isMain: boolean;
+  readonly commands: readonly CommandEntry[];
+};
