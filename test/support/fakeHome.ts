@@ -5,7 +5,7 @@ import type { StatusView } from "../../agent/api/status.ts";
 import type { HouseholdDependencies } from "../../agent/page/householdModules.ts";
 import { forecastOf } from "../../agent/page/ledger/streetForecast.ts";
 import type { Chromium, Look, Tab } from "./chromium.ts";
-import { ACCOUNTS, POLICIES, statusAt, TARIFF } from "./fakeAgentView.ts";
+import { ACCOUNTS, POLICIES, STREET_INFO, statusAt, TARIFF } from "./fakeAgentView.ts";
 import { madeUpBalancesWh } from "./madeUpBalances.ts";
 import { MemoryStreet } from "./memoryStreet.ts";
 import { householdIn, withPage } from "./pageWorld.ts";
@@ -62,12 +62,16 @@ export async function withFakeHome(browser: Chromium, home: FakeHome): Promise<T
     const household = householdIn(directory, {
       agent: agent as unknown as HouseholdDependencies["agent"],
       street: async () => context,
-      serve: (real) =>
-        networkApi({
+      serve: (real) => {
+        const api = networkApi({
           version: "",
           household: { ...real, ...home.figures, forecast },
           socketPath: () => directory,
-        }),
+        });
+        // The fake agent has no socket to which this call could be forwarded.
+        return async (asked) =>
+          asked.url.endsWith("/api/v1/charter") ? Response.json(STREET_INFO) : api(asked);
+      },
     });
     await household.files.choose({ isOpen: true });
     await withPage({ directory, household }, async ({ url }) => {
