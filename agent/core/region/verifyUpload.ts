@@ -30,6 +30,15 @@ import { MAX_UPLOAD_INTERVALS, type Upload } from "./upload.ts";
 /** A block whose totals are proven, with its hash. */
 export type ProvenBlock = BlockTotals & { readonly hash: Hash };
 
+/** The part of a street's context that does not depend on its members. */
+export type ChainFacts = Pick<LedgerContext, "epochs" | "epoch"> & {
+  readonly genesis: Pick<
+    LedgerContext["genesis"],
+    "microgridId" | "firstInterval" | "gridAdminKey" | "regulatorKey"
+  >;
+  readonly voters: Pick<LedgerContext["voters"], "chainId" | "verify">;
+};
+
 /** The current keys of a street's GridAdmin and Regulator. */
 export type AuthorityKeys = Readonly<Record<Authority, Uint8Array>>;
 
@@ -95,7 +104,7 @@ export function verifyBlocks(
 
 /** Like {@link verifyBlocks}, without the certificate. The blocks are proven only if the last one is known to be final. */
 export function verifyChain(
-  context: LedgerContext,
+  context: ChainFacts,
   blocks: readonly BlockTotals[],
 ): Verdict<readonly ProvenBlock[], HeaderRefusal | "UPLOAD_NOT_CHAINED" | "UPLOAD_UNPROVEN"> {
   const proven: ProvenBlock[] = [];
@@ -116,7 +125,7 @@ export function verifyChain(
 
 /** Verifies the key successions and the policies of a status, and returns the keys to which the successions lead. */
 export function verifyStatus(
-  { genesis, epochs, voters: { verify, chainId: own } }: LedgerContext,
+  { genesis, epochs, voters: { verify, chainId: own } }: ChainFacts,
   { successions, policies }: StreetStatus,
 ): Verdict<AuthorityKeys, "UPLOAD_UNPROVEN"> {
   const chainId = epochs[0]?.chainId ?? own;

@@ -4,6 +4,8 @@
  *
  * @source docs/reference/region/storage.md, "When things go wrong"
  */
+
+import { validateCertificateOf } from "../../core/ledger/blocks/validateBlock.ts";
 import { validateDecision } from "../../core/ledger/proofs/knownRosters.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import { MAX_UPLOAD_BLOCKS, type Upload } from "../../core/region/upload.ts";
@@ -11,9 +13,10 @@ import { type ProvenBlock, verifyChain, verifyStatus } from "../../core/region/v
 import { accept, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import { markPolicyAdded } from "../reports/sums/changes.ts";
 import { noteOutcomes, waitingTransactions } from "../steering/streetHooks.ts";
+import { verifyContextOf } from "../streets/newestVoters.ts";
 import { otherCurrency, storePolicies } from "../streets/storedPolicies.ts";
 import { type StoredStreet, saveStreet } from "../streets/storedStreet.ts";
-import { rosterUpTo, storeRosters } from "../streets/storedVoters.ts";
+import { rosterUpTo, storeRosters, votersOf } from "../streets/storedVoters.ts";
 import type { Membership } from "./authenticateUpload.ts";
 import { type Conflict, conflictOf, gapOf, isStored, type StoredRows, storedRowsOf } from "./compareChain.ts";
 import { encodeProof, storeFinding } from "./forkEvidence.ts";
@@ -58,7 +61,7 @@ async function verifyContent(
   member: MemberUpload,
   street: StoredStreet,
 ): Promise<Verdict<{ readonly blocks: readonly ProvenBlock[]; readonly rows: StoredRows }>> {
-  const { queries, context, upload, recovery, stored, added, nowMs } = member;
+  const { queries, context, upload, recovery, nowMs } = member;
   const chained = verifyChain(context, upload.blocks);
   if (chained.kind !== "accept") return chained;
   const status = verifyStatus(context, upload.status);
@@ -72,13 +75,25 @@ async function verifyContent(
     (isStored(street, rows, last) || gapOf(street, blocks, upload.status, nowMs) === "ask-again")
   )
     return accept({ blocks, rows });
-  const at = last.header.height;
-  const older = (stored[0]?.height ?? 0) < at ? stored : await rosterUpTo(queries, street.streetId, at - 1);
-  const decided = validateDecision(context, [...older, ...added], last.header, upload.certificate);
+  const decided = await verifyFinal(member, street, last);
   if (decided.kind !== "accept") return decided;
   return !recovery && repeatsIntervals(street, rows, blocks)
     ? reject("UPLOAD_NOT_CHAINED", `the intervals do not follow those of block ${street.height}`)
     : accept({ blocks, rows });
+}
+
+/** Verifies the upload's certificate against the voters at the height of its last block. */
+async function verifyFinal(
+  { region, queries, upload, recovery, rosterHeight, added, unchanged }: MemberUpload,
+  street: StoredStreet,
+  { header, hash }: ProvenBlock,
+): Promise<Verdict<unknown>> {
+  const { height } = header;
+  if (unchanged !== null && height >= unchanged.fromHeight)
+    return validateCertificateOf(verifyContextOf(unchanged), { height, head: hash }, upload.certificate);
+  const { context } = recovery ?? (await votersOf(region, queries, street));
+  const stored = await rosterUpTo(queries, street.streetId, Math.min(rosterHeight, height - 1));
+  return validateDecision(context, [...stored, ...added], header, upload.certificate);
 }
 
 /** Returns true if blocks continue the stored chain in height, but begin before its intervals end. */

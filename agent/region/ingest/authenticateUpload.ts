@@ -1,46 +1,62 @@
 /** Finds out whether a gateway of the street sent an upload. It only reads. */
 import type { KnownRosters } from "../../core/ledger/proofs/knownRosters.ts";
-import type { LedgerContext } from "../../core/ledger/state/context.ts";
-import type { MemberId } from "../../core/membership/address.ts";
+import { type MemberId, memberIdOf } from "../../core/membership/address.ts";
 import { openGenesisFile } from "../../core/membership/genesisFile.ts";
 import type { OpenedUpload } from "../../core/region/upload.ts";
-import { verifyRosterHistory, verifySender } from "../../core/region/verifyUpload.ts";
+import { type ChainFacts, verifyRosterHistory, verifySender } from "../../core/region/verifyUpload.ts";
 import { accept, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import type { Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
+import { hasGateway, type NewestVoters } from "../streets/newestVoters.ts";
 import type { StoredStreet } from "../streets/storedStreet.ts";
-import { rosterUpTo, type StreetVoters } from "../streets/storedVoters.ts";
+import { rosterUpTo, type StreetVoters, votersOf } from "../streets/storedVoters.ts";
 import { hasRetiredKey, type Recovery, recoveryIn } from "./recovery.ts";
+import type { Ingestion } from "./storeBlocks.ts";
 
 /** The sender of an upload, and the membership as the upload leaves it. */
 export type Membership = {
   readonly sender: MemberId;
   readonly recovery: Recovery | null;
-  readonly context: LedgerContext;
-  /** The newest stored roster that stays, if there is one. */
-  readonly stored: KnownRosters;
+  readonly context: ChainFacts;
+  /** The height of the newest stored roster that stays, or 0 if there is none. */
+  readonly rosterHeight: number;
   readonly added: KnownRosters;
+  /** The newest stored voters, or null if the upload may change them. */
+  readonly unchanged: NewestVoters | null;
 };
 
 /** Verifies an upload's genesis and membership history, and that its sender is a gateway after them. */
 export async function authenticateUpload(
-  region: Region,
-  queries: Queries,
-  street: StoredStreet & { readonly voters: StreetVoters },
+  { region, queries }: Ingestion,
+  street: StoredStreet,
+  newest: NewestVoters,
   upload: OpenedUpload,
 ): Promise<Verdict<Membership>> {
-  const recovered = await verifiedRecovery(region, queries, street, upload.genesis);
+  if (upload.genesis === null && upload.rosterHistory.length === 0) {
+    const [sender, { chain: context, rosterHeight }] = [memberIdOf(upload.senderKey), newest];
+    return hasGateway(newest, sender)
+      ? accept({ sender, recovery: null, context, rosterHeight, added: [], unchanged: newest })
+      : reject("UPLOAD_UNKNOWN_SENDER", sender);
+  }
+  const voters = await votersOf(region, queries, street);
+  const recovered = await verifiedRecovery(region, queries, { ...street, voters }, upload.genesis);
   if (recovered.kind !== "accept") return recovered;
   const recovery = recovered.value;
-  const { context } = recovery ?? street.voters;
-  const stored = recovery
-    ? await rosterUpTo(queries, street.streetId, recovery.keptHeight)
-    : street.voters.rosters;
+  const { context } = recovery ?? voters;
+  const stored = recovery ? await rosterUpTo(queries, street.streetId, recovery.keptHeight) : voters.rosters;
   const added = verifyRosterHistory(context, stored, upload.rosterHistory);
   if (added.kind !== "accept") return added;
   const sender = verifySender(context, [...stored, ...added.value], upload.senderKey);
   if (sender.kind !== "accept") return sender;
-  return accept({ sender: sender.value, recovery, context, stored, added: added.value });
+  const rosterHeight = stored[0]?.height ?? 0;
+  return accept({
+    sender: sender.value,
+    recovery,
+    context,
+    rosterHeight,
+    added: added.value,
+    unchanged: null,
+  });
 }
 
 /**

@@ -1,12 +1,13 @@
 /** Receives an upload in one transaction, and builds its answer. */
+
+import { memberIdOf } from "../../core/membership/address.ts";
 import { type OpenedUpload, openUpload } from "../../core/region/upload.ts";
 import type { UploadAnswer, Wanted } from "../../core/region/uploadAnswer.ts";
-import { verifySender } from "../../core/region/verifyUpload.ts";
 import { type Refusal, reject } from "../../core/verdict.ts";
 import type { LogFields } from "../../ports/logger.ts";
 import { type Region, streetIdOf, streetIdText } from "../region.ts";
+import { hasGateway, newestVotersOf } from "../streets/newestVoters.ts";
 import { lockStreet, type StoredStreet } from "../streets/storedStreet.ts";
-import { votersOf } from "../streets/storedVoters.ts";
 import { type Applied, applyUpload } from "./applyUpload.ts";
 import { authenticateUpload, type Membership, refusalForStranger } from "./authenticateUpload.ts";
 import { createPartitions, mayLackPartition, retainedRange, type TimeRange } from "./partitions.ts";
@@ -60,14 +61,14 @@ async function receive(ingestion: Ingestion, upload: OpenedUpload): Promise<Rece
   const { region, queries } = ingestion;
   const street = await lockStreet(queries, streetIdOf(upload.chainId));
   if (street?.chainId !== upload.chainId) return refused(reject("UPLOAD_UNKNOWN_STREET", upload.chainId));
-  const voters = await votersOf(region, queries, street);
+  const voters = await newestVotersOf(region, queries, street);
   const invalid = (refusal: Refusal): Receipt => {
     ingestion.warn("region.upload.refused", { code: refusal.code });
-    return refused(refusal, wantedOf(street, street.height + 1, voters.rosters[0]?.height));
+    return refused(refusal, wantedOf(street, street.height + 1, voters.rosterHeight));
   };
-  const member = await authenticateUpload(region, queries, { ...street, voters }, upload);
+  const member = await authenticateUpload(ingestion, street, voters, upload);
   if (member.kind !== "accept") {
-    const isGateway = verifySender(voters.context, voters.rosters, upload.senderKey).kind === "accept";
+    const isGateway = hasGateway(voters, memberIdOf(upload.senderKey));
     return isGateway && member.code !== "UPLOAD_UNKNOWN_SENDER"
       ? invalid(member)
       : refused(refusalForStranger(member));
@@ -76,15 +77,19 @@ async function receive(ingestion: Ingestion, upload: OpenedUpload): Promise<Rece
   return applied.kind === "accept" ? receiptOf(street, member.value, applied.value) : invalid(applied);
 }
 
-function receiptOf(before: StoredStreet, { stored, added }: Membership, applied: Applied): Receipt {
+function receiptOf(before: StoredStreet, { rosterHeight, added }: Membership, applied: Applied): Receipt {
   const { street, refusal, next, transactions } = applied;
-  if (refusal !== null) return refused(refusal, wantedOf(street, next, stored[0]?.height));
-  const wanted = wantedOf(street, next, (added.at(-1) ?? stored[0])?.height);
+  if (refusal !== null) return refused(refusal, wantedOf(street, next, rosterHeight));
+  const wanted = wantedOf(street, next, added.at(-1)?.height ?? rosterHeight);
   const isNew = street.head !== before.head || street.revision !== before.revision;
   return { refusal, wanted, transactions, result: isNew ? "stored" : "known" };
 }
 
-function wantedOf({ chainId, epoch, policyVersions }: StoredStreet, next: number, rosterHeight = 0): Wanted {
+function wantedOf(
+  { chainId, epoch, policyVersions }: StoredStreet,
+  next: number,
+  rosterHeight: number,
+): Wanted {
   return { chainId, next, rosterHeight, epoch, policies: policyVersions };
 }
 

@@ -4,14 +4,14 @@
  */
 import { equalBytes } from "../../core/bytes.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import type { GenesisBody } from "../../core/membership/genesis.ts";
 import type { SuccessionStatement } from "../../core/membership/successionStatement.ts";
 import type { StreetStatus } from "../../core/region/streetStatus.ts";
+import type { ChainFacts } from "../../core/region/verifyUpload.ts";
 import type { StoredStreet } from "../streets/storedStreet.ts";
 
 /** A verified status, and who stated it. */
 export type Statement = {
-  readonly genesis: GenesisBody;
+  readonly genesis: ChainFacts["genesis"];
   readonly status: StreetStatus;
   readonly sender: MemberId;
   readonly nowMs: number;

@@ -1,4 +1,4 @@
-/** Stores a street's genesis and rosters, from which its voters follow, and keeps those of recent streets in memory. */
+/** Stores a street's genesis and rosters, from which its voters follow. */
 import { randomUUID } from "node:crypto";
 import { count, decode, encode, tuple } from "../../core/codec.ts";
 import type { KnownVoters } from "../../core/ledger/chain/knownVoters.ts";
@@ -9,36 +9,24 @@ import { openGenesisFile } from "../../core/membership/genesisFile.ts";
 import { cborRosterDelta, rosterDeltaDecoder } from "../../core/membership/rosterDelta.ts";
 import { height } from "../../core/units.ts";
 import type { Verdict } from "../../core/verdict.ts";
-import { LruCache } from "../../page/lruCache.ts";
 import type { Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
 import type { StoredStreet } from "./storedStreet.ts";
 
-/** The members of all cached streets. A member takes about 3 kB, so the cache stays near 100 MiB. */
-const MAX_CACHED_MEMBERS = 30_000;
-/** A street's policies and epochs take about as much memory as this number of members. */
-const STREET_WEIGHT = 4;
-
 /** A street's context, with its newest roster. `rosters` is empty if the membership has never changed. */
 export type StreetVoters = { readonly context: LedgerContext; readonly rosters: KnownRosters };
-
-const caches = new WeakMap<Region["verify"], LruCache<number, StreetVoters & { readonly tag: string }>>();
 
 /** Returns a value for `votersTag`. It is random, because a counter would repeat after a backup is restored. */
 export function newVotersTag(): string {
   return randomUUID();
 }
 
-/** Returns the voters of a street whose row is locked. Call it before changing them, because the result is cached. */
+/** Reads and decodes the voters of a street that exists. */
 export async function votersOf(
   { verify }: Region,
   queries: Queries,
-  { streetId, votersTag: tag }: Pick<StoredStreet, "streetId" | "votersTag">,
+  { streetId }: Pick<StoredStreet, "streetId">,
 ): Promise<StreetVoters> {
-  const cache = caches.get(verify) ?? new LruCache(MAX_CACHED_MEMBERS);
-  caches.set(verify, cache);
-  const cached = cache.get(streetId);
-  if (cached?.tag === tag) return cached;
   const [row] = await queries.query<{ genesis: Uint8Array; voters: Uint8Array | null }>(
     `select genesis, (select voters from street_roster where street_id = $1 order by height desc limit 1) as voters
      from street where street_id = $1`,
@@ -47,10 +35,7 @@ export async function votersOf(
   if (row === undefined) throw new RangeError("the street's row must be locked");
   // The signatures were verified before the file was stored.
   const context = chainContext(stored(openGenesisFile(new Uint8Array(row.genesis), () => true)), verify);
-  const rosters = row.voters === null ? [] : [decodeVoters(row.voters)];
-  const members = context.roster.members.length + (rosters[0]?.roster.added.length ?? 0);
-  cache.set(streetId, { context, rosters, tag }, members + STREET_WEIGHT);
-  return { context, rosters };
+  return { context, rosters: row.voters === null ? [] : [decodeVoters(row.voters)] };
 }
 
 /** Returns the newest stored roster at or below a height, as a list of at most one. */

@@ -55,14 +55,14 @@ export function contextFromRosters(context: LedgerContext, rosters: KnownRosters
 }
 
 /** Returns the hash of the block at this height from which a recovery continues, or null if there is none. */
-export function epochEndAt({ epochs }: LedgerContext, at: Height): Hash | null {
+export function epochEndAt({ epochs }: Pick<LedgerContext, "epochs">, at: Height): Hash | null {
   const bases = epochs.flatMap(({ recovery }) => (recovery === null ? [] : [baseOf(recovery)]));
   return bases.findLast((base) => base.height === at)?.hash ?? null;
 }
 
 /** Checks that an untrusted header names the epoch to which its height belongs. */
 export function validateEpoch(
-  context: LedgerContext,
+  context: Pick<LedgerContext, "epochs" | "epoch">,
   header: BlockHeader,
 ): Verdict<BlockHeader, HeaderRefusal> {
   // [IGNORE] Our genesis file is older than a recovery.

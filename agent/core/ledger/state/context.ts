@@ -136,7 +136,7 @@ export function opensEpoch({ epochs }: LedgerContext, at: Height): boolean {
 }
 
 /** Returns the newest epoch, which is the only one in which anything is still signed. */
-export function newestEpoch({ epochs, epoch }: LedgerContext): Epoch {
+export function newestEpoch({ epochs, epoch }: Pick<LedgerContext, "epochs" | "epoch">): Epoch {
   return epochs.at(-1) ?? epoch;
 }
 

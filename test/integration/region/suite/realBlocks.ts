@@ -67,6 +67,10 @@ const ARCHIVES = {
 
 export function realBlockTests(test: RegionTest): void {
   test("the voters follow the membership history", followsRosters);
+  test(
+    "each block around a change of the roster is verified against the voters of its own height",
+    changesVoters,
+  );
   test("a recovery replaces the rows above its base, unless a retired key has signed it", recovers);
   test("the stored streets and the site of the releases are taken", async (region) => {
     for (const [archive, data] of Object.entries(ARCHIVES))
@@ -158,6 +162,25 @@ async function followsRosters(region: TestRegion) {
     rows.map(({ consumed }) => consumed ?? null),
     [850, 850, 850, null, 850, 0, 0],
   );
+}
+
+async function changesVoters(region: TestRegion) {
+  const chain = await begin(region);
+  const changes = [
+    { kind: "admit", enrolment: testEnrolment("guest"), isVoter: false },
+    { kind: "admit", enrolment: testEnrolment("dep6"), isVoter: true },
+    { kind: "revoke", member: memberNamed(chain.context, "dep1").id },
+  ] as const;
+  for (const [place, change] of changes.entries()) {
+    const rosterHistory = decide(chain, place + 1, { kind: "roster", change });
+    assert.is((await send(region, chain, "guest", { rosterHistory })).result, "stored");
+    for (const _ of [1, 2]) {
+      const certificate = chain.headCertificate ?? new Uint8Array();
+      chain.settle([{}]);
+      assert.ok((await send(region, chain, "guest", { certificate })).refusal);
+      assert.is((await send(region, chain, "guest")).result, "stored", `height ${chain.state.height}`);
+    }
+  }
 }
 
 async function recovers(region: TestRegion) {
