@@ -39,6 +39,27 @@ export const RIGS: readonly RigRow[] = [
     short: run("--streets 2 --kills 1 --days 1 --changed 10 --seed 1"),
   },
   {
+    name: "region-scale",
+    description: "measures a regional service's uploads, storage and reports with many streets",
+    module: "rigs/regionScale/run.ts",
+    needs: ["openssl"],
+    short: run("--streets 12 --members 5 --days 2 --seconds 1"),
+  },
+  {
+    name: "uploads",
+    description: "has real gateways upload to a regional service, and compares its rows with their reports",
+    module: "rigs/uploads/run.ts",
+    needs: ["openssl"],
+    short: run("--no-street --sites 1 --interval-seconds 3"),
+  },
+  {
+    name: "sender-memory",
+    description: "measures a gateway's memory with the sender off and on",
+    module: "rigs/uploads/memory.ts",
+    needs: ["openssl"],
+    short: run("--blocks 3 --flats 5 --seconds 5"),
+  },
+  {
     name: "chaos",
     description: "kills real gateways at random and checks that nothing is lost",
     module: "rigs/chaos/run.ts",

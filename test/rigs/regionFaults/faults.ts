@@ -7,7 +7,7 @@ import { encodeUpload, encodeUploadBody, uploadSignBytes } from "../../../agent/
 import type { UploadAnswer } from "../../../agent/core/region/uploadAnswer.ts";
 import type { SimulatedStreet } from "../../../agent/region/simulation/simulatedStreet.ts";
 import { type PostgresCluster, postgresProgram } from "../../support/region/postgresCluster.ts";
-import type { ServiceProcess } from "./serviceProcess.ts";
+import type { ServiceProcess } from "../../support/region/serviceProcess.ts";
 
 /** The intervals of a day. */
 export const DAY = 96;

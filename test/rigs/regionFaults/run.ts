@@ -8,6 +8,7 @@ import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import { withSmallDisk } from "../../integration/adapters/store/smallDisk.ts";
 import { buildProgram } from "../../support/demoProcess.ts";
 import { hasPostgres, PostgresCluster } from "../../support/region/postgresCluster.ts";
+import { ServiceProcess } from "../../support/region/serviceProcess.ts";
 import { expectedRows, storedRows } from "../../support/region/storedRows.ts";
 import { TEST_SETTINGS, testStreet } from "../../support/region/testRegion.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
@@ -24,7 +25,6 @@ import {
   stopService,
   uploadAll,
 } from "./faults.ts";
-import { ServiceProcess } from "./serviceProcess.ts";
 
 /** Set once the rig runs in a mount namespace of its own, whose disk ends with it. */
 const OWN_MOUNTS = "EDSO_RIG_OWN_MOUNTS";

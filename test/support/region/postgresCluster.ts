@@ -47,6 +47,11 @@ export class PostgresCluster {
     });
   }
 
+  /** The id of the server's main process, or 0 while it is stopped. */
+  get pid(): number {
+    return this.#server?.pid ?? 0;
+  }
+
   /** Starts the server, and waits until it accepts connections. */
   async start(): Promise<this> {
     const options = { cwd: this.directory, ...OWNER };
