@@ -34,6 +34,17 @@ export const TYPE_IDS = { bigint: 20, date: 1082 } as const;
 export const MAX_INTEGER = 2_147_483_647;
 export const MAX_SMALLINT = 32_767;
 
+/** A comment at the start of a statement marks it for {@link prepared}. */
+export const PREPARED_MARK = "/* prepared */";
+
+/**
+ * Marks a statement that PostgreSQL should parse and plan only once on each connection. Use it for those of every
+ * upload. The statement must name its columns, because a migration may add others while it is prepared.
+ */
+export function prepared(text: string): string {
+  return `${PREPARED_MARK} ${text}`;
+}
+
 /** Converts the text of a `bigint`. It throws rather than round, so larger sums must be selected as `numeric`. */
 export function parseBigint(text: string): number {
   const value = Number(text);

@@ -1,12 +1,22 @@
 /** Connects to PostgreSQL or Citus. */
+import { hash } from "node:crypto";
 import pg from "pg";
-import { type Database, parseBigint, type Queries, type SqlValue, TYPE_IDS } from "./database.ts";
+import {
+  type Database,
+  PREPARED_MARK,
+  parseBigint,
+  type Queries,
+  type SqlValue,
+  TYPE_IDS,
+} from "./database.ts";
 import { called } from "./databaseFailure.ts";
 
 /** The service verifies on one core, which cannot keep more connections busy. */
 const MAX_CONNECTIONS = 10;
 /** How long a request waits for a connection before the service answers that its database is down. */
 const CONNECT_TIMEOUT_MS = 10_000;
+/** A new connection costs the server as much as many uploads, so it outlasts the pauses between the jobs. */
+const IDLE_TIMEOUT_MS = 120_000;
 
 /**
  * Opens a pool of connections, and checks that the server answers.
@@ -21,6 +31,7 @@ export async function openPostgres(url: string): Promise<Database> {
     connectionString: url,
     max: MAX_CONNECTIONS,
     connectionTimeoutMillis: CONNECT_TIMEOUT_MS,
+    idleTimeoutMillis: IDLE_TIMEOUT_MS,
     keepAlive: true,
     application_name: "edso-region",
     types,
@@ -43,8 +54,13 @@ export async function openPostgres(url: string): Promise<Database> {
 function queriesOf(client: pg.Pool | pg.PoolClient): Queries {
   return {
     query: async <Row>(text: string, values: readonly SqlValue[] = []) =>
-      (await called(client.query(text, [...values]))).rows as Row[],
+      (await called(client.query({ ...nameOf(text), text, values: [...values] }))).rows as Row[],
   };
+}
+
+/** The driver prepares a statement that has a name. */
+function nameOf(text: string): { readonly name?: string } {
+  return text.startsWith(PREPARED_MARK) ? { name: hash("sha256", text, "base64url") } : {};
 }
 
 async function inTransaction<Result>(

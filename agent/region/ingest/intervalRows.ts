@@ -2,7 +2,7 @@
 import { PROVENANCES } from "../../core/market/provenance.ts";
 import { type IntervalTotals, MIN_HOUSEHOLDS } from "../../core/region/blockTotals.ts";
 import type { ProvenBlock } from "../../core/region/verifyUpload.ts";
-import { MAX_INTEGER, MAX_SMALLINT, type Queries } from "../database/database.ts";
+import { MAX_INTEGER, MAX_SMALLINT, prepared, type Queries } from "../database/database.ts";
 import type { StoredStreet } from "../streets/storedStreet.ts";
 
 /** The start of the year 9999. A later time is stored as this one, so that it stays a valid timestamp. */
@@ -48,10 +48,10 @@ const COLUMNS: readonly Column[] = [
 ];
 
 const NAMES = COLUMNS.map(([name]) => name);
-const INSERT = `insert into street_interval (street_id, at, height, block_hash, ${NAMES})
+const INSERT = prepared(`insert into street_interval (street_id, at, height, block_hash, ${NAMES})
   select $1::bigint, at, height, decode(hash, 'hex'), ${NAMES}
   from unnest($2::timestamptz[], $3::bigint[], $4::text[], ${COLUMNS.map(([, type], place) => `$${place + 5}::${type}[]`)})
-    as given (at, height, hash, ${NAMES})`;
+    as given (at, height, hash, ${NAMES})`);
 
 /** One interval of a block. */
 export type IntervalRow = {

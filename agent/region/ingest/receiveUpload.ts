@@ -7,11 +7,12 @@ import { type Refusal, reject } from "../../core/verdict.ts";
 import type { LogFields } from "../../ports/logger.ts";
 import { type Region, streetIdOf, streetIdText } from "../region.ts";
 import { hasGateway, newestVotersOf } from "../streets/newestVoters.ts";
-import { lockStreet, type StoredStreet } from "../streets/storedStreet.ts";
+import { lockStreet, type StoredStreet, wantedOf } from "../streets/storedStreet.ts";
 import { type Applied, applyUpload } from "./applyUpload.ts";
 import { authenticateUpload, type Membership, refusalForStranger } from "./authenticateUpload.ts";
 import { createPartitions, mayLackPartition, retainedRange, type TimeRange } from "./partitions.ts";
 import type { Ingestion } from "./storeBlocks.ts";
+import { answerUnchangedProbe } from "./unchangedProbe.ts";
 
 /** The answer to an upload. Only a gateway of the street is told what the region wants. */
 export type Receipt = UploadAnswer & {
@@ -31,6 +32,8 @@ export async function receiveUpload(region: Region, bytes: Uint8Array): Promise<
 
 /** Like {@link receiveUpload}, for an upload whose signature is verified. */
 export async function receiveOpened(region: Region, upload: OpenedUpload): Promise<Receipt> {
+  const wanted = await answerUnchangedProbe(region, upload);
+  if (wanted !== null) return { refusal: null, wanted, transactions: [], result: "known" };
   try {
     return await inTransaction(region, upload);
   } catch (error) {
@@ -83,14 +86,6 @@ function receiptOf(before: StoredStreet, { rosterHeight, added }: Membership, ap
   const wanted = wantedOf(street, next, added.at(-1)?.height ?? rosterHeight);
   const isNew = street.head !== before.head || street.revision !== before.revision;
   return { refusal, wanted, transactions, result: isNew ? "stored" : "known" };
-}
-
-function wantedOf(
-  { chainId, epoch, policyVersions }: StoredStreet,
-  next: number,
-  rosterHeight: number,
-): Wanted {
-  return { chainId, next, rosterHeight, epoch, policies: policyVersions };
 }
 
 async function timesOf({ database, now }: Region, { chainId, blocks }: OpenedUpload): Promise<TimeRange> {

@@ -6,7 +6,7 @@ import { equalBytes } from "../../core/bytes.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { SuccessionStatement } from "../../core/membership/successionStatement.ts";
 import type { StreetStatus } from "../../core/region/streetStatus.ts";
-import type { ChainFacts } from "../../core/region/verifyUpload.ts";
+import type { AuthorityKeys, ChainFacts } from "../../core/region/verifyUpload.ts";
 import type { StoredStreet } from "../streets/storedStreet.ts";
 
 /** A verified status, and who stated it. */
@@ -21,6 +21,25 @@ export type Statement = {
 export function isCurrent(street: StoredStreet, statement: Statement): boolean {
   const stated = Math.min(street.statedHeight, reachableHeight(street, statement));
   return statement.status.height >= Math.max(street.height, stated);
+}
+
+/**
+ * Returns true if the street's row has the numbers and keys of a status. The heights may differ, as long as the
+ * row's status is that of its head and the given one is at most one block newer.
+ */
+export function isAlreadyStated(street: StoredStreet, status: StreetStatus, keys: AuthorityKeys): boolean {
+  const none = new Uint8Array();
+  return (
+    street.statedBy !== null &&
+    street.statedHeight === street.height &&
+    status.height <= street.height + 1 &&
+    street.adminSequence === status.adminSequence &&
+    street.regulatorNumber === status.instructions.regulator &&
+    street.supplierNumber === status.instructions.supplier &&
+    equalBytes(street.supplierKey ?? none, status.supplierKey ?? none) &&
+    equalBytes(street.gridAdminKey, keys["grid-admin"]) &&
+    equalBytes(street.regulatorKey, keys.regulator)
+  );
 }
 
 /** Returns the street with the numbers of a current status. They replace the stored ones even if they are lower. */

@@ -43,13 +43,22 @@ export async function newestVotersOf(
   queries: Queries,
   street: StoredStreet,
 ): Promise<NewestVoters> {
+  const cached = cachedVotersOf(region, street);
+  if (cached !== null) return cached;
   const cache = caches.get(region.verify) ?? new LruCache(MAX_CACHED_BYTES);
   caches.set(region.verify, cache);
-  const cached = cache.get(street.streetId);
-  if (cached?.tag === street.votersTag) return cached;
   const newest = packed(await votersOf(region, queries, street), street.votersTag);
   cache.set(street.streetId, newest, bytesOf(newest));
   return newest;
+}
+
+/** Returns the voters that belong to a street's row, or null if they are not in memory. It needs no lock. */
+export function cachedVotersOf(
+  { verify }: Region,
+  { streetId, votersTag }: StoredStreet,
+): NewestVoters | null {
+  const cached = caches.get(verify)?.get(streetId);
+  return cached?.tag === votersTag ? cached : null;
 }
 
 /** Returns true if a member is a gateway of the newest roster, with or without a vote. */

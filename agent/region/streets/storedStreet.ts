@@ -1,6 +1,7 @@
 /** Reads and writes a street's row. Whoever changes any table of a street locks this row first. */
 import { type Hash, hashBytes } from "../../core/hash.ts";
-import type { Queries } from "../database/database.ts";
+import type { Wanted } from "../../core/region/uploadAnswer.ts";
+import { prepared, type Queries } from "../database/database.ts";
 
 /** A street's row, without its genesis and the proof of its head. The schema explains the columns. */
 export type StoredStreet = {
@@ -50,18 +51,32 @@ const SAVED = [
   "regulatorNumber", "supplierNumber", "supplierKey",
 ] as const satisfies readonly (keyof StoredStreet)[];
 
-const LOCK = `select encode(chain_id, 'hex') as "chainId", encode(head, 'hex') as head,
+const SELECT = `select encode(chain_id, 'hex') as "chainId", encode(head, 'hex') as head,
     encode(abandoned, 'hex') as abandoned,
     ${["streetId", "name", "area", "intervalMs", "addedAt", ...SAVED].map((field) => `${columnOf(field)} as "${field}"`)}
-  from street where street_id = $1 for update`;
+  from street where street_id = $1`;
+const LOCK = prepared(`${SELECT} for update`);
+const WITHOUT_DEPLOYMENTS = prepared(
+  `${SELECT} and not exists (select from deployment_street where street_id = $1 and is_open)`,
+);
 
-const SAVE = `update street set head = $2, head_proof = case when head = $2 then head_proof else $3 end,
+const SAVE =
+  prepared(`update street set head = $2, head_proof = case when head = $2 then head_proof else $3 end,
     abandoned = $4, ${SAVED.map((field, place) => `${columnOf(field)} = $${place + 5}`)}
-  where street_id = $1`;
+  where street_id = $1`);
 
 /** Locks a street's row until the transaction ends, and returns it. Returns null if there is no such street. */
 export async function lockStreet(queries: Queries, streetId: number): Promise<StoredStreet | null> {
   const [street] = await queries.query<StoredStreet>(LOCK, [streetId]);
+  return street ?? null;
+}
+
+/** Reads a street's row without locking it. Returns null if there is none, or if the street has an open deployment. */
+export async function streetWithoutDeployments(
+  queries: Queries,
+  streetId: number,
+): Promise<StoredStreet | null> {
+  const [street] = await queries.query<StoredStreet>(WITHOUT_DEPLOYMENTS, [streetId]);
   return street ?? null;
 }
 
@@ -80,6 +95,15 @@ export async function saveStreet(
     ...[streetId, head && hashBytes(head), headProof, abandoned && hashBytes(abandoned)],
     ...SAVED.map((field) => street[field]),
   ]);
+}
+
+/** Returns what the answer to an upload says about a street. */
+export function wantedOf(
+  { chainId, epoch, policyVersions }: StoredStreet,
+  next: number,
+  rosterHeight: number,
+): Wanted {
+  return { chainId, next, rosterHeight, epoch, policies: policyVersions };
 }
 
 function columnOf(field: string): string {

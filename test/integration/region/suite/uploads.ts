@@ -25,6 +25,7 @@ const after = (count: number) => TEST_START_MS + count * 900_000;
 
 export function uploadTests(test: RegionTest): void {
   test("blocks are stored once, and the certificate of known ones is not checked", storesOnce);
+  test("a probe opens a transaction only if it has something to store", probes);
   test("uploads that race each other and the partitions store each interval once", races);
   test("an invalid, foreign or oversized upload stores nothing", refusesInvalid);
   test("missing blocks are asked for, and a recent gap needs the GridAdmin", asksForMissing);
@@ -67,6 +68,35 @@ async function storesOnce(region: TestRegion) {
   const known = { ...(await street.uploadFrom(2, 3)), certificate: Uint8Array.of(1) };
   assert.is((await receiveUpload(region, await street.sign(known))).result, "known");
   await assertRows(region, street);
+}
+
+async function probes(region: TestRegion) {
+  const street = await streetWith(region, 2);
+  await syncStreet(region, street);
+  let transactions = 0;
+  const transaction: Region["database"]["transaction"] = (work) => {
+    transactions += 1;
+    return region.database.transaction(work);
+  };
+  const counting = { ...region, database: { ...region.database, transaction } };
+  const probe = await street.uploadFrom(3);
+  assert.equal([await send(counting, street, 3), transactions], [[200, null, 3], 0]);
+  const foreign = await street.sign(probe, PARTIES.supplier);
+  assert.equal(await post(region, foreign), [403, "UPLOAD_UNKNOWN_SENDER", null]);
+  const changes = [
+    { adminSequence: 7 },
+    { instructions: { regulator: 7, supplier: 0 } },
+    { instructions: { regulator: 0, supplier: 7 } },
+    { supplierKey: PARTIES.supplier.publicKey },
+  ];
+  for (const change of changes) {
+    await send(counting, street, 3, { status: { ...probe.status, ...change } });
+    await send(counting, street, 3);
+  }
+  assert.is(transactions, 2 * changes.length);
+  region.clock.nowMs = after(3);
+  await send(region, street, 3);
+  assert.equal(await region.database.query("select seen_at from street"), [{ seen_at: new Date(after(3)) }]);
 }
 
 async function races(region: TestRegion) {
