@@ -60,13 +60,9 @@ def divide(total, weights, quarter):
     return shares
 
 
-def feed_in_fuels(totals):
-    fuels = dict(totals["fuels"])
-    delivered = sum(fuels.values()) - totals["traded"] - totals["fedIn"]
-    if delivered > 0:
-        large = [fuel for fuel in fuels if fuels[fuel] >= delivered]
-        fuels[min(large, key=lambda fuel: (fuels[fuel], -FUELS.index(fuel)))] -= delivered
-    return split(totals["fedIn"], fuels)
+def feed_in_fuels(totals, supplier_fuel):
+    """Takes the supplier's fuel from the street's policy, whereas edso has to infer it from the amounts."""
+    return split(totals["fedIn"], Counter(dict(totals["fuels"])) - Counter({supplier_fuel: totals["baseLoad"]}))
 
 
 def quarter_hours(street):
@@ -75,7 +71,7 @@ def quarter_hours(street):
     covered, withheld, draw, feed_in = Counter(), set(), Counter(), defaultdict(Counter)
     for number, totals in street["intervals"]:
         start = number * length
-        fuels = feed_in_fuels(totals) if totals else {}
+        fuels = feed_in_fuels(totals, street["supplierFuel"]) if totals else {}
         for quarter in range(start // QUARTER, -(-(start + length) // QUARTER)):
             t1, t2 = max(quarter * QUARTER - start, 0), min((quarter + 1) * QUARTER - start, length)
             covered[quarter] += t2 - t1

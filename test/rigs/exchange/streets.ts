@@ -85,10 +85,11 @@ export async function uploadAll(region: TestRegion, one: RigStreet): Promise<voi
 /** Returns the input of statements.py for the blocks that a street has uploaded, read from the street itself. */
 export function ownBlocks({ street, uploaded }: RigStreet): object {
   const intervals = street.blocks.slice(0, uploaded).map(({ header, proof }) => {
-    const { traded, baseLoad, fedIn, fuels } = proof?.intervals[0]?.totals ?? {};
-    return [header.from, isWithheld(street, header.height) ? null : { traded, baseLoad, fedIn, fuels }];
+    const { baseLoad, fedIn, fuels } = proof?.intervals[0]?.totals ?? {};
+    return [header.from, isWithheld(street, header.height) ? null : { baseLoad, fedIn, fuels }];
   });
-  return { chainId: street.chainId, mode: street.plan.mode, intervalMs: street.plan.intervalMs, intervals };
+  const { mode, intervalMs, policy } = street.plan;
+  return { chainId: street.chainId, mode, intervalMs, supplierFuel: policy.supplierFuel, intervals };
 }
 
 function isWithheld({ plan }: SimulatedStreet, height: number): boolean {

@@ -48,16 +48,29 @@ async function followGuide(region: TestRegion, oak: BilledStreet, directory: str
   ];
   const fees = () => headStateOf(oak.street.gateway("dep1").storeDisk).money.accounts.get("fees") ?? 0n;
   const before = fees();
-  for (const line of guideSteps(await readFile(GUIDE, "utf8")).flatMap(({ text }) => edsoArguments(text))) {
+  const page = await readFile(GUIDE, "utf8");
+  let printed = "";
+  for (const line of guideSteps(page).flatMap(({ text }) => edsoArguments(text))) {
     const words = line.flatMap((word) => replaced[word] ?? [word]);
     const done = await (words[0] === "region"
       ? regionCommand(region, regulator, words.slice(1))
       : onGateway(words));
     assert.is(done.exit, 0, `${line.join(" ")}: ${done.error}`);
+    printed += done.out;
     if (words.includes("--json")) await writeFile(march, done.out);
     region.clock.nowMs = BERLIN.instantOf("2027-04-05");
     await settleExchange(region);
   }
+  const promised = guideSteps(page.replace(/<!-- not run: .*/g, ""))
+    .flatMap((step) => (step.kind === "run" ? step.expected : []))
+    .filter((line) => line !== "…");
+  const flat = (text: string) => text.replace(/\s+/g, " ");
+  assert.ok(promised.length > 0);
+  assert.equal(
+    promised.filter((line) => !flat(printed).includes(flat(line))),
+    [],
+    printed,
+  );
   const check = (await onGateway(["street", "check-exchange", file, "--json"])).json();
   assert.equal([check.ok, check.confirmedQuarterHours, check.unconfirmedQuarterHours], [true, 96, 0]);
   await oak.nextBlock();
