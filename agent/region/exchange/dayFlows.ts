@@ -1,5 +1,8 @@
 /** Reads what the streets of an area fed in and drew on one day. */
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
+import { daysBetween, monthStartMs, quarterHoursOfDay } from "../../config/policy/months.ts";
+import type { SettledQuarterHour } from "../../core/exchange/figures.ts";
 import {
   addInterval,
   closeFlows,
@@ -13,6 +16,8 @@ import { fuelAmountsOf, PROVENANCES } from "../../core/market/provenance.ts";
 import { QUARTER_HOUR_MS } from "../../core/region/quarterHours.ts";
 import { wh } from "../../core/units.ts";
 import type { Queries } from "../database/database.ts";
+import type { Region } from "../region.ts";
+import { oldestCorrectedMonth, type Period, timeOf } from "./exchangeArea.ts";
 import type { Member } from "./members.ts";
 import { type AreaDay, storedQuarterHours } from "./storedDays.ts";
 
@@ -47,18 +52,61 @@ export async function dayFlows(
       await nextTurn();
     }
   }
-  for (const id of await removedSince(queries, range, flows)) {
-    const [stored = []] = (
-      await storedQuarterHours(queries, id, { area, from: day, to: day }, null)
-    ).values();
-    const kept = (flows.get(id) ?? []).map((flow, place): Flow => {
-      const earlier = flow.kind === "missing" ? stored[place] : undefined;
-      if (earlier?.kind !== "included") return earlier ?? flow;
-      return { kind: "included", fedIn: fromWhByFuel(earlier.fedInWh), drawn: wh(BigInt(earlier.drawnWh)) };
-    });
-    flows.set(id, kept);
+  const lacking = members.filter(({ street_id }) =>
+    flows.get(street_id)?.some(({ kind }) => kind === "missing"),
+  );
+  for (const id of await removedSince(queries, range, lacking)) {
+    const stored = await storedFlows(queries, id, { area, day }, range);
+    flows.set(
+      id,
+      (flows.get(id) ?? []).map((flow, place) => (flow.kind === "missing" && stored[place]) || flow),
+    );
   }
   return members.map(({ street_id }) => flows.get(street_id) ?? []);
+}
+
+/**
+ * Returns the start of the first day on which a street's rows may differ from what was matched, or else the end of
+ * the period. Reading one street saves matching a year of its whole area. The caller must have locked the area.
+ */
+export async function firstChangedMs(
+  region: Region,
+  queries: Queries,
+  { area, fromMs, toMs }: Period & { readonly area: string },
+  member: Member,
+): Promise<number> {
+  const time = timeOf(region);
+  const [first] = await queries.query<Record<"month" | "stale_day", string | null>>(
+    `select (select min(from_month) from exchange_terms where area = $1) as month,
+       (select min(day) from exchange_stale_day where area = $1) as stale_day`,
+    [area],
+  );
+  if (!first?.month) return toMs;
+  const starts = [first.month, oldestCorrectedMonth(region)].map((month) => monthStartMs(time, month));
+  for (const day of daysBetween(time, Math.max(fromMs, ...starts), toMs)) {
+    // Another process may be matching a marked day with the former rows.
+    if (first.stale_day !== null && first.stale_day <= day) return time.instantOf(day);
+    const range = quarterHoursOfDay(time, day);
+    const [flows] = await dayFlows(queries, { area, day }, range, [member]);
+    if (!isDeepStrictEqual(flows, await storedFlows(queries, member.street_id, { area, day }, range)))
+      return time.instantOf(day);
+  }
+  return toMs;
+}
+
+async function storedFlows(
+  queries: Queries,
+  streetId: number,
+  { area, day }: AreaDay,
+  { count }: QuarterHourRange,
+): Promise<readonly Flow[]> {
+  const stored = (await storedQuarterHours(queries, streetId, { area, from: day, to: day }, null)).get(day);
+  return Array.from({ length: count }, (_, place) => flowOf(stored?.[place] ?? { kind: "missing" }));
+}
+
+function flowOf(settled: SettledQuarterHour): Flow {
+  if (settled.kind !== "included") return settled;
+  return { kind: "included", fedIn: fromWhByFuel(settled.fedInWh), drawn: wh(BigInt(settled.drawnWh)) };
 }
 
 async function readFlows(
@@ -103,16 +151,17 @@ function totalsOf({ traded, base_load, fed_in, fuels }: Row): FlowTotals | null 
 async function removedSince(
   queries: Queries,
   { first }: QuarterHourRange,
-  flows: ReadonlyMap<number, readonly Flow[]>,
+  lacking: readonly Member[],
 ): Promise<readonly number[]> {
-  const lacking = [...flows]
-    .filter(([, all]) => all.some(({ kind }) => kind === "missing"))
-    .map(([id]) => id);
   if (lacking.length === 0) return [];
-  const rows = await queries.query<{ street_id: number }>(
-    "select street_id from street where street_id = any($1::bigint[]) and added_at <= $2",
-    [lacking, new Date(first * QUARTER_HOUR_MS)],
+  const rows = await queries.query<Pick<Member, "street_id" | "added_ms">>(
+    `select street_id, (extract(epoch from added_at) * 1000)::bigint as added_ms from street
+     where street_id = any($1::bigint[])`,
+    [lacking.map(({ street_id }) => street_id)],
   );
-  const present = new Set(rows.map(({ street_id }) => street_id));
-  return lacking.filter((id) => !present.has(id));
+  const added = new Map(rows.map(({ street_id, added_ms }) => [street_id, added_ms]));
+  return lacking.flatMap(({ street_id, first_added_ms }) => {
+    const addedMs = added.get(street_id) ?? Number.POSITIVE_INFINITY;
+    return addedMs > Math.max(first_added_ms, first * QUARTER_HOUR_MS) ? [street_id] : [];
+  });
 }

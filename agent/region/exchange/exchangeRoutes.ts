@@ -135,14 +135,12 @@ function streetRoutes(): readonly Route[] {
   ];
 }
 
-/** The GridAdmin administers the streets, and the log shows it who else has seen their figures. */
 async function logReading(
   region: Region,
   login: Login,
   month: string,
   streets: readonly StreetLines[],
 ): Promise<void> {
-  if (login.role === "grid-admin") return;
   const streetIds = streets.flatMap(({ streetId }) => parseStreetId(streetId) ?? []);
   const period = { from: `${month}-01`, to: `${laterDate(month, 1)}-01` };
   await logAccess(region, login, { report: "exchange", streetIds, ...period, reason: null });

@@ -8,6 +8,7 @@ import { laterDate } from "../../config/policy/calendar.ts";
 import { monthAt, monthStartMs } from "../../config/policy/months.ts";
 import type { Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
+import { firstChangedMs } from "./dayFlows.ts";
 import { markStale, type Period, timeOf } from "./exchangeArea.ts";
 
 /** A month before all terms. A street belongs to its area from here if the area has not closed a month yet. */
@@ -21,7 +22,9 @@ export type Member = {
   readonly area: string | null;
   readonly interval_ms: number;
   readonly revision: number;
+  readonly started_ms: number;
   readonly added_ms: number;
+  readonly first_added_ms: number;
   readonly settled_ms: number | null;
 };
 
@@ -67,7 +70,9 @@ export function noteChanges(region: Region): Promise<void> {
 async function changedStreets(queries: Queries): Promise<readonly Change[]> {
   const streets = await queries.query<Member>(
     `select street_id, encode(chain_id, 'hex') as chain_id, name, area, interval_ms, revision,
+       (extract(epoch from started_at) * 1000)::bigint as started_ms,
        (extract(epoch from added_at) * 1000)::bigint as added_ms,
+       (extract(epoch from added_at) * 1000)::bigint as first_added_ms,
        (extract(epoch from settled_until) * 1000)::bigint as settled_ms
      from street where mode = 'grid-tied'`,
   );
@@ -122,28 +127,49 @@ async function changedPeriods(
       periods.set(area, { fromMs: Math.min(known.fromMs, fromMs), toMs: Math.max(known.toMs, toMs) });
   };
   const runningMs = monthStartMs(time, monthAt(time, region.now()));
-  const byStreet = new Map(
-    changes.map((change) => [change.after.street_id, changedPeriod(change, runningMs)]),
-  );
-  const memberships = await queries.query<Membership>(
-    "select * from exchange_member where street_id = any($1::bigint[])",
-    [[...byStreet.keys()]],
-  );
-  for (const { street_id, from_month, area } of memberships) {
-    const { fromMs = 0, toMs = 0 } = byStreet.get(street_id) ?? {};
-    extend(area, { fromMs: Math.max(fromMs, monthStartMs(time, from_month)), toMs });
+  const byStreet = new Map(changes.map((change) => [change.after.street_id, change]));
+  for (const { street_id, area, ...within } of await membershipPeriods(region, queries, [
+    ...byStreet.keys(),
+  ])) {
+    const change = byStreet.get(street_id);
+    if (change === undefined || area === null) continue;
+    const { before, after } = change;
+    const clipped = (fromMs: number, toMs: number) => ({
+      fromMs: Math.max(fromMs, within.fromMs, after.started_ms),
+      toMs: Math.min(toMs, within.toMs),
+    });
+    extend(area, clipped(before?.settled_ms ?? 0, after.settled_ms ?? 0));
+    if (!isRevised(change)) continue;
+    const all = clipped(0, Math.max(region.now(), before?.settled_ms ?? 0));
+    extend(area, { ...all, fromMs: await firstChangedMs(region, queries, { area, ...all }, after) });
   }
   for (const { before, after } of changes)
     if (before !== undefined && before.area !== after.area)
-      extend(before.area, { fromMs: runningMs, toMs: region.now() });
+      for (const { area } of [before, after]) extend(area, { fromMs: runningMs, toMs: region.now() });
   return periods;
 }
 
-/** Rows are only appended, unless the street has a new revision, as after a recovery, or was removed and added again. */
-function changedPeriod({ before, after }: Change, runningMs: number): Period {
-  const [seenMs, settledMs] = [before?.settled_ms ?? 0, after.settled_ms ?? 0];
-  const isAppended =
-    before?.revision === after.revision && before.added_ms === after.added_ms && seenMs <= settledMs;
-  if (!isAppended) return { fromMs: 0, toMs: Math.max(seenMs, settledMs) };
-  return { fromMs: before.area === after.area ? seenMs : Math.min(seenMs, runningMs), toMs: settledMs };
+/** Returns the periods in which some streets belong to each of their areas. */
+async function membershipPeriods(region: Region, queries: Queries, streetIds: readonly number[]) {
+  const rows = await queries.query<Membership & { readonly to_month: string | null }>(
+    `select *, lead(from_month) over (partition by street_id order by from_month) as to_month
+     from exchange_member where street_id = any($1::bigint[])`,
+    [streetIds],
+  );
+  // Converting a local time is slow, and most streets have the same months.
+  const months = new Set(rows.map(({ from_month }) => from_month));
+  const starts = new Map<string | null, number>(
+    [...months].map((month) => [month, monthStartMs(timeOf(region), month)]),
+  );
+  return rows.map(({ street_id, area, from_month, to_month }) => ({
+    street_id,
+    area,
+    fromMs: starts.get(from_month) ?? 0,
+    toMs: starts.get(to_month) ?? Number.POSITIVE_INFINITY,
+  }));
+}
+
+/** Returns true if earlier rows may have changed, as after a recovery, or if the street was removed and added again. */
+function isRevised({ before, after }: Change): boolean {
+  return before !== undefined && (before.revision !== after.revision || before.added_ms !== after.added_ms);
 }

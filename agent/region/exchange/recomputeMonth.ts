@@ -60,7 +60,10 @@ export async function recompute(
   });
   const differing = compared.filter((street) => street.differing.length > 0).length;
   const view: Recomputation = { area, month, currency, terms, ok: differing === 0, streets: compared };
-  print(flags, dependencies, view, recomputationText);
+  const others = new Set(statements.flatMap(({ lines }) => lines.map((line) => line.month)));
+  others.delete(month);
+  const note = others.size === 0 ? "" : `note: the lines for ${[...others].join(", ")} were not recomputed\n`;
+  print(flags, dependencies, view, () => recomputationText(view) + note);
   if (differing > 0)
     throw new ExchangeError("EXCHANGE_DIFFERS", {
       why: `the figures of ${differing} of ${streets.length} streets differ`,
@@ -77,6 +80,7 @@ async function readStatements(
     const amount = statement.streets.reduce((sum, street) => sum + BigInt(street.amountMicroCoins), 0n);
     const isWhole =
       statement.streets.length === statement.streetCount &&
+      hasRightSums(statement) &&
       statement.streets.every(
         (street) => sumOfFigures(street.lines).amountMicroCoins === street.amountMicroCoins,
       ) &&
@@ -96,6 +100,15 @@ async function readStatements(
     "the statements are not of one area and different months",
     "give each month's statement once",
   );
+}
+
+/** Returns true if the area's line for each month is the sum of the streets' lines. */
+function hasRightSums({ lines, streets }: AreaStatement): boolean {
+  const ofStreets = streets.flatMap((street) => street.lines);
+  return [...new Set([...lines, ...ofStreets].map(({ month }) => month))].every((month) => {
+    const sumOf = (all: typeof lines) => sumOfFigures(all.filter((line) => line.month === month));
+    return differingFigures(sumOf(lines), sumOf(ofStreets)).length === 0;
+  });
 }
 
 /** Returns the streets of the first statement's month in the order of their ids, with all that was settled for it. */

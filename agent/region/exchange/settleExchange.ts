@@ -20,11 +20,22 @@ import { closingMs, isoOf, termsIn, termsOf } from "./terms.ts";
 /** The quarter hours of this many closed months are kept, so that the last correction of a month can be checked too. */
 const KEPT_MONTHS = CORRECTED_MONTHS + 3;
 
-/** Most streets upload once in a quarter hour. */
-export const EXCHANGE_JOB: Job = { name: "exchange", everyMs: 900_000, run: settleExchange };
+/** After an outage or a restore, a gateway may wait an hour before it tries again, and then has to catch up. */
+const GRACE_MS = 2 * 3_600_000;
 
-/** Brings the provisional statements of all areas up to date, and closes every month that is due. */
-export async function settleExchange(region: Region, stopping?: AbortSignal): Promise<void> {
+/** Most streets upload once in a quarter hour. */
+export const EXCHANGE_JOB: Job = {
+  name: "exchange",
+  everyMs: 900_000,
+  run: (region, stopping) => settleExchange(region, stopping, GRACE_MS),
+};
+
+/**
+ * Brings the provisional statements of all areas up to date, and closes every month that is due.
+ *
+ * @param graceMs how long a month stays open after it was first found due
+ */
+export async function settleExchange(region: Region, stopping?: AbortSignal, graceMs = 0): Promise<void> {
   const { database } = region;
   // Only the months that were due before the changes were noted may close, so that they lack no timely upload.
   const startMs = region.now();
@@ -41,7 +52,9 @@ export async function settleExchange(region: Region, stopping?: AbortSignal): Pr
       await refreshDay(region, day);
     }
     for (let isDue = true; isDue; ) {
-      const closed = await database.transaction((queries) => closeIfDue(region, queries, area, startMs));
+      const closed = await database.transaction((queries) =>
+        closeIfDue(region, queries, area, { startMs, graceMs }),
+      );
       if (closed !== null) region.log.info("region.exchange.closed", { area, month: closed });
       isDue = closed !== null;
     }
@@ -58,11 +71,17 @@ async function closeIfDue(
   region: Region,
   queries: Queries,
   area: string,
-  nowMs: number,
+  { startMs, graceMs }: Readonly<Record<"startMs" | "graceMs", number>>,
 ): Promise<string | null> {
   const month = await lockArea(queries, area);
   const terms = month === null ? null : termsIn(await termsOf(queries, area), month);
-  if (month === null || terms === null || closingMs(region, month, terms) > nowMs) return null;
+  if (month === null || terms === null || closingMs(region, month, terms) > startMs) return null;
+  const [due] = await queries.query<{ found_due_ms: number }>(
+    `update exchange_area set found_due_ms = case when found_due_ms < $2 then $3 else found_due_ms end
+     where area = $1 returning found_due_ms`,
+    [area, closingMs(region, month, terms), startMs],
+  );
+  if (due === undefined || startMs < due.found_due_ms + graceMs) return null;
   const next = laterDate(month, 1);
   const stale = await queries.query("select 1 from exchange_stale_day where area = $1 and day < $2 limit 1", [
     area,

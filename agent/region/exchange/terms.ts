@@ -39,7 +39,7 @@ export async function stateTerms(
     );
     await lockArea(queries, area);
     const before = await termsOf(queries, area);
-    await refuseClosed(region, queries, area, [request, termsIn(before, fromMonth) ?? request], fromMonth);
+    await refuseClosed(region, queries, area, request, termsIn(before, fromMonth));
     await insertTerms(queries, area, { ...request, statedBy: login.name, statedAt: isoOf(region.now()) });
     if (termsIn(before, fromMonth) === null) {
       await queries.query("update exchange_area set open_month = $2 where area = $1", [area, fromMonth]);
@@ -105,19 +105,25 @@ async function validateRequest(region: Region, area: string, request: TermsReque
     );
 }
 
-/** The job closes a month shortly after its closing time, and its terms must not change in between either. */
+/**
+ * Refuses terms for a closed month, and terms that would make a month overdue. A month that is overdue already still
+ * takes terms, so that the Regulator can repeat those that a restore has lost.
+ */
 async function refuseClosed(
   region: Region,
   queries: Queries,
   area: string,
-  terms: readonly Pick<TermsRequest, "closingDay">[],
-  month: string,
+  request: TermsRequest,
+  before: ExchangeTerms | null,
 ): Promise<void> {
+  const month = request.fromMonth;
+  const isOverdue = (terms: TermsRequest | null) =>
+    terms !== null && closingMs(region, month, terms) <= region.now();
   const closed = await queries.query(
     "select 1 from exchange_statement where area = $1 and month >= $2 limit 1",
     [area, month],
   );
-  if (closed.length > 0 || terms.some((one) => closingMs(region, month, one) <= region.now()))
+  if (closed.length > 0 || (isOverdue(request) && !isOverdue(before)))
     throw new RegionError("EXCHANGE_MONTH_CLOSED", { why: `the closing day of ${month} has passed`, month });
 }
 

@@ -8,6 +8,8 @@ export const EXCHANGE = {
       area text primary key,
       -- The first month that is not closed. Corrections go into its statement.
       open_month text not null,
+      -- When the job first found that month due. An earlier time belongs to an earlier month.
+      found_due_ms bigint not null default 0,
       revision bigint not null default 0
     )`,
     `create table exchange_terms (
@@ -29,7 +31,10 @@ export const EXCHANGE = {
       area text,
       interval_ms integer not null,
       revision integer not null,
+      started_ms bigint not null,
       added_ms bigint not null,
+      -- It differs from added_ms if the street was removed and added again.
+      first_added_ms bigint not null,
       settled_ms bigint
     )`,
     // The area of a street from a month until its next row.

@@ -6,7 +6,7 @@ import type { StatementFile } from "../../../../agent/core/exchange/statementFil
 import type { Queries } from "../../../../agent/region/database/database.ts";
 import type { AreaStatementPage, MonthList } from "../../../../agent/region/exchange/exchangeApi.ts";
 import { noteChanges } from "../../../../agent/region/exchange/members.ts";
-import { settleExchange } from "../../../../agent/region/exchange/settleExchange.ts";
+import { EXCHANGE_JOB, settleExchange } from "../../../../agent/region/exchange/settleExchange.ts";
 import { receiveUpload } from "../../../../agent/region/ingest/receiveUpload.ts";
 import { rewind } from "../../../../agent/region/ingest/rewind.ts";
 import { streetIdOf, streetIdText } from "../../../../agent/region/region.ts";
@@ -28,6 +28,13 @@ const END_MS = BERLIN.instantOf("2027-04-01 02:00");
 const HOMES = { households: 20, solarW: 0, windW: 0, hydroW: 0, biogasW: 0, reserveW: 0 };
 
 const idOf = ({ chainId }: SimulatedStreet) => streetIdOf(chainId);
+
+function rewindTo(region: TestRegion, street: SimulatedStreet, height: number): Promise<void> {
+  return region.database.transaction(async (queries) => {
+    const stored = await lockStreet(queries, idOf(street));
+    if (stored !== null) await saveStreet(queries, await rewind(region, queries, stored, height));
+  });
+}
 
 /** A mill that always feeds in too little for two streets without generators. They begin on the last evening of March. */
 async function northOf(region: TestRegion) {
@@ -88,6 +95,56 @@ export function exchangeTests(test: RegionTest): void {
       (await statement("2027-05")).lines.map(({ kind }) => kind),
       ["month"],
     );
+  });
+
+  test("after a restore or an outage, a month stays open until uploads and terms can be repeated", async (region) => {
+    const { mill, oak, regulator, statement } = await northOf(region);
+    const stateAt = async (localTime: string, month = "2027-03") => {
+      region.clock.nowMs = BERLIN.instantOf(localTime);
+      await EXCHANGE_JOB.run(region, new AbortController().signal);
+      return (await statement(month)).state;
+    };
+    assert.is(await stateAt("2027-04-05 10:00"), "provisional");
+    for (const street of [mill, oak]) {
+      street.settleUntil(END_MS);
+      await syncStreet(region, street);
+    }
+    const lost = { ...MARCH_TERMS, exchangeMicroCoinsPerKwh: "200000" };
+    assert.is((await regulator.post(`${NORTH}/terms`, lost)).code, null);
+    assert.equal(
+      [await stateAt("2027-04-05 11:59"), await stateAt("2027-04-05 12:00")],
+      ["provisional", "closed"],
+    );
+    const { lines, terms } = await statement("2027-03");
+    assert.equal([lines[0]?.includedQuarterHours, terms.exchangeMicroCoinsPerKwh], [48, "200000"]);
+    assert.is(await stateAt("2027-05-05", "2027-04"), "provisional");
+  });
+
+  test("a new or recovered street has only the days matched again that it changes", async (region) => {
+    const { mill, oak, add, settleAt } = await northOf(region);
+    const staleDays = async () => {
+      await noteChanges(region);
+      const rows = await region.database.query<{ day: string }>(
+        "select day from exchange_stale_day order by day",
+      );
+      await settleExchange(region);
+      return rows.map(({ day }) => day);
+    };
+    await runUntil(region, END_MS, mill, oak);
+    await settleAt("2027-04-01 02:00");
+    await rewindTo(region, mill, 28);
+    assert.equal(await staleDays(), ["2027-04-01"]);
+    await runUntil(region, END_MS, await add("ash", 0));
+    assert.equal(await staleDays(), ["2027-03-31", "2027-04-01"]);
+  });
+
+  test("discarded blocks count for nothing, also from before the street's first whole day", async (region) => {
+    const { mill, oak, statement, settleAt } = await northOf(region);
+    await runUntil(region, END_MS, mill, oak);
+    await settleAt("2027-04-02");
+    await rewindTo(region, mill, 0);
+    await settleAt("2027-04-05");
+    assert.is((await statement("2027-03")).streetsMicroCoins, "0");
   });
 
   test("a month closes once, although the job fails after any statement and runs twice at a time", async (region) => {
@@ -163,10 +220,7 @@ export function exchangeTests(test: RegionTest): void {
       "exchange statement --area north --month 2027-03 --street elm".split(" "),
     );
     assert.match(text.out, /Withheld quarter hours.*: 24\n[\s\S]*pays the street 0.00 EUR/);
-    await region.database.transaction(async (queries) => {
-      const stored = await lockStreet(queries, idOf(mill));
-      if (stored !== null) await saveStreet(queries, await rewind(region, queries, stored, 0));
-    });
+    await rewindTo(region, mill, 0);
     recovered.settleUntil(END_MS);
     await syncStreet(region, recovered);
     await settleAt("2027-05-05");
@@ -270,7 +324,9 @@ export function exchangeTests(test: RegionTest): void {
     for (const path of ["2027-02", "2027-05", "2027-03/streets/0000000000000"])
       assert.is((await regulator.get(`${NORTH}/months/${path}`)).code, "EXCHANGE_NO_STATEMENT");
     await supplier.get(`${NORTH}/months/2027-03?search=OA`);
-    assert.equal(await region.database.query("select login, street_name from access"), [
+    await (await loginAs(region, "grid-admin")).get(`${NORTH}${street}/file`);
+    assert.equal(await region.database.query("select login, street_name from access order by login"), [
+      { login: "grid-admin", street_name: "oak" },
       { login: "supplier", street_name: "oak" },
     ]);
   });
@@ -315,6 +371,7 @@ export function exchangeTests(test: RegionTest): void {
         (await recompute(json.replace('"supplierMicroCoins":"-', '"supplierMicroCoins":"-1'))).code,
         "EXCHANGE_DIFFERS",
       );
+      assert.is((await recompute(json.replace('"givenWh":', '"givenWh":1'))).code, "EXCHANGE_DIFFERS");
       const forked = await mill.uploadFrom(1);
       const forged = await saved(
         "forged",
