@@ -145,6 +145,8 @@ function streetObstacle(
   if (queue.entries.filter(({ isOpen }) => isOpen).length >= MAX_OPEN) return omitted("queue-full");
   // Prices and keys wait for a street that has stopped, but another street can give its energy.
   if (!("from" in terms)) return null;
+  // Estimates for past periods would reveal a street's quarter hours without an entry in the access log.
+  if (Date.parse(terms.from) < region.now()) return omitted("too-soon", "the start has passed");
   if (isStopped(row, region.now())) return omitted("stopped");
   const currency = newestTariff(policies.map(({ policy }) => policy))?.currency ?? null;
   return currency === region.settings.currency ? null : omitted("other-currency", currency);

@@ -94,7 +94,7 @@ export async function deliveryReport(
   const streets = rows.map((row) => streetDelivery(row, sumsOf.get(row.street_id) ?? NOTHING));
   return {
     ...{ deployment, currency: region.settings.currency, sum: sumOf(streets), total: streets.length },
-    areas: deployment.areas
+    areas: [...new Set(streets.map(({ area }) => area))]
       .toSorted()
       .map((area) => ({ area, ...sumOf(streets.filter((one) => one.area === area)) })),
     series: series.map(({ quarter, ...point }) => ({

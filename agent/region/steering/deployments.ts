@@ -206,9 +206,9 @@ async function describer(region: Region, areas: Login["areas"], ids: readonly nu
      from ${VISIBLE_ENTRIES} group by 1, 2`,
     [new Date(region.now()), ids, areas],
   );
+  const byState = new Map(counts.map((count) => [`${count.deployment_id} ${count.state}`, count]));
   return (row: DeploymentRow): Deployment => {
-    const of = (state: DeploymentState) =>
-      counts.find((count) => count.deployment_id === row.deployment_id && count.state === state);
+    const of = (state: DeploymentState) => byState.get(`${row.deployment_id} ${state}`);
     const streets = DEPLOYMENT_STATES.map((state) => [state, of(state)?.streets ?? 0]);
     return {
       id: row.deployment_id,

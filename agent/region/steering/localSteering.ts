@@ -21,7 +21,7 @@ export function localSteering(region: Region, login: Login): SteeringService {
   };
 }
 
-/** Lists what waits for the GridAdmin's signature. It omits forked streets, and those whose numbers are unknown. */
+/** Lists what waits for the GridAdmin's signature. */
 async function undeployedOf(
   { database, now }: Region,
   login: Login,
@@ -40,9 +40,11 @@ async function undeployedOf(
       positionOf(row),
       now(),
     );
-    if (undeployed.length === 0 || row.forked_at_height !== null || row.stated_by === null) return [];
+    if (undeployed.length === 0) return [];
+    const unknown = row.stated_by === null ? ("no-upload" as const) : null;
     return {
       ...{ street: streetIdText(row.street_id), name: row.name, sequence: nextSequence },
+      obstacle: row.forked_at_height === null ? unknown : ("forked" as const),
       genesis: toBase64(row.genesis),
       gridAdminKey: toHex(row.grid_admin_key),
       supplierKeys: undeployed.flatMap(({ kind, signerKey }) => (kind === "deficit" ? toHex(signerKey) : [])),

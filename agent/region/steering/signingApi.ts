@@ -86,6 +86,8 @@ const candidate = z.discriminatedUnion("kind", [
 
 const undeployedStreet = z.object({
   ...identity,
+  /** Why the GridAdmin cannot sign for the street at present. */
+  obstacle: omission.reason.nullable(),
   supplierKeys: z.array(key).max(MAX_OPEN + 1),
   sequence: count,
   entries: z.array(z.object({ deployment: count, kind: z.enum(DEPLOYMENT_KINDS), content })).max(MAX_OPEN),

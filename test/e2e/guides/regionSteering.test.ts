@@ -9,7 +9,7 @@ import { pricePerKwh } from "../../../agent/core/units.ts";
 import { openPostgres } from "../../../agent/region/database/postgres.ts";
 import { simulatedPolicy } from "../../../agent/region/simulation/streetGenesis.ts";
 import { edsoArguments } from "../../support/commandLines.ts";
-import { guideSteps, missingLines } from "../../support/guideSteps.ts";
+import { guideSteps } from "../../support/guideSteps.ts";
 import { addedStreet, runUntil } from "../../support/region/addedStreet.ts";
 import { hasPostgres, PostgresCluster } from "../../support/region/postgresCluster.ts";
 import { regionCommand } from "../../support/region/regionCli.ts";
@@ -54,7 +54,10 @@ async function follow(world: SteeredRegion, page: string): Promise<void> {
     const login = logins[ROLES[name as keyof typeof ROLES] ?? "regulator"];
     const options = { answers: ["y"], env: { TZ: TEST_SETTINGS.timeZone } };
     const { exit, out, error } = await regionCommand(region, login, [name, ...words], options);
-    const missing = missingLines(step.kind === "run" ? step.expected : [], `${out}${error}`);
+    // The clock and the weather are fixed, so the figures must match too.
+    const flat = (text: string) => text.replace(/\s+/g, " ").trim();
+    const expected = step.kind === "run" ? step.expected : [];
+    const missing = expected.filter((line) => !flat(`${out}${error}`).includes(flat(line)));
     assert.equal([exit, missing], [0, []], `${page}:${step.line}\n${out}${error}`);
   }
 }

@@ -3,7 +3,7 @@ import { type Instruction, instructionSignBytes } from "../../../core/grid/instr
 import { type Policy, policySignBytes } from "../../../core/membership/policy.ts";
 import type { Signer } from "../../../ports/signer.ts";
 import { RegionError } from "../../regionError.ts";
-import type { Deployment, DeploymentTerms } from "../api.ts";
+import { type Deployment, type DeploymentTerms, REASONS } from "../api.ts";
 import { type Deployable, encodeDeployable, transactionOf } from "../deployable.ts";
 import { energyOf } from "../division.ts";
 import {
@@ -101,6 +101,7 @@ export async function submitPlan({ service, selection }: Session, plan: Plan): P
     leftOut.push(...(await service.submit(id, { streets: await Promise.all(batch.map(signDraft)) })).leftOut);
   for (const batch of batchesOf(plan.leftOut, MAX_BATCH))
     await service.submit(id, { streets: batch.map(({ name: _, ...omission }) => omission) });
+  if (leftOut.length - plan.leftOut.length === planned.length) refuseEmpty({ ...plan, planned: [], leftOut });
   return { deployment: await service.deployment(id), shown, leftOut };
 }
 
@@ -109,10 +110,17 @@ export function plannedEnergy({ planned }: Pick<Plan, "planned">): number {
   return planned.reduce((sum, { content }) => sum + ("spans" in content ? energyOf(content.spans) : 0), 0);
 }
 
+/** Returns the error for a command that has left out every street. */
+export function noStreetError(leftOut: readonly LeftOut[]): RegionError {
+  const reasons = [...new Set(leftOut.map(({ reason }) => REASONS[reason]))].join("; or ");
+  const why =
+    leftOut.length === 0 ? "the service listed no street" : `each street was left out, because ${reasons}`;
+  return new RegionError("DEPLOYMENT_NO_STREET", { why });
+}
+
 function refuseEmpty({ planned, served, leftOut }: Plan): void {
   if (planned.length + served.streets > 0 || leftOut.some(({ reason }) => reason === "unchanged")) return;
-  const reasons = [...new Set(leftOut.map(({ reason }) => reason))].join(", ");
-  throw new RegionError("DEPLOYMENT_NO_STREET", { why: `all ${leftOut.length} were left out: ${reasons}` });
+  throw noStreetError(leftOut);
 }
 
 function targetOf(session: Session, facts: ReadyStreet): Target | (Omission & { readonly name: string }) {

@@ -5,7 +5,8 @@ import { LocalTime } from "../../../config/policy/localTime.ts";
 import { currentWeek } from "../../../config/policy/weeklyPrices.ts";
 import { fromHex } from "../../../core/bytes.ts";
 import type { Signer } from "../../../ports/signer.ts";
-import { type Deployable, isSignedBy, readDeployable, transactionOf } from "../deployable.ts";
+import { type Deployable, isSignedBy, readDeployable, spansOf, transactionOf } from "../deployable.ts";
+import { energyOf } from "../division.ts";
 import {
   fromBase64,
   type LeftOut,
@@ -16,6 +17,8 @@ import {
   type UndeployedStreet,
 } from "../signingApi.ts";
 import { adminSignBytes, type StreetIdentity } from "../streetIdentity.ts";
+import { kwhText } from "../termsText.ts";
+import { noStreetError } from "./plan.ts";
 import {
   batchesOf,
   everyStreet,
@@ -23,6 +26,7 @@ import {
   type Session,
   shownName,
   signerWith,
+  streetCount,
   verifiedIdentity,
 } from "./session.ts";
 
@@ -61,25 +65,45 @@ export async function planDeploying(session: Session): Promise<DeployPlan> {
   const described = planned.flatMap(({ name, identity, entries }) =>
     entries.map(({ deployment, content }) => {
       const [title, ...rest] = contentLines(content, identity, time, settings.currency);
-      return { name, lines: [`deployment ${deployment}, ${title}`, ...rest] };
+      return { deployment, name, lines: [`deployment ${deployment}, ${title}`, ...rest] };
     }),
   );
-  return { planned, leftOut, shown: groupedLines(described) };
+  described.sort((one, other) => one.deployment - other.deployment || (one.name < other.name ? -1 : 1));
+  return { planned, leftOut, shown: [...groupedLines(described), ...sumLines(planned)] };
 }
 
-/** Signs the transactions and stores them in the service. After an interruption, a new plan covers the rest. */
+/**
+ * Signs the transactions and stores them in the service. After an interruption, a new plan covers the rest.
+ *
+ * @throws RegionError `DEPLOYMENT_NO_STREET` if something waits, but nothing was deployed
+ */
 export async function submitDeploying({ service }: Session, plan: DeployPlan): Promise<Deployed> {
   const failed: LeftOut[] = [];
   for (const batch of batchesOf(plan.planned, MAX_BATCH))
     failed.push(...(await service.deploy({ streets: await Promise.all(batch.map(signStreet)) })).leftOut);
-  return {
-    streets: plan.planned.length - failed.length,
-    shown: plan.shown,
-    leftOut: [...plan.leftOut, ...failed],
-  };
+  const [streets, leftOut] = [plan.planned.length - failed.length, [...plan.leftOut, ...failed]];
+  if (streets === 0 && leftOut.length > 0) throw noStreetError(leftOut);
+  return { streets, shown: plan.shown, leftOut };
+}
+
+/** Adds up the signed shares of each deficit and request, because nobody can check thousands of them one by one. */
+function sumLines(planned: readonly StreetDraft[]): readonly string[] {
+  const sums = new Map<string, { readonly streets: number; readonly energyWh: number }>();
+  for (const { deployment, content } of planned.flatMap(({ entries }) => entries)) {
+    const spans = spansOf(content);
+    if (spans === null) continue;
+    const isRequest = "word" in content && content.word.kind === "call";
+    const title = `deployment ${deployment} ${isRequest ? "requests" : "declares a deficit of"}`;
+    const { streets = 0, energyWh = 0 } = sums.get(title) ?? {};
+    sums.set(title, { streets: streets + 1, energyWh: energyWh + energyOf(spans) });
+  }
+  return [...sums].map(
+    ([title, sum]) => `${title} ${kwhText(sum.energyWh)} kWh in ${streetCount(sum.streets)}`,
+  );
 }
 
 function draftOf(session: Session, facts: UndeployedStreet): StreetDraft | Omission {
+  if (facts.obstacle !== null) return omitted(facts.obstacle);
   const identity = verifiedIdentity(facts, session.selection);
   if (identity === null) return omitted("unverified", "the genesis is not that of a chosen street");
   const admin = signerWith(session.admins, facts.gridAdminKey);

@@ -86,6 +86,9 @@ function derive({ settings }: Session, request: TariffRequest, street: TariffStr
     if (!isAgentError(error) || error.code !== "TARIFF_REFUSED") throw error;
     return omitted("prices-refused", String(error.detail.why));
   }
+  // Without the policy in force, the terms of a scheduled one would start early.
+  if (plan.before !== undefined && plan.before.from > plan.policy.from && street.deployed[0]?.version !== 1)
+    return omitted("unverified", "the policy in force at the start is missing; check this computer's clock");
   if (plan.policy.tariff.currency !== settings.currency)
     return omitted("other-currency", plan.policy.tariff.currency);
   if (signedBytes(plan.policy) > MAX_POLICY_BYTES)

@@ -2,7 +2,7 @@
 import { toHex } from "../../../core/bytes.ts";
 import type { Verify } from "../../../core/signature.ts";
 import type { Signer } from "../../../ports/signer.ts";
-import { type RegionSettings, streetIdOf, streetIdText } from "../../region.ts";
+import { parseStreetId, type RegionSettings, streetIdOf, streetIdText } from "../../region.ts";
 import { RegionError } from "../../regionError.ts";
 import { fromBase64, type Selection, type SteeringService } from "../signingApi.ts";
 import { identityOf, type StreetIdentity } from "../streetIdentity.ts";
@@ -57,7 +57,7 @@ export function verifiedIdentity(
 ): StreetIdentity | null {
   const identity = identityOf(fromBase64(genesis));
   if (identity === null || streetIdText(streetIdOf(identity.chainId)) !== street) return null;
-  const isNamed = streets.includes(street) || streets.includes(name);
+  const isNamed = streets.includes(street) || (streets.includes(name) && parseStreetId(name) === null);
   return isNamed || areas.length > 0 || streets.length === 0 ? identity : null;
 }
 

@@ -21,6 +21,7 @@ import { submitPlan } from "../../../../agent/region/steering/signing/plan.ts";
 import { planShares } from "../../../../agent/region/steering/signing/planInstructions.ts";
 import { waitingTransactions } from "../../../../agent/region/steering/streetHooks.ts";
 import { addStreet } from "../../../../agent/region/streets/addStreet.ts";
+import { changeStreet } from "../../../../agent/region/streets/changeStreet.ts";
 import { type Did, testGenesis, verify } from "../../../support/chainBuilder.ts";
 import { failsWith } from "../../../support/failure.ts";
 import { signMessage } from "../../../support/fixtureSignatures.ts";
@@ -145,6 +146,27 @@ export function steeringFeedInTests(register: RegionTest): void {
     const csv = (await world.logins.supplier.get("/deployments/3/delivery.csv")).text;
     assert.match(csv, `north,,,sum,,,60001,60001,${sum.promisedWh},${sum.deliveredWh},0,0,0,`);
     assert.is((await world.run("supplier", "delivery 3 --csv")).out, csv);
+    await changeStreet(world.region, world.logins["grid-admin"].login, streetIdOf(small.chainId), {
+      area: "south",
+    });
+    assert.equal(
+      (await report(world, 3)).areas.map(({ area, askedWh }) => [area, askedWh]),
+      streets.map(({ askedWh }, place) => [["north", "south"][place], askedWh]),
+    );
+  });
+
+  test("the estimate for a past period does not reveal a street's feed-in", async (world) => {
+    await world.add("mill", { assets: { ...ASSETS, hydroW: 30_000 } });
+    await runUntil(world.region, TEST_START_MS + 26 * HOUR_MS, ...world.streets);
+    const [, from = "", , to = ""] = world.period(-2, -1).split(" ");
+    const { streets } = await localSteering(world.region, world.logins.regulator.login).candidates({
+      terms: { kind: "feed-in", from, to, energyWh: 1, priceMicroPerKwh: "1" },
+      ...{ selection: { areas: ["north"], streets: [] }, after: null },
+    });
+    assert.equal(
+      streets.map((one) => one.kind === "left-out" && one.reason),
+      ["too-soon"],
+    );
   });
 
   test("a street that fell short is asked for less, and the shortfall is named", async (world) => {
@@ -293,7 +315,7 @@ export function steeringFeedInTests(register: RegionTest): void {
       [],
     );
     for (const id of [1, 2]) assert.equal(await world.states(id), { "test-street": "signed recovered" });
-    assert.match(await world.sign("grid-admin", `deploy ${ADMIN}`), "Nothing waits");
+    assert.match((await world.run("grid-admin", `deploy ${ADMIN}`)).out, "it has not uploaded since");
     // The street states these numbers with its first upload of the new epoch.
     await world.region.database.query(
       "update street set admin_sequence = 0, regulator_number = 0, supplier_key = null, stated_by = 'dep1'",

@@ -19,6 +19,7 @@ import {
 import { microCoins } from "../../../../agent/core/units.ts";
 import type { Signer } from "../../../../agent/ports/signer.ts";
 import type { Send } from "../../../../agent/region/cli/send.ts";
+import { streetIdOf, streetIdText } from "../../../../agent/region/region.ts";
 import { RegionError } from "../../../../agent/region/regionError.ts";
 import type { SimulatedStreet } from "../../../../agent/region/simulation/simulatedStreet.ts";
 import { simulatedPolicy } from "../../../../agent/region/simulation/streetGenesis.ts";
@@ -155,10 +156,9 @@ export function steeringPriceTests(register: RegionTest): void {
       await world.sign("regulator", `${PRICES} --fee 0.00${day} --from 2027-03-0${day}`);
     await world.pass(1);
     assert.equal([await world.states(5), newest(oak).version], [{ oak: "signed" }, 1]);
-    assert.match(
-      await world.sign("grid-admin", "deploy --admin-keys @other"),
-      "its key for this role was not given",
-    );
+    const wrongKey = await world.run("grid-admin", "deploy --admin-keys @other");
+    assert.match(wrongKey.out, "its key for this role was not given");
+    assert.is(wrongKey.code, "DEPLOYMENT_NO_STREET");
     const keys = { ...generateKeys(), ledger: secretKeyOf("grid-admin") };
     await writeFile(
       join(world.directory, "admin.key"),
@@ -256,7 +256,7 @@ export function steeringPriceTests(register: RegionTest): void {
   test("the GridAdmin's successor deploys what the former key had signed", async (world, oak) => {
     await world.sign("regulator", `${PRICES} --from 2027-03-02 ${ADMIN}`);
     await handOver(world, oak, "grid-admin");
-    assert.match(await world.sign("grid-admin", `deploy ${ADMIN}`), "left out");
+    assert.match((await world.run("grid-admin", `deploy ${ADMIN}`)).out, "left out");
     await world.sign("grid-admin", "deploy --admin-keys @other");
     await world.pass(2);
     assert.equal(await world.states(1), { oak: "taken" });
@@ -269,7 +269,10 @@ export function steeringPriceTests(register: RegionTest): void {
     const prices = "prices --street oak --fee 0.004 --keys @other";
     assert.match((await world.run("regulator", prices)).out, "you did not sign policy 1");
     await world.sign("regulator", `${prices} --regulator-key ${toHex(PARTIES.regulator.publicKey)}`);
-    assert.match(await world.sign("grid-admin", `deploy ${ADMIN}`), "an unknown key signed deployment 2");
+    assert.match(
+      (await world.run("grid-admin", `deploy ${ADMIN}`)).out,
+      "an unknown key signed deployment 2",
+    );
     await world.sign("grid-admin", `deploy ${ADMIN} --regulator-key ${toHex(OTHER.publicKey)}`);
     await world.pass(2);
     assert.is(newest(oak).fee, 4_000n);
@@ -308,6 +311,28 @@ export function steeringPriceTests(register: RegionTest): void {
     assert.equal(await world.states(1), { oak: "signed" });
   });
 
+  test("scheduled terms do not start early if the service omits the policy in force", async (world) => {
+    await world.sign("regulator", `${PRICES} --from 2027-06-01`);
+    const send = changing<ReadyStreet>(world, "/candidates", ({ policies }) => ({
+      policies: policies.slice(1),
+    }));
+    const run = await world.run("regulator", "prices --area north --fee 0.004 --keys @regulator --yes", {
+      send,
+    });
+    assert.equal([run.code, run.out.includes("could not be verified")], ["DEPLOYMENT_NO_STREET", true]);
+  });
+
+  test("a street that is chosen by its id is not replaced by one that has this id as its name", async (world) => {
+    const id = streetIdText(streetIdOf((await world.add("elm")).chainId));
+    const renaming = changing(world, "/candidates", () => ({ name: id }));
+    const send: Send = ({ body, ...outgoing }) =>
+      renaming({ ...outgoing, body: body && Buffer.from(Buffer.from(body).toString().replace(id, "oak")) });
+    const run = await world.run("regulator", `prices --street ${id} --fee 0.004 --keys @regulator --yes`, {
+      send,
+    });
+    assert.equal([run.code, run.out.includes("could not be verified")], ["DEPLOYMENT_NO_STREET", true]);
+  });
+
   test("the service stores no wrong signature, and no transaction out of turn", async (world, oak) => {
     const run = (change: (street: { admin: object }) => object) =>
       world.run("regulator", `${PRICES} ${ADMIN} --yes`, { send: changing(world, "/streets", change, true) });
@@ -316,7 +341,10 @@ export function steeringPriceTests(register: RegionTest): void {
     for (const change of [{ content }, { content: "AAAA" }, { admin: { sequence: 1, signature } }])
       assert.is((await run(() => change)).code, "DEPLOYMENT_INVALID");
     assert.equal(await world.states(1), {});
-    await run(({ admin }) => ({ admin: { ...admin, sequence: 2 } }));
+    assert.is(
+      (await run(({ admin }) => ({ admin: { ...admin, sequence: 2 } }))).code,
+      "DEPLOYMENT_NO_STREET",
+    );
     assert.equal(await world.states(1), { oak: "left-out changed" });
   });
 
