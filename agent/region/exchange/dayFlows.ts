@@ -17,8 +17,7 @@ import { QUARTER_HOUR_MS } from "../../core/region/quarterHours.ts";
 import { wh } from "../../core/units.ts";
 import type { Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
-import { oldestCorrectedMonth, type Period, timeOf } from "./exchangeArea.ts";
-import type { Member } from "./members.ts";
+import { type Member, oldestCorrectedMonth, type Period, timeOf } from "./exchangeArea.ts";
 import { type AreaDay, storedQuarterHours } from "./storedDays.ts";
 
 /** A query returns about this many rows, so that an upload never waits long behind it. */

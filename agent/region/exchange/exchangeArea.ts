@@ -12,6 +12,20 @@ export const CORRECTED_MONTHS = 12;
 /** The period [`fromMs`, `toMs`). */
 export type Period = { readonly fromMs: number; readonly toMs: number };
 
+/** A row of `exchange_street`. */
+export type Member = {
+  readonly street_id: number;
+  readonly chain_id: string;
+  readonly name: string;
+  readonly area: string | null;
+  readonly interval_ms: number;
+  readonly revision: number;
+  readonly started_ms: number;
+  readonly added_ms: number;
+  readonly first_added_ms: number;
+  readonly settled_ms: number | null;
+};
+
 const times = new Map<string, LocalTime>();
 
 /** Returns the converter for the region's time zone, which takes a millisecond to build. */

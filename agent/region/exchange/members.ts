@@ -9,24 +9,10 @@ import { monthAt, monthStartMs } from "../../config/policy/months.ts";
 import type { Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
 import { firstChangedMs } from "./dayFlows.ts";
-import { markStale, type Period, timeOf } from "./exchangeArea.ts";
+import { type Member, markStale, type Period, timeOf } from "./exchangeArea.ts";
 
 /** A month before all terms. A street belongs to its area from here if the area has not closed a month yet. */
 const FIRST_MONTH = "2000-01";
-
-/** A row of `exchange_street`. */
-export type Member = {
-  readonly street_id: number;
-  readonly chain_id: string;
-  readonly name: string;
-  readonly area: string | null;
-  readonly interval_ms: number;
-  readonly revision: number;
-  readonly started_ms: number;
-  readonly added_ms: number;
-  readonly first_added_ms: number;
-  readonly settled_ms: number | null;
-};
 
 type Membership = { readonly street_id: number; readonly from_month: string; readonly area: string | null };
 type Change = { readonly before: Member | undefined; readonly after: Member };
