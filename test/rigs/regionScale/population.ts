@@ -50,8 +50,10 @@ export async function populate(region: Region, size: Size, period: ReportPeriod)
   await copyHistory(region, streets, period);
   await recomputePending(region);
   const regulator = { name: "regulator", role: "regulator", areas: null } as const;
+  // Terms cannot be stated for a month whose closing day has passed.
+  const atStart = { ...region, now: () => fromMs };
   for (const area of new Set(streets.map((_, place) => areaOf(place))))
-    await stateTerms(region, regulator, area, { ...EXCHANGE_TERMS, fromMonth: period.from.slice(0, 7) });
+    await stateTerms(atStart, regulator, area, { ...EXCHANGE_TERMS, fromMonth: period.from.slice(0, 7) });
   await settleExchange(region);
   for (const statement of ["vacuum analyze", "checkpoint"]) await region.database.query(statement);
   const streetDays = (size.streets * (untilMs - fromMs)) / 86_400_000;
