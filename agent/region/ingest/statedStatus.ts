@@ -56,7 +56,7 @@ export function withStatus(street: StoredStreet, statement: Statement): StoredSt
 
 /**
  * Returns the street with the keys to which the successions lead. A key is replaced only by its own successors, so
- * whoever has a former key cannot bring it back or name another successor with it.
+ * the holder of a former key cannot bring it back or name another successor with it.
  */
 export function withKeys(
   street: StoredStreet,

@@ -1,4 +1,4 @@
-/** Reads and writes a street's row. Whoever changes any table of a street locks this row first. */
+/** Reads and writes a street's row. A transaction that changes any table of a street locks this row first. */
 import { type Hash, hashBytes } from "../../core/hash.ts";
 import type { Wanted } from "../../core/region/uploadAnswer.ts";
 import { prepared, type Queries } from "../database/database.ts";
