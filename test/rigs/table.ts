@@ -42,6 +42,7 @@ export const RIGS: readonly RigRow[] = [
     name: "region-scale",
     description: "measures a regional service's uploads, storage and reports with many streets",
     module: "rigs/regionScale/run.ts",
+    nodeFlags: ["--max-old-space-size=8192"],
     needs: ["openssl"],
     short: run("--streets 12 --members 5 --days 2 --seconds 1"),
   },
