@@ -108,11 +108,14 @@ export function blockTotalsDecoder(value: unknown): BlockTotals {
   return { header, proof };
 }
 
-/** A site counts its flats. An interval in which nothing was measured has only zeros, and reveals nobody. */
+/**
+ * A household is a flat or a gateway whose consumption is metered. A site's gateway without meters has a position too,
+ * but hides nobody. An interval in which nothing was measured has only zeros, and reveals nobody.
+ */
 function revealsHousehold({ outcome: { positions } }: SettledInterval, { byId }: Roster): boolean {
   const households = positions.filter(({ member }) => {
-    const found = byId.get(member);
-    return found !== undefined && (found.point?.kind ?? "flat") === "flat";
+    const { point, meters = [] } = byId.get(member) ?? {};
+    return (point?.kind ?? "flat") === "flat" && meters.some(({ role }) => role !== "generation");
   });
   return positions.length > 0 && households.length < MIN_HOUSEHOLDS;
 }

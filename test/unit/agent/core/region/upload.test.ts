@@ -3,6 +3,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { encode } from "../../../../../agent/core/codec.ts";
 import { hashOf } from "../../../../../agent/core/hash.ts";
+import { ledgerContext } from "../../../../../agent/core/ledger/state/context.ts";
 import { GRID_ADMIN } from "../../../../../agent/core/ledger/state/transaction.ts";
 import { memberIdBytes } from "../../../../../agent/core/membership/address.ts";
 import { openGenesisFile } from "../../../../../agent/core/membership/genesisFile.ts";
@@ -19,8 +20,12 @@ import { intervalIndex, pricePerKwh, wh } from "../../../../../agent/core/units.
 import {
   ChainBuilder,
   type Did,
+  measured,
   signTransaction,
   testContext,
+  testEnrolment,
+  testGenesis,
+  testReading,
   verify,
 } from "../../../../support/chainBuilder.ts";
 import { outcomeOf } from "../../../../support/governedChain.ts";
@@ -76,6 +81,21 @@ test("one interval with four households withholds its block, and one with none d
     [2, null, 1],
   );
   assert.is(verified(chain).kind, "accept");
+});
+
+test("a gateway without meters, or with only a generator, is not the fifth household", () => {
+  const idle = measured([0, 0]);
+  for (const roles of [[], ["generation"]] as const) {
+    const members = [...Object.keys(FOUR).map((name) => testEnrolment(name)), testEnrolment("dep5", roles)];
+    const chain = new ChainBuilder(ledgerContext(testGenesis(members), verify));
+    const own = testReading(chain.context, "dep5", { ...idle, meters: idle.meters.slice(0, roles.length) });
+    const readings = chain
+      .readings(chain.state.nextInterval, FIVE)
+      .map((one) => (one.reading.member === own.reading.member ? own : one));
+    chain.append(chain.assembleOf([readings]));
+    assert.is(chain.blocks[0]?.block.body.intervals[0]?.totals?.measured, 5);
+    assert.is(totalsOf(chain)[0]?.proof, null);
+  }
 });
 
 test("changed or shortened totals are refused, and so are missing or reordered blocks", () => {
