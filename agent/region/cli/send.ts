@@ -18,11 +18,15 @@ export type Outgoing = {
   readonly body: Uint8Array | null;
   /** The only certificate authorities to trust, as PEM. By default, Node's are trusted. */
   readonly ca?: Buffer | undefined;
-  /** A Unix socket to connect to instead of the URL's host. */
-  readonly socketPath?: string;
 };
 
-export type Incoming = { readonly status: number; readonly type: string; readonly bytes: Uint8Array };
+export type Incoming = {
+  readonly status: number;
+  readonly type: string;
+  readonly bytes: Uint8Array;
+  /** The header `Retry-After`, if the response has it. */
+  readonly retryAfter?: string | undefined;
+};
 
 /** @throws RegionError `REGION_UNREACHABLE`, `REGION_CERTIFICATE_UNTRUSTED`, `REGION_ANSWER_INVALID` */
 export type Send = (outgoing: Outgoing) => Promise<Incoming>;
@@ -35,13 +39,13 @@ export const send: Send = async ({ url, body, ...options }) => {
     // A server may answer and close before it has read the whole body. The answer counts then.
     request.on("error", () => {}).end(body);
     const [response] = (await once(request, "response")) as [IncomingMessage];
-    const type = response.headers["content-type"] ?? "";
-    return { status: response.statusCode ?? 0, type, bytes: await bytesOf(response) };
+    const { "content-type": type = "", "retry-after": retryAfter } = response.headers;
+    return { status: response.statusCode ?? 0, type, retryAfter, bytes: await bytesOf(response) };
   } catch (cause) {
     if (cause instanceof RegionError) throw cause;
     const { code = "", message } = cause as NodeJS.ErrnoException;
     const reason = signal.aborted ? `no answer within ${TIMEOUT_MS / 1_000} s` : message.trim() || code;
-    const detail = { why: `${options.socketPath ?? url.origin}: ${reason}` };
+    const detail = { why: `${url.origin}: ${reason}` };
     if (UNTRUSTED.test(code)) throw new RegionError("REGION_CERTIFICATE_UNTRUSTED", detail);
     throw new RegionError("REGION_UNREACHABLE", detail);
   }

@@ -1,6 +1,8 @@
 /** `edso region upload`: posts the files that `edso upload` wrote on a gateway, and saves the answer. */
+import { existsSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Command } from "commander";
-import { usageError } from "../../cli/failures/cliError.ts";
+import { CliError, usageError } from "../../cli/failures/cliError.ts";
 import { writeNewFile } from "../../cli/terminal/files.ts";
 import { print } from "../../cli/terminal/print.ts";
 import { AgentError } from "../../core/errors.ts";
@@ -9,9 +11,13 @@ import { readUploadAnswer, type UploadAnswer } from "../../core/region/uploadAns
 import { readInputFile } from "../../files/inputFile.ts";
 import { type ApiClient, type ApiFlags, apiClient, refusalOf, withApiOptions } from "./apiClient.ts";
 import type { RegionDependencies } from "./dependencies.ts";
+import type { Incoming } from "./send.ts";
+
+/** The files of several years exceed the service's rate limit, which admits the largest file once in 64 seconds. */
+const WAITS = { perFile: 5, longestSeconds: 120 } as const;
 
 type Flags = ApiFlags & { readonly answer: string };
-type Posted = { readonly path: string; readonly answer: UploadAnswer; readonly bytes: Uint8Array };
+type Posted = Incoming & { readonly path: string; readonly answer: UploadAnswer };
 
 /** The output of `edso region upload --json`. */
 export type PostedUploads = {
@@ -35,17 +41,23 @@ async function upload(
   flags: Flags,
   dependencies: RegionDependencies,
 ): Promise<void> {
+  // The service counts the transactions in an answer as fetched, so the answer must not be lost.
+  if (existsSync(flags.answer)) throw new CliError("CLI_FILE_EXISTS", { path: flags.answer });
   await checkFiles(paths);
   const api = await apiClient(flags, dependencies, { needsToken: false });
-  let posted = await post(api, paths[0]);
-  for (const path of paths.slice(1)) if (posted.answer.refusal === null) posted = await post(api, path);
+  let posted = await post(api, paths[0], dependencies);
+  for (const path of paths.slice(1))
+    if (posted.answer.refusal === null) posted = await post(api, path, dependencies);
   const { refusal, wanted, transactions } = posted.answer;
   // A refusal is worth taking back if it tells the gateway where to continue.
   if (wanted !== null) await writeNewFile(flags.answer, posted.bytes);
   if (refusal !== null) {
     const saved = wanted === null ? "" : `; the answer in ${flags.answer} asks for block ${wanted.next}`;
     const why = `${posted.path} was refused${refusal.detail && `: ${refusal.detail}`}${saved}`;
-    throw new AgentError(refusal.code, { path: posted.path, why });
+    // The usual advice for these is to wait, because a gateway would try again.
+    const isPassing = posted.status === 429 || posted.status >= 500;
+    const advice = isPassing && { fix: "post this file and the following ones again later" };
+    throw new AgentError(refusal.code, { path: posted.path, why, ...advice });
   }
   const facts = { files: paths.length, height: wanted && wanted.next - 1, transactions: transactions.length };
   print(flags, dependencies, { ...facts, answer: flags.answer }, postedText);
@@ -64,12 +76,19 @@ async function checkFiles(paths: readonly string[]): Promise<void> {
     throw usageError("the files are from several streets", "run the command once for each street");
 }
 
-async function post(api: ApiClient, path: string): Promise<Posted> {
+async function post(api: ApiClient, path: string, { terminal }: RegionDependencies): Promise<Posted> {
   const upload = await readInputFile(path, MAX_UPLOAD_BYTES);
-  const incoming = await api.postBytes("/uploads", UPLOAD_MEDIA_TYPE, upload);
+  const send = () => api.postBytes("/uploads", UPLOAD_MEDIA_TYPE, upload);
+  let incoming = await send();
+  for (let waits = 0; waits < WAITS.perFile && /^\d+$/.test(incoming.retryAfter ?? ""); waits++) {
+    const seconds = Math.min(Number(incoming.retryAfter), WAITS.longestSeconds);
+    if (terminal.isAttended) terminal.error(`The service limits uploads. Waiting for ${seconds} s.\n`);
+    await sleep(seconds * 1_000);
+    incoming = await send();
+  }
   const read = readUploadAnswer(Uint8Array.from(incoming.bytes));
   if (read.kind !== "accept") throw refusalOf(incoming);
-  return { path, answer: read.value, bytes: incoming.bytes };
+  return { ...incoming, path, answer: read.value };
 }
 
 function postedText({ height, transactions, answer }: PostedUploads): string {

@@ -9,6 +9,8 @@ import type { BuiltUpload, UploadBuilder } from "./uploadBuilder.ts";
 
 /** The refusals that the genesis and the whole membership history may resolve. */
 const LACKS_MEMBERSHIP = /^(UPLOAD_UNKNOWN_SENDER|GENESIS_OUTDATED|TRAIL_(GAP|ORDER))$/;
+/** The refusals that concern the service's own operation. Their advice is for its operator, and not for a gateway. */
+const SERVICE_FAILURE = /^(REGION_(?!REQUEST_TOO_LARGE$)|UNEXPECTED$)/;
 /** Enough for more than two years of blocks. It ends a contact with a service that keeps asking for others. */
 const MAX_REQUESTS = 300;
 
@@ -50,8 +52,15 @@ export type ContactResult = {
   readonly failure: SenderFailure | null;
 };
 
-/** The next request. `isRepair` marks the one that repeats the genesis and the whole membership history. */
-type Step = { readonly wanted: Wanted | null; readonly hasBlocks: boolean; readonly isRepair?: true };
+/** The next request. */
+type Step = {
+  readonly wanted: Wanted | null;
+  readonly hasBlocks: boolean;
+  /** Set if it repeats the genesis and the whole membership history. */
+  readonly isRepair?: true;
+  /** Set if it repeats older blocks, among which the service looks for the start of a fork. */
+  readonly isSearch?: true;
+};
 type End = { readonly failure: SenderFailure | null };
 
 /**
@@ -107,6 +116,9 @@ function afterSuccess(
   const hasStood = step.wanted !== null && isSame(step.wanted, wanted);
   if (wanted.epoch < epoch)
     return hasStood ? { failure: invalid("did not store the genesis") } : { wanted, hasBlocks: false };
+  if (step.isSearch && upload.following !== null && upload.following.next < wanted.next)
+    return { ...step, wanted: { ...wanted, next: upload.following.next } };
+  if (!step.hasBlocks && builder.isShorterThan(wanted)) return { wanted, hasBlocks: true };
   if (wanted.next > due) return { failure: null };
   if (wanted.next < builder.oldest && !maySkip) {
     const says = `The regional service wants block ${wanted.next}, but this gateway's ledger starts at block ${builder.oldest}.`;
@@ -130,7 +142,9 @@ function afterRefusal(
   const [sent, { wanted }] = [step.hasBlocks ? step.wanted : null, answer];
   const wantsOlder = sent && wanted && (wanted.next < sent.next || wanted.rosterHeight < sent.rosterHeight);
   if (!wantsOlder) return { failure };
-  return { wanted, hasBlocks: wanted.next >= builder.oldest };
+  if (code !== "UPLOAD_FORKED") return { wanted, hasBlocks: wanted.next >= builder.oldest };
+  const next = Math.max(wanted.next, builder.oldest);
+  return next < sent.next ? { wanted: { ...wanted, next }, hasBlocks: true, isSearch: true } : { failure };
 }
 
 function isSame(left: Wanted, right: Wanted): boolean {
@@ -140,8 +154,7 @@ function isSame(left: Wanted, right: Wanted): boolean {
 function refused({ code, detail }: NonNullable<UploadAnswer["refusal"]>): SenderFailure {
   const known = codeText(code);
   const reason = `${known?.what ?? "it gave a reason that this release does not know"} (${code}${detail && `: ${detail}`})`;
-  // These concern the service's own operation, so their advice is not for a gateway.
-  const isPassing = code.startsWith("REGION_DATABASE_");
+  const isPassing = SERVICE_FAILURE.test(code);
   const next = isPassing ? undefined : known?.next;
   return {
     code: "SENDER_REFUSED",

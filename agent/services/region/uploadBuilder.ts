@@ -107,6 +107,11 @@ export class UploadBuilder {
     return Math.max(1, this.#modules.store.base);
   }
 
+  /** Returns true if the service has more blocks than this ledger, so that it may hold another branch. */
+  isShorterThan({ next }: Wanted): boolean {
+    return next > this.#modules.ledger.state.height + 1;
+  }
+
   /** What a service wants that knows only the first genesis. */
   get everything(): Wanted {
     return { chainId: this.chainId, next: 1, rosterHeight: 0, epoch: 0, policies: [] };
@@ -119,7 +124,8 @@ export class UploadBuilder {
     this.#resumedAtMs = clock.monotonicMs();
     const wanted = held && afterRecoveries(context, held);
     const membership = await this.#membership(wanted, state.height);
-    const first = Math.max(wanted?.next ?? 0, oldest);
+    // A service with a longer chain gets the newest block, so that it notices if the two chains differ.
+    const first = Math.max(wanted && this.isShorterThan(wanted) ? state.height : (wanted?.next ?? 0), oldest);
     // The service can verify a block only if it has the whole history below that block.
     const highest = membership.isComplete ? state.height : membership.rosterHeight;
     // The service may refuse a gap for days, so the upload that proposes one has a single block.

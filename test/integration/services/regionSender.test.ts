@@ -133,7 +133,13 @@ test("submits a delivered policy, and reports what took effect and what it refus
 test("retries after an outage, honours Retry-After, warns after an hour, and refills a restored service", async () => {
   const { street, region, status, fault, lag } = connected({ gateways: 1, intervalMs: 15 * MINUTE_MS });
   await street.start();
-  await street.pass(4, {});
+  await street.pass(2, {});
+  const refusal = { code: "REGION_NOT_CREATED", detail: "" };
+  region.result = { kind: "answered", answer: { refusal, wanted: null, transactions: [] } };
+  await street.pass(1, {});
+  assert.match(`${(await fault())?.severity} ${(await fault())?.next}`, /^info .*the region's operator/);
+  region.result = null;
+  await street.pass(2, {});
   region.requests.length = 0;
   region.result = { kind: "failed", code: "SENDER_UNREACHABLE", says: "Down.", retryAfterMs: 40 * MINUTE_MS };
   await street.pass(2, {});

@@ -1,22 +1,39 @@
-/** A gateway's own uploads against the real service, across a recovery of its street. */
+/** A gateway's own uploads against the real service, across an outage, a fork and a recovery, and as files. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { systemClock } from "../../../../agent/adapters/clock/systemClock.ts";
-import { chainContext } from "../../../../agent/core/ledger/state/context.ts";
-import { readState } from "../../../../agent/core/ledger/state/state.ts";
+import { readBlock } from "../../../../agent/core/ledger/blocks/block.ts";
+import { chainContext, ledgerContext } from "../../../../agent/core/ledger/state/context.ts";
+import { encodeState, readState } from "../../../../agent/core/ledger/state/state.ts";
+import { encodeGenesis } from "../../../../agent/core/membership/genesis.ts";
 import { openGenesisFile } from "../../../../agent/core/membership/genesisFile.ts";
+import { blockTotalsOf } from "../../../../agent/core/region/blockTotals.ts";
 import { publicGenesisFile } from "../../../../agent/core/region/upload.ts";
+import { encodeUploadAnswer } from "../../../../agent/core/region/uploadAnswer.ts";
+import { height } from "../../../../agent/core/units.ts";
 import { reject } from "../../../../agent/core/verdict.ts";
+import type { PostResult } from "../../../../agent/ports/region.ts";
+import type { Send } from "../../../../agent/region/cli/send.ts";
 import { receiveUpload } from "../../../../agent/region/ingest/receiveUpload.ts";
 import type { Region } from "../../../../agent/region/region.ts";
 import { addStreet } from "../../../../agent/region/streets/addStreet.ts";
 import { AnswerIntake } from "../../../../agent/services/region/answerIntake.ts";
 import { contact } from "../../../../agent/services/region/contact.ts";
 import { UploadBuilder } from "../../../../agent/services/region/uploadBuilder.ts";
+import { accepted } from "../../../released/formats/vector.ts";
+import { ChainBuilder, testEnrolment, testGenesis } from "../../../support/chainBuilder.ts";
 import { memoryStore, type StoreDisk } from "../../../support/memoryStore.ts";
-import { signerOf } from "../../../support/memoryStreet.ts";
+import { MemoryStreet, signerOf } from "../../../support/memoryStreet.ts";
 import { recoveredStreet } from "../../../support/recoveredStreet.ts";
+import { addedStreet } from "../../../support/region/addedStreet.ts";
+import { regionCommand, sendTo } from "../../../support/region/regionCli.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
+import { expectedRows, storedRows } from "../../../support/region/storedRows.ts";
+import type { TestRegion } from "../../../support/region/testRegion.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+
+const MINUTE_MS = 60_000;
 
 /** Has dep1 upload its ledger, and returns the failure with the service's epoch and height. */
 async function upload(region: Region, genesis: Uint8Array, disk: StoreDisk) {
@@ -38,6 +55,9 @@ async function upload(region: Region, genesis: Uint8Array, disk: StoreDisk) {
 }
 
 export function senderTests(test: RegionTest): void {
+  test("running agents settle every interval during an outage, and send all of them afterwards", outlasts);
+  test("a gateway on a shorter branch reveals the fork, and the block at which it begins", revealsFork);
+  test("files wait for a rate limit, and are not posted if the answer's file exists", postsFiles);
   test("a gateway brings the genesis of a recovery by itself, and one that lacks it is told so", (region) =>
     withTemporaryDirectory(async (directory) => {
       const { old, next, before, disk, base } = await recoveredStreet(directory);
@@ -48,4 +68,91 @@ export function senderTests(test: RegionTest): void {
       assert.equal(await upload(region, next, disk), [null, 1, disk.blocks.length]);
       assert.is((await upload(region, old, before))[0], "SENDER_REFUSED");
     }));
+}
+
+async function outlasts(region: TestRegion) {
+  const [pending, failed]: [Promise<unknown>[], Set<string>] = [[], new Set()];
+  let isDown = false;
+  const post = async (name: string, bytes: Uint8Array): Promise<PostResult> => {
+    if (isDown) failed.add(name);
+    // Only the first gateway learns of the outage. The requests of the others never end.
+    if (isDown && failed.values().next().value !== name) return new Promise(() => {});
+    if (isDown) return { kind: "failed", code: "SENDER_UNREACHABLE", says: "The service is down." };
+    region.clock.nowMs = street.clock.nowMs();
+    const receipt = receiveUpload(region, bytes);
+    pending.push(receipt);
+    return { kind: "answered", answer: await receipt };
+  };
+  const publicGenesis = async () => encodeGenesis(street.genesis);
+  const street: MemoryStreet = new MemoryStreet({
+    ...{ gateways: 5, intervalMs: MINUTE_MS },
+    moreModules: (name) => ({ region: { publicGenesis, link: { url: "", post: post.bind(null, name) } } }),
+  });
+  const pass = async (intervals: number) => {
+    for (let count = 0; count < intervals; count++) {
+      await street.pass(1, { dep1: [500, 200], dep2: [0, 400] });
+      // The database does not run on the street's clock.
+      while (pending.length > 0) await pending.shift()?.then(() => street.clock.advance(0));
+    }
+  };
+  await addStreet(region, { genesis: await publicGenesis(), area: "north" });
+  await street.start();
+  await pass(2);
+  isDown = true;
+  await pass(3);
+  isDown = false;
+  await pass(5);
+  await street.stop();
+  const blocks = street.gateway("dep1").storeDisk.blocks.map(({ block }) => accepted(readBlock(block)));
+  const settled = expectedRows(
+    blocks.map((block) => blockTotalsOf(block, street.context.roster)),
+    MINUTE_MS,
+  );
+  const rows = await storedRows(region.database, street.context.voters);
+  assert.ok(
+    failed.size > 1 && rows.length >= 8,
+    `${failed.size} senders failed, and ${rows.length} rows came`,
+  );
+  assert.equal(rows, settled.slice(0, rows.length));
+  assert.equal(
+    settled.map(({ measured }) => measured),
+    blocks.map(() => 5),
+  );
+}
+
+/** A site that starts from an old copy of its card settles the time since then again, in fewer blocks. */
+async function revealsFork(region: TestRegion) {
+  const genesis = testGenesis([testEnrolment("dep1")]);
+  const [file, context] = [encodeGenesis(genesis), ledgerContext(genesis, region.verify)];
+  const [original, copy] = [new ChainBuilder(context), new ChainBuilder(context)];
+  const diskOf = ({ entries, state }: ChainBuilder) => ({ blocks: entries, state: encodeState(state) });
+  // The search for the first differing block takes more than one upload.
+  while (original.entries.length < 252) original.settle([{}]);
+  Object.assign(copy, { ...original, entries: [...original.entries] });
+  for (let block = 0; block < 6; block++) original.settle([{}]);
+  for (let block = 0; block < 3; block++) copy.settle([{}, {}, {}]);
+  region.clock.nowMs = copy.state.nextInterval * genesis.body.intervalMs;
+  await addStreet(region, { genesis: file, area: "north" });
+  assert.equal(await upload(region, file, diskOf(original)), [null, 0, 258]);
+  assert.is((await upload(region, file, { ...diskOf(copy), base: height(2) }))[0], "SENDER_REFUSED");
+  assert.equal(await region.database.query("select forked_at_height as at from street"), [{ at: 253 }]);
+}
+
+async function postsFiles(region: TestRegion) {
+  const street = await addedStreet(region, "birch-road");
+  region.clock.nowMs += 60 * MINUTE_MS;
+  street.settleUntil(region.clock.nowMs);
+  const refusal = { code: "UPLOAD_TOO_FREQUENT", detail: "" };
+  const bytes = encodeUploadAnswer({ refusal, wanted: null, transactions: [] });
+  let requests = 0;
+  const send: Send = async (outgoing) =>
+    ++requests < 8 ? { status: 429, type: "", retryAfter: "0", bytes } : sendTo(region)(outgoing);
+  await withTemporaryDirectory(async (directory) => {
+    const [file, answer] = [join(directory, "upload"), join(directory, "answer")];
+    await writeFile(file, await street.sign(await street.uploadFrom(1)));
+    const run = () => regionCommand(region, { token: "" }, ["upload", file, "--answer", answer], { send });
+    assert.match((await run()).error, "post this file and the following ones again");
+    assert.match((await run()).out, "the region has the blocks up to 4");
+    assert.equal([(await run()).code, requests], ["CLI_FILE_EXISTS", 8]);
+  });
 }
