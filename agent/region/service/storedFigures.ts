@@ -1,12 +1,13 @@
 /** Reads the figures of the metrics that only the database knows. */
 import type { Region } from "../region.ts";
+import { countPending } from "../reports/sums/recompute.ts";
 import { countStreets } from "../streets/listStreets.ts";
 import { CONDITIONS } from "../streets/streetsApi.ts";
 
 type Counts = Readonly<Record<string, number>>;
 
 export async function storedFigures(region: Region): Promise<{ streets: Counts; backlog: Counts }> {
-  const [counts, { streetDays, areaDays }] = [await countStreets(region), { streetDays: 0, areaDays: 0 }];
+  const [counts, { streetDays, areaDays }] = [await countStreets(region), await countPending(region)];
   return {
     streets: Object.fromEntries(CONDITIONS.map((condition) => [condition, counts[condition]])),
     backlog: { "street-days": streetDays, "area-days": areaDays },

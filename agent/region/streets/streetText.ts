@@ -1,6 +1,7 @@
 /** Describes streets for a terminal. */
 import { escapeControls } from "../../cli/failures/escapeControls.ts";
 import { textTable } from "../../cli/terminal/text.ts";
+import { SINCE } from "../../core/membership/contracts.ts";
 import { FILTERS, type ForkEvidence, type Street, type StreetList } from "./streetsApi.ts";
 
 /** Joins lines that may contain text from the service. */
@@ -60,6 +61,12 @@ function flagsOf({ isLagging, otherCurrency, isClockAhead }: Street): readonly s
 function adviceFor(street: Street): readonly string[] {
   const { id, gap, isGapAllowed, forkedAtHeight, skippedBlocks, otherCurrency } = street;
   return [
+    street.condition === "never-uploaded" &&
+      "Set `region.url` on its gateways, and check the connection there with `edso status`.",
+    street.condition === "stopped" && "Run `edso doctor` on one of its gateways.",
+    street.isLagging && "It lacks a policy that was signed for it. Run `edso region deployments`.",
+    (street.protocolVersion ?? SINCE.streetTotals) < SINCE.streetTotals &&
+      "Its protocol version has no totals, so no report includes it. Run `edso admin upgrade` in the street.",
     forkedAtHeight !== null &&
       `It forked at height ${forkedAtHeight}. Run \`edso region street fork ${id}\`.`,
     gap !== null && `The gateway that uploads no longer has blocks ${gap.fromHeight} to ${gap.toHeight}.`,

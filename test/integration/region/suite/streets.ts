@@ -4,6 +4,7 @@ import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { encodeGenesis } from "../../../../agent/core/membership/genesis.ts";
 import { MIGRATIONS } from "../../../../agent/region/database/migrations.ts";
+import { storedFigures } from "../../../../agent/region/service/storedFigures.ts";
 import { simulatedPolicy } from "../../../../agent/region/simulation/streetGenesis.ts";
 import { addStreet } from "../../../../agent/region/streets/addStreet.ts";
 import type { StreetList } from "../../../../agent/region/streets/streetsApi.ts";
@@ -72,6 +73,12 @@ async function lists(region: TestRegion) {
   assert.is(await conditions(), "never-uploaded,never-uploaded,running,never-uploaded");
   region.clock.nowMs += 1;
   assert.is((await list("filter=stopped")).streets[0]?.name, "cedar");
+  await region.database.query("update street set protocol_version = 1 where name = 'cedar'");
+  assert.match(
+    (await regionCommand(region, admin, ["street", "show", "cedar"])).out,
+    /edso doctor.*\n.*has no totals/,
+  );
+  assert.equal((await storedFigures(region)).backlog, { "street-days": 1, "area-days": 0 });
   await runUntil(region, TEST_START_MS + HOUR_MS, swiss, birch);
   assert.is(await conditions(), "running,running,stopped,never-uploaded");
   const { streets, total, counts } = await list("filter=attention&offset=1&limit=1");
