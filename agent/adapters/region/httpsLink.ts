@@ -6,6 +6,7 @@ import type { IncomingMessage } from "node:http";
 import { UPLOAD_MEDIA_TYPE, UPLOAD_PATH } from "../../core/region/upload.ts";
 import { MAX_ANSWER_BYTES, readUploadAnswer } from "../../core/region/uploadAnswer.ts";
 import { readSmallFile } from "../../files/smallFile.ts";
+import { decodeText } from "../../files/textEncoding.ts";
 import type { LinkFailure, PostResult, RegionLink } from "../../ports/region.ts";
 
 /** The time limit of a request is this, plus the time that its body takes at the slowest rate. */
@@ -118,7 +119,7 @@ function retryAfterOf({ headers }: IncomingMessage): Pick<PostResult, "retryAfte
 }
 
 function certificatesIn(path: string): string | null {
-  const text = new TextDecoder().decode(readSmallFile(path, MAX_CA_FILE_BYTES) ?? undefined);
+  const text = decodeText(readSmallFile(path, MAX_CA_FILE_BYTES) ?? new Uint8Array());
   return text.includes("-----BEGIN CERTIFICATE-----") ? text : null;
 }
 

@@ -6,6 +6,8 @@ import type { Region } from "../region.ts";
 import type { BackupHeader, BackupLine } from "./backupFormat.ts";
 
 const ROWS_PER_LINE = 1_000;
+/** A street's genesis or a fork's evidence can have megabytes, and a thousand of them would not fit into a line. */
+const LINE_CHARACTERS = 2 ** 20;
 const OWN_TABLES = "relkind in ('r', 'p') and relnamespace = current_schema()::regnamespace";
 
 /** Returns the tables that a backup holds. Sessions are left out, so that a restore signs everybody out. */
@@ -68,9 +70,22 @@ async function putTable(
   for (;;) {
     const rows = await queries.query<{ text: string }>(`fetch ${ROWS_PER_LINE} from saved`);
     if (rows.length === 0) break;
-    await put({ table, rows: rows.map(({ text }) => text) });
+    for (const batch of batchesOf(rows)) await put({ table, rows: batch });
     count += rows.length;
   }
   await queries.query("close saved");
   return count;
+}
+
+/** Ends a batch with the row that reaches the length of a line. */
+function* batchesOf(rows: readonly { readonly text: string }[]): Generator<string[], void> {
+  let [batch, length]: [string[], number] = [[], 0];
+  for (const { text } of rows) {
+    batch.push(text);
+    length += text.length;
+    if (length < LINE_CHARACTERS) continue;
+    yield batch;
+    [batch, length] = [[], 0];
+  }
+  if (batch.length > 0) yield batch;
 }

@@ -5,6 +5,7 @@ import { usageError } from "../../cli/failures/cliError.ts";
 import { codeText } from "../../codes/codes.ts";
 import { AgentError } from "../../core/errors.ts";
 import { readInputFile } from "../../files/inputFile.ts";
+import { decodeText } from "../../files/textEncoding.ts";
 import { isLoopback } from "../http/connection.ts";
 import type { ErrorBody } from "../http/errorBody.ts";
 import { RegionError } from "../regionError.ts";
@@ -145,8 +146,7 @@ function baseOf(text: string): string {
 }
 
 async function tokenOf(file: string | undefined, variable = ""): Promise<string> {
-  const text =
-    file === undefined ? variable : Buffer.from(await readInputFile(file, MAX_TOKEN_FILE_BYTES)).toString();
+  const text = file === undefined ? variable : decodeText(await readInputFile(file, MAX_TOKEN_FILE_BYTES));
   if (file === undefined && text === "")
     throw usageError("no token was given", "add --token-file; the service's operator creates the token");
   if (/^\w{1,200}$/.test(text.trim())) return text.trim();
@@ -157,7 +157,7 @@ async function tokenOf(file: string | undefined, variable = ""): Promise<string>
 }
 
 async function authoritiesIn(file: string): Promise<Buffer> {
-  const pem = Buffer.from(await readInputFile(file, MAX_CA_FILE_BYTES));
+  const pem = Buffer.from(decodeText(await readInputFile(file, MAX_CA_FILE_BYTES)));
   try {
     if (pem.includes("-----BEGIN CERTIFICATE-----") && new X509Certificate(pem)) return pem;
   } catch {

@@ -1,16 +1,17 @@
 /** `edso region backup` and `edso region restore`. */
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
-import { dirname, resolve } from "node:path";
 import { Command } from "commander";
 import { CliError } from "../../cli/failures/cliError.ts";
 import { escapeControls } from "../../cli/failures/escapeControls.ts";
 import { writeNewFile } from "../../cli/terminal/files.ts";
 import { print } from "../../cli/terminal/print.ts";
+import { isAgentError } from "../../core/errors.ts";
 import { renameDurably } from "../../files/durableFile.ts";
 import { type BackupSummary, checkBackup } from "../backup/backupFormat.ts";
 import { restoreBackup } from "../backup/restoreBackup.ts";
 import type { RegionDependencies } from "../cli/dependencies.ts";
+import { RegionError } from "../regionError.ts";
 import { createStorage, dataDirectoryOf } from "./dataDirectory.ts";
 import {
   type DataFlags,
@@ -48,10 +49,14 @@ export function restoreCommand(dependencies: RegionDependencies): Command {
 
 /** The file gets its name only after it has been read back whole, so that no partial file passes as a backup. */
 async function saveTo(file: string, operator: Operator): Promise<BackupSummary> {
-  const unfinished = resolve(dirname(file), `.edso-region-backup-${process.pid}.partial`);
+  const unfinished = `${file}.${process.pid}.partial`;
   // The snapshot begins only when the file is open, because an unread snapshot would block the embedded database.
   async function* bytes(): AsyncGenerator<Uint8Array> {
-    yield* await operator.stream("/backup");
+    try {
+      yield* await operator.stream("/backup");
+    } catch (cause) {
+      throw isAgentError(cause) ? cause : new RegionError("REGION_BACKUP_INTERRUPTED", {}, cause);
+    }
   }
   try {
     await writeNewFile(unfinished, bytes(), 0o600);

@@ -3,12 +3,13 @@
  * server. The URL may contain a password, so no message repeats it and no option takes it.
  */
 import { existsSync } from "node:fs";
-import { readdir, rm, stat } from "node:fs/promises";
+import { readdir, rm, stat, statfs } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { usageError } from "../../cli/failures/cliError.ts";
 import type { Environment } from "../../config/settings/environment.ts";
 import { createDurably, makeDirectoryDurably, renameDurably, syncFile } from "../../files/durableFile.ts";
 import { readInputFile } from "../../files/inputFile.ts";
+import { decodeText } from "../../files/textEncoding.ts";
 import type { Database } from "../database/database.ts";
 import { RegionError } from "../regionError.ts";
 import { lockDirectory } from "./directoryLock.ts";
@@ -16,6 +17,8 @@ import { lockDirectory } from "./directoryLock.ts";
 export const DEFAULT_DATA = "/var/lib/edso-region";
 const [EMBEDDED, URL_FILE, URL_VARIABLE] = ["database", "database-url", "EDSO_REGION_DATABASE_URL"];
 const MAX_URL_BYTES = 4_096;
+/** One file of PostgreSQL's write-ahead log. With less free space, a failed start is attributed to the disk. */
+const MIN_FREE_BYTES = 16 * 2 ** 20;
 
 /** Where a region is stored. */
 export type Storage = {
@@ -136,7 +139,7 @@ async function urlIn(file: string): Promise<string> {
       "the option takes a file, because other users can see a command line",
       "put the URL in a file",
     );
-  return checkedUrl(Buffer.from(await readInputFile(file, MAX_URL_BYTES)).toString("utf8"), file);
+  return checkedUrl(decodeText(await readInputFile(file, MAX_URL_BYTES)), file);
 }
 
 function checkedUrl(text: string, source: string): string {
@@ -153,8 +156,14 @@ function twoDatabases(sources: readonly string[]): Error {
   return usageError(`${sources.join(" and ")} each name a database`, "remove one of them");
 }
 
+/** PGlite does not say why it cannot start. */
 async function openEmbedded(path: string, options?: { readonly isDurable: boolean }): Promise<Database> {
-  return (await import("../database/pglite.ts")).openPglite(path, options);
+  const { openPglite } = await import("../database/pglite.ts");
+  return openPglite(path, options).catch(async (cause) => {
+    const { bavail, bsize } = await statfs(path).catch(() => Promise.reject(cause));
+    const code = bavail * bsize < MIN_FREE_BYTES ? "REGION_DATABASE_FULL" : "REGION_DATABASE_DAMAGED";
+    throw new RegionError(code, { why: `the embedded database in ${path} does not start` }, cause);
+  });
 }
 
 async function openServer(url: string): Promise<Database> {

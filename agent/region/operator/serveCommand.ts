@@ -17,6 +17,7 @@ import {
   type ServeSettings,
   serveSettings,
   type TlsPaths,
+  unknownVariables,
   withServeOptions,
 } from "./serveSettings.ts";
 import { type DataFlags, withDataOption } from "./storageOptions.ts";
@@ -35,6 +36,7 @@ export function serveCommand(dependencies: RegionDependencies): Command {
       level: settings.logLevel,
       ...(dependencies.writeLog && { write: dependencies.writeLog }),
     });
+    for (const variable of unknownVariables(env)) log.warn("region.setting.unknown", { variable });
     const stopping = new AbortController();
     const stopRequested = once(stopping.signal, "abort");
     const starting = start(settings, storage, log, dependencies);

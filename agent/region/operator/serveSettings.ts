@@ -7,6 +7,7 @@ import { isLogLevel, LOG_LEVELS, type LogLevel } from "../../adapters/log/logLev
 import { usageError } from "../../cli/failures/cliError.ts";
 import type { Environment } from "../../config/settings/environment.ts";
 import { readInputFile } from "../../files/inputFile.ts";
+import { decodeText } from "../../files/textEncoding.ts";
 import { isLoopback, networksOf } from "../http/connection.ts";
 import type { TlsFiles } from "../http/listener.ts";
 import { RegionError } from "../regionError.ts";
@@ -25,6 +26,9 @@ const OPTIONS = {
   metricsListen: ["<address:port>", "serve Prometheus metrics at /metrics on this address, without a login"],
   logLevel: ["<level>", `${LOG_LEVELS.join(", ")} (default: info)`],
 } as const;
+
+/** The variables for the storage and for the other commands, named like the options. */
+const OTHER_VARIABLES = ["data", "databaseUrl", "url", "token", "tokenFile", "caFile"];
 
 type Name = keyof typeof OPTIONS;
 export type ServeFlags = Readonly<Partial<Record<Name, string>>>;
@@ -67,13 +71,19 @@ export function serveSettings(flags: ServeFlags, env: Environment): ServeSetting
   return { address, tlsPaths, proxies, metricsAddress, logLevel };
 }
 
+/** Returns the variables with the service's prefix that nothing reads. Kubernetes sets some, so they are no error. */
+export function unknownVariables(env: Environment): readonly string[] {
+  const known = [...Object.keys(OPTIONS), ...OTHER_VARIABLES].map(variableOf);
+  return Object.keys(env).filter((name) => /^EDSO_REGION_/i.test(name) && !known.includes(name));
+}
+
 /**
  * Reads a certificate and its key, and checks that they belong together.
  *
  * @throws RegionError `REGION_TLS_INVALID`, FileError
  */
 export async function readTls(paths: TlsPaths): Promise<{ files: TlsFiles; validUntilMs: number }> {
-  const read = async (path: string) => Buffer.from(await readInputFile(path, MAX_PEM_BYTES));
+  const read = async (path: string) => Buffer.from(decodeText(await readInputFile(path, MAX_PEM_BYTES)));
   const files = { cert: await read(paths.cert), key: await read(paths.key) };
   try {
     const certificate = new X509Certificate(files.cert);

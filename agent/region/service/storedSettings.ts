@@ -4,6 +4,9 @@ import { migrate } from "../database/migrate.ts";
 import type { RegionSettings } from "../region.ts";
 import { RegionError } from "../regionError.ts";
 
+/** @source PostgreSQL manual, "PostgreSQL Error Codes" */
+const INSUFFICIENT_PRIVILEGE = "42501";
+
 /**
  * Builds the schema in an empty database, and stores the settings.
  *
@@ -19,7 +22,7 @@ export async function createRegion(database: Database, settings: RegionSettings)
   ]);
 }
 
-/** @throws RegionError `REGION_NOT_CREATED`, and the errors of a query */
+/** @throws RegionError `REGION_NOT_CREATED`, `REGION_DATABASE_UNSUITABLE`, and the errors of a query */
 export async function storedSettings(queries: Queries): Promise<RegionSettings> {
   const settings = await settingsIn(queries);
   if (settings === null) throw new RegionError("REGION_NOT_CREATED", { why: "the database has no region" });
@@ -55,8 +58,14 @@ async function settingsIn(queries: Queries): Promise<RegionSettings | null> {
     "select to_regclass('region') is not null and to_regclass('migration') is not null as exist",
   );
   if (!tables?.exist) return null;
-  const [settings] = await queries.query<RegionSettings>(
-    'select name, time_zone as "timeZone", currency from region',
-  );
+  const [settings] = await queries
+    .query<RegionSettings>('select name, time_zone as "timeZone", currency from region')
+    .catch((cause) => {
+      if (cause?.code !== INSUFFICIENT_PRIVILEGE) throw cause;
+      throw new RegionError("REGION_DATABASE_UNSUITABLE", {
+        why: "its tables belong to another user",
+        fix: "make the URL's user the owner of the database and its tables",
+      });
+    });
   return settings ?? null;
 }

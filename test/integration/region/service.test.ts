@@ -122,6 +122,24 @@ test("one of many gets the lock of a directory, also after its holder has died",
     );
   }));
 
+test("a backup that the service breaks off names that cause, and leaves no file", () =>
+  withTemporaryDirectory(async (data) => {
+    mkdirSync(join(data, "database"));
+    const lock = await lockDirectory(data, (_, { socket }) => {
+      socket.end("HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n1\r\na\r\n");
+      return new Promise(() => {});
+    });
+    const { code } = await edsoRegion(["backup", join(data, "backup"), "--data", data]).finally(lock.release);
+    assert.equal([code, readdirSync(data)], ["REGION_BACKUP_INTERRUPTED", ["database", "sockets"]]);
+  }));
+
+test("an embedded database that has lost its files is reported as damaged", () =>
+  withTemporaryDirectory(async (data) => {
+    mkdirSync(join(data, "database"));
+    writeFileSync(join(data, "database/PG_VERSION"), "");
+    assert.is((await edsoRegion(["login", "list", "--data", data])).code, "REGION_DATABASE_DAMAGED");
+  }));
+
 if (hasPrograms("the unit of the regional service", "systemd-analyze"))
   test("systemd accepts the unit and rates it as well protected", () =>
     withTemporaryDirectory(async (directory) => {
@@ -147,7 +165,9 @@ onPostgres.after(({ cluster }) => cluster.remove());
 onPostgres("it serves HTTPS, takes a new certificate on SIGHUP, and never shows its URL", ({ cluster }) =>
   withTemporaryDirectory(async (directory) => {
     const at = (name: string) => join(directory, name);
-    writeFileSync(at("url"), (await newDatabase(cluster, "secure")).replace("edso@", `edso:${PASSWORD}@`));
+    // Windows PowerShell saves redirected output like this.
+    const saveAsUtf16 = (path: string, text: string) => writeFileSync(path, `\ufeff${text}\r\n`, "utf16le");
+    saveAsUtf16(at("url"), (await newDatabase(cluster, "secure")).replace("edso@", `edso:${PASSWORD}@`));
     const env = {
       EDSO_REGION_DATA: at("data"),
       EDSO_REGION_TLS_CERT: at("cert"),
@@ -163,13 +183,14 @@ onPostgres("it serves HTTPS, takes a new certificate on SIGHUP, and never shows 
       (await run(...INIT, "--database-url-file", at("url"), "--data", at("other"))).code,
       "REGION_EXISTS",
     );
-    writeFileSync(at("token"), (await run("login", "add", "a", "--role", "supplier", "--all-areas")).out);
+    saveAsUtf16(at("token"), (await run("login", "add", "a", "--role", "supplier", "--all-areas")).out);
     const install = (name: string, ...endings: string[]) => {
       for (const ending of endings) copyFileSync(at(name + ending), at(`cert${ending}`));
     };
     for (const name of ["first", "second"]) createCertificate(at(name));
+    saveAsUtf16(at("second"), readFileSync(at("second"), "utf8"));
     install("first", "", ".key");
-    const serving = await serve(env);
+    const serving = await serve({ ...env, EDSO_REGION_METRIC_LISTEN: "127.0.0.1:0" });
     const whoami = async (ca: string) =>
       (await run("whoami", "--url", serving.url, "--token-file", at("token"), "--ca-file", at(ca))).code;
     try {
@@ -185,6 +206,7 @@ onPostgres("it serves HTTPS, takes a new certificate on SIGHUP, and never shows 
       await serving.signal("SIGTERM", /region\.stopped/);
     }
     const { exit, out } = await serving.ended;
+    assert.equal(out.match(/(?<="variable":")\w+/g), ["EDSO_REGION_METRIC_LISTEN"]);
     assert.equal([exit, out.includes(PASSWORD), await whoami("second")], [0, false, "REGION_UNREACHABLE"]);
   }),
 );
@@ -299,6 +321,19 @@ onPostgres(
     );
   },
 );
+
+onPostgres("it says so if another user owns its tables", async ({ cluster }) => {
+  const url = await newDatabase(cluster, "other_owner");
+  await withDatabase(url, async (database) => {
+    await createRegion(database, TEST_SETTINGS);
+    await database.query("create role other login");
+  });
+  const env = {
+    EDSO_REGION_DATABASE_URL: url.replace("edso@", "other@"),
+    EDSO_REGION_DATA: join(cluster.directory, "none"),
+  };
+  assert.is((await edsoRegion(["login", "list"], { env })).code, "REGION_DATABASE_UNSUITABLE");
+});
 
 if (hasPostgres("the running regional service")) onPostgres.run();
 

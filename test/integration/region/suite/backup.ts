@@ -24,6 +24,15 @@ export function backupTests(test: RegionTest): void {
   restoreTests(test);
   refusalTests(test);
 
+  test("large rows get lines of their own, so that no line is too long to read back", (region) =>
+    withTemporaryDirectory(async (directory) => {
+      await region.database.query(
+        "insert into street_roster select 1, height, convert_to(repeat('a', 600000), 'UTF8') from generate_series(1, 2) height",
+      );
+      const text = gunzipSync(await readFile(await save(region, directory))).toString();
+      assert.is(text.match(/"table":"street_roster"/g)?.length, 2);
+    }));
+
   test("the maintenance of the embedded database vacuums a changed table", async (region) => {
     for (let count = 0; count < 60; count++) await region.database.query("update region set name = name");
     const vacuums = "select vacuum_count::integer as count from pg_stat_user_tables where relname = 'region'";
