@@ -1,6 +1,7 @@
 /** Does for PGlite what PostgreSQL's background processes do, which PGlite does not have. */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Job } from "./job.ts";
+import { requireSpace } from "./requireSpace.ts";
 
 /**
  * Selects the tables that autovacuum would, by its default thresholds.
@@ -24,6 +25,8 @@ export const EMBEDDED_MAINTENANCE: Job = {
       await database.query(`vacuum (analyze) ${name}`);
       await nextTurn();
     }
+    // PostgreSQL stops if a checkpoint finds the disk full. Without the checkpoint, reports and backups still work.
+    await requireSpace(database);
     await database.query("checkpoint");
   },
 };

@@ -9,6 +9,7 @@ import type { Database } from "../database/database.ts";
 import { migrate, pendingMigrations } from "../database/migrate.ts";
 import type { Region } from "../region.ts";
 import { RegionError } from "../regionError.ts";
+import { requireSpace } from "./requireSpace.ts";
 import { storedSettings } from "./storedSettings.ts";
 
 const CHECK_EVERY_MS = 10_000;
@@ -18,9 +19,6 @@ const RETRY_MS = { first: 1_000, most: 30_000 } as const;
 const FRESH_MS = 1_000;
 /** A health check reports a database that takes longer than this as down. */
 const ANSWER_WITHIN_MS = 5_000;
-/** Writes about 1 MB, and is rolled back. It is unlogged, because PostgreSQL stops when it cannot write its log. */
-const SPACE_PROBE = "create unlogged table space_probe as select generate_series(1, 30000)";
-const ROLL_BACK = new Error("roll back");
 
 /** Whatever runs on an open region. */
 export type Running = { stop(): Promise<void> };
@@ -135,11 +133,7 @@ export class RegionSupervisor<Started extends Running> {
   /** A full database still answers queries, so it counts as full from a failed write until a write succeeds. */
   async #probeSpace(database: Database): Promise<void> {
     if (!this.#isFull) return;
-    const probe = database.transaction(async (queries) => {
-      await queries.query(SPACE_PROBE);
-      throw ROLL_BACK;
-    });
-    await probe.catch((error) => (error === ROLL_BACK ? null : Promise.reject(error)));
+    await requireSpace(database);
     this.#isFull = false;
   }
 

@@ -10,6 +10,7 @@ import { MIGRATIONS } from "../../../../agent/region/database/migrations.ts";
 import { receiveUpload } from "../../../../agent/region/ingest/receiveUpload.ts";
 import { removeLogin } from "../../../../agent/region/logins/logins.ts";
 import type { Region } from "../../../../agent/region/region.ts";
+import { RegionError } from "../../../../agent/region/regionError.ts";
 import { EMBEDDED_MAINTENANCE } from "../../../../agent/region/service/embeddedMaintenance.ts";
 import { failsWith } from "../../../support/failure.ts";
 import { addedStreet } from "../../../support/region/addedStreet.ts";
@@ -32,6 +33,17 @@ export function backupTests(test: RegionTest): void {
       const text = gunzipSync(await readFile(await save(region, directory))).toString();
       assert.is(text.match(/"table":"street_roster"/g)?.length, 2);
     }));
+
+  test("the maintenance writes no checkpoint to a full disk", async (region) => {
+    const database: Database = {
+      ...region.database,
+      engine: "pglite",
+      query: async (text) => (text === "checkpoint" ? Promise.reject(new Error("PANIC")) : []),
+      transaction: () => Promise.reject(new RegionError("REGION_DATABASE_FULL")),
+    };
+    const run = () => EMBEDDED_MAINTENANCE.run({ ...region, database }, new AbortController().signal);
+    await failsWith(run, "REGION_DATABASE_FULL");
+  });
 
   test("the maintenance of the embedded database vacuums a changed table", async (region) => {
     for (let count = 0; count < 60; count++) await region.database.query("update region set name = name");
