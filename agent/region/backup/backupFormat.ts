@@ -45,7 +45,11 @@ export type OpenBackup = {
   forEach(take: (batch: Batch) => Promise<unknown>): Promise<BackupSummary>;
 };
 
-/** @throws RegionError `REGION_BACKUP_DAMAGED`, FileError */
+/**
+ * Opens a backup, and reads its header.
+ *
+ * @throws RegionError `REGION_BACKUP_DAMAGED`, FileError
+ */
 export async function openBackup(path: string): Promise<OpenBackup> {
   const lines = linesOf(path);
   const header = parsed(headerSchema, (await lines.next()).value, "it is not a backup of a region");

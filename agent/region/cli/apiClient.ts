@@ -53,7 +53,11 @@ export function withApiOptions(command: Command, { needsToken = true } = {}): Co
     .option("--json", "print the result as JSON");
 }
 
-/** @throws CliError `CLI_USAGE`, FileError */
+/**
+ * Returns a client for the service and the login that the options or the environment name.
+ *
+ * @throws CliError `CLI_USAGE`, FileError
+ */
 export async function apiClient(
   flags: ApiFlags,
   { env, send }: Pick<RegionDependencies, "env" | "send">,

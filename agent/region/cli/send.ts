@@ -28,7 +28,11 @@ export type Incoming = {
   readonly retryAfter?: string | undefined;
 };
 
-/** @throws RegionError `REGION_UNREACHABLE`, `REGION_CERTIFICATE_UNTRUSTED`, `REGION_ANSWER_INVALID` */
+/**
+ * Sends a request, and returns the response whatever its status is.
+ *
+ * @throws RegionError `REGION_UNREACHABLE`, `REGION_CERTIFICATE_UNTRUSTED`, `REGION_ANSWER_INVALID`
+ */
 export type Send = (outgoing: Outgoing) => Promise<Incoming>;
 
 export const send: Send = async ({ url, body, ...options }) => {

@@ -6,7 +6,11 @@ import { RegionError } from "../regionError.ts";
 import type { RequestContext } from "./requestContext.ts";
 import { sessionCookie } from "./sessionCookie.ts";
 
-/** @throws RegionError `REGION_LOGIN_NEEDED`, `REGION_LOGIN_LOCKED`, `REGION_FOREIGN_ORIGIN` */
+/**
+ * Returns the login of a request. A bearer token takes precedence over a cookie.
+ *
+ * @throws RegionError `REGION_LOGIN_NEEDED`, `REGION_LOGIN_LOCKED`, `REGION_FOREIGN_ORIGIN`
+ */
 export async function authenticate(context: RequestContext): Promise<Login> {
   const authorization = context.req.header("authorization");
   // Any other scheme belongs to a proxy in front of the service.

@@ -37,7 +37,11 @@ export async function bodyBytes(
   return new Uint8Array(Buffer.concat(chunks));
 }
 
-/** @throws RegionError `REGION_BAD_REQUEST`, `REGION_REQUEST_TOO_LARGE` */
+/**
+ * Reads a JSON body, and checks it against the schema.
+ *
+ * @throws RegionError `REGION_BAD_REQUEST`, `REGION_REQUEST_TOO_LARGE`
+ */
 export async function jsonBody<Body>(
   context: Context,
   schema: z.ZodType<Body>,
@@ -55,7 +59,11 @@ export async function jsonBody<Body>(
   return checked(schema, value);
 }
 
-/** @throws RegionError `REGION_BAD_REQUEST` */
+/**
+ * Returns the checked parameters of the query. Each may occur only once.
+ *
+ * @throws RegionError `REGION_BAD_REQUEST`
+ */
 export function queryOf<Query>(context: Context, schema: z.ZodType<Query>): Query {
   const entries = Object.entries(context.req.queries()).map(([name, values]) => {
     if (values.length > 1) throw badRequest(`${name} is given more than once`);
@@ -64,7 +72,11 @@ export function queryOf<Query>(context: Context, schema: z.ZodType<Query>): Quer
   return checked(schema, Object.fromEntries(entries));
 }
 
-/** @throws RegionError `REGION_BAD_REQUEST` */
+/**
+ * Returns the checked parameters of the path.
+ *
+ * @throws RegionError `REGION_BAD_REQUEST`
+ */
 export function paramsOf<Params>(context: Context, schema: z.ZodType<Params>): Params {
   const params: Record<string, string> = context.req.param();
   Object.values(params).forEach(storable);

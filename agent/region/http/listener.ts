@@ -38,7 +38,11 @@ export type Listener = {
   close(): Promise<void>;
 };
 
-/** @throws RegionError `REGION_LISTEN_FAILED` */
+/**
+ * Starts a server, which uses HTTPS if it is given a certificate.
+ *
+ * @throws RegionError `REGION_LISTEN_FAILED`
+ */
 export async function listen(address: ListenAddress, handle: Handler, tls?: TlsFiles): Promise<Listener> {
   const onRequest = getRequestListener(
     (request, { incoming }) => handle(request, incoming as IncomingMessage),

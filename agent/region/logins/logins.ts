@@ -14,7 +14,11 @@ export type ListedLogin = Login & { readonly addedAt: string; readonly issuedAt:
 /** A login with its new token, which cannot be read again. */
 export type IssuedLogin = Login & { readonly token: string };
 
-/** @throws RegionError `REGION_LOGIN_EXISTS` */
+/**
+ * Stores a new login, and returns it with its token.
+ *
+ * @throws RegionError `REGION_LOGIN_EXISTS`
+ */
 export async function addLogin({ database, now, log }: Stored, login: Login): Promise<IssuedLogin> {
   const { name, role, areas } = login;
   const token = newSecret();

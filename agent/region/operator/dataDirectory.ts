@@ -34,7 +34,11 @@ export function dataDirectoryOf({ data }: { readonly data?: string }, env: Envir
   return resolve(data ?? (env.EDSO_REGION_DATA || DEFAULT_DATA));
 }
 
-/** @throws RegionError `REGION_NOT_CREATED`, `REGION_DATA_OWNER`, CliError `CLI_USAGE` */
+/**
+ * Finds the one database that the directory or the environment names, without opening it.
+ *
+ * @throws RegionError `REGION_NOT_CREATED`, `REGION_DATA_OWNER`, CliError `CLI_USAGE`
+ */
 export async function existingStorage(directory: string, env: Environment): Promise<Storage> {
   await requireOwner(directory);
   const [found, ...more] = sourcesIn(directory, env);

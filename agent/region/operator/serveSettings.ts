@@ -48,7 +48,11 @@ export function withServeOptions(command: Command): Command {
   return command;
 }
 
-/** @throws CliError `CLI_USAGE`, RegionError `REGION_TLS_NEEDED` */
+/**
+ * Combines the options with the environment, and checks the result.
+ *
+ * @throws CliError `CLI_USAGE`, RegionError `REGION_TLS_NEEDED`
+ */
 export function serveSettings(flags: ServeFlags, env: Environment): ServeSettings {
   const given = (name: Name) => flags[name] ?? (env[variableOf(name)] || undefined);
   const [cert, key, proxyList, metrics] = (

@@ -22,7 +22,11 @@ export async function createRegion(database: Database, settings: RegionSettings)
   ]);
 }
 
-/** @throws RegionError `REGION_NOT_CREATED`, `REGION_DATABASE_UNSUITABLE`, and the errors of a query */
+/**
+ * Reads the settings with which the region was created.
+ *
+ * @throws RegionError `REGION_NOT_CREATED`, `REGION_DATABASE_UNSUITABLE`, and the errors of a query
+ */
 export async function storedSettings(queries: Queries): Promise<RegionSettings> {
   const settings = await settingsIn(queries);
   if (settings === null) throw new RegionError("REGION_NOT_CREATED", { why: "the database has no region" });

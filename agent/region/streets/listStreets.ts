@@ -81,7 +81,11 @@ export async function countStreets(region: Region): Promise<StreetCounts> {
   return countsOf(await region.database.query<Group>(GROUPS, selectionOf(region, null, "")));
 }
 
-/** @throws RegionError `REGION_STREET_UNKNOWN`, `REGION_AREA_FORBIDDEN` */
+/**
+ * Returns one street of the login's areas, with its condition.
+ *
+ * @throws RegionError `REGION_STREET_UNKNOWN`, `REGION_AREA_FORBIDDEN`
+ */
 export async function showStreet(region: Region, login: Login, streetId: number): Promise<Street> {
   const [row] = await region.database.query<Row>(
     `select * from ${SELECTED}`,

@@ -117,7 +117,11 @@ export class UploadBuilder {
     return { chainId: this.chainId, next: 1, rosterHeight: 0, epoch: 0, policies: [] };
   }
 
-  /** @throws StoreError, SignerError, FileError; ServiceError `LEDGER_DAMAGED` */
+  /**
+   * Builds and signs the next upload that the service needs.
+   *
+   * @throws StoreError, SignerError, FileError; ServiceError `LEDGER_DAMAGED`
+   */
   async build({ wanted: held, hasBlocks, refused }: UploadOrder): Promise<BuiltUpload> {
     const { context, ledger, signer, clock } = this.#modules;
     const [{ state }, { chainId, oldest }] = [ledger, this];
