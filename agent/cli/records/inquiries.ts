@@ -3,6 +3,7 @@ import { Command } from "commander";
 import type { InquiryView } from "../../api/records.ts";
 import { inquiryListSignBytes, inquiryState } from "../../core/records/inquiry.ts";
 import { encodeQuestion, type RecordsAnswer, readRecordsAnswer } from "../../core/records/message.ts";
+import { RecordsError } from "../../core/records/recordsError.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { agentOf, withAgentOptions } from "../options/gatewayOption.ts";
 import { print } from "../terminal/print.ts";
@@ -18,7 +19,9 @@ export function inquiriesCommand(dependencies: CliDependencies): Command {
     const inquiries = isHousehold
       ? ((await agentOf(flags, dependencies).access()).ledgerInquiries ?? [])
       : await inquiriesOfStreet(flags, dependencies);
-    print(flags, dependencies, { schema: "edso.inquiries/1", inquiries }, inquiriesText);
+    print(flags, dependencies, { schema: "edso.inquiries/1", inquiries }, () =>
+      inquiriesText(inquiries, isHousehold),
+    );
   });
 }
 
@@ -39,6 +42,11 @@ async function inquiriesOfStreet(
     return isBehind && connection.tryNextGateway() ? ask() : answer;
   };
   const answer = await ask().finally(() => connection.end());
+  if (answer.kind === "refused" && answer.code === "BAD_SHAPE")
+    throw new RecordsError("RECORDS_UNREACHABLE", {
+      why: "the gateway runs an older release, which lists no inquiries",
+      fix: "ask the GridAdmin to update the gateways and to upgrade the street to protocol version 5",
+    });
   if (answer.kind !== "inquiries") throw failureOfAnswer(answer);
   return answer.inquiries
     .map((one) => ({ ...one, state: inquiryState(one, answer.ledgerSeconds) }))

@@ -23,11 +23,14 @@ export async function recordInquiry(
   const answer = readRecordsAnswer(await connection.ask(encodeQuestion({ kind: "inquiry", signed })));
   if (answer.kind === "done") {
     note(
-      "the inquiry goes on the ledger; `edso access inquiries` shows whether the household's gateway has answered",
+      "the ledger records this inquiry; `edso access inquiries` shows whether the household's gateway has answered",
     );
     return null;
   }
   const code = answer.kind === "refused" ? answer.code : answer.kind;
-  note(`the gateway did not put this inquiry on the ledger (${code}); inquiries need protocol version 5`);
+  const next = /^(ACCESS|INQUIRY|RECORDS)_/.test(code)
+    ? "repeat the request later, or send it to another gateway with --via"
+    : "inquiries need protocol version 5";
+  note(`the gateway did not put this inquiry on the ledger (${code}); ${next}`);
   return code;
 }

@@ -136,16 +136,15 @@ export function pointersText({
   ]);
 }
 
-export function inquiriesText({ inquiries }: { readonly inquiries: readonly InquiryView[] }): string {
+export function inquiriesText(inquiries: readonly InquiryView[], isHousehold: boolean): string {
+  const none = isHousehold ? "no inquiries about this household" : "no inquiries on the ledger";
   const rows = inquiries.map((one) => [
     instantText(one.atSeconds),
     one.owner,
     dayRangeText(one.span),
     inquiryStateText(one),
   ]);
-  return linesText(
-    tableOr("no inquiries on the ledger", ["asked (UTC)", "household", "days", "state"], rows).slice(1),
-  );
+  return linesText(tableOr(none, ["asked (UTC)", "household", "days", "state"], rows).slice(1));
 }
 
 function inquiryStateText({ state, dueSeconds, answer }: InquiryView): string {

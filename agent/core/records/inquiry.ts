@@ -104,19 +104,33 @@ export function keptInquiries(
   return inquiries.filter(({ span }) => span.to > keptFrom(nowSeconds));
 }
 
+/** Returns true if the terms alone let the Regulator read these days at `atSeconds`. */
+export function isWithinTerms({ span, atSeconds }: Inquiry, register: Register): boolean {
+  return register.terms.inquiryDays > 0 && span.from >= oldestReadable(register, atSeconds);
+}
+
 /**
- * Returns true if the terms let the Regulator read these days at `atSeconds`. The days of a listed inquiry stay
+ * Returns true if the Regulator may read these days at `atSeconds`. The days of a listed inquiry stay
  * readable, so that a gateway cannot escape an inquiry by staying offline until they are too old.
  */
 export function isOpenToInquiry(
-  { owner, span, atSeconds }: Inquiry,
-  { terms: { inquiryDays }, inquiryFrom }: Register,
+  inquiry: Inquiry,
+  register: Register,
   listed: readonly ListedInquiry[],
 ): boolean {
-  const isRecent = span.from >= Math.max(inquiryFrom, dayStart(atSeconds) - inquiryDays * DAY_SECONDS);
-  const keepsOpen = (one: ListedInquiry) =>
-    one.owner === owner &&
-    covers(one.span, span) &&
-    (one.answer === null || atSeconds < one.answer.atSeconds + FETCH_SECONDS);
-  return inquiryDays > 0 && (isRecent || listed.some(keepsOpen));
+  if (isWithinTerms(inquiry, register)) return true;
+  const { owner, span, atSeconds } = inquiry;
+  if (register.terms.inquiryDays === 0 || span.from < register.inquiryFrom) return false;
+  // An inquiry ends on the day on which it was made, whereas the repeated request may be for the whole month.
+  const tooOld = { from: span.from, to: Math.min(span.to, oldestReadable(register, atSeconds)) };
+  return listed.some(
+    (one) =>
+      one.owner === owner &&
+      covers(one.span, tooOld) &&
+      (one.answer === null || atSeconds < one.answer.atSeconds + FETCH_SECONDS),
+  );
+}
+
+function oldestReadable({ terms, inquiryFrom }: Register, atSeconds: number): number {
+  return Math.max(inquiryFrom, dayStart(atSeconds) - terms.inquiryDays * DAY_SECONDS);
 }

@@ -6,11 +6,13 @@
 import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { MAX_WAITING_PER_SIGNER } from "../../core/ledger/state/transaction.ts";
-import { inquirerKeyOf } from "../../core/ledger/transactions/applyInquiry.ts";
+import { inquirerKeyOf, isSignedByRegulator } from "../../core/ledger/transactions/applyInquiry.ts";
 import { applyRecords } from "../../core/ledger/transactions/applyRecords.ts";
 import { listOf } from "../../core/records/form.ts";
 import {
   inquiryListSignBytes,
+  isOpenToInquiry,
+  isWithinTerms,
   keptInquiries,
   SIGNED_INQUIRY,
   type SignedInquiry,
@@ -26,6 +28,7 @@ import {
   nowSeconds,
   ownPage,
   type RecordsModules,
+  settledRegister,
   stateAfterActs,
 } from "./recordsContext.ts";
 import { StoredValue } from "./storedValue.ts";
@@ -53,22 +56,21 @@ export class Inquiries {
     return this.#queue.open();
   }
 
-  /** Stores an untrusted inquiry for the ledger. One that repeats an inquiry without an answer is not listed again. */
+  /** Stores an untrusted inquiry for the ledger. One that repeats an earlier inquiry is not listed again. */
   take(signed: SignedInquiry): Promise<RecordsAnswer> {
     return this.#turns.take(async () => {
       const { ledger, self } = this.#modules;
-      const { owner, span, atSeconds } = signed.inquiry;
+      const { atSeconds } = signed.inquiry;
       if (!isInForce("inquiries", ledger.next.genesis, ledger.state))
         return refusedWith("TRANSACTION_NEEDS_RULES");
       const fault = this.#timeFault(atSeconds);
       if (fault !== null) return refusedWith(fault);
       const state = this.#pendingState();
+      if (!isSignedByRegulator(ledger.next, state, signed)) return refusedWith("INQUIRY_NOT_PERMITTED");
+      if (this.#isRepeated(signed, state)) return { kind: "done" };
       const tried = applyRecords(ledger.next, state, self, { kind: "inquiry", signed });
       if (tried.kind !== "accept") return refusedWith(tried.code);
-      const queued = this.#queue.value.map(({ inquiry }) => inquiry);
-      const open = [...(state.inquiries ?? []).filter(({ answer }) => answer === null), ...queued];
-      if (open.some((one) => one.owner === owner && covers(one.span, span))) return { kind: "done" };
-      if (queued.length >= MAX_QUEUED) return refusedWith("ACCESS_TOO_MANY");
+      if (this.#queue.value.length >= MAX_QUEUED) return refusedWith("ACCESS_TOO_MANY");
       await this.#queue.set([...this.#queue.value, signed]);
       await this.#submitQueued();
       return { kind: "done" };
@@ -111,6 +113,16 @@ export class Inquiries {
       await this.#modules.duties.submit({ kind: "records", act: { kind: "inquiry", signed } });
       await this.#queue.set(this.#queue.value.slice(1));
     }
+  }
+
+  /** Returns true if an inquiry without an answer covers these days, or only an earlier one keeps them readable. */
+  #isRepeated({ inquiry }: SignedInquiry, state: LedgerState): boolean {
+    const [register, listed] = [settledRegister(this.#modules, state), state.inquiries ?? []];
+    if (!isWithinTerms(inquiry, register)) return isOpenToInquiry(inquiry, register, listed);
+    const queued = this.#queue.value.map((one) => one.inquiry);
+    return [...listed.filter(({ answer }) => answer === null), ...queued].some(
+      ({ owner, span }) => owner === inquiry.owner && covers(span, inquiry.span),
+    );
   }
 
   #timeFault(atSeconds: number): "ACCESS_NOT_NOW" | "ACCESS_EXPIRED" | null {

@@ -91,12 +91,13 @@ test("an inquiry that the owner's gateway misses becomes unanswered, and is answ
         ((await run(`access inquiries ${flags}--json`)).json().inquiries as InquiryView[]).map(
           ({ state }) => state,
         );
+      assert.is(await printed(run, "access inquiries"), "no inquiries about this household\n");
       const others = ["dep2", "dep3", "dep4"];
       for (const other of others) records.street.hub.cut("dep1", other);
       for (const attempt of [1, 2]) {
         assert.match(
           (await run(fetch)).error,
-          /goes on the ledger.*RECORD_UNAVAILABLE/s,
+          /records this inquiry.*RECORD_UNAVAILABLE/s,
           `attempt ${attempt}`,
         );
         await records.street.clock.advance(2_000);
@@ -119,6 +120,9 @@ test("an inquiry that the owner's gateway misses becomes unanswered, and is answ
         `Z,0,generation,${PLANTED[0]},,`,
         "although the day is too old by now",
       );
+      assert.match((await run(fetch)).error, "records this inquiry");
+      await records.pass(2);
+      assert.equal(await states(""), ["answered"], "reading old days does not renew the inquiry");
       assert.is(await refusal(run, fetch.replace("2025-12-31", "2025-12-30")), "ACCESS_WAITS");
     }),
   ));

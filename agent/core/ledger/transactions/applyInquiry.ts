@@ -11,7 +11,7 @@ import type { RecordsAct } from "../../records/act.ts";
 import {
   ANSWER_SECONDS,
   inquirySignBytes,
-  isOpenToInquiry,
+  isWithinTerms,
   keptInquiries,
   type ListedInquiry,
   MAX_INQUIRIES_OF_OWNER,
@@ -39,30 +39,40 @@ export function inquirerKeyOf(genesis: GenesisBody, state: LedgerState): Uint8Ar
   return adminKeys.some((one) => equalBytes(one, key)) ? null : key;
 }
 
+/** Returns true if a Regulator with a separate key has signed the inquiry. */
+export function isSignedByRegulator(
+  { genesis, voters }: LedgerContext,
+  state: LedgerState,
+  { inquiry, signature }: SignedInquiry,
+): boolean {
+  const key = inquirerKeyOf(genesis, state);
+  return key !== null && voters.verify(key, inquirySignBytes(inquiry, chainIdOf(genesis)), signature);
+}
+
 /**
  * Lists an inquiry. Any gateway may pass it on, because only the Regulator can sign it.
  *
  * @param context with the roster of the block
  */
 export function applyInquiry(
-  { genesis, roster, voters }: LedgerContext,
+  context: LedgerContext,
   state: LedgerState,
   register: Register,
-  { inquiry, signature }: SignedInquiry,
+  signed: SignedInquiry,
 ): Effect {
-  const { owner, span, atSeconds } = inquiry;
-  const [key, now] = [inquirerKeyOf(genesis, state), settledSeconds(genesis, state)];
-  if (key === null || !voters.verify(key, inquirySignBytes(inquiry, chainIdOf(genesis)), signature))
+  const { owner, span, atSeconds } = signed.inquiry;
+  const now = settledSeconds(context.genesis, state);
+  if (!isSignedByRegulator(context, state, signed))
     return reject("INQUIRY_NOT_PERMITTED", "it is not signed by a Regulator with a separate key");
-  if (!gatewaysOf(roster).some(({ id }) => id === owner))
+  if (!gatewaysOf(context.roster).some(({ id }) => id === owner))
     return reject("INQUIRY_NOT_PERMITTED", `${owner} is not a gateway of this street`);
   const listed = keptInquiries(state, now);
   const earlier = listed.filter((one) => one.owner === owner);
   // The newest inquiry about a household is never dropped for space, so this also refuses every replay.
   if (Math.abs(atSeconds - now) > TOLERANCE_SECONDS || earlier.some((one) => one.atSeconds >= atSeconds))
     return reject("INQUIRY_OUTDATED");
-  // Days in the future would stay readable for longer than the terms allow.
-  if (span.to > dayStart(atSeconds) + DAY_SECONDS || !isOpenToInquiry(inquiry, register, listed))
+  // An inquiry keeps its days readable, so it can neither reserve future days nor renew an earlier inquiry.
+  if (span.to > dayStart(atSeconds) + DAY_SECONDS || !isWithinTerms(signed.inquiry, register))
     return reject("INQUIRY_NOT_PERMITTED", "the terms do not let the Regulator read these days");
   const dropped =
     earlier.length < MAX_INQUIRIES_OF_OWNER

@@ -26,7 +26,7 @@ const date = dateText({ dateStyle: "medium", timeZone: "UTC" });
 let access: AccessView | null = null;
 let dueMs = 0;
 
-export function recordSections({ nowMs }: LastEvent): Child {
+export function recordSections({ nowMs, home }: LastEvent): Child {
   if (performance.now() >= dueMs) void refresh();
   if (access === null) return null;
   const { terms, records, waiting, grants } = access;
@@ -57,19 +57,25 @@ export function recordSections({ nowMs }: LastEvent): Child {
       ]),
       quiet(grants.length > 0 ? messages.staysRead : messages.nobody),
     ),
-    past(access, nowMs),
+    past(access, nowMs, home?.name),
   ];
 }
 
-function past({ inquiries, ledgerInquiries = [], audit }: AccessView, nowMs: number): Child {
+function past(
+  { inquiries, ledgerInquiries = [], audit }: AccessView,
+  nowMs: number,
+  own: string | undefined,
+): Child {
   const messages = laterTexts.records;
   const ago = (atSeconds: number) => age(nowMs / 1_000 - atSeconds);
   // Each gateway that received a request logs it separately, so duplicates are merged.
   const decided = [...new Map(audit.map((one) => [one.request + one.outcome, one])).values()];
-  // A neighbour can allow the Regulator's request, but only this gateway can release the data.
-  const isRead = ({ outcome, atSeconds }: AccessView["audit"][number]) =>
+  // A neighbour can allow the Regulator's request, but only this gateway can release the data. Its decision
+  // reaches the ledger later than its own list of reads, but that list is lost with the SD card.
+  const isRead = ({ request, outcome, atSeconds }: AccessView["audit"][number]) =>
     outcome === "inquiry"
-      ? inquiries.some((read) => Math.abs(read.atSeconds - atSeconds) <= REQUEST_SECONDS)
+      ? audit.some((one) => one.request === request && one.outcome === outcome && one.gateway === own) ||
+        inquiries.some((read) => Math.abs(read.atSeconds - atSeconds) <= REQUEST_SECONDS)
       : !outcome.includes("_");
   return [
     ledgerInquiries.length > 0 &&

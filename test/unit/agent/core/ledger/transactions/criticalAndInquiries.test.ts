@@ -2,6 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { criticalOf } from "../../../../../../agent/core/council/council.ts";
+import { stateRoot } from "../../../../../../agent/core/ledger/state/state.ts";
 import { GRID_ADMIN } from "../../../../../../agent/core/ledger/state/transaction.ts";
 import { validateTransaction } from "../../../../../../agent/core/ledger/transactions/validateTransaction.ts";
 import { contractsOf } from "../../../../../../agent/core/membership/contracts.ts";
@@ -167,6 +168,36 @@ test("an inquiry's days stay readable while it is open and for 30 days after the
   );
   street.say(answer(street));
   assert.equal([isOpen(19_999, 20_031), isOpen(19_999, 20_032)], [true, false]);
+});
+
+test("an inquiry cannot be renewed once its days are older than the terms allow", () => {
+  const street = dailyStreet();
+  street.say(inquiry(street));
+  street.say(answer(street));
+  assert.equal(street.say(inquiry(street, { days: [-3, -2] })), ["INQUIRY_NOT_PERMITTED"]);
+});
+
+test("a repeated request may add recent days to an inquiry's, but no old days and none before a notice period ends", () => {
+  const street = dailyStreet();
+  street.say(inquiry(street, { days: [-1, 1] }));
+  const isMonthOpen = (atDay: number, inquiryFrom = 0) =>
+    isOpenToInquiry(
+      { owner: homeId("dep1"), span: { from: 19_999 * DAY, to: 20_029 * DAY }, atSeconds: atDay * DAY },
+      { terms: { keepers: null, copies: 1, inquiryDays: 2 }, inquiryFrom, pages: [] },
+      street.state.inquiries ?? [],
+    );
+  assert.equal(
+    [isMonthOpen(20_003), isMonthOpen(20_004), isMonthOpen(20_003, 20_001 * DAY)],
+    [true, false, false],
+  );
+});
+
+// The stored street of version 5 can use neither rule, so this root takes its place. See test/released/README.md.
+test("a chain with a critical member, an answered inquiry and an open one keeps its state root", () => {
+  const street = dailyStreet();
+  assert.equal(street.say(critical("dep3"), inquiry(street)), [null, null]);
+  assert.equal(street.say(answer(street), inquiry(street, { owner: "dep3" })), [null, null]);
+  assert.is(stateRoot(street.state), "01c9aa4930e80bcc7b47247747950bc4d37ddc7c10c0bfcaac73a17fd5e0d4ad");
 });
 
 test("an inquiry needs a separate Regulator's signature, days within the terms and a current time, and counts once", () => {
