@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import { renewClaimCode } from "../config/stored/claimCodeFile.ts";
-import { forgetOfferedTerms } from "../config/stored/recordConsentFiles.ts";
+import { forgetOfferedTerms, withdrawConsent } from "../config/stored/recordConsentFiles.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import {
   encodeTransaction,
@@ -26,7 +26,7 @@ import { forgetFounding, forgetOwnFounder, type Home, keepHome, readHomes } from
 import type { FoundingOptions } from "./foundingOptions.ts";
 import { gridAdminLine, refuseOtherKey } from "./gridAdminSuccession.ts";
 import { findNeighbour, seenNeighbours } from "./neighbours.ts";
-import { requireConsent } from "./offerTerms.ts";
+import { requireConsent, requireConsentToAdmit } from "./offerTerms.ts";
 import { genesisPath, isInStreet, placeOf } from "./ownGateway.ts";
 import {
   alone,
@@ -184,7 +184,7 @@ async function admit(
   );
   const isMember = street.roster.byId.has(enrolledMember(home.enrolment.body));
   const offer = needsConsent && !isMember ? (await options.agent().charter()).records : undefined;
-  if (offer !== undefined) await requireConsent(options, [home], offer);
+  if (offer !== undefined) await requireConsentToAdmit(options, home, offer);
   if (!isMember) await submitAdmission(options, street, admin, home.enrolment);
   await keepHome(gateway.dataDirectory, home);
   logger.info("founding.home-admitted", { name: home.enrolment.body.name });
@@ -219,6 +219,7 @@ async function forget({ gateway }: FoundingOptions): Promise<void> {
   if (isInStreet(gateway)) throw inStreet();
   await forgetFounding(gateway.dataDirectory);
   await forgetOfferedTerms(gateway.dataDirectory);
+  await withdrawConsent(gateway.dataDirectory);
 }
 
 function neighbourOf({ enrolment, hasGenesis }: Home, hasStreet: boolean): Neighbour {

@@ -40,8 +40,12 @@ export type FoundingErrorCode =
 
 /** A failure to create a street or to add a home to it. */
 export class FoundingError extends AgentError<FoundingErrorCode> {
-  /** Creates the error from what went wrong (`why`) and what to do next (`fix`). */
-  constructor(code: FoundingErrorCode, why: string, fix: string, cause?: unknown) {
-    super(code, { why, fix }, cause);
+  /**
+   * Creates the error from what went wrong (`why`) and what to do next (`fix`).
+   *
+   * @param fact a value that the web UI inserts into its translation of the message
+   */
+  constructor(code: FoundingErrorCode, why: string, fix: string, cause?: unknown, fact?: string) {
+    super(code, { why, fix, ...(fact !== undefined && { fact }) }, cause);
   }
 }

@@ -29,10 +29,24 @@ export async function requireConsent(
     });
   const answers = await Promise.all(homes.map(hasAccepted));
   const open = homes.filter((_, place) => !answers[place]).map(({ enrolment }) => enrolment.body.name);
-  if (open.length > 0)
-    throw new FoundingError(
-      "FOUNDING_TERMS_OPEN",
-      `nothing was signed, because these homes have not accepted them: ${open.join(", ")}`,
-      CODES.FOUNDING_TERMS_OPEN.next,
-    );
+  if (open.length > 0) throw termsOpen(open.join(", "));
+}
+
+/**
+ * Sends the terms to a home that joins a running street, at the address at which it has just proved its setup code.
+ * A home with an older release cannot show them, and joins as it does with that release.
+ *
+ * @throws FoundingError `FOUNDING_TERMS_OPEN`, and the codes of {@link sendTerms}
+ */
+export async function requireConsentToAdmit(
+  { gateway }: FoundingOptions,
+  home: Home,
+  offer: RecordOffer,
+): Promise<void> {
+  if ((await sendTerms(home, offer, gateway)) === false) throw termsOpen(home.enrolment.body.name);
+}
+
+function termsOpen(names: string): FoundingError {
+  const why = `nothing was signed, because these homes have not accepted them: ${names}`;
+  return new FoundingError("FOUNDING_TERMS_OPEN", why, CODES.FOUNDING_TERMS_OPEN.next, undefined, names);
 }

@@ -137,7 +137,7 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.fill("Passphrase", PASSPHRASE);
   await founder.fill("Confirm passphrase", PASSPHRASE);
   await founder.press("Create the street");
-  await founder.sees("Not every home has accepted");
+  await founder.sees("in their setup wizard, then try again: haus-7.");
   assert.match(founder.faults.pop() ?? "", "status of 409");
   await neighbour.sees("Up to 3 neighbours keep copies");
   await neighbour.press("Accept for this home");

@@ -1,6 +1,5 @@
 /** `edso admin critical|ordinary`: names and removes critical members in a street without member voting. */
 import { Command } from "commander";
-import { SINCE } from "../../core/membership/contracts.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
 
@@ -29,7 +28,7 @@ export function criticalCommands(dependencies: CliDependencies): readonly Comman
           content: { kind: "critical", member: id, isCritical: name === "critical" },
           what: `${name} member`,
           shown: [`${name}   ${shown}`, `effect     ${effect}`],
-          outcome: `it needs protocol version ${SINCE.namedCritical}; \`edso street-info\` shows every household who is critical`,
+          outcome: "`edso street-info` on any gateway lists the critical households",
         });
       }),
   );

@@ -10,7 +10,7 @@ import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../bac
 import { MAX_SEALED_BYTES } from "../backup/sealedFile.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { print } from "../terminal/print.ts";
-import { ASK_TERMS_OPTION } from "./terms.ts";
+import { ASK_TERMS_OPTION, needsConsent } from "./terms.ts";
 import { type StreetFlags, withFounding, withStreetCommandOptions } from "./withFounding.ts";
 
 type Flags = StreetFlags & PassphraseFlags & { readonly adminKey: string; readonly askTerms?: boolean };
@@ -34,7 +34,7 @@ async function admit(
   const sealed = await readInputFile(flags.adminKey, MAX_SEALED_BYTES);
   const passphrase = await givenPassphrase(flags, dependencies.terminal, "the GridAdmin's key");
   const neighbour = await withFounding(flags, dependencies, (founding) =>
-    founding.admit(name, code, sealed, passphrase, flags.askTerms ?? dependencies.terminal.isAttended),
+    founding.admit(name, code, sealed, passphrase, needsConsent(flags, dependencies)),
   );
   print(flags, dependencies, { schema: "edso.street-neighbour/1", ...neighbour }, () =>
     admittedText(neighbour),

@@ -36,12 +36,7 @@ async function printCode(flags: CodeFlags, dependencies: BaseDependencies): Prom
   if (flags.welcome !== true) {
     // Only the service's port is known here.
     const known = directory === SERVICE_PAGE.dataDirectory ? urls : [];
-    print(
-      flags,
-      dependencies,
-      { schema: "edso.street-code/1", ...own },
-      () => codeText(own, known) + offerText(own),
-    );
+    print(flags, dependencies, { schema: "edso.street-code/1", ...own }, () => codeText(own, known));
   } else if (own.kind !== "member")
     terminal.out(welcomeText(urls, terminal.isTerminal ? own.code : "run `sudo edso street code`"));
 }
@@ -70,11 +65,12 @@ async function ownCode(directory: string, dependencies: BaseDependencies): Promi
   return { ...own, code: showShortCode(code) };
 }
 
-function offerText(own: OwnCode): string {
+/** Returns the next step, which is `usual` unless a street waits for this home to accept its terms. */
+function nextText(own: OwnCode, usual: string): string {
   const isOpen = "offered" in own && own.offered?.isAccepted === false;
   return isOpen
-    ? "the street keeps load profiles, and waits for this home to accept: see `edso street terms`\n"
-    : "";
+    ? "next: run `edso street terms`; the street keeps load profiles, and waits for this home to accept that"
+    : `next: ${usual}`;
 }
 
 function codeText(own: OwnCode, urls: readonly string[]): string {
@@ -86,14 +82,20 @@ function codeText(own: OwnCode, urls: readonly string[]): string {
     case "waiting":
       return [
         `${own.name}  ${own.code}`,
-        "next: enter this setup code on the gateway that creates the street; to create the street here, run `edso street find`",
+        nextText(
+          own,
+          "enter this setup code on the gateway that creates the street; to create the street here, run `edso street find`",
+        ),
         "",
       ].join("\n");
     case "confirmed":
       return [
         `${own.name}  ${own.code}`,
         `confirmed by ${own.founder} for the street ${own.microgridId}; the genesis arrives once ${own.founder} creates the street`,
-        "next: nothing to do here; if that gateway fails, another one can confirm this one with the same setup code",
+        nextText(
+          own,
+          "nothing to do here; if that gateway fails, another one can confirm this one with the same setup code",
+        ),
         "",
       ].join("\n");
     case "member":

@@ -10,7 +10,7 @@ import { usageError } from "../failures/cliError.ts";
 import { placesOf } from "../options/gatewayOption.ts";
 import { collect } from "../options/values.ts";
 import { print } from "../terminal/print.ts";
-import { ASK_TERMS_OPTION } from "./terms.ts";
+import { ASK_TERMS_OPTION, needsConsent } from "./terms.ts";
 import { type StreetFlags, withStreetCommandOptions } from "./withFounding.ts";
 
 type Flags = StreetFlags & {
@@ -46,11 +46,7 @@ async function join(groups: readonly string[], flags: Flags, dependencies: BaseD
   if (fromPage) return invitations.joinForPage();
   const code =
     file === undefined ? groups.join("") : decodeText(await readInputFile(file, 2 * MAX_TYPED_INVITATION));
-  const joined = await invitations.join(
-    code,
-    flags.address,
-    flags.askTerms ?? dependencies.terminal.isAttended,
-  );
+  const joined = await invitations.join(code, flags.address, needsConsent(flags, dependencies));
   print(flags, dependencies, { schema: "edso.street-joined/1", ...joined }, joinedText);
 }
 

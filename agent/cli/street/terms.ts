@@ -18,11 +18,19 @@ type Terms = {
   readonly isAccepted?: boolean;
 };
 
-/** The option with which a script asks for the consent that a terminal always needs. */
+/** The option with which a script asks for the consent that a command in a terminal needs by default. */
 export const ASK_TERMS_OPTION = [
   "--ask-terms",
   "stop until the home has accepted the street's terms for load profiles (default in a terminal)",
 ] as const;
+
+/** Returns true if a home must accept the terms before it joins. `--json` marks a script, even in a terminal. */
+export function needsConsent(
+  { askTerms, json }: StreetFlags & { readonly askTerms?: boolean },
+  { terminal }: BaseDependencies,
+): boolean {
+  return askTerms ?? (terminal.isAttended === true && json !== true);
+}
 
 export function termsCommand(dependencies: BaseDependencies): Command {
   return withStreetCommandOptions(

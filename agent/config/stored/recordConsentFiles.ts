@@ -51,6 +51,12 @@ export function keepRecordConsent(dataDirectory: string, consent: RecordConsent 
     : replaceDurably(path, encode(cborRecordConsent(consent)));
 }
 
+/** Withdraws the consent to one street's terms. A consent from the SD card is for any street, so it stays. */
+export async function withdrawConsent(dataDirectory: string): Promise<void> {
+  const consent = await read(join(dataDirectory, CONSENT_FILE), recordConsentDecoder);
+  if (consent?.regulatorKey !== null) await keepRecordConsent(dataDirectory, null);
+}
+
 /** An unreadable file counts as missing, so the household is asked again. */
 async function read<Value>(path: string, decoder: Decoder<Value>): Promise<Value | null> {
   const stored = await readFile(path).catch(() => null);

@@ -7,6 +7,7 @@ import { isRelayAddress } from "../../config/settings/multiaddress.ts";
 import { renewClaimCode } from "../../config/stored/claimCodeFile.ts";
 import { keepOfferedTerms } from "../../config/stored/recordConsentFiles.ts";
 import { equalBytes } from "../../core/bytes.ts";
+import { protocolVersionOf, SINCE } from "../../core/membership/contracts.ts";
 import { enrolledMember } from "../../core/membership/enrolment.ts";
 import { chainIdOf, type GenesisBody } from "../../core/membership/genesis.ts";
 import { openGenesisFile } from "../../core/membership/genesisFile.ts";
@@ -148,6 +149,9 @@ async function requireConsent(
   dataDirectory: string,
 ): Promise<void> {
   const read = readTermsAnswer((await visit.ask(TERMS_REQUEST)) ?? new Uint8Array());
+  // Every release that can run such a street responds, so a lost response must not count as having no terms.
+  if (read.kind !== "accept" && protocolVersionOf(genesis.contracts) >= SINCE.inquiries)
+    throw new InvitationError("INVITATION_UNREACHABLE", visit.address);
   const offer = read.kind === "accept" ? read.value : recordOfferOf(genesis.records, genesis.regulatorKey);
   if (offer !== null && !(await keepOfferedTerms(dataDirectory, offer)))
     throw new InvitationError("INVITATION_TERMS", recordOfferLines(offer).join(" "));

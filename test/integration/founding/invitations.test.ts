@@ -269,10 +269,11 @@ test("an invited home sees the street's current terms for records, and is admitt
     const { dataDirectory } = bert.gateway;
     await keepRecordConsent(dataDirectory, await readOfferedTerms(dataDirectory));
     await joinStreet(bert, code, [], true);
-    const viaOlderRelease = disturbed(await street.home("cora"), ({ ask }) => ({
+    const withLostResponse = disturbed(await street.home("cora"), ({ ask }) => ({
       ask: async (request) => (request === TERMS_REQUEST ? null : ask(request)),
     }));
-    assert.is((await joinStreet(viaOlderRelease, await street.invite("cora"), [], true)).name, "cora");
+    const second = await street.invite("cora");
+    await failsWith(() => joinStreet(withLostResponse, second, [], true), "INVITATION_UNREACHABLE");
   }));
 
 test.run();

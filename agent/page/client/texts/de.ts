@@ -200,7 +200,7 @@ export const de: Texts = {
       "Der Haushalt ist im Netzwerk nicht mehr zu finden. Prüfen Sie, ob sein Gateway eingeschaltet ist.",
     FOUNDING_AMBIGUOUS: "Zwei Haushalte haben diesen Namen. Benennen Sie einen davon um.",
     FOUNDING_TERMS_OPEN:
-      "Noch nicht alle Haushalte haben der Speicherung von Lastprofilen zugestimmt. Bitten Sie sie, in ihrem Einrichtungsassistenten zuzustimmen, und versuchen Sie es dann erneut.",
+      "Noch nicht alle Haushalte haben der Speicherung von Lastprofilen zugestimmt. Bitten Sie diese Haushalte, in ihrem Einrichtungsassistenten zuzustimmen, und versuchen Sie es dann erneut: %.",
     PAGE_REGULATOR_INVALID:
       "Das ist kein gültiger Schlüssel einer Regulierungsstelle. Prüfen Sie ihn und versuchen Sie es erneut.",
     FOUNDING_TAKEN:

@@ -193,7 +193,7 @@ export const en = {
       "That home is no longer visible on the network. Check that its gateway is switched on.",
     FOUNDING_AMBIGUOUS: "Two homes have this name. Rename one of them.",
     FOUNDING_TERMS_OPEN:
-      "Not every home has accepted the terms for load profiles. Ask each household to open its setup wizard and accept them, then try again.",
+      "Not every home has accepted the terms for load profiles. Ask these homes to accept them in their setup wizard, then try again: %.",
     PAGE_REGULATOR_INVALID: "This is not a valid key of a Regulator. Check it and try again.",
     FOUNDING_TAKEN: "Another home in the street already uses this name or this meter.",
     FOUNDING_LEFT:

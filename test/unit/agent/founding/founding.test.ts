@@ -455,7 +455,18 @@ test("a consent covers no wider terms and no other Regulator, and a later home i
     await failsWith(admit, "FOUNDING_TERMS_OPEN");
     assert.equal([submitted, await readOfferedTerms(late.directory)], [[], { ...offer, isAccepted: false }]);
     await keepRecordConsent(late.directory, offer);
+    await late.running.founding.forget();
+    await failsWith(admit, "FOUNDING_TERMS_OPEN");
+    await keepRecordConsent(late.directory, { inquiryDays: 30, regulatorKey: null });
+    await late.running.founding.forget();
     assert.equal([(await admit()).hasGenesis, submitted.length], [true, 1]);
+    const older = await add("haus4");
+    const { handle } = older.running;
+    const withoutTerms: typeof handle = async (request, remote) =>
+      request.url.endsWith("/terms") ? new Response(null, { status: 404 }) : handle(request, remote);
+    Object.assign(older.running, { handle: withoutTerms });
+    const admitted = await founding.admit("haus4", await older.code(), new Uint8Array(1), "", true);
+    assert.ok(admitted.hasGenesis, "an older release joins as before");
   }));
 
 test("nothing is founded without a household, under two names or with no interval", () =>

@@ -110,6 +110,10 @@ test("a street with a right of inquiry needs a separate Regulator, and is signed
     assert.match(asked.out, /last\s30\sdays\sof\sany\shome/);
     assert.equal([/haus2.*FOUNDING_TERMS_OPEN/s.test(asked.error), existsSync(file)], [true, false]);
     assert.match((await terms()).out, new RegExp(`${regulator}.*administrator.*--accept`, "s"));
+    const { out } = await edso(["street", "code", "--data", neighbour.directory], {
+      openFounding: foundingOn(new Board()),
+    });
+    assert.equal(out.match(/next: .{23}/g), ["next: run `edso street terms`"]);
     assert.is((await terms("--accept", "--json")).json().isAccepted, true);
     assert.is((await create(`--inquiry-days 30 --regulator ${regulator}`)).exit, 0);
     const { records, regulatorKey } = (await streetAt(neighbour.directory)).genesis;
