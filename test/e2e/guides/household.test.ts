@@ -59,7 +59,7 @@ async function startStreet(shell: GuideShell): Promise<void> {
   await shell.run(`edso policy sign policy.yaml --keys regulator --out policy
     edso admin genesis oak-?/enrolment.cbor --out genesis.cbor --admin-keys grid-admin --street oak-road \
       --mode grid-tied --interval-seconds ${INTERVAL_SECONDS} --regulator ${regulator} --policy policy-1.cbor \
-      --majority 2/3 --records
+      --majority 2/3 --records --inquiry-days 30
     cp genesis.cbor oak-1
     cp genesis.cbor oak-2`);
   shell.start("edso start --data oak-1");
@@ -131,8 +131,18 @@ async function followDataSharing(shell: GuideShell): Promise<void> {
       await shell.until(`edso ledger show ${Number(height) + 2} --data oak-2`, /./);
       granted.reach();
       await fetching;
+      await followInquiry(shell, adapt);
     },
   });
+}
+
+async function followInquiry(shell: GuideShell, adapt: (text: string) => string): Promise<void> {
+  await shell.follow("docs/guides/administrator/inquiries.md", {
+    // Either gateway may respond, and one can be a block behind the other.
+    adapt: (text) => adapt(text).replace(/access inquiries .*/, "access inquiries --keys regulator"),
+    before: (text) => text.includes("access inquiries") && shell.until("edso access inquiries", / answered/),
+  });
+  assert.match(await shell.run("cat inquiry.csv"), "consumption");
 }
 
 /** The running agent keeps its settings, so nothing contacts the addresses that these guides configure. */

@@ -1,5 +1,5 @@
 // time limit: 600 s
-/** Follows the guide to closing a gap, in a street of four whose last gateway has been switched off. */
+/** Follows the GridAdmin's guides that need several homes, in a street of four whose last gateway is off. */
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
@@ -15,7 +15,7 @@ const ONLINE = ["dep1", "dep2", "dep3"];
 /** What each meter of the offline home has counted during the gap. */
 const GAP_WH = 500;
 
-test("the GridAdmin closes the gap of an offline home, and then revokes it", () =>
+test("the GridAdmin closes the gap of an offline home, revokes it, names a critical home and enables records", () =>
   withGuideShell(async (shell) => {
     const demo = shell.start("edso demo --grid-tied --seed guide --interval-seconds 2 --data street");
     // On a busy computer, the first intervals have no readings, and a gap needs a reading before it.
@@ -45,6 +45,13 @@ test("the GridAdmin closes the gap of an offline home, and then revokes it", () 
     });
 
     assert.match(shell.printed, new RegExp(`reported late, consumed +${energyWh.lateConsumed + GAP_WH} Wh`));
+
+    const gridAdmin = {
+      adapt: (text: string) => text.replace("oak-1", "dep1").replace("/var/lib/edso/", ""),
+      answers: () => `${PASSPHRASE}y\n`,
+    };
+    await shell.follow("docs/guides/administrator/priority-supply.md", gridAdmin);
+    await shell.follow("docs/guides/administrator/load-profiles.md", gridAdmin);
   }));
 
 test.run();
