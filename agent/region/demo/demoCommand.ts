@@ -13,6 +13,7 @@ import { pause, untilInterrupted } from "../../cli/terminal/terminal.ts";
 import { isDate } from "../../config/policy/calendar.ts";
 import { LocalTime } from "../../config/policy/localTime.ts";
 import type { RegionDependencies } from "../cli/dependencies.ts";
+import type { Database } from "../database/database.ts";
 import { openPglite } from "../database/pglite.ts";
 import { addLogin } from "../logins/logins.ts";
 import { type Region, ROLES, type Role } from "../region.ts";
@@ -28,6 +29,8 @@ import { type DemoSummary, summaryOf, summaryText } from "./demoSummary.ts";
 const MOST_DAYS = 92;
 /** The streets upload more often than real ones, so that a user soon sees them fetch what was signed. */
 const UPLOAD_EVERY_MS = 15_000;
+/** The status with which shells report Ctrl-C. It tells a script that `--no-live` has printed no summary. */
+const EXIT_INTERRUPTED = 130;
 const LOCAL_TIME = /^(20\d\d-\d\d-\d\d)(?:[ T](?:[01]\d|2[0-3]):[0-5]\d)?$/;
 
 type Flags = {
@@ -64,12 +67,19 @@ export function demoCommand(dependencies: RegionDependencies): Command {
     .option("--json", "print the summary as JSON")
     .action(async (flags: Flags) => {
       const options = optionsOf(flags, dependencies.now());
-      await untilInterrupted(dependencies.terminal, async (signal) => {
+      const isCutShort = await untilInterrupted(dependencies.terminal, async (signal) => {
         const directory = await mkdtemp(join(tmpdir(), "edso-region-demo-"));
-        await runDemo(flags, options, { ...dependencies, directory, signal }).finally(() =>
-          rm(directory, { recursive: true, force: true }),
-        );
+        try {
+          await runDemo(flags, options, { ...dependencies, directory, signal });
+          return false;
+        } catch (error) {
+          if (error !== signal.reason) throw error;
+          return true;
+        } finally {
+          await rm(directory, { recursive: true, force: true });
+        }
       });
+      if (isCutShort && !flags.live) dependencies.terminal.exitNow(EXIT_INTERRUPTED);
     });
 }
 
@@ -79,34 +89,30 @@ async function runDemo(
   dependencies: RegionDependencies & { readonly directory: string; readonly signal: AbortSignal },
 ): Promise<void> {
   const { terminal, directory, signal } = dependencies;
-  if (flags.json !== true)
-    terminal.error("Simulating the streets' history. This takes about half a minute.\n");
   let playedMs: number | null = null;
   const now = () => playedMs ?? dependencies.now() + aheadMs;
-  const database = await openPglite(null);
-  await createRegion(database, DEMO_SETTINGS);
   const log = openLogger({ level: "error", write: (line) => terminal.error(line) });
-  const service = await startService({
-    openDatabase: async () => database,
-    log,
-    now,
-    address: { host: "127.0.0.1", port },
-  });
+  // The service listens before it opens the database, so a taken port is reported at once.
+  const openDatabase = () => {
+    if (flags.json !== true) terminal.error("Simulating the streets' history. This takes about a minute.\n");
+    return emptyDatabase();
+  };
+  const service = await startService({ openDatabase, log, now, address: { host: "127.0.0.1", port } });
   try {
     const region = service.region();
     const parties = await byRole(async (role) =>
       randomNonceSigner((await createKeys(join(directory, role))).ledger),
     );
-    const demo = new DemoRegion(region, parties);
+    const demo = new DemoRegion(region, parties, signal);
     const period = { firstDay: firstDayOf(dayAt(region, now()), days), nowMs: now() };
     const setClock = (nowMs: number) => {
       playedMs = nowMs;
     };
     const showProgress = (share: number) => terminal.statusLine?.show(`${Math.floor(share * 100)} %`);
-    await playHistory({ region, demo, parties, setClock }, period, signal, showProgress);
+    await playHistory({ region, demo, parties, setClock }, period, signal, showProgress).finally(() =>
+      terminal.statusLine?.clear(),
+    );
     playedMs = null;
-    terminal.statusLine?.clear();
-    if (signal.aborted) return;
     const access = flags.live
       ? { url: service.url, directory, tokens: await byRole((role) => tokenOf(region, role, directory)) }
       : null;
@@ -115,6 +121,12 @@ async function runDemo(
   } finally {
     await service.stop();
   }
+}
+
+async function emptyDatabase(): Promise<Database> {
+  const database = await openPglite(null);
+  await createRegion(database, DEMO_SETTINGS);
+  return database;
 }
 
 async function keepUploading(demo: DemoRegion, signal: AbortSignal): Promise<void> {
@@ -153,7 +165,7 @@ function demoText({ access, ...summary }: DemoView): string {
     "",
     ...ROLES.map((role) => `${role.padEnd(10)} ${access.tokens[role]}`),
     "",
-    `The tokens and the parties' keys are also in ${access.directory}.`,
+    `The tokens and the parties' keys are in ${access.directory}`,
     "Ctrl-C stops the demo and deletes its data.",
   ];
   return `${summaryText(summary)}\n${lines.join("\n")}\n`;

@@ -5,7 +5,7 @@ import { settleExchange } from "../exchange/settleExchange.ts";
 import { stateTerms } from "../exchange/terms.ts";
 import type { Region } from "../region.ts";
 import { dayAt, startOf } from "../reports/days.ts";
-import { recomputePending } from "../reports/sums/recompute.ts";
+import { recomputePass } from "../reports/sums/recompute.ts";
 import { planShares, planSupplierKey } from "../steering/signing/planInstructions.ts";
 import { planPrices } from "../steering/signing/planPrices.ts";
 import { type DemoRegion, demoLogin, type Parties } from "./demoRegion.ts";
@@ -48,9 +48,10 @@ export function firstDayOf(today: string, days: number | null): string {
 }
 
 /**
- * Founds the streets on the first day, and plays everything up to `nowMs`. It ends early if the signal is aborted.
+ * Founds the streets on the first day, and plays everything up to `nowMs`.
  *
  * @param onProgress gets the share of the time that has been played, from 0 to 1
+ * @throws the reason of the signal, once it is aborted
  */
 export async function playHistory(
   input: HistoryInput,
@@ -69,14 +70,14 @@ export async function playHistory(
     });
   const steps = [...weeklySteps(startMs, nowMs), ...eventsUntil(input, nowMs)];
   for (const { atMs, act, isBeforeUpload } of steps.sort((one, other) => one.atMs - other.atMs)) {
-    if (signal.aborted) return;
     setClock(atMs);
     if (isBeforeUpload === undefined) await demo.upload();
     await act?.();
     onProgress((atMs - startMs) / (nowMs - startMs));
   }
-  await recomputePending(region);
-  await settleExchange(region);
+  while (await recomputePass(region, signal)) signal.throwIfAborted();
+  await settleExchange(region, signal);
+  signal.throwIfAborted();
 }
 
 function weeklySteps(startMs: number, nowMs: number): readonly Step[] {

@@ -32,11 +32,14 @@ export function demoLogin(role: Role): Login {
 export class DemoRegion {
   readonly #region: Region;
   readonly #parties: Parties;
+  readonly #stopping: AbortSignal;
   readonly #running = new Map<DemoStreet, SimulatedStreet>();
 
-  constructor(region: Region, parties: Parties) {
+  /** Once `stopping` is aborted, the next upload throws its reason. */
+  constructor(region: Region, parties: Parties, stopping: AbortSignal) {
     this.#region = region;
     this.#parties = parties;
+    this.#stopping = stopping;
   }
 
   /** Founds the streets that `isChosen` accepts at the region's time, and adds them to it. */
@@ -111,6 +114,7 @@ export class DemoRegion {
   }
 
   async #upload(street: SimulatedStreet): Promise<void> {
+    this.#stopping.throwIfAborted();
     street.settleUntil(this.#region.now());
     await street.sync((bytes) => receiveUpload(this.#region, bytes));
     // PGlite never waits for I/O, so requests and signals get no turn unless the demo gives them one.
