@@ -34,12 +34,7 @@ export type HistoryInput = {
   readonly setClock: (nowMs: number) => void;
 };
 
-/** Something that happens at a time. The streets upload before it, unless it does that itself. */
-type Step = {
-  readonly atMs: number;
-  readonly act?: () => unknown;
-  readonly isBeforeUpload?: true;
-};
+type Step = { readonly atMs: number; readonly act: () => Promise<void> };
 
 /** Returns the first day of the history. `days` is null for the usual length. */
 export function firstDayOf(today: string, days: number | null): string {
@@ -50,7 +45,7 @@ export function firstDayOf(today: string, days: number | null): string {
 /**
  * Founds the streets on the first day, and plays everything up to `nowMs`.
  *
- * @param onProgress gets the share of the time that has been played, from 0 to 1
+ * @param onProgress gets the share of the steps that have been played, from 0 to 1
  * @throws the reason of the signal, once it is aborted
  */
 export async function playHistory(
@@ -68,25 +63,28 @@ export async function playHistory(
       ...EXCHANGE_TERMS,
       fromMonth: firstDay.slice(0, 7),
     });
-  const steps = [...weeklySteps(startMs, nowMs), ...eventsUntil(input, nowMs)];
-  for (const { atMs, act, isBeforeUpload } of steps.sort((one, other) => one.atMs - other.atMs)) {
+  const events = eventsUntil(input, nowMs);
+  // An upload just before the fork would leave no interval in which the two chains could differ.
+  const steps = [...weeklyUploads(demo, startMs, events[0]?.atMs ?? nowMs), ...events];
+  for (const [done, { atMs, act }] of steps.entries()) {
+    onProgress(done / steps.length);
     setClock(atMs);
-    if (isBeforeUpload === undefined) await demo.upload();
-    await act?.();
-    onProgress((atMs - startMs) / (nowMs - startMs));
+    await act();
   }
   while (await recomputePass(region, signal)) signal.throwIfAborted();
   await settleExchange(region, signal);
   signal.throwIfAborted();
 }
 
-function weeklySteps(startMs: number, nowMs: number): readonly Step[] {
+function weeklyUploads(demo: DemoRegion, startMs: number, endMs: number): readonly Step[] {
   const weekMs = 7 * 24 * HOUR_MS;
-  return Array.from({ length: Math.floor((nowMs - startMs) / weekMs) }, (_, week) => ({
+  return Array.from({ length: Math.floor((endMs - startMs) / weekMs) }, (_, week) => ({
     atMs: startMs + (week + 1) * weekMs,
+    act: () => demo.upload(),
   }));
 }
 
+/** Returns the events of the last four days in order. */
 function eventsUntil(input: HistoryInput, nowMs: number): readonly Step[] {
   const { region, demo, parties } = input;
   const time = new LocalTime(region.settings.timeZone);
@@ -99,19 +97,19 @@ function eventsUntil(input: HistoryInput, nowMs: number): readonly Step[] {
     {
       atMs: at(-4, "09:00"),
       act: () =>
-        demo.sign("regulator", DEMO_AREAS, (one) => planSupplierKey(one, parties.supplier.publicKey)),
+        demo.deploy(DEMO_AREAS, ["regulator", (one) => planSupplierKey(one, parties.supplier.publicKey)]),
     },
     { atMs: at(-3, "11:00"), act: request("valley", -3, 260_000) },
     { atMs: at(-3, "22:30"), act: () => demo.stop("stops") },
     {
       atMs: at(-2, "10:00"),
-      act: () => demo.sign("regulator", DEMO_AREAS, (one) => planPrices(one, prices)),
+      act: () => demo.deploy(DEMO_AREAS, ["regulator", (one) => planPrices(one, prices)]),
     },
     { atMs: at(-1, "11:00"), act: request("hills", -1, 240_000) },
-    { atMs: nowMs - 3 * HOUR_MS, act: () => demo.fork("forks"), isBeforeUpload: true },
+    { atMs: nowMs - 3 * HOUR_MS, act: () => demo.fork("forks") },
     { atMs: nowMs - HOUR_MS, act: () => demo.found(({ trait }) => trait === "never-uploads") },
     { atMs: nowMs - HOUR_MS / 2, act: request("town", 1, 300_000) },
-    { atMs: nowMs },
+    { atMs: nowMs, act: () => demo.upload() },
   ];
 }
 
@@ -123,10 +121,11 @@ async function requestFeedIn(
 ): Promise<void> {
   const period = { from: new Date(fromMs).toISOString(), to: new Date(toMs).toISOString() };
   const tariff = { sellsMicroPerKwh: null, buysMicroPerKwh: null };
-  await demo.sign("supplier", [area], (session) =>
-    planShares(session, { kind: "deficit", ...period, ...tariff, energyWh: energyWh * 1.25 }),
-  );
-  await demo.sign("regulator", [area], (session) =>
-    planShares(session, { kind: "feed-in", ...period, energyWh, priceMicroPerKwh: "350000" }),
+  const deficit = { kind: "deficit", ...period, ...tariff, energyWh: energyWh * 1.25 } as const;
+  const request = { kind: "feed-in", ...period, energyWh, priceMicroPerKwh: "350000" } as const;
+  await demo.deploy(
+    [area],
+    ["supplier", (session) => planShares(session, deficit)],
+    ["regulator", (session) => planShares(session, request)],
   );
 }

@@ -11,7 +11,7 @@ import { localSteering } from "../steering/localSteering.ts";
 import { type Plan, submitPlan } from "../steering/signing/plan.ts";
 import type { Session } from "../steering/signing/session.ts";
 import { addStreet } from "../streets/addStreet.ts";
-import { DEMO_STREETS, type DemoStreet, type Trait } from "./demoStreets.ts";
+import { DEMO_AREAS, DEMO_STREETS, type DemoStreet, type Trait } from "./demoStreets.ts";
 
 /** Four voters tolerate one fault, and more would only slow the start. */
 const GATEWAYS = 4;
@@ -23,6 +23,9 @@ const KEPT_BLOCKS = 96;
 
 /** The signer of each role. */
 export type Parties = Readonly<Record<Role, Signer>>;
+
+/** A party, and the plan that it signs. */
+export type Signing = readonly [party: Role, planOf: (session: Session) => Promise<Plan>];
 
 /** Returns the demo's login of a role. It sees all areas. */
 export function demoLogin(role: Role): Login {
@@ -73,17 +76,22 @@ export class DemoRegion {
     }
   }
 
-  /** Has every running street settle up to the region's time, upload, and fetch what waits for it. */
-  async upload(): Promise<void> {
-    for (const street of this.#running.values()) {
+  /** Has the running streets of some areas settle up to the region's time, upload, and fetch what waits for them. */
+  async upload(areas: readonly string[] = DEMO_AREAS): Promise<void> {
+    for (const [{ area }, street] of this.#running) {
+      if (!areas.includes(area)) continue;
       await this.#upload(street);
       street.keepNewest(KEPT_BLOCKS);
     }
   }
 
-  /** Stops the streets with a trait. */
-  stop(trait: Trait): void {
-    for (const street of this.#running.keys()) if (street.trait === trait) this.#running.delete(street);
+  /** Stops the streets with a trait after a last upload. */
+  async stop(trait: Trait): Promise<void> {
+    for (const [street, simulated] of this.#running) {
+      if (street.trait !== trait) continue;
+      await this.#upload(simulated);
+      this.#running.delete(street);
+    }
   }
 
   /** Has the streets with a trait upload two different chains for the time since their last upload. */
@@ -96,12 +104,14 @@ export class DemoRegion {
     }
   }
 
-  /** Has a party sign a plan for some areas together with the GridAdmin, and has the streets fetch it. */
-  async sign(
-    party: Role,
-    areas: readonly string[],
-    planOf: (session: Session) => Promise<Plan>,
-  ): Promise<void> {
+  /** Has parties sign plans for some areas together with the GridAdmin, and has the streets fetch them. */
+  async deploy(areas: readonly string[], ...signings: readonly Signing[]): Promise<void> {
+    await this.upload(areas);
+    for (const signing of signings) await this.#sign(areas, signing);
+    await this.upload(areas);
+  }
+
+  async #sign(areas: readonly string[], [party, planOf]: Signing): Promise<void> {
     const { settings, verify, now } = this.#region;
     const session: Session = {
       ...{ settings, verify, nowMs: now(), selection: { areas, streets: [] }, regulatorKeys: [] },
@@ -110,7 +120,6 @@ export class DemoRegion {
       admins: [this.#parties["grid-admin"]],
     };
     await submitPlan(session, await planOf(session));
-    await this.upload();
   }
 
   async #upload(street: SimulatedStreet): Promise<void> {
