@@ -9,10 +9,12 @@ import { migrate } from "../../../agent/region/database/migrate.ts";
 import { openPostgres } from "../../../agent/region/database/postgres.ts";
 import type { AreaStatementPage } from "../../../agent/region/exchange/exchangeApi.ts";
 import { SESSION_MS } from "../../../agent/region/logins/sessions.ts";
+import { ROLES } from "../../../agent/region/region.ts";
 import type { AccessLog, RegulatorReport, SupplierReport } from "../../../agent/region/reports/reportsApi.ts";
 import type { DeliveryReport } from "../../../agent/region/steering/api.ts";
 import type { ForkEvidence, StreetList } from "../../../agent/region/streets/streetsApi.ts";
 import { Chromium, type Look, type Tab } from "../../support/chromium.ts";
+import { edsoArguments, usageFault } from "../../support/commandLines.ts";
 import { hasPrograms } from "../../support/hasPrograms.ts";
 import { DESK, PHONE, pageFlaws } from "../../support/pageFlaws.ts";
 import { hasPostgres, PostgresCluster } from "../../support/region/postgresCluster.ts";
@@ -145,7 +147,9 @@ test("one street is shown only after a reason, and each confirmed request is log
   await tab.press("Log and show");
   await tab.sees("This request was logged.");
   await tab.evaluate(`document.dispatchEvent(new Event("visibilitychange"))`);
-  await tab.press("Week");
+  // The key redraws the page before the browser announces the new URL.
+  await tab.evaluate(`location.hash += "?period=week";
+    document.querySelector(".plot").dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight" }))`);
   await tab.sees("Log and show the figures");
   await tab.press("Access log");
   await tab.sees("Complaint <i>17</i>");
@@ -163,6 +167,9 @@ test("the supplier reads the load with the keyboard, and sees its deficit, the d
     await tile(tab, "Feed-in"),
     quarterHours.reduce((sum, { feedIn }) => sum + (feedIn.estimatedWh ?? 0), 0),
   );
+  // The quarter hours that lie ahead are not missing.
+  assert.is(await tile(tab, "Coverage"), "100.0%");
+  assert.not.match(await textOf(tab, ".legend"), "No data");
   await tab.evaluate(
     `document.querySelector(".plot").dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight" }))`,
   );
@@ -190,12 +197,55 @@ test("the supplier reads the load with the keyboard, and sees its deficit, the d
   await leave(tab);
 });
 
+test("every command that a screen shows is valid", async () => {
+  const { streets } = (await world.logins["grid-admin"].get<StreetList>("/streets?search=mill")).body;
+  const views = {
+    "grid-admin": [
+      "streets",
+      "streets/add",
+      "deployments",
+      `exchange/${streets[0]!.id}?area=north&month=2027-03`,
+    ],
+    regulator: ["deployments", "requests", "exchange"],
+    supplier: ["requests"],
+  };
+  for (const role of ROLES) {
+    const tab = await signedIn(world.logins[role].token, "none");
+    for (const view of views[role]) {
+      await tab.sees("Page not found");
+      await tab.evaluate(`location.hash = "#/${view}"`);
+      await settled(tab, `document.querySelector("code") !== null`);
+      const shown = `[...document.querySelectorAll("code")].map((code) => code.textContent).join("\\n")`;
+      for (const words of edsoArguments(await tab.evaluate(shown)))
+        assert.is(await usageFault(words), null, words.join(" "));
+      await tab.evaluate(`location.hash = "#/none"`);
+    }
+    await leave(tab);
+  }
+});
+
+test("another area starts at its own month and first page, and a way back keeps the month", async () => {
+  const tab = await signedIn(world.logins["grid-admin"].token, "exchange?area=north");
+  await tab.press("mill");
+  await tab.press("Exchange", ".back");
+  await tab.sees("The streets receive");
+  assert.is(await tab.evaluate("location.hash"), "#/exchange?area=north&month=2027-03");
+  await tab.choose("Area", "south");
+  await tab.sees("This area has no exchange");
+  assert.is(await tab.evaluate("location.hash"), "#/exchange?area=south");
+  await tab.evaluate(`location.hash = "#/requests?deficitsPage=2"`);
+  await tab.sees("Feed-in requests");
+  await tab.choose("Area", "north");
+  assert.is(await tab.evaluate("location.hash"), "#/requests?area=north");
+  await leave(tab);
+});
+
 test("a German phone in dark mode has no flaw, and gets CSV files with semicolons", async () => {
   const tab = await browser.open("about:blank", { ...PHONE, scheme: "dark" } satisfies Look);
   await tab.send("Network.setUserAgentOverride", { userAgent: "phone", acceptLanguage: "de-DE" });
   await signIn(tab, world.logins.regulator.token, "energy");
   await tab.sees("Energiemix und Ziel");
-  assert.match(await saved(tab, "#prices"), /\+01:00;0,\d+;/);
+  assert.match(await saved(tab, "#prices", "edso-prices-2027-03-01-2027-04-01.csv"), /\+01:00;0,\d+;/);
   assert.equal(await pageFlaws(tab), []);
   await leave(tab);
 });
@@ -268,12 +318,13 @@ function settled(tab: Tab, condition: string): Promise<void> {
 }
 
 /** Presses the download button of a section, and returns the text of the saved file. */
-async function saved(tab: Tab, section: string): Promise<string> {
+async function saved(tab: Tab, section: string, expectedName?: string): Promise<string> {
   const downloadPath = await mkdtemp(join(world.directory, "saved-"));
   await tab.send("Page.setDownloadBehavior", { behavior: "allow", downloadPath });
   await tab.press("", `${section} .download`);
   await tab.hasDownloaded();
   const [name = ""] = await readdir(downloadPath);
+  assert.is(name, expectedName ?? name);
   return readFile(join(downloadPath, name), "utf8");
 }
 

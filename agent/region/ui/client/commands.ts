@@ -28,14 +28,14 @@ const COMMANDS = {
 
 /** Renders some commands for the chosen area and for tomorrow evening. */
 export function commandsFor(
-  { areas, now, login }: SessionView,
+  { areas, now, login, region }: SessionView,
   names: readonly (keyof typeof COMMANDS)[],
 ): Child {
   const tomorrow = daysLater(dateAt(Date.parse(now)), 1);
   const example = {
     // A link can put any text into the URL, so only an area that the service has named goes into a command.
     area: areas.find((area) => area === parameter("area")) ?? areas[0] ?? "AREA",
-    period: `--from "${tomorrow} 18:00" --to "${tomorrow} 20:00"`,
+    period: `--from "${tomorrow} 18:00" --to "${tomorrow} 20:00" --time-zone ${region.timeZone}`,
     month: tomorrow.slice(0, 7),
     signer: login.role === "regulator" ? "--keys regulator" : "--admin-key FILE",
   };

@@ -3,7 +3,7 @@ import { type Child, h } from "../../../page/client/dom.ts";
 import { csvButton, type Download } from "./download.ts";
 import { icon } from "./icons.ts";
 import { t } from "./messages.ts";
-import { linkTo } from "./route.ts";
+import { linkTo, type Parameters } from "./route.ts";
 
 /** A named figure, with a line that explains it. */
 export type Tile = {
@@ -24,8 +24,8 @@ export function head(title: Child, ...controls: readonly Child[]): Child {
   );
 }
 
-export function backLink(screen: keyof typeof t.screens): Child {
-  return h("a", { class: "back", href: linkTo(screen) }, icon("back"), t.screens[screen]);
+export function backLink(screen: keyof typeof t.screens, parameters: Parameters = {}): Child {
+  return h("a", { class: "back", href: linkTo(screen, parameters) }, icon("back"), t.screens[screen]);
 }
 
 /** Renders a name that a user chose. Its text direction does not affect the text around it. */

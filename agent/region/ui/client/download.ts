@@ -50,7 +50,7 @@ async function fileOf(id: string, download: Download): Promise<File> {
 
 function csvFile(id: string, rows: CsvRows): File {
   const { item, parameters } = currentRoute();
-  const parts = ["edso", id, item, parameters.area, parameters.date].filter(Boolean);
+  const parts = [...new Set(["edso", id, item, parameters.area, parameters.month])].filter(Boolean);
   const text = csvText(rows, SEPARATOR === "semicolon" ? ";" : ",");
   return new File(["\ufeff", text], `${parts.join("-")}.csv`, { type: "text/csv" });
 }

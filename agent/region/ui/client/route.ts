@@ -11,6 +11,8 @@ export type Route = { readonly screen: string; readonly item: string; readonly p
 
 /** The parameters that stay the same when the user opens another screen. */
 const SHARED = ["area", "period", "date"];
+/** Another area has other months and fewer or more pages, so choosing it resets these parameters. */
+const WITHIN_AREA = { month: "", deficitsPage: "" };
 
 export function currentRoute(): Route {
   const [, screen = "", item = "", query = ""] = /^#\/([\w-]*)\/?([\w-]*)\??(.*)$/.exec(location.hash) ?? [];
@@ -39,7 +41,8 @@ export function linkTo(path: string, parameters: Parameters = {}): string {
  * `at` names a section to scroll to.
  */
 export function linkWith(changes: Parameters): string {
-  return `#/${withQuery(screenPath(), { ...currentRoute().parameters, page: "", at: "", ...changes })}`;
+  const reset = { page: "", at: "", ...("area" in changes && WITHIN_AREA) };
+  return `#/${withQuery(screenPath(), { ...currentRoute().parameters, ...reset, ...changes })}`;
 }
 
 /** Appends the parameters that are not empty to a path. */

@@ -7,8 +7,8 @@ const UNTOUCHED = {
   chosen: {} as Readonly<Record<string, number>>,
   /** Whether a chart's table is open, by chart. */
   opened: {} as Readonly<Record<string, boolean>>,
-  /** The reason that the user has confirmed for a logged request. It holds only for the current URL. */
-  reason: null as string | null,
+  /** The reason that the user has confirmed for a logged request, with the URL fragment for which it holds. */
+  reason: null as { readonly text: string; readonly hash: string } | null,
   /** The action in progress. */
   busy: null as string | null,
   /** The last action that failed, with its message. */

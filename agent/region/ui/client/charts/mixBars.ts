@@ -1,5 +1,6 @@
 /** Compares each fuel's share with its target. It is a table, so it needs no text alternative. */
 import { type Child, h } from "../../../../page/client/dom.ts";
+import { quiet } from "../../../../page/client/formControls.ts";
 import type { FuelShare } from "../../../reports/reportsApi.ts";
 import { section } from "../components.ts";
 import { WHOLE_PERMILLE } from "../coverage.ts";
@@ -7,7 +8,8 @@ import { ENERGY, share } from "../measures.ts";
 import { t } from "../messages.ts";
 import { csvRowsOf, measureColumn, type TableColumn, table, textColumn } from "../table.ts";
 
-export function mixBars(mix: readonly FuelShare[]): Child {
+/** Renders the table. `dates` names the period in the name of the CSV file. */
+export function mixBars(mix: readonly FuelShare[], dates: string): Child {
   const most = Math.max(1, ...mix.flatMap(({ permille, targetPermille }) => [permille, targetPermille ?? 0]));
   const columns: readonly TableColumn<FuelShare>[] = [
     textColumn(
@@ -23,10 +25,11 @@ export function mixBars(mix: readonly FuelShare[]): Child {
   const key = h("p", { class: "quiet" }, h("span", { class: "key target" }, t.energy.target));
   const hasTarget = mix.some(({ targetPermille }) => targetPermille !== null);
   return section(
-    "mix",
+    `mix-${dates}`,
     title,
     async () => csvRowsOf(columns, mix),
-    table(title, columns, mix),
+    quiet(t.energy.mixNote),
+    h("div", { id: "mix" }, table(title, columns, mix)),
     hasTarget && key,
   );
 }

@@ -8,7 +8,7 @@ import { t } from "../messages.ts";
 import { nowMs } from "../session.ts";
 import { change, state } from "../state.ts";
 import { type TableColumn, table } from "../table.ts";
-import { isoText, spanText } from "../times.ts";
+import { dateAt, isoText, spanText } from "../times.ts";
 import { isPartial, plot } from "./plot.ts";
 import type { Column, Series, TimeChart } from "./series.ts";
 
@@ -36,13 +36,18 @@ export function timeChart(chart: TimeChart, ...notes: readonly Child[]): Child {
       "div",
       { class: "section-head" },
       h("h2", {}, title),
-      csvButton(id, title, chart.download ?? (async () => csvRows(chart))),
+      csvButton(`${id}-${datesOf(columns)}`, title, chart.download ?? (async () => csvRows(chart))),
     ),
     notes,
     plot(chart, nowMs(), chosen, controls),
     legend(chart, chosen),
     valuesTable(chart),
   );
+}
+
+/** Names the period in a file's name as the service does, by the dates of its start and its end. */
+export function datesOf(columns: readonly Column[]): string {
+  return `${dateAt(columns[0]?.fromMs ?? 0)}-${dateAt(columns.at(-1)?.toMs ?? 0)}`;
 }
 
 function legend(chart: TimeChart, chosen: number): Child {

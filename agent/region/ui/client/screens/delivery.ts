@@ -8,7 +8,7 @@ import { timeChart } from "../charts/timeChart.ts";
 import { backLink, empty, head, section, tiles } from "../components.ts";
 import { SEPARATOR } from "../download.ts";
 import { pageQuery, pager } from "../lists.ts";
-import { count, ENERGY, share } from "../measures.ts";
+import { count, ENERGY, share, UNKNOWN } from "../measures.ts";
 import { t } from "../messages.ts";
 import { whenLoaded } from "../queries.ts";
 import { withQuery } from "../route.ts";
@@ -65,7 +65,7 @@ function summary({ sum, deployment }: DeliveryReport): Child {
     },
     result(t.requests.promised, sumOf([sum], "promisedWh")),
     result(t.requests.delivered, sumOf([sum], "deliveredWh")),
-    { name: t.requests.rewards, value: amount(sum.rewardsMicro) },
+    { name: t.requests.rewards, value: rewardsText(sum) },
     {
       name: t.coverage,
       value: share(sum.provenWh, sum.askedWh),
@@ -100,12 +100,16 @@ function chart({ series: points, deployment: { terms } }: DeliveryReport): Child
   );
 }
 
+function rewardsText({ provenWh, rewardsMicro }: DeliveryFigures): string {
+  return provenWh === 0 ? UNKNOWN : amount(rewardsMicro);
+}
+
 function figureColumns(): readonly TableColumn<DeliveryFigures>[] {
   return [
     measureColumn(t.requests.asked, ENERGY, ({ askedWh }) => askedWh),
     measureColumn(t.requests.promised, ENERGY, (row) => sumOf([row], "promisedWh")),
     measureColumn(t.requests.delivered, ENERGY, (row) => sumOf([row], "deliveredWh")),
-    moneyColumn(t.requests.rewards, ({ rewardsMicro }) => rewardsMicro),
+    { ...moneyColumn<DeliveryFigures>(t.requests.rewards, (row) => row.rewardsMicro), cell: rewardsText },
     { heading: t.coverage, cell: ({ provenWh, askedWh }) => share(provenWh, askedWh) },
   ];
 }

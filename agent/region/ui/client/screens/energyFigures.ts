@@ -5,7 +5,7 @@ import { quiet } from "../../../../page/client/formControls.ts";
 import type { CoveredFigures, DayFigures, Figures, TradePrices } from "../../../reports/reportsApi.ts";
 import { mixBars } from "../charts/mixBars.ts";
 import type { Column, Series } from "../charts/series.ts";
-import { timeChart } from "../charts/timeChart.ts";
+import { datesOf, timeChart } from "../charts/timeChart.ts";
 import { empty, tiles } from "../components.ts";
 import { coverageTile, coveredShare } from "../coverage.ts";
 import { count, ENERGY, MASS, PRICE, share } from "../measures.ts";
@@ -28,7 +28,7 @@ export function energyFigures({ total, days }: Report): Child {
   }));
   return [
     summary(figures, total),
-    h("div", { class: "pair" }, mixBars(figures.mix), mixChart(figures, days, columns)),
+    h("div", { class: "pair" }, mixBars(figures.mix, datesOf(columns)), mixChart(figures, days, columns)),
     h(
       "div",
       { class: "trio-charts" },
@@ -111,8 +111,10 @@ function priceChart({ prices }: Figures, days: readonly DayFigures[], columns: r
 
 function priceNote(prices: TradePrices | null): string {
   if (prices === null) return t.energy.noTrades;
-  if (prices.aboveCapWh > 0) return t.energy.aboveCap(ENERGY.text(prices.aboveCapWh));
-  if (prices.belowFloorWh > 0) return t.energy.belowFloor(ENERGY.text(prices.belowFloorWh));
+  const breaches = (["aboveCap", "belowFloor"] as const)
+    .filter((name) => prices[`${name}Wh`] > 0)
+    .map((name) => t.energy[name](ENERGY.text(prices[`${name}Wh`])));
+  if (breaches.length > 0) return breaches.join(" ");
   return prices.atCapWh > 0 ? t.energy.atCap(ENERGY.text(prices.atCapWh)) : t.energy.belowCap;
 }
 

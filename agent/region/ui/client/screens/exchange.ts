@@ -36,10 +36,11 @@ export function exchangeScreen(view: SessionView, item: string): Child {
         area,
       ),
     ),
-    whenLoaded<MonthList>({ part: "months", path: months }, (list) => {
-      const usual = list.months.find(({ state }) => state === "closed") ?? list.months[0];
-      if (usual === undefined) return empty(t.exchange.none);
-      const month = parameter("month") || usual.month;
+    // Each area has its own part. The previous area's months would otherwise choose a statement, which is logged.
+    whenLoaded<MonthList>({ part: `months-${area}`, path: months }, (list) => {
+      const [newest] = list.months;
+      if (newest === undefined) return empty(t.exchange.none);
+      const month = parameter("month") || newest.month;
       const options = list.months.map(
         (one) => [one.month, `${monthText(one.month)} (${t.exchange.states[one.state]})`] as const,
       );

@@ -3,7 +3,7 @@ import { type Child, h } from "../../../../page/client/dom.ts";
 import { quiet } from "../../../../page/client/formControls.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type { MeasuredError, QuarterHourLoad, SupplierReport } from "../../../reports/reportsApi.ts";
-import type { Series } from "../charts/series.ts";
+import type { Column, Series } from "../charts/series.ts";
 import { timeChart } from "../charts/timeChart.ts";
 import { empty, head, section, type Tile, tiles } from "../components.ts";
 import { areaFilter, chosenPeriod, type PeriodChoice, periodControls, toolbar } from "../controls.ts";
@@ -35,15 +35,16 @@ export function loadScreen({ areas }: SessionView): Child {
     head(t.load.title, h("a", { class: "button", href: linkTo("requests") }, t.requests.deficits)),
     toolbar(areaFilter(areas), periodControls(PERIODS)),
     whenLoaded<SupplierReport>(source, (report) => [
-      summary(report.quarterHours),
-      chart(report.quarterHours, download),
+      summary(report),
+      chart(report, download),
       forecastErrors(report),
       reportNotes(report),
     ]),
   ];
 }
 
-function summary(quarters: readonly QuarterHourLoad[]): Child {
+function summary(report: SupplierReport): Child {
+  const quarters = report.quarterHours;
   const known = quarters.filter(({ residualLoad }) => residualLoad.estimatedWh !== null);
   const total = (flow: Flow): Tile => ({
     name: t.load[flow],
@@ -53,7 +54,7 @@ function summary(quarters: readonly QuarterHourLoad[]): Child {
     note: t.load.inQuarters(count(known.length)),
   });
   const ahead = quarters.filter(({ start }) => start > (known.at(-1)?.start ?? ""));
-  const shares = quarters.flatMap(({ coverage }) => coveredShare(coverage) ?? []);
+  const shares = columnsOf(report).flatMap(({ coverage }) => coverage ?? []);
   const last = known.at(-1)?.coverage;
   return tiles(
     total("residualLoad"),
@@ -88,12 +89,17 @@ function peak(
   );
 }
 
-function chart(quarters: readonly QuarterHourLoad[], download: string): Child {
-  const columns = quarters.map(({ start, coverage }) => ({
-    fromMs: Date.parse(start),
-    toMs: Date.parse(start) + QUARTER_HOUR_MS,
-    coverage: coveredShare(coverage),
-  }));
+/** Returns a column for each quarter hour. One that has not ended has no coverage, because no data is missing yet. */
+function columnsOf({ quarterHours, madeAt }: SupplierReport): readonly Column[] {
+  return quarterHours.map(({ start, coverage }) => {
+    const fromMs = Date.parse(start);
+    const toMs = fromMs + QUARTER_HOUR_MS;
+    return { fromMs, toMs, coverage: toMs > Date.parse(madeAt) ? null : coveredShare(coverage) };
+  });
+}
+
+function chart(report: SupplierReport, download: string): Child {
+  const [quarters, columns] = [report.quarterHours, columnsOf(report)];
   const values = (flow: Flow, kind: "estimatedWh" | "forecastWh") =>
     quarters.map((one) => watts(one[flow][kind]));
   const forecast = { shape: "line", isDashed: true } as const;

@@ -11,12 +11,13 @@ import { downloadButton, SEPARATOR } from "../download.ts";
 import { count, ENERGY, PRICE, share, UNKNOWN } from "../measures.ts";
 import { t } from "../messages.ts";
 import { whenLoaded } from "../queries.ts";
+import { parameter } from "../route.ts";
 import { csvRowsOf, measureColumn, moneyColumn, type TableColumn, table, textColumn } from "../table.ts";
 import { monthText, time } from "../times.ts";
 
 export function streetStatementScreen(path: string, role: Role): Child {
   return [
-    backLink("exchange"),
+    backLink("exchange", { month: parameter("month") }),
     head(t.exchange.statement),
     whenLoaded<StreetStatement>({ part: "street", path, isLogged: () => true }, (statement) => {
       const line = ownLine(statement);
@@ -41,7 +42,7 @@ export function streetStatementScreen(path: string, role: Role): Child {
             t.exchange.recompute,
             null,
             quiet(t.exchange.recomputeLead),
-            h("code", {}, "edso street exchange FILE"),
+            h("code", {}, "edso street check-exchange FILE"),
             downloadButton("file", t.exchange.file, `${path}/file`),
           ),
       ];

@@ -55,7 +55,8 @@ export function streetChoiceScreen({ areas }: SessionView): Child {
 /** Asks for a reason first, also for another period, so that opening a link never causes an entry in the log. */
 export function streetReportScreen(street: string): Child {
   const { first: from, after: to } = chosenPeriod(ENERGY_PERIODS);
-  const { reason } = state;
+  // The page can be drawn after the URL has changed, but before `hashchange` has cleared the reason.
+  const reason = state.reason?.hash === location.hash ? state.reason.text : null;
   const read = () =>
     ask<OneStreetReport>("reports/street", "POST", {
       street,
@@ -95,7 +96,7 @@ function reasonForm(): Child {
   const submit = () =>
     typed.trim().length < REASON_CHARACTERS.least
       ? change({ fault: { action: "reason", text: t.inquiry.tooShort(REASON_CHARACTERS.least) } })
-      : change({ reason: typed.trim() });
+      : change({ reason: { text: typed.trim(), hash: location.hash } });
   return form(
     submit,
     notice(t.inquiry.logged),

@@ -4,7 +4,7 @@ import type { enReports } from "./enReports.ts";
 // biome-ignore format: one text per line
 export const deReports: typeof enReports = {
   coverage: "Abdeckung",
-  streetsOf: (some, all) => `${some} von ${all} Gemeinschaften`,
+  streetsOf: (some, all) => `${some} von ${all} ${all === "1" ? "Gemeinschaft" : "Gemeinschaften"}`,
   withholding: (count) => `${count} zurückgehalten`,
   noTotals: "Für diesen Zeitraum hat keine Gemeinschaft Summen nachgewiesen.",
   pendingDays: (count) => `Die Summen von ${count === 1 ? "einem früheren Tag" : `${count} früheren Tagen`} werden neu berechnet und enthalten die neuesten Daten noch nicht.`,
@@ -25,6 +25,7 @@ export const deReports: typeof enReports = {
     co2: "CO₂",
     intensity: (grams) => `${grams} g pro kWh`,
     mixTitle: "Energiemix und Ziel",
+    mixNote: "Der Mix umfasst, was Haushalte verkauft oder eingespeist haben und was der Versorger geliefert hat.",
     mixByDay: "Energiemix nach Tag",
     fuel: "Energieträger",
     amount: "Energie",
@@ -42,7 +43,7 @@ export const deReports: typeof enReports = {
     noOrders: "Es gab keine Anweisung zur Abregelung.",
     complied: (share) => `${share} der Anweisungen wurden befolgt.`,
     co2Title: "CO₂-Emissionen",
-    allRated: "Es gelten die Faktoren der Regulierungsstelle.",
+    allRated: "Es gelten die Faktoren der jeweiligen Gemeinschaft.",
     unrated: (energy) => `Für ${energy} fehlt ein Emissionsfaktor.`,
   },
   inquiry: {

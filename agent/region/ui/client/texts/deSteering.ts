@@ -65,7 +65,7 @@ export const deSteering: typeof enSteering = {
     signed: "Signiert",
     number: "Nummer",
     startsAt: "Beginn",
-    cancel: "Dieser Befehl zieht die Vorgabe für die Gemeinschaften zurück, die sie noch nicht abgeholt haben.",
+    cancel: "Mit diesem Befehl zieht der GridAdmin oder die signierende Stelle die Vorgabe für die Gemeinschaften zurück, die sie noch nicht abgeholt haben.",
   },
   requests: {
     title: "Defizite und Einspeisung",

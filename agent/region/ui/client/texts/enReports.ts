@@ -3,7 +3,7 @@
 // biome-ignore format: one text per line
 export const enReports = {
   coverage: "Coverage",
-  streetsOf: (some: string, all: string) => `${some} of ${all} streets`,
+  streetsOf: (some: string, all: string) => `${some} of ${all} ${all === "1" ? "street" : "streets"}`,
   withholding: (count: number) => `${count} withheld`,
   noTotals: "No street has proven totals for this period.",
   pendingDays: (count: number) => `The sums of ${count === 1 ? "one earlier day" : `${count} earlier days`} are being recomputed, and lack the newest uploads.`,
@@ -24,6 +24,7 @@ export const enReports = {
     co2: "CO₂",
     intensity: (grams: string) => `${grams} g per kWh`,
     mixTitle: "Energy mix against target",
+    mixNote: "The mix counts what homes sold or fed in, and what the supplier delivered.",
     mixByDay: "Energy mix by day",
     fuel: "Fuel",
     amount: "Energy",

@@ -41,7 +41,7 @@ export const enSteering = {
     signed: "Signed",
     number: "Number",
     startsAt: "Start",
-    cancel: "This command cancels the deployment for the streets that have not fetched it.",
+    cancel: "With this command, the GridAdmin or the party that signed the deployment cancels it for the streets that have not fetched it.",
   },
   requests: {
     title: "Deficits and feed-in",
