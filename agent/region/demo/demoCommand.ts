@@ -18,7 +18,7 @@ import { openPglite } from "../database/pglite.ts";
 import { addLogin } from "../logins/logins.ts";
 import { type Region, ROLES, type Role } from "../region.ts";
 import { dayAt } from "../reports/days.ts";
-import { startService } from "../service/startService.ts";
+import { type Service, startService } from "../service/startService.ts";
 import { createRegion } from "../service/storedSettings.ts";
 import { firstDayOf, LEAST_DAYS, playHistory } from "./demoHistory.ts";
 import { DemoRegion, demoLogin } from "./demoRegion.ts";
@@ -41,6 +41,13 @@ type Flags = {
   readonly json?: boolean;
 };
 type DemoOptions = { readonly port: number; readonly days: number | null; readonly aheadMs: number };
+type DemoRun = Pick<DemoOptions, "days"> & {
+  readonly service: Service;
+  readonly directory: string;
+  readonly signal: AbortSignal;
+  /** Holds the service's clock at a time. Null lets it run again. */
+  readonly setClock: (nowMs: number | null) => void;
+};
 
 /** How to reach the running demo. The directory has each role's keys in `ROLE/` and its token in `ROLE.token`. */
 type Access = {
@@ -65,62 +72,62 @@ export function demoCommand(dependencies: RegionDependencies): Command {
     )
     .option("--no-live", "print the summary and exit")
     .option("--json", "print the summary as JSON")
-    .action(async (flags: Flags) => {
-      const options = optionsOf(flags, dependencies.now());
-      const isCutShort = await untilInterrupted(dependencies.terminal, async (signal) => {
-        const directory = await mkdtemp(join(tmpdir(), "edso-region-demo-"));
-        try {
-          await runDemo(flags, options, { ...dependencies, directory, signal });
-          return false;
-        } catch (error) {
-          if (error !== signal.reason) throw error;
-          return true;
-        } finally {
-          await rm(directory, { recursive: true, force: true });
-        }
-      });
-      if (isCutShort && !flags.live) dependencies.terminal.exitNow(EXIT_INTERRUPTED);
-    });
+    .action((flags: Flags) => serveDemo(flags, dependencies));
 }
 
-async function runDemo(
-  flags: Flags,
-  { port, days, aheadMs }: DemoOptions,
-  dependencies: RegionDependencies & { readonly directory: string; readonly signal: AbortSignal },
-): Promise<void> {
-  const { terminal, directory, signal } = dependencies;
+async function serveDemo(flags: Flags, dependencies: RegionDependencies): Promise<void> {
+  const { terminal } = dependencies;
+  const { port, days, aheadMs } = optionsOf(flags, dependencies.now());
   let playedMs: number | null = null;
   const now = () => playedMs ?? dependencies.now() + aheadMs;
+  const setClock = (nowMs: number | null) => {
+    playedMs = nowMs;
+  };
   const log = openLogger({ level: "error", write: (line) => terminal.error(line) });
   // The service listens before it opens the database, so a taken port is reported at once.
   const openDatabase = () => {
     if (flags.json !== true) terminal.error("Simulating the streets' history. This takes about a minute.\n");
     return emptyDatabase();
   };
+  // PGlite blocks the process for seconds while it starts. Without a listener, Ctrl-C still ends the process at once.
   const service = await startService({ openDatabase, log, now, address: { host: "127.0.0.1", port } });
-  try {
-    const region = service.region();
-    const parties = await byRole(async (role) =>
-      randomNonceSigner((await createKeys(join(directory, role))).ledger),
-    );
-    const demo = new DemoRegion(region, parties, signal);
-    const period = { firstDay: firstDayOf(dayAt(region, now()), days), nowMs: now() };
-    const setClock = (nowMs: number) => {
-      playedMs = nowMs;
-    };
-    const showProgress = (share: number) => terminal.statusLine?.show(`${Math.floor(share * 100)} %`);
-    await playHistory({ region, demo, parties, setClock }, period, signal, showProgress).finally(() =>
-      terminal.statusLine?.clear(),
-    );
-    playedMs = null;
-    const access = flags.live
-      ? { url: service.url, directory, tokens: await byRole((role) => tokenOf(region, role, directory)) }
-      : null;
-    print(flags, dependencies, { ...(await summaryOf(region, period.firstDay)), access }, demoText);
-    if (flags.live) await keepUploading(demo, signal);
-  } finally {
-    await service.stop();
-  }
+  const isCutShort = await untilInterrupted(terminal, async (signal) => {
+    const directory = await mkdtemp(join(tmpdir(), "edso-region-demo-"));
+    try {
+      await runStreets(flags, dependencies, { service, days, directory, signal, setClock });
+      return false;
+    } catch (error) {
+      if (error !== signal.reason) throw error;
+      return true;
+    } finally {
+      await rm(directory, { recursive: true, force: true });
+    }
+  }).finally(() => service.stop());
+  if (isCutShort && !flags.live) terminal.exitNow(EXIT_INTERRUPTED);
+}
+
+async function runStreets(
+  flags: Flags,
+  dependencies: RegionDependencies,
+  { service, days, directory, signal, setClock }: DemoRun,
+): Promise<void> {
+  const { statusLine } = dependencies.terminal;
+  const region = service.region();
+  const parties = await byRole(async (role) =>
+    randomNonceSigner((await createKeys(join(directory, role))).ledger),
+  );
+  const demo = new DemoRegion(region, parties, signal);
+  const nowMs = region.now();
+  const period = { firstDay: firstDayOf(dayAt(region, nowMs), days), nowMs };
+  const showProgress = (share: number) => statusLine?.show(`${Math.floor(share * 100)} %`);
+  await playHistory({ region, demo, parties, setClock }, period, signal, showProgress);
+  setClock(null);
+  statusLine?.clear();
+  const access = flags.live
+    ? { url: service.url, directory, tokens: await byRole((role) => tokenOf(region, role, directory)) }
+    : null;
+  print(flags, dependencies, { ...(await summaryOf(region, period.firstDay)), access }, demoText);
+  if (flags.live) await keepUploading(demo, signal);
 }
 
 async function emptyDatabase(): Promise<Database> {
