@@ -35,6 +35,8 @@ export const de: Texts = {
       REGION_LOGIN_LOCKED: "Von Ihrer Adresse kamen zu viele ungültige Tokens. Versuchen Sie es in einer Minute erneut.",
       REGION_AREA_FORBIDDEN: "Ihr Zugang gilt nicht für dieses Gebiet. Wählen Sie eines Ihrer Gebiete.",
       REGION_ROLE_FORBIDDEN: "Ihre Rolle darf das nicht einsehen.",
+      REGION_AREA_UNKNOWN: "In diesem Gebiet liegt keine Gemeinschaft. Wählen Sie ein anderes Gebiet.",
+      DEPLOYMENT_UNKNOWN: "Diese Vorgabe gibt es in der Region nicht.",
       REGION_STREET_UNKNOWN: "Diese Gemeinschaft gibt es in der Region nicht.",
     },
   },

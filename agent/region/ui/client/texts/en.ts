@@ -34,6 +34,8 @@ export const en = {
       REGION_LOGIN_LOCKED: "Too many invalid tokens came from your address. Wait a minute, then try again.",
       REGION_AREA_FORBIDDEN: "Your login may not see this area. Choose one of your own areas.",
       REGION_ROLE_FORBIDDEN: "Your role may not see this.",
+      REGION_AREA_UNKNOWN: "No street is in this area. Choose another area.",
+      DEPLOYMENT_UNKNOWN: "The region has no such deployment.",
       REGION_STREET_UNKNOWN: "The region has no such street.",
     } as Readonly<Record<string, string>>,
   },
