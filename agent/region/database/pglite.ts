@@ -37,6 +37,20 @@ const realFsync: Extension = {
 };
 
 /**
+ * Fails every statement after PostgreSQL has panicked, as it does when a checkpoint finds the disk full. PGlite would
+ * otherwise loop for ever on the next statement, and block the whole process.
+ */
+const stopAfterPanic: Extension = {
+  name: "panic",
+  setup: async (pglite, options) => {
+    const execProtocolRawSync = (): never => {
+      throw new Error("the embedded database has stopped after a fatal error");
+    };
+    return { emscriptenOpts: { ...options, onAbort: () => Object.assign(pglite, { execProtocolRawSync }) } };
+  },
+};
+
+/**
  * Opens the database in a directory, and creates it if necessary. The caller must ensure that no other process does.
  *
  * @param directory null for a database that exists only in memory
@@ -46,7 +60,7 @@ const realFsync: Extension = {
 export async function openPglite(directory: string | null, { isDurable = true } = {}): Promise<Database> {
   const parsers = { [TYPE_IDS.bigint]: parseBigint, [TYPE_IDS.date]: (text: string) => text };
   const durability = directory !== null &&
-    isDurable && { startParams: DURABLE_START, extensions: { realFsync } };
+    isDurable && { startParams: DURABLE_START, extensions: { realFsync, stopAfterPanic } };
   const pglite = await called(
     PGlite.create({ ...(directory !== null && { dataDir: directory }), ...durability, parsers }),
   );
