@@ -19,6 +19,7 @@ import {
 } from "../ledger/proofs/knownRosters.ts";
 import type { LedgerContext } from "../ledger/state/context.ts";
 import { type MemberId, memberIdOf } from "../membership/address.ts";
+import { epochAt } from "../membership/epoch.ts";
 import { policySignBytes } from "../membership/policy.ts";
 import { type Authority, keyAfter } from "../membership/successionStatement.ts";
 import { height } from "../units.ts";
@@ -44,9 +45,10 @@ export type AuthorityKeys = Readonly<Record<Authority, Uint8Array>>;
 
 /**
  * Follows the entries of the membership history, and returns the voters after each new one. It skips entries that
- * are already known or that a recovery has discarded.
+ * are already known or that a recovery has discarded. Each epoch has a history of its own, so those of an earlier
+ * epoch may be new.
  *
- * @param rosters the known voters; the last of them is enough
+ * @param rosters the known voters; the last of each epoch is enough
  */
 export function verifyRosterHistory(
   context: LedgerContext,
@@ -58,12 +60,20 @@ export function verifyRosterHistory(
     const read = readRosterHistoryEntry(entry);
     if (read.kind !== "accept") return read;
     const at = read.value.header.height;
-    if (at <= (rosters.at(-1)?.height ?? 0) || epochEndAt(context, at) !== null) continue;
-    const after = rosterAfterEntry(context, added.length > 0 ? added : rosters, entry);
+    const isOfEpoch = (known: KnownVoters) =>
+      epochAt(context.epochs, known.height) === epochAt(context.epochs, at);
+    const newest = rosters.findLast(isOfEpoch);
+    if (at <= (newest?.height ?? 0) || epochEndAt(context, at) !== null) continue;
+    const after = rosterAfterEntry(context, mergeRosters(newest ? [newest] : [], added.slice(-1)), entry);
     if (after.kind !== "accept") return after;
     added.push(after.value);
   }
   return accept(added);
+}
+
+/** Combines known voters with those that {@link verifyRosterHistory} has added. */
+export function mergeRosters(known: KnownRosters, added: KnownRosters): KnownRosters {
+  return [...known, ...added].sort((one, other) => one.height - other.height);
 }
 
 /**

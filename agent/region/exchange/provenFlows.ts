@@ -13,7 +13,7 @@ import { chainContext, type LedgerContext } from "../../core/ledger/state/contex
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import { MAX_GENESIS_FILE_BYTES, openGenesisFile } from "../../core/membership/genesisFile.ts";
 import { MAX_UPLOAD_BYTES, openUpload } from "../../core/region/upload.ts";
-import { verifyBlocks, verifyRosterHistory } from "../../core/region/verifyUpload.ts";
+import { mergeRosters, verifyBlocks, verifyRosterHistory } from "../../core/region/verifyUpload.ts";
 import type { Verify } from "../../core/signature.ts";
 import type { Verdict } from "../../core/verdict.ts";
 import { readInputFile } from "../../files/inputFile.ts";
@@ -84,7 +84,7 @@ export async function provenFlows(
       verifyRosterHistory(context, rosters, upload.rosterHistory),
       "has an invalid membership history",
     );
-    rosters = [...rosters, ...added];
+    rosters = mergeRosters(rosters, added);
     for (const { header, proof, hash } of accepted(
       path,
       verifyBlocks(context, rosters, upload),

@@ -9,7 +9,7 @@ import { validateCertificateOf } from "../../core/ledger/blocks/validateBlock.ts
 import { validateDecision } from "../../core/ledger/proofs/knownRosters.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import { MAX_UPLOAD_BLOCKS, type Upload } from "../../core/region/upload.ts";
-import { type ProvenBlock, verifyChain, verifyStatus } from "../../core/region/verifyUpload.ts";
+import { mergeRosters, type ProvenBlock, verifyChain, verifyStatus } from "../../core/region/verifyUpload.ts";
 import { accept, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import { markPolicyAdded } from "../reports/sums/changes.ts";
 import { noteOutcomes, waitingTransactions } from "../steering/streetHooks.ts";
@@ -93,7 +93,7 @@ async function verifyFinal(
     return validateCertificateOf(verifyContextOf(unchanged), { height, head: hash }, upload.certificate);
   const { context } = recovery ?? (await votersOf(region, queries, street));
   const stored = await rosterUpTo(queries, street.streetId, Math.min(rosterHeight, height - 1));
-  return validateDecision(context, [...stored, ...added], header, upload.certificate);
+  return validateDecision(context, mergeRosters(stored, added), header, upload.certificate);
 }
 
 /** Returns true if blocks continue the stored chain in height, but begin before its intervals end. */

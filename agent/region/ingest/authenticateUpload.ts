@@ -1,9 +1,15 @@
 /** Finds out whether a gateway of the street sent an upload. It only reads. */
 import type { KnownRosters } from "../../core/ledger/proofs/knownRosters.ts";
 import { type MemberId, memberIdOf } from "../../core/membership/address.ts";
+import { baseHeight } from "../../core/membership/epoch.ts";
 import { openGenesisFile } from "../../core/membership/genesisFile.ts";
 import type { OpenedUpload } from "../../core/region/upload.ts";
-import { type ChainFacts, verifyRosterHistory, verifySender } from "../../core/region/verifyUpload.ts";
+import {
+  type ChainFacts,
+  mergeRosters,
+  verifyRosterHistory,
+  verifySender,
+} from "../../core/region/verifyUpload.ts";
 import { accept, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import type { Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
@@ -43,12 +49,17 @@ export async function authenticateUpload(
   if (recovered.kind !== "accept") return recovered;
   const recovery = recovered.value;
   const { context } = recovery ?? voters;
-  const stored = recovery ? await rosterUpTo(queries, street.streetId, recovery.keptHeight) : voters.rosters;
+  const stored = await newestOfEachEpoch(
+    queries,
+    street,
+    context,
+    recovery?.keptHeight ?? newest.rosterHeight,
+  );
   const added = verifyRosterHistory(context, stored, upload.rosterHistory);
   if (added.kind !== "accept") return added;
-  const sender = verifySender(context, [...stored, ...added.value], upload.senderKey);
+  const sender = verifySender(context, mergeRosters(stored, added.value), upload.senderKey);
   if (sender.kind !== "accept") return sender;
-  const rosterHeight = stored[0]?.height ?? 0;
+  const rosterHeight = stored.at(-1)?.height ?? 0;
   return accept({
     sender: sender.value,
     recovery,
@@ -67,6 +78,25 @@ export function refusalForStranger(refusal: Refusal): Refusal {
   return refusal.code === "TRAIL_GAP"
     ? reject("UPLOAD_UNKNOWN_SENDER", "entries of the membership history are missing")
     : refusal;
+}
+
+/** Returns the newest stored roster at the end of each epoch, but none above a height. */
+async function newestOfEachEpoch(
+  queries: Queries,
+  { streetId }: StoredStreet,
+  { epochs }: ChainFacts,
+  upTo: number,
+): Promise<KnownRosters> {
+  const ends = [
+    ...epochs
+      .slice(1)
+      .map(baseHeight)
+      .filter((end) => end < upTo),
+    upTo,
+  ];
+  const rosters: KnownRosters[] = [];
+  for (const end of ends) rosters.push(await rosterUpTo(queries, streetId, end));
+  return rosters.flat();
 }
 
 async function verifiedRecovery(

@@ -8,6 +8,7 @@ import type { LogFields } from "../../ports/logger.ts";
 import { type Region, streetIdOf, streetIdText } from "../region.ts";
 import { hasGateway, newestVotersOf } from "../streets/newestVoters.ts";
 import { lockStreet, type StoredStreet, wantedOf } from "../streets/storedStreet.ts";
+import { rosterUpTo } from "../streets/storedVoters.ts";
 import { type Applied, applyUpload } from "./applyUpload.ts";
 import { authenticateUpload, type Membership, refusalForStranger } from "./authenticateUpload.ts";
 import { createPartitions, mayLackPartition, retainedRange, type TimeRange } from "./partitions.ts";
@@ -65,9 +66,15 @@ async function receive(ingestion: Ingestion, upload: OpenedUpload): Promise<Rece
   const street = await lockStreet(queries, streetIdOf(upload.chainId));
   if (street?.chainId !== upload.chainId) return refused(reject("UPLOAD_UNKNOWN_STREET", upload.chainId));
   const voters = await newestVotersOf(region, queries, street);
-  const invalid = (refusal: Refusal): Receipt => {
+  const invalid = async (refusal: Refusal): Promise<Receipt> => {
     ingestion.warn("region.upload.refused", { code: refusal.code });
-    return refused(refusal, wantedOf(street, street.height + 1, voters.rosterHeight));
+    // The region may lack the history of the blocks' epoch although it has a later one. The sender then repeats it.
+    const [roster] = await rosterUpTo(
+      queries,
+      street.streetId,
+      upload.blocks.at(-1)?.header.height ?? voters.rosterHeight,
+    );
+    return refused(refusal, wantedOf(street, street.height + 1, roster?.height ?? 0));
   };
   const member = await authenticateUpload(ingestion, street, voters, upload);
   if (member.kind !== "accept") {
@@ -83,7 +90,7 @@ async function receive(ingestion: Ingestion, upload: OpenedUpload): Promise<Rece
 function receiptOf(before: StoredStreet, { rosterHeight, added }: Membership, applied: Applied): Receipt {
   const { street, refusal, next, transactions } = applied;
   if (refusal !== null) return refused(refusal, wantedOf(street, next, rosterHeight));
-  const wanted = wantedOf(street, next, added.at(-1)?.height ?? rosterHeight);
+  const wanted = wantedOf(street, next, Math.max(added.at(-1)?.height ?? 0, rosterHeight));
   const isNew = street.head !== before.head || street.revision !== before.revision;
   return { refusal, wanted, transactions, result: isNew ? "stored" : "known" };
 }

@@ -72,6 +72,7 @@ export function realBlockTests(test: RegionTest): void {
     changesVoters,
   );
   test("a recovery replaces the rows above its base, unless a retired key has signed it", recovers);
+  test("the history of an earlier epoch is asked for and taken after that of a later one", takesEarlierEpoch);
   test("the stored streets and the site of the releases are taken", async (region) => {
     for (const [archive, data] of Object.entries(ARCHIVES))
       await withTemporaryDirectory((directory) => {
@@ -218,6 +219,53 @@ async function recovers(region: TestRegion) {
   assert.is((await send(region, chain, "dep1")).result, "RECOVERED_OTHERWISE");
   assert.is((await send(region, chain, "dep5")).result, "UPLOAD_UNKNOWN_SENDER");
   assert.equal(await storedRows(region.database, STREET), expectedRows([...kept, ...totalsOf(next)]));
+}
+
+/** A gateway that began from a snapshot after a recovery has only the history of the new epoch. */
+async function takesEarlierEpoch(region: TestRegion) {
+  const chain = await begin(region);
+  const member = memberNamed(chain.context, "dep1").id;
+  const revoked = decide(chain, 1, { kind: "roster", change: { kind: "revoke", member } });
+  for (const _ of [1, 2, 3]) chain.settle([{}]);
+  const early = { blocks: totalsOf(chain), certificate: chain.headCertificate ?? new Uint8Array() };
+  chain.settle([{}]);
+  const base = chain.state;
+  const head = {
+    height: base.height,
+    hash: base.head,
+    stateRoot: totalsOf(chain)[4]?.header.stateRoot ?? base.head,
+  };
+  const recovery = {
+    epoch: 1,
+    previous: STREET.chainId,
+    head,
+    prepared: null,
+    reporters: [],
+    lost: [],
+    roster: base.roster,
+    isProven: false,
+  };
+  const file = { genesis: GENESIS, adopted: null, recoveries: [signRecovery(recovery)] };
+  const next = new ChainBuilder(chainContext(file, verify));
+  next.state = base;
+  next.settle([{}]);
+  const change = { kind: "admit", enrolment: testEnrolment("dep6"), isVoter: false } as const;
+  const { block, certificate } = next.append(
+    next.assembleOf([[]], 0, [byAdmin(next.context, 2, { kind: "roster", change })]),
+  );
+  const admitted = [rosterHistoryEntry(block, certificate, next.state)].filter((entry) => entry !== null);
+  const answerTo = async (changes: Partial<Upload>) => {
+    const { refusal, wanted } = await send(region, next, "dep6", changes);
+    return [refusal === null, wanted?.next, wanted?.rosterHeight];
+  };
+  assert.equal(await answerTo({ genesis: encodeGenesisFile(file), blocks: [], rosterHistory: admitted }), [
+    true,
+    1,
+    7,
+  ]);
+  assert.equal(await answerTo(early), [false, 1, 0]);
+  for (const _ of ["new", "known"])
+    assert.equal(await answerTo({ ...early, rosterHistory: [...revoked, ...admitted] }), [true, 5, 7]);
 }
 
 /** Replays a data directory, and gives the region its blocks as an upload whose signature is verified already. */
