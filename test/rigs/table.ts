@@ -47,6 +47,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("--streets 12 --members 5 --days 2 --seconds 1"),
   },
   {
+    name: "region-pictures",
+    description: "takes the screenshots of the three parties' views from the regional demo",
+    module: "rigs/regionPictures/run.ts",
+    needs: ["chromium", "pngquant"],
+    short: { kind: "load" },
+  },
+  {
     name: "uploads",
     description: "has real gateways upload to a regional service, and compares its rows with their reports",
     module: "rigs/uploads/run.ts",

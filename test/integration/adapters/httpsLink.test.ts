@@ -10,8 +10,8 @@ import { connectionFailure, httpsLink } from "../../../agent/adapters/region/htt
 import { regionSchema } from "../../../agent/config/settings/regionSchema.ts";
 import { encodeUploadAnswer } from "../../../agent/core/region/uploadAnswer.ts";
 import type { PostResult } from "../../../agent/ports/region.ts";
-import { createCertificate } from "../../rigs/uploads/processes.ts";
 import { hasPrograms } from "../../support/hasPrograms.ts";
+import { createCertificate } from "../../support/region/serviceProcess.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const ANSWER = { refusal: { code: "UPLOAD_TOO_FREQUENT", detail: "" }, wanted: null, transactions: [] };

@@ -1,12 +1,11 @@
 /** Runs the built program as a long-lived process, and a regional service over HTTPS on PostgreSQL. */
-import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { edso, PROGRAM } from "../../support/demoProcess.ts";
 import { PostgresCluster } from "../../support/region/postgresCluster.ts";
+import { ServiceProcess } from "../../support/region/serviceProcess.ts";
 import { UNTIMED_LIMIT_MS } from "../rig.ts";
 
 const POLL_MS = 250;
@@ -45,43 +44,25 @@ export class LoggingProcess {
 }
 
 /** A running `edso region serve`. */
-export type RegionalService = {
-  readonly databaseUrl: string;
-  /** The settings with which a gateway uploads to it, as environment variables. */
-  readonly settings: { readonly EDSO_REGION_URL: string; readonly EDSO_REGION_CA_FILE: string };
-  /** Returns the options with which a command calls it in a role. */
-  as(role: "grid-admin" | "regulator"): readonly string[];
-};
+export type RegionalService = Pick<ServiceProcess, "settings" | "as"> & { readonly databaseUrl: string };
 
 /** Creates a region in `directory`, and serves it while `use` runs. */
 export async function withRegionalService<Result>(
   directory: string,
   use: (service: RegionalService) => Promise<Result>,
 ): Promise<Result> {
-  const at = (name: string) => join(directory, name);
   const cluster = await new PostgresCluster().start();
-  let serving: LoggingProcess | undefined;
+  const service = new ServiceProcess(directory);
   try {
-    await writeFile(at("url.txt"), cluster.url);
-    const data = ["--data", at("region")];
-    const region = "region init --name Valley --time-zone UTC --currency EUR".split(" ");
-    await command(...region, ...data, "--database-url-file", at("url.txt"));
-    for (const role of ["grid-admin", "regulator"]) {
-      const token = await command("region", "login", "add", role, "--role", role, "--all-areas", ...data);
-      await writeFile(at(`${role}.token`), token, { mode: 0o600 });
-    }
-    createCertificate(at("cert.pem"), at("key.pem"));
-    const tls = ["--tls-cert", at("cert.pem"), "--tls-key", at("key.pem")];
-    serving = new LoggingProcess(["region", "serve", ...data, "--listen", "127.0.0.1:0", ...tls]);
-    const url = String((await serving.logged("region.listening")).url);
-    await serving.logged("region.ready");
+    await service.create(cluster.url, { name: "Valley", timeZone: "UTC", currency: "EUR" });
+    await service.start();
     return await use({
       databaseUrl: cluster.url,
-      settings: { EDSO_REGION_URL: url, EDSO_REGION_CA_FILE: at("cert.pem") },
-      as: (role) => ["--url", url, "--ca-file", at("cert.pem"), "--token-file", at(`${role}.token`)],
+      settings: service.settings,
+      as: (role) => service.as(role),
     });
   } finally {
-    await serving?.stop();
+    await service.stop();
     await cluster.remove();
   }
 }
@@ -104,11 +85,4 @@ export async function eventually<Found>(
     if (found) return found;
   }
   throw new Error(`waited in vain for ${what}`);
-}
-
-/** Creates a self-signed certificate for 127.0.0.1. */
-export function createCertificate(certificate: string, key: string): void {
-  const keys = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", key];
-  const name = ["-subj", "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1"];
-  execFileSync("openssl", ["req", "-x509", ...keys, ...name, "-out", certificate], { stdio: "pipe" });
 }
