@@ -17,7 +17,7 @@ export function deniedPermission(error: unknown): { readonly what: string; reado
     if ("code" in cause && (cause.code === "EACCES" || cause.code === "EPERM"))
       return {
         what: "permission denied",
-        next: "run the command as the user who owns that path; for the service, use `sudo -u edso edso …`",
+        next: "run the command as the user who owns that path; for a gateway's service, use `sudo -u edso edso …`",
       };
   }
   return null;
