@@ -5,7 +5,7 @@ import type { UploadAnswer, Wanted } from "../../core/region/uploadAnswer.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { LinkFailure, PostResult } from "../../ports/region.ts";
 import type { AnswerIntake } from "./answerIntake.ts";
-import type { BuiltUpload, UploadBuilder } from "./uploadBuilder.ts";
+import type { BuiltUpload, UploadBuilder, UploadOrder } from "./uploadBuilder.ts";
 
 /** The refusals that the genesis and the whole membership history may resolve. */
 const LACKS_MEMBERSHIP = /^(UPLOAD_UNKNOWN_SENDER|GENESIS_OUTDATED|TRAIL_(GAP|ORDER))$/;
@@ -35,7 +35,7 @@ export type ContactModules = {
 };
 
 /** What a contact is to achieve. */
-export type ContactPlan = {
+export type ContactPlan = Pick<UploadOrder, "knownPolicies"> & {
   /** The height of the block that the service should have by now. */
   readonly due: number;
   /** What the service is known to want. If null, the contact begins with a probe. */
@@ -74,7 +74,11 @@ export async function contact(modules: ContactModules, plan: ContactPlan): Promi
   let step: Step = { wanted: isUsable ? plan.wanted : null, hasBlocks: isUsable };
   let [wanted, hasUploaded, hasRepaired]: [Wanted | null, boolean, boolean] = [null, false, false];
   for (let requests = 0; requests < MAX_REQUESTS; requests++) {
-    const upload = await builder.build({ ...step, refused: intake.refused });
+    const upload = await builder.build({
+      ...step,
+      knownPolicies: plan.knownPolicies,
+      refused: intake.refused,
+    });
     const result = await post(upload.bytes);
     const answer = checked(result, builder);
     if ("code" in answer) return { wanted, hasUploaded, failure: answer };

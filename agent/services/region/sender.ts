@@ -157,7 +157,8 @@ export class Sender {
     // Only a DSO that uploaded the previous block knows what the service wants without a probe.
     const isInformed = this.#rank() === 0 && this.#failing === null && this.#wanted?.next === due;
     try {
-      return await contact(modules, { due, maySkip, wanted: isInformed ? this.#wanted : null });
+      const wanted = isInformed ? this.#wanted : null;
+      return await contact(modules, { due, maySkip, wanted, knownPolicies: this.#wanted?.policies });
     } catch (error) {
       if (!stopped.aborted) logger.error("region.upload-not-built", error);
       const says = `An upload cannot be built from the ledger (${isAgentError(error) ? error.code : "see the log"}).`;

@@ -69,6 +69,8 @@ export type UploadOrder = {
   /** What the service holds. If null, the upload has no membership history, no genesis and no blocks. */
   readonly wanted: Wanted | null;
   readonly hasBlocks: boolean;
+  /** The policies that the service had at the last contact. They are left out if `wanted` is null. */
+  readonly knownPolicies?: readonly number[] | undefined;
   /** The transactions from the service that this gateway has refused. */
   readonly refused: readonly TransactionOutcome[];
 };
@@ -122,7 +124,7 @@ export class UploadBuilder {
    *
    * @throws StoreError, SignerError, FileError; ServiceError `LEDGER_DAMAGED`
    */
-  async build({ wanted: held, hasBlocks, refused }: UploadOrder): Promise<BuiltUpload> {
+  async build({ wanted: held, hasBlocks, knownPolicies = [], refused }: UploadOrder): Promise<BuiltUpload> {
     const { context, ledger, signer, clock } = this.#modules;
     const [{ state }, { chainId, oldest }] = [ledger, this];
     this.#resumedAtMs = clock.monotonicMs();
@@ -136,7 +138,7 @@ export class UploadBuilder {
     const count = first === wanted?.next ? BLOCKS_PER_UPLOAD : 1;
     const last = hasBlocks && wanted ? Math.min(highest, first + count - 1) : 0;
     const { deployed, ...run } = await this.#run(first, last);
-    const heldPolicies = wanted?.policies ?? [];
+    const heldPolicies = wanted?.policies ?? knownPolicies;
     const status = streetStatusOf({ state, oldest, blocks: deployed, heldPolicies, refused });
     const body = encodeUploadBody({ chainId, ...membership, ...run, status });
     const bytes = encodeUpload(signer.publicKey, body, await signer.sign(uploadSignBytes(chainId, body)));

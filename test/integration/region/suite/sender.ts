@@ -9,7 +9,7 @@ import { encodeState, readState } from "../../../../agent/core/ledger/state/stat
 import { encodeGenesis } from "../../../../agent/core/membership/genesis.ts";
 import { openGenesisFile } from "../../../../agent/core/membership/genesisFile.ts";
 import { blockTotalsOf } from "../../../../agent/core/region/blockTotals.ts";
-import { publicGenesisFile } from "../../../../agent/core/region/upload.ts";
+import { openUpload, publicGenesisFile } from "../../../../agent/core/region/upload.ts";
 import { encodeUploadAnswer } from "../../../../agent/core/region/uploadAnswer.ts";
 import { height } from "../../../../agent/core/units.ts";
 import { reject } from "../../../../agent/core/verdict.ts";
@@ -32,6 +32,7 @@ import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { expectedRows, storedRows } from "../../../support/region/storedRows.ts";
 import type { TestRegion } from "../../../support/region/testRegion.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { signPolicy, testPolicy } from "../../../support/testPolicy.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -72,6 +73,7 @@ export function senderTests(test: RegionTest): void {
 
 async function outlasts(region: TestRegion) {
   const [pending, failed]: [Promise<unknown>[], Set<string>] = [[], new Set()];
+  const [informed, repeatedPolicies]: [Set<string>, number[]] = [new Set(), []];
   let isDown = false;
   const post = async (name: string, bytes: Uint8Array): Promise<PostResult> => {
     if (isDown) failed.add(name);
@@ -79,6 +81,9 @@ async function outlasts(region: TestRegion) {
     if (isDown && failed.values().next().value !== name) return new Promise(() => {});
     if (isDown) return { kind: "failed", code: "SENDER_UNREACHABLE", says: "The service is down." };
     region.clock.nowMs = street.clock.nowMs();
+    const { blocks, status } = accepted(openUpload(bytes, region.verify));
+    if (blocks.length === 0 && informed.has(name)) repeatedPolicies.push(status.policies.length);
+    informed.add(name);
     const receipt = receiveUpload(region, bytes);
     pending.push(receipt);
     return { kind: "answered", answer: await receipt };
@@ -86,6 +91,7 @@ async function outlasts(region: TestRegion) {
   const publicGenesis = async () => encodeGenesis(street.genesis);
   const street: MemoryStreet = new MemoryStreet({
     ...{ gateways: 5, intervalMs: MINUTE_MS },
+    policiesFrom: (first) => [signPolicy(testPolicy(first))],
     moreModules: (name) => ({ region: { publicGenesis, link: { url: "", post: post.bind(null, name) } } }),
   });
   const pass = async (intervals: number) => {
@@ -113,6 +119,8 @@ async function outlasts(region: TestRegion) {
     failed.size > 1 && rows.length >= 8,
     `${failed.size} senders failed, and ${rows.length} rows came`,
   );
+  // The service answers a probe without a transaction only if it has no policy.
+  assert.equal([...new Set(repeatedPolicies)], [0]);
   assert.equal(rows, settled.slice(0, rows.length));
   assert.equal(
     settled.map(({ measured }) => measured),
