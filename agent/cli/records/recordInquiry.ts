@@ -28,9 +28,15 @@ export async function recordInquiry(
     return null;
   }
   const code = answer.kind === "refused" ? answer.code : answer.kind;
-  const next = /^(ACCESS|INQUIRY|RECORDS)_/.test(code)
+  note(`the gateway did not put this inquiry on the ledger (${code}); ${adviceFor(code)}`);
+  return code;
+}
+
+function adviceFor(code: string): string {
+  // The gateway has already allowed the request itself, so the key is right.
+  if (code === "INQUIRY_NOT_PERMITTED")
+    return "only an earlier inquiry keeps its first days readable, so request the newer days on their own";
+  return /^(ACCESS|INQUIRY|RECORDS)_/.test(code)
     ? "repeat the request later, or send it to another gateway with --via"
     : "inquiries need protocol version 5";
-  note(`the gateway did not put this inquiry on the ledger (${code}); ${next}`);
-  return code;
 }

@@ -118,11 +118,12 @@ export class Inquiries {
   /** Returns true if an inquiry without an answer covers these days, or only an earlier one keeps them readable. */
   #isRepeated({ inquiry }: SignedInquiry, state: LedgerState): boolean {
     const [register, listed] = [settledRegister(this.#modules, state), state.inquiries ?? []];
-    if (!isWithinTerms(inquiry, register)) return isOpenToInquiry(inquiry, register, listed);
+    const isCovering = ({ owner, span }: SignedInquiry["inquiry"]) =>
+      owner === inquiry.owner && covers(span, inquiry.span);
+    if (!isWithinTerms(inquiry, register))
+      return isOpenToInquiry(inquiry, register, listed.filter(isCovering));
     const queued = this.#queue.value.map((one) => one.inquiry);
-    return [...listed.filter(({ answer }) => answer === null), ...queued].some(
-      ({ owner, span }) => owner === inquiry.owner && covers(span, inquiry.span),
-    );
+    return [...listed.filter(({ answer }) => answer === null), ...queued].some(isCovering);
   }
 
   #timeFault(atSeconds: number): "ACCESS_NOT_NOW" | "ACCESS_EXPIRED" | null {

@@ -102,7 +102,9 @@ test("an inquiry that the owner's gateway misses becomes unanswered, and is answ
         );
         await records.street.clock.advance(2_000);
       }
-      await records.pass(2);
+      await records.pass(1);
+      assert.match((await run(`${fetch} --to 2026-01-31`)).error, "request the newer days on their own");
+      await records.pass(1);
       assert.equal(await states(`${asRegulator} `), ["waiting"]);
       await records.pass(3);
       assert.match(await printed(run, `access inquiries ${asRegulator}`), /2025-12-31 +unanswered since/);
