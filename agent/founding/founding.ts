@@ -14,7 +14,7 @@ import { enrolmentOnLedger, enrolmentWithPlainNames } from "../core/membership/a
 import { DIRECTORY_KEY_BYTES } from "../core/membership/directory.ts";
 import { enclose } from "../core/membership/enclosure.ts";
 import { type Enrolment, enrolledMember } from "../core/membership/enrolment.ts";
-import { recordOfferOf } from "../core/membership/recordOffer.ts";
+import { type ConsentNeed, isConsentNeeded, recordOfferOf } from "../core/membership/recordOffer.ts";
 import { sealPlainNamesOf } from "../core/membership/sealedDirectory.ts";
 import { SHORT_CODE_BYTES } from "../core/membership/shortCode.ts";
 import { createDurably, replaceDurably } from "../files/durableFile.ts";
@@ -165,7 +165,7 @@ async function admit(
   typed: string,
   sealed: Uint8Array,
   passphrase: string,
-  needsConsent = false,
+  needsConsent: ConsentNeed = false,
 ): Promise<Neighbour> {
   const { gateway, logger } = options;
   const code = codeOf(typed);
@@ -183,8 +183,9 @@ async function admit(
     street.roster.members.map(({ alias: _, ...body }) => enrolmentWithPlainNames(street.genesis, body)),
   );
   const isMember = street.roster.byId.has(enrolledMember(home.enrolment.body));
-  const offer = needsConsent && !isMember ? (await options.agent().charter()).records : undefined;
-  if (offer !== undefined) await requireConsentToAdmit(options, home, offer);
+  const isAsked = !isMember && isConsentNeeded(needsConsent, street.genesis.contracts);
+  const offer = isAsked ? (await options.agent().charter()).records : undefined;
+  if (offer !== undefined) await requireConsentToAdmit(options, street.genesis, home, offer);
   if (!isMember) await submitAdmission(options, street, admin, home.enrolment);
   await keepHome(gateway.dataDirectory, home);
   logger.info("founding.home-admitted", { name: home.enrolment.body.name });

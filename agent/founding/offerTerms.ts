@@ -3,8 +3,11 @@
  *
  * @source docs/reference/protocol/records.md, "Terms at setup"
  */
+
 import { CODES } from "../codes/codes.ts";
+import type { GenesisBody } from "../core/membership/genesis.ts";
 import type { RecordOffer } from "../core/membership/recordOffer.ts";
+import { isFoundedWithOffers } from "../core/membership/recordOffer.ts";
 import { FoundingError } from "./foundingError.ts";
 import type { Home } from "./foundingFiles.ts";
 import type { FoundingOptions } from "./foundingOptions.ts";
@@ -34,16 +37,22 @@ export async function requireConsent(
 
 /**
  * Sends the terms to a home that joins a running street, at the address at which it has just proved its setup code.
- * A home with an older release cannot show them, and joins as it does with that release.
+ * A home with an older release cannot show them, so it can join only a street of that release, as it did before.
  *
  * @throws FoundingError `FOUNDING_TERMS_OPEN`, and the codes of {@link sendTerms}
  */
 export async function requireConsentToAdmit(
-  { gateway }: FoundingOptions,
+  { gateway, logger }: FoundingOptions,
+  { contracts }: GenesisBody,
   home: Home,
   offer: RecordOffer,
 ): Promise<void> {
-  if ((await sendTerms(home, offer, gateway)) === false) throw termsOpen(home.enrolment.body.name);
+  const [{ name }, isAccepted] = [home.enrolment.body, await sendTerms(home, offer, gateway)];
+  if (isAccepted === true) return;
+  if (isAccepted === false) throw termsOpen(name);
+  if (!isFoundedWithOffers(contracts)) return logger.warn("founding.terms-not-shown", { name });
+  const why = `${name} runs an older release, which cannot show them`;
+  throw new FoundingError("FOUNDING_TERMS_OPEN", why, "update that gateway first", undefined, name);
 }
 
 function termsOpen(names: string): FoundingError {

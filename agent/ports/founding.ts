@@ -7,7 +7,7 @@ import type { MemberId } from "../core/membership/address.ts";
 import type { Majority } from "../core/membership/constitution.ts";
 import type { GenesisBody, GridMode } from "../core/membership/genesis.ts";
 import type { Policy } from "../core/membership/policy.ts";
-import type { RecordOffer } from "../core/membership/recordOffer.ts";
+import type { ConsentNeed, RecordOffer } from "../core/membership/recordOffer.ts";
 import type { RecordTerms } from "../core/membership/recordTerms.ts";
 
 /** The terms for records that a street has shown to this home, if any. */
@@ -125,14 +125,14 @@ export interface Founding {
    * Adds a home to a running street. The GridAdmin's key signs its admission, which is submitted to the
    * street.
    *
-   * @param needsConsent true if the home must first accept the street's terms for records
+   * @param needsConsent whether the home must first accept the street's terms for records
    */
   admit(
     name: string,
     code: string,
     sealedAdminKey: Uint8Array,
     passphrase: string,
-    needsConsent?: boolean,
+    needsConsent?: ConsentNeed,
   ): Promise<Neighbour>;
   /**
    * Forgets which gateways this one has confirmed and which has confirmed it. This is only possible before

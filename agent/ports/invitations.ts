@@ -2,7 +2,9 @@
  * Lets a home on another network join a street. A member invites it, and it connects to that member once as a
  * visitor.
  */
+
 import type { Pass } from "../core/membership/pass.ts";
+import type { ConsentNeed } from "../core/membership/recordOffer.ts";
 import type { RequestHandler, RosterEntry } from "./transport.ts";
 
 /** The parameters of a new invitation. */
@@ -45,9 +47,9 @@ export interface Invitations {
    * Joins a street with an invitation code, as the user typed it.
    *
    * @param addresses addresses to dial instead of those in the code
-   * @param needsConsent true if the household must first accept the street's terms for records
+   * @param needsConsent whether the household must first accept the street's terms for records
    */
-  join(code: string, addresses?: readonly string[], needsConsent?: boolean): Promise<Joined>;
+  join(code: string, addresses?: readonly string[], needsConsent?: ConsentNeed): Promise<Joined>;
 }
 
 /** An open connection to the inviter. */

@@ -1,9 +1,15 @@
 /** `edso street terms`: explains a street's terms for records, and accepts them before the home joins. */
+
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { keepRecordConsent, readOfferedTerms } from "../../config/stored/recordConsentFiles.ts";
-import { type RecordOffer, recordOfferLines, recordOfferOf } from "../../core/membership/recordOffer.ts";
+import {
+  type ConsentNeed,
+  type RecordOffer,
+  recordOfferLines,
+  recordOfferOf,
+} from "../../core/membership/recordOffer.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
 import { agentOf, placesOf } from "../options/gatewayOption.ts";
@@ -21,15 +27,15 @@ type Terms = {
 /** The option with which a script asks for the consent that a command in a terminal needs by default. */
 export const ASK_TERMS_OPTION = [
   "--ask-terms",
-  "stop until the home has accepted the street's terms for load profiles (default in a terminal)",
+  "stop until the home has accepted the street's terms for load profiles (default in a terminal, for a street founded with protocol version 5)",
 ] as const;
 
-/** Returns true if a home must accept the terms before it joins. `--json` marks a script, even in a terminal. */
+/** Returns whether a home must accept the terms before it joins. `--json` marks a script, even in a terminal. */
 export function needsConsent(
   { askTerms, json }: StreetFlags & { readonly askTerms?: boolean },
   { terminal }: BaseDependencies,
-): boolean {
-  return askTerms ?? (terminal.isAttended === true && json !== true);
+): ConsentNeed {
+  return askTerms ?? (terminal.isAttended === true && json !== true && "in-new-streets");
 }
 
 export function termsCommand(dependencies: BaseDependencies): Command {

@@ -6,7 +6,10 @@
 import { fromHex, toHex } from "../bytes.ts";
 import { bytes, type Cbor, count, nullable, tuple } from "../codec.ts";
 import { PUBLIC_KEY_BYTES } from "../signature.ts";
+import { protocolVersionOf, SINCE } from "./contracts.ts";
 import { MAX_COPIES, RECORD_DAYS, type RecordTerms } from "./recordTerms.ts";
+
+type Contracts = Parameters<typeof protocolVersionOf>[0];
 
 /** The part of a street's terms that affects a household's privacy. */
 export type RecordOffer = Pick<RecordTerms, "copies" | "inquiryDays"> & {
@@ -16,6 +19,19 @@ export type RecordOffer = Pick<RecordTerms, "copies" | "inquiryDays"> & {
 
 /** A household accepts records, and inquiries up to `inquiryDays` back. A null key accepts any Regulator. */
 export type RecordConsent = { readonly inquiryDays: number; readonly regulatorKey: string | null };
+
+/** Whether a home must accept the terms before it joins. `in-new-streets` leaves those of earlier releases as they were. */
+export type ConsentNeed = boolean | "in-new-streets";
+
+/** Returns true if a street was founded with a protocol version whose releases all show terms. */
+export function isFoundedWithOffers(contracts: Contracts): boolean {
+  return protocolVersionOf(contracts) >= SINCE.inquiries;
+}
+
+/** Returns true if a home must accept the terms of the street whose genesis has these contracts. */
+export function isConsentNeeded(need: ConsentNeed, contracts: Contracts): boolean {
+  return need === "in-new-streets" ? isFoundedWithOffers(contracts) : need;
+}
 
 /** Returns the offer for a street's terms, or null if the street keeps no records. */
 export function recordOfferOf(terms: RecordTerms | undefined, regulatorKey: Uint8Array): RecordOffer | null {

@@ -7,7 +7,6 @@ import { isRelayAddress } from "../../config/settings/multiaddress.ts";
 import { renewClaimCode } from "../../config/stored/claimCodeFile.ts";
 import { keepOfferedTerms } from "../../config/stored/recordConsentFiles.ts";
 import { equalBytes } from "../../core/bytes.ts";
-import { protocolVersionOf, SINCE } from "../../core/membership/contracts.ts";
 import { enrolledMember } from "../../core/membership/enrolment.ts";
 import { chainIdOf, type GenesisBody } from "../../core/membership/genesis.ts";
 import { openGenesisFile } from "../../core/membership/genesisFile.ts";
@@ -18,7 +17,13 @@ import {
   readInvitation,
 } from "../../core/membership/invitationCode.ts";
 import { isExpired, isPassOf } from "../../core/membership/pass.ts";
-import { recordOfferLines, recordOfferOf } from "../../core/membership/recordOffer.ts";
+import {
+  type ConsentNeed,
+  isConsentNeeded,
+  isFoundedWithOffers,
+  recordOfferLines,
+  recordOfferOf,
+} from "../../core/membership/recordOffer.ts";
 import { SHORT_CODE_BYTES } from "../../core/membership/shortCode.ts";
 import {
   encodeJoinRequest,
@@ -74,14 +79,14 @@ export function invitationOf(typed: string): Invitation {
  * Contacts the inviting gateway, obtains this gateway's admission and stores the genesis.
  *
  * @param named addresses to use instead of those in the invitation code
- * @param needsConsent true if the household must first accept the street's terms for records
+ * @param needsConsent whether the household must first accept the street's terms for records
  * @throws InvitationError, FoundingError `FOUNDING_IN_STREET`, `FOUNDING_NO_HOUSEHOLD`
  */
 export async function joinStreet(
   options: JoinOptions,
   typed: string,
   named: readonly string[] = [],
-  needsConsent = false,
+  needsConsent: ConsentNeed = false,
 ): Promise<Joined> {
   const { gateway } = options;
   const { dataDirectory } = gateway;
@@ -92,7 +97,7 @@ export async function joinStreet(
   const visit = await reach(options, invitation, named.length > 0 ? named : invitation.routes, request);
   try {
     const { papers, body } = validatePapers(visit, gateway);
-    if (needsConsent) await requireConsent(visit, body, dataDirectory);
+    if (isConsentNeeded(needsConsent, body.contracts)) await requireConsent(visit, body, dataDirectory);
     const { inviter, address, through } = visit;
     const enrolment = await renewEnrolment(gateway, household, body.microgridId);
     // Write these before the admission, so that a disk error cannot leave the street waiting for a voter that
@@ -150,7 +155,7 @@ async function requireConsent(
 ): Promise<void> {
   const read = readTermsAnswer((await visit.ask(TERMS_REQUEST)) ?? new Uint8Array());
   // Every release that can run such a street responds, so a lost response must not count as having no terms.
-  if (read.kind !== "accept" && protocolVersionOf(genesis.contracts) >= SINCE.inquiries)
+  if (read.kind !== "accept" && isFoundedWithOffers(genesis.contracts))
     throw new InvitationError("INVITATION_UNREACHABLE", visit.address);
   const offer = read.kind === "accept" ? read.value : recordOfferOf(genesis.records, genesis.regulatorKey);
   if (offer !== null && !(await keepOfferedTerms(dataDirectory, offer)))

@@ -14,10 +14,12 @@ import { keepRecordConsent, readOfferedTerms } from "../../../../agent/config/st
 import { toHex } from "../../../../agent/core/bytes.ts";
 import { decode, encode } from "../../../../agent/core/codec.ts";
 import { MAX_TRANSACTION_BYTES, signedTransaction } from "../../../../agent/core/ledger/state/transaction.ts";
+import { contractsOf } from "../../../../agent/core/membership/contracts.ts";
 import { unpack } from "../../../../agent/core/membership/enclosure.ts";
 import { enrolledMember } from "../../../../agent/core/membership/enrolment.ts";
 import { beginRun, encodeHello, founderData, writeNote } from "../../../../agent/core/membership/pairing.ts";
 import { readGenesis } from "../../../../agent/core/membership/readGenesis.ts";
+import { isConsentNeeded } from "../../../../agent/core/membership/recordOffer.ts";
 import { shortCodeOf } from "../../../../agent/core/membership/shortCode.ts";
 import { askNeighbour } from "../../../../agent/founding/askNeighbour.ts";
 import { readHomes } from "../../../../agent/founding/foundingFiles.ts";
@@ -465,8 +467,13 @@ test("a consent covers no wider terms and no other Regulator, and a later home i
     const withoutTerms: typeof handle = async (request, remote) =>
       request.url.endsWith("/terms") ? new Response(null, { status: 404 }) : handle(request, remote);
     Object.assign(older.running, { handle: withoutTerms });
-    const admitted = await founding.admit("haus4", await older.code(), new Uint8Array(1), "", true);
-    assert.ok(admitted.hasGenesis, "an older release joins as before");
+    const admitOlder = async () =>
+      founding.admit("haus4", await older.code(), new Uint8Array(1), "", "in-new-streets");
+    await failsWith(admitOlder, "FOUNDING_TERMS_OPEN");
+    assert.equal(
+      ([true, "in-new-streets"] as const).map((need) => isConsentNeeded(need, contractsOf(4))),
+      [true, false],
+    );
   }));
 
 test("nothing is founded without a household, under two names or with no interval", () =>
