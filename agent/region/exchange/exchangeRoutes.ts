@@ -6,6 +6,7 @@
 import * as z from "zod";
 import { laterDate } from "../../config/policy/calendar.ts";
 import { monthText, PRICE_FIELDS } from "../../config/stored/exchangeFiles.ts";
+import { csvResponse } from "../http/responses.ts";
 import { type Route, route } from "../http/route.ts";
 import { areaName, requireArea } from "../logins/areas.ts";
 import { type Login, parseStreetId, type Region, ROLES, streetIdText } from "../region.ts";
@@ -91,7 +92,7 @@ function areaRoutes(): readonly Route[] {
       const statement = await areaStatement(region, area, month);
       if (query.format === "csv") {
         await logReading(region, login, month, statement.streets);
-        return download(`exchange-${area}-${month}.csv`, areaCsv(statement, SEPARATORS[query.separator]));
+        return csvResponse(`exchange-${area}-${month}`, areaCsv(statement, SEPARATORS[query.separator]));
       }
       const search = query.search.toLowerCase();
       const found = statement.streets
@@ -124,7 +125,7 @@ function streetRoutes(): readonly Route[] {
       });
       await logReading(region, login, params.month, [statement]);
       if (query.format !== "csv") return statement;
-      return download(`${nameOf(params)}.csv`, streetCsv(statement, SEPARATORS[query.separator]));
+      return csvResponse(nameOf(params), streetCsv(statement, SEPARATORS[query.separator]));
     }),
     route(file, async ({ region, login, params }) => {
       requireArea(login, params.area);
@@ -147,8 +148,7 @@ async function logReading(
 }
 
 function download(name: string, text: string): Response {
-  const type = name.endsWith(".csv") ? "text/csv; charset=utf-8" : "application/json";
   return new Response(text, {
-    headers: { "content-type": type, "content-disposition": `attachment; filename="${name}"` },
+    headers: { "content-type": "application/json", "content-disposition": `attachment; filename="${name}"` },
   });
 }

@@ -24,6 +24,16 @@ export function jsonResponse(context: Context, value: object, status?: Contentfu
   return context.body(text, status);
 }
 
+/** Sends a CSV file. The byte order mark tells a spreadsheet that the names are in UTF-8. */
+export function csvResponse(name: string, text: string): Response {
+  return new Response(`\ufeff${text}`, {
+    headers: {
+      "content-type": "text/csv; charset=utf-8",
+      "content-disposition": `attachment; filename="${name}.csv"`,
+    },
+  });
+}
+
 /**
  * Sends the `ErrorBody` of a failure.
  *

@@ -2,6 +2,7 @@
 import * as z from "zod";
 import { isDate } from "../../config/policy/calendar.ts";
 import type { CsvSeparator } from "../../core/ledger/reports/csv.ts";
+import { csvResponse } from "../http/responses.ts";
 import { type Route, route } from "../http/route.ts";
 import { areaName, coveredAreas } from "../logins/areas.ts";
 import { type Login, parseStreetId, type Region } from "../region.ts";
@@ -75,7 +76,10 @@ function regulatorRoutes(): readonly Route[] {
       { method: "get", path: "/reports/regulator.csv", roles, query: csvQuery },
       async ({ region, login, query }) => {
         const report = await regulatorReport(region, login, query);
-        return csvResponse(nameOf("regulator", report), regulatorCsv(report, query.by, query.separator));
+        return csvResponse(
+          nameOf(`regulator-by-${query.by}`, report),
+          regulatorCsv(report, query.by, query.separator),
+        );
       },
     ),
     // The request is a POST because it adds to the access log, and because a reason does not belong in a URL.
@@ -151,14 +155,4 @@ function pageOfLog(region: Region, login: Login, query: z.output<typeof ofLog>):
 
 function nameOf(report: string, { from, to }: ReportPeriod): string {
   return `${report}-${from}-${to}`;
-}
-
-/** The byte order mark tells a spreadsheet that the names are in UTF-8. */
-function csvResponse(name: string, text: string): Response {
-  return new Response(`\ufeff${text}`, {
-    headers: {
-      "content-type": "text/csv; charset=utf-8",
-      "content-disposition": `attachment; filename="${name}.csv"`,
-    },
-  });
 }

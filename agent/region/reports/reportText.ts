@@ -1,8 +1,10 @@
 /** Formats the reports for a terminal. An unknown figure is a dash. */
+
 import { escapeControls } from "../../cli/failures/escapeControls.ts";
 import { figureTable } from "../../cli/terminal/text.ts";
 import { laterDate } from "../../config/policy/calendar.ts";
 import { coinsText, shortCoins } from "../../core/market/coins.ts";
+import { QUARTER_HOUR_MS } from "../../core/region/quarterHours.ts";
 import { localText } from "./days.ts";
 import type {
   AccessLog,
@@ -60,7 +62,9 @@ export function supplierText(report: SupplierReport): string {
   const { timeZone, forecastError } = report;
   const rows = report.quarterHours.map(({ start, coverage, residualLoad, feedIn }) => [
     localText(timeZone, start).slice(0, -":00".length),
-    ...coverageCells(coverage),
+    ...(Date.parse(start) + QUARTER_HOUR_MS > Date.parse(report.madeAt)
+      ? [UNKNOWN, UNKNOWN]
+      : coverageCells(coverage)),
     ...[residualLoad, feedIn].flatMap(({ provenWh, estimatedWh, forecastWh }) => [
       `${estimatedWh === null || estimatedWh === provenWh ? "" : "~"}${kilo(estimatedWh)}`,
       kilo(forecastWh),

@@ -5,6 +5,7 @@
  */
 import * as z from "zod";
 import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
+import { csvResponse } from "../http/responses.ts";
 import { type Route, route } from "../http/route.ts";
 import { areaName } from "../logins/areas.ts";
 import { ROLES } from "../region.ts";
@@ -90,12 +91,8 @@ function readingRoutes(): readonly Route[] {
     route(
       { ...reading, path: "/deployments/:id/delivery.csv", params, query: asCsv },
       async ({ region, login, params, query }) => {
-        const headers = {
-          "content-type": "text/csv; charset=utf-8",
-          "content-disposition": `attachment; filename="delivery-${params.id}.csv"`,
-        };
         const report = await deliveryReport(region, login, params.id);
-        return new Response(deliveryCsv(report, SEPARATORS[query.separator]), { headers });
+        return csvResponse(`delivery-${params.id}`, deliveryCsv(report, SEPARATORS[query.separator]));
       },
     ),
   ];

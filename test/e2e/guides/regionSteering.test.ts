@@ -52,7 +52,7 @@ async function follow(world: SteeredRegion, page: string): Promise<void> {
       await runUntil(region, region.now() + hours * HOUR_MS, ...world.streets);
     }
     const login = logins[ROLES[name as keyof typeof ROLES] ?? "regulator"];
-    const options = { answers: ["y"], env: { TZ: TEST_SETTINGS.timeZone } };
+    const options = { answers: ["y"], env: { TZ: "America/New_York" } };
     const { exit, out, error } = await regionCommand(region, login, [name, ...words], options);
     // The clock and the weather are fixed, so the figures must match too.
     const flat = (text: string) => text.replace(/\s+/g, " ").trim();

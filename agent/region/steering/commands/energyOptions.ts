@@ -7,6 +7,7 @@ import type { LocalTime } from "../../../config/policy/localTime.ts";
 import { readPrice } from "../../../config/policy/writtenAmount.ts";
 import { MAX_GRID_WH } from "../../../core/grid/periods.ts";
 import type { RegionDependencies } from "../../cli/dependencies.ts";
+import type { RegionSettings } from "../../region.ts";
 import type { EnergyTerms } from "../api.ts";
 import { isPeriod } from "../signingApi.ts";
 
@@ -23,7 +24,7 @@ export function withEnergyOptions(command: Command, what: string): Command {
       "start of the period, such as '2027-01-04 18:00' or 2027-01-04T17:00:00Z",
     )
     .requiredOption("--to <time>", "end of the period, at most 7 days later")
-    .option("--time-zone <zone>", "time zone of these times (default: this computer's)")
+    .option("--time-zone <zone>", "time zone of these times (default: the region's)")
     .requiredOption(
       "--energy <amount>",
       `energy ${what} in the whole period, for all streets together, such as 400kWh`,
@@ -37,13 +38,10 @@ export function withEnergyOptions(command: Command, what: string): Command {
  */
 export function energyTermsOf(
   flags: EnergyFlags,
+  region: Pick<RegionSettings, "timeZone">,
   dependencies: RegionDependencies,
 ): EnergyTerms & { time: LocalTime } {
-  const time = timeOf(
-    flags.timeZone === undefined ? {} : { timeZone: flags.timeZone },
-    dependencies,
-    "local",
-  );
+  const time = timeOf({ timeZone: flags.timeZone ?? region.timeZone }, dependencies, "local");
   const instant = (name: "from" | "to") => {
     const atMs = instantOfText(flags[name], time);
     if (atMs !== null) return atMs;

@@ -54,8 +54,8 @@ export function deficitCommand(dependencies: RegionDependencies): Command {
     .option("--buys <price>", "price per kWh at which it buys in the period, if higher than the policy's");
   return withSigningOptions(command, "supplier").action(
     (flags: SigningFlags & EnergyFlags & { readonly sells?: string; readonly buys?: string }) => {
-      const { time, ...terms } = energyTermsOf(flags, dependencies);
       return sign(flags, "supplier", dependencies, (session) => {
+        const { time, ...terms } = energyTermsOf(flags, session.settings, dependencies);
         const stated = (option: string, text?: string) =>
           text === undefined ? null : priceOption(option, text, session.settings.currency).toString();
         const prices = {
@@ -75,9 +75,9 @@ export function requestFeedInCommand(dependencies: RegionDependencies): Command 
   );
   return withSigningOptions(command, "Regulator").action(
     (flags: SigningFlags & EnergyFlags & { readonly price: string }) => {
-      const { time, ...terms } = energyTermsOf(flags, dependencies);
-      if (terms.energyWh === 0) throw usageError("--energy is 0", "ask for at least 1Wh");
       return sign(flags, "Regulator", dependencies, (session) => {
+        const { time, ...terms } = energyTermsOf(flags, session.settings, dependencies);
+        if (terms.energyWh === 0) throw usageError("--energy is 0", "ask for at least 1Wh");
         const price = priceOption("--price", flags.price, session.settings.currency);
         if (price < 0n) throw usageError("--price is negative", "give the price that the households earn");
         return planShares(session, { kind: "feed-in", ...terms, priceMicroPerKwh: price.toString() }, time);

@@ -348,7 +348,7 @@ export function exchangeTests(test: RegionTest): void {
       const march = "statement --area north --month 2027-03";
       assert.match((await run(march)).out, /the supplier +-\d.*\nsum +0.00/);
       const csv = (await run(`${march} --csv`)).out;
-      assert.is((await regulator.get(`${NORTH}/months/2027-03?format=csv`)).text, csv);
+      assert.is((await regulator.get(`${NORTH}/months/2027-03?format=csv`)).text, `\ufeff${csv}`);
       const amounts = csv
         .trim()
         .split("\r\n")

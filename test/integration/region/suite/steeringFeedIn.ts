@@ -145,7 +145,7 @@ export function steeringFeedInTests(register: RegionTest): void {
     assert.ok(Math.abs(streets[0]!.askedWh - (60_001 * fedIn(large)) / (fedIn(large) + fedIn(small))) < 2);
     const csv = (await world.logins.supplier.get("/deployments/3/delivery.csv")).text;
     assert.match(csv, `north,,,sum,,,60001,60001,${sum.promisedWh},${sum.deliveredWh},0,0,0,`);
-    assert.is((await world.run("supplier", "delivery 3 --csv")).out, csv);
+    assert.is(`\ufeff${(await world.run("supplier", "delivery 3 --csv")).out}`, csv);
     await changeStreet(world.region, world.logins["grid-admin"].login, streetIdOf(small.chainId), {
       area: "south",
     });
