@@ -112,6 +112,7 @@ async function measure(scene: Scene, options: Options): Promise<Totals> {
   return { passed, failed: all.length - passed, what: "checks" };
 }
 
+/** The result includes the jobs that happen to run meanwhile. Only the quarter hour includes all of their work. */
 async function measureRequests(scene: Scene, name: string, contacts: readonly Contact[]): Promise<number> {
   const { serviceMs, databaseMs, bytes, consumedWh } = await costOf(scene, contacts, 0);
   const each = (total: number, digits = 1) => (total / contacts.length).toFixed(digits);
@@ -136,6 +137,8 @@ async function measureQuarterHour(
     "sent",
     `${Math.round((bytes * 86_400) / seconds / streets)} bytes a street and day, without TLS and HTTP`,
   );
+  if (contacts.length < all.length)
+    show("note", "requests and jobs are not spread evenly, so only a run of 900 s gives their mean");
   return consumedWh;
 }
 

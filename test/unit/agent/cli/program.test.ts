@@ -59,7 +59,8 @@ test("warns about each option that has no effect, and about no other", async () 
 test("no command accepts surplus arguments, and every rule about ignored options names options that exist", async () => {
   const below = (command: Command): Command[] => command.commands.flatMap((one) => [one, ...below(one)]);
   const commands = below(await inertProgram());
-  for (const one of commands)
+  // `edso region` ignores nothing. Whatever follows it, it fails and says that the service is installed separately.
+  for (const one of commands.filter((command) => pathOf(command) !== "region"))
     assert.not.ok(
       Reflect.get(one, "_allowExcessArguments") || Reflect.get(one, "_allowUnknownOption"),
       pathOf(one),
