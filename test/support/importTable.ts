@@ -103,7 +103,11 @@ export const ROWS: readonly Row[] = [
     mayTypes: [/^agent\/(ports|api)\//],
   },
   // The gateway's build replaces the service with a stub.
-  { rule: "main-imports", from: /^agent\/main\.ts$/, may: [/^agent\/(?!region\/(?!cli\/runRegion\.ts$))/] },
+  {
+    rule: "main-imports",
+    from: /^agent\/main\.ts$/,
+    may: [/^agent\/(?!region\/(?!cli\/runRegion\.ts$))/, /^drivers\//],
+  },
   {
     rule: "main-imports",
     from: /^agent\/(main\.ts$|composition\/)/,

@@ -33,6 +33,8 @@ const REFUSED: readonly (readonly [readonly Rule[], string, string])[] = [
   [["billing-imports"], "agent/billing/plantedService.ts", "../services/exchange/inbox.ts"],
   [["estimate-imports"], "agent/estimate/plantedService.ts", "../services/exchange/inbox.ts"],
   [["totals-imports"], "agent/totals/plantedService.ts", "../services/exchange/inbox.ts"],
+  [["region-imports"], "agent/region/plantedService.ts", "../services/exchange/inbox.ts"],
+  [["main-imports"], "agent/composition/plantedRegion.ts", "../region/region.ts"],
   [["demo-imports"], "agent/siteDemo/plantedDeploy.ts", "../../deploy/runTool.ts"],
   [["page-imports"], "agent/page/plantedService.ts", "../services/exchange/inbox.ts"],
   [["page-imports"], "agent/page/plantedCommand.ts", "../cli/program.ts"],
