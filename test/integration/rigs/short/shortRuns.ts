@@ -1,6 +1,6 @@
 /** Runs rigs through their entry point, with the arguments that the table gives for their short runs. */
 import { execFile } from "node:child_process";
-import { mkdir, readdir, symlink } from "node:fs/promises";
+import { chmod, mkdir, readdir, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { suite } from "uvu";
@@ -52,6 +52,8 @@ async function check(test: ShortRunTest, bundle: TestBundle, directory: string):
   await Promise.all(
     [files, scratch, join(tmpdir(), TSX_CACHE)].map((path) => mkdir(path, { recursive: true })),
   );
+  // PostgreSQL runs as another user, who must be able to reach its files.
+  await chmod(directory, 0o711);
   // Some rigs start children through tsx, which would otherwise begin with an empty cache.
   await symlink(join(tmpdir(), TSX_CACHE), join(scratch, TSX_CACHE));
   await test.prepare?.(files);
