@@ -51,7 +51,7 @@ export async function requireConsentToAdmit(
   if (isAccepted === true) return;
   if (isAccepted === false) throw termsOpen(name);
   if (!isFoundedWithOffers(contracts)) return logger.warn("founding.terms-not-shown", { name });
-  const why = `${name} runs an older release, which cannot show them`;
+  const why = `${name} runs an older release, which cannot show the terms for load profiles`;
   throw new FoundingError("FOUNDING_TERMS_OPEN", why, "update that gateway first", undefined, name);
 }
 

@@ -204,8 +204,7 @@ function isStopped({ seen_at, settled_until, interval_ms }: SelectedStreet, nowM
 }
 
 async function newestContext(region: Region, row: SelectedStreet): Promise<LedgerContext> {
-  const street = { streetId: row.street_id, votersTag: row.voters_tag };
-  const { context, rosters } = await votersOf(region, region.database, street);
+  const { context, rosters } = await votersOf(region, region.database, { streetId: row.street_id });
   return contextFromRosters(context, rosters, height(Number.MAX_SAFE_INTEGER));
 }
 

@@ -17,7 +17,6 @@ export type SelectedStreet = PositionRow & {
   readonly interval_ms: number;
   readonly genesis: Uint8Array;
   readonly protocol_version: number | null;
-  readonly voters_tag: string;
   readonly seen_at: Date | null;
   readonly forked_at_height: number | null;
 };
@@ -72,7 +71,7 @@ export async function selectedStreets(
 
 export function streetsWithIds(queries: Queries, ids: readonly number[]): Promise<readonly SelectedStreet[]> {
   return queries.query<SelectedStreet>(
-    `select street_id, name, area, mode, interval_ms, genesis, protocol_version, voters_tag, seen_at, forked_at_height,
+    `select street_id, name, area, mode, interval_ms, genesis, protocol_version, seen_at, forked_at_height,
        ${POSITION_COLUMNS}
      from street where street_id = any($1::bigint[]) order by street_id`,
     [ids],

@@ -1,6 +1,6 @@
 /**
  * Keeps in memory what an ordinary upload needs of its street's membership. The streets upload in turn, so a cache
- * helps only if it holds all of them. An entry is therefore packed, and takes a thirtieth of a whole context.
+ * helps only if it holds all of them. An entry therefore has only the id and the key of each gateway.
  */
 import { joinBytes } from "../../core/bytes.ts";
 import type { VerifyContext } from "../../core/consensus/certificate.ts";
@@ -19,7 +19,7 @@ import { type StreetVoters, votersOf } from "./storedVoters.ts";
 
 /** Enough for 100,000 streets of 20 members. */
 const MAX_CACHED_BYTES = 335_544_320;
-/** The memory of an entry without its gateways, and of each enrolment or metering point that a recovery lists. */
+/** The estimated memory of an entry without its gateways, and of each enrolment or metering point that a recovery lists. */
 const OBJECT_BYTES = 1_500;
 
 /** A street's chain and its newest roster. */
