@@ -37,7 +37,7 @@ export async function requireConsent(
 
 /**
  * Sends the terms to a home that joins a running street, at the address at which it has just proved its setup code.
- * A home with an older release cannot show them, so it can join only a street of that release, as it did before.
+ * A home with an older release cannot show them, so it can join only a street founded before protocol version 5.
  *
  * @throws FoundingError `FOUNDING_TERMS_OPEN`, and the codes of {@link sendTerms}
  */

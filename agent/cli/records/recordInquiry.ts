@@ -35,7 +35,7 @@ export async function recordInquiry(
 function adviceFor(code: string): string {
   // The gateway has already allowed the request itself, so the key is right.
   if (code === "INQUIRY_NOT_PERMITTED")
-    return "only an earlier inquiry keeps its first days readable, so request the newer days on their own";
+    return "if its first days are too old for a new inquiry, request the newer days on their own";
   return /^(ACCESS|INQUIRY|RECORDS)_/.test(code)
     ? "repeat the request later, or send it to another gateway with --via"
     : "inquiries need protocol version 5";

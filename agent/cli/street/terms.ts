@@ -27,10 +27,10 @@ type Terms = {
 /** The option with which a script asks for the consent that a command in a terminal needs by default. */
 export const ASK_TERMS_OPTION = [
   "--ask-terms",
-  "stop until the home has accepted the street's terms for load profiles (default in a terminal, for a street founded with protocol version 5)",
+  "stop until the home has accepted the street's terms for load profiles, if its release can show them (default in a terminal, for a street founded with protocol version 5 or later)",
 ] as const;
 
-/** Returns whether a home must accept the terms before it joins. `--json` marks a script, even in a terminal. */
+/** Returns in which streets a home must accept the terms before it joins. `--json` marks a script, even in a terminal. */
 export function needsConsent(
   { askTerms, json }: StreetFlags & { readonly askTerms?: boolean },
   { terminal }: BaseDependencies,

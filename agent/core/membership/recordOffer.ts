@@ -20,7 +20,7 @@ export type RecordOffer = Pick<RecordTerms, "copies" | "inquiryDays"> & {
 /** A household accepts records, and inquiries up to `inquiryDays` back. A null key accepts any Regulator. */
 export type RecordConsent = { readonly inquiryDays: number; readonly regulatorKey: string | null };
 
-/** Whether a home must accept the terms before it joins. `in-new-streets` leaves those of earlier releases as they were. */
+/** Whether a home must accept the terms before it joins. `in-new-streets` asks only in streets founded with version 5 or later. */
 export type ConsentNeed = boolean | "in-new-streets";
 
 /** Returns true if a street was founded with a protocol version whose releases all show terms. */

@@ -115,7 +115,11 @@ export function noStreetError(leftOut: readonly LeftOut[]): RegionError {
   const reasons = [...new Set(leftOut.map(({ reason }) => REASONS[reason]))].join("; or ");
   const why =
     leftOut.length === 0 ? "the service listed no street" : `each street was left out, because ${reasons}`;
-  return new RegionError("DEPLOYMENT_NO_STREET", { why });
+  const lacksDeficit = leftOut.some(({ reason }) => reason === "no-deficit");
+  const advice = lacksDeficit && {
+    fix: "ask the supplier to run `edso region deficit` for this period first",
+  };
+  return new RegionError("DEPLOYMENT_NO_STREET", { why, ...advice });
 }
 
 function refuseEmpty({ planned, served, leftOut }: Plan): void {
