@@ -60,6 +60,7 @@ export const SINCE = {
   policiesReplace: 5,
   namedCritical: 5,
   inquiries: 5,
+  batches: 6,
 } as const;
 
 /** For each rule set, the protocol versions that introduced a new version of it. */

@@ -41,6 +41,9 @@ export const MAX_MEMBER_TRANSACTION_BYTES = 1_280;
 /** The most transactions from one signer that may be pending, and that one block includes. */
 export const MAX_WAITING_PER_SIGNER = 4;
 
+/** The GridAdmin's limit since protocol version 6. It allows for a payment from each of 200 members. */
+export const MAX_WAITING_OF_GRID_ADMIN = 256;
+
 const VERSION = 1;
 
 const ROWS_BY_WIRE_NUMBER = new Map(Object.values(TRANSACTION_KINDS).map((row) => [row.wireNumber, row]));

@@ -6,13 +6,14 @@
 import { cashierKeyOf } from "../../site/accountsRecord.ts";
 import { accept, ignore, reject, type Verdict } from "../../verdict.ts";
 import { contextOfNext, type LedgerContext } from "../state/context.ts";
-import { protocolVersionInForce } from "../state/protocolVersion.ts";
+import { isInForce, protocolVersionInForce } from "../state/protocolVersion.ts";
 import type { LedgerState } from "../state/state.ts";
 import { holderOf, successionsOf } from "../state/successions.ts";
 import {
   encodeTransaction,
   GRID_ADMIN,
   MAX_MEMBER_TRANSACTION_BYTES,
+  MAX_WAITING_OF_GRID_ADMIN,
   MAX_WAITING_PER_SIGNER,
   type SignedTransaction,
   type TransactionSigner,
@@ -56,7 +57,8 @@ export function validateTransaction(
   // [IGNORE] It is already settled. An honest late copy looks the same as a replay.
   if (sequence <= last) return ignore("TRANSACTION_REPLAYED", `sequence ${sequence}`);
   // [IGNORE] The signer has too many pending, or this gateway lacks a block with the earlier ones.
-  if (sequence > last + MAX_WAITING_PER_SIGNER) return ignore("TRANSACTION_AHEAD", `sequence ${sequence}`);
+  if (sequence > last + maxWaitingOf(context, state, signer))
+    return ignore("TRANSACTION_AHEAD", `sequence ${sequence}`);
   return validateSignature(context, state, signed);
 }
 
@@ -79,13 +81,20 @@ export function validateTransactions(
     const last =
       previous?.transaction.signer === signer ? previous.transaction.sequence : lastSequence(state, signer);
     if (sequence !== last + 1) return reject("TRANSACTION_GAP", `${signer}: ${sequence} after ${last}`);
-    if (sequence > lastSequence(state, signer) + MAX_WAITING_PER_SIGNER)
+    if (sequence > lastSequence(state, signer) + maxWaitingOf(context, state, signer))
       return reject("TRANSACTIONS_TOO_MANY", signer);
     const validated = validateSignature(context, state, signed);
     if (validated.kind !== "accept") return validated;
     previous = signed;
   }
   return accept(listed);
+}
+
+/** Returns how many transactions of a signer may wait for the block that follows `state`. */
+export function maxWaitingOf(context: LedgerContext, state: LedgerState, signer: TransactionSigner): number {
+  return signer === GRID_ADMIN && isInForce("batches", context.genesis, state)
+    ? MAX_WAITING_OF_GRID_ADMIN
+    : MAX_WAITING_PER_SIGNER;
 }
 
 /** Returns the sequence number of a signer's newest transaction on the ledger, or 0 if it has none. */
