@@ -9,7 +9,7 @@ const GENESIS_AGAIN = "get the file from the GridAdmin again";
 const FIX_RECOVERY = "fix the problem that is reported, then try again; nothing was written";
 const REPORT_AGAIN = "run `edso recover renounce` on that gateway again, or leave out its report";
 const GIVE_BLOCKS =
-  "export that gateway's blocks with `edso ledger export --format cbor > FILE`, and pass the file with --blocks";
+  "export that gateway's blocks with `edso ledger export --format cbor --short > FILE`, and pass the file with --blocks";
 const FIX_POLICY =
   'fix the problem that is reported; docs/reference/protocol/settlement.md, "Policy", lists the requirements for a policy';
 const SEE_BIDS =
@@ -88,11 +88,11 @@ export const STREET = {
   RECOVERY_EPOCH: { exit: 65, what: "a recovery does not follow the previous epoch", next: GENESIS_AGAIN },
   RECOVERY_LOST_REPORTS: { exit: 65, what: "a gateway that is declared lost has submitted a report", next: FIX_RECOVERY },
   RECOVERY_LOST_UNKNOWN: { exit: 65, what: "a gateway that is declared lost is not a voter, or is listed twice", next: FIX_RECOVERY },
-  RECOVERY_NOT_ADMIN: { exit: 77, what: "these are not the GridAdmin's keys", next: "specify the directory with the keys that signed the genesis" },
+  RECOVERY_NOT_ADMIN: { exit: 77, what: "these are not the GridAdmin's keys", next: "specify the key of the GridAdmin or its named successor with --admin-key or --admin-keys" },
   RECOVERY_NO_VOTER: { exit: 65, what: "the recovery would leave the street without a voter", next: FIX_RECOVERY },
   RECOVERY_REFUSED: { exit: 65, what: "the genesis for the next epoch was not signed", next: FIX_RECOVERY },
   RECOVERY_REPORT_REFUSED: { exit: 65, what: "a recovery report was rejected", next: REPORT_AGAIN },
-  RECOVERY_TOO_FEW: { exit: 65, what: "too few gateways have reported to prove which blocks were decided", next: "get the missing reports, or declare a voter permanently lost with --lost; --force signs anyway and marks the recovery as unproven" },
+  RECOVERY_TOO_FEW: { exit: 65, what: "too few gateways have reported to prove which blocks were decided", next: "get the missing reports, or name as many voters with --lost as the message says, which may be fewer than were destroyed; --force signs anyway and marks the recovery as unproven" },
   RECOVERY_TOO_OFTEN: { exit: 65, what: "the street has reached the maximum number of recoveries", next: "create a new street" },
   RECOVERY_TWO_REPORTS: { exit: 65, what: "there are two recovery reports from the same gateway", next: FIX_RECOVERY },
   REGULATOR_KEYS_OTHER: { exit: 77, what: "these are not the keys of this street's Regulator", next: "specify the key that `edso street-info` shows for the Regulator; a successor who signs offline must also pass --street-info with the output of `edso street-info --json` from a gateway" },

@@ -1,4 +1,5 @@
 /** Loads the GridAdmin's key from a directory, from an encrypted key file, or from a site's data directory. */
+import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Command, Option } from "commander";
@@ -7,7 +8,7 @@ import { readInputFile } from "../../files/inputFile.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
 import { MAX_SEALED_BYTES } from "../backup/sealedFile.ts";
-import type { CliDependencies } from "../dependencies.ts";
+import type { BaseDependencies, CliDependencies } from "../dependencies.ts";
 import { usageError } from "../failures/cliError.ts";
 
 /** Options that {@link withAdminKey} adds. */
@@ -15,15 +16,12 @@ export type AdminKeyFlags = PassphraseFlags & { readonly adminKeys?: string; rea
 
 /** Adds the options that say where the key is. `whose` names the key in the help. */
 export function withAdminKey(command: Command, whose = "the GridAdmin's"): Command {
-  return command
-    .option("--admin-key <file>", `${whose} encrypted key file`)
-    .option(...PASSPHRASE_OPTION)
-    .addOption(
-      new Option(
-        "--admin-keys <dir>",
-        `directory with ${whose} keys (default: those in a site's data directory)`,
-      ).conflicts(["adminKey", "passphraseFile"]),
-    );
+  return withKeyOptions(command, whose, " (default: those in a site's data directory)");
+}
+
+/** Adds the same options to a command that has no default for the key. */
+export function withGivenAdminKey(command: Command): Command {
+  return withKeyOptions(command, "the GridAdmin's", "");
 }
 
 /** Returns the key file or directory to use, or null if none was given and the data directory has none. */
@@ -46,10 +44,41 @@ export async function loadAdminKey(
   dependencies: CliDependencies,
 ): Promise<{ readonly identity: Identity; readonly place: string }> {
   const place = adminKeyPlace(flags, dataDirectory);
-  if (place === null)
-    throw usageError("the GridAdmin's key was not given", "add --admin-key FILE or --admin-keys DIR");
+  if (place === null) throw keyMissing();
   if (flags.adminKey === undefined) return { identity: await dependencies.loadIdentity(place), place };
-  const sealed = await readInputFile(place, MAX_SEALED_BYTES);
-  const passphrase = await givenPassphrase(flags, dependencies.terminal, "the GridAdmin's key");
+  const { sealed, passphrase } = await encryptedAdminKey(flags, dependencies);
   return { identity: await dependencies.openAdminKey(sealed, passphrase), place };
+}
+
+/**
+ * Returns the key as an encrypted file with its passphrase, which is the form that the operations shared with the
+ * web UI take. The keys of a directory are encrypted in memory.
+ */
+export async function encryptedAdminKey(
+  flags: AdminKeyFlags,
+  dependencies: BaseDependencies,
+): Promise<{ readonly sealed: Uint8Array; readonly passphrase: string }> {
+  if (flags.adminKeys !== undefined) {
+    const passphrase = randomUUID();
+    return { sealed: await dependencies.sealAdminKeys(flags.adminKeys, passphrase), passphrase };
+  }
+  if (flags.adminKey === undefined) throw keyMissing();
+  const sealed = await readInputFile(flags.adminKey, MAX_SEALED_BYTES);
+  return { sealed, passphrase: await givenPassphrase(flags, dependencies.terminal, "the GridAdmin's key") };
+}
+
+function withKeyOptions(command: Command, whose: string, defaultText: string): Command {
+  return command
+    .option("--admin-key <file>", `${whose} encrypted key file`)
+    .option(...PASSPHRASE_OPTION)
+    .addOption(
+      new Option("--admin-keys <dir>", `directory with ${whose} keys${defaultText}`).conflicts([
+        "adminKey",
+        "passphraseFile",
+      ]),
+    );
+}
+
+function keyMissing(): Error {
+  return usageError("the GridAdmin's key was not given", "add --admin-key FILE or --admin-keys DIR");
 }

@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { Command } from "commander";
 import { readGenesisLayers } from "../../config/stored/genesisFile.ts";
 import { wrongKindAdvice } from "../../config/text/fileKind.ts";
+import { quorum } from "../../core/consensus/quorum.ts";
 import { isProvenBy } from "../../core/consensus/recoveryCount.ts";
 import { planRecovery, type RecoveryPlan } from "../../core/ledger/chain/recover.ts";
 import type { SignedReport } from "../../core/ledger/chain/recoveryReport.ts";
@@ -42,12 +43,13 @@ import { collect } from "../options/values.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import type { Display } from "../terminal/progress.ts";
 import { wrapped } from "../terminal/text.ts";
+import { type AdminKeyFlags, loadAdminKey, withGivenAdminKey } from "./adminKey.ts";
+import { tooFewAdvice, unsettledWarnings } from "./recoveryAdvice.ts";
 
-type RecoverFlags = {
+type RecoverFlags = AdminKeyFlags & {
   readonly genesis: string;
   readonly blocks?: string;
   readonly out: string;
-  readonly adminKeys: string;
   readonly lost?: readonly string[];
   readonly successor?: string;
   readonly force?: boolean;
@@ -69,7 +71,7 @@ type RecoveryResult = {
 };
 
 export function recoverCommand(dependencies: CliDependencies): Command {
-  return new Command("recover")
+  return withGivenAdminKey(new Command("recover"))
     .description("start a new epoch after a permanent loss of quorum")
     .argument(
       "[reports...]",
@@ -78,7 +80,6 @@ export function recoverCommand(dependencies: CliDependencies): Command {
     .requiredOption("--genesis <file>", "genesis of the current epoch")
     .option("--blocks <file>", "blocks of the longest chain, from `edso ledger export --format cbor --short`")
     .requiredOption("--out <file>", "file to write the next epoch's genesis to")
-    .requiredOption("--admin-keys <dir>", "the GridAdmin's keys")
     .option("--lost <name>", "permanently lost voter to remove; repeat for each", collect)
     .option(
       "--successor <enrolment>",
@@ -119,12 +120,13 @@ function recoveryText({ plan, context, file }: RecoveryResult): string {
       : `and block ${base}, which a quorum prepared in round ${prepared.round} and may have decided`;
   const reporters = recovery.reporters.map(nameOf).join(", ") || "none";
   const lost = recovery.lost.map(nameOf).join(", ");
+  const voters = votersOf(context);
   return [
     `epoch ${epoch} of street ${context.genesis.microgridId} continues after height ${base}`,
     `  adopted  ${head.height === 0 ? "the genesis" : `the certified chain up to block ${head.height}`}; ${adopted}`,
     `  reports  ${reporters}: ${count.sound} valid, ${count.needed} needed from ${count.voters} voters`,
     `  lost     ${lost === "" ? "none" : `${lost}: removed from the street; their keys are permanently rejected`}`,
-    `  voters   ${votersOf(context).join(", ")}`,
+    `  voters   ${voters.join(", ")}; the street settles when ${quorum(voters.length)} of them run`,
     isProven
       ? `  proven   the chain contains every decided block${lost === "" ? "" : ", provided that the lost voters never vote again"}`
       : "  UNPROVEN too few reports: later blocks may have been decided, and anything settled only in them is lost",
@@ -146,17 +148,13 @@ async function recover(
       "list the report files; if no voter is left, use --successor and --blocks",
     );
   if (existsSync(flags.out)) throw new CliError("CLI_FILE_EXISTS", { path: flags.out });
+  const { terminal } = dependencies;
   const file = await readGenesisLayers(flags.genesis, dependencies.verify);
-  const admin = await dependencies.loadIdentity(flags.adminKeys);
+  const { identity: admin, place } = await loadAdminKey(flags, null, dependencies);
   const reports = await Promise.all(paths.map(readReportFile));
   for (const { enclosure } of [...reports, file.genesis]) learnSealed(file.genesis.body, enclosure, admin);
-  const chain = await verifyBlocks(
-    chainContext(file, dependencies.verify),
-    flags.blocks,
-    reports,
-    dependencies.terminal,
-  );
-  const line = successionOf(chain, admin, flags.adminKeys);
+  const chain = await verifyBlocks(chainContext(file, dependencies.verify), flags.blocks, reports, terminal);
+  const line = successionOf(chain, admin, place);
   const { body } = file.genesis;
   const successor =
     flags.successor === undefined
@@ -166,7 +164,7 @@ async function recover(
           await readEnrolmentFile(flags.successor, body.microgridId, dependencies.verify),
         );
   const plan = planFor(chain, validateReports(reports, chain), flags.lost ?? [], successor);
-  if (!isProvenBy(plan.count) && flags.force !== true) throw tooFew(plan);
+  if (!isProvenBy(plan.count) && flags.force !== true) throw tooFew(plan, reports.length);
   const { adopted } = plan;
   const recovery = { ...plan.recovery, line };
   const signed = { recovery, signature: await admin.sign(recoverySignBytes(recovery)) };
@@ -177,7 +175,7 @@ async function recover(
   await writeNewFile(flags.out, encoded);
   const context = chainContext(next, dependencies.verify);
   const result = { plan: { ...plan, recovery }, context, file: flags.out };
-  const { terminal } = dependencies;
+  for (const text of unsettledWarnings(chain, recovery.lost)) terminal.error(`edso: warning: ${text}\n`);
   terminal.out(flags.json === true ? recoveryJson(result) : wrapped(recoveryText(result), terminal.columns));
 }
 
@@ -266,10 +264,11 @@ function planFor(
   throw refused(`${plan.code} ${member ?? ""}`);
 }
 
-function tooFew({ count }: RecoveryPlan): CliError {
+function tooFew({ count, recovery }: RecoveryPlan, reports: number): CliError {
   const { voters, needed, sound, missing } = count;
   const why = `${needed} valid reports from the ${voters} voters are needed to prove what was decided; found ${sound}, ${missing} too few`;
-  return new CliError("RECOVERY_TOO_FEW", { why, needed, sound, missing });
+  const fix = tooFewAdvice(count, reports, recovery.lost.length);
+  return new CliError("RECOVERY_TOO_FEW", { why, fix, needed, sound, missing });
 }
 
 function refused(why: string): CliError {

@@ -62,7 +62,7 @@ function printReport(
         `  wrote    ${flags.out}`,
         "next:",
         "  1. send the report to the GridAdmin; the gateway with the greatest height also sends its blocks:",
-        "     edso ledger export --format cbor > blocks.cbor",
+        "     edso ledger export --format cbor --short > blocks.cbor",
         "  2. replace the old genesis with the one you get back, then start the agent",
         "",
       ].join("\n"),

@@ -1,5 +1,5 @@
 /**
- * `edso admin seal`: encrypts a key directory into one file, for the web UI and `edso street admit|invite`.
+ * `edso admin seal`: encrypts a key directory into one file, for the web UI and `--admin-key`.
  */
 import { existsSync } from "node:fs";
 import { Command } from "commander";
@@ -16,7 +16,7 @@ const FILE_MODE = 0o600;
 
 export function sealCommand(dependencies: CliDependencies): Command {
   return new Command("seal")
-    .description("encrypt GridAdmin keys for the web UI and `edso street`")
+    .description("encrypt GridAdmin keys for the web UI and --admin-key")
     .argument("<dir>", "key directory of the GridAdmin or its successor")
     .requiredOption("--out <file>", "file to write, for --admin-key")
     .option(...PASSPHRASE_OPTION)
@@ -30,7 +30,7 @@ async function seal(directory: string, flags: Flags, dependencies: CliDependenci
   await writeNewFile(out, await dependencies.sealAdminKeys(directory, passphrase), FILE_MODE);
   dependencies.terminal.out(
     wrapped(
-      `wrote ${out}\nnext: use it in the web UI, or pass it as --admin-key to \`edso street admit\` and \`edso street invite\`\n`,
+      `wrote ${out}\nnext: use it in the web UI, or pass it as --admin-key to a command that signs\n`,
       dependencies.terminal.columns,
     ),
   );

@@ -72,7 +72,7 @@ export const MODE_RULES: readonly ModeRule[] = [
   { commands: /^meter monitor$/, ignored: [...METER, "every"], with: ["listen"] },
   { commands: /^street join$/, ignored: ["address"], with: ["from-page"] },
   { commands: /^site init$/, ignored: ["baud", "parity"], without: ["line"] },
-  { commands: /^(site )?(pay|book)$/, ignored: ["admin-keys"], with: ["cashier-keys"] },
+  { commands: /^(site )?(pay|book)$/, ignored: ADMIN_KEY, with: ["cashier-keys"] },
   { commands: /^sepa details$/, ignored: ["dates"], without: ["file"] },
   { commands: /^trades$/, ignored: ["last"], with: ["height"] },
   { commands: /^trades$/, ignored: ["last"], with: ["interval"] },

@@ -33,6 +33,7 @@ import { labelOf } from "../../core/membership/label.ts";
 import { meteringPointsOf, rosterOf } from "../../core/membership/roster.ts";
 import { removeDurably, replaceDurably } from "../../files/durableFile.ts";
 import type { Identity } from "../../ports/signer.ts";
+import { type AdminKeyFlags, withAdminKey } from "../admin/adminKey.ts";
 import { KEYS_DIRECTORY } from "../backup/contents.ts";
 import type { MeterDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
@@ -46,7 +47,7 @@ import { kindWarnings } from "./kindWarnings.ts";
 import { type ListedMeter, readMeteringPointList } from "./meteringPointList.ts";
 import { type MeteringPointsPlan, planMeteringPoints, type SiteLedger } from "./meteringPointsChange.ts";
 import { busTimingText, type PolledMeter, pollMeters, pollTable, throwIfFaulty } from "./pollMeters.ts";
-import { ADMIN_KEYS_OPTION, adminKeysOf, withHeadState } from "./stoppedGateway.ts";
+import { loadSiteAdminKey, withHeadState } from "./stoppedGateway.ts";
 
 /**
  * The delay until new metering points are counted: three intervals until the ledger has them, and one until
@@ -56,13 +57,13 @@ import { ADMIN_KEYS_OPTION, adminKeysOf, withHeadState } from "./stoppedGateway.
  */
 const INTERVALS_UNTIL_COUNTED = 4;
 
-type Flags = GatewayFlags & {
-  readonly adminKeys?: string;
-  readonly retire?: readonly string[];
-  readonly compare: boolean;
-  readonly dryRun?: boolean;
-  readonly yes?: boolean;
-};
+type Flags = GatewayFlags &
+  AdminKeyFlags & {
+    readonly retire?: readonly string[];
+    readonly compare: boolean;
+    readonly dryRun?: boolean;
+    readonly yes?: boolean;
+  };
 
 type Import = SiteLedger & {
   readonly flags: Flags;
@@ -73,13 +74,12 @@ type Import = SiteLedger & {
 };
 
 export function siteImportCommand(dependencies: MeterDependencies): Command {
-  return withGateway(new Command("import"))
+  return withAdminKey(withGateway(new Command("import")))
     .description("enrol the meters in a list; the agent must be stopped")
     .argument(
       "[list]",
       "CSV file with the columns name, meter, line, unit, serial; metering points that are not listed stay enrolled",
     )
-    .option(...ADMIN_KEYS_OPTION)
     .option("--retire <point>", "metering point to retire; may be repeated", collect)
     .option("--no-compare", "do not query the meters, for example before they are wired")
     .option("--dry-run", "show the changes without signing them")
@@ -100,8 +100,7 @@ async function importList(
   const list = path === undefined ? null : await readMeteringPointList(path, known);
   if (list !== null) printColumns(dependencies.terminal, list);
   const listed = list?.meters ?? [];
-  const keys = adminKeysOf(flags, dataDirectory);
-  const admin = await dependencies.loadIdentity(keys);
+  const { identity: admin, place: keys } = await loadSiteAdminKey(flags, dataDirectory, dependencies);
   const gateway = memberIdOf(
     (await dependencies.loadIdentity(join(dataDirectory, KEYS_DIRECTORY))).publicKey,
   );

@@ -7,6 +7,7 @@ import { isAgentError } from "../../core/errors.ts";
 import { genesisState, type LedgerContext } from "../../core/ledger/state/context.ts";
 import { type LedgerState, readState } from "../../core/ledger/state/state.ts";
 import { accept } from "../../core/verdict.ts";
+import { type AdminKeyFlags, loadAdminKey } from "../admin/adminKey.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
 
@@ -17,6 +18,16 @@ export const ADMIN_KEYS_OPTION = [
 
 export function adminKeysOf({ adminKeys }: { readonly adminKeys?: string }, dataDirectory: string): string {
   return adminKeys ?? join(dataDirectory, SITE_ADMIN_KEYS);
+}
+
+/** Loads the GridAdmin's key of a site. If the default directory is missing, the error names it. */
+export function loadSiteAdminKey(flags: AdminKeyFlags, dataDirectory: string, dependencies: CliDependencies) {
+  const usesFile = (flags.adminKey ?? flags.passphraseFile) !== undefined;
+  return loadAdminKey(
+    usesFile ? flags : { adminKeys: adminKeysOf(flags, dataDirectory) },
+    null,
+    dependencies,
+  );
 }
 
 /**

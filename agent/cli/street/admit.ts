@@ -4,24 +4,23 @@
  */
 
 import { Command } from "commander";
-import { readInputFile } from "../../files/inputFile.ts";
 import type { Neighbour } from "../../ports/founding.ts";
-import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
-import { MAX_SEALED_BYTES } from "../backup/sealedFile.ts";
+import { type AdminKeyFlags, encryptedAdminKey, withGivenAdminKey } from "../admin/adminKey.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { print } from "../terminal/print.ts";
 import { ASK_TERMS_OPTION, needsConsent } from "./terms.ts";
 import { type StreetFlags, withFounding, withStreetCommandOptions } from "./withFounding.ts";
 
-type Flags = StreetFlags & PassphraseFlags & { readonly adminKey: string; readonly askTerms?: boolean };
+type Flags = StreetFlags & AdminKeyFlags & { readonly askTerms?: boolean };
 
 export function admitCommand(dependencies: BaseDependencies): Command {
-  return withStreetCommandOptions(new Command("admit"), "add a home to this gateway's running street")
+  return withStreetCommandOptions(
+    withGivenAdminKey(new Command("admit")),
+    "add a home to this gateway's running street",
+  )
     .argument("<name>", "name from `edso street find`, or the gateway's address")
     .argument("<code>", "setup code of the new gateway")
-    .requiredOption("--admin-key <file>", "the GridAdmin's key file from `edso street create`")
     .option(...ASK_TERMS_OPTION)
-    .option(...PASSPHRASE_OPTION)
     .action((name: string, code: string, flags: Flags) => admit(name, code, flags, dependencies));
 }
 
@@ -31,8 +30,7 @@ async function admit(
   flags: Flags,
   dependencies: BaseDependencies,
 ): Promise<void> {
-  const sealed = await readInputFile(flags.adminKey, MAX_SEALED_BYTES);
-  const passphrase = await givenPassphrase(flags, dependencies.terminal, "the GridAdmin's key");
+  const { sealed, passphrase } = await encryptedAdminKey(flags, dependencies);
   const neighbour = await withFounding(flags, dependencies, (founding) =>
     founding.admit(name, code, sealed, passphrase, needsConsent(flags, dependencies)),
   );

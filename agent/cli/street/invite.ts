@@ -6,10 +6,8 @@ import { existsSync } from "node:fs";
 import { Command } from "commander";
 import { renderSVG } from "uqr";
 import { INVITATION_DAYS } from "../../core/membership/invitationCode.ts";
-import { readInputFile } from "../../files/inputFile.ts";
 import type { CreatedInvitation } from "../../ports/invitations.ts";
-import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
-import { MAX_SEALED_BYTES } from "../backup/sealedFile.ts";
+import { type AdminKeyFlags, encryptedAdminKey, withGivenAdminKey } from "../admin/adminKey.ts";
 import type { BaseDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
 import { placesOf } from "../options/gatewayOption.ts";
@@ -19,8 +17,7 @@ import { print } from "../terminal/print.ts";
 import { type StreetFlags, withStreetCommandOptions } from "./withFounding.ts";
 
 type Flags = StreetFlags &
-  PassphraseFlags & {
-    readonly adminKey: string;
+  AdminKeyFlags & {
     readonly valid: string;
     readonly address?: readonly string[];
     readonly out?: string;
@@ -32,9 +29,11 @@ const FILE_MODE = 0o600;
 const DAY_SECONDS = 86_400;
 
 export function inviteCommand(dependencies: BaseDependencies): Command {
-  return withStreetCommandOptions(new Command("invite"), "invite a home on another network into this street")
+  return withStreetCommandOptions(
+    withGivenAdminKey(new Command("invite")),
+    "invite a home on another network into this street",
+  )
     .argument("<name>", "current or future name of the new home")
-    .requiredOption("--admin-key <file>", "the GridAdmin's key file from `edso street create`")
     .option(
       "--valid <time>",
       "how long the invitation is valid, such as 12h or 7d",
@@ -43,7 +42,6 @@ export function inviteCommand(dependencies: BaseDependencies): Command {
     .option("--address <multiaddr>", "public address of this gateway; repeat for each", collect)
     .option("--out <file>", "also write the invitation to a file")
     .option("--qr <file>", "also write the invitation as a QR code (SVG)")
-    .option(...PASSPHRASE_OPTION)
     .action((name: string, flags: Flags) => invite(name, flags, dependencies));
 }
 
@@ -53,8 +51,7 @@ async function invite(name: string, flags: Flags, dependencies: BaseDependencies
   const taken = [out, qr].find((path) => path !== undefined && existsSync(path));
   if (taken !== undefined) throw new CliError("CLI_FILE_EXISTS", { path: taken });
   const invitations = await dependencies.openInvitations(placesOf(flags, dependencies).dataDirectory);
-  const sealed = await readInputFile(flags.adminKey, MAX_SEALED_BYTES);
-  const passphrase = await givenPassphrase(flags, dependencies.terminal, "the GridAdmin's key");
+  const { sealed, passphrase } = await encryptedAdminKey(flags, dependencies);
   const made = await invitations.invite(order, sealed, passphrase);
   if (out !== undefined) await writeNewFile(out, Buffer.from(`${made.code}\n`), FILE_MODE);
   if (qr !== undefined) await writeNewFile(qr, Buffer.from(renderSVG(made.code, { border: 4 })), FILE_MODE);

@@ -132,7 +132,11 @@ async function recoverQuorum(shell: GuideShell, street: OakRoad): Promise<void> 
       await shell.until("edso status", VOTER);
     }
   };
-  await shell.follow("docs/guides/operator/lost-quorum.md", street.reader({ before }));
+  await shell.run("edso admin seal grid-admin --out oak-road-key.edso", PASSPHRASE);
+  await shell.follow(
+    "docs/guides/operator/lost-quorum.md",
+    street.reader({ before, answers: () => PASSPHRASE }),
+  );
 }
 
 /** oak-2 may have stored one block more than oak-1. Its export is then the larger one. */
@@ -142,7 +146,7 @@ async function exportLongestChain(shell: GuideShell): Promise<void> {
 }
 
 async function replaceKeys(shell: GuideShell, street: OakRoad): Promise<void> {
-  await shell.run("edso admin seal grid-admin --out oak-1/admin.key", PASSPHRASE);
+  await shell.run("cp oak-road-key.edso oak-1/admin.key");
   const before = async (text: string) => {
     if (text.includes("edso admin rekey")) await shell.run("cp oak-3-new/enrolment.cbor .");
     if (text.includes("edso status")) await shell.until(text, VOTER);

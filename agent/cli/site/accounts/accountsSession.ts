@@ -26,6 +26,7 @@ import { currencyOf } from "../../../core/market/policy.ts";
 import { isSiteAccount } from "../../../core/market/siteAccount.ts";
 import { type AccountStep, accountStepText, MAX_STEPS } from "../../../core/site/accountSteps.ts";
 import type { Identity } from "../../../ports/signer.ts";
+import { type AdminKeyFlags, withAdminKey } from "../../admin/adminKey.ts";
 import type { CliDependencies } from "../../dependencies.ts";
 import { CliError } from "../../failures/cliError.ts";
 import { escapeControls } from "../../failures/escapeControls.ts";
@@ -36,15 +37,15 @@ import { print } from "../../terminal/print.ts";
 import { withProgress } from "../../terminal/progress.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { wrapped } from "../../terminal/text.ts";
-import { ADMIN_KEYS_OPTION, adminKeysOf } from "../stoppedGateway.ts";
+import { loadSiteAdminKey } from "../stoppedGateway.ts";
 
 /** The options that {@link accountsSubcommand} adds. */
-export type AccountsFlags = GatewayFlags & {
-  readonly adminKeys?: string;
-  readonly cashierKeys?: string;
-  readonly yes?: boolean;
-  readonly json?: boolean;
-};
+export type AccountsFlags = GatewayFlags &
+  AdminKeyFlags & {
+    readonly cashierKeys?: string;
+    readonly yes?: boolean;
+    readonly json?: boolean;
+  };
 
 /** The data and services that a command needs to work on a site's accounts. */
 export type AccountsSession = OpenAccounts & {
@@ -63,8 +64,7 @@ export function accountsSubcommand(name: string, description: string): Command {
 }
 
 export function withAccountsOptions(command: Command): Command {
-  return withGateway(command)
-    .option(...ADMIN_KEYS_OPTION)
+  return withAdminKey(withGateway(command))
     .option("--yes", "sign without asking for confirmation")
     .option("--json", "print the result as JSON");
 }
@@ -222,15 +222,15 @@ export async function confirmedSigner({
   source,
 }: AccountsSession): Promise<Identity> {
   if (source.kind !== "agent") await agentOf(flags, dependencies).status();
-  const directory = flags.cashierKeys ?? adminKeysOf(flags, keeper.place.dataDirectory);
-  const signer = await dependencies.loadIdentity(directory);
+  const given = flags.cashierKeys === undefined ? flags : { adminKeys: flags.cashierKeys };
+  const { identity: signer, place } = await loadSiteAdminKey(given, keeper.place.dataDirectory, dependencies);
   const [whose, key] =
     flags.cashierKeys === undefined
       ? ["GridAdmin", holderOf(siteAccounts.genesis, siteAccounts.state, GRID_ADMIN)]
       : ["cashier", siteAccounts.state.accounts?.cashier?.key];
   if (key === undefined || !equalBytes(key, signer.publicKey))
     throw new CliError("ADMIN_KEYS_OTHER", {
-      why: `the keys in ${directory} are not the ${whose}'s, as of block ${siteAccounts.state.height}`,
+      why: `the keys in ${place} are not the ${whose}'s, as of block ${siteAccounts.state.height}`,
     });
   await confirm({ flags, dependencies }, "Sign this?");
   return signer;

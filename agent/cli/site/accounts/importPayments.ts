@@ -8,7 +8,7 @@ import { householdOf } from "../../../billing/street/streetAccounts.ts";
 import { paymentContents, streetImportTerms } from "../../../billing/street/streetImport.ts";
 import { transactionText } from "../../../core/ledger/reports/transactionText.ts";
 import { MAX_WAITING_PER_SIGNER, type TransactionContent } from "../../../core/ledger/state/transaction.ts";
-import { type AdminKeyFlags, withAdminKey } from "../../admin/adminKey.ts";
+import { withAdminKey } from "../../admin/adminKey.ts";
 import { isConfirmed, type SubmitFlags, withSubmitOptions } from "../../admin/confirmAndSubmit.ts";
 import { adminOf } from "../../admin/signing.ts";
 import { type ImportFlags, withImportOptions } from "../../bankImport/importOptions.ts";
@@ -22,7 +22,7 @@ import { type AccountsFlags, withAccountsSession } from "./accountsSession.ts";
 import { CASHIER_KEYS } from "./optionValues.ts";
 import { pay } from "./pay.ts";
 
-type Flags = AccountsFlags & ImportFlags & AdminKeyFlags & SubmitFlags;
+type Flags = AccountsFlags & ImportFlags & SubmitFlags;
 
 export function importPaymentsCommand(dependencies: CliDependencies): Command {
   return withImportOptions(withSubmitOptions(withAdminKey(withGateway(new Command()))))
@@ -40,11 +40,7 @@ export function importPaymentsCommand(dependencies: CliDependencies): Command {
 }
 
 function paySite(dependencies: CliDependencies, path: string, flags: Flags): Promise<void> {
-  if ((flags.adminKey ?? flags.passphraseFile ?? flags.wait) !== undefined)
-    throw usageError(
-      "--admin-key, --passphrase-file and --wait apply only to a street",
-      "leave them out; a site signs with the keys in its data directory, or with --admin-keys DIR",
-    );
+  if (flags.wait !== undefined) throw usageError("--wait applies only to a street", "leave it out");
   return withAccountsSession(flags, dependencies, (session) => pay(session, path, flags));
 }
 

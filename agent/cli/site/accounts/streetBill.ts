@@ -12,6 +12,7 @@ import { billsPreview } from "../../../billing/street/streetAccounting.ts";
 import { householdOf, type StreetAccounts } from "../../../billing/street/streetAccounts.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
+import type { AdminKeyFlags } from "../../admin/adminKey.ts";
 import { usageError } from "../../failures/cliError.ts";
 import { escapeControls } from "../../failures/escapeControls.ts";
 import { centsText, householdText, type StreetSession } from "../../street/streetSession.ts";
@@ -21,10 +22,10 @@ import { confirm } from "./accountsSession.ts";
 import { optionOf } from "./optionValues.ts";
 import { writeBills, writePrivateFiles } from "./writeBills.ts";
 
-type Flags = Readonly<Record<"from" | "to", string>> &
+type Flags = AdminKeyFlags &
+  Readonly<Record<"from" | "to", string>> &
   Readonly<Partial<Record<"all" | "draft" | "correct" | "yes" | "json", boolean>>> & {
     readonly out?: string;
-    readonly adminKeys?: string;
   };
 
 export async function billStreet(
@@ -33,10 +34,16 @@ export async function billStreet(
   flags: Flags,
 ): Promise<void> {
   const { street, dependencies, show } = session;
-  if (flags.adminKeys !== undefined)
-    dependencies.terminal.error(
-      "edso: warning: --admin-keys is ignored, because a street's bills are not signed\n",
-    );
+  const keyOptions = {
+    "admin-key": flags.adminKey,
+    "admin-keys": flags.adminKeys,
+    "passphrase-file": flags.passphraseFile,
+  };
+  for (const [name, value] of Object.entries(keyOptions))
+    if (value !== undefined)
+      dependencies.terminal.error(
+        `edso: warning: --${name} is ignored, because a street's bills are not signed\n`,
+      );
   const households = flags.all
     ? street.households
     : [...new Set(named.map((text) => householdOf(street, text)))];

@@ -77,6 +77,14 @@ test("no command accepts surplus arguments, and every rule about ignored options
   }
 });
 
+test("a command takes both forms of the GridAdmin's key, unless it creates the key", async () => {
+  const below = (command: Command): Command[] => command.commands.flatMap((one) => [one, ...below(one)]);
+  const withOneForm = below(await inertProgram()).filter(
+    ({ options }) => options.filter((option) => /^admin-keys?$/.test(option.name())).length === 1,
+  );
+  assert.equal(withOneForm.map(pathOf).sort(), ["admin genesis", "site init", "street create"]);
+});
+
 test("exits with 64 on an invalid command line", async () => {
   for (const args of [
     ["sttus"],

@@ -29,6 +29,7 @@ test("renounce writes the report and says what to do with it", () =>
     assert.is(run.exit, 0, run.error);
     assert.match(run.out, /^renounced epoch 0: this gateway no longer votes in it/);
     assert.match(run.out, / {2}valid {4}yes\n/);
+    assert.match(run.out, "edso ledger export --format cbor --short");
     const read = readReport(Uint8Array.from(await readFile(out)));
     assert.is(read.kind, "accept");
     const again = await edso([...args, "--json"], { renounceEpoch });

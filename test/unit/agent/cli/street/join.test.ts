@@ -63,4 +63,24 @@ test("prints an invitation and the result of joining as JSON", () =>
     });
   }));
 
+test("invites with a directory of keys, without asking for a passphrase", () =>
+  withTemporaryDirectory(async (root) => {
+    await writeFile(join(root, "edso.yaml"), "dataDirectory: .\n");
+    const run = await edso(
+      ["street", "invite", "cora", "--admin-keys", join(root, "admin"), "--data", root],
+      {
+        sealAdminKeys: async (directory, passphrase) => Buffer.from(`${directory} ${passphrase}`),
+        openInvitations: async () => ({
+          invite: async ({ name }, sealed, passphrase) => {
+            assert.is(String(sealed), `${join(root, "admin")} ${passphrase}`);
+            return { name, microgridId: "ours", code: "A7", validUntil: "", ways: [] };
+          },
+          join: () => Promise.reject(new Error("not expected")),
+          joinForPage: async () => {},
+        }),
+      },
+    );
+    assert.match(run.out, "cora is invited", run.error);
+  }));
+
 test.run();
