@@ -28,6 +28,7 @@ import type { LedgerReader } from "../cli/dependencies.ts";
 import type { Config } from "../config/settings/schema.ts";
 import { OwnerFiles } from "../config/stored/ownerFiles.ts";
 import { isAgentError } from "../core/errors.ts";
+import { replaceDurably } from "../files/durableFile.ts";
 import type { ArchiveStore } from "../ports/archiveStore.ts";
 import type { LedgerStore } from "../ports/ledgerStore.ts";
 import type { Closers } from "../services/base/closers.ts";
@@ -93,6 +94,7 @@ export async function openDisk({ dataDirectory, profile }: Config, closers: Clos
     statements: statementsIn(dataDirectory),
     frames,
     counterSeriesStore: addressFile(join(dataDirectory, "meter-series.json")),
+    baselineStore: durableFile(join(dataDirectory, "baselines.cbor")),
     profile: points,
   };
   return {
@@ -132,6 +134,10 @@ export async function openLedger(dataDirectory: string): Promise<LedgerReader> {
     lastRelease: () => readLastRelease(join(dataDirectory, "outbox.journal")),
     close: () => store.close(),
   };
+}
+
+function durableFile(path: string) {
+  return { ...addressFile(path), keep: (bytes: Uint8Array) => replaceDurably(path, bytes) };
 }
 
 function statementsIn(dataDirectory: string): ArchiveStore {

@@ -61,6 +61,8 @@ export type AgentModules = OpenRecords &
     readonly frames: FrameStore;
     /** Stores the swaps and resets of the published registers. Absent if nothing is persisted. */
     readonly counterSeriesStore?: CounterSeriesStore;
+    /** Stores the first registers until a reading states them. Absent if nothing is persisted. */
+    readonly baselineStore?: CounterSeriesStore;
     /** How the load profile is recorded between interval boundaries. Absent if it is switched off. */
     readonly profile?: ProfilePlan;
     /** The outbox for this gateway's transactions. It has its own sequence numbers. */

@@ -22,6 +22,7 @@ import { openInEpoch } from "./ledger/epochStart.ts";
 import { LedgerService } from "./ledger/ledger.ts";
 import { LedgerAudit } from "./ledger/ledgerAudit.ts";
 import { Releases } from "./ledger/releases.ts";
+import { type BaselineOf, openBaselines } from "./metering/baselines.ts";
 import { CounterSeries } from "./metering/counterSeries.ts";
 import { type LostReadings, lostReadingsOf } from "./metering/lostReadings.ts";
 import { type Profile, profileOf } from "./metering/profile.ts";
@@ -58,6 +59,7 @@ export type SharedServices = Omit<AgentModules, "self" | "profile" | "clock"> & 
   /** The load profile recorder, not started yet. Null if it is switched off. */
   readonly profile: Profile | null;
   readonly counterSeries: CounterSeries;
+  readonly baselineOf?: BaselineOf | undefined;
   readonly publisher: Publisher;
   readonly transactionPool: TransactionPool;
   readonly refusals: Refusals;
@@ -118,13 +120,14 @@ export async function startSharedServices(modules: AgentModules, closers: Closer
 }
 
 async function meterRecordsOf(
-  modules: Parameters<typeof profileOf>[0] & Pick<AgentModules, "counterSeriesStore">,
+  modules: Parameters<typeof profileOf>[0] & Pick<AgentModules, "counterSeriesStore" | "baselineStore">,
   closers: Closers,
-): Promise<Pick<SharedServices, "profile" | "counterSeries">> {
+): Promise<Pick<SharedServices, "profile" | "counterSeries" | "baselineOf">> {
   const counterSeries = new CounterSeries(modules.counterSeriesStore, modules.logger);
   closers.push(() => counterSeries.stop());
   await counterSeries.start();
-  return { profile: profileOf(modules), counterSeries };
+  const baselineOf = modules.baselineStore && (await openBaselines(modules.baselineStore, modules.logger));
+  return { profile: profileOf(modules), counterSeries, baselineOf };
 }
 
 function presenceOf(

@@ -1,4 +1,5 @@
 /** Starts the services that read a gateway's meters, sign the readings and publish them. */
+import { ACTIVE_AFTER } from "../core/ledger/transactions/applyRosterChange.ts";
 import { MAIN_NAME } from "../core/membership/meteringPoints.ts";
 import type { SignedReading } from "../core/metering/reading.ts";
 import type { AgentModules } from "./agentModules.ts";
@@ -67,6 +68,7 @@ export function startMetering(
   const points = new MeteringPoints(own);
   const late = new LateReadings({
     ...own,
+    storedBaselineOf: (member) => modules.baselineOf?.(member.id === self ? enrolled : member),
     countedBoundaryOf: (id) =>
       (id === self ? metering : points.metered.get(id)?.metering)?.countedBoundary() ?? null,
   });
@@ -77,7 +79,8 @@ export function startMetering(
     profile.start((place, sample) => metering.believes(place, sample));
   }
   closers.push(async () => metering.stop());
-  const stopWaiting = onceAdmitted(ledger, self, () => metering.start());
+  // A new home's first interval begins before the block that precedes it is committed.
+  const stopWaiting = onceAdmitted(ledger, self, () => metering.start(), ACTIVE_AFTER);
   closers.push(async () => stopWaiting());
   closers.push(async () => points.stop());
   points.start();

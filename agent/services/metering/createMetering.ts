@@ -7,8 +7,10 @@ import { knownPlainName } from "../../core/membership/aliases.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { BaselineOf } from "./baselines.ts";
 import type { LostReadings } from "./lostReadings.ts";
-import { type MeteringModules, type MeteringOptions, MeteringService } from "./metering.ts";
+import { MeteringService } from "./metering.ts";
+import type { MeteringModules, MeteringOptions } from "./meteringModules.ts";
 import { counterFacts } from "./ownCounters.ts";
 import { outboxOf } from "./ownReadings.ts";
 import { signableIntervals } from "./signableIntervals.ts";
@@ -20,6 +22,7 @@ export type OwnMeteringModules = MeteringModules & {
   readonly outbox: Pick<Outbox, "pending">;
   /** Holds the swaps that an earlier run signed and that are not yet in a block. */
   readonly transactionOutbox?: Pick<Outbox, "pending">;
+  readonly baselineOf?: BaselineOf | undefined;
   readonly heard: Pick<LostReadings, "lastInterval">;
 };
 
@@ -57,7 +60,8 @@ export function createMetering(modules: OwnMeteringModules, enrolled: RosterMemb
         : knownPlainName(context.genesis, stated);
     },
   };
-  return withWaitingSwaps(new MeteringService(options, modules), modules, enrolled);
+  const baseline = modules.baselineOf?.(enrolled);
+  return withWaitingSwaps(new MeteringService(options, { ...modules, baseline }), modules, enrolled);
 }
 
 /**

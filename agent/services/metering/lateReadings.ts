@@ -8,10 +8,14 @@
 import { isAgentError } from "../../core/errors.ts";
 import { beginBlock, type LedgerContext } from "../../core/ledger/state/context.ts";
 import { NEW_MEMBER } from "../../core/ledger/state/memberState.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import { meteringPointsOf } from "../../core/membership/roster.ts";
+import { meteringPointsOf, type RosterMember } from "../../core/membership/roster.ts";
+import { gapAround } from "../../core/metering/coverage.ts";
+import { openingReading } from "../../core/metering/openingReading.ts";
 import { pendingCatchUps } from "../../core/metering/pendingCatchUps.ts";
 import type { CountedBoundary } from "../../core/metering/periodicCounters.ts";
+import type { Stated } from "../../core/metering/piece.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -20,8 +24,9 @@ import type { LedgerService } from "../ledger/ledger.ts";
 import { forgetEarly } from "../pools/forgetEarly.ts";
 import { poolPending, settleableReadings } from "../pools/pendingReadings.ts";
 import type { ReadingPool } from "../pools/readingPool.ts";
+import type { OwnBaseline } from "./baselines.ts";
 import { withoutMisdated } from "./misdated.ts";
-import { catchUpTerms } from "./ownCounters.ts";
+import { catchUpTerms, counterFacts } from "./ownCounters.ts";
 import type { OwnReadings } from "./ownReadings.ts";
 
 /** The dependencies of {@link LateReadings}. */
@@ -34,6 +39,7 @@ export type LateReadingsModules = {
   readonly readingsOf: (member: MemberId) => OwnReadings;
   /** Returns the newest registers of a member whose meter has no counters for some boundaries. */
   readonly countedBoundaryOf?: (member: MemberId) => CountedBoundary | null;
+  readonly storedBaselineOf?: (member: RosterMember) => OwnBaseline | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Receives each reading once it is stored durably. */
@@ -111,15 +117,33 @@ export class LateReadings {
     const waiting = settleableReadings(context, ledger.state, readingPool, own);
     const terms = catchUpTerms(context.genesis, state, member);
     const catchUps = pendingCatchUps(member, coverage, waiting, terms, this.#modules.countedBoundaryOf?.(id));
-    for (const { interval, content } of catchUps) {
+    for (const { interval, content } of [...catchUps, ...this.#opening(member, state)]) {
       const signed = await readings.sign({ interval, time, content }).catch((error: unknown) => {
         // A full outbox frees up as blocks settle its readings. The gap stays open until then.
         if (!isAgentError(error) || error.code !== "JOURNAL_FULL") throw error;
         return null;
       });
       if (signed === null || this.#isStopped) return;
-      logger.info("reading.spanning", { from: content.from, interval });
+      if (content.kind === "spanning") logger.info("reading.spanning", { from: content.from, interval });
       onReading(signed);
     }
+  }
+
+  /** Returns the reading that states a member's stored baseline, once it is due. Deletes a baseline that has no use. */
+  #opening(member: RosterMember, state: LedgerState): readonly Stated[] {
+    const { context, readingsOf, storedBaselineOf } = this.#modules;
+    const stored = storedBaselineOf?.(member);
+    const baseline = stored?.get();
+    if (!stored || !baseline || baseline.boundary >= state.nextInterval) return [];
+    const interval = baseline.boundary;
+    const { pending } = readingsOf(member.id);
+    const gap = gapAround((state.members.get(member.id) ?? NEW_MEMBER).coverage, interval, interval);
+    if (gap?.before !== null || pending().some(({ reading }) => reading.interval === interval)) {
+      void stored.set(null);
+      return [];
+    }
+    const terms = counterFacts(context.genesis, () => state, member, pending).terms(interval);
+    const content = gap.swaps.length === 0 ? openingReading(baseline, gap, member, terms) : null;
+    return content === null ? [] : [{ interval, content }];
   }
 }

@@ -4,7 +4,6 @@
  */
 
 import { isAgentError } from "../../core/errors.ts";
-import type { GenesisBody } from "../../core/membership/genesis.ts";
 import type { WatchTerms } from "../../core/metering/counterWatch.ts";
 import { plausibleWh, type Registers } from "../../core/metering/energy.ts";
 import {
@@ -26,43 +25,16 @@ import type { MissingReason, SignedReading, TimeStatus } from "../../core/meteri
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import type { MeterSwap } from "../../core/metering/swap.ts";
 import { type IntervalIndex, intervalIndex, type UnixMs, unixMs, type Wh, wh } from "../../core/units.ts";
-import type { Cancel, Clock } from "../../ports/clock.ts";
-import type { FrameStore } from "../../ports/frameStore.ts";
-import type { Logger } from "../../ports/logger.ts";
+import type { Cancel } from "../../ports/clock.ts";
 import type { MeterSample } from "../../ports/meter.ts";
-import type { CounterSeries } from "./counterSeries.ts";
 import { frameKeeper, type KeepFrames } from "./frameKeeper.ts";
-import { type LastSample, type MeteredMeter, MeterReader } from "./meterReader.ts";
+import type { MeteringModules, MeteringOptions } from "./meteringModules.ts";
+import { type LastSample, MeterReader } from "./meterReader.ts";
 import { sampledMeter } from "./meterRegisters.ts";
 import { MeterSerials } from "./meterSerials.ts";
-import { type CounterFacts, OwnCounters, type StatedCounters } from "./ownCounters.ts";
-import type { OwnReadings, ReadingDraft } from "./ownReadings.ts";
+import { OwnCounters, type StatedCounters } from "./ownCounters.ts";
+import type { ReadingDraft } from "./ownReadings.ts";
 import type { IsSignable } from "./signableIntervals.ts";
-
-/** The settings of the metering service. */
-export type MeteringOptions = {
-  readonly connectionRatingW: number;
-  readonly genesis: GenesisBody;
-  readonly counters: CounterFacts;
-  /** Returns a test for the intervals that may currently be signed. */
-  readonly signableIntervals: () => IsSignable;
-  /** Returns the current serial number at an index of the enrolment, or null if there is none. */
-  readonly enrolledSerial: (meterIndex: number) => string | null;
-};
-
-/** The dependencies of the metering service. */
-export type MeteringModules = {
-  readonly meters: readonly MeteredMeter[];
-  readonly clock: Clock;
-  readonly readings: OwnReadings;
-  readonly frames: FrameStore;
-  /** Is told when a meter counts from a new baseline. Absent if no registers are published. */
-  readonly counterSeries?: Pick<CounterSeries, "noteReset">;
-  /** Receives each reading once it is stored durably. */
-  readonly onReading: (signed: SignedReading) => void;
-  readonly logger: Logger;
-  readonly onFault: (error: unknown) => void;
-};
 
 type Boundary = StatedCounters & {
   readonly boundary: IntervalIndex;
@@ -259,8 +231,23 @@ export class MeteringService {
     if (this.#start === null) logger.warn("reading.withheld", { interval: boundary, clock: trust });
     else if (before === null) logger.info("metering.began", { interval: boundary, meters: meters.length });
     else await this.#signSince(before, this.#start);
-    if (this.#start !== null) this.#swaps = this.#swaps.filter((swap) => !done.includes(swap));
+    if (this.#start !== null) {
+      this.#swaps = this.#swaps.filter((swap) => !done.includes(swap));
+      await this.#keepBaseline(this.#start, done.length > 0);
+    }
     this.#scheduleBoundary(this.#nextBoundary());
+  }
+
+  /** Stores a boundary's registers if nothing else has registers that they continue. */
+  async #keepBaseline({ boundary, sample, isNewBase, isSignable }: Boundary, isSwap: boolean): Promise<void> {
+    const { baseline } = this.#modules;
+    const { counters, genesis } = this.#options;
+    const kept = baseline?.get() ?? null;
+    if (baseline === undefined || (kept !== null && kept.boundary < boundary && !isNewBase && !isSwap))
+      return;
+    const isNeeded = isSignable(boundary) && counters.recalled().length === 0;
+    const counted = isNeeded ? countedBoundary(boundary, sample, genesis.intervalMs) : null;
+    if (counted !== kept) await baseline.set(counted);
   }
 
   /**
@@ -301,7 +288,7 @@ export class MeteringService {
     start: Boundary["sample"] | null,
     { sample: end, isNewBase, followsGrid }: Boundary,
   ): Promise<void> {
-    const { onReading } = this.#modules;
+    const { onReading, baseline } = this.#modules;
     const { genesis, connectionRatingW } = this.#options;
     const { intervalMs, timeLapse } = genesis;
     const boundWh = plausibleWh(connectionRatingW, intervalMs, timeLapse);
@@ -315,6 +302,12 @@ export class MeteringService {
           }
         : intervalContent(interval, limits, start, end, this.#carry);
     this.#carry = carry;
+    if (content.kind === "missing" && baseline?.get()?.boundary === interval) {
+      // An interval is signed only once, and this one is needed for the reading that states the baseline.
+      const isUnread = start === null || !countedBoundary(laterInterval(interval, 1), end, intervalMs);
+      if (isUnread && !isSwap && !isNewBase) return this.#noteMissingInterval(interval, content.reason);
+      await baseline.set(null);
+    }
     const signed = await this.#sign({ interval, time, content });
     if (signed === null) return;
     if (content.kind === "measured" && start !== null)

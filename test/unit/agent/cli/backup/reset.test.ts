@@ -21,6 +21,7 @@ const MADE = [
   "actuators.json",
   "mqtt-totals.json",
   "meter-series.json",
+  "baselines.cbor",
   "notified.json",
   "addresses.cbor",
   "prices.queue",

@@ -1,0 +1,47 @@
+/**
+ * Settles a gap that has no start boundary, from the first registers that the gateway stored.
+ *
+ * @source docs/reference/protocol/late-energy.md, "A gap without a start boundary"
+ */
+import type { RosterMember } from "../membership/roster.ts";
+import { wh } from "../units.ts";
+import type { Gap } from "./coverage.ts";
+import { energyOf, largestAdvance, meterPeriodsOf } from "./energy.ts";
+import { framesHashOf } from "./intervalContent.ts";
+import { catchUpOf } from "./pendingCatchUps.ts";
+import type { CountedBoundary } from "./periodicCounters.ts";
+import type { Measured } from "./reading.ts";
+import type { BoundaryTerms } from "./statedBoundary.ts";
+
+/**
+ * Returns the reading for the interval that begins at `baseline`. If the gap ends with that interval, the reading
+ * states its energy. Otherwise it states none, and gives a catch-up reading the registers to start from.
+ *
+ * @param gap the gap that contains the interval
+ * @returns null unless the registers at the end of the gap plausibly continue the baseline
+ */
+export function openingReading(
+  { boundary, registers }: CountedBoundary,
+  gap: Gap,
+  member: RosterMember,
+  { believedWh, followsGrid }: Pick<BoundaryTerms, "believedWh" | "followsGrid">,
+): Measured | null {
+  const carryIn = wh(0n);
+  const known = { ...gap, from: boundary, before: { registers, carry: carryIn } };
+  const whole = catchUpOf(known, member, followsGrid ? { believedWh } : null)[0]?.content;
+  const mostWh = believedWh * BigInt(gap.to - boundary + 1);
+  if (whole === undefined || whole.meters.some((meter) => largestAdvance(meter) > mostWh)) return null;
+  const meters = whole.meters.map((meter) => (gap.to === boundary ? meter : { ...meter, end: meter.start }));
+  const { generated, consumed } = energyOf(meterPeriodsOf(member, { meters }), carryIn, followsGrid);
+  return {
+    kind: "measured",
+    startOffsetMs: 0,
+    endOffsetMs: 0,
+    meters,
+    carryIn,
+    generated,
+    consumed,
+    position: wh(generated - consumed),
+    framesHash: framesHashOf([]),
+  };
+}

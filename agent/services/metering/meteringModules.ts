@@ -1,0 +1,40 @@
+/** The settings and dependencies of the metering service. */
+
+import type { GenesisBody } from "../../core/membership/genesis.ts";
+import type { SignedReading } from "../../core/metering/reading.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { FrameStore } from "../../ports/frameStore.ts";
+import type { Logger } from "../../ports/logger.ts";
+import type { OwnBaseline } from "./baselines.ts";
+import type { CounterSeries } from "./counterSeries.ts";
+import type { MeteredMeter } from "./meterReader.ts";
+import type { CounterFacts } from "./ownCounters.ts";
+import type { OwnReadings } from "./ownReadings.ts";
+import type { IsSignable } from "./signableIntervals.ts";
+
+/** The settings of the metering service. */
+export type MeteringOptions = {
+  readonly connectionRatingW: number;
+  readonly genesis: GenesisBody;
+  readonly counters: CounterFacts;
+  /** Returns a test for the intervals that may currently be signed. */
+  readonly signableIntervals: () => IsSignable;
+  /** Returns the current serial number at an index of the enrolment, or null if there is none. */
+  readonly enrolledSerial: (meterIndex: number) => string | null;
+};
+
+/** The dependencies of the metering service. */
+export type MeteringModules = {
+  readonly meters: readonly MeteredMeter[];
+  readonly clock: Clock;
+  readonly readings: OwnReadings;
+  readonly frames: FrameStore;
+  /** Is told when a meter counts from a new baseline. Absent if no registers are published. */
+  readonly counterSeries?: Pick<CounterSeries, "noteReset">;
+  /** Absent if nothing is persisted. */
+  readonly baseline?: OwnBaseline | undefined;
+  /** Receives each reading once it is stored durably. */
+  readonly onReading: (signed: SignedReading) => void;
+  readonly logger: Logger;
+  readonly onFault: (error: unknown) => void;
+};
