@@ -49,8 +49,10 @@ export const dsoView = z.object({
       "The candidate that this gateway has voted for in this term, or null if it has not cast a ballot.",
     ),
   withoutVote: z
-    .array(z.object({ name: z.string(), because: z.enum(["guest", "suspended"]) }))
-    .describe("The members that are not voters, with the reason."),
+    .array(z.object({ name: z.string(), because: z.enum(["guest", "suspended", "waiting"]) }))
+    .describe(
+      "The members that are not voters, with the reason. A new member is `waiting` until it gets its vote.",
+    ),
   pending: z
     .object({ change: z.string(), activeAt: z.int() })
     .nullable()

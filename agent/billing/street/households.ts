@@ -63,8 +63,9 @@ export async function readHouseholds(
   ) {
     const read = readRosterHistoryEntry(stored.entry);
     if (read.kind !== "accept") throw new BillingError("BOOKS_UNREADABLE", { height: stored.height });
-    names = withRosterChange(names, read.value.change);
-    applyChange(memberships, read.value.change, read.value.header.to + ACTIVE_AFTER);
+    names = read.value.changes.reduce(withRosterChange, names);
+    for (const change of read.value.changes)
+      applyChange(memberships, change, read.value.header.to + ACTIVE_AFTER);
   }
   const known = new Set(memberships.flatMap(({ keys }) => keys));
   if ([...state.members.keys()].some((member) => !known.has(member)))

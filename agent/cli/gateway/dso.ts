@@ -63,7 +63,10 @@ function dsoText({
           `mandate   ${mandateText(office.mandate)}`,
         ]),
     `ballot    ${ownBallot ?? "this gateway has not cast one in this term"}`,
-    ...withoutVote.map(({ name, because }) => `no vote   ${name}, ${because}`),
+    ...withoutVote.map(
+      ({ name, because }) =>
+        `no vote   ${name}, ${because === "waiting" ? "new, and waiting for its vote" : because}`,
+    ),
     ...(pending === null ? [] : [`pending   ${pending.change}, active at height ${pending.activeAt}`]),
     `admin     the GridAdmin's next transaction is number ${nextAdminSequence}`,
     "",

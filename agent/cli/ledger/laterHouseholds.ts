@@ -49,7 +49,11 @@ async function extendFromHistory(
     if (read.kind !== "accept") return null;
     if (mayHaveGapAfter(changes) && read.value.number !== changes + 1)
       book = await extendFromBlocks(ledger, book, at, stored.height - 1);
-    [book, at, changes] = [withRosterChange(book, read.value.change), stored.height, read.value.number];
+    [book, at, changes] = [
+      read.value.changes.reduce(withRosterChange, book),
+      stored.height,
+      read.value.number,
+    ];
   }
   const isWhole = !mayHaveGapAfter(changes) || (await keptState(ledger, until))?.rosterChanges === changes;
   return isWhole ? book : extendFromBlocks(ledger, book, at, until);

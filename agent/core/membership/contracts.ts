@@ -16,7 +16,7 @@ export type Contract = readonly [name: string, version: number];
 export type ContractRefusal = "GENESIS_CONTRACT_UNKNOWN" | "GENESIS_CONTRACT_MISSING";
 
 /** The newest protocol version that this release supports. It supports all earlier ones too. */
-export const NEWEST_PROTOCOL_VERSION: number = 5;
+export const NEWEST_PROTOCOL_VERSION: number = 6;
 
 /**
  * Stands for the first release, which supports protocol version 1 but cannot read a change of protocol
@@ -61,6 +61,7 @@ export const SINCE = {
   namedCritical: 5,
   inquiries: 5,
   batches: 6,
+  jointAdmissions: 6,
 } as const;
 
 /** For each rule set, the protocol versions that introduced a new version of it. */
@@ -68,11 +69,11 @@ const VERSIONS: Readonly<Record<string, readonly number[]>> = {
   auction: [1, 3, 4],
   balancing: [1, 4, 5],
   curtailment: [1, 4, 5],
-  membership: [1, 2, 3, 4, 5],
+  membership: [1, 2, 3, 4, 5, 6],
   policy: [1, 2, 3, 4, 5],
   provenance: [1, 4],
   records: [4],
-  settlement: [1, 2, 3, 4, 5],
+  settlement: [1, 2, 3, 4, 5, 6],
   site: [4, 5],
 };
 

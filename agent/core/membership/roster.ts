@@ -19,7 +19,8 @@ export type RosterMember = EnrolmentBody & {
   /** `smartMeterAddress.microgridId.gridAdminId` */
   readonly address: string;
   /**
-   * False for a guest or a suspended voter. Such a member is metered and settled, but has no consensus vote.
+   * False for a guest, a suspended voter or a new member that waits for its vote. Such a member is metered and
+   * settled, but has no consensus vote.
    */
   readonly isVoter: boolean;
   /** Set for a metering point, which uses the keys of its gateway. Absent for a gateway. */
@@ -116,9 +117,12 @@ function withPlainName(genesis: GenesisBody, member: RosterMember): RosterMember
   };
 }
 
-function enrolledBy({ members }: GenesisBody, { added, removed, suspended, guests }: RosterDelta) {
+function enrolledBy(
+  { members }: GenesisBody,
+  { added, removed, suspended, guests, awaitingVote = [] }: RosterDelta,
+) {
   const left = new Set(removed);
-  const voteless = new Set([...suspended, ...guests]);
+  const voteless = new Set([...suspended, ...guests, ...awaitingVote]);
   return [...members, ...added]
     .map(({ body }) => ({ id: enrolledMember(body), body }))
     .filter(({ id }) => !left.has(id))

@@ -63,6 +63,8 @@ export type RosterDelta = {
   readonly meters: readonly SwappedMeter[];
   /** The metering points, sorted by name. Absent if there are none. */
   readonly points?: readonly MeteringPoint[];
+  /** The members that were admitted as voters and have not had their vote yet. Absent if there are none. */
+  readonly awaitingVote?: readonly MemberId[];
 };
 
 /** The current serial number of the meter at an index of a member's enrolment. */
@@ -98,7 +100,7 @@ export function withChange(delta: RosterDelta, change: RosterChange): RosterDelt
       const moved = (list: readonly MemberId[]) => (list.includes(change.member) ? [successor] : []);
       const left = without(withMeteringPointsMoved(delta, change.member, successor), change.member);
       return {
-        ...left,
+        ...withAwaitingVote(left, [...(left.awaitingVote ?? []), ...moved(delta.awaitingVote ?? [])]),
         added: byMember([...left.added, change.enrolment]),
         suspended: sorted([...left.suspended, ...moved(delta.suspended)]),
         guests: sorted([...left.guests, ...moved(delta.guests)]),
@@ -108,13 +110,28 @@ export function withChange(delta: RosterDelta, change: RosterChange): RosterDelt
       return { ...delta, suspended: sorted([...delta.suspended, change.member]) };
     case "reinstate": {
       const stays = (member: MemberId) => member !== change.member;
-      return { ...delta, suspended: delta.suspended.filter(stays), guests: delta.guests.filter(stays) };
+      return {
+        ...withAwaitingVote(delta, delta.awaitingVote?.filter(stays)),
+        suspended: delta.suspended.filter(stays),
+        guests: delta.guests.filter(stays),
+      };
     }
     case "points":
       return withListed(delta, change);
     default:
       return change satisfies never;
   }
+}
+
+/** Admits a member that trades at once, and votes after a later `reinstate`. */
+export function withNewcomer(delta: RosterDelta, enrolled: Enrolment): RosterDelta {
+  const admitted = withChange(delta, { kind: "admit", enrolment: enrolled, isVoter: true });
+  return withAwaitingVote(admitted, [...(delta.awaitingVote ?? []), enrolledMember(enrolled.body)]);
+}
+
+/** Returns the members without a vote that may ask for it themselves. */
+export function entitledToVote({ suspended, awaitingVote = [] }: RosterDelta): readonly MemberId[] {
+  return [...suspended, ...awaitingVote];
 }
 
 /** Moves all metering points of one gateway to another. */
@@ -180,18 +197,23 @@ export function rosterChangeDecoder(value: unknown): RosterChange {
 }
 
 /** Converts a delta to its CBOR value in the state. */
-export function cborRosterDelta({ added, removed, suspended, guests, meters, points }: RosterDelta): Cbor {
+export function cborRosterDelta(delta: RosterDelta): Cbor {
+  const { added, removed, suspended, guests, meters, points, awaitingVote } = delta;
   const fields = [
     added.map(cborEnrolment),
     ...[removed, suspended, guests].map((ids) => ids.map(memberIdBytes)),
     meters.map(({ member, meter, serial }) => [memberIdBytes(member), meter, serial]),
   ];
-  return withOptionalFields(fields, cborMeteringPoints(points ?? []));
+  return withOptionalFields(
+    fields,
+    cborMeteringPoints(points ?? []),
+    awaitingVote?.map(memberIdBytes) ?? null,
+  );
 }
 
 /** Decoder of a delta. */
 export function rosterDeltaDecoder(value: unknown): RosterDelta {
-  const [added, removed, suspended, guests, meters, points] = extensibleTuple(
+  const [added, removed, suspended, guests, meters, points, awaitingVote] = extensibleTuple(
     5,
     list(enrolment, MAX_MEMBERS),
     list(memberDecoder, MAX_KEYS),
@@ -199,7 +221,9 @@ export function rosterDeltaDecoder(value: unknown): RosterDelta {
     list(memberDecoder, MAX_MEMBERS),
     list(tuple(memberDecoder, count(MAX_METERS - 1), meterSerial), MAX_MEMBERS * MAX_METERS),
     nullable(meteringPointsDecoder),
+    nullable(list(memberDecoder, MAX_MEMBERS)),
   )(value);
+  if (awaitingVote?.length === 0) throw shape("a member", awaitingVote);
   return {
     added,
     removed,
@@ -207,6 +231,7 @@ export function rosterDeltaDecoder(value: unknown): RosterDelta {
     guests,
     meters: meters.map(([member, meter, serial]) => ({ member, meter, serial })),
     ...(points && { points }),
+    ...(awaitingVote && { awaitingVote }),
   };
 }
 
@@ -227,6 +252,13 @@ function withPoints({ points: _, ...delta }: RosterDelta, points: readonly Meter
   return { ...delta, points: points.toSorted((left, right) => (left.name < right.name ? -1 : 1)) };
 }
 
+function withAwaitingVote(
+  { awaitingVote: _, ...delta }: RosterDelta,
+  members: readonly MemberId[] = [],
+): RosterDelta {
+  return members.length === 0 ? delta : { ...delta, awaitingVote: sorted(members) };
+}
+
 /** Removes a member. Any metering points that it still signs for are retired with it. */
 function without(before: RosterDelta, member: MemberId): RosterDelta {
   const retired = (before.points ?? []).flatMap(({ name, gateway }) =>
@@ -235,7 +267,7 @@ function without(before: RosterDelta, member: MemberId): RosterDelta {
   const delta = withListed(before, { gateway: member, listed: [], retired });
   const stays = (other: MemberId) => other !== member;
   return {
-    ...delta,
+    ...withAwaitingVote(delta, delta.awaitingVote?.filter(stays)),
     added: delta.added.filter(({ body }) => stays(enrolledMember(body))),
     removed: sorted([...delta.removed, member]),
     suspended: delta.suspended.filter(stays),

@@ -11,20 +11,39 @@ import type { Roster } from "../membership/roster.ts";
 /** The sequence numbers of the pending transactions of each signer that has any. */
 export type TransactionsHeld = ReadonlyMap<TransactionSigner, readonly number[]>;
 
-/** The maximum distance between a signer's lowest and highest pending sequence number. */
+/** The maximum distance between a signer's lowest and highest listed sequence number. */
 const MAX_STEP = MAX_WAITING_PER_SIGNER - 1;
 const STEPS = Array.from({ length: MAX_STEP }, (_, index) => index + 1);
 const MAX_LOWEST = Number.MAX_SAFE_INTEGER - MAX_STEP;
 
-/** Summarises the pending transactions, which must be in ascending order for each signer. */
-export function transactionsHeld(waiting: readonly SignedTransaction[]): TransactionsHeld {
-  const held = new Map<TransactionSigner, number[]>();
+/**
+ * Summarises the pending transactions, which must be in ascending order for each signer. The summary has room for
+ * four numbers of a signer, so a batch is listed by the last four before its first gap. See {@link isHeld}.
+ *
+ * @param settled the sequence number of each signer's newest transaction on the ledger
+ */
+export function transactionsHeld(
+  waiting: readonly SignedTransaction[],
+  settled: ReadonlyMap<TransactionSigner, number>,
+): TransactionsHeld {
+  const held = new Map<TransactionSigner, readonly number[]>();
   for (const { transaction } of waiting) {
-    const sequences = held.get(transaction.signer) ?? [];
-    sequences.push(transaction.sequence);
-    held.set(transaction.signer, sequences.slice(-MAX_WAITING_PER_SIGNER));
+    const { signer, sequence } = transaction;
+    const listed = held.get(signer) ?? [];
+    const isAmongFirst = sequence <= (settled.get(signer) ?? 0) + MAX_WAITING_PER_SIGNER;
+    if (isAmongFirst || listed[MAX_STEP] === sequence - 1)
+      held.set(signer, [...listed, sequence].slice(-MAX_WAITING_PER_SIGNER));
   }
   return held;
+}
+
+/** Returns true if a summary covers a transaction. Four numbers of a signer also stand for all its earlier ones. */
+export function isHeld(
+  held: TransactionsHeld,
+  { transaction: { signer, sequence } }: SignedTransaction,
+): boolean {
+  const listed = held.get(signer) ?? [];
+  return listed.includes(sequence) || sequence < (listed[MAX_STEP] ?? 0);
 }
 
 /**

@@ -2,9 +2,11 @@
  * Keeps in memory what an ordinary upload needs of its street's membership. The streets upload in turn, so a cache
  * helps only if it holds all of them. An entry therefore has only the id and the key of each gateway.
  */
+
 import { joinBytes } from "../../core/bytes.ts";
 import type { VerifyContext } from "../../core/consensus/certificate.ts";
 import { contextFromRosters } from "../../core/ledger/proofs/knownRosters.ts";
+import { scheduledChanges } from "../../core/ledger/state/pendingChange.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { baseHeight } from "../../core/membership/epoch.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
@@ -94,7 +96,10 @@ function packed({ context, rosters }: StreetVoters, tag: string): NewestVoters {
       voters: { chainId: voters.chainId, verify: voters.verify },
     },
     rosterHeight,
-    fromHeight: Math.max(baseHeight(epoch) + 1, pendingChange?.activeAt ?? rosterHeight + 1),
+    fromHeight: Math.max(
+      baseHeight(epoch) + 1,
+      scheduledChanges(pendingChange).at(-1)?.activeAt ?? rosterHeight + 1,
+    ),
     gateways: [...voters.voters, ...gatewaysOf(roster).filter(({ isVoter }) => !isVoter)]
       .map(({ id }) => id)
       .join(" "),

@@ -4,7 +4,7 @@ import { count, decode, encode, tuple } from "../../core/codec.ts";
 import type { KnownVoters } from "../../core/ledger/chain/knownVoters.ts";
 import type { KnownRosters } from "../../core/ledger/proofs/knownRosters.ts";
 import { chainContext, type LedgerContext } from "../../core/ledger/state/context.ts";
-import { PENDING_CHANGE } from "../../core/ledger/state/governance.ts";
+import { PENDING_CHANGE } from "../../core/ledger/state/pendingChange.ts";
 import { openGenesisFile } from "../../core/membership/genesisFile.ts";
 import { cborRosterDelta, rosterDeltaDecoder } from "../../core/membership/rosterDelta.ts";
 import { height } from "../../core/units.ts";

@@ -2,6 +2,7 @@
  * Builds the DSO's proposal. The DSO waits for the cut-off time, fetches the items that its block must
  * include, and then builds the block from the available readings under the mandate of the round.
  */
+
 import type { VoterId } from "../../core/consensus/candidates.ts";
 import { encodeCommitCertificate } from "../../core/consensus/certificateCodec.ts";
 import { type Holding, type Item, type ItemList, namesAny } from "../../core/consensus/item.ts";
@@ -32,7 +33,12 @@ import {
   seatingOf,
 } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
-import { encodeTransaction, GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
+import {
+  encodeTransaction,
+  GRID_ADMIN,
+  type SignedTransaction,
+} from "../../core/ledger/state/transaction.ts";
+import { MAX_BATCH_BYTES } from "../../core/ledger/transactions/batchLimit.ts";
 import { intervalEndMs } from "../../core/metering/interval.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import type { Round, UnixMs } from "../../core/units.ts";
@@ -141,7 +147,7 @@ export function nextProposalStep(
 /**
  * Builds the block that this gateway proposes as DSO, and returns it with the resulting state.
  *
- * The block contains every pending transaction, as many late readings as fit, and every interval whose
+ * The block contains as many pending transactions and late readings as fit, and every interval whose
  * cut-off time has passed (at least one). It includes every pooled reading that can be settled and every
  * required item that is available.
  */
@@ -149,14 +155,14 @@ export function buildProposal(input: ProposalInput): AssembledBlock {
   const { state, round, justification } = input;
   const { context, state: begun } = beginBlock(input.context, state);
   const first = withOwed(input);
-  const { late, after } = chooseLateBeside(context, begun, first, input.readingPool.late());
+  const transactions = input.transactionPool.next(state);
+  // A long batch takes the space of the late readings, which wait for the next block.
+  const batchBytes = bytesOf(transactions.filter(({ transaction }) => transaction.signer === GRID_ADMIN));
+  const pooledLate = batchBytes > MAX_BATCH_BYTES / 2 ? [] : input.readingPool.late();
+  const { late, after } = chooseLateBeside(context, begun, first, pooledLate);
   const intervals: (readonly SignedReading[])[] = [];
   let before = after;
-  const transactions = input.transactionPool.next(state);
-  let bytesAtMost = transactions.reduce(
-    (sum, signed) => sum + encodeTransaction(signed).length,
-    late.length * LATE_ENTRY_BYTES,
-  );
+  let bytesAtMost = bytesOf(transactions) + late.length * LATE_ENTRY_BYTES;
   do {
     const at = before;
     const offered = intervals.length === 0 ? first : input.readingPool.of(at.nextInterval, input.voidedByMs);
@@ -286,6 +292,10 @@ function readingAt(
   return member === undefined || member === GRID_ADMIN
     ? undefined
     : readingPool.either(state.nextInterval, member);
+}
+
+function bytesOf(transactions: readonly SignedTransaction[]): number {
+  return transactions.reduce((sum, signed) => sum + encodeTransaction(signed).length, 0);
 }
 
 function keyOf({ kind, position, signer }: Item): string {

@@ -1,7 +1,7 @@
 /**
  * Keeps the list of voters up to date automatically. The gateway reports that it is present when certificates
- * leave it out, and asks to be reinstated after a suspension. As DSO, it suspends voters that have been
- * offline for a day's worth of blocks.
+ * leave it out, and asks for its vote after its admission or a suspension. As DSO, it suspends voters that
+ * have been offline for a day's worth of blocks.
  *
  * @source docs/reference/protocol/transactions.md, "Roster changes"
  */
@@ -12,6 +12,7 @@ import type { SignedTransaction, TransactionContent } from "../../core/ledger/st
 import { ABSENT_CERTIFICATES } from "../../core/ledger/transactions/absences.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { Roster } from "../../core/membership/roster.ts";
+import { entitledToVote } from "../../core/membership/rosterDelta.ts";
 import { MIN_VOTERS_AFTER_SUSPENSION } from "../../core/membership/validateRosterChange.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
@@ -41,7 +42,7 @@ const REPORT_PRESENT_AFTER = ABSENT_CERTIFICATES / 2;
  */
 export function presenceDue(state: LedgerState, roster: Roster, self: MemberId): TransactionContent | null {
   if (isStopped(state, self)) return null;
-  if (state.roster.suspended.includes(self) && state.pendingChange === null)
+  if (entitledToVote(state.roster).includes(self) && state.pendingChange === null)
     return { kind: "roster", change: { kind: "reinstate", member: self } };
   if ((state.absences.get(self) ?? 0) >= REPORT_PRESENT_AFTER) return { kind: "present" };
   const voters = roster.members.filter(({ isVoter }) => isVoter);

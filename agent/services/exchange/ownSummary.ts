@@ -36,7 +36,7 @@ export function ownSummary({
     bodies: [...instance.bodies.keys()],
     wanted: [...instance.bodiesWanted],
     readings: readingPool.held(),
-    transactions: transactionsHeld(transactionPool.held()),
+    transactions: transactionsHeld(transactionPool.held(), ledger.state.sequences),
     late: readingPool.heldLate(),
     knows: releases.own,
   };

@@ -2,6 +2,7 @@
  * Builds the response to another gateway's sync summary: blocks if that gateway is behind, and otherwise
  * votes and readings.
  */
+
 import type { InstanceState } from "../../core/consensus/instanceState.ts";
 import { missingVotes } from "../../core/consensus/missingVotes.ts";
 import {
@@ -28,6 +29,7 @@ import {
   type SyncAnswer,
 } from "../../core/wire/syncAnswer.ts";
 import type { SyncSummary } from "../../core/wire/syncRequest.ts";
+import { isHeld } from "../../core/wire/transactionsHeld.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { ReadingPool } from "../pools/readingPool.ts";
@@ -121,10 +123,7 @@ function transactionsFor({ context, transactionPool }: AnswerSources, summary: S
   const missing = transactionPool
     .held()
     .filter((signed) => transactionProtocolVersion(signed) <= (summary.knows ?? FIRST_RELEASE))
-    .filter(
-      ({ transaction: { signer, sequence } }) =>
-        summary.transactions.get(signer)?.includes(sequence) !== true,
-    );
+    .filter((signed) => !isHeld(summary.transactions, signed));
   return fitting(
     missing.slice(0, MAX_ANSWERED.transactions),
     (signed) => encodeTransactionMessage(signed, context.roster.chainId),

@@ -5,6 +5,7 @@
  *
  * @source docs/guides/installer/clock.md, "Rewind a site that is ahead"
  */
+
 import { readBlock } from "../../core/ledger/blocks/block.ts";
 import { type CertifiedState, proveState } from "../../core/ledger/chain/certifiedState.ts";
 import { readArchive } from "../../core/ledger/reports/archive.ts";
@@ -23,6 +24,7 @@ import {
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import { baseHeight } from "../../core/membership/epoch.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
+import { entitledToVote } from "../../core/membership/rosterDelta.ts";
 import { intervalAt, intervalStartMs } from "../../core/metering/interval.ts";
 import { type Height, height, type IntervalIndex, type UnixMs } from "../../core/units.ts";
 import type { ArchiveStore } from "../../ports/archiveStore.ts";
@@ -77,9 +79,9 @@ export async function planRewind(
   return { plan, head: certified };
 }
 
-/** Refuses a street with more than one voter. A suspended voter counts too, because it can be reinstated. */
+/** Refuses a street with more than one voter. A member that can ask for its vote counts too. */
 function refuseOtherVoters(context: LedgerContext, state: LedgerState): void {
-  const voters = contextOfNext(context, state).voters.voters.length + state.roster.suspended.length;
+  const voters = contextOfNext(context, state).voters.voters.length + entitledToVote(state.roster).length;
   if (voters > 1) throw new ServiceError("REWIND_OTHER_VOTERS", { voters });
 }
 

@@ -13,6 +13,7 @@ import {
   transactionId,
   transactionOrder,
 } from "../../core/ledger/state/transaction.ts";
+import { withinOneBlock } from "../../core/ledger/transactions/batchLimit.ts";
 import { isByCashier } from "../../core/ledger/transactions/site/applyAccountSteps.ts";
 import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import { accept, ignore, type Verdict } from "../../core/verdict.ts";
@@ -98,13 +99,15 @@ function takenNext(
 ): readonly HeldTransaction[] {
   const takesPart = partakers(context, state);
   const reached = new Map<TransactionSigner, number>();
-  return held.filter(({ signed }) => {
+  const consecutive = held.filter(({ signed }) => {
     const { signer, sequence } = signed.transaction;
     if (sequence !== (reached.get(signer) ?? lastSequence(state, signer)) + 1 || !takesPart(signed))
       return false;
     reached.set(signer, sequence);
     return true;
   });
+  const fitting = new Set(withinOneBlock(consecutive.map(({ signed }) => signed)));
+  return consecutive.filter(({ signed }) => fitting.has(signed));
 }
 
 /**

@@ -17,6 +17,7 @@ import { changeText } from "../../core/ledger/reports/transactionText.ts";
 import { contextOfNext, type LedgerContext, seatingOf } from "../../core/ledger/state/context.ts";
 import { type Evidence, offencePlace, offenderOf } from "../../core/ledger/state/evidence.ts";
 import type { OfficeRecord } from "../../core/ledger/state/officeRecord.ts";
+import { scheduledChanges } from "../../core/ledger/state/pendingChange.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import {
   GRID_ADMIN,
@@ -36,6 +37,8 @@ export function dsoView(context: LedgerContext, state: LedgerState, self: Member
   const next = contextOfNext(context, state);
   const nameOf = namesOf(next);
   const { office, pendingChange, roster } = state;
+  const scheduled = scheduledChanges(pendingChange);
+  const last = scheduled.at(-1);
   const ballot = state.ballots.get(self);
   return {
     schema: "edso.dso/1",
@@ -55,13 +58,17 @@ export function dsoView(context: LedgerContext, state: LedgerState, self: Member
     withoutVote: [
       ...roster.guests.map((id) => ({ name: nameOf(id), because: "guest" as const })),
       ...roster.suspended.map((id) => ({ name: nameOf(id), because: "suspended" as const })),
+      ...(roster.awaitingVote ?? []).map((id) => ({ name: nameOf(id), because: "waiting" as const })),
     ],
     pending:
-      pendingChange === null
+      last === undefined
         ? null
         : {
-            change: resolveAliases(context.genesis, changeText(pendingChange.change, nameOf)),
-            activeAt: pendingChange.activeAt,
+            change: resolveAliases(
+              context.genesis,
+              scheduled.map(({ change }) => changeText(change, nameOf)).join(", "),
+            ),
+            activeAt: last.activeAt,
           },
     nextAdminSequence: lastSequence(state, GRID_ADMIN) + 1,
   };

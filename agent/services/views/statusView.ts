@@ -3,7 +3,11 @@
 import type { OfficeView, StatusView } from "../../api/status.ts";
 import type { ProtocolVersionView } from "../../api/streetInfo.ts";
 import { maxFaulty } from "../../core/consensus/quorum.ts";
-import { contextOfNext, type LedgerContext } from "../../core/ledger/state/context.ts";
+import {
+  contextOfNext,
+  type LedgerContext,
+  rosterWithPendingChange,
+} from "../../core/ledger/state/context.ts";
 import type { OfficeRecord } from "../../core/ledger/state/officeRecord.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
@@ -92,6 +96,10 @@ function notVoterReason(context: LedgerContext, state: LedgerState, self: Roster
   if (context.voters.voters.some(({ id }) => id === self.id)) return null;
   if (!context.roster.byId.has(self.id))
     return "not admitted yet: the GridAdmin must admit this gateway, and the admission must reach the ledger";
+  if (
+    [state.roster, rosterWithPendingChange(state)].some(({ awaitingVote }) => awaitingVote?.includes(self.id))
+  )
+    return "a new member that trades already and is waiting for its vote, which it gets automatically";
   return state.roster.suspended.includes(self.id)
     ? "suspended after being offline; it will ask to be reinstated automatically"
     : "a guest of the street: metered and settled, but without a vote";

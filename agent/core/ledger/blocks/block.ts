@@ -87,7 +87,7 @@ export const MAX_INTERVALS_PER_BLOCK = 96;
  * The most transactions in one block. It is enough for all pending transactions of every signer in the
  * largest street.
  */
-export const MAX_TRANSACTIONS_PER_BLOCK = 804;
+export const MAX_TRANSACTIONS_PER_BLOCK = 1_056;
 /** Returns the hash that identifies a block. */
 export function blockHash(header: BlockHeader): Hash {
   return hashOf(encode(cborHeader(header)));

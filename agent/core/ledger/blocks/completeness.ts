@@ -11,6 +11,7 @@
  *
  * @source docs/reference/protocol/censorship-resistance.md
  */
+
 import { type ItemList, itemListOf } from "../../consensus/item.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { SignedReading } from "../../metering/reading.ts";
@@ -22,6 +23,7 @@ import { validateAgainstState } from "../settlement/validateForSettlement.ts";
 import { beginBlock, type LedgerContext } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
 import type { SignedTransaction, TransactionSigner } from "../state/transaction.ts";
+import { withinOneBlock } from "../transactions/batchLimit.ts";
 import { requirableTransactions } from "../transactions/firstUpgrade.ts";
 import type { Block } from "./block.ts";
 import { nameOf, readingItem, transactionItem } from "./owedItems.ts";
@@ -158,15 +160,18 @@ function absentFrom(
     .filter(({ reading }) => reading.member !== facts.self && !present.has(reading.member));
 }
 
-/** Returns the timely transactions that are not in the block. */
+/** Returns the timely transactions that are not in the block, although it has room for them. */
 function absentTransactions({ body }: Block, facts: CompletenessFacts): readonly SignedTransaction[] {
   const present = new Set(
     body.transactions.map(({ signed: { transaction } }) => `${transaction.signer}/${transaction.sequence}`),
   );
-  return consecutiveTransactions(facts.transactions, ({ sinceMs }) => isTimely(sinceMs, facts.times))
+  const absent = consecutiveTransactions(facts.transactions, ({ sinceMs }) => isTimely(sinceMs, facts.times))
     .map(({ signed }) => signed)
     .filter(({ transaction: { signer } }) => signer !== facts.self)
     .filter(({ transaction: { signer, sequence } }) => !present.has(`${signer}/${sequence}`));
+  // The block may be full because it has longer transactions under the same numbers.
+  const listed = body.transactions.map(({ signed }) => signed);
+  return withinOneBlock([...listed, ...absent]).slice(listed.length);
 }
 
 /**

@@ -1,11 +1,12 @@
 /**
  * Determines the voters of a height without having the blocks below it. Every roster change is in a block
- * certified by the previous voters, and the membership history has one entry per change. It therefore leads
+ * certified by the previous voters, and the membership history has one entry per such block. It therefore leads
  * from known voters to those of any later height. Each entry is validated against the voters before it, and
  * nothing else is trusted.
  *
  * @source docs/reference/protocol/sync.md, "Snapshots"; docs/contributing/decisions.md, "Lost gossip is fetched by request"
  */
+
 import { equalBytes } from "../../bytes.ts";
 import { type DecodeRefusal, encode } from "../../codec.ts";
 import { MAX_VOTERS } from "../../consensus/quorum.ts";
@@ -14,15 +15,10 @@ import { cborRosterDelta } from "../../membership/rosterDelta.ts";
 import { type Height, height } from "../../units.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import { type BlockRefusal, validateCertificateOf } from "../blocks/validateBlock.ts";
-import {
-  type LedgerContext,
-  newestEpoch,
-  rosterWithPendingChange,
-  type VoterFacts,
-  votersAt,
-} from "../state/context.ts";
+import { type LedgerContext, newestEpoch, type VoterFacts, votersAt } from "../state/context.ts";
 import { changeLeaf } from "../state/governance.ts";
 import { rootAlong } from "../state/merkle.ts";
+import { mustWait, pendingAt, rosterAfter, scheduledChanges, withScheduled } from "../state/pendingChange.ts";
 import type { LedgerState } from "../state/state.ts";
 import { ACTIVE_AFTER } from "../transactions/applyRosterChange.ts";
 import { type RosterHistoryEntry, readRosterHistoryEntry } from "./rosterHistoryEntry.ts";
@@ -74,8 +70,14 @@ export function votersAfterEntry(
   const entry = read.value;
   const place = validatePosition(context, known, entry);
   if (place.kind !== "accept") return place;
-  const { header, blockHash, change, number, certificate, path } = entry;
-  const pendingChange = { change, activeAt: height(header.height + ACTIVE_AFTER) };
+  const { header, blockHash, changes, number, certificate, path } = entry;
+  let pendingChange = pendingAt(known.pendingChange, header.height);
+  for (const change of changes) {
+    // [REJECT] The change had to wait for another one.
+    if (mustWait(pendingChange, change, header.height, header.rules))
+      return reject("TRAIL_ORDER", `height ${header.height}`);
+    pendingChange = withScheduled(pendingChange, change, header.height, header.rules);
+  }
   const leaf = changeLeaf({ rosterChanges: number, pendingChange });
   // [REJECT] The change is not the one in the state after that block.
   if (rootAlong(leaf, path) !== header.stateRoot) return reject("TRAIL_UNPROVEN", `height ${header.height}`);
@@ -84,7 +86,7 @@ export function votersAfterEntry(
   if (certified.kind !== "accept") return certified;
   const roster = rosterAt(known, header.height);
   const after = { height: header.height, roster, pendingChange, rosterChanges: number };
-  const next = votersAt(context, after, pendingChange.activeAt).voters.length;
+  const next = votersAt(context, after, height(header.height + ACTIVE_AFTER)).voters.length;
   // [REJECT] No later block could be certified.
   if (next === 0 || next > MAX_VOTERS) return reject("TRAIL_NO_VOTERS");
   return accept(after);
@@ -118,10 +120,9 @@ export function validateRosterHistoryEnd(
   // [REJECT] A change was left out, even if no certificate depended on it.
   if (state.rosterChanges !== known.rosterChanges)
     return reject("TRAIL_INCOMPLETE", `${known.rosterChanges} of ${state.rosterChanges} changes`);
-  const isActive = known.pendingChange !== null && known.pendingChange.activeAt <= state.height;
   const end = {
     roster: rosterAt(known, state.height),
-    pendingChange: isActive ? null : known.pendingChange,
+    pendingChange: pendingAt(known.pendingChange, state.height),
     rosterChanges: known.rosterChanges,
   };
   return equalBytes(votersOf(end), votersOf(state)) ? accept(state) : reject("TRAIL_OTHER");
@@ -135,20 +136,21 @@ function validatePosition(
   const epoch = newestEpoch(context);
   // [REJECT] The entry is from another street or another epoch.
   if (header.chainId !== epoch.chainId || header.epoch !== epoch.number) return reject("BLOCK_WRONG_CHAIN");
-  // [REJECT] The entry is repeated, out of order, or made while another change was pending.
-  const first = known.pendingChange?.activeAt ?? known.height + 1;
-  const isAbove = header.height > known.height && header.height >= first;
-  if (!isAbove || !Number.isSafeInteger(header.height + ACTIVE_AFTER))
+  // [REJECT] The entry is repeated or out of order.
+  if (header.height <= known.height || !Number.isSafeInteger(header.height + ACTIVE_AFTER))
     return reject("TRAIL_ORDER", `height ${header.height}`);
   // [REJECT] An earlier entry was left out.
   if (number !== known.rosterChanges + 1) return reject("TRAIL_GAP", `change ${number}`);
   return accept(header.height);
 }
 
-/** Returns the roster in the state at a height, with the pending change applied if it is active by then. */
+/** Returns the roster in the state at a height, with the pending changes applied that are active by then. */
 function rosterAt(known: KnownVoters, at: Height) {
   const { roster, pendingChange } = known;
-  return pendingChange !== null && pendingChange.activeAt <= at ? rosterWithPendingChange(known) : roster;
+  return rosterAfter(
+    roster,
+    scheduledChanges(pendingChange).filter(({ activeAt }) => activeAt <= at),
+  );
 }
 
 /**

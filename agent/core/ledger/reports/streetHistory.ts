@@ -20,6 +20,7 @@ import type { Policy } from "../../membership/policy.ts";
 import type { RosterChange } from "../../membership/rosterDelta.ts";
 import type { Block } from "../blocks/block.ts";
 import { readRosterHistoryEntry } from "../chain/rosterHistoryEntry.ts";
+import { scheduledChanges } from "../state/pendingChange.ts";
 import type { LedgerState } from "../state/state.ts";
 
 /** All past and present members, policies and bylaws of a street. */
@@ -69,7 +70,9 @@ export function withState(history: StreetHistory, state: LedgerState): StreetHis
     ]),
   };
   const after = withPoints(known, roster.points ?? []);
-  return pendingChange === null ? after : withRosterChange(after, pendingChange.change);
+  return scheduledChanges(pendingChange)
+    .map(({ change }) => change)
+    .reduce(withRosterChange, after);
 }
 
 /** Adds the policies and bylaws of a state, which may be from any height. */
@@ -106,7 +109,7 @@ export function withRosterChange(history: StreetHistory, change: RosterChange): 
 /** Adds the members that an entry of the membership history introduces. The entry is not verified. */
 export function withRosterHistoryEntry(history: StreetHistory, entry: Uint8Array): StreetHistory {
   const read = readRosterHistoryEntry(entry);
-  return read.kind === "accept" ? withRosterChange(history, read.value.change) : history;
+  return read.kind === "accept" ? read.value.changes.reduce(withRosterChange, history) : history;
 }
 
 /**

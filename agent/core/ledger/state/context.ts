@@ -21,13 +21,13 @@ import { baseHeight, type Epoch, epochAt, firstEpoch } from "../../membership/ep
 import type { Genesis, GenesisBody } from "../../membership/genesis.ts";
 import { type AdoptedBlock, epochsOf, type GenesisFile } from "../../membership/genesisFile.ts";
 import { meteringPointsOf, type Roster, rosterOf, voterKeysOf } from "../../membership/roster.ts";
-import { NO_DELTA, type RosterChange, type RosterDelta, withChange } from "../../membership/rosterDelta.ts";
+import { NO_DELTA, type RosterChange, type RosterDelta } from "../../membership/rosterDelta.ts";
 import { NOTHING_CLOSED } from "../../metering/coverage.ts";
 import { coverageForMeters } from "../../metering/coverageForMeters.ts";
 import type { Verify } from "../../signature.ts";
 import { type Height, height } from "../../units.ts";
-import type { PendingChange } from "./governance.ts";
 import { type MemberState, NEW_MEMBER } from "./memberState.ts";
+import { type PendingChange, pendingAt, rosterAfter, scheduledChanges } from "./pendingChange.ts";
 import { isInForce } from "./protocolVersion.ts";
 import { emptyState, type LedgerState } from "./state.ts";
 
@@ -55,7 +55,8 @@ export type VoterFacts = Pick<LedgerState, "height" | "roster" | "pendingChange"
  * Caches the context of each roster. A delta is immutable, so the same object always means the same roster.
  */
 const contextsOf = new WeakMap<Epoch, WeakMap<RosterDelta, LedgerContext>>();
-const deltasOf = new WeakMap<PendingChange, RosterDelta>();
+/** Caches the rosters that pending changes lead to, by the number of changes that are active. */
+const deltasOf = new WeakMap<PendingChange, RosterDelta[]>();
 
 /**
  * Creates the context of a chain with one epoch from a verified genesis. It has the roster of the genesis.
@@ -140,18 +141,21 @@ export function newestEpoch({ epochs, epoch }: Pick<LedgerContext, "epochs" | "e
   return epochs.at(-1) ?? epoch;
 }
 
-/** Returns the roster with any pending change applied. */
+/** Returns the roster with all pending changes applied. */
 export function rosterWithPendingChange({ roster, pendingChange }: VoterFacts): RosterDelta {
-  return pendingChange === null ? roster : withChange(roster, pendingChange.change);
+  return rosterAfter(roster, scheduledChanges(pendingChange));
 }
 
 function deltaAt(epoch: Epoch, state: VoterFacts, at: Height): RosterDelta {
   const { roster, pendingChange } = state;
   if (epoch.recovery !== null && state.height <= baseHeight(epoch)) return epoch.recovery.roster;
   if (pendingChange === null || at < pendingChange.activeAt) return roster;
-  const known = deltasOf.get(pendingChange) ?? withChange(roster, pendingChange.change);
+  const active = scheduledChanges(pendingChange).filter(({ activeAt }) => activeAt <= at);
+  const known = deltasOf.get(pendingChange) ?? [];
+  const delta = known[active.length] ?? rosterAfter(roster, active);
+  known[active.length] = delta;
   deltasOf.set(pendingChange, known);
-  return known;
+  return delta;
 }
 
 function activated(context: LedgerContext, state: LedgerState): LedgerState {
@@ -168,7 +172,13 @@ function activated(context: LedgerContext, state: LedgerState): LedgerState {
   const members = membersAfter(context, state);
   const money = moneyAfter(context.roster, state);
   const roster = deltaAt(context.epoch, state, state.height);
-  return { ...withStatusesOfRoster(context, state), members, ...money, roster, pendingChange: null };
+  return {
+    ...withStatusesOfRoster(context, state),
+    members,
+    ...money,
+    roster,
+    pendingChange: pendingAt(pendingChange, state.height),
+  };
 }
 
 /** Updates the council and the critical members for the roster that takes effect. */
@@ -205,6 +215,11 @@ function membersAfter({ genesis, roster }: LedgerContext, state: LedgerState): L
   const members = new Map(state.members);
   const inherited = change?.kind === "rekey" ? inheritedBy(genesis, state, change) : undefined;
   if (change?.kind === "rekey") members.delete(change.member);
+  // A home that is admitted together with a change of keys inherits nothing.
+  for (const { change: admitted } of state.pendingChange?.following ?? []) {
+    const id = admitted.kind === "admit" ? enrolledMember(admitted.enrolment.body) : null;
+    if (id !== null && roster.byId.has(id)) members.set(id, NEW_MEMBER);
+  }
   for (const { id } of roster.members) if (!members.has(id)) members.set(id, inherited ?? NEW_MEMBER);
   for (const before of change?.kind === "points" ? meteringPointsOf(rosterOf(genesis, state.roster)) : []) {
     const next = roster.byId.get(before.id)?.meters ?? [];

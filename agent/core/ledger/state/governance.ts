@@ -2,22 +2,20 @@
  * The part of the state that transactions and votes change, as opposed to energy: the members, the voters and
  * their DSO ballots.
  */
+
 import { type Cbor, count, encode, list, nullable, tuple } from "../../codec.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/address.ts";
 import {
-  cborRosterChange,
   cborRosterDelta,
   MAX_KEYS,
   NO_DELTA,
-  type RosterChange,
   type RosterDelta,
-  rosterChangeDecoder,
   rosterDeltaDecoder,
 } from "../../membership/rosterDelta.ts";
-import { type Form, fieldsOf, MEMBER, orNull, plain } from "../../records/form.ts";
-import { type Height, height } from "../../units.ts";
+import { type Form, fieldsOf, MEMBER, plain } from "../../records/form.ts";
 import type { Offence } from "./evidence.ts";
 import { formOfParts, type PlacedPart, rowsBy } from "./partTable.ts";
+import { PENDING_CHANGE, type PendingChange } from "./pendingChange.ts";
 import { GRID_ADMIN, type TransactionSigner } from "./transaction.ts";
 
 /** The members, voters and DSO ballots after a block. */
@@ -30,11 +28,11 @@ export type Governance = {
   readonly ballots: ReadonlyMap<MemberId, MemberId>;
   /** The roster at `height`, stored as its difference from the roster of the genesis. */
   readonly roster: RosterDelta;
-  /** A roster change that is not yet active. There is at most one at a time. */
+  /** The roster changes that are not yet active. */
   readonly pendingChange: PendingChange | null;
   /**
-   * The number of roster changes in this epoch. It lets a reader of the membership history check that none is
-   * missing.
+   * The number of blocks that changed the roster in this epoch. It lets a reader of the membership history
+   * check that no entry is missing.
    */
   readonly rosterChanges: number;
   /**
@@ -45,9 +43,6 @@ export type Governance = {
   /** The members against which evidence was accepted. */
   readonly offences: ReadonlyMap<MemberId, Offence>;
 };
-
-/** A roster change on the ledger, and the first height at which it applies. */
-export type PendingChange = { readonly change: RosterChange; readonly activeAt: Height };
 
 /** The governance state before the first transaction. */
 export const NO_GOVERNANCE: Governance = {
@@ -75,13 +70,6 @@ const SIGNER: Form<TransactionSigner> = {
 };
 const COUNT = plain(count());
 const OFFENCE = fieldsOf<Offence>({ votes: COUNT, readings: COUNT, provenAt: COUNT });
-/** The encoding of a roster change that is not yet active. */
-export const PENDING_CHANGE: Form<PendingChange | null> = orNull(
-  fieldsOf<PendingChange>({
-    change: { write: cborRosterChange, read: rosterChangeDecoder },
-    activeAt: plain((value) => height(count()(value))),
-  }),
-);
 
 /** Every part of the governance. The first release wrote all of them; a later part belongs in `STATE_PARTS`. */
 export const GOVERNANCE_PARTS: {

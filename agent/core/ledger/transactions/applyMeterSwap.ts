@@ -16,6 +16,7 @@ import { registerCount } from "../../metering/energy.ts";
 import { areInRange } from "../../metering/range.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import { contextAt, type LedgerContext } from "../state/context.ts";
+import { scheduledChanges } from "../state/pendingChange.ts";
 import { isInForce } from "../state/protocolVersion.ts";
 import type { LedgerState } from "../state/state.ts";
 import type { SwapStatement, TransactionSigner } from "../state/transaction.ts";
@@ -81,9 +82,12 @@ function meterFault(
   return swap.oldEnd.length === count && swap.newStart.length === count ? null : "SWAP_REGISTERS";
 }
 
-/** Returns the members in the pending roster change. Their meters are already reserved. */
+/** Returns the members in the pending roster changes. Their meters are already reserved. */
 function newcomers({ pendingChange }: LedgerState): readonly Pick<ListedMeteringPoint, "name" | "meters">[] {
-  const change = pendingChange?.change;
-  if (change?.kind === "points") return change.listed;
-  return change?.kind === "admit" || change?.kind === "rekey" ? [change.enrolment.body] : [];
+  return scheduledChanges(pendingChange).flatMap<Pick<ListedMeteringPoint, "name" | "meters">>(
+    ({ change }) => {
+      if (change.kind === "points") return change.listed;
+      return "enrolment" in change ? [change.enrolment.body] : [];
+    },
+  );
 }

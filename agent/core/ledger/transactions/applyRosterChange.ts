@@ -1,15 +1,17 @@
 /**
  * Applies a roster change. It becomes active two heights after its block, so that the voters of the next
- * height are always known while the current one is being decided. Only one change can be pending at a time.
+ * height are always known while the current one is being decided. Only one change of the voters can be pending
+ * at a time.
  *
  * @source docs/reference/protocol/transactions.md, "Roster changes"
  */
 
-import type { RosterChange } from "../../membership/rosterDelta.ts";
+import { rosterOf } from "../../membership/roster.ts";
+import { entitledToVote, type RosterChange } from "../../membership/rosterDelta.ts";
 import { type RosterChangeRefusal, validateRosterChange } from "../../membership/validateRosterChange.ts";
-import { height } from "../../units.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
-import type { LedgerContext } from "../state/context.ts";
+import { type LedgerContext, rosterWithPendingChange } from "../state/context.ts";
+import { changesMadeAt, isJointAdmission, mustWait, withScheduled } from "../state/pendingChange.ts";
 import { protocolVersionInForce } from "../state/protocolVersion.ts";
 import type { LedgerState } from "../state/state.ts";
 import { reservedClaims } from "../state/successions.ts";
@@ -23,11 +25,10 @@ export type RosterEffectRefusal =
   | "ROSTER_NOT_ABSENT"
   | "ROSTER_IN_FLIGHT";
 
-/** The number of heights between the block that contains a change and the first block to which it applies. */
-export const ACTIVE_AFTER = 2;
+export { ACTIVE_AFTER } from "../state/pendingChange.ts";
 
 /**
- * Validates a roster change and makes it the pending change.
+ * Validates a roster change and adds it to the pending changes.
  *
  * @param context with the roster of the block
  * @param state the state at that block's height
@@ -40,33 +41,61 @@ export function applyRosterChange(
 ): Verdict<LedgerState, RosterEffectRefusal> {
   const entitled = validateEntitlement(context, state, signer, change);
   if (entitled.kind !== "accept") return entitled;
-  if (state.pendingChange !== null) return reject("ROSTER_IN_FLIGHT");
-  const validated = validateRosterChange(
-    context.roster,
-    state.roster,
-    change,
-    context.voters.verify,
-    reservedClaims(context.genesis, state),
-    protocolVersionInForce(context.genesis, state).edition,
-  );
-  return validated.kind === "accept" ? accept(withPendingChange(state, change)) : validated;
+  if (isChangeBlocked(context, state, change)) return reject("ROSTER_IN_FLIGHT");
+  return scheduleRosterChange(context, state, change, reservedClaims(context.genesis, state));
+}
+
+/** Returns true if a change must wait for those that are pending. `state` must be at the block's height. */
+export function isChangeBlocked(
+  { genesis }: LedgerContext,
+  state: LedgerState,
+  change: RosterChange,
+): boolean {
+  return mustWait(state.pendingChange, change, state.height, protocolVersionInForce(genesis, state).edition);
 }
 
 /**
- * Makes a validated change the pending one. `state` must be at the block's height and have no pending change.
+ * Validates a change that need not wait, and adds it to the pending changes.
+ *
+ * @param reserved the identifiers that no member may use
  */
-export function withPendingChange<State extends LedgerState>(state: State, change: RosterChange): State {
-  const activeAt = height(state.height + ACTIVE_AFTER);
+export function scheduleRosterChange<State extends LedgerState>(
+  context: LedgerContext,
+  state: State,
+  change: RosterChange,
+  reserved: readonly string[],
+): Verdict<State, RosterChangeRefusal> {
+  const { genesis, epoch, voters } = context;
+  const { edition } = protocolVersionInForce(genesis, state);
+  const isJoint = isJointAdmission(change, edition);
+  const delta = isJoint ? rosterWithPendingChange(state) : state.roster;
+  const roster = isJoint ? rosterOf(genesis, delta, epoch) : context.roster;
+  const validated = validateRosterChange(roster, delta, change, voters.verify, reserved, edition);
+  return validated.kind === "accept" ? accept(withPendingChange(context, state, change)) : validated;
+}
+
+/** Adds a validated change that need not wait. `state` must be at the block's height. */
+export function withPendingChange<State extends LedgerState>(
+  { genesis }: LedgerContext,
+  state: State,
+  change: RosterChange,
+): State {
+  const { pendingChange, height, rosterChanges } = state;
   return {
     ...state,
-    pendingChange: { change, activeAt },
-    rosterChanges: state.rosterChanges + 1,
+    pendingChange: withScheduled(
+      pendingChange,
+      change,
+      height,
+      protocolVersionInForce(genesis, state).edition,
+    ),
+    rosterChanges: rosterChanges + (changesMadeAt(pendingChange, height).length === 0 ? 1 : 0),
   };
 }
 
 /**
  * Checks who may request a change. The GridAdmin decides on membership, voters may suspend an absent voter,
- * and a suspended voter may reinstate itself.
+ * and a suspended or newly admitted voter may ask for its own vote.
  */
 function validateEntitlement(
   { roster }: LedgerContext,
@@ -87,7 +116,7 @@ function validateEntitlement(
         ? accept(change)
         : reject("ROSTER_NOT_ABSENT", change.member);
     case "reinstate": {
-      const isOwnReturn = signer === change.member && state.roster.suspended.includes(change.member);
+      const isOwnReturn = signer === change.member && entitledToVote(state.roster).includes(change.member);
       return signer === GRID_ADMIN || isOwnReturn ? accept(change) : reject("ROSTER_NOT_ENTITLED");
     }
     default:

@@ -22,6 +22,7 @@ import {
   transactionSignBytes,
 } from "../state/transaction.ts";
 import { rowOf } from "../state/transactionKinds.ts";
+import { withinOneBlock } from "./batchLimit.ts";
 import { isByCashier } from "./site/applyAccountSteps.ts";
 
 /** The error codes with which a transaction can be refused. */
@@ -52,13 +53,14 @@ export function validateTransaction(
   state: LedgerState,
   signed: SignedTransaction,
 ): Verdict<SignedTransaction, TransactionRefusal> {
-  const { signer, sequence } = signed.transaction;
+  const { signer, sequence, content } = signed.transaction;
   const last = lastSequence(state, signer);
   // [IGNORE] It is already settled. An honest late copy looks the same as a replay.
   if (sequence <= last) return ignore("TRANSACTION_REPLAYED", `sequence ${sequence}`);
+  // The cashier shares the GridAdmin's numbers, and must not be able to take those of many blocks.
+  const most = isByCashier(content) ? MAX_WAITING_PER_SIGNER : maxWaitingOf(context, state, signer);
   // [IGNORE] The signer has too many pending, or this gateway lacks a block with the earlier ones.
-  if (sequence > last + maxWaitingOf(context, state, signer))
-    return ignore("TRANSACTION_AHEAD", `sequence ${sequence}`);
+  if (sequence > last + most) return ignore("TRANSACTION_AHEAD", `sequence ${sequence}`);
   return validateSignature(context, state, signed);
 }
 
@@ -87,7 +89,9 @@ export function validateTransactions(
     if (validated.kind !== "accept") return validated;
     previous = signed;
   }
-  return accept(listed);
+  return withinOneBlock(listed).length === listed.length
+    ? accept(listed)
+    : reject("TRANSACTIONS_TOO_MANY", GRID_ADMIN);
 }
 
 /** Returns how many transactions of a signer may wait for the block that follows `state`. */

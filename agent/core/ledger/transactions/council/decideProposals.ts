@@ -26,7 +26,7 @@ import { laterInterval } from "../../../metering/interval.ts";
 import type { IntervalIndex } from "../../../units.ts";
 import type { LedgerContext } from "../../state/context.ts";
 import type { LedgerState } from "../../state/state.ts";
-import { withPendingChange } from "../applyRosterChange.ts";
+import { isChangeBlocked, withPendingChange } from "../applyRosterChange.ts";
 import { enactMotion, type SelfGoverned } from "./enactMotion.ts";
 
 /** The proposals that a block ends, and the state after them. */
@@ -79,17 +79,19 @@ function waitingForStopped({ roster }: LedgerContext, state: SelfGoverned): Self
 }
 
 function outcomeDue(
-  { roster }: LedgerContext,
+  context: LedgerContext,
   state: SelfGoverned,
   proposal: OpenProposal,
 ): ProposalOutcome | null {
-  const { council, pendingChange, nextInterval } = state;
+  const { roster } = context;
+  const { council, nextInterval } = state;
   const { motion, yes, no, ends } = proposal;
   const subject = subjectOf(motion);
   if (subject !== null && !roster.byId.has(subject)) return "void";
   const needed = neededVotes(roster, council, proposal);
-  // Only one roster change can be pending, so a carried one waits for its turn, even past its deadline.
-  if (yes.length >= needed) return motion.kind === "roster" && pendingChange !== null ? null : "carried";
+  // A carried roster change waits for its turn, even past its deadline.
+  if (yes.length >= needed)
+    return motion.kind === "roster" && isChangeBlocked(context, state, motion.change) ? null : "carried";
   const reviewed = stopUnderReview(council, proposal);
   const able = householdsOf(roster, council).filter((id) => id !== reviewed);
   if (able.length - no.length < needed) return "rejected";
@@ -135,9 +137,11 @@ function stopUnderReview(council: Council, { motion }: OpenProposal): MemberId |
  * Suspends a stopped key from consensus, like an absent voter. The gateway asks to be reinstated once the
  * stop has ended.
  */
-function withStoppedKeySuspended({ roster }: LedgerContext, state: SelfGoverned): SelfGoverned {
-  const voters = roster.members.filter(({ isVoter }) => isVoter);
+function withStoppedKeySuspended(context: LedgerContext, state: SelfGoverned): SelfGoverned {
+  const voters = context.roster.members.filter(({ isVoter }) => isVoter);
   if (state.pendingChange !== null || voters.length <= MIN_VOTERS_AFTER_SUSPENSION) return state;
   const seated = voters.find(({ id }) => isStopped(state, id));
-  return seated === undefined ? state : withPendingChange(state, { kind: "suspend", member: seated.id });
+  return seated === undefined
+    ? state
+    : withPendingChange(context, state, { kind: "suspend", member: seated.id });
 }

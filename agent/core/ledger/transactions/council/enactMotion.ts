@@ -22,17 +22,16 @@ import type { MemberId } from "../../../membership/address.ts";
 import { validateConstitution } from "../../../membership/constitution.ts";
 import type { Policy } from "../../../membership/policy.ts";
 import type { RosterChange } from "../../../membership/rosterDelta.ts";
-import { type RosterChangeRefusal, validateRosterChange } from "../../../membership/validateRosterChange.ts";
+import type { RosterChangeRefusal } from "../../../membership/validateRosterChange.ts";
 import { oldestOpen } from "../../../metering/coverage.ts";
 import { laterInterval } from "../../../metering/interval.ts";
 import { accept, reject, type Verdict } from "../../../verdict.ts";
 import type { LedgerContext } from "../../state/context.ts";
 import { regulatorsPolicy } from "../../state/policyInForce.ts";
-import { protocolVersionInForce } from "../../state/protocolVersion.ts";
 import type { LedgerState } from "../../state/state.ts";
 import { heldClaims } from "../../state/successions.ts";
 import { POLICY_LEAD_INTERVALS } from "../applyPolicy.ts";
-import { withPendingChange } from "../applyRosterChange.ts";
+import { scheduleRosterChange } from "../applyRosterChange.ts";
 
 /** The reasons for which a motion cannot take effect. */
 export type MotionRefusal =
@@ -51,7 +50,7 @@ export type SelfGoverned = LedgerState & { readonly council: Council };
 type Enacted = Verdict<SelfGoverned, MotionRefusal>;
 
 /**
- * Applies a motion to the state. For a roster motion, the caller must ensure that no other change is pending.
+ * Applies a motion to the state. For a roster motion, the caller must ensure that the change need not wait.
  *
  * @param context with the roster of the block
  * @param state the state after the block's intervals
@@ -129,7 +128,7 @@ function beyondBounds(policy: Policy, { price = null, fee = null }: Partial<Byla
 }
 
 function withRoster(context: LedgerContext, state: SelfGoverned, change: RosterChange): Enacted {
-  const { genesis, roster, voters } = context;
+  const { genesis } = context;
   if (change.kind === "suspend" || (change.kind === "reinstate" && isStopped(state, change.member)))
     return reject("ROSTER_NOT_ENTITLED");
   if (change.kind === "revoke" && isLastHousehold(context, state, change.member))
@@ -137,15 +136,7 @@ function withRoster(context: LedgerContext, state: SelfGoverned, change: RosterC
   // A key that is only named as a successor is not reserved. Otherwise the GridAdmin could keep any household
   // out by naming its key.
   const reserved = heldClaims(genesis, state);
-  const validated = validateRosterChange(
-    roster,
-    state.roster,
-    change,
-    voters.verify,
-    reserved,
-    protocolVersionInForce(genesis, state).edition,
-  );
-  return validated.kind === "accept" ? accept(withPendingChange(state, change)) : validated;
+  return scheduleRosterChange(context, state, change, reserved);
 }
 
 function withCritical(
