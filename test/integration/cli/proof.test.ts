@@ -57,7 +57,7 @@ for (let rules = 1; rules <= NEWEST_PROTOCOL_VERSION; rules += 1)
       assert.equal([readings.length, addresses.length, untradedWh], [12, 2, 0]);
       assert.equal(steps.slice(1, 3), [
         { kind: "trail", changes: 2 },
-        { kind: "votes", signers: 4, voters: 5, height: 12 },
+        { kind: "votes", ...(rules < 6 ? { signers: 4, voters: 5 } : { signers: 3, voters: 4 }), height: 12 },
       ]);
       assert.is(
         (await desk.tryProve("reading", at(1))).error.includes("can be guessed"),

@@ -31,7 +31,8 @@ function chainOfChanges(street: MemoryStreet): StoreDisk {
   const chain = new ChainBuilder(street.context);
   const before = settleWith(chain, SNAPSHOT - 1, [
     { at: 3, change: admit("dep5", true) },
-    { at: 10, change: admit("dep6", true) },
+    { at: 4, change: admit("dep6", true) },
+    { at: 10, change: { kind: "reinstate", member: idOf("dep5") } },
     { at: 20, change: { kind: "rekey", member: idOf("dep6"), enrolment: enrolmentOf("dep7") } },
     { at: 30, change: { kind: "revoke", member: idOf("dep7") } },
     { at: 250, change: admit("dep8", false) },

@@ -10,6 +10,7 @@ import type { SettledInterval } from "../../../agent/core/ledger/settlement/sett
 import type { SettledTransaction } from "../../../agent/core/ledger/settlement/settledTransaction.ts";
 import { genesisState } from "../../../agent/core/ledger/state/context.ts";
 import type { LedgerState } from "../../../agent/core/ledger/state/state.ts";
+import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { SignedReading } from "../../../agent/core/metering/reading.ts";
 import { type Height, height as heightOf } from "../../../agent/core/units.ts";
@@ -72,7 +73,13 @@ export class ChainWatch {
     this.#grid = grid;
     const roster = () => books.at(this.#state.height + 1).roster;
     const council = new CouncilBook(
-      { ...modules, roster, say, boundsAt: (at) => this.#money.boundsAt(at) },
+      {
+        ...modules,
+        roster,
+        say,
+        edition: () => this.rules.edition,
+        boundsAt: (at) => this.#money.boundsAt(at),
+      },
       genesis.constitution,
     );
     this.#council = council;
@@ -203,6 +210,9 @@ export class ChainWatch {
     transactions: readonly SettledTransaction[],
     nextInterval: number,
   ): void {
+    const batch = transactions.filter(({ signed }) => signed.transaction.signer === GRID_ADMIN);
+    if (batch.length > 4 && this.rules.edition < 6)
+      this.faults.push(`BATCH at height ${height}: ${batch.length} transactions`);
     for (const settled of transactions) {
       if (!this.#keys.enter(height, settled) || this.#council.takes(settled)) continue;
       this.faults.push(...this.#orders.acknowledge([settled]));

@@ -53,7 +53,7 @@ export class RosterBook {
   readonly #liars: ReadonlySet<string>;
   readonly #rosters: ExpectedRoster[];
   readonly #gone = new Set<string>();
-  readonly #suspended = new Set<string>();
+  readonly #mayAskForVote = new Set<string>();
 
   constructor(genesis: Pick<GenesisBody, "members">, liars: ReadonlySet<string>, verify: Verify) {
     this.#liars = liars;
@@ -87,6 +87,7 @@ export class RosterBook {
     const before = this.#rosters.filter(({ from }) => from <= base);
     book.#rosters.splice(0, 1, ...before, this.#rosterOf(base + 1, left, null));
     for (const member of [...this.#gone, ...lost]) book.#gone.add(member);
+    for (const member of this.#mayAskForVote) book.#mayAskForVote.add(member);
     return book;
   }
 
@@ -97,10 +98,10 @@ export class RosterBook {
       const isDue =
         content.kind === "roster" &&
         editionFor(content.change) <= edition &&
-        this.#isDue(height, signer, content.change);
+        this.#isDue(height, signer, content.change, edition);
       if (signer !== GRID_ADMIN) this.absences.heard(signer);
       if (content.kind !== "roster") return [];
-      if (isDue) this.make(height, content.change);
+      if (isDue) this.make(height, content.change, edition);
       this.counts[isDue ? "changes" : "withoutEffect"] += 1;
       return isDue === (refusal === null)
         ? []
@@ -109,16 +110,17 @@ export class RosterBook {
   }
 
   /**
-   * Only one change may be pending, only the GridAdmin decides on membership, and a member that has left never returns.
+   * Only a joint admission may follow a pending change, only the GridAdmin decides on membership, and a member that has
+   * left never returns.
    */
-  #isDue(height: number, signer: string, change: RosterChange): boolean {
-    if (this.newest.from > height) return false;
-    return this.allows(height, signer, change);
+  #isDue(height: number, signer: string, change: RosterChange, edition: number): boolean {
+    if (this.newest.from > height && !isJoint(change, edition)) return false;
+    return this.allows(height, signer, change, edition);
   }
 
   /** Returns true if the roster of this height would accept the change when no other change is pending. */
-  allows(height: number, signer: string, change: RosterChange): boolean {
-    const roster = this.at(height);
+  allows(height: number, signer: string, change: RosterChange, edition: number): boolean {
+    const roster = isJoint(change, edition) ? this.newest : this.at(height);
     const isAdmin = signer === GRID_ADMIN;
     if (change.kind === "admit") return isAdmin && this.#fits(roster, change.enrolment, null);
     // Valid lists of metering points are covered by the site simulator.
@@ -138,7 +140,7 @@ export class RosterBook {
           this.absences.isAway(member.id)
         );
       case "reinstate":
-        return !member.isVoter && (isAdmin || (signer === member.id && this.#suspended.has(signer)));
+        return !member.isVoter && (isAdmin || (signer === member.id && this.#mayAskForVote.has(signer)));
       default:
         return change satisfies never;
     }
@@ -163,7 +165,7 @@ export class RosterBook {
   }
 
   /** Records a change that the block at this height has made. */
-  make(height: number, change: RosterChange): void {
+  make(height: number, change: RosterChange, edition: number): void {
     const members = new Map(this.newest.members);
     const before = "member" in change ? members.get(change.member) : undefined;
     if (change.kind === "revoke" || change.kind === "rekey") {
@@ -173,19 +175,22 @@ export class RosterBook {
     if ((change.kind === "reinstate" || change.kind === "suspend") && before !== undefined) {
       const isVoter = change.kind === "reinstate";
       members.set(before.id, { ...before, isVoter });
-      this.#suspended[isVoter ? "delete" : "add"](before.id);
+      this.#mayAskForVote[isVoter ? "delete" : "add"](before.id);
       if (!isVoter) this.counts.suspensions += 1;
     }
     if (change.kind === "admit" || change.kind === "rekey") {
       const isVoter = change.kind === "admit" ? change.isVoter : before!.isVoter;
-      const added = memberOf(change.enrolment.body, isVoter);
+      const added = memberOf(change.enrolment.body, isVoter && !isJoint(change, edition));
+      if (isVoter && !added.isVoter) this.#mayAskForVote.add(added.id);
       members.set(added.id, added);
-      if (before !== undefined && this.#suspended.has(before.id)) this.#suspended.add(added.id);
+      if (before !== undefined && this.#mayAskForVote.has(before.id)) this.#mayAskForVote.add(added.id);
     }
     const succession =
       change.kind === "rekey"
         ? { from: change.member, to: memberIdOf(change.enrolment.body.publicKey) }
-        : null;
+        : this.newest.from === height + ACTIVE_AFTER
+          ? this.newest.succession
+          : null;
     this.#rosters.push(this.#rosterOf(height + ACTIVE_AFTER, [...members.values()], succession));
   }
 
@@ -205,6 +210,11 @@ export class RosterBook {
       succession,
     };
   }
+}
+
+/** From protocol version 6, an admission waits for no other change and gives no vote yet. */
+export function isJoint({ kind }: RosterChange, edition: number): boolean {
+  return kind === "admit" && edition >= 6;
 }
 
 /** Several meters with one role need protocol version 3. */

@@ -67,7 +67,7 @@ export class SimRoster {
     const member = draw.one(next.roster.members).id;
     switch (wish) {
       case "admit":
-        return [admitted(newcomer, true)];
+        return newcomers.map((one) => admitted(one, true));
       case "admit-guest":
         return [admitted(newcomer, false)];
       case "give-vote":
@@ -75,7 +75,7 @@ export class SimRoster {
       case "revoke":
         return this.#leaver().map(revoked);
       case "rekey":
-        return this.#rekeying();
+        return [...this.#rekeying(), ...newcomers.slice(1).map((one) => admitted(one, true))];
       case "two-at-once":
         return [admitted(newcomer, true), ...this.#leaver().map(revoked)];
       case "own-wish":

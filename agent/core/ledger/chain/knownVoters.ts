@@ -78,6 +78,8 @@ export function votersAfterEntry(
       return reject("TRAIL_ORDER", `height ${header.height}`);
     pendingChange = withScheduled(pendingChange, change, header.height, header.rules);
   }
+  // [REJECT] An earlier entry was left out.
+  if (number !== known.rosterChanges + 1) return reject("TRAIL_GAP", `change ${number}`);
   const leaf = changeLeaf({ rosterChanges: number, pendingChange });
   // [REJECT] The change is not the one in the state after that block.
   if (rootAlong(leaf, path) !== header.stateRoot) return reject("TRAIL_UNPROVEN", `height ${header.height}`);
@@ -131,7 +133,7 @@ export function validateRosterHistoryEnd(
 function validatePosition(
   context: LedgerContext,
   known: KnownVoters,
-  { header, number }: RosterHistoryEntry,
+  { header }: RosterHistoryEntry,
 ): Verdict<Height, RosterHistoryRefusal> {
   const epoch = newestEpoch(context);
   // [REJECT] The entry is from another street or another epoch.
@@ -139,8 +141,6 @@ function validatePosition(
   // [REJECT] The entry is repeated or out of order.
   if (header.height <= known.height || !Number.isSafeInteger(header.height + ACTIVE_AFTER))
     return reject("TRAIL_ORDER", `height ${header.height}`);
-  // [REJECT] An earlier entry was left out.
-  if (number !== known.rosterChanges + 1) return reject("TRAIL_GAP", `change ${number}`);
   return accept(header.height);
 }
 

@@ -92,7 +92,10 @@ export const ROSTER_DELTA: RosterDelta = {
   guests: [CARA],
   meters: [{ member: DAVID, meter: 2, serial: "S-106" }],
 };
-export const ROSTER_DELTA_OPTIONS: OptionalFields<RosterDelta> = { points: [{ ...FLAT, gateway: BEN }] };
+export const ROSTER_DELTA_OPTIONS: OptionalFields<RosterDelta> = {
+  points: [{ ...FLAT, gateway: BEN }],
+  awaitingVote: [DAVID],
+};
 
 export const DEED: SuccessionStatement = {
   successor: keyFrom(0x17),

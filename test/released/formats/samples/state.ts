@@ -133,7 +133,7 @@ const RELEASED_PARTS = {
     [CARA, DAVID],
     [ANNA, BEN],
   ]),
-  roster: { ...ROSTER_DELTA, ...ROSTER_DELTA_OPTIONS },
+  roster: { ...ROSTER_DELTA, points: ROSTER_DELTA_OPTIONS.points },
   pendingChange: { change: ROSTER_CHANGES.suspend, activeAt: height(1_147) },
   rosterChanges: 148,
   absences: new Map([
@@ -227,6 +227,18 @@ export const STATES: Samples<LedgerState> = {
   },
   "main that is retired": { ...EMPTY, main: { ...RELEASED_PARTS.main, until: intervalIndex(1_177) } },
   "roster without points": { ...EMPTY, roster: ROSTER_DELTA },
+  "roster with a member that waits for its vote": {
+    ...EMPTY,
+    roster: { ...ROSTER_DELTA, ...ROSTER_DELTA_OPTIONS },
+  },
+  "admissions that follow a pending change": {
+    ...EMPTY,
+    pendingChange: {
+      change: ROSTER_CHANGES.suspend,
+      activeAt: height(1_147),
+      following: [{ change: ROSTER_CHANGES.admit, activeAt: height(1_148), defersVote: true }],
+    },
+  },
   "rules with none coming": { ...EMPTY, rules: { ...RELEASED_PARTS.rules, coming: null } },
   "accounts without a cashier": { ...EMPTY, accounts: { ...ACCOUNTS, cashier: null } },
   "grid without supplier and mix": { ...EMPTY, grid: { ...GRID_STATE, supplierKey: null, mix: null } },

@@ -23,6 +23,7 @@ import { encodeHeaderRun, readHeaderRun } from "../../../../agent/core/ledger/pr
 import { encodeProof, readProof } from "../../../../agent/core/ledger/proofs/proofFile.ts";
 import { encodeArchive } from "../../../../agent/core/ledger/reports/archive.ts";
 import { ledgerContext } from "../../../../agent/core/ledger/state/context.ts";
+import { type PendingChange, withScheduled } from "../../../../agent/core/ledger/state/pendingChange.ts";
 import { emptyState } from "../../../../agent/core/ledger/state/state.ts";
 import {
   cborEnrolment,
@@ -39,7 +40,7 @@ import {
 import { chainIdOf, encodeGenesis, genesisSignBytes } from "../../../../agent/core/membership/genesis.ts";
 import { encodeGenesisFile, openGenesisFile } from "../../../../agent/core/membership/genesisFile.ts";
 import { readGenesis } from "../../../../agent/core/membership/readGenesis.ts";
-import { height } from "../../../../agent/core/units.ts";
+import type { RosterChange } from "../../../../agent/core/membership/rosterDelta.ts";
 import { EMPTY_BODY, HEADER } from "../samples/blocks.ts";
 import { ELECTORS, OWN_VOTES } from "../samples/consensus.ts";
 import {
@@ -63,7 +64,7 @@ const ROSTER_HISTORY = {
   header: HEADER,
   certificate: bytesFrom(0x3c, 5),
   number: 17,
-  change: ROSTER_CHANGES.revoke,
+  changes: [ROSTER_CHANGES.revoke] as readonly RosterChange[],
 };
 
 export const FILE_VECTORS = {
@@ -121,12 +122,19 @@ export const FILE_VECTORS = {
   ...vectorsOf("statement archive", STATEMENT_ARCHIVES, { encode: encodeArchive, decode: null }),
   ...vectorsOf(
     "trail entry",
-    { plain: ROSTER_HISTORY },
+    {
+      plain: ROSTER_HISTORY,
+      "with a joint admission": {
+        ...ROSTER_HISTORY,
+        header: { ...HEADER, rules: 6 },
+        changes: [ROSTER_CHANGES.revoke, ROSTER_CHANGES.admit],
+      },
+    },
     {
       encode: trailEntryOf,
       decode: (encoded) => {
-        const { header, certificate, number, change } = accepted(readRosterHistoryEntry(encoded));
-        return { header, certificate, number, change };
+        const { header, certificate, number, changes } = accepted(readRosterHistoryEntry(encoded));
+        return { header, certificate, number, changes };
       },
     },
   ),
@@ -144,12 +152,15 @@ export const FILE_VECTORS = {
   }),
 };
 
-function trailEntryOf({ header, certificate, number, change }: typeof ROSTER_HISTORY): Uint8Array {
+function trailEntryOf({ header, certificate, number, changes }: typeof ROSTER_HISTORY): Uint8Array {
   const state = {
     ...emptyState([], header.to),
     height: header.height,
     rosterChanges: number,
-    pendingChange: { change, activeAt: height(header.height + 2) },
+    pendingChange: changes.reduce<PendingChange | null>(
+      (pending, change) => withScheduled(pending, change, header.height, header.rules),
+      null,
+    ),
   };
   return (
     rosterHistoryEntry(encodeBlock({ header, body: EMPTY_BODY }), certificate, state) ?? new Uint8Array()

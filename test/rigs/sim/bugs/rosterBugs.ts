@@ -7,9 +7,36 @@ const HUNTS = [
   { mode: "safety", members: 4 },
   { mode: "safety", members: 3 },
 ] as const;
-const ACTIVE_AFTER = { file: `${LEDGER}/transactions/applyRosterChange.ts`, from: "const ACTIVE_AFTER = 2;" };
+const ACTIVE_AFTER = { file: `${LEDGER}/state/pendingChange.ts`, from: "const ACTIVE_AFTER = 2;" };
 
 export const ROSTER_BUGS: readonly PlantedBug[] = [
+  {
+    name: "admissions: homes that join together all vote at once",
+    patches: [{ file: `${MEMBERSHIP}/roster.ts`, from: "...guests, ...awaitingVote]", to: "...guests]" }],
+    hunts: HUNTS,
+  },
+  {
+    name: "admissions: one becomes active with the change before it",
+    patches: [
+      {
+        file: `${LEDGER}/state/pendingChange.ts`,
+        from: "activeAt: height(at + ACTIVE_AFTER)",
+        to: "activeAt: pending?.activeAt ?? height(at + ACTIVE_AFTER)",
+      },
+    ],
+    hunts: HUNTS,
+  },
+  {
+    name: "admissions: one is not checked against those that are pending",
+    patches: [
+      {
+        file: `${LEDGER}/transactions/applyRosterChange.ts`,
+        from: "isJoint ? rosterWithPendingChange(state) : state.roster",
+        to: "state.roster",
+      },
+    ],
+    hunts: HUNTS,
+  },
   {
     name: "a change of the roster is active one height after its block",
     patches: [{ ...ACTIVE_AFTER, to: "const ACTIVE_AFTER = 1;" }],
@@ -58,7 +85,7 @@ export const ROSTER_BUGS: readonly PlantedBug[] = [
     patches: [
       {
         file: `${LEDGER}/transactions/applyRosterChange.ts`,
-        from: '  if (state.pendingChange !== null) return reject("ROSTER_IN_FLIGHT");\n',
+        from: '  if (isChangeBlocked(context, state, change)) return reject("ROSTER_IN_FLIGHT");\n',
         to: "",
       },
     ],
@@ -80,8 +107,8 @@ export const ROSTER_BUGS: readonly PlantedBug[] = [
     patches: [
       {
         file: `${MEMBERSHIP}/roster.ts`,
-        from: "new Set([...suspended, ...guests])",
-        to: "new Set(suspended)",
+        from: "new Set([...suspended, ...guests, ...awaitingVote])",
+        to: "new Set([...suspended, ...awaitingVote])",
       },
     ],
     hunts: HUNTS,

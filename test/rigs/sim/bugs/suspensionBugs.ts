@@ -58,8 +58,8 @@ export const SUSPENSION_BUGS: readonly PlantedBug[] = [
     patches: [
       {
         file: PRESENCE,
-        from: "if (state.roster.suspended.includes(self) && state.pendingChange === null)",
-        to: "if (state.roster.suspended.includes(self) && state.pendingChange !== null)",
+        from: "if (entitledToVote(state.roster).includes(self) && state.pendingChange === null)",
+        to: "if (entitledToVote(state.roster).includes(self) && state.pendingChange !== null)",
       },
     ],
     hunts: HUNTS,

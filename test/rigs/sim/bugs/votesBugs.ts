@@ -21,7 +21,7 @@ const TABLE = [
   ["a stop that nobody confirms stays", DECIDE, "unconfirmed === null ?", "unconfirmed === null || due === \"lapsed\" ?", 0],
   ["a proposal does not wait for a stopped key", DECIDE, "silenced === 0", "true", 0],
   ["a proposal is open an interval longer", DECIDE, "nextInterval >= ends", "nextInterval > ends", 0],
-  ["two changes of the roster are carried at once", DECIDE, "motion.kind === \"roster\" && pendingChange !== null", "false", 9],
+  ["two changes of the roster are carried at once", DECIDE, "motion.kind === \"roster\" && isChangeBlocked(context, state, motion.change)", "false", 9],
   ["a stopped key's transactions count", "agent/core/ledger/transactions/applyTransactions.ts", "&& !keepsSeat", "&& false", 0],
   ["a stopped key's readings count", "agent/core/ledger/settlement/validateForSettlement.ts", "return ignore(\"KEY_STOPPED\", id)", "void 0", 0],
   ["bylaws leave the Regulator's bounds", "agent/core/ledger/transactions/council/enactMotion.ts", "beyond !== null", "false", 4],

@@ -23,7 +23,7 @@ export type RulesPlan = {
 };
 
 /** The newest release and protocol version that the checkers support. */
-export const NEWEST = 5;
+export const NEWEST = 6;
 
 const BORN_NEWEST_SHARE = 0.1;
 const BORN_SECOND_SHARE = 0.3;

@@ -14,11 +14,13 @@ import type { Constitution } from "../../../../agent/core/membership/constitutio
 import type { Policy } from "../../../../agent/core/membership/policy.ts";
 import type { Counts } from "../counts.ts";
 import { highest } from "../integers.ts";
-import type { ExpectedRoster, RosterBook } from "../rosterBook.ts";
+import { type ExpectedRoster, isJoint, type RosterBook } from "../rosterBook.ts";
 
 export type CouncilBookModules = {
   /** Returns the roster tracker of the block that is being checked. */
   readonly roster: () => RosterBook;
+  /** Returns the protocol version of that block. */
+  readonly edition: () => number;
   /** Returns the Regulator's policy for an interval, or else its next one. */
   readonly boundsAt: (interval: number) => Policy | undefined;
   readonly counts: Counts;
@@ -104,7 +106,9 @@ export class CouncilBook {
     const { voters } = this.#present;
     const seated = voters.find(({ id }) => this.isStopped(id));
     if (seated && voters.length > 4 && !this.#isChanging)
-      this.#modules.roster().make(this.#height, { kind: "suspend", member: seated.id });
+      this.#modules
+        .roster()
+        .make(this.#height, { kind: "suspend", member: seated.id }, this.#modules.edition());
     const right = [
       decided,
       [...this.critical].sort(),
@@ -183,10 +187,13 @@ export class CouncilBook {
   #isPossible(motion: Motion): boolean {
     const { members } = this.#present;
     const { newest } = this.#modules.roster();
+    const pending = [this.#modules.roster().at(this.#height + 1), newest];
     const member = memberIn(motion) ?? "";
     if (member !== "" && !members.has(member)) return false;
     const isAnybodyLeft = this.#households.some(
-      (id) => id !== member && (newest.members.has(id) || newest.succession?.from === id),
+      (id) =>
+        id !== member &&
+        (newest.members.has(id) || pending.some(({ succession }) => succession?.from === id)),
     );
     switch (motion.kind) {
       case "bylaws": {
@@ -211,7 +218,9 @@ export class CouncilBook {
             : motion.change.kind === "reinstate" && this.isStopped(member)
         )
           return false;
-        return this.#modules.roster().allows(this.#height, GRID_ADMIN, motion.change);
+        return this.#modules
+          .roster()
+          .allows(this.#height, GRID_ADMIN, motion.change, this.#modules.edition());
       case "critical":
         return (
           !this.critical.has(member) &&
@@ -249,7 +258,8 @@ export class CouncilBook {
     const member = memberIn(motion);
     if (member !== undefined && !this.#present.members.has(member)) return "void";
     if (yesOf(ballot) >= this.#needed(ballot)) {
-      if (motion.kind === "roster" && this.#isChanging) return null;
+      if (motion.kind === "roster" && this.#isChanging && !isJoint(motion.change, this.#modules.edition()))
+        return null;
       return this.#isPossible(motion) ? "carried" : "void";
     }
     const mayAgree = this.#households.filter(
@@ -265,7 +275,8 @@ export class CouncilBook {
         from: this.#now + 2,
         decided: { ...this.bylaws.at(-1)?.decided, ...motion.changes },
       });
-    if (motion.kind === "roster") this.#modules.roster().make(this.#height, motion.change);
+    if (motion.kind === "roster")
+      this.#modules.roster().make(this.#height, motion.change, this.#modules.edition());
     if (motion.kind === "critical") this.critical.add(motion.member);
     if (motion.kind === "ordinary") this.critical.delete(motion.member);
     if (motion.kind === "stop") this.#stop(motion.member, "confirmed");

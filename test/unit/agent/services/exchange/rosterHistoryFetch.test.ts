@@ -1,9 +1,11 @@
 // time limit: 300 s
 /** Fetching a snapshot across changes of the voters, from honest and from malicious gateways. */
+
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
 import { encodeState, type LedgerState } from "../../../../../agent/core/ledger/state/state.ts";
+import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import { height } from "../../../../../agent/core/units.ts";
 import {
   encodeRosterHistoryPage,
@@ -22,7 +24,7 @@ import { ChainBuilder, memberNamed, testContext, testEnrolment } from "../../../
 import { diskOf, type PlannedChange, settleWith } from "../../../../support/changedChain.ts";
 import { memoryStore } from "../../../../support/memoryStore.ts";
 
-const context = testContext(5);
+const context = testContext(5, { contracts: contractsOf(5) });
 const { chainId } = context.roster;
 const id = (name: string) => memberNamed(context, name).id;
 const MAX_ANSWER_BYTES = 262_144;

@@ -1,5 +1,6 @@
 // time limit: 300 s
 /** Deriving the voters of any height from known voters and the membership history, and refusing invalid histories. */
+
 import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -26,6 +27,7 @@ import {
 import { type LedgerState, stateRoot } from "../../../../../../agent/core/ledger/state/state.ts";
 import { ABSENT_CERTIFICATES } from "../../../../../../agent/core/ledger/transactions/absences.ts";
 import type { MemberId } from "../../../../../../agent/core/membership/address.ts";
+import { contractsOf } from "../../../../../../agent/core/membership/contracts.ts";
 import type { RosterChange } from "../../../../../../agent/core/membership/rosterDelta.ts";
 import { height } from "../../../../../../agent/core/units.ts";
 import {
@@ -45,7 +47,7 @@ function wrong(what: string): never {
   throw new Error(what);
 }
 
-const context = testContext(5);
+const context = testContext(5, { contracts: contractsOf(5) });
 const id = (name: string) => memberNamed(context, name).id;
 const admit = (name: string, isVoter: boolean): RosterChange => ({
   kind: "admit",

@@ -200,6 +200,7 @@ test("refuse an invalid list of points, and changes that apply only to a gateway
     [listing(Array.from({ length: 61 }, (_, at) => point(`${at}`))), "POINTS_TOO_MANY"],
     [{ kind: "reinstate", member: MAIN_METERING_POINT }, "ROSTER_IS_POINT"],
     [{ kind: "admit", enrolment: testEnrolment("dep2"), isVoter: true }, null],
+    [{ kind: "reinstate", member: enrolledMember(testEnrolment("dep2").body) }, null],
     [{ kind: "revoke", member: gateway }, "ROSTER_HAS_POINTS"],
   ] as const)
     assert.is(change(asked), code);

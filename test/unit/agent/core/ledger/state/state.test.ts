@@ -5,9 +5,9 @@ import * as assert from "uvu/assert";
 import { encode, MAX_COINS, MAX_PRICE } from "../../../../../../agent/core/codec.ts";
 import { NO_GRID } from "../../../../../../agent/core/grid/gridState.ts";
 import { hashOf } from "../../../../../../agent/core/hash.ts";
-import type { PendingChange } from "../../../../../../agent/core/ledger/state/governance.ts";
 import { type MemberState, NEW_MEMBER } from "../../../../../../agent/core/ledger/state/memberState.ts";
 import type { OfficeRecord } from "../../../../../../agent/core/ledger/state/officeRecord.ts";
+import type { PendingChange } from "../../../../../../agent/core/ledger/state/pendingChange.ts";
 import {
   emptyState,
   encodeState,

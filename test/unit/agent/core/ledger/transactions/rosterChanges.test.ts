@@ -1,4 +1,5 @@
 /** Members that join, leave, get a new key or lose their vote, from the transaction to the certificate. */
+
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { verifyNext } from "../../../../../../agent/core/ledger/chain/chain.ts";
@@ -18,6 +19,7 @@ import { ABSENT_CERTIFICATES } from "../../../../../../agent/core/ledger/transac
 import { applyTransactions } from "../../../../../../agent/core/ledger/transactions/applyTransactions.ts";
 import { validateTransaction } from "../../../../../../agent/core/ledger/transactions/validateTransaction.ts";
 import { memberIdOf } from "../../../../../../agent/core/membership/address.ts";
+import { contractsOf } from "../../../../../../agent/core/membership/contracts.ts";
 import { enrolledMember } from "../../../../../../agent/core/membership/enrolment.ts";
 import { encodeGenesis } from "../../../../../../agent/core/membership/genesis.ts";
 import { readGenesis } from "../../../../../../agent/core/membership/readGenesis.ts";
@@ -37,7 +39,8 @@ import { secretKeyOf } from "../../../../../support/memoryStreet.ts";
 
 const test = suite("roster changes");
 
-const context = testContext(4);
+/** Under protocol version 5 an admission gives the vote. `pendingChange.test.ts` covers later versions. */
+const context = testContext(4, { contracts: contractsOf(5) });
 const five = testContext(5);
 const id = (name: string) => memberNamed(five, name).id;
 const newcomer = testEnrolment("dep5");
