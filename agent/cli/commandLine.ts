@@ -5,6 +5,7 @@ import { usageError } from "./failures/cliError.ts";
 import { explain, explanationJson, explanationText } from "./failures/failures.ts";
 import { whileStarting } from "./failures/whileStarting.ts";
 import { type HelpTexts, helpLayout } from "./help.ts";
+import { ambiguousAmounts } from "./options/ambiguousAmounts.ts";
 import { normaliseArguments, suggestedCommands } from "./options/helpArguments.ts";
 import { warnOfIgnoredOptions } from "./options/ignoredOptions.ts";
 import type { Terminal } from "./terminal/terminal.ts";
@@ -34,7 +35,9 @@ export function programOf(
       outputError: () => {},
     });
   for (const command of commands) program.addCommand(inherit(command, program));
-  warnOfIgnoredOptions(program, (text) => terminal.error(`edso: warning: ${text}\n`));
+  const warn = (text: string) => terminal.error(`edso: warning: ${text}\n`);
+  warnOfIgnoredOptions(program, warn);
+  program.hook("preAction", (_, command) => ambiguousAmounts(command).forEach(warn));
   return program;
 }
 

@@ -4,6 +4,7 @@ import { readHouseholds } from "../../billing/street/households.ts";
 import { householdOf, isStreet } from "../../billing/street/streetAccounts.ts";
 import { StreetLedger } from "../../billing/street/streetLedger.ts";
 import { minorDigits } from "../../config/policy/writtenAmount.ts";
+import { thousandsWarnings } from "../../config/text/numberTypo.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import { isNamedAccount, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
 import { coinsWithUnit, shortCoins } from "../../core/market/coins.ts";
@@ -30,8 +31,6 @@ type Flags = AdminFlags & {
   readonly booksBack?: string;
 };
 
-/** An amount such as `1.200`, which means 1200 in many countries. */
-const MAYBE_GROUPED = /^[1-9]\d{0,2}\.\d{3}$/;
 const GROUP_DIGITS = 3;
 
 export function paymentCommand(dependencies: CliDependencies): Command {
@@ -52,7 +51,8 @@ async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
       ? null
       : wholeNumber("--reverses", flags.booksBack, 1, Number.MAX_SAFE_INTEGER);
   const signing = await adminOf(flags, dependencies);
-  refuseGrouped(flags, amount, signing.charter.currency ?? null);
+  for (const text of checkGrouping(flags, amount, signing.charter.currency ?? null))
+    dependencies.terminal.error(`edso: warning: ${text}\n`);
   const account = isNamedAccount(flags.account)
     ? { id: flags.account, shown: `${flags.account}, an account of the street` }
     : await householdAccount(signing, flags.account);
@@ -88,10 +88,15 @@ function amountOf({ paidIn, paidOut }: Flags): MicroCoins {
   throw usageError("no amount was given", "add --paid-in AMOUNT or --paid-out AMOUNT");
 }
 
-/** Refuses a point that probably separates thousands, because the currency has fewer than three decimals. */
-function refuseGrouped({ paidIn, paidOut = "" }: Flags, amount: MicroCoins, currency: string | null): void {
+/** Returns a warning if a point may separate thousands, and refuses it in a currency with fewer than three decimals. */
+function checkGrouping(
+  { paidIn, paidOut = "" }: Flags,
+  amount: MicroCoins,
+  currency: string | null,
+): readonly string[] {
   const [option, typed] = paidIn === undefined ? ["--paid-out", paidOut] : ["--paid-in", paidIn];
-  if (currency === null || minorDigits(currency) >= GROUP_DIGITS || !MAYBE_GROUPED.test(typed)) return;
+  const warnings = thousandsWarnings(option, typed);
+  if (currency === null || minorDigits(currency) >= GROUP_DIGITS || warnings.length === 0) return warnings;
   throw usageError(
     `${option} is ${typed}, which is ambiguous`,
     `write ${typed.replace(".", "")} or ${shortCoins(amount < 0n ? -amount : amount)}`,

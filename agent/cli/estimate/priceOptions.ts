@@ -54,7 +54,8 @@ export function withPriceOptions(command: Command): Command {
  * @throws CliError `CLI_USAGE`, `POLICY_REFUSED`; ConfigError `POLICY_FILE_…`
  */
 export function pricesOf(flags: PriceFlags): Prices {
-  const policy = flags.policy === undefined ? null : checkedPolicy(flags.policy).file;
+  const { file: policy, ambiguous } =
+    flags.policy === undefined ? { file: null, ambiguous: [] } : checkedPolicy(flags.policy);
   const currency = currencyOf(flags.currency, policy?.currency ?? null);
   const file = policy ?? policyFromFlags(flags, currency);
   const intervalMs = file.intervalSeconds * 1_000;
@@ -69,7 +70,7 @@ export function pricesOf(flags: PriceFlags): Prices {
     policyPath: flags.policy ?? null,
     currency,
     networkCharge,
-    warnings: priceWarnings(file, networkCharge, currency),
+    warnings: [...ambiguous, ...priceWarnings(file, networkCharge, currency)],
   };
 }
 

@@ -104,6 +104,7 @@ function reported<Some extends GridPeriod>(
   { terminal }: CliDependencies,
 ): readonly Some[] {
   printColumns(terminal, table);
+  for (const text of table.warnings) terminal.error(`edso: warning: ${text}\n`);
   return table.spans;
 }
 

@@ -30,12 +30,14 @@ import { withGateway } from "../options/gatewayOption.ts";
 import { writeNewFile } from "../terminal/files.ts";
 import { textTable, wrapped } from "../terminal/text.ts";
 import { compilePolicy, MAX_POLICY_BYTES, membersThatFit, signedBytes } from "./compilePolicy.ts";
-import { creditDays, policyFileWarnings, policyReviewLines } from "./policyReview.ts";
+import { amountWarnings, creditDays, policyFileWarnings, policyReviewLines } from "./policyReview.ts";
 import { refuseOutOfSequence, replacementLines } from "./policySequence.ts";
 
 type CheckFlags = { readonly json?: boolean };
 
 type Checked = {
+  /** Those of the warnings that concern an amount such as `1.200`. */
+  readonly ambiguous: readonly string[];
   readonly file: PolicyFile;
   readonly compiled: readonly Policy[];
   readonly warnings: readonly string[];
@@ -124,7 +126,7 @@ function refuseUnfit(path: string, { file, compiled }: Checked, { context: { gen
  * they follow on from the deployed policies.
  */
 export function checkedPolicy(path: string): Checked {
-  const file = readPolicyFile(path);
+  const { file, text } = readPolicyFile(path);
   const compiled = compilePolicy(file);
   for (const policy of compiled) {
     const fault = policyFault(policy);
@@ -134,7 +136,13 @@ export function checkedPolicy(path: string): Checked {
         why: `${fault.code} ${faultText(file, policy, fault.detail)}`,
       });
   }
-  return { file, compiled, warnings: [...policyFileWarnings(file), ...sizeWarnings(path, compiled)] };
+  const ambiguous = amountWarnings(file, text);
+  return {
+    file,
+    compiled,
+    ambiguous,
+    warnings: [...ambiguous, ...policyFileWarnings(file), ...sizeWarnings(path, compiled)],
+  };
 }
 
 /**

@@ -7,7 +7,8 @@ import { datedTermsOf, weekOfFile } from "../../config/policy/compileTariff.ts";
 import { pricesOf } from "../../config/policy/policyRules.ts";
 import type { PolicyFile, TariffEntry } from "../../config/policy/policySchema.ts";
 import { keyOf } from "../../config/text/configError.ts";
-import { AMBIGUOUS_THOUSANDS } from "../../config/text/writtenNumbers.ts";
+import { thousandsWarnings } from "../../config/text/numberTypo.ts";
+import { readSource } from "../../config/text/yamlSource.ts";
 import { ceilDivided, greatest, least } from "../../core/integers.ts";
 import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
 import { zoneFault } from "../../core/market/biddingZones.ts";
@@ -45,6 +46,17 @@ export function policyReviewLines(file: PolicyFile): readonly string[] {
   ];
 }
 
+/** Warns of each amount that may have a thousands separator. Only the file's `text` still has its final zeros. */
+export function amountWarnings(file: PolicyFile, text: string): readonly string[] {
+  const source = readSource(text);
+  return [
+    ...pricesOf(file).map(({ path }) => path),
+    ["standingCharge"],
+    ["creditLimit"],
+    ...Object.keys(file.creditLimits).map((member) => ["creditLimits", member]),
+  ].flatMap((path) => thousandsWarnings(keyOf(path), source.textAt(path) ?? ""));
+}
+
 /** Returns warnings about values that are allowed but are probably mistakes. */
 export function policyFileWarnings(file: PolicyFile): readonly string[] {
   const { intervalSeconds: seconds, mixTarget } = file;
@@ -52,22 +64,7 @@ export function policyFileWarnings(file: PolicyFile): readonly string[] {
     { key: "mixTarget", target: mixTarget },
     ...(file.mixByTime ?? []).map(({ from, target }) => ({ key: `mixByTime from ${from}`, target })),
   ];
-  const sums = [
-    ...pricesOf(file),
-    { path: ["standingCharge"], coins: file.standingCharge ?? "0" },
-    { path: ["creditLimit"], coins: file.creditLimit },
-    ...Object.entries(file.creditLimits).map(([member, coins]) => ({
-      path: ["creditLimits", member],
-      coins,
-    })),
-  ];
   return [
-    ...sums
-      .filter(({ coins }) => AMBIGUOUS_THOUSANDS.test(coins))
-      .map(
-        ({ path, coins }) =>
-          `${keyOf(path)} ${coins} is read as ${amountOf(file, coins)}; if you meant thousands, write ${coins.replace(".", "")}`,
-      ),
     ...[...file.tariff, ...(file.weekendTariff ?? [])]
       .filter(({ supplierSells, supplierBuys }) => microCoinsOf(supplierSells) < microCoinsOf(supplierBuys))
       .map(

@@ -16,7 +16,7 @@ import { intervalIndex, type PricePerKwh, pricePerKwh, type Wh, wh } from "../..
 import type { ColumnReport } from "../text/columnReport.ts";
 import { ConfigError, type ConfigFault, type FaultAdvice } from "../text/configError.ts";
 import { readTable } from "../text/listFile.ts";
-import { numberTypo } from "../text/numberTypo.ts";
+import { numberTypo, thousandsWarnings } from "../text/numberTypo.ts";
 import { type Table, type TableRow, tableFault } from "../text/tableFile.ts";
 import { isDate } from "./calendar.ts";
 import type { LocalTime } from "./localTime.ts";
@@ -29,7 +29,10 @@ const TIMES = { from: [], to: [] };
 export type TableClock = { readonly time: LocalTime; readonly intervalMs: number };
 
 /** The periods of a table in order of time, and how its columns were understood. */
-export type PeriodTable<Some extends GridPeriod> = ColumnReport & { readonly spans: readonly Some[] };
+export type PeriodTable<Some extends GridPeriod> = ColumnReport & {
+  readonly spans: readonly Some[];
+  readonly warnings: readonly string[];
+};
 
 /** Reads the cells of one row. An invalid cell is recorded as a fault and reads as 0. */
 type Cells<Column> = {
@@ -109,7 +112,12 @@ function periodsOf<Column extends string, Some extends GridPeriod>(
       );
   }
   if (faults.length > 0) throw new ConfigError("TABLE_INVALID", path, faults);
-  return { ...report, spans: found.map(({ span }) => span) };
+  const warnings = rows.flatMap(({ line, cells }) =>
+    Object.entries<string>(cells).flatMap(([column, text]) =>
+      thousandsWarnings(`line ${line}: ${column}`, text),
+    ),
+  );
+  return { ...report, warnings, spans: found.map(({ span }) => span) };
 }
 
 function cellsOf<Column extends string>(

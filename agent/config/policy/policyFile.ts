@@ -16,14 +16,15 @@ const GRAMMAR: FileGrammar<PolicyFile> = {
 };
 
 /**
- * Reads and validates the policy file at `path`.
+ * Reads and validates the policy file at `path`, and returns it with its text.
  *
  * @throws ConfigError `POLICY_FILE_MISSING`, `POLICY_FILE_UNREADABLE`, `POLICY_FILE_TOO_LARGE`,
  *   `POLICY_FILE_SYNTAX`, `POLICY_FILE_INVALID`
  */
-export function readPolicyFile(path: string): PolicyFile {
-  const file = resolve(path);
-  return parsePolicyFile(readBounded(file, "POLICY_FILE"), file);
+export function readPolicyFile(path: string): { readonly file: PolicyFile; readonly text: string } {
+  const absolute = resolve(path);
+  const text = readBounded(absolute, "POLICY_FILE");
+  return { file: parsePolicyFile(text, absolute), text };
 }
 
 /**

@@ -44,3 +44,10 @@ export function numberTypo(text: string, isWhole: boolean, unit?: string): Fault
     fix: `write only the number${unit === undefined ? "" : `, in ${unit}`}`,
   };
 }
+
+/** Returns a warning if the accepted number `text` has a point that may separate thousands, as in `1.200`. */
+export function thousandsWarnings(name: string, text: string): readonly string[] {
+  if (!text.includes(".") || !ONE_MARK_OF_THOUSANDS.test(text)) return [];
+  const read = text.replace(/\.?0*$/, "");
+  return [`${name} ${text} is read as ${read}; if you meant thousands, write ${text.replace(".", "")}`];
+}

@@ -134,6 +134,11 @@ test("issues coins to a member by name", () =>
     assert.is((await issue("2.5")).code, 0);
     const { content } = await contentOf(place("2.5.tx"));
     assert.ok(content.kind === "issue" && content.amount === 2_500_000n);
+    const payment = "admin payment --account dep1 --reason rent --paid-in 1.200".split(" ");
+    for (const run of [await issue("1.200"), await ran([...payment, ...common, "--out", place("paid.tx")])]) {
+      assert.is(run.code, 0, run.error);
+      assert.match(run.error, /warning: --(amount|paid-in) 1.200 is read as 1.2; .* write 1200\n/);
+    }
     for (const coins of ["0", "-1", "1.0000001", "many"]) assert.is((await issue(coins)).code, 64, coins);
     assert.is((await issue("1", "dep9")).code, 64);
   }));
@@ -175,6 +180,13 @@ test("shows what it read, and warns of values that are probably typing errors", 
     for (const told of [/06:00 to 21:00 +0\.18 +0 +0\.08\n/, /credit limit +1 unit\n/, /solar 4 %/])
       assert.match(out, told);
     assert.match(out, /thousands, write 1000\n.*selling price of 0 units.*\n.*write 900\n.*write 400\n/);
+    for (const creditLimit of ["1.200", '"1.200"']) {
+      await writeFile(place("policy.yaml"), policyFileText({ creditLimit }));
+      assert.match(
+        (await ran(["policy", "check", place("policy.yaml")])).out,
+        "creditLimit 1.200 is read as 1.2;",
+      );
+    }
   });
 });
 
