@@ -18,6 +18,7 @@ export const COMMANDS = {
   CONFIG_DUPLICATE_SERIAL: { exit: 78, what: "two meters have the same serial number", next: CHECK_CONFIG },
   CONFIG_DUPLICATE_UNIT: { exit: 78, what: "two devices on one bus have the same unit id", next: CHECK_CONFIG },
   CONFIG_FORM: { exit: 78, what: "a setting has an invalid format", next: CHECK_CONFIG },
+  CONFIG_HIDDEN: { what: "/etc/edso/edso.yaml hides /var/lib/edso/edso.yaml, which the agent therefore does not read", next: "keep one file; if the gateway was set up in place, move your additions into /var/lib/edso/edso.yaml, delete /etc/edso/edso.yaml, and restart edso" },
   CONFIG_INVALID: { exit: 78, what: "the configuration is invalid", next: "fix each line that is listed" },
   CONFIG_LINE_SHARED: { exit: 78, what: "a meter that sends telegrams shares its port with another device", next: CHECK_CONFIG },
   CONFIG_MISSING: { exit: 66, what: "the configuration file was not found", next: "specify it with --config FILE, or create one with `edso init`" },

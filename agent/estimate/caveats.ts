@@ -6,6 +6,10 @@ import type { MeterFile } from "./meterData/meterFile.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "./meterData/series.ts";
 import { type HomeTallies, type Street, sumOf, type Tallies, type Tally } from "./settleHomes.ts";
 
+/** The condition of every saving. It is shown beside the result, and not among the assumptions. */
+export const SAVING_CONDITION =
+  "Any saving requires one shared supplier contract, or that your grid operator registers your community and allocates the shared energy. Otherwise buyers pay twice for that energy, and the homes together save nothing.";
+
 /** A shorter period does not contain every season. */
 const FULL_YEAR_DAYS = 360;
 /** A household averages a power in this range. Outside it, the unit of the data is probably incorrect. */

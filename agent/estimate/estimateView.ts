@@ -2,7 +2,7 @@
 import type { EstimateView } from "../api/printed/estimate.ts";
 import type { PolicyFile, TariffEntry } from "../config/policy/policySchema.ts";
 import { coinsText, microCoinsOf } from "../core/market/coins.ts";
-import { assumptionsOf, type Basis, missingIntervals, warningsOf } from "./caveats.ts";
+import { assumptionsOf, type Basis, missingIntervals, SAVING_CONDITION, warningsOf } from "./caveats.ts";
 import type { IntervalText } from "./meterData/homes.ts";
 import type { MeterFile } from "./meterData/meterFile.ts";
 import { hull, type Span } from "./meterData/series.ts";
@@ -52,6 +52,7 @@ export function estimateViewOf(basis: Basis, tallies: Tallies, context: Context)
       ...fileView(file, basis),
       ...spanView(hull(file.channels.map(({ series }) => series))),
     })),
+    condition: SAVING_CONDITION,
     assumptions: [...assumptionsOf(basis), ...context.assumptions],
     warnings: [...context.warnings, ...warningsOf(basis, tallies)],
   };

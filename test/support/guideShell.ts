@@ -18,6 +18,17 @@ const SHIMS = {
   sudo: 'if [ "$1" = -u ]; then shift 2; fi; exec "$@"',
 };
 
+/**
+ * Shows the directory `$0` as the service's data directory, with an `/etc/edso` of its own, and then runs a command.
+ * The read-only overlays add the two mount points. They would hide a container's `/etc/hosts`, so it is copied.
+ */
+const AS_SERVICE = `mkdir -p -m 700 "$0" ".etc/$0" .root/etc/edso .root/var/lib/edso
+[ -e .root/etc/hosts ] || cat /etc/hosts > .root/etc/hosts
+for path in /etc /var/lib; do mount -n -t overlay overlay -o "lowerdir=$PWD/.root$path:$path" $path; done
+mount -n --bind "$0" /var/lib/edso
+mount -n --bind ".etc/$0" /etc/edso
+exec "$@"`;
+
 /** A shell command that was started. `output` has stdout and stderr so far. */
 export type Started = { readonly child: ChildProcess; readonly exit: Promise<number>; output: string };
 
@@ -33,7 +44,8 @@ export type Reader = {
 
 export class GuideShell {
   readonly directory: string;
-  /** Set `EDSO_CONFIG` here to choose the gateway that commands without `--data` address. */
+  /** The subdirectory that later commands see as `/var/lib/edso`, each in a private mount namespace. */
+  gateway: string | null = null;
   readonly env: Record<string, string | undefined>;
   /** Everything that the blocks of guides have printed, for later blocks to refer to. */
   printed = "";
@@ -106,7 +118,16 @@ export class GuideShell {
   }
 
   #spawn(script: string, input: string): Started {
-    const [program, ...args] = this.#network.inside(["bash", "-e", "-o", "pipefail", "-c", script]);
+    const mounts = this.gateway === null ? [] : ["unshare", "--mount", "sh", "-ec", AS_SERVICE, this.gateway];
+    const [program, ...args] = this.#network.inside([
+      ...mounts,
+      "bash",
+      "-e",
+      "-o",
+      "pipefail",
+      "-c",
+      script,
+    ]);
     const child = spawn(program, args, { cwd: this.directory, env: this.env });
     const exit = once(child, "close").then(([code]) => {
       this.#running.delete(started);

@@ -77,6 +77,7 @@ export const estimateView = z.object({
     })
     .describe("The prices per kWh."),
   files: z.array(fileView),
+  condition: z.string().describe("What the homes must arrange before they save anything."),
   assumptions: z.array(z.string()),
   warnings: z.array(z.string()),
 });

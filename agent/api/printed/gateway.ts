@@ -40,6 +40,10 @@ export const initView = z.object({
 export const configCheckView = z.object({
   schema: z.literal("edso.config-check/1"),
   file: z.string(),
+  hides: z
+    .string()
+    .optional()
+    .describe("Another configuration file, which is not read because this one exists."),
   ok: z.boolean(),
   faults,
 });

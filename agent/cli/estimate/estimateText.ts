@@ -38,6 +38,7 @@ export function estimateText(view: EstimateView): string {
     ...homeTable(view),
     "",
     headline(view),
+    view.condition,
     ...sharingSentences(view),
     ...labelled("warning", view.warnings),
   ];

@@ -9,7 +9,7 @@ import type { Config } from "../../config/settings/schema.ts";
 import type { MeterDependencies } from "../dependencies.ts";
 import { whileStarting } from "../failures/whileStarting.ts";
 import { configOf } from "../options/checkedConfig.ts";
-import { configPath, type GatewayFlags } from "../options/gatewayOption.ts";
+import { configHiddenBy, configPath, type GatewayFlags } from "../options/gatewayOption.ts";
 import { checkDisk, checkOwnership, checkPorts, checkPower } from "./checks/computer.ts";
 import { findingsOf } from "./checks/finding.ts";
 import { checkLine, type Examined } from "./checks/lines.ts";
@@ -36,17 +36,23 @@ type Found = readonly Finding[] | Promise<readonly Finding[]>;
 type Check = readonly [Finding["check"], () => Found];
 
 export async function diagnose(flags: GatewayFlags, dependencies: MeterDependencies): Promise<Diagnosis> {
+  const file = configPath(flags, dependencies.env);
+  const hidden = configHiddenBy(file) === null ? [] : [findingsOf("config").warn("CONFIG_HIDDEN")];
   let config: Config;
   try {
     config = configOf(flags, dependencies);
   } catch (error) {
-    const findings = [findingsOf("config").thrown(error), ...(await checkPower(dependencies.machine))];
+    const findings = [
+      ...hidden,
+      findingsOf("config").thrown(error),
+      ...(await checkPower(dependencies.machine)),
+    ];
     return { config: null, status: null, findings };
   }
   const asked = await askAgent(config, dependencies);
   const { status } = asked;
   const complaints = status === null ? [] : agentFindingsOf(status);
-  const findings = [findingsOf("config").ok(configPath(flags, dependencies.env))];
+  const findings = [findingsOf("config").ok(file), ...hidden];
   for (const [check, run] of checksOf({ config, status, flags, dependencies }, asked)) {
     const own = await (async () => run())().catch((error) => [findingsOf(check).thrown(error)]);
     findings.push(

@@ -1,18 +1,19 @@
 /**
  * `edso config`: validates the configuration, shows the effective settings and their origin, and prints the
- * schema.
+ * file's path and the schema.
  */
 
 import { Command } from "commander";
 import { misspeltVariables } from "../../config/settings/environment.ts";
 import { explainConfig } from "../../config/settings/load.ts";
 import { configJsonSchema, type LineConfig } from "../../config/settings/schema.ts";
+import { readBounded } from "../../config/text/boundedFile.ts";
 import { ConfigError } from "../../config/text/configError.ts";
 import type { MeterDependencies } from "../dependencies.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
-import { configOf } from "../options/checkedConfig.ts";
+import { configOf, warnOfHiddenConfig } from "../options/checkedConfig.ts";
 import { chosenDefinition, definitionWarning } from "../options/definitionChoice.ts";
-import { configPath, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
+import { configHiddenBy, configPath, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { textTable, wrapped } from "../terminal/text.ts";
 
 type Flags = GatewayFlags & { readonly json?: boolean; readonly origin?: boolean };
@@ -28,6 +29,9 @@ export function configCommand(dependencies: MeterDependencies): Command {
     .option("--origin", "also print where each setting comes from")
     .option("--json", "print the settings as JSON")
     .action((flags: Flags) => show(flags, dependencies));
+  withGateway(config.command("path"))
+    .description("print the path of the configuration file")
+    .action((flags: Flags) => printPath(flags, dependencies));
   config
     .command("schema")
     .description("print the JSON Schema of the configuration")
@@ -38,8 +42,10 @@ export function configCommand(dependencies: MeterDependencies): Command {
 function check(flags: Flags, dependencies: MeterDependencies): void {
   const { terminal } = dependencies;
   const file = configPath(flags, dependencies.env);
+  const hides = configHiddenBy(file) ?? undefined;
+  if (flags.json !== true) warnOfHiddenConfig(flags, dependencies);
   const json = (body: object) =>
-    terminal.out(`${JSON.stringify({ schema: "edso.config-check/1", file, ...body })}\n`);
+    terminal.out(`${JSON.stringify({ schema: "edso.config-check/1", file, hides, ...body })}\n`);
   try {
     const { lines } = configOf(flags, dependencies);
     const meters = lines.reduce((count, line) => count + line.meters.length, 0);
@@ -71,6 +77,14 @@ function warnOfDefinitions(lines: readonly LineConfig[], dependencies: MeterDepe
     for (const line of info === undefined ? [] : definitionWarning(info, false))
       dependencies.terminal.error(wrapped(`edso: ${line}\n`, dependencies.terminal.columns));
   }
+}
+
+/** Fails for a missing file, so that a script that appends to the printed path cannot create one. */
+function printPath(flags: Flags, dependencies: MeterDependencies): void {
+  const file = configPath(flags, dependencies.env);
+  readBounded(file, "CONFIG");
+  warnOfHiddenConfig(flags, dependencies);
+  dependencies.terminal.out(`${file}\n`);
 }
 
 function show(flags: Flags, { env, terminal }: MeterDependencies): void {

@@ -3,7 +3,7 @@
  * configuration. This file does not import the configuration schema, so that commands that need nothing else
  * start faster.
  */
-import { statSync } from "node:fs";
+import { existsSync, realpathSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
 import type { LocalApi } from "../../api/endpoints.ts";
@@ -39,6 +39,13 @@ export function configPath(flags: GatewayFlags, env: Environment, isThere = mayB
   if (flags.config !== undefined) return flags.config;
   if (flags.data !== undefined) return join(flags.data, CONFIG_FILE_NAME);
   return env.EDSO_CONFIG ?? SERVICE_CONFIGS.find((path) => isThere(path)) ?? SERVICE_CONFIGS[0];
+}
+
+/** Returns the service's configuration that `file` takes precedence over, or null if there is no second file. */
+export function configHiddenBy(file: string): string | null {
+  const [first, second] = SERVICE_CONFIGS;
+  if (file !== first || !existsSync(first) || !existsSync(second)) return null;
+  return realpathSync(first) === realpathSync(second) ? null : second;
 }
 
 /** Options that {@link withAgentOptions} adds. */

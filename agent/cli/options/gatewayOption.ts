@@ -7,6 +7,7 @@ import { type AgentFlags, configPath, type GatewayFlags } from "./gatewayFlags.t
 export {
   type AgentFlags,
   CONFIG_FILE_NAME,
+  configHiddenBy,
   configPath,
   type GatewayFlags,
   withAgentOptions,

@@ -39,6 +39,9 @@ export const PRICE_LABELS: Readonly<Record<PriceName, string>> = {
 /** The days of a tariff's week, which starts on Monday. */
 export const DAY_NAMES = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"] as const;
 
+const ALLOCATION_NOTE =
+  "note: Your supplier bills all energy that passes your meter, unless your grid operator has registered your community and allocates shared energy to you. edso does not register you. Without that allocation, you would pay twice for your neighbours' energy.";
+
 /** A signing command indents what it shows. */
 const SIGNING_INDENT = 2;
 
@@ -47,6 +50,8 @@ export function planLines(plan: TariffPlan, street: DescribedStreet): readonly s
   const { policy, before, weekBefore, warnings } = plan;
   const terms = { policy, week: policy.tariff.week };
   const start = startText(policy.from, policy.tariff.timeZone, street.intervalMs);
+  const needsAllocation =
+    street.mode === "grid-tied" && !street.isSite && policy.tariff.supplierPaidBy === "homes";
   return [
     `policy ${policy.version}, from ${start} until it is replaced`,
     ...(before === undefined
@@ -55,6 +60,7 @@ export function planLines(plan: TariffPlan, street: DescribedStreet): readonly s
           rowsOf({ policy: before, week: weekBefore }, street, policy.tariff.currency),
           rowsOf(terms, street),
         )),
+    ...(needsAllocation ? [ALLOCATION_NOTE] : []),
     ...warnings.map(({ says }) => `warning: ${says}`),
   ];
 }

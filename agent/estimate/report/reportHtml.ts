@@ -31,6 +31,7 @@ export function reportHtml(view: EstimateView): string {
     {},
     h("small", {}, `Estimate of energy sharing, ${daysText(view)}`),
     h("h1", {}, unbroken(headline(view))),
+    h("p", { class: "caution" }, view.condition),
     h(
       "p",
       {},

@@ -13,9 +13,9 @@ const DAY_MS = 86_400_000;
 /** The guides' amounts of energy are for 15 minutes, so short intervals need a far higher rating. */
 const HOME = "--street oak-road --area feeder-1 --rating-watts 5000000";
 
-/** Stand-ins that run the gateway's commands locally. Only these commands know where the gateway is. */
+/** Stand-ins that run the gateway's commands locally. */
 const REMOTE_SHIMS = {
-  ssh: 'if [ "$1" = -t ]; then shift; fi; shift; EDSO_CONFIG=gateway/edso.yaml exec "$@"',
+  ssh: 'if [ "$1" = -t ]; then shift; fi; shift; exec "$@"',
   scp: 'exec cp "$1" gateway-tmp/',
 };
 
@@ -24,7 +24,6 @@ const dayIn = (days: number) => new Date(Date.now() + days * DAY_MS).toISOString
 function onGateway(text: string): string {
   return text
     .replaceAll("/tmp/", "gateway-tmp/")
-    .replaceAll("/var/lib/edso", "gateway")
     .replace("intervalSeconds: 900", `intervalSeconds: ${INTERVAL_SECONDS}`);
 }
 
@@ -46,6 +45,7 @@ async function prepareGateway(shell: GuideShell): Promise<void> {
 }
 
 async function startGateway(shell: GuideShell): Promise<void> {
+  shell.gateway = "gateway";
   const output = await outputWith(["block.committed"], shell.start("edso start --no-page --data gateway"));
   assert.match(output, "block.committed");
 }
@@ -61,14 +61,13 @@ test("a street from `edso street create` gets prices, payments and grid instruct
     await startGateway(shell);
     const until = (command: string, wanted: RegExp) => shell.until(`edso ${command} --data gateway`, wanted);
 
-    // The guides have commands that are typed on the gateway.
-    shell.env.EDSO_CONFIG = join(shell.directory, "gateway/edso.yaml");
     await shell.follow("docs/get-started/set-prices.md", {
       adapt: onGateway,
       answers: () => CONFIRMED,
       before: (text) => text.includes("tariff show") && until("tariff show", /policy 1, in force/),
     });
     assert.match(shell.printed, "in EUR/kWh: trade 0.20, supplier sells 0.32, supplier buys 0.08");
+    assert.match(shell.printed, /pay\s+twice/);
 
     await shell.run("edso admin unseal oak-road-key.edso --out grid-admin", PASSPHRASE);
     await shell.follow("docs/guides/administrator/transactions.md", {

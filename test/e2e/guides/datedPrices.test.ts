@@ -1,5 +1,4 @@
 /** Follows the guide to dated prices on a street of one gateway, which has no price service. */
-import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { outputWith, withGuideShell } from "../../support/guideShell.ts";
@@ -17,7 +16,7 @@ test("the GridAdmin sets a zone, imports a file, and returns to the weekly tarif
         --admin-key oak-road-key.edso`,
       PASSPHRASE,
     );
-    shell.env.EDSO_CONFIG = join(shell.directory, "gateway/edso.yaml");
+    shell.gateway = "gateway";
     assert.match(
       await outputWith(["block.committed"], shell.start("edso start --no-page")),
       "block.committed",

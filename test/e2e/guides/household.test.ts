@@ -64,16 +64,15 @@ async function startStreet(shell: GuideShell): Promise<void> {
     cp genesis.cbor oak-2`);
   shell.start("edso start --data oak-1");
   shell.start("edso start --no-page --data oak-2");
-  shell.env.EDSO_CONFIG = join(shell.directory, "oak-1/edso.yaml");
+  shell.gateway = "oak-1";
 }
 
-/** Replaces the guides' January with the days of the test, and the system's paths with the test's own. */
+/** Replaces the guides' January with the days of the test, and `/tmp` with the test's directory. */
 function inThisStreet(text: string): string {
   return text
     .replace(/--from 2027-01(-15| --to 2027-02)?/g, `--from ${dayIn(-1)} --to ${dayIn(2)}`)
     .replace("2027-03-01", dayIn(30))
     .replace(/\/tmp\//g, "./")
-    .replace(/\/(var\/lib|etc)\/edso/g, "oak-1")
     .replace("192.168.1.20", "127.0.0.1:8080");
 }
 
@@ -148,7 +147,7 @@ async function followInquiry(shell: GuideShell, adapt: (text: string) => string)
 /** The running agent keeps its settings, so nothing contacts the addresses that these guides configure. */
 async function followSurplus(shell: GuideShell): Promise<void> {
   await shell.follow("docs/guides/household/surplus-heater.md", { adapt: inThisStreet });
-  await shell.run(`sed -i '/# boostRelays:/r relay.yaml' "$EDSO_CONFIG"`);
+  await shell.run(`sed -i '/# boostRelays:/r relay.yaml' "$(edso config path)"`);
   assert.match(await shell.run("edso config show"), "water-heater");
   await shell.follow("docs/guides/household/surplus-evcc.md", { adapt: inThisStreet });
   await shell.follow("docs/guides/household/surplus-home-assistant.md");

@@ -86,7 +86,7 @@ test("the guides for invitations, networking and batteries work", async () => {
         if (text.includes("edso start --data ./oak-2")) await addBattery(shell, "oak-2/edso.yaml");
       },
     });
-    shell.env.EDSO_CONFIG = join(shell.directory, "oak-2/edso.yaml");
+    shell.gateway = "oak-2";
     await shell.until("edso status --verbose", /role +voter[\s\S]*may discharge and charge(?!; OFFER)/);
     await shell.follow("docs/guides/installer/batteries.md");
     await shell.run("cp oak-1/genesis.cbor .");
@@ -102,7 +102,7 @@ test("the guide for the clock works on a gateway whose ledger is ahead", async (
     await shell.run(
       'edso init --name oak-1 --data oak-1 --line "$PWD/meters" --meter consumption:eastron-sdm630:2:90000012',
     );
-    shell.env.EDSO_CONFIG = join(shell.directory, "oak-1/edso.yaml");
+    shell.gateway = "oak-1";
     await shell.run(
       `edso street create --alone --street oak-road --mode grid-tied --admin-key key.sealed ${INTERVAL}`,
       PASSPHRASE,

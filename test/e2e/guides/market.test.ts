@@ -1,6 +1,5 @@
 // time limit: 600 s
 /** Follows the GridAdmin's guides that need several homes, in a street of four whose last gateway is off. */
-import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { ExplainedLine, MeterProof, StatementLineView } from "../../../agent/api/printed/statement.ts";
@@ -25,9 +24,9 @@ test("the GridAdmin closes the gap of an offline home, revokes it, names a criti
       120_000,
     );
     await shell.stop(demo);
-    await shell.run("edso admin seal street/grid-admin/keys --out admin.key", PASSPHRASE);
+    await shell.run("edso admin seal street/grid-admin/keys --out street/dep1/admin.key", PASSPHRASE);
     for (const name of ONLINE) shell.start(`edso start --data street/${name}`);
-    shell.env.EDSO_CONFIG = join(shell.directory, "street/dep1/edso.yaml");
+    shell.gateway = "street/dep1";
     await shell.until("edso street-info", new RegExp(`${OFFLINE}: energy is not yet settled`));
     // On a busy computer, some of the demo's own readings are late too.
     const { lines, energyWh } = JSON.parse(await shell.run(`edso statement --member ${OFFLINE} --json`));
@@ -36,18 +35,14 @@ test("the GridAdmin closes the gap of an offline home, revokes it, names a criti
       .join("");
 
     await shell.follow("docs/guides/administrator/close-a-gap.md", {
-      adapt: (text) =>
-        text
-          .replaceAll("oak-4", OFFLINE)
-          .replace(/(--meter \S+ )+/, options)
-          .replace("/var/lib/edso/", ""),
+      adapt: (text) => text.replaceAll("oak-4", OFFLINE).replace(/(--meter \S+ )+/, options),
       answers: () => `${PASSPHRASE}y\n`,
     });
 
     assert.match(shell.printed, new RegExp(`reported late, consumed +${energyWh.lateConsumed + GAP_WH} Wh`));
 
     const gridAdmin = {
-      adapt: (text: string) => text.replace("oak-1", "dep1").replace("/var/lib/edso/", ""),
+      adapt: (text: string) => text.replace("oak-1", "dep1"),
       answers: () => `${PASSPHRASE}y\n`,
     };
     await shell.follow("docs/guides/administrator/priority-supply.md", gridAdmin);

@@ -32,7 +32,7 @@ class OakRoad {
     await this.#shell.run(`edso admin genesis oak-?/enrolment.cbor --street oak-road --mode grid-tied \
         --interval-seconds 3 --admin-keys grid-admin --out genesis.cbor
       for home in oak-?; do cp genesis.cbor $home; done`);
-    this.#shell.env.EDSO_CONFIG = `${this.#shell.directory}/oak-1/edso.yaml`;
+    this.#shell.gateway = "oak-1";
     this.start(...HOMES);
     await this.#shell.until("edso status --verbose", /interval \d+ settled[\s\S]*4 of 4 gateways/);
   }
@@ -51,7 +51,6 @@ class OakRoad {
     const adapt = (text: string) =>
       text
         .replace(/\/tmp\/|\/mnt\/usb\//g, "./")
-        .replaceAll("/var/lib/edso", "oak-1")
         .replace("http://oak-1.local", "http://127.0.0.1:8080")
         .replace("/dev/ttyUSB0", this.#port(3))
         .replace("--address /ip4/192.168.1.23/tcp/4001", networkFlags(3));

@@ -1,6 +1,5 @@
 // time limit: 600 s
 /** Follows the guides that a newcomer reads first. The test does what systemd and the other homes would do. */
-import { join } from "node:path";
 import { test } from "uvu";
 import { startHouse } from "../../rigs/site/simulatedHouse.ts";
 import { type GuideShell, outputWith, type Started, withGuideShell } from "../../support/guideShell.ts";
@@ -16,14 +15,9 @@ function replaced(text: string, values: Readonly<Record<string, string>>): strin
   return Object.entries(values).reduce((result, [from, to]) => result.replaceAll(from, to), text);
 }
 
-/** Keeps a guide's system paths inside the test's directory, with `gateway` as the service's data directory. */
+/** Keeps a guide's temporary files and the serial port of `gateway` inside the test's directory. */
 function localPaths(gateway: string): Record<string, string> {
-  return { "/tmp/": "./", "/var/lib/edso": `./${gateway}`, "/dev/ttyUSB0": `./${gateway}-bus` };
-}
-
-/** Chooses the gateway that commands without `--data` address. */
-function logInTo(shell: GuideShell, gateway: string): void {
-  shell.env.EDSO_CONFIG = join(shell.directory, gateway, "edso.yaml");
+  return { "/tmp/": "./", "/dev/ttyUSB0": `./${gateway}-bus` };
 }
 
 async function startUntil(shell: GuideShell, command: string, expected: string): Promise<Started> {
@@ -102,7 +96,7 @@ test("a street is set up from the command line, and a meter is replaced in it", 
       adapt: (text) => replaced(text, values),
       answers: (text) => (text.includes("--admin-key") ? PASSPHRASE : ""),
       before: async (text) => {
-        logInTo(shell, text.includes("street code") ? "oak-2" : "oak-1");
+        shell.gateway = text.includes("street code") ? "oak-2" : "oak-1";
         if (text.includes("street find")) await shell.until("edso street find", /oak-2/);
         if (text.includes("edso status")) {
           await Promise.all([startAgent(shell, "oak-1"), startAgent(shell, "oak-2")]);
@@ -118,7 +112,7 @@ test("a street is set up from the command line, and a meter is replaced in it", 
       },
     });
 
-    logInTo(shell, "oak-2");
+    shell.gateway = "oak-2";
     const swap = {
       "20239881": "90000022",
       "20239991": "90000092",
@@ -140,7 +134,7 @@ test("a street is created by files, and a home is admitted and removed", () =>
   withGuideShell(async (shell) => {
     await Promise.all([initNeighbour(shell, 2), initNeighbour(shell, 5)]);
     await shell.run("cp oak-2/enrolment.cbor oak-2.cbor && cp oak-5/enrolment.cbor oak-5.cbor");
-    logInTo(shell, "oak-1");
+    shell.gateway = "oak-1";
     const values = {
       ...localPaths("oak-1"),
       "192.0.2.11": "10.99.0.1",
@@ -169,7 +163,7 @@ test("a building is set up", async () => {
   try {
     await withGuideShell(async (shell) => {
       await startPage(shell, "site", 8001);
-      logInTo(shell, "site");
+      shell.gateway = "site";
       const values = {
         ...localPaths("site"),
         "./site-bus": house.lines[0]?.path ?? "",

@@ -62,8 +62,17 @@ export function payerField(form: PriceForm): Child {
       onChoose: () => form.onInput("supplierPaidBy", payer),
     });
   return (
-    hasPayerChoice(form) &&
-    h("fieldset", { class: "question" }, h("legend", {}, t.prices.payer), option("homes"), option("street"))
+    hasPayerChoice(form) && [
+      h(
+        "fieldset",
+        { class: "question" },
+        h("legend", {}, t.prices.payer),
+        option("homes"),
+        option("street"),
+      ),
+      fieldText(form, "supplierPaidBy") === "homes" &&
+        h("p", { class: "notice caution" }, t.prices.allocation),
+    ]
   );
 }
 

@@ -42,10 +42,12 @@ export const dePrices: typeof enPrices = {
       from: "Lassen Sie das Feld leer, wenn die Preise so bald wie möglich gelten sollen.",
     },
     payer: "Wer bezahlt den Stromversorger?",
+    allocation:
+      "Ihr Versorger berechnet den gesamten Strom, der durch Ihren Zähler fließt, solange Ihr Netzbetreiber Ihre Gemeinschaft nicht registriert hat und Ihnen den geteilten Strom nicht zuordnet. edso meldet Sie nicht an. Ohne diese Zuordnung bezahlen Sie den Strom Ihrer Nachbarn doppelt.",
     payers: {
       homes: {
         title: "Jeder Haushalt selbst",
-        text: "Jeder Haushalt behält seinen eigenen Stromvertrag. Die Nachbarn schulden einander nur den geteilten Strom. Das ist der Normalfall.",
+        text: "Jeder Haushalt behält seinen eigenen Stromvertrag. Die Nachbarn schulden einander nur den geteilten Strom.",
         short: "Jeder Haushalt",
       },
       street: {

@@ -39,10 +39,12 @@ export const enPrices = {
       from: "Leave this empty to start as soon as possible.",
     },
     payer: "Who pays the supplier?",
+    allocation:
+      "Your supplier bills all energy that passes your meter, unless your grid operator has registered your community and allocates shared energy to you. edso does not register you. Without that allocation, you would pay twice for your neighbours’ energy.",
     payers: {
       homes: {
         title: "Each home pays its own bill",
-        text: "Every home keeps its own supplier contract. Neighbours owe each other only for the energy that they share. This is the usual case.",
+        text: "Every home keeps its own supplier contract. Neighbours owe each other only for the energy that they share.",
         short: "Each home",
       },
       street: {

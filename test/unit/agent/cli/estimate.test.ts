@@ -228,6 +228,18 @@ test("the text says what was read and assumed, and fits a terminal", async () =>
   );
 });
 
+test("the README, the text, the JSON and the report say that a saving needs the grid operator's allocation", () =>
+  withFiles(HOMES, async () => {
+    const args = ["estimate", "homes.csv", ...PRICES];
+    for (const text of [
+      await readFile(new URL("../../../../README.md", import.meta.url), "utf8"),
+      (await edso([...args, "--out", "report.html"])).out,
+      String((await edso([...args, "--json"])).json().condition),
+      await readFile("report.html", "utf8"),
+    ])
+      assert.match(text.replace(/\s+/g, " "), /grid operator [^.]*allocates.{0,120}pay twice/);
+  }));
+
 test("the report escapes names, loads nothing, and is never overwritten", () =>
   withFiles({ "x.csv": HOMES["homes.csv"].replace("b_used", "<img src=x>\u001b[2J_used") }, async () => {
     const args = ["estimate", "x.csv", ...PRICES, "--currency", "GBP", "--out", "report.html"];

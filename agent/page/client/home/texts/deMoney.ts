@@ -15,7 +15,7 @@ export const deMoney: typeof enMoney = {
   estimate: "Schätzung",
   direct: "geschätzt",
   estimateText: "Diese Energie rechnet Ihr Stromanbieter direkt mit Ihnen ab. Sie zählt nicht zu Ihrem Kontostand. Die Schätzung beruht auf den Anbieterpreisen, die Ihre Gemeinschaft hinterlegt hat, und enthält keinen Grundpreis.",
-  withoutSupplier: "Er betrifft nur die Gemeinschaft. Ihr Stromanbieter stellt eine eigene Rechnung.",
+  withoutSupplier: "Er betrifft nur die Gemeinschaft. Ihr Stromanbieter stellt eine eigene Rechnung. Sie sparen nur, wenn Ihr Netzbetreiber Ihnen den geteilten Strom zuordnet. Sonst bezahlen Sie ihn doppelt.",
   months: "Monatswerte",
   sources: "Aufschlüsselung",
   kinds: {

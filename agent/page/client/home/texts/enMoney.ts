@@ -14,7 +14,7 @@ export const enMoney = {
   estimate: "Estimate",
   direct: "estimate",
   estimateText: "Your supplier bills this energy directly, so it is not part of your balance. The estimate uses the supplier prices that your street has set, without standing charges.",
-  withoutSupplier: "It covers only your street. Your supplier sends its own bill.",
+  withoutSupplier: "It covers only your street. Your supplier sends its own bill. You save only if your grid operator allocates the shared energy to you. Otherwise you pay for it twice.",
   months: "Monthly totals",
   sources: "Breakdown",
   kinds: {
