@@ -126,6 +126,7 @@ async function createStreet(tab: Tab, neighbourCode: string): Promise<void> {
   await reader.photographs(tab, "neighbours");
   await reader.does(task, tab, "Add", "Continue with 2 homes");
   await reader.does(task, tab, ["Supplier’s price", "0.32"], ["Feed-in tariff", "0.08"]);
+  await tab.sees("you would pay twice");
   await reader.photographs(tab, "prices", true);
   await reader.does(task, tab, "Continue", ["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE]);
   for (const text of ["€0.20/kWh", "Each home", "Europe/Vienna"]) await tab.sees(text);
