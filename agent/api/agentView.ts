@@ -12,6 +12,7 @@ import type { StoredBlock } from "../ports/ledgerStore.ts";
 import type { ProfileQuery, ProfileSample } from "../ports/profileStore.ts";
 import type { BidRequest, BidsView } from "./bids.ts";
 import type { BlockRange } from "./blocks.ts";
+import type { ChangesApi } from "./changes.ts";
 import type { DsoView, EvidenceView, SwapRequest, TransactionView } from "./governance.ts";
 import type { GridView, OfferRequest, RestrictionRequest } from "./grid.ts";
 import type { HealthChange } from "./health.ts";
@@ -48,6 +49,7 @@ export interface AgentView {
   readonly history: LedgerHistory;
   readonly grid: GridApi;
   readonly governance: GovernanceApi;
+  readonly changes: ChangesApi;
   readonly bids: BidApi;
   readonly votes: VotesApi;
   readonly money: MoneyApi;
@@ -93,13 +95,13 @@ export interface GovernanceApi {
    *   need its sequence number to be used up
    * @param enclosure the attachment of the transaction's file, which holds the plaintext names for its
    *   aliases
-   * @returns the transaction once it is queued for a block and published, or the reason for refusing it
+   * @returns the transaction once it is stored durably, or the reason for refusing it
    */
   take(
     signed: SignedTransaction,
     inVain?: "refused" | "taken",
     enclosure?: Uint8Array | null,
-  ): Verdict<TransactionView>;
+  ): Promise<Verdict<TransactionView>>;
 }
 
 /**

@@ -12,6 +12,7 @@ import type { StoredBlock, StoredChange } from "../ports/ledgerStore.ts";
 import type { ProfileQuery, ProfileSample } from "../ports/profileStore.ts";
 import { BID, type BidRequest, type BidsView, bidsView } from "./bids.ts";
 import { BLOCK_RANGE, type BlockRange, STORED_BLOCK, STORED_BLOCKS } from "./blocks.ts";
+import { CHANGE_ENDPOINTS } from "./changes.ts";
 import { hash, type InferReadonly } from "./commonSchemas.ts";
 import {
   type Endpoint,
@@ -226,6 +227,7 @@ export const ENDPOINTS = {
     asked: { in: "cbor", maxBytes: MAX_TRANSACTION_BYTES },
     answer: TRANSACTION,
   }),
+  ...CHANGE_ENDPOINTS,
   ...GRID_ENDPOINTS,
   ...SURPLUS_ENDPOINTS,
   bids: get<void, BidsView>({

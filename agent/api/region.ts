@@ -75,7 +75,7 @@ export interface UploadFilesApi {
   /** Builds and signs the next upload. It pauses between blocks, so it can take minutes. */
   build(request: UploadRequest): Promise<Verdict<BuiltUploadView>>;
   /** Submits the transactions of an untrusted answer. */
-  take(answer: Uint8Array): Verdict<TakenAnswerView>;
+  take(answer: Uint8Array): Promise<Verdict<TakenAnswerView>>;
 }
 
 /** The endpoint that builds an upload. */

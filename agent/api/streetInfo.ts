@@ -84,7 +84,13 @@ export const streetInfoView = z.object({
     .array(z.hex())
     .optional()
     .describe(
-      "The GridAdmin's signed transactions that are waiting for the next block, as CBOR in hexadecimal. They are numbered consecutively from `nextAdminSequence`. Absent if none is waiting.",
+      "The GridAdmin's signed transactions that are waiting for a block, as CBOR in hexadecimal. They are numbered consecutively from `nextAdminSequence`. Absent if none is waiting.",
+    ),
+  blocksBeforeAdminTransaction: z
+    .int()
+    .optional()
+    .describe(
+      "How many blocks the waiting transactions need before a new one gets its turn. Absent if the next block can take it.",
     ),
   members: z
     .array(

@@ -66,4 +66,4 @@ export type Accounting = {
 };
 
 /** Reads the accounts. The web UI calls it once for each request, and never for two requests at a time. */
-export type OpenAccounting = (report: (progress: Progress) => void) => Promise<Accounting>;
+export type OpenAccounting = () => Promise<Accounting>;

@@ -189,6 +189,10 @@ const ADMINISTRATION: Rows = {
     summary: "check, sign or show prices, fees and credit limits",
     load: async (base) => (await import("./market/policy.ts")).policyCommand(await withVerify(base)),
   },
+  changes: {
+    summary: "list signed changes as waiting, applied or refused",
+    load: async (base) => (await import("./admin/changes.ts")).changesCommand(await withVerify(base)),
+  },
   submit: {
     summary: "submit a signed transaction to the street",
     load: async (base) => (await import("./gateway/submit.ts")).submitCommand(await withVerify(base)),

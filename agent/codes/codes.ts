@@ -4,6 +4,7 @@
  */
 
 import { ACCOUNTS } from "./accounts.ts";
+import { CHANGES } from "./changes.ts";
 import { COMMANDS } from "./commands.ts";
 import { DEPLOYMENT } from "./deployment.ts";
 import { DISCONNECTIONS } from "./disconnections.ts";
@@ -57,6 +58,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Requests: REQUESTS,
   Founding: FOUNDING,
   Street: STREET,
+  Changes: CHANGES,
   Tariffs: TARIFFS,
   Grid: GRID,
   Surplus: SURPLUS,
@@ -88,6 +90,7 @@ export const CODES = {
   ...REQUESTS,
   ...FOUNDING,
   ...STREET,
+  ...CHANGES,
   ...TARIFFS,
   ...GRID,
   ...SURPLUS,

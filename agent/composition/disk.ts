@@ -26,6 +26,7 @@ import { updateReport } from "../adapters/systemd/updateReport.ts";
 import { addressFile } from "../adapters/transport/addressFile.ts";
 import type { LedgerReader } from "../cli/dependencies.ts";
 import type { Config } from "../config/settings/schema.ts";
+import { changeFile } from "../config/stored/changeFile.ts";
 import { OwnerFiles } from "../config/stored/ownerFiles.ts";
 import { isAgentError } from "../core/errors.ts";
 import { replaceDurably } from "../files/durableFile.ts";
@@ -89,6 +90,7 @@ export async function openDisk({ dataDirectory, profile }: Config, closers: Clos
   const points = { store: allowedProfile(ring, isAllowed), everySeconds };
   const frames = frameRing(join(dataDirectory, "frames"));
   const beside = {
+    changeStore: changeFile(dataDirectory),
     disk: dataDisk(dataDirectory),
     clockNotes: clockNoteFiles(dataDirectory),
     statements: statementsIn(dataDirectory),

@@ -8,14 +8,14 @@ import { addressesIn } from "./reachability.ts";
 /** Starts serving visitors, and returns a function that stops it. */
 export async function startInvitationService(
   { dataDirectory, genesisFile, relays }: Config,
-  { ledger, view }: StartedAgent,
+  { ledger, changes }: StartedAgent,
   modules: Pick<InvitationModules, "reception" | "clock" | "logger">,
 ): Promise<() => Promise<void>> {
   const service = new InvitationService({
     ...modules,
     dataDirectory,
     ledger,
-    submit: (signed) => void view.governance.take(signed, "taken"),
+    changes,
     papers: async () => ({
       genesis: Uint8Array.from(await readFile(genesisFile)),
       addresses: Uint8Array.from((await addressesIn(dataDirectory).load()) ?? []),

@@ -48,10 +48,10 @@ import { priceModulesOf } from "./prices.ts";
 import { publicPeerModulesOf, routesOf } from "./reachability.ts";
 import { regionAccessOf } from "./region.ts";
 import { releaseDevices } from "./releaseDevices.ts";
-import { pointMetersOf, submitMeteringPoints } from "./site.ts";
+import { pointMetersOf } from "./site.ts";
 import { controllersOf } from "./surplusControllers.ts";
 import { startTotals } from "./totals.ts";
-import { submitWaiting } from "./waitingTransactions.ts";
+import { adoptWaiting } from "./waitingTransactions.ts";
 
 type ReportedStart = RunStart & { readonly progress: StartProgress };
 
@@ -141,8 +141,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ...shared,
   });
   closers.push(agent.stop, startTotals(config.dataDirectory, agent, { ...shared, ...disk }));
-  for (const submit of [submitMeteringPoints, submitWaiting])
-    await submit(config.dataDirectory, agent.view, logger);
+  await adoptWaiting(config.dataDirectory, agent, logger);
   closers.push(await startInvitationService(config, agent, { reception: visitorAccess, clock, logger }));
   const expose = await startMonitoring(config, { agent, metrics, clock, logger, self }, closers);
   await serveApi(config, lines, { view: agent.view, expose, clock, logger }, closers);

@@ -1,20 +1,40 @@
 /**
- * Submits the transactions that a site's manager has signed and that are waiting in files. They are submitted
- * at every start, so a payment survives a crash before its block.
+ * Hands the GridAdmin's transactions that wait in files to the agent's queue. Commands write such files while the
+ * agent is stopped, and earlier releases kept their waiting transactions in them.
  */
 
-import type { AgentView } from "../api/agentView.ts";
-import { readPendingTransactions } from "../config/stored/pendingTransactions.ts";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { PENDING_DIRECTORY, readPendingTransactions } from "../config/stored/pendingTransactions.ts";
+import { readStoredMeteringPoints } from "../config/stored/siteFiles.ts";
+import { GRID_ADMIN, type SignedTransaction } from "../core/ledger/state/transaction.ts";
+import { lastSequence } from "../core/ledger/transactions/validateTransaction.ts";
+import { readInvitations } from "../founding/invitations/invitationFiles.ts";
 import type { Logger } from "../ports/logger.ts";
+import type { StartedAgent } from "../services/startAgent.ts";
 
-export async function submitWaiting(
+export async function adoptWaiting(
   dataDirectory: string,
-  { governance }: AgentView,
+  { changes, ledger }: Pick<StartedAgent, "changes" | "ledger">,
   logger: Logger,
 ): Promise<void> {
-  for (const { name, read } of await readPendingTransactions(dataDirectory)) {
-    const taken = read.kind === "accept" ? governance.take(read.value) : read;
-    if (taken.kind !== "accept" && taken.code !== "TRANSACTION_REPLAYED")
-      logger.warn("accounts.not-taken", { file: name, code: taken.code });
+  const last = lastSequence(ledger.state, GRID_ADMIN);
+  const isUnused = ({ transaction }: SignedTransaction) => transaction.sequence > last;
+  const files = await readPendingTransactions(dataDirectory);
+  const points = await readStoredMeteringPoints(dataDirectory);
+  const admissions = (await readInvitations(dataDirectory)).flatMap(
+    ({ admission }) => admission?.signed ?? [],
+  );
+  const invalid = await changes.adopt([
+    ...[...(points === null ? [] : [points]), ...admissions].filter(isUnused),
+    ...files.flatMap(({ read }) => (read.kind === "accept" ? read.value : [])),
+  ]);
+  if (points !== null && invalid.includes(points)) logger.warn("points.not-taken", { code: "BAD_SIGNATURE" });
+  for (const { name, read } of files) {
+    if (read.kind !== "accept") logger.warn("accounts.not-taken", { file: name, code: read.code });
+    // A file stays until its number is used, because an update may still be rolled back to the release that wrote it.
+    else if (!isUnused(read.value)) await rm(join(dataDirectory, PENDING_DIRECTORY, name), { force: true });
+    else if (invalid.includes(read.value))
+      logger.warn("accounts.not-taken", { file: name, code: "BAD_SIGNATURE" });
   }
 }

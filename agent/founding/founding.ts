@@ -1,21 +1,14 @@
 /** Implements the operations that the setup wizard and the CLI use to create a street. */
 
 import { join } from "node:path";
+import { freeSequenceOf, submitChanges } from "../app/admin/submitChanges.ts";
 import { renewClaimCode } from "../config/stored/claimCodeFile.ts";
 import { forgetOfferedTerms, withdrawConsent } from "../config/stored/recordConsentFiles.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
-import {
-  encodeTransaction,
-  GRID_ADMIN,
-  type Transaction,
-  transactionSignBytes,
-} from "../core/ledger/state/transaction.ts";
 import { enrolmentOnLedger, enrolmentWithPlainNames } from "../core/membership/aliases.ts";
 import { DIRECTORY_KEY_BYTES } from "../core/membership/directory.ts";
-import { enclose } from "../core/membership/enclosure.ts";
 import { type Enrolment, enrolledMember } from "../core/membership/enrolment.ts";
 import { type ConsentNeed, isConsentNeeded, recordOfferOf } from "../core/membership/recordOffer.ts";
-import { sealPlainNamesOf } from "../core/membership/sealedDirectory.ts";
 import { SHORT_CODE_BYTES } from "../core/membership/shortCode.ts";
 import { createDurably, replaceDurably } from "../files/durableFile.ts";
 import type { CreatedStreet, Founding, Neighbour, StreetTerms } from "../ports/founding.ts";
@@ -199,21 +192,19 @@ async function admit(
  */
 async function submitAdmission(
   { agent }: FoundingOptions,
-  { genesis, roster }: LedgerContext,
+  context: LedgerContext,
   admin: Identity,
   enrolment: Enrolment,
 ): Promise<void> {
-  const { nextAdminSequence, waitingAdminTransactions = [] } = await agent().charter();
-  const change = { kind: "admit", enrolment: enrolmentOnLedger(genesis, enrolment), isVoter: true } as const;
-  const transaction: Transaction = {
-    signer: GRID_ADMIN,
-    sequence: nextAdminSequence + waitingAdminTransactions.length,
-    content: { kind: "roster", change },
-  };
-  const signature = await admin.sign(transactionSignBytes(transaction, roster.chainId, roster.epoch));
-  await agent().submit(
-    enclose(encodeTransaction({ transaction, signature }), sealPlainNamesOf(genesis, change)),
-  );
+  const info = await agent().charter();
+  const change = {
+    kind: "admit",
+    enrolment: enrolmentOnLedger(context.genesis, enrolment),
+    isVoter: true,
+  } as const;
+  await submitChanges({ agent: agent(), context, admin, sequence: freeSequenceOf(info) }, [
+    { kind: "roster", change },
+  ]);
 }
 
 async function forget({ gateway }: FoundingOptions): Promise<void> {

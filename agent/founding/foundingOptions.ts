@@ -31,7 +31,7 @@ export type FoundingOptions = {
    */
   readonly openAdmin: (sealed: Uint8Array, passphrase: string) => Promise<Identity>;
   /** Returns a client for this gateway's agent. */
-  readonly agent: () => Pick<LocalApi, "charter" | "submit">;
+  readonly agent: () => Pick<LocalApi, "charter" | "submit" | "submitChanges">;
   /** Decides which hosts may be contacted. By default, only hosts on the LAN are. */
   readonly mayReach?: (host: string) => boolean;
 };

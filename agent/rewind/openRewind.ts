@@ -6,11 +6,10 @@ import { existingStore } from "../adapters/store/existingStore.ts";
 import { openStore } from "../adapters/store/levelStore.ts";
 import { commitRewind, completeRewind } from "../adapters/store/rewindFiles.ts";
 import { archiveFileName, statementFiles } from "../adapters/store/statementFiles.ts";
-import {
-  PENDING_DIRECTORY,
-  readPendingTransactions,
-  storePendingTransaction,
-} from "../config/stored/pendingTransactions.ts";
+import { storedWaiting } from "../app/admin/readQueue.ts";
+import { rewound } from "../app/admin/stoppedQueue.ts";
+import { CHANGES_FILE_NAME, changeFile } from "../config/stored/changeFile.ts";
+import { PENDING_DIRECTORY, storePendingTransaction } from "../config/stored/pendingTransactions.ts";
 import type { CertifiedState } from "../core/ledger/chain/certifiedState.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import { encodeTransaction } from "../core/ledger/state/transaction.ts";
@@ -44,18 +43,17 @@ export async function openRewind(
   try {
     await refuseOtherGenesis({ store, entered: null }, context);
     const statements = statementFiles(join(dataDirectory, STATEMENTS));
-    const waiting = (await readPendingTransactions(dataDirectory)).flatMap(({ read }) =>
-      read.kind === "accept" ? read.value : [],
-    );
+    const waiting = await storedWaiting(dataDirectory);
     const { plan, head } = await planRewind({ context, store, statements, waiting }, nowMs);
     const archives = (await statements.ranges())
       .filter(({ last }) => last > plan.to.height)
       .map((range) => join(STATEMENTS, archiveFileName(range)));
-    const paths = [LEDGER, VOTES, ...OUTBOXES, PENDING_DIRECTORY, ...archives];
+    const paths = [LEDGER, VOTES, ...OUTBOXES, PENDING_DIRECTORY, CHANGES_FILE_NAME, ...archives];
     const apply = async () => {
       await commitRewind(dataDirectory, { paths, nowMs }, async (staged) => {
         await writeLedger(store, join(staged, LEDGER), head);
         await writeJournals(dataDirectory, staged, plan);
+        await changeFile(staged).keep(rewound(await changeFile(dataDirectory).load(), plan));
       });
       await close();
       return (await completeRewind(dataDirectory)) ?? dataDirectory;

@@ -4,6 +4,7 @@ import type { RosterMember } from "../core/membership/roster.ts";
 import type { MeteringPointSwitch } from "../ports/actuator.ts";
 import type { AddressStore } from "../ports/addressStore.ts";
 import type { ArchiveStore } from "../ports/archiveStore.ts";
+import type { ChangeStore } from "../ports/changeStore.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ClockNotes } from "../ports/clockNotes.ts";
 import type { CounterSeriesStore } from "../ports/counterSeriesStore.ts";
@@ -67,6 +68,8 @@ export type AgentModules = OpenRecords &
     readonly profile?: ProfilePlan;
     /** The outbox for this gateway's transactions. It has its own sequence numbers. */
     readonly transactionOutbox: Outbox;
+    /** Stores the queue of signed changes. Absent if nothing is persisted. */
+    readonly changeStore?: ChangeStore;
     readonly store: LedgerStore;
     /** Archives this household's part of the blocks before they are pruned. If absent, nothing is pruned. */
     readonly statements?: ArchiveStore;

@@ -5,10 +5,9 @@
 
 import type { AgentView } from "../api/agentView.ts";
 import { evidenceOfReadings } from "../core/ledger/state/evidence.ts";
-import type { SignedTransaction } from "../core/ledger/state/transaction.ts";
-import type { Verdict } from "../core/verdict.ts";
 import type { AgentModules } from "./agentModules.ts";
 import { type Closers, closeAll } from "./base/closers.ts";
+import { ChangeQueue } from "./changes/changeQueue.ts";
 import { CurtailmentService, restoreLimits } from "./curtailment/curtailment.ts";
 import { Duties } from "./duties/duties.ts";
 import { LedgerKeeper } from "./duties/ledgerKeeper.ts";
@@ -29,7 +28,6 @@ import { startControllers } from "./surplus/startControllers.ts";
 import { type AgentViewModules, agentView } from "./views/agentView.ts";
 import { findFaults } from "./views/faults.ts";
 import { shownMeters } from "./views/meterViews.ts";
-import { takeSubmitted } from "./views/submission.ts";
 import { VotingRight } from "./voting/votingRight.ts";
 
 /** A running agent. */
@@ -37,6 +35,7 @@ export type StartedAgent = {
   /** The implementation of the local API. */
   readonly view: AgentView;
   readonly ledger: Pick<LedgerService, "next" | "state">;
+  readonly changes: ChangeQueue;
   /** Reports a failure that makes further voting unsafe, such as ledger damage. */
   readonly onFault: (error: unknown) => void;
   /** Stops metering, voting and gossip, and marks the ledger as verified if all of it has been. */
@@ -63,7 +62,7 @@ export async function startAgent(modules: AgentModules): Promise<StartedAgent> {
 }
 
 async function startServices(modules: AgentModules, closers: Closers): Promise<Omit<StartedAgent, "stop">> {
-  const shared = await startSharedServices(modules, closers);
+  const shared = await withChanges(await startSharedServices(modules, closers), closers);
   const { ledger, audit, clock, publisher } = shared;
   modules.progress?.note("services");
   const votingRight = new VotingRight({ ...shared, spare: shared.profile });
@@ -103,7 +102,18 @@ async function startServices(modules: AgentModules, closers: Closers): Promise<O
     { ...reporting, votingRight, duties, agreement, curtailment, keeper },
     closers,
   );
-  return { view, ledger, onFault: shared.onFault };
+  return { view, ledger, changes: shared.changes, onFault: shared.onFault };
+}
+
+/** Starts the queue before consensus, so that the first block after a start can take what was waiting. */
+async function withChanges(
+  shared: SharedServices,
+  closers: Closers,
+): Promise<SharedServices & { readonly changes: ChangeQueue }> {
+  const changes = new ChangeQueue({ ...shared, publish: shared.publisher.transaction });
+  closers.push(() => changes.stop());
+  await changes.start();
+  return { ...shared, changes };
 }
 
 /**
@@ -118,7 +128,8 @@ async function startReporting(
   const update = { last: (await services.lastUpdate?.()) ?? null };
   const controllers = await startControllers({ ...services, sampled: () => shownMeters(services) }, closers);
   const uploads = await startUploads(
-    { ...services, submit: (signed) => submitDelivered(services, signed) },
+    // A region's transaction is taken even if it will have no effect, because the next one needs its number used.
+    { ...services, submit: (signed) => services.changes.submit([{ signed }], { inVain: "taken" }) },
     closers,
   );
   const facts = { ...services, controllers, uploads, update, startedAtMs: services.clock.monotonicMs() };
@@ -127,13 +138,6 @@ async function startReporting(
   services.peerPresence.onChange(() => health.check());
   health.start();
   return agentView({ ...facts, health });
-}
-
-/** Submits a region's transaction even if it will have no effect, because the next one needs its number to be used. */
-function submitDelivered(services: SharedServices, signed: SignedTransaction): Verdict<SignedTransaction> {
-  const verdict = takeSubmitted(services, signed, "taken");
-  if (verdict.kind === "accept") services.publisher.transaction(signed);
-  return verdict;
 }
 
 function logStart({ ledger, store, logger, self, enrolled }: SharedServices, votingRight: VotingRight): void {

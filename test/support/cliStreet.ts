@@ -14,6 +14,7 @@ import type { Release } from "../../agent/ports/outbox.ts";
 import { ledgerHistory } from "../../agent/services/ledger/ledgerHistory.ts";
 import { blockRun } from "../../agent/storedBlocks.ts";
 import { type CliOverrides, writeConfig } from "./cliWorld.ts";
+import { NO_CHANGES } from "./memoryChanges.ts";
 import { memoryFrames } from "./memoryFrames.ts";
 import { memoryStore, type StoreDisk } from "./memoryStore.ts";
 import { MemoryStreet } from "./memoryStreet.ts";
@@ -133,6 +134,7 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     orderRecords: never,
     askDesk: never,
     profile: never,
+    ...NO_CHANGES,
     submit: never,
     commits: () => {
       throw new AgentError("UNEXPECTED");

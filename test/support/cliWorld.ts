@@ -234,6 +234,9 @@ function fakeDependencies(): Omit<MeterDependencies, "terminal" | "loadVerify" |
         orderRecords: unreachable,
         askDesk: unreachable,
         submit: unreachable,
+        changes: unreachable,
+        submitChanges: unreachable,
+        markChangesSeen: unreachable,
         commits: () => {
           throw new Error("commits were not expected");
         },

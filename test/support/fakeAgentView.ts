@@ -315,12 +315,18 @@ export class FakeAgentView implements AgentView {
       this.swaps.push(request);
       return accept(transactionAt(this.swaps.length, "dep1", "meter-swap"));
     },
-    take: (signed) => {
+    take: async (signed) => {
       if (this.refusal !== null) return this.refusal;
       this.taken.push(signed);
       const { signer, sequence, content } = signed.transaction;
       return accept(transactionAt(sequence, signer, content.kind));
     },
+  };
+  readonly changes: AgentView["changes"] = {
+    list: () => ({ schema: "edso.changes/1", changes: [] }),
+    settledList: async () => this.changes.list(),
+    submit: async () => this.refusal ?? accept(this.changes.list()),
+    markSeen: async () => this.refusal ?? accept(this.changes.list()),
   };
   readonly placed: BidRequest[] = [];
   readonly votes: VotesApi = {

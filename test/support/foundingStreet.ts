@@ -171,7 +171,7 @@ export function optionsOf(directory: string, board: Board): FoundingOptions {
   };
 }
 
-function noAgent(): Pick<LocalApi, "charter" | "submit"> {
+function noAgent(): Pick<LocalApi, "charter" | "submit" | "submitChanges"> {
   throw new Error("no agent was expected");
 }
 

@@ -10,10 +10,13 @@ import { addressFile } from "../../agent/adapters/transport/addressFile.ts";
 import { peerIdOf } from "../../agent/adapters/transport/peerId.ts";
 import { GatewayVisitorAccess } from "../../agent/adapters/transport/visits/gatewayVisitorAccess.ts";
 import { addRelays } from "../../agent/config/settings/addRelays.ts";
+import { encodeBlock } from "../../agent/core/ledger/blocks/block.ts";
 import { contextOfNext, type LedgerContext } from "../../agent/core/ledger/state/context.ts";
 import { successionsOf } from "../../agent/core/ledger/state/successions.ts";
 import type { SignedTransaction } from "../../agent/core/ledger/state/transaction.ts";
+import { transactionOrder } from "../../agent/core/ledger/state/transaction.ts";
 import type { Majority } from "../../agent/core/membership/constitution.ts";
+import type { Height } from "../../agent/core/units.ts";
 import { foundingOf } from "../../agent/founding/founding.ts";
 import { InvitationService } from "../../agent/founding/invitations/invitationService.ts";
 import { type InviteOptions, invite } from "../../agent/founding/invitations/invite.ts";
@@ -21,11 +24,15 @@ import type { JoinOptions } from "../../agent/founding/invitations/joinStreet.ts
 import { genesisPath, type OwnGateway } from "../../agent/founding/ownGateway.ts";
 import { memberHousehold } from "../../agent/founding/preconditions.ts";
 import type { DialInviter } from "../../agent/ports/invitations.ts";
+import type { StoredBlock } from "../../agent/ports/ledgerStore.ts";
 import type { RequestHandler } from "../../agent/ports/transport.ts";
+import { ChangeQueue } from "../../agent/services/changes/changeQueue.ts";
+import { type TransactionPool, transactionPool } from "../../agent/services/pools/transactionPool.ts";
 import { ChainBuilder } from "./chainBuilder.ts";
 import { eventLog } from "./eventLog.ts";
 import { FakeClock } from "./fakeClock.ts";
 import { Board, type InitOptions, initGateway, optionsOf } from "./foundingStreet.ts";
+import { memoryChanges } from "./memoryChanges.ts";
 import { secretKeyOf } from "./memoryStreet.ts";
 import { identityOf } from "./realDisk.ts";
 import { withTemporaryDirectory } from "./temporaryDirectory.ts";
@@ -66,7 +73,16 @@ export class InvitingStreet {
   readonly gateway: OwnGateway;
   readonly #parent: string;
   readonly #chain: ChainBuilder;
-  readonly #pool = new Map<number, SignedTransaction>();
+  readonly #changeStore = memoryChanges();
+  readonly #blocks: Uint8Array[] = [];
+  #onHeight = (_: Height) => {};
+  readonly onHeight = (listener: (at: Height) => void) => {
+    this.#onHeight = listener;
+    return () => {};
+  };
+  readonly onCommit = () => () => {};
+  #pool!: TransactionPool;
+  changes!: ChangeQueue;
   #handler: RequestHandler | null = null;
   #desk: InvitationService | null = null;
 
@@ -84,10 +100,10 @@ export class InvitingStreet {
     return contextOfNext(this.#chain.context, this.state);
   }
 
-  /** Restarts the gateway. Transactions that waited for a block are lost, as after a power cut. */
+  /** Restarts the gateway. Its pool is lost, as after a power cut. */
   async restart(): Promise<void> {
     await this.stop();
-    this.#pool.clear();
+    await this.#startQueue();
     const { dataDirectory } = this.gateway;
     const modules = { clock: this.clock, logger: eventLog() };
     const reception = new GatewayVisitorAccess([], modules);
@@ -97,7 +113,7 @@ export class InvitingStreet {
     const genesis = Uint8Array.from(await readFile(genesisPath(dataDirectory)));
     this.#desk = new InvitationService({
       ...{ ...modules, dataDirectory, reception, ledger: this },
-      submit: (signed) => void this.#pool.set(signed.transaction.sequence, signed),
+      changes: this.changes,
       papers: async () => ({ genesis, addresses: ADDRESSES, relays: [RELAY] }),
     });
     await this.#desk.start();
@@ -105,12 +121,32 @@ export class InvitingStreet {
 
   async stop(): Promise<void> {
     await this.#desk?.stop();
+    await this.changes?.stop();
+  }
+
+  async #startQueue(): Promise<void> {
+    this.#pool = transactionPool(this.#chain.context, () => 0);
+    this.changes = new ChangeQueue({
+      ...{ ledger: this, clock: this.clock, logger: eventLog(), publish: () => {} },
+      changeStore: this.#changeStore,
+      transactionPool: this.#pool,
+      store: { block: async (at) => ({ block: this.#blocks[at - 1] }) as StoredBlock },
+      releases: { isReadable: () => true } as never,
+    });
+    await this.changes.start();
   }
 
   /** Commits the next block, with the transactions that the invitation service has submitted and with `others`. */
-  commit(...others: readonly SignedTransaction[]): void {
-    this.#chain.state = this.#chain.assembleOf([[]], 0, [...this.#pool.values(), ...others]).state;
-    this.#pool.clear();
+  async commit(...others: readonly SignedTransaction[]): Promise<void> {
+    const own = this.#pool
+      .next(this.state)
+      .filter((one) => !others.some((other) => transactionOrder(one, other) === 0));
+    const { state, block } = this.#chain.assembleOf([[]], 0, [...own, ...others].sort(transactionOrder));
+    this.#chain.state = state;
+    this.#blocks.push(encodeBlock(block));
+    this.#pool.forgetSettled(state);
+    this.#onHeight(state.height);
+    await this.changes.settled();
   }
 
   /** Creates an invitation and returns its code. */

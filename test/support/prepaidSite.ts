@@ -30,7 +30,7 @@ export async function prepaidSite(changes: Partial<DisconnectionTerms> | null = 
   const relays = places.map(({ name }) => new MemoryRelay(name));
   site.switches = relays;
   const sign = async (content: TransactionContent) => {
-    const outcome = site.submit(content);
+    const outcome = await site.submit(content);
     await site.clock.advance(0);
     return outcome;
   };

@@ -28,12 +28,12 @@ export async function tenantSite() {
   await pass(2);
   const meters = [{ serial: "f1", role: "consumption", fuel: null }] as const;
   const listed = [{ name: flat.name, kind: flat.kind, meters, ratingW: 11_000 }];
-  site.submit({
+  await site.submit({
     kind: "roster",
     change: { kind: "points", gateway: site.gateways.gateway.id, listed, retired: [] },
   });
   await pass(3);
-  site.submit(steps(moveOf(flat.name, 1, FIRST_INTERVAL + 8)));
+  await site.submit(steps(moveOf(flat.name, 1, FIRST_INTERVAL + 8)));
   await pass(7);
   const state = () => site.agent!.ledger.state;
   return {

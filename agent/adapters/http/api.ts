@@ -10,6 +10,7 @@ import type { LedgerHistory } from "../../api/history.ts";
 import type { ProbeView } from "../../api/selftest.ts";
 import type { VotesApi } from "../../api/votes.ts";
 import { CODES } from "../../codes/codes.ts";
+import { fromHex } from "../../core/bytes.ts";
 import { decode } from "../../core/codec.ts";
 import { isAgentError } from "../../core/errors.ts";
 import {
@@ -63,8 +64,7 @@ export function createApi(modules: ApiModules): Hono {
   });
   if (modules.expose !== undefined) api.get("/metrics", metricsRoute(modules.expose));
   if (modules.probeHardware !== undefined) serveProbe(api, modules.probeHardware);
-  serveGrid(api, view);
-  serveView(api, view);
+  for (const serve of [serveGrid, serveView, serveChanges]) serve(api, view);
   serveHistory(api, view.history);
   serveCall(api, ENDPOINTS.queuePrices, async (request) =>
     accepted(await view.prices.queuePrices(request), "the prices were not queued"),
@@ -119,6 +119,18 @@ function serveGrid(api: Hono, { grid }: AgentView): void {
   );
 }
 
+function serveChanges(api: Hono, { changes }: AgentView): void {
+  serveCall(api, ENDPOINTS.changes, () => changes.settledList());
+  serveCall(api, ENDPOINTS.submitChanges, async ({ transactions, replaces }) => {
+    const files = transactions.map((hex) => unpack(fromHex(hex)));
+    const batch = files.map(({ signed, enclosure }) => ({ signed: transactionOf(signed), enclosure }));
+    return accepted(await changes.submit(batch, replaces), "the transactions were refused");
+  });
+  serveCall(api, ENDPOINTS.markChangesSeen, async ({ ids }) =>
+    accepted(await changes.markSeen(ids), "nothing was dismissed"),
+  );
+}
+
 function serveRecords(api: Hono, view: AgentView): void {
   const records = async () => accepted(await view.records(), "this gateway stores no records");
   serveCall(api, ENDPOINTS.records, async () => (await records()).list());
@@ -135,7 +147,7 @@ function serveUploadFiles(api: Hono, view: AgentView): void {
     accepted(await (await files()).build(request), "the upload was not built"),
   );
   serveCall(api, SOCKET_ENDPOINTS.takeAnswer, async (answer) =>
-    accepted((await files()).take(answer), "the answer was refused"),
+    accepted(await (await files()).take(answer), "the answer was refused"),
   );
 }
 
@@ -182,10 +194,10 @@ function serveView(api: Hono, view: AgentView): void {
   serveCall(api, ENDPOINTS.swapMeter, async (swap) =>
     accepted(await governance.swapMeter(swap), "the meter swap was refused"),
   );
-  serveCall(api, ENDPOINTS.submit, (bytes) => {
+  serveCall(api, ENDPOINTS.submit, async (bytes) => {
     const { signed, enclosure } = unpack(bytes);
     return accepted(
-      governance.take(transactionOf(signed), "refused", enclosure),
+      await governance.take(transactionOf(signed), "refused", enclosure),
       "the transaction was refused",
     );
   });

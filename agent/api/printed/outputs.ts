@@ -5,6 +5,7 @@
 
 import * as z from "zod";
 import { bidsView } from "../bids.ts";
+import { changesView } from "../changes.ts";
 import { hash } from "../commonSchemas.ts";
 import { codesView, doctorView, logView, peersView, reportView } from "../diagnostics.ts";
 import { disconnectionListView } from "../disconnections.ts";
@@ -45,6 +46,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.sepa-plan/1": sepaPlanView,
   "edso.block/2": ledger.blockView,
   "edso.boards/1": boardsView,
+  "edso.changes/1": changesView,
   "edso.charter/1": streetInfoView,
   "edso.clock-vouch/1": gateway.clockConfirmView,
   "edso.codes/1": codesView,

@@ -1,6 +1,7 @@
 /** A site's side of the operations that the web UI offers to its manager. */
 
 import { randomBytes } from "node:crypto";
+import { refusedTexts } from "../../app/admin/readQueue.ts";
 import { dateAt, firstOfDate } from "../../config/policy/calendar.ts";
 import { changeTenants } from "../../config/stored/tenantsFile.ts";
 import { listAsCsv } from "../../config/text/listFile.ts";
@@ -8,7 +9,6 @@ import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import { HOUSE } from "../../core/market/siteAccount.ts";
 import type { Gap } from "../../core/metering/coverage.ts";
-import type { AccountStep } from "../../core/site/accountSteps.ts";
 import { holderAt } from "../../core/site/tenancy.ts";
 import { intervalIndex } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
@@ -28,15 +28,11 @@ import { planMoves } from "../moves/planMoves.ts";
 import { typedMove } from "../moves/typedMove.ts";
 import { paymentSteps, siteImportTerms } from "../payments/sitePayments.ts";
 import type { DateOrder } from "../payments/valueParsers.ts";
-import { type OpenAccounts, type StepSigner, submitSteps } from "./openAccounts.ts";
+import { type OpenAccounts, submitSteps } from "./openAccounts.ts";
 import { ALL_TIME, accountsOf, eventsOf, pointName, settledPart } from "./siteAccounts.ts";
 import { settledWhole } from "./typedValues.ts";
 
-/** A site's open accounts, with the descriptions of the transactions that had no effect. */
-export type ManagedSite = OpenAccounts &
-  Pick<StepSigner, "untilSettled"> & { readonly lost: readonly string[] };
-
-export function siteAccounting(site: ManagedSite): Accounting {
+export function siteAccounting(site: OpenAccounts): Accounting {
   const { keeper, siteAccounts, settings, tenants } = site;
   const { dataDirectory } = keeper.place;
   return {
@@ -50,12 +46,19 @@ export function siteAccounting(site: ManagedSite): Accounting {
       return entry && isInBlock(site, number) ? loadBillDocument(dataDirectory, siteAccounts, entry) : null;
     },
     importTerms: () => siteImportTerms({ dataDirectory, siteAccounts, tenants, settings, nowMs: Date.now() }),
-    book: (bookings, admin) => submit(site, paymentSteps(siteAccounts, bookings), admin),
+    book: async (bookings, admin) =>
+      void (await submitSteps(site, paymentSteps(siteAccounts, bookings), admin)),
     planMoves: (moves, dates) => movesPlan(site, moves, dates),
   };
 }
 
-function overview({ siteAccounts, tenants, settings, nextSequence, lost }: ManagedSite): AccountsOverview {
+function overview({
+  siteAccounts,
+  tenants,
+  settings,
+  nextSequence,
+  refused,
+}: OpenAccounts): AccountsOverview {
   const { genesis, state, time, tenancies } = siteAccounts;
   const { from, to } = settledPart(siteAccounts, ALL_TIME);
   const { accounts } = overviewOf(siteAccounts, tenants, settings);
@@ -69,12 +72,12 @@ function overview({ siteAccounts, tenants, settings, nextSequence, lost }: Manag
       return { name, account: account === HOUSE ? null : account };
     }),
     waiting: nextSequence - 1 - lastSequence(state, GRID_ADMIN),
-    lost,
+    lost: refusedTexts(refused),
   };
 }
 
 async function plannedBills(
-  { keeper, siteAccounts, settings, tenants }: ManagedSite,
+  { keeper, siteAccounts, settings, tenants }: OpenAccounts,
   days: Days,
   corrects: boolean,
 ) {
@@ -87,7 +90,7 @@ async function plannedBills(
   return { period, ...(await planBills(keeper, siteAccounts, { ...request, nowMs: Date.now() })) };
 }
 
-async function billsPlan(site: ManagedSite, days: Days, corrects: boolean): Promise<Plan<BillsPreview>> {
+async function billsPlan(site: OpenAccounts, days: Days, corrects: boolean): Promise<Plan<BillsPreview>> {
   const { keeper, siteAccounts, settings } = site;
   const { bills, steps, usage, period } = await plannedBills(site, days, corrects);
   const check = crossCheck(
@@ -115,13 +118,13 @@ async function billsPlan(site: ManagedSite, days: Days, corrects: boolean): Prom
     const signer = await admin();
     for (const { standing, bill } of bills)
       if (standing === "new") await saveBill(keeper.place.dataDirectory, bill);
-    await submit(site, steps, signer);
+    await submitSteps(site, steps, signer);
   };
   return { preview, commit };
 }
 
 async function documents(
-  site: ManagedSite,
+  site: OpenAccounts,
   days: Days,
   wanted: "issued" | "draft",
   corrects: boolean,
@@ -139,7 +142,7 @@ async function documents(
 }
 
 async function movesPlan(
-  site: ManagedSite,
+  site: OpenAccounts,
   asked: TypedMove | NamedFile,
   dates: DateOrder | undefined,
 ): Promise<Plan<MovesPreview>> {
@@ -164,16 +167,12 @@ async function movesPlan(
   const commit = async (admin: () => Promise<Identity>) => {
     const signer = await admin();
     await changeTenants(keeper.place.dataDirectory, named, randomBytes);
-    await submit(site, steps, signer);
+    await submitSteps(site, steps, signer);
   };
   return { preview, commit };
 }
 
 /** A bill is handed out only once a block has its hash under its number. */
-function isInBlock({ siteAccounts }: ManagedSite, number: number | null): boolean {
+function isInBlock({ siteAccounts }: OpenAccounts, number: number | null): boolean {
   return number !== null && number <= (siteAccounts.state.accounts?.bills ?? 0);
-}
-
-async function submit(site: ManagedSite, steps: readonly AccountStep[], signer: Identity): Promise<void> {
-  await submitSteps(site, steps, { signer, byCashier: false, untilSettled: site.untilSettled });
 }

@@ -1,18 +1,18 @@
 /** A street's side of the operations with which the web UI does the month's accounts. */
 
+import { refusedTexts } from "../../app/admin/readQueue.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { dateAt, firstOfDate } from "../../config/policy/calendar.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
 import type { Signer } from "../../ports/signer.ts";
-import type { Accounting, Days, OpenAccounting, Progress } from "../accounting.ts";
+import type { Accounting, Days, OpenAccounting } from "../accounting.ts";
 import type { AccountsOverview, BillsPreview } from "../accountingViews.ts";
 import { totalOf } from "../accounts/tally.ts";
 import { documentOf } from "../bills/documentOf.ts";
 import { openCents } from "../document/billDocument.ts";
 import { currentBillsOf, issuedBill, issueStreetBills, streetClaims } from "./issuedBills.ts";
 import { planStreetBills, type StreetBillPlan } from "./planStreetBills.ts";
-import { assertCurrent, signBatch, submitBatch } from "./signedBatch.ts";
 import {
   balanceWithWaiting,
   householdOf,
@@ -22,9 +22,10 @@ import {
 } from "./streetAccounts.ts";
 import { paymentContents, streetImportTerms } from "./streetImport.ts";
 import { owedCents } from "./streetPayments.ts";
+import { assertCurrent, submitPlanned } from "./submitPlanned.ts";
 
 export function streetAccounting(modules: StreetModules): OpenAccounting {
-  return async (report) => accountingOf(await readStreetAccounts(modules), report);
+  return async () => accountingOf(await readStreetAccounts(modules));
 }
 
 /** Lists the households with their balances. */
@@ -43,7 +44,15 @@ export function streetOverview(street: StreetAccounts): AccountsOverview {
   });
   const settled = { from: dayOf(ledger.base.nextInterval), to: dayOf(state.nextInterval) };
   const waiting = street.waiting.length;
-  return { kind: "street", name: genesis.microgridId, settled, accounts, flats: [], waiting, lost: [] };
+  return {
+    kind: "street",
+    name: genesis.microgridId,
+    settled,
+    accounts,
+    flats: [],
+    waiting,
+    lost: refusedTexts(street.refused),
+  };
 }
 
 /** Summarises a plan of all households' bills, and compares their total with the ledger. */
@@ -69,13 +78,11 @@ export function billsPreview(
   };
 }
 
-function accountingOf(street: StreetAccounts, report: (progress: Progress) => void): Accounting {
+function accountingOf(street: StreetAccounts): Accounting {
   const plan = (days: Days, corrects: boolean) =>
     planStreetBills(street, { ...street, period: periodOf(street, days), corrects, nowMs: Date.now() });
   const submit = async (contents: readonly TransactionContent[], admin: Signer) => {
-    const onWait = (done: number) =>
-      report({ stage: "waiting", percent: Math.floor((100 * done) / contents.length) });
-    await submitBatch(street, await signBatch(street, contents, admin), { onWait });
+    await submitPlanned(street, contents, admin);
   };
   return {
     settings: street.settings,

@@ -1,19 +1,17 @@
 /** The accounts of a street's households at the ledger's head, with the treasurer's private files. */
 
 import type { LocalApi } from "../../api/endpoints.ts";
+import { type AdminQueue, queueAfter, readQueue } from "../../app/admin/readQueue.ts";
 import { type BillSettings, readBillSettings } from "../../config/policy/billSettings.ts";
 import { LocalTime } from "../../config/policy/localTime.ts";
-import { waitingTransactions } from "../../config/policy/tariffStreet.ts";
 import type { Environment } from "../../config/settings/environment.ts";
 import { readIssuedBills } from "../../config/stored/issuedBillsFiles.ts";
 import { readTenants, type Tenants } from "../../config/stored/tenantsFile.ts";
-import { isAgentError } from "../../core/errors.ts";
 import { householdBalance } from "../../core/ledger/reports/archive.ts";
 import { bookedPostings } from "../../core/ledger/reports/coinLines.ts";
 import { type LedgerContext, rosterWithPendingChange } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
-import { GRID_ADMIN, type Transaction } from "../../core/ledger/state/transaction.ts";
-import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
+import type { Transaction } from "../../core/ledger/state/transaction.ts";
 import { newestTariff } from "../../core/market/policy.ts";
 import { readSiteAccount } from "../../core/market/siteAccount.ts";
 import { type MemberId, shortName } from "../../core/membership/address.ts";
@@ -27,7 +25,7 @@ import { StreetLedger } from "./streetLedger.ts";
 /** The gateway on which a treasurer works. */
 export type StreetModules = {
   readonly ledger: SiteLedger;
-  readonly agent: Pick<LocalApi, "charter" | "status" | "submit">;
+  readonly agent: Pick<LocalApi, "charter" | "status" | "submit" | "submitChanges" | "changes">;
   readonly context: LedgerContext;
   readonly dataDirectory: string;
   readonly env: Environment;
@@ -40,8 +38,10 @@ export type StreetAccounts = {
   /** The state after the newest block. */
   readonly state: LedgerState;
   readonly households: readonly Household[];
-  /** The GridAdmin's transactions that are waiting for a block. There are none while the agent is stopped. */
+  /** The GridAdmin's transactions that are waiting for a block. */
   readonly waiting: readonly Transaction[];
+  readonly nextSequence: number;
+  readonly refused: AdminQueue["refused"];
   readonly settings: BillSettings;
   readonly time: LocalTime;
   /** The names and addresses of the bills' recipients. */
@@ -63,8 +63,7 @@ export async function isStreet(ledger: SiteLedger, context: LedgerContext): Prom
  */
 export async function readStreetAccounts(modules: StreetModules): Promise<StreetAccounts> {
   const { agent, context, dataDirectory, env } = modules;
-  // The waiting transactions are read first, so that a block between the requests cannot hide one.
-  const signed = await agent.charter().then(waitingTransactions, noneIfStopped);
+  const { waiting, refused } = await readQueue(agent, dataDirectory);
   const ledger = await StreetLedger.open(modules.ledger, context);
   const { head: state } = ledger;
   const settings = readBillSettings(
@@ -78,7 +77,8 @@ export async function readStreetAccounts(modules: StreetModules): Promise<Street
     genesis: context.genesis,
     state,
     households: await readHouseholds(modules.ledger, context, state),
-    waiting: signed.filter(({ sequence }) => sequence > lastSequence(state, GRID_ADMIN)),
+    ...queueAfter(state, waiting),
+    refused,
     settings,
     time: new LocalTime(settings.timeZone),
     tenants: await readTenants(dataDirectory),
@@ -115,9 +115,4 @@ export function balanceWithWaiting({ state, waiting }: StreetAccounts, { keys }:
     .flatMap(({ content }) => bookedPostings(content))
     .filter(({ account }) => keys.has(account as MemberId))
     .reduce((sum: bigint, { amount }) => sum + amount, householdBalance(state, keys));
-}
-
-function noneIfStopped(error: unknown): readonly Transaction[] {
-  if (isAgentError(error) && error.code === "API_UNREACHABLE") return [];
-  throw error;
 }

@@ -12,7 +12,6 @@ import { openCents } from "../document/billDocument.ts";
 import { paymentReference } from "../paymentReference.ts";
 import type { ImportPlan, ImportTerms, PayerAccount } from "../payments/importPlan.ts";
 import { currentBillsOf } from "./issuedBills.ts";
-import { nextSequenceOf } from "./signedBatch.ts";
 import { householdOf, type StreetAccounts } from "./streetAccounts.ts";
 import { datedReason, paymentsFrom } from "./streetPayments.ts";
 
@@ -66,7 +65,7 @@ export function paymentContents(
   return bookings.map(({ id, kind, account, date, amount, reverses }, index) => {
     const booksBack = reversible.get(reverses ?? "") ?? null;
     reversible.delete(reverses ?? "");
-    if (booksBack === null) reversible.set(id, nextSequenceOf(street) + index);
+    if (booksBack === null) reversible.set(id, street.nextSequence + index);
     return {
       kind: "payment",
       account: householdOf(street, account).member,

@@ -3,6 +3,7 @@
  * asks for confirmation, signs and submits it. With `--out`, it writes the signed transaction to a file.
  */
 import type { Command } from "commander";
+import { signTransaction } from "../../app/admin/submitChanges.ts";
 import type { StreetInfo } from "../../config/stored/streetInfoFile.ts";
 import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
 import { isMemberId, type MemberId, shortName } from "../../core/membership/address.ts";
@@ -19,7 +20,7 @@ import {
   signingOf,
   withStreetOptions,
 } from "../options/authority.ts";
-import { signTransaction, writeNewFile } from "../terminal/files.ts";
+import { writeNewFile } from "../terminal/files.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { wrapped } from "../terminal/text.ts";
 import { type AdminKeyFlags, loadAdminKey, withAdminKey } from "./adminKey.ts";

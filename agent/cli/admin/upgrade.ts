@@ -3,17 +3,11 @@
 import { Command } from "commander";
 import type { TransactionView } from "../../api/governance.ts";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
+import { freeSequenceOf, submitChanges } from "../../app/admin/submitChanges.ts";
+import { waitingTransactions } from "../../config/policy/tariffStreet.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
-import { readPendingTransactions, storePendingTransaction } from "../../config/stored/pendingTransactions.ts";
 import { toHex } from "../../core/bytes.ts";
-import { isAgentError } from "../../core/errors.ts";
-import { newestEpoch } from "../../core/ledger/state/context.ts";
-import {
-  encodeTransaction,
-  GRID_ADMIN,
-  type Transaction,
-  transactionSignBytes,
-} from "../../core/ledger/state/transaction.ts";
+import type { Transaction } from "../../core/ledger/state/transaction.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../core/membership/contracts.ts";
 import { height } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
@@ -36,17 +30,13 @@ export function upgradeCommand(dependencies: CliDependencies): Command {
 async function upgrade(flags: Flags, dependencies: CliDependencies): Promise<void> {
   const { terminal } = dependencies;
   const agent = agentOf(flags, dependencies);
-  const { dataDirectory } = placesOf(flags, dependencies);
   const streetInfo = await agent.charter();
   if (streetInfo.rules.known < NEWEST_PROTOCOL_VERSION)
     throw new CliError("UPGRADE_GATEWAYS_OLD", {
       why: `the running agent only supports protocol version ${streetInfo.rules.known}`,
       fix: "restart the agent with this release, and try again",
     });
-  const waiting = (await readPendingTransactions(dataDirectory))
-    .flatMap(({ read }) => (read.kind === "accept" ? read.value.transaction : []))
-    .filter(({ sequence }) => sequence >= streetInfo.nextAdminSequence);
-  const done = alreadyDone(streetInfo, waiting);
+  const done = alreadyDone(streetInfo, waitingTransactions(streetInfo));
   if (done !== null) return terminal.out(wrapped(`${done} Nothing was signed.\n`, terminal.columns));
   const { neighbours = [] } = await agent.status();
   const unheard = gatewaysOfUnknownVersion(streetInfo, new Set(neighbours.map(({ name }) => name)));
@@ -54,15 +44,7 @@ async function upgrade(flags: Flags, dependencies: CliDependencies): Promise<voi
   terminal.out(wrapped(announcement(streetInfo, unheard), terminal.columns));
   if (!(await isConfirmed(flags, terminal)))
     throw new CliError("UPGRADE_UNCONFIRMED", { why: "the answer was not yes" });
-  const sequence = streetInfo.nextAdminSequence + waiting.length;
-  const signed = await signUpgrade(admin, { charter: streetInfo, sequence }, flags, dependencies);
-  const send = async (): Promise<TransactionView> => {
-    const view = await agent.submit(signed).catch(rethrowAsWaiting);
-    // No other voter has a copy, so save it. Otherwise it would be lost when the agent restarts.
-    if (!neighbours.some(({ isVoter }) => isVoter))
-      await storePendingTransaction(dataDirectory, sequence, signed);
-    return view;
-  };
+  const send = () => submitUpgrade(admin, streetInfo, flags, dependencies);
   await submitAndReport(flags, dependencies, send, "upgrade");
   terminal.out(
     wrapped(
@@ -81,12 +63,6 @@ function alreadyDone({ rules }: StreetInfoView, waiting: readonly Transaction[])
   return waiting.some(({ content }) => content.kind === "rules")
     ? "The upgrade is already waiting for a block."
     : null;
-}
-
-function rethrowAsWaiting(error: unknown): never {
-  const code = isAgentError(error) && error.code === "API_REFUSED" ? error.detail.apiCode : null;
-  if (code !== "TRANSACTION_DUPLICATE" && code !== "TRANSACTION_CONTRADICTED") throw error;
-  throw new CliError("UPGRADE_WAITING", {}, error);
 }
 
 /**
@@ -132,19 +108,17 @@ function announcement({ rules }: StreetInfoView, unheard: readonly string[]): st
   ].join("\n");
 }
 
-async function signUpgrade(
+async function submitUpgrade(
   admin: Identity,
-  { charter: streetInfo, sequence }: { readonly charter: StreetInfoView; readonly sequence: number },
+  streetInfo: StreetInfoView,
   flags: Flags,
   dependencies: CliDependencies,
-): Promise<Uint8Array> {
+): Promise<TransactionView> {
   const context = await readGenesisFile(placesOf(flags, dependencies).genesisFile, dependencies.verify);
-  const { chainId, number: epoch } = newestEpoch(context);
-  const transaction: Transaction = {
-    signer: GRID_ADMIN,
-    sequence,
-    content: { kind: "rules", edition: streetInfo.rules.known, from: height(streetInfo.height + 1) },
-  };
-  const signature = await admin.sign(transactionSignBytes(transaction, chainId, epoch));
-  return encodeTransaction({ transaction, signature });
+  const overtaken = (cause: unknown) => new CliError("UPGRADE_WAITING", {}, cause);
+  const [view] = await submitChanges(
+    { agent: agentOf(flags, dependencies), context, admin, sequence: freeSequenceOf(streetInfo), overtaken },
+    [{ kind: "rules", edition: streetInfo.rules.known, from: height(streetInfo.height + 1) }],
+  );
+  return view as TransactionView;
 }

@@ -32,7 +32,7 @@ const FOLDERS = [...BEFORE_LEDGER.slice(1), ...AFTER_LEDGER].join("|");
  * end in `.new` and are excluded.
  */
 const PATH = new RegExp(
-  `^(ledger\\.export|points\\.tx|directory\\.(key|sealed)|(${FOLDERS})/\\w[\\w.-]*(?<!\\.new))$`,
+  `^(ledger\\.export|points\\.tx|changes\\.cbor|directory\\.(key|sealed)|(${FOLDERS})/\\w[\\w.-]*(?<!\\.new))$`,
 );
 const MAX_PATH_CHARACTERS = 300;
 const PIECE_BYTES = 1_048_576;

@@ -1,36 +1,19 @@
-/** `edso submit`: submits a GridAdmin transaction and reports its outcome. */
-import { setTimeout as sleep } from "node:timers/promises";
 import { Command } from "commander";
 import type { TransactionView } from "../../api/governance.ts";
+import { awaitOutcome } from "../../app/admin/awaitOutcome.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
-import { storePendingTransaction } from "../../config/stored/pendingTransactions.ts";
-import { readBlock } from "../../core/ledger/blocks/block.ts";
-import { encodeTransaction, GRID_ADMIN, transactionId } from "../../core/ledger/state/transaction.ts";
 import { PUT_TO_VOTE } from "../../core/ledger/transactions/council/applyCouncilAct.ts";
-import { height } from "../../core/units.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
-import { type AgentFlags, agentOf, placesOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { readTransactionFile, TRANSACTION_FILE } from "../terminal/files.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
+import { readTransactionFile } from "../terminal/files.ts";
 import { print, waitingText } from "../terminal/print.ts";
 
 type Flags = AgentFlags & { readonly wait?: boolean };
 type Agent = ReturnType<typeof agentOf>;
 
-/**
- * The block that used the transaction's sequence number, and the error code if the transaction had no effect.
- */
-type Outcome = { readonly height: number; readonly refusal: string | null };
-
-/** How often a waiting command asks the agent for new blocks. */
-export const POLL_EVERY_MS = 500;
 /** How long to wait for the outcome in an interactive terminal without `--wait`. */
 const INTERACTIVE_WAIT_MS = 15_000;
-/**
- * Stop waiting after this many blocks. A block must include the transactions that were pending before it, so
- * one that is still missing is waiting for an earlier sequence number.
- */
-const MAX_BLOCKS = 4;
 
 export function submitCommand(dependencies: CliDependencies): Command {
   return withAgentOptions(new Command())
@@ -41,31 +24,17 @@ export function submitCommand(dependencies: CliDependencies): Command {
 
 async function submit(path: string, flags: Flags, dependencies: CliDependencies): Promise<void> {
   const bytes = await readTransactionFile(path);
-  await submitAndReport(flags, dependencies, async (agent) => {
-    const view = await agent.submit(bytes);
-    // The transaction is submitted, so a user who may not write to the data directory only gets a warning.
-    await saveForLoneVoter(bytes, agent, flags, dependencies).catch(() =>
-      dependencies.terminal.error(
-        "edso: warning: the transaction could not be saved; submit it again if the agent restarts before the next block\n",
-      ),
-    );
-    return view;
-  });
+  await submitAndReport(flags, dependencies, (agent) => agent.submit(bytes));
 }
 
-/** Saves a transaction of which no other voter has a copy, because it would be lost when the agent restarts. */
-async function saveForLoneVoter(
-  bytes: Uint8Array,
-  agent: Agent,
-  flags: Flags,
-  dependencies: CliDependencies,
-): Promise<void> {
-  const read = TRANSACTION_FILE.validate(bytes);
-  if (flags.socket !== undefined || read.kind !== "accept") return;
-  const [{ signer, sequence }, { neighbours = [] }] = [read.value.transaction, await agent.status()];
-  if (signer !== GRID_ADMIN || neighbours.some(({ isVoter }) => isVoter)) return;
-  const { dataDirectory } = placesOf(flags, dependencies);
-  await storePendingTransaction(dataDirectory, sequence, encodeTransaction(read.value));
+/** Returns the ledger's height, and warns if no block is to be expected. */
+export async function headBeforeSubmitting(agent: Agent, { terminal }: CliDependencies): Promise<number> {
+  const { ledger, settlement } = await agent.status();
+  if (settlement.state === "no-quorum")
+    terminal.error(
+      "edso: warning: the street makes no blocks at present, so this change must wait; after a recovery, check it with `edso changes`\n",
+    );
+  return ledger.height;
 }
 
 /**
@@ -80,7 +49,7 @@ export async function submitAndReport(
   called?: string,
 ): Promise<void> {
   const agent = agentOf(flags, dependencies);
-  const head = patienceMsOf(flags, dependencies) === 0 ? 0 : (await agent.status()).ledger.height;
+  const head = await headBeforeSubmitting(agent, dependencies);
   const view = await send(agent);
   if (flags.json !== true) dependencies.terminal.out(waitingText({ ...view, kind: called ?? view.kind }));
   await reportOutcome(flags, dependencies, view, head);
@@ -100,13 +69,16 @@ export async function reportOutcome(
   head: number,
 ): Promise<void> {
   const agent = agentOf(flags, dependencies);
-  const outcome = await outcomeAfter(agent, view, head, patienceMsOf(flags, dependencies));
+  const outcome = await awaitOutcome(agent, view, head, patienceMsOf(flags, dependencies));
   if (outcome === null && flags.wait === true)
     throw new CliError("TRANSACTION_UNSETTLED", { sequence: view.sequence });
   const isProposal = outcome?.refusal === PUT_TO_VOTE;
   if (outcome?.refusal && !isProposal) {
     const { what, next } = codeText(outcome.refusal) ?? CODES.TRANSACTION_NO_EFFECT;
-    const why = `block ${outcome.height}: ${what} (${outcome.refusal}); sequence number ${view.sequence} is now used`;
+    const why =
+      outcome.height === null
+        ? `${what} (${outcome.refusal})`
+        : `block ${outcome.height}: ${what} (${outcome.refusal}); sequence number ${view.sequence} is now used`;
     throw new CliError("TRANSACTION_NO_EFFECT", { ...outcome, why, fix: next });
   }
   print(
@@ -115,7 +87,7 @@ export async function reportOutcome(
     { ...view, ...(outcome && { height: outcome.height }), ...(isProposal && { isProposal }) },
     () =>
       outcome === null
-        ? "next: check the outcome with `edso ledger show` after that block, or use --wait\n"
+        ? "next: check the outcome with `edso changes` after that block, or use --wait\n"
         : isProposal
           ? `block ${outcome.height}: ${CODES.PUT_TO_VOTE.what}\nnext: ${CODES.PUT_TO_VOTE.next}\n`
           : `took effect in block ${outcome.height}\n`,
@@ -125,41 +97,4 @@ export async function reportOutcome(
 function patienceMsOf({ wait }: Flags, { terminal }: CliDependencies): number {
   if (wait === true) return Infinity;
   return terminal.isAttended === true ? INTERACTIVE_WAIT_MS : 0;
-}
-
-async function outcomeAfter(
-  agent: Agent,
-  view: TransactionView,
-  head: number,
-  patienceMs: number,
-): Promise<Outcome | null> {
-  let at = head + 1;
-  for (let waitedMs = 0; waitedMs < patienceMs; waitedMs += POLL_EVERY_MS) {
-    const { ledger, settlement, sync } = await agent.status();
-    for (; at <= ledger.height; at += 1) {
-      const outcome = await outcomeIn(agent, view, at);
-      if (outcome !== null) return outcome;
-    }
-    if (settlement.state === "no-quorum" || (at > head + MAX_BLOCKS && sync.behindBy === 0)) break;
-    await sleep(POLL_EVERY_MS);
-  }
-  return null;
-}
-
-async function outcomeIn(
-  agent: Agent,
-  { id, signer, sequence }: TransactionView,
-  at: number,
-): Promise<Outcome | null> {
-  const stored = await agent.block(height(at));
-  const read = stored === null ? null : readBlock(stored.block);
-  for (const {
-    signed: { transaction },
-    refusal,
-  } of read?.kind === "accept" ? read.value.body.transactions : []) {
-    if (transactionId(transaction) === id) return { height: at, refusal };
-    if (transaction.signer === signer && transaction.sequence === sequence)
-      return { height: at, refusal: "TRANSACTION_REPLAYED" };
-  }
-  return null;
 }

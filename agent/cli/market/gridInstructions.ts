@@ -4,6 +4,7 @@
  */
 import { Command } from "commander";
 import type { InstructionView } from "../../api/printed/grid.ts";
+import { freeSequenceOf } from "../../app/admin/submitChanges.ts";
 import {
   type PeriodTable,
   readFeedInRequestTable,
@@ -36,7 +37,6 @@ import { regulatorOf, signDecision } from "../admin/signing.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import {
   checkedKeys,
-  freeSequenceOf,
   publicKeyOption,
   type SigningStreet,
   streetOf,
@@ -136,7 +136,7 @@ async function signInstruction(
   if (flags.out !== undefined || gateway === null)
     return writeInstruction({ street, instruction, clock }, flags, dependencies);
   const signing = await forwarderOf(
-    { ...street, sequence: freeSequenceOf(gateway) },
+    { ...street, sequence: freeSequenceOf(gateway.streetInfo) },
     flags,
     party === "supplier" ? "supplier" : "Regulator",
     dependencies,

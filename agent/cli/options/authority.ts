@@ -6,6 +6,7 @@
 import type { Command } from "commander";
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
+import { freeSequenceOf } from "../../app/admin/submitChanges.ts";
 import { waitingTransactions } from "../../config/policy/tariffStreet.ts";
 import { readGenesisLayers } from "../../config/stored/genesisFile.ts";
 import { parseStreetInfo, readStreetInfo, type StreetInfo } from "../../config/stored/streetInfoFile.ts";
@@ -38,7 +39,7 @@ export type SigningFlags = AgentFlags & {
 export type SigningGateway = {
   readonly agent: LocalApi;
   readonly streetInfo: StreetInfoView;
-  /** The GridAdmin's transactions that are waiting for the next block, in order. */
+  /** The GridAdmin's transactions that are waiting for a block, in order. */
   readonly waiting: readonly Transaction[];
   /** Null if the gateway was selected by `--socket` and `--genesis`. */
   readonly dataDirectory: string | null;
@@ -106,13 +107,8 @@ export async function signingOf(flags: SigningFlags, dependencies: CliDependenci
   const sequence =
     gateway === null
       ? wholeNumber("--sequence", flags.sequence ?? "", 1, Number.MAX_SAFE_INTEGER)
-      : freeSequenceOf(gateway);
+      : freeSequenceOf(gateway.streetInfo);
   return { ...street, sequence };
-}
-
-/** Returns the first sequence number of the GridAdmin that is neither used nor waiting. */
-export function freeSequenceOf({ streetInfo, waiting }: SigningGateway): number {
-  return streetInfo.nextAdminSequence + waiting.length;
 }
 
 /**

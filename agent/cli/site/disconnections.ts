@@ -6,16 +6,10 @@
 import { Command } from "commander";
 import type { DisconnectionView } from "../../api/disconnections.ts";
 import type { SiteStepsView } from "../../api/printed/bills.ts";
+import { submitContents } from "../../billing/accounts/openAccounts.ts";
 import { pointName } from "../../billing/accounts/siteAccounts.ts";
 import { flatsOf } from "../../billing/bills/overview.ts";
 import { LocalTime, machineTimeZone } from "../../config/policy/localTime.ts";
-import { newestEpoch } from "../../core/ledger/state/context.ts";
-import {
-  GRID_ADMIN,
-  MAX_WAITING_PER_SIGNER,
-  type Transaction,
-  transactionSignBytes,
-} from "../../core/ledger/state/transaction.ts";
 import { balanceOf } from "../../core/market/accounts.ts";
 import type { Currency } from "../../core/market/coins.ts";
 import { isMemberId, shortName } from "../../core/membership/address.ts";
@@ -37,7 +31,6 @@ import {
   confirmedSigner,
   partyText,
   printLines,
-  untilSettled,
   withAccountsSession,
 } from "./accounts/accountsSession.ts";
 
@@ -100,14 +93,7 @@ async function signAct(
     description,
     `account ${partyText(session, account)}, balance ${amountText(session, balanceOf(siteAccounts.state.money, account))}`,
   ]);
-  const signer = await confirmedSigner(session);
-  await untilSettled(session, sequence - MAX_WAITING_PER_SIGNER);
-  const transaction: Transaction = { signer: GRID_ADMIN, sequence, content: { kind: "cut", act } };
-  const { chainId, number: epoch } = newestEpoch(session.keeper.place.context);
-  await session.waiting.add({
-    transaction,
-    signature: await signer.sign(transactionSignBytes(transaction, chainId, epoch)),
-  });
+  await submitContents(session, [{ kind: "cut", act }], await confirmedSigner(session));
   const view: SiteStepsView = { schema: "edso.site-steps/1", steps: [description], sequences: [sequence] };
   session.dependencies.terminal.out(
     session.flags.json === true ? `${JSON.stringify(view)}\n` : `signed (transaction ${sequence})\n`,

@@ -6,6 +6,8 @@
 import { realpath, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { Command } from "commander";
+import { sequenceForPoints, withdrawPoints } from "../../app/admin/stoppedQueue.ts";
+import { signTransaction } from "../../app/admin/submitChanges.ts";
 import { parseConfig } from "../../config/settings/load.ts";
 import {
   meteringPointMeters,
@@ -20,12 +22,7 @@ import { equalBytes } from "../../core/bytes.ts";
 import { openGapsText } from "../../core/ledger/reports/openGaps.ts";
 import { beginBlock, newestEpoch, rosterWithPendingChange } from "../../core/ledger/state/context.ts";
 import { holderOf } from "../../core/ledger/state/successions.ts";
-import {
-  encodeTransaction,
-  GRID_ADMIN,
-  type Transaction,
-  transactionSignBytes,
-} from "../../core/ledger/state/transaction.ts";
+import { encodeTransaction, GRID_ADMIN, type Transaction } from "../../core/ledger/state/transaction.ts";
 import { memberIdOf } from "../../core/membership/address.ts";
 import { METER_SERIAL } from "../../core/membership/enrolment.ts";
 import { baseHeight } from "../../core/membership/epoch.ts";
@@ -114,7 +111,11 @@ async function importList(
     if (!equalBytes(admin.publicKey, holderOf(street.genesis, head, GRID_ADMIN)))
       throw new CliError("ADMIN_KEYS_OTHER", { why: `the keys in ${keys} are not the GridAdmin's` });
     const retire = (flags.retire ?? []).map(labelOf);
-    await enrol({ ...beginBlock(street, head), gateway, flags, config, admin, listed, retire }, dependencies);
+    const sequence = await sequenceForPoints(dataDirectory, head);
+    await enrol(
+      { ...beginBlock(street, head), sequence, gateway, flags, config, admin, listed, retire },
+      dependencies,
+    );
   });
   if (list && !flags.dryRun) await changeBillTexts(dataDirectory, { points: list.writtenNames });
 }
@@ -230,14 +231,13 @@ function summaryOf(
 
 async function writeSignedChange(
   transaction: Transaction | null,
-  { config, context, admin }: Import,
+  { config, context, admin, sequence }: Import,
 ): Promise<void> {
   const path = join(config.dataDirectory, POINTS_FILE_NAME);
+  await withdrawPoints(config.dataDirectory, sequence);
   if (transaction === null) return removeDurably(path);
-  const signature = await admin.sign(
-    transactionSignBytes(transaction, context.roster.chainId, context.roster.epoch),
-  );
-  await replaceLike(path, encodeTransaction({ transaction, signature }), config.genesisFile);
+  const { signed } = await signTransaction(admin, context, sequence, transaction.content);
+  await replaceLike(path, encodeTransaction(signed), config.genesisFile);
 }
 
 /**

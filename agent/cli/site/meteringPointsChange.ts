@@ -11,7 +11,6 @@ import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { GRID_ADMIN, type Transaction } from "../../core/ledger/state/transaction.ts";
 import { effectOf } from "../../core/ledger/transactions/applyTransactions.ts";
-import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { onLedger, resolveAliases } from "../../core/membership/aliases.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
@@ -31,6 +30,8 @@ import type { ListedMeter } from "./meteringPointList.ts";
 
 /** The ledger at the start of the next block, and the gateway that will sign for the metering points. */
 export type SiteLedger = {
+  /** The GridAdmin's sequence number for the change. */
+  readonly sequence: number;
   readonly context: LedgerContext;
   readonly state: LedgerState;
   readonly gateway: MemberId;
@@ -56,7 +57,7 @@ export type MeteringPointsPlan = {
  * @throws CliError `SITE_REFUSED`, `CLI_USAGE`
  */
 export function planMeteringPoints(
-  { context, state, gateway }: SiteLedger,
+  { context, state, gateway, sequence }: SiteLedger,
   meters: readonly ListedMeter[],
   retire: readonly string[],
 ): MeteringPointsPlan {
@@ -72,11 +73,7 @@ export function planMeteringPoints(
     .map((name) => meteringPointIdOf(nameOnLedger(genesis, name)))
     .filter((id) => roster.byId.has(id));
   const content = { kind: "roster", change: { kind: "points", gateway, listed, retired } } as const;
-  const transaction: Transaction = {
-    signer: GRID_ADMIN,
-    sequence: lastSequence(state, GRID_ADMIN) + 1,
-    content,
-  };
+  const transaction: Transaction = { signer: GRID_ADMIN, sequence, content };
   const isNeeded = listed.length + retired.length > 0;
   const effect = isInForce("points", genesis, state)
     ? effectOf(context, state, transaction)

@@ -8,10 +8,10 @@ import type { Signing, SigningGateway } from "../options/authority.ts";
 /** Returns the street for planning. Policies that are waiting for a block count as deployed. */
 export async function tariffStreetAt(
   { context }: Signing,
-  { agent, waiting }: SigningGateway,
+  { agent, streetInfo }: SigningGateway,
 ): Promise<TariffStreet> {
   const street = tariffStreetOf(await agent.tariff(), Date.parse((await agent.status()).now));
-  return expectedStreet(street, context.genesis, waiting);
+  return expectedStreet(street, context.genesis, streetInfo);
 }
 
 /**

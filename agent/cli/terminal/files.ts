@@ -4,21 +4,13 @@ import { type FileHandle, open, rm, writeFile } from "node:fs/promises";
 import { readSignedFile, type SignedFile } from "../../config/stored/signedFile.ts";
 import { decode } from "../../core/codec.ts";
 import { isAgentError } from "../../core/errors.ts";
-import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import {
-  encodeTransaction,
-  GRID_ADMIN,
   MAX_TRANSACTION_BYTES,
   type SignedTransaction,
   signedTransaction,
-  type Transaction,
-  type TransactionContent,
-  transactionSignBytes,
 } from "../../core/ledger/state/transaction.ts";
-import { enclose, unpack } from "../../core/membership/enclosure.ts";
-import { sealPlainNamesOf } from "../../core/membership/sealedDirectory.ts";
+import { unpack } from "../../core/membership/enclosure.ts";
 import { accept } from "../../core/verdict.ts";
-import type { Identity } from "../../ports/signer.ts";
 import { CliError } from "../failures/cliError.ts";
 
 /**
@@ -45,24 +37,7 @@ export async function writeNewFile(
   }
 }
 
-/**
- * Signs a transaction with the GridAdmin's keys. The signature is valid only for the roster's chain and epoch.
- * `bytes` also contains the encrypted names that the transaction refers to, and is what gets submitted.
- */
-export async function signTransaction(
-  admin: Identity,
-  { genesis, roster }: Pick<LedgerContext, "genesis" | "roster">,
-  sequence: number,
-  content: TransactionContent,
-): Promise<{ readonly signed: SignedTransaction; readonly bytes: Uint8Array }> {
-  const transaction: Transaction = { signer: GRID_ADMIN, sequence, content };
-  const { chainId, epoch } = roster;
-  const signature = await admin.sign(transactionSignBytes(transaction, chainId, epoch));
-  const signed = { transaction, signature };
-  return { signed, bytes: enclose(encodeTransaction(signed), sealPlainNamesOf(genesis, content)) };
-}
-
-/** The format of a file that contains the `bytes` of {@link signTransaction}. */
+/** The format of a file that contains a signed transaction. */
 export const TRANSACTION_FILE: SignedFile<SignedTransaction> = {
   kind: "a transaction",
   code: "TRANSACTION_REFUSED",

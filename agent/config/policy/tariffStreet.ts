@@ -11,6 +11,7 @@ import {
 import { SINCE } from "../../core/membership/contracts.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { signedPolicy } from "../../core/membership/policy.ts";
+import { intervalIndex } from "../../core/units.ts";
 import { earliestStart } from "./planTariff.ts";
 import type { TariffStreet } from "./tariffRequest.ts";
 
@@ -19,6 +20,12 @@ export type TariffFacts = Pick<TariffStreet, "mode" | "isSite" | "intervalMs"> &
   readonly street: string;
   readonly nextInterval: number;
   readonly policies: readonly string[];
+};
+
+/** The fields of the street info that describe the GridAdmin's waiting transactions. */
+export type WaitingFacts = {
+  readonly waitingAdminTransactions?: readonly string[] | undefined;
+  readonly blocksBeforeAdminTransaction?: number | undefined;
 };
 
 /**
@@ -38,30 +45,25 @@ export function tariffStreetOf(facts: TariffFacts, nowMs: number): TariffStreet 
 }
 
 /** Decodes the GridAdmin's transactions that are waiting for a block. */
-export function waitingTransactions(info: {
-  readonly waitingAdminTransactions?: readonly string[] | undefined;
-}): readonly Transaction[] {
+export function waitingTransactions(info: WaitingFacts): readonly Transaction[] {
   return (info.waitingAdminTransactions ?? []).flatMap((hex) => {
     const read = decode(fromHex(hex), signedTransaction, MAX_TRANSACTION_BYTES);
     return read.kind === "accept" ? [read.value.transaction] : [];
   });
 }
 
-/** Returns the street as it will be once the waiting policies are in a block. */
-export function expectedStreet(
-  street: TariffStreet,
-  genesis: GenesisBody,
-  waiting: readonly Transaction[],
-): TariffStreet {
+/** Returns the street as it will be once the waiting transactions are in their blocks. */
+export function expectedStreet(street: TariffStreet, genesis: GenesisBody, info: WaitingFacts): TariffStreet {
   const deployed = [...street.deployed];
-  for (const { content } of waiting) {
+  for (const { content } of waitingTransactions(info)) {
     const next = 1 + Math.max(0, ...deployed.map(({ version }) => version));
     if (content.kind === "policy" && content.signed.policy.version === next)
       deployed.push(content.signed.policy);
   }
   // A new site has no metering points yet, but its first gateway has no meters of its own.
   const isNewSite = genesis.members.every(({ body }) => body.meters.length === 0);
-  return { ...street, isSite: street.isSite || isNewSite, deployed };
+  const earliest = intervalIndex(street.earliest + (info.blocksBeforeAdminTransaction ?? 0));
+  return { ...street, isSite: street.isSite || isNewSite, earliest, deployed };
 }
 
 /** Returns true if an upgrade to a protocol version with tariffs is scheduled or waiting for a block. */

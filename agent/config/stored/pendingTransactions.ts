@@ -1,4 +1,4 @@
-/** Stores a site manager's transactions until they are included in a block. */
+/** The files of waiting transactions that a rewind or an earlier release has written. */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { decode } from "../../core/codec.ts";
@@ -10,10 +10,7 @@ import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 /** The directory of pending transactions, relative to the data directory. */
 export const PENDING_DIRECTORY = join(ACCOUNTS_DIRECTORY, "waiting");
 
-/**
- * Stores an encoded transaction, so that the agent submits it at every start until a block contains its
- * sequence number.
- */
+/** Stores an encoded transaction, which the agent adds to its queue at the next start. */
 export async function storePendingTransaction(
   dataDirectory: string,
   sequence: number,

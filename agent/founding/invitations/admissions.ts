@@ -1,17 +1,17 @@
-/**
- * Validates and signs the admissions that result from invitations, and finds those that are not in the ledger
- * yet.
- */
+/** Validates and signs the admissions that result from invitations. */
 import { equalBytes } from "../../core/bytes.ts";
 import type { OpenProposal } from "../../core/council/council.ts";
 import { contextAt, type LedgerContext } from "../../core/ledger/state/context.ts";
 import { protocolVersionInForce } from "../../core/ledger/state/protocolVersion.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { holderOf, reservedClaims, successionsOf } from "../../core/ledger/state/successions.ts";
-import { GRID_ADMIN, type Transaction, transactionSignBytes } from "../../core/ledger/state/transaction.ts";
+import {
+  GRID_ADMIN,
+  type SignedTransaction,
+  type Transaction,
+  transactionSignBytes,
+} from "../../core/ledger/state/transaction.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
-import { mayOpenProposal } from "../../core/ledger/transactions/council/applyCouncilAct.ts";
-import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import { enrolmentOnLedger, refusalWithPlainNames } from "../../core/membership/aliases.ts";
 import { claimsOf, type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import { chainIdOf, MAX_MEMBERS } from "../../core/membership/genesis.ts";
@@ -20,7 +20,7 @@ import { validateRosterChange } from "../../core/membership/validateRosterChange
 import { publicKeyOf, signMessage } from "../../core/signature.ts";
 import { height } from "../../core/units.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
-import type { Admission, StoredInvitation } from "./invitationFiles.ts";
+import type { Admission } from "./invitationFiles.ts";
 
 /** The current state of a running gateway's committed chain. */
 export type StreetNow = { readonly next: LedgerContext; readonly state: LedgerState };
@@ -33,28 +33,9 @@ export type Application = {
 };
 
 /**
- * Returns the admissions that are not in a block yet and can still be included, in the order in which they
- * were signed.
- */
-export function waitingAdmissions(
-  { next, state }: StreetNow,
-  kept: readonly StoredInvitation[],
-): readonly Admission[] {
-  // A recovery or a key succession invalidates admissions that were signed before it.
-  return kept
-    .flatMap(({ admission }) => admission ?? [])
-    .filter(
-      (admission) =>
-        sequenceOf(admission) > lastSequence(state, GRID_ADMIN) &&
-        isByGridAdmin(next, state, admission.signed),
-    )
-    .sort((one, other) => sequenceOf(one) - sequenceOf(other));
-}
-
-/**
  * Returns true if the home is a member, is scheduled to become one, or is the subject of an open member vote.
  */
-export function hasEffect(street: StreetNow, { enrolment }: Admission): boolean {
+export function hasEffect(street: StreetNow, { enrolment }: Pick<Admission, "enrolment">): boolean {
   const member = enrolledMember(enrolment.body);
   const admits = ({ motion }: OpenProposal) =>
     motion.kind === "roster" &&
@@ -63,33 +44,36 @@ export function hasEffect(street: StreetNow, { enrolment }: Admission): boolean 
   return ahead(street).roster.byId.has(member) || (street.state.council?.open.some(admits) ?? false);
 }
 
-/** Returns true if the ledger can accept another admission now. */
-export function canAcceptAdmission({ state: { council, pendingChange } }: StreetNow): boolean {
-  return council === null ? pendingChange === null : mayOpenProposal(council, null);
-}
-
 /**
  * Signs an admission, or returns the reason why it would have no effect.
  *
- * @param waiting the admissions that are queued ahead of this one
+ * @param queue the GridAdmin's free sequence number, its waiting transactions, and this home's admission if that
+ *   was queued before a power cut kept the invitation from being marked as used
  */
 export function signAdmission(
   street: StreetNow,
-  waiting: readonly Admission[],
-  { visitor, enrolment, adminSecret }: Application,
+  queue: {
+    readonly sequence: number;
+    readonly waiting: readonly SignedTransaction[];
+    readonly earlier: SignedTransaction | undefined;
+  },
+  application: Application,
 ): Verdict<Admission> {
+  const { visitor, enrolment, adminSecret } = application;
   const { genesis, roster, voters } = ahead(street);
   const { line } = successionsOf(street.state)["grid-admin"];
   if (visitor.line.length < line.length)
     return reject("ADMIN_KEY_FORMER", "a successor has taken over, and has to invite again");
   if (!isKeyOf(adminSecret, holderOf(genesis, street.state, "grid-admin")))
     return reject("ADMIN_KEY_DAMAGED");
+  if (queue.earlier !== undefined) return accept(admissionOf(street, application, queue.earlier));
+  const waiting = queue.waiting.flatMap((signed) => admittedBy(signed) ?? []);
   if (roster.members.length + waiting.length >= MAX_MEMBERS) return reject("ROSTER_FULL");
   if (genesis.directory?.isOpen === false) return reject("DIRECTORY_CLOSED");
   const change = { kind: "admit", enrolment: enrolmentOnLedger(genesis, enrolment), isVoter: true } as const;
   const reserved = [
     ...reservedClaims(genesis, street.state),
-    ...waiting.flatMap((other) => claimsOf(other.enrolment.body)),
+    ...waiting.flatMap((other) => claimsOf(other.body)),
   ];
   const { edition: protocolVersion } = protocolVersionInForce(street.next.genesis, street.state);
   const verdict = validateRosterChange(
@@ -101,17 +85,10 @@ export function signAdmission(
     protocolVersion,
   );
   if (verdict.kind !== "accept") return refusalWithPlainNames(genesis, verdict);
-  const sequence = Math.max(lastSequence(street.state, GRID_ADMIN), ...waiting.map(sequenceOf)) + 1;
+  const { sequence } = queue;
   const transaction: Transaction = { signer: GRID_ADMIN, sequence, content: { kind: "roster", change } };
   const signature = signMessage(adminSecret, transactionSignBytes(transaction, roster.chainId, roster.epoch));
-  const { name, peerId } = enrolment.body;
-  const pass = signPass(
-    { name, peerId, inviter: visitor.inviter, untilSeconds: null },
-    chainIdOf(genesis),
-    adminSecret,
-    line,
-  );
-  return accept({ signed: { transaction, signature }, enrolment: change.enrolment, pass });
+  return accept(admissionOf(street, application, { transaction, signature }));
 }
 
 /** Returns the ledger context with any pending membership change applied. */
@@ -119,8 +96,24 @@ function ahead({ next, state }: StreetNow): LedgerContext {
   return contextAt(next, state, height(state.height + ACTIVE_AFTER));
 }
 
-function sequenceOf({ signed }: Admission): number {
-  return signed.transaction.sequence;
+/** Returns the enrolment that a transaction admits, or null for any other transaction. */
+export function admittedBy({ transaction: { content } }: SignedTransaction): Enrolment | null {
+  return content.kind === "roster" && content.change.kind === "admit" ? content.change.enrolment : null;
+}
+
+function admissionOf(
+  { next, state }: StreetNow,
+  { visitor, enrolment, adminSecret }: Application,
+  signed: SignedTransaction,
+): Admission {
+  const { name, peerId } = enrolment.body;
+  const pass = signPass(
+    { name, peerId, inviter: visitor.inviter, untilSeconds: null },
+    chainIdOf(next.genesis),
+    adminSecret,
+    successionsOf(state)["grid-admin"].line,
+  );
+  return { signed, enrolment: enrolmentOnLedger(next.genesis, enrolment), pass };
 }
 
 function isKeyOf(secret: Uint8Array, publicKey: Uint8Array): boolean {

@@ -1,6 +1,6 @@
 /**
- * Manages a running gateway's invitations. It responds to invited gateways, submits their admissions one at a
- * time, and destroys its half of the GridAdmin key as soon as an invitation is used or expires.
+ * Manages a running gateway's invitations. It responds to invited gateways, queues their admissions,
+ * and destroys its half of the GridAdmin key as soon as an invitation is used or expires.
  */
 
 import { genesisFor } from "../../config/stored/newGenesis.ts";
@@ -9,6 +9,7 @@ import { currentRecordOffer } from "../../core/ledger/state/currentRecordOffer.t
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import { validateEnrolment } from "../../core/membership/enrolment.ts";
 import { isExpired, isPassPeerId, isStillAnswered } from "../../core/membership/pass.ts";
+import type { Verdict } from "../../core/verdict.ts";
 import {
   encodeJoinAnswer,
   encodeTermsAnswer,
@@ -20,20 +21,14 @@ import {
   readJoinRequest,
   TERMS_REQUEST,
 } from "../../core/wire/joinRequest.ts";
+import type { Change } from "../../ports/changeStore.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { VisitorAccess } from "../../ports/invitations.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { PeerRequest } from "../../ports/transport.ts";
 import { onTick } from "../../ticks.ts";
 import { Turns } from "../../turns.ts";
-import {
-  type Application,
-  canAcceptAdmission,
-  hasEffect,
-  type StreetNow,
-  signAdmission,
-  waitingAdmissions,
-} from "./admissions.ts";
+import { type Application, admittedBy, hasEffect, type StreetNow, signAdmission } from "./admissions.ts";
 import { momentOf } from "./invitationError.ts";
 import {
   type Admission,
@@ -50,8 +45,13 @@ import {
 export type InvitationModules = {
   readonly dataDirectory: string;
   readonly ledger: StreetNow;
-  /** Queues a transaction for a block and publishes it to the street. */
-  readonly submit: (signed: SignedTransaction) => void;
+  /** The agent's queue of changes. */
+  readonly changes: {
+    accepted(): readonly Change[];
+    submitNext(
+      sign: (sequence: number, waiting: readonly SignedTransaction[]) => Verdict<Admission>,
+    ): Promise<Verdict<Admission>>;
+  };
   readonly papers: () => Promise<Omit<JoinFiles, "pass">>;
   readonly reception: VisitorAccess;
   readonly clock: Pick<Clock, "nowMs" | "monotonicMs" | "after">;
@@ -72,8 +72,6 @@ export class InvitationService {
   #kept: readonly StoredInvitation[] = [];
   #fileNames = "";
   #waiting: readonly Admission[] = [];
-  /** The height for which {@link #waiting} was computed, or null if the files have changed since then. */
-  #waitingAt: number | null = null;
   readonly #turns = new Turns();
   #cancel: Cancel = () => {};
   #isStopped = false;
@@ -112,14 +110,13 @@ export class InvitationService {
     if (fileNames !== this.#fileNames) {
       this.#kept = await readInvitations(dataDirectory);
       this.#fileNames = fileNames;
-      this.#waitingAt = null;
     }
     const nowMs = clock.nowMs();
     const passes = this.#kept.flatMap(({ pass, admission }) =>
       admission === null ? pass : [pass, admission.pass],
     );
     reception.expect(passes.filter((pass) => isStillAnswered(pass, nowMs)));
-    this.#submitNext();
+    this.#logLost();
     for (const { pass, half, admission } of this.#kept) {
       if (half !== null && (admission !== null || isExpired(pass, nowMs)))
         await destroyHalf(dataDirectory, pass);
@@ -127,21 +124,18 @@ export class InvitationService {
     }
   }
 
-  /**
-   * Submits the next waiting admission. A membership change has no effect while another is pending, so
-   * admissions are queued here.
-   */
-  #submitNext(): void {
-    const { ledger, submit, logger } = this.#modules;
-    if (this.#waitingAt === ledger.state.height) return;
-    const waiting = waitingAdmissions(ledger, this.#kept);
+  #logLost(): void {
+    const { ledger, changes, logger } = this.#modules;
+    const admissions = this.#kept.flatMap(({ admission }) => admission ?? []);
+    const queued =
+      admissions.length === 0 ? [] : changes.accepted().filter(({ outcome }) => outcome === null);
+    const waiting = admissions.filter(({ signed }) =>
+      queued.some((one) => equalBytes(one.signed.signature, signed.signature)),
+    );
     for (const before of this.#waiting)
       if (!waiting.some(({ pass }) => pass.peerId === before.pass.peerId) && !hasEffect(ledger, before))
         logger.warn("invitation.admission-lost", { name: before.pass.name });
     this.#waiting = waiting;
-    this.#waitingAt = ledger.state.height;
-    const [first] = waiting;
-    if (first !== undefined && canAcceptAdmission(ledger)) submit(first.signed);
   }
 
   async #serve({ peerId, bytes }: PeerRequest): Promise<Uint8Array | null> {
@@ -184,13 +178,20 @@ export class InvitationService {
   }
 
   async #admit(application: Application): Promise<JoinAnswer> {
-    const { dataDirectory, ledger, reception, logger } = this.#modules;
+    const { dataDirectory, ledger, changes, reception, logger } = this.#modules;
     const { body } = application.enrolment;
     // No person reviews this enrolment before it is signed, and every gateway in the street must be able to
     // dial its addresses.
     if (!isPassPeerId(body.peerId) || !reception.isDialable(body))
       return refused("INVITATION_REFUSED", "the enrolment has an address or a PeerId that cannot be called");
-    const signed = signAdmission(ledger, this.#waiting, application);
+    const earlier = changes.accepted().find(({ signed, outcome }) => {
+      const admitted = admittedBy(signed)?.body.publicKey;
+      const isCurrent = outcome === null || (outcome.code === null && hasEffect(ledger, application));
+      return admitted !== undefined && equalBytes(admitted, body.publicKey) && isCurrent;
+    })?.signed;
+    const signed = await changes.submitNext((sequence, waiting) =>
+      signAdmission(ledger, { sequence, waiting, earlier }, application),
+    );
     if (signed.kind !== "accept")
       return refused("INVITATION_REFUSED", `${signed.code} ${signed.detail ?? ""}`.trim());
     await keepAdmission(dataDirectory, application.visitor, signed.value);

@@ -1,15 +1,10 @@
 /** The server side of the form for changing prices. It shows the prices, previews a change, and signs it. */
+
+import { submitChanges } from "../../app/admin/submitChanges.ts";
 import { isTimeZone, LocalTime } from "../../config/policy/localTime.ts";
 import { planTariff } from "../../config/policy/planTariff.ts";
 import { bylawWarnings } from "../../config/policy/tariffWarnings.ts";
 import { currentWeek } from "../../config/policy/weeklyPrices.ts";
-import { storePendingTransaction } from "../../config/stored/pendingTransactions.ts";
-import {
-  encodeTransaction,
-  GRID_ADMIN,
-  type Transaction,
-  transactionSignBytes,
-} from "../../core/ledger/state/transaction.ts";
 import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
 import { type Policy, policyHash, policySignBytes } from "../../core/membership/policy.ts";
 import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
@@ -105,15 +100,10 @@ function withoutObstacle(read: StreetPrices): StreetPrices {
 
 async function submitPolicy(
   modules: PriceModules,
-  { context: { roster }, sequence, isOnlyVoter }: StreetPrices,
+  { context, sequence }: StreetPrices,
   admin: Identity,
   policy: Policy,
 ): Promise<void> {
   const signed = { policy, signature: await admin.sign(policySignBytes(policy)) };
-  const transaction: Transaction = { signer: GRID_ADMIN, sequence, content: { kind: "policy", signed } };
-  const signature = await admin.sign(transactionSignBytes(transaction, roster.chainId, roster.epoch));
-  const encoded = encodeTransaction({ transaction, signature });
-  await modules.agent().submit(encoded);
-  // No other voter has a copy, so the transaction would be lost if the agent restarted before the next block.
-  if (isOnlyVoter) await storePendingTransaction(modules.dataDirectory, sequence, encoded);
+  await submitChanges({ agent: modules.agent(), context, admin, sequence }, [{ kind: "policy", signed }]);
 }

@@ -1,6 +1,7 @@
 /** Reads from the agent what a change of prices depends on. */
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
+import { freeSequenceOf } from "../../app/admin/submitChanges.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
 import {
   expectedStreet,
@@ -20,7 +21,7 @@ import type { PriceObstacle } from "./priceViews.ts";
 /** The dependencies of the form for changing prices. */
 export type PriceModules = {
   readonly dataDirectory: string;
-  agent(): Pick<LocalApi, "charter" | "tariff" | "status" | "votes" | "submit">;
+  agent(): Pick<LocalApi, "charter" | "tariff" | "status" | "votes" | "submit" | "submitChanges">;
   street(): Promise<LedgerContext>;
   /**
    * Decrypts a key file, and checks that it holds the GridAdmin's current key.
@@ -43,7 +44,6 @@ export type StreetPrices = {
   /** The GridAdmin's first sequence number that is neither used nor waiting. */
   readonly sequence: number;
   readonly obstacle: PriceObstacle | null;
-  readonly isOnlyVoter: boolean;
 };
 
 /** A transaction that is submitted this shortly before an interval ends may miss that interval's block. */
@@ -62,17 +62,18 @@ export async function readStreetPrices(modules: PriceModules): Promise<StreetPri
   const nowMs = Date.parse(status.now);
   const street = tariffStreetOf(tariff, nowMs);
   const transactions = waitingTransactions(info);
-  const expected = expectedStreet(street, context.genesis, transactions);
+  const expected = expectedStreet(street, context.genesis, info);
   const intervalAt = (atMs: number) => Math.max(tariff.nextInterval, Math.floor(atMs / street.intervalMs));
   return {
     context,
     street: expected,
     waiting: expected.deployed.slice(street.deployed.length),
     now: intervalIndex(intervalAt(nowMs)),
-    soonest: intervalIndex(intervalAt(nowMs + DELIVERY_MS) + 1 + POLICY_LEAD_INTERVALS),
-    sequence: info.nextAdminSequence + transactions.length,
+    soonest: intervalIndex(
+      intervalAt(nowMs + DELIVERY_MS) + 1 + POLICY_LEAD_INTERVALS + expected.earliest - street.earliest,
+    ),
+    sequence: freeSequenceOf(info),
     obstacle: obstacleOf(info, transactions),
-    isOnlyVoter: !(status.neighbours ?? []).some(({ isVoter }) => isVoter),
   };
 }
 

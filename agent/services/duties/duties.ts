@@ -9,6 +9,7 @@ import type { MemberId } from "../../core/membership/address.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { Signer } from "../../ports/signer.ts";
+import type { ChangeQueue } from "../changes/changeQueue.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { OwnTransactions } from "../pools/ownTransactions.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
@@ -26,6 +27,7 @@ export type DutiesModules = {
   readonly signer: Signer;
   readonly transactionOutbox: Outbox;
   readonly transactionPool: TransactionPool;
+  readonly changes: Pick<ChangeQueue, "follow">;
   readonly votingRight: VotingRight;
   /** Returns true while peers report a higher head. */
   readonly isBehind: () => boolean;
@@ -38,12 +40,14 @@ export type DutiesModules = {
 /** Holds this gateway's transactions, and runs the services that submit transactions automatically. */
 export class Duties {
   readonly #own: OwnTransactions;
+  readonly #changes: DutiesModules["changes"];
   readonly #evidence: EvidenceReports;
   readonly #parts: readonly { start(): void; stop(): void }[];
 
   constructor(modules: DutiesModules) {
     const { votingRight } = modules;
     this.#own = new OwnTransactions({ ...modules, outbox: modules.transactionOutbox });
+    this.#changes = modules.changes;
     const asking = {
       ...modules,
       submit: (content: TransactionContent) => this.submit(content),
@@ -93,5 +97,12 @@ export class Duties {
    */
   submit(content: TransactionContent, signer?: MemberId): Promise<SignedTransaction> {
     return this.#own.submit(content, signer);
+  }
+
+  /** Like {@link submit}, for a transaction that a person asked for. The list of changes shows its outcome. */
+  async submitChange(content: TransactionContent, signer?: MemberId): Promise<SignedTransaction> {
+    const signed = await this.#own.submit(content, signer);
+    await this.#changes.follow(signed);
+    return signed;
   }
 }

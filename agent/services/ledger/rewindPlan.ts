@@ -18,7 +18,7 @@ import {
 import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts";
 import {
   GRID_ADMIN,
-  MAX_WAITING_PER_SIGNER,
+  MAX_QUEUED_CHANGES,
   type SignedTransaction,
 } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
@@ -119,7 +119,7 @@ async function inStatements({ context, statements }: RewindModules, running: Int
 /**
  * Sorts the transactions above the target into those to resubmit and those that are undone. The GridAdmin's
  * transactions stay valid under their sequence numbers, so payments and moves need not be entered again. That
- * works for consecutive numbers, up to the limit of pending transactions per signer.
+ * works for consecutive numbers, up to the size of the queue of changes.
  */
 async function transactionsAbove(
   modules: RewindModules,
@@ -132,7 +132,7 @@ async function transactionsAbove(
   const repeated = all
     .filter((signed) => isOfGridAdmin(signed) && !billsBeyond(signed, target))
     .filter(({ transaction }, at) => transaction.sequence === kept + at + 1)
-    .slice(0, MAX_WAITING_PER_SIGNER);
+    .slice(0, MAX_QUEUED_CHANGES);
   const undone = all.filter((signed) => !repeated.includes(signed));
   return { repeated, undone, unreadable: reached - kept - settled.filter(isOfGridAdmin).length };
 }

@@ -152,7 +152,7 @@ async function submitAct(modules: RecordsModules, act: RecordsAct): Promise<Verd
   if (isStopped(ledger.state, self)) return reject("KEY_STOPPED");
   const tried = applyRecords(ledger.next, stateAfterActs(modules, duties.waiting()), self, act);
   return tried.kind === "accept"
-    ? accept((await duties.submit({ kind: "records", act })).transaction.sequence)
+    ? accept((await duties.submitChange({ kind: "records", act })).transaction.sequence)
     : tried;
 }
 

@@ -49,7 +49,7 @@ export type RecordsContext = {
   readonly ledger: Pick<LedgerService, "state" | "next" | "onHeight">;
   readonly store: Pick<LedgerStore, "block">;
   readonly transactionPool: Pick<TransactionPool, "held">;
-  readonly duties: Pick<Duties, "submit" | "waiting">;
+  readonly duties: Pick<Duties, "submit" | "submitChange" | "waiting">;
   readonly transport: Pick<Transport, "peers">;
   readonly presence: HeardMembers;
   readonly profile: Pick<Profile, "find"> | null;

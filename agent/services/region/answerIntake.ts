@@ -13,12 +13,13 @@ const HARMLESS: Readonly<Record<string, Taken["state"]>> = {
   TRANSACTION_REPLAYED: "known",
   TRANSACTION_CONTRADICTED: "deferred",
   TRANSACTION_AHEAD: "deferred",
+  CHANGES_TOO_MANY: "deferred",
 };
 
 /** The dependencies of {@link AnswerIntake}. */
 export type AnswerIntakeModules = {
   /** Validates a transaction, and queues and publishes it even if it will have no effect. */
-  readonly submit: (signed: SignedTransaction) => Verdict<unknown>;
+  readonly submit: (signed: SignedTransaction) => Promise<Verdict<unknown>>;
   readonly logger: Logger;
 };
 
@@ -37,14 +38,16 @@ export class AnswerIntake {
   }
 
   /** Submits the transactions up to the first that is refused. The later ones could not be included without it. */
-  take(transactions: readonly SignedTransaction[]): readonly Taken[] {
+  async take(transactions: readonly SignedTransaction[]): Promise<readonly Taken[]> {
     const { logger } = this.#modules;
     const taken: Taken[] = [];
     for (const signed of transactions) {
       const { sequence, content } = signed.transaction;
       const id = transactionId(signed.transaction);
       const isBlocked = taken.some(({ state }) => state === "refused");
-      const { state, code } = isBlocked ? ({ state: "deferred", code: null } as const) : this.#submit(signed);
+      const { state, code } = isBlocked
+        ? ({ state: "deferred", code: null } as const)
+        : await this.#submit(signed);
       taken.push({ id, sequence, state, code });
       const fields = { id, sequence, content: content.kind };
       if (state === "submitted") logger.info("region.transaction-submitted", fields);
@@ -57,9 +60,9 @@ export class AnswerIntake {
     return taken;
   }
 
-  #submit(signed: SignedTransaction): Pick<Taken, "state" | "code"> {
+  async #submit(signed: SignedTransaction): Promise<Pick<Taken, "state" | "code">> {
     const verdict = isDeployable(signed.transaction)
-      ? this.#modules.submit(signed)
+      ? await this.#modules.submit(signed)
       : reject("SENDER_NOT_DEPLOYABLE");
     if (verdict.kind === "accept") return { state: "submitted", code: null };
     return { state: HARMLESS[verdict.code] ?? "refused", code: verdict.code };

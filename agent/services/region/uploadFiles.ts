@@ -21,13 +21,13 @@ export function uploadFiles(modules: UploadBuilderModules & AnswerIntakeModules)
   const turns = new Turns();
   return {
     build: (request) => turns.take(() => build(request)),
-    take: (bytes) => {
+    take: async (bytes) => {
       const read = readUploadAnswer(bytes);
       if (read.kind !== "accept")
         return reject("SENDER_ANSWER_FILE", `it is damaged, or another kind of file (${read.code})`);
       const { refusal, wanted, transactions } = read.value;
       if (!isOwn(wanted)) return OTHER_STREET;
-      const taken = intake.take(transactions);
+      const taken = await intake.take(transactions);
       return accept({ schema: "edso.taken-answer/1", refusal, wanted, transactions: taken });
     },
   };

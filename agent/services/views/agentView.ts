@@ -13,7 +13,6 @@ import { blockRun } from "../../storedBlocks.ts";
 import { ServiceError } from "../base/serviceError.ts";
 import type { CurtailmentService } from "../curtailment/curtailment.ts";
 import type { Duties } from "../duties/duties.ts";
-import type { Publisher } from "../exchange/publisher.ts";
 import type { DispatchService } from "../grid/dispatch.ts";
 import type { HealthMonitor } from "../health/healthMonitor.ts";
 import { ledgerHistory } from "../ledger/ledgerHistory.ts";
@@ -25,6 +24,7 @@ import type { RecordsOnDemand } from "../records/onDemand.ts";
 import type { Uploads } from "../region/onDemand.ts";
 import type { Controllers } from "../surplus/startControllers.ts";
 import { bidApi } from "./bidApi.ts";
+import { changesApi } from "./changesApi.ts";
 import { councilApi } from "./councilApi.ts";
 import { ownVoteOf } from "./councilOwnVote.ts";
 import { disconnectionsView } from "./disconnectionsView.ts";
@@ -43,7 +43,7 @@ import { streetStatus } from "./streetStatus.ts";
 /** The parts of the running services that the API uses. */
 export type AgentViewModules = Pick<StatusFacts, "version" | "outbox" | "refusals"> &
   FaultFacts &
-  Omit<GovernanceApiModules, "submit" | "publish"> & {
+  Omit<GovernanceApiModules, "submit"> & {
     readonly isClockAssumed?: boolean;
     readonly lastUpdate?: UpdateReport["last"];
     /** The last update as of the latest status. Reading it takes a file, so the periodic check does not. */
@@ -61,18 +61,18 @@ export type AgentViewModules = Pick<StatusFacts, "version" | "outbox" | "refusal
     readonly curtailment: CurtailmentService;
     readonly dispatch: Pick<DispatchService, "views"> | null;
     readonly health: HealthMonitor;
-    readonly publisher: Publisher;
     readonly onFault: (error: unknown) => void;
   };
 
 /** Creates the API implementation of a running agent. */
 export function agentView(modules: AgentViewModules): AgentView {
-  const { context, ledger, frames, profile, duties, publisher } = modules;
-  const submit: Duties["submit"] = (content, signer) => duties.submit(content, signer);
+  const { context, ledger, frames, profile, duties } = modules;
+  const submit: Duties["submit"] = (content, signer) => duties.submitChange(content, signer);
   const block = (height: Height) => reportingDamage(modules, () => modules.store.block(height));
   return {
     grid: gridApi({ ...modules, submit }),
-    governance: governanceApi({ ...modules, submit, publish: publisher.transaction }),
+    governance: governanceApi({ ...modules, submit }),
+    changes: changesApi(modules),
     bids: bidApi({ ...modules, submit }),
     votes: councilApi({ ...modules, submit }),
     money: moneyApi(() => ({ context, state: ledger.state })),

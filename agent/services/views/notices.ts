@@ -25,6 +25,7 @@ import type { DatedPrices } from "../prices/datedPrices.ts";
 import type { RecordsOnDemand } from "../records/onDemand.ts";
 import type { Controllers } from "../surplus/startControllers.ts";
 import type { ClockJump, GuardedClock } from "../time/guardedClock.ts";
+import { type ChangeFacts, changeNotices } from "./changesApi.ts";
 import { type OwnVoteFacts, ownVoteOf } from "./councilOwnVote.ts";
 import { type DisconnectionFacts, switchFaults } from "./disconnectionsView.ts";
 import { type MeteringPointFacts, meteringPointNotices } from "./meteringPointViews.ts";
@@ -33,6 +34,7 @@ import { type NeighbourFacts, neighbourViews } from "./neighbourViews.ts";
 
 /** The inputs of the notices. */
 export type NoticeFacts = MeteringPointFacts &
+  ChangeFacts &
   DisconnectionFacts &
   MeterFacts &
   OwnVoteFacts &
@@ -56,6 +58,7 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
     ...keyNotices(facts),
     ...waits,
     ...enrolmentNotices(facts),
+    ...changeNotices(facts),
     ...voteNotices(facts),
     ...clockNotices(facts),
     ...(isBarred(gridOf(facts.ledger.state).misses, facts.enrolled.id) ? [notice("OFFER_NOT_KEPT")] : []),

@@ -38,7 +38,7 @@ test("the tenant pays for the energy and the days that really passed, and a paym
   withTemporaryDirectory(async (directory) => {
     const payment = steps(paidBy(1, 5_000_000n));
     const undisturbed = await tenantSite();
-    undisturbed.site.submit(payment);
+    await undisturbed.site.submit(payment);
     await undisturbed.pass(10);
 
     const { site, pass, state, balance, intervalsAhead } = await tenantSite();
@@ -49,10 +49,10 @@ test("the tenant pays for the energy and the days that really passed, and a paym
     site.clock.stepWall(AHEAD_MS);
     await site.start("gateway");
     await pass(2);
-    site.submit(payment);
+    await site.submit(payment);
     await pass(1);
     const period = { from: before.nextInterval, to: state().nextInterval };
-    site.submit(
+    await site.submit(
       steps({
         kind: "bill",
         number: 1,
@@ -80,7 +80,7 @@ test("the tenant pays for the energy and the days that really passed, and a paym
     await site.start("gateway");
     assert.equal([state().height, state().head], [before.height, before.head]);
     for (const { read } of await readPendingTransactions(directory))
-      if (read.kind === "accept") site.agent!.view.governance.take(read.value);
+      if (read.kind === "accept") await site.agent!.view.governance.take(read.value);
     await pass(6);
     assert.equal(
       [intervalsAhead(), balance(), state().offences.size, site.faults],

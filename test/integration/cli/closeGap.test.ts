@@ -61,7 +61,11 @@ test("a site warns before it retires a silent flat, whose bill then ends with it
     flat.silentUntil = houseInterval("2025-03-30");
     await until("2025-03-29 03:00");
     const { context, gateway } = past.modules;
-    const ledger = { ...beginBlock(context, past.state), gateway: memberIdOf(gateway.publicKey) };
+    const ledger = {
+      ...beginBlock(context, past.state),
+      sequence: 1,
+      gateway: memberIdOf(gateway.publicKey),
+    };
     const warnedOf = (retire: string) =>
       planMeteringPoints(ledger, [], [retire]).unsettled.map(({ name }) => name);
     assert.equal(["flat-1", "flat-2", "main"].map(warnedOf), [["flat-1"], [], ["flat-1"]]);

@@ -81,7 +81,7 @@ test("three that join between two blocks all become members, though the inviter 
       await joinStreet(await street.home(name), await street.invite(name));
     for (let block = 0; block < 9; block++) {
       await street.restart();
-      street.commit();
+      await street.commit();
     }
     assert.equal(street.next.roster.members.map(({ name }) => name).sort(), ["anna", "bert", "cora", "dirk"]);
   }));
@@ -261,7 +261,7 @@ test("a join request that no service picks up is abandoned, and the number of op
 test("an invited home sees the street's current terms for records, and is admitted only after it accepts them", () =>
   withInvitingStreet(async (street) => {
     const terms = { keepers: null, copies: 2, inquiryDays: 7 };
-    street.commit(byAdmin(street.next, 1, { kind: "records", act: { kind: "terms", terms } }));
+    await street.commit(byAdmin(street.next, 1, { kind: "records", act: { kind: "terms", terms } }));
     const [code, bert] = [await street.invite("bert"), await street.home("bert")];
     const { detail } = await failsWith(() => joinStreet(bert, code, [], true), "INVITATION_TERMS");
     assert.match(String(detail.why), "the last 7 days of any home");

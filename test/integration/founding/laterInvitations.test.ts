@@ -24,12 +24,12 @@ import { secretKeyOf } from "../../support/memoryStreet.ts";
 const test = suite("later invitations");
 const AS_SUCCESSOR = { openAdminSecret: async () => Uint8Array.from(secretKeyOf("next")) };
 
-function takeOver(street: InvitingStreet): void {
+async function takeOver(street: InvitingStreet) {
   for (const [sequence, by] of [
     [1, "grid-admin"],
     [2, "next"],
   ] as const)
-    street.commit(
+    await street.commit(
       byAdmin(street.next, sequence, successionOf(street.next, sequence, "grid-admin", by, "next"), by),
     );
 }
@@ -39,7 +39,7 @@ function takeOver(street: InvitingStreet): void {
  */
 async function joins(street: InvitingStreet, code: string): Promise<void> {
   await joinStreet(await street.home("bert"), code);
-  for (let block = 0; block < 3; block++) street.commit();
+  for (let block = 0; block < 3; block++) await street.commit();
   assert.is(street.next.roster.members.length, 2);
   const { dataDirectory, verify } = street.gateway;
   const [relayed] = await readStreets([genesisPath(dataDirectory)], {}, verify);
@@ -68,14 +68,14 @@ function recovered(encoded: Uint8Array): Uint8Array {
 test("a successor invites once it has taken over", () =>
   withInvitingStreet(async (street) => {
     await failsWith(() => street.invite("bert", AS_SUCCESSOR), "FOUNDING_KEY_OTHER");
-    takeOver(street);
+    await takeOver(street);
     await joins(street, await street.invite("bert", AS_SUCCESSOR));
   }));
 
 test("the former key can no longer invite, and its open invitations are void", () =>
   withInvitingStreet(async (street) => {
     const [code, bert] = [await street.invite("bert"), await street.home("bert")];
-    takeOver(street);
+    await takeOver(street);
     await failsWith(() => street.invite("cora"), "FOUNDING_KEY_FORMER");
     const { detail } = await failsWith(() => joinStreet(bert, code), "INVITATION_REFUSED");
     assert.match(String(detail.fact), "ADMIN_KEY_FORMER");

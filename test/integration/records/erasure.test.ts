@@ -134,7 +134,7 @@ test("the records of a member that has left are dropped by the others, and stay 
   withRecords({}, async (records) => {
     const { street } = records;
     const [cid = ""] = await records.cids();
-    street
+    await street
       .gateway("dep2")
       .agent.governance.take(
         byAdmin(street.context, 1, { kind: "roster", change: { kind: "revoke", member: idNamed("dep1") } }),

@@ -37,7 +37,9 @@ test("a bid that one gateway places counts on all, until it is withdrawn", async
     sequence: 1,
     content: { kind: "policy", signed: policy },
   } as const;
-  const taken = street.gateway("dep1").agent.governance.take(signTransaction(street.context, deployment));
+  const taken = await street
+    .gateway("dep1")
+    .agent.governance.take(signTransaction(street.context, deployment));
   assert.is(taken.kind, "accept");
   assert.is(await place(street, "dep1", { side: "sell", limit: "90000", capWh: 5_000 }), "placed");
   assert.is(await place(street, "dep2", { limit: "100000", capWh: 300 }), "placed");

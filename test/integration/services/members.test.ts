@@ -16,9 +16,9 @@ const test = suite("members of a running street");
 const idOf = (name: string) => memberIdOf(publicKeyOf(secretKeyOf(name)));
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep5: [0, 300] } as const;
 
-function asAdmin(street: MemoryStreet, sequence: number, content: TransactionContent) {
+async function asAdmin(street: MemoryStreet, sequence: number, content: TransactionContent) {
   const signed = signTransaction(street.context, { signer: GRID_ADMIN, sequence, content });
-  assert.is(street.gateway("dep1").agent.governance.take(signed, "taken").kind, "accept");
+  assert.is((await street.gateway("dep1").agent.governance.take(signed, "taken")).kind, "accept");
 }
 
 const statusOf = (street: MemoryStreet, name: string) => street.gateway(name).agent.status();
@@ -33,7 +33,7 @@ test("a newcomer waits, is admitted, catches up, is settled and votes, and leave
     ["observer", "NOT_A_VOTER", 0],
   );
   assert.is(street.gateway("dep5").outboxDisk.pending.size, 0, "nobody would take its readings");
-  asAdmin(street, 1, {
+  await asAdmin(street, 1, {
     kind: "roster",
     change: { kind: "admit", enrolment: enrolmentOf("dep5"), isVoter: true },
   });
@@ -47,7 +47,7 @@ test("a newcomer waits, is admitted, catches up, is settled and votes, and leave
   assert.is(bought, 300);
   const voted = street.gateway("dep5").voteDisk.written.filter(({ message }) => message.kind === "commit");
   assert.ok(voted.length > 0);
-  asAdmin(street, 2, { kind: "roster", change: { kind: "revoke", member: idOf("dep5") } });
+  await asAdmin(street, 2, { kind: "roster", change: { kind: "revoke", member: idOf("dep5") } });
   await street.pass(5, ENERGIES);
   const left = await statusOf(street, "dep1");
   assert.equal([left.voters.total, left.voters.quorum], [4, 3]);
@@ -73,7 +73,7 @@ test("an admission with an invalid address stops no agent", async () => {
   });
   await street.start();
   await street.pass(2, {});
-  asAdmin(street, 1, {
+  await asAdmin(street, 1, {
     kind: "roster",
     change: { kind: "admit", enrolment: enrolmentOf("dep5"), isVoter: false },
   });
@@ -90,14 +90,14 @@ test("a GridAdmin's transaction takes effect once, and an unauthorised one has n
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   await street.start();
   await street.pass(2, {});
-  asAdmin(street, 1, { kind: "roster", change: { kind: "suspend", member: idOf("dep4") } });
+  await asAdmin(street, 1, { kind: "roster", change: { kind: "suspend", member: idOf("dep4") } });
   await street.pass(3, {});
   const again = signTransaction(street.context, {
     signer: GRID_ADMIN,
     sequence: 1,
     content: { kind: "present" },
   });
-  const refused = street.gateway("dep1").agent.governance.take(again);
+  const refused = await street.gateway("dep1").agent.governance.take(again);
   assert.equal(refused.kind === "accept" ? "accept" : refused.code, "TRANSACTION_REPLAYED");
   const { voters } = await statusOf(street, "dep1");
   assert.is(voters.total, 4);

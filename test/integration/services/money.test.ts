@@ -15,9 +15,9 @@ const test = suite("money of a street");
 const ENERGIES = { dep1: [1_000, 0], dep2: [0, 600], dep3: [0, 400] } as const;
 const idOf = (name: string) => memberIdOf(publicKeyOf(secretKeyOf(name)));
 
-function asAdmin(street: MemoryStreet, sequence: number, content: TransactionContent): void {
+async function asAdmin(street: MemoryStreet, sequence: number, content: TransactionContent) {
   const signed = signTransaction(street.context, { signer: GRID_ADMIN, sequence, content });
-  assert.is(street.gateway("dep1").agent.governance.take(signed, "taken").kind, "accept");
+  assert.is((await street.gateway("dep1").agent.governance.take(signed, "taken")).kind, "accept");
 }
 
 async function accountsOf(street: MemoryStreet, name: string): Promise<Readonly<Record<string, string>>> {
@@ -46,8 +46,8 @@ test("a policy and issued ledger units apply from their interval on, and survive
   const { nextInterval, inForce } = await street.gateway("dep1").agent.money.policies();
   assert.is(inForce, null);
   const from = nextInterval + 4;
-  asAdmin(street, 1, { kind: "issue", to: idOf("dep2"), amount: microCoins(5_000_000n) });
-  asAdmin(street, 2, {
+  await asAdmin(street, 1, { kind: "issue", to: idOf("dep2"), amount: microCoins(5_000_000n) });
+  await asAdmin(street, 2, {
     kind: "policy",
     signed: signPolicy(
       testPolicy(from, { prices: [testStep(from), testStep(from + 1, { trade: 100_000n })] }),
@@ -88,11 +88,14 @@ test("an unauthorised or late transaction appears in a block with its reason, an
   await street.start();
   await street.pass(2, ENERGIES);
   const { nextInterval } = await street.gateway("dep1").agent.money.policies();
-  asAdmin(street, 1, { kind: "policy", signed: signPolicy(testPolicy(nextInterval)) });
-  asAdmin(street, 2, { kind: "policy", signed: signPolicy(testPolicy(nextInterval + 50), "grid-admin") });
+  await asAdmin(street, 1, { kind: "policy", signed: signPolicy(testPolicy(nextInterval)) });
+  await asAdmin(street, 2, {
+    kind: "policy",
+    signed: signPolicy(testPolicy(nextInterval + 50), "grid-admin"),
+  });
   const forged = { kind: "issue", to: idOf("dep2"), amount: microCoins(1n) } as const;
   const signed = signTransaction(street.context, { signer: idOf("dep2"), sequence: 1, content: forged });
-  assert.is(street.gateway("dep2").agent.governance.take(signed).kind, "accept");
+  assert.is((await street.gateway("dep2").agent.governance.take(signed)).kind, "accept");
   await street.pass(3, ENERGIES);
   assert.equal([...(await refusalsOf(street))].sort(), [
     "ISSUE_NOT_GRID_ADMIN",

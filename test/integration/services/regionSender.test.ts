@@ -74,7 +74,7 @@ test("counts the households of each block's own roster, and shows its history wh
   await street.start();
   const submit = async (sequence: number, change: object) => {
     const signed = byAdmin(street.context, sequence, { kind: "roster", change } as never);
-    assert.is(street.gateway("dep1").agent.governance.take(signed).kind, "accept");
+    assert.is((await street.gateway("dep1").agent.governance.take(signed)).kind, "accept");
     await street.pass(4, ENERGIES);
   };
   region.cutOff.add("dep6");
@@ -219,10 +219,12 @@ test("splits a backlog at 250 blocks, and builds files while it is off", async (
   assert.equal(built.value.blocks, { first: 1, last: 250 });
   const answer = region.receive("file", Uint8Array.from(Buffer.from(built.value.cbor, "base64")));
   assert.equal(answer.wanted, built.value.following);
-  assert.is(files.take(encodeUploadAnswer(answer)).kind, "accept");
+  assert.is((await files.take(encodeUploadAnswer(answer))).kind, "accept");
   const foreign = { ...answer, wanted: { ...region.wanted, chainId: region.blocks[0]!.hash } };
-  const codes = [encodeUploadAnswer(foreign), Uint8Array.of(1)].map(
-    (bytes) => (files.take(bytes) as { code?: string }).code,
+  const codes = await Promise.all(
+    [encodeUploadAnswer(foreign), Uint8Array.of(1)].map(
+      async (bytes) => ((await files.take(bytes)) as { code?: string }).code,
+    ),
   );
   assert.equal(codes, ["SENDER_ANSWER_FILE", "SENDER_ANSWER_FILE"]);
   await street.stop();

@@ -66,7 +66,7 @@ async function endsAsOne(street: MemoryStreet): Promise<void> {
 
 test("a gateway without the new version reports this, is still settled, and catches up once updated", async () => {
   const { street, status, install, submit, pass } = await streetWith({ dep4: { newestProtocolVersion: 1 } });
-  assert.is(outcomeOf(submit(rulesFrom(2, 8))), "accept");
+  assert.is(outcomeOf(await submit(rulesFrom(2, 8))), "accept");
   await pass(2);
   const warned = await status("dep4");
   assert.equal([warned.participation, warned.rules?.needsUpdate], ["voter", true]);
@@ -101,18 +101,18 @@ test("the first upgrade is refused while too few voters support it, and the othe
   });
   const why =
     "3 of 4 voters must support a change of protocol version; no recent reading shows that support for dep3, dep4";
-  assert.equal(submit(rulesFrom(2, 1)), ignore("RULES_NOT_READY", why));
+  assert.equal(await submit(rulesFrom(2, 1)), ignore("RULES_NOT_READY", why));
   await endsAsOne(street);
 });
 
 test("the street drops an upgrade when one of its quorum is rolled back meanwhile, and the number is free again", async () => {
   const { street, status, install, submit, pass } = await streetWith({ dep4: { newestProtocolVersion: 0 } });
   await install("dep3", { newestProtocolVersion: 0 });
-  assert.is(outcomeOf(submit(rulesFrom(2, 1))), "accept");
+  assert.is(outcomeOf(await submit(rulesFrom(2, 1))), "accept");
   await pass(10);
   const { rules, settlement } = await status("dep1");
   assert.equal([rules?.inForce.edition, rules?.coming, settlement.unsettledIntervals <= 1], [1, null, true]);
-  assert.is(outcomeOf(submit({ kind: "present" })), "accept");
+  assert.is(outcomeOf(await submit({ kind: "present" })), "accept");
   await endsAsOne(street);
 });
 
@@ -122,7 +122,7 @@ test("a DSO that cannot read an upgrade does not delay it, and learns from the o
   const other = NAMES.find((name) => name !== dso) ?? "";
   await install(dso, { newestProtocolVersion: 0 });
   await pass(3);
-  assert.is(outcomeOf(submit(rulesFrom(2, 1), other)), "accept");
+  assert.is(outcomeOf(await submit(rulesFrom(2, 1), other)), "accept");
   await pass(6);
   assert.equal(
     [(await status(other)).rules?.inForce.edition, (await status(dso)).rules?.needsUpdate],
@@ -135,7 +135,7 @@ test("a DSO that cannot read an upgrade does not delay it, and learns from the o
 
 test("an update on trial stores nothing that the former release could not read", async () => {
   const { street, status, install, submit, pass } = await streetWith({ dep4: { newestProtocolVersion: 1 } });
-  submit(rulesFrom(2, 6));
+  await submit(rulesFrom(2, 6));
   await pass(6);
   let isProved = false;
   await install("dep4", { isUpdateProved: async () => isProved });
@@ -161,7 +161,7 @@ test("the first release is sent no block, state or gossip that it cannot read, a
   await street.pass(4, ENERGIES);
   const { agent } = street.gateway("dep1");
   const readable = (await agent.status()).ledger.height;
-  assert.is(outcomeOf(agent.governance.take(byAdmin(street.context, 1, rulesFrom(2, 1)))), "accept");
+  assert.is(outcomeOf(await agent.governance.take(byAdmin(street.context, 1, rulesFrom(2, 1)))), "accept");
   const ask = async (request: Uint8Array) => {
     const answer = first
       .request("dep1", request, { timeoutMs: 100, maxAnswerBytes: 200_000 })

@@ -24,7 +24,7 @@ for (const [gateways, seats] of [
     await street.start();
     await street.pass(3, ENERGIES);
     const stop = proposing({ kind: "stop", member: homeId("dep2") });
-    street.gateway("dep1").agent.governance.take(byAdmin(street.context, 1, stop));
+    await street.gateway("dep1").agent.governance.take(byAdmin(street.context, 1, stop));
     assert.equal(await after(5), { isStopped: true, seats, hasBacklog: true });
     assert.equal(await after(7), { isStopped: false, seats: gateways, hasBacklog: false });
     await street.stop();

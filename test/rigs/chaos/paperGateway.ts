@@ -98,6 +98,7 @@ export class PaperGateway {
     this.#duties = new Duties({
       ...common,
       ...alone,
+      changes: { follow: async () => {} },
       votingRight: this.#votingRight,
       drawNonce: () => Uint8Array.from(randomBytes(NONCE_BYTES)),
       publish: () => {},

@@ -180,7 +180,7 @@ export class MemorySite {
   }
 
   /** Submits the GridAdmin's next transaction, at most one for each block. Returns `accept` or the refusal code. */
-  submit(content: TransactionContent): string {
+  async submit(content: TransactionContent): Promise<string> {
     const { ledger, view } = this.agent!;
     const { roster, genesis } = ledger.next;
     const transaction: Transaction = {
@@ -192,7 +192,7 @@ export class MemorySite {
       genesis.gridAdminKey,
       transactionSignBytes(transaction, roster.chainId, roster.epoch),
     );
-    const taken = view.governance.take({ transaction, signature });
+    const taken = await view.governance.take({ transaction, signature });
     return taken.kind === "accept" ? taken.kind : taken.code;
   }
 

@@ -82,7 +82,7 @@ class SiteLife {
     for (let step = 0; step < INTERVALS.eventful; step += 1) {
       if (step === lostAt) await this.#loseGateway();
       await this.#mishaps();
-      if (site.agent !== null && draw.chance(0.5)) this.#manage();
+      if (site.agent !== null && draw.chance(0.5)) await this.#manage();
       await this.#pass(1);
     }
     for (const place of site.places) place.isSilent = false;
@@ -115,9 +115,9 @@ class SiteLife {
     await site.start("gateway");
     await this.#pass(2);
     if (this.#rules === 3) {
-      this.#submit(points, "TRANSACTION_NEEDS_RULES");
-      this.#submit({ kind: "accounts", byCashier: false, steps: [] }, "TRANSACTION_NEEDS_RULES");
-      this.#submit({ kind: "rules", edition: 4, from: height(1) });
+      await this.#submit(points, "TRANSACTION_NEEDS_RULES");
+      await this.#submit({ kind: "accounts", byCashier: false, steps: [] }, "TRANSACTION_NEEDS_RULES");
+      await this.#submit({ kind: "rules", edition: 4, from: height(1) });
       await this.#pass(1);
     }
     const admit = {
@@ -129,11 +129,11 @@ class SiteLife {
       admit,
       points,
     ]) {
-      this.#submit(content);
+      await this.#submit(content);
       await this.#pass(2);
     }
     this.#isListed = true;
-    this.#submit({
+    await this.#submit({
       kind: "accounts",
       byCashier: false,
       steps: this.#flats().map((flat) => this.#move(flat)),
@@ -204,7 +204,7 @@ class SiteLife {
     this.events.push("swaps");
   }
 
-  #manage(): void {
+  async #manage(): Promise<void> {
     const draw = this.#draw;
     const account = accountNumbered(draw.integer(1, this.#tenants));
     const sum = {
@@ -217,7 +217,7 @@ class SiteLife {
       event === "payments"
         ? ({ ...sum, reason: "payment", from: "cash", to: account } as const)
         : ({ ...sum, reason: "bounced", from: account, to: "cash" } as const);
-    this.#submit({
+    await this.#submit({
       kind: "accounts",
       byCashier: false,
       steps: [event === "moves" ? this.#move(draw.one(this.#flats())) : booking],
@@ -241,8 +241,8 @@ class SiteLife {
     };
   }
 
-  #submit(content: TransactionContent, due = "accept"): void {
-    const outcome = this.#site.submit(content);
+  async #submit(content: TransactionContent, due = "accept"): Promise<void> {
+    const outcome = await this.#site.submit(content);
     this.#cuts.waiting = content;
     if (outcome !== due) this.faults.push(`${content.kind}: ${outcome}, not ${due}`);
   }

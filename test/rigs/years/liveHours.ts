@@ -92,7 +92,8 @@ async function hour(
 ): Promise<void> {
   const { street, households } = aging;
   const head = await aging.head();
-  const taken = content && street.gateway(KEEPER).agent.governance.take(signedWish(head, { content }));
+  const taken =
+    content && (await street.gateway(KEEPER).agent.governance.take(signedWish(head, { content })));
   if (taken !== undefined && taken.kind !== "accept") throw new Error(`${content?.kind}: ${taken.code}`);
   const { nextInterval } = head.state;
   const awakeAt = (instantMs: number) => {

@@ -3,12 +3,13 @@
  * transactions, and shows each change before it is signed.
  */
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { Command } from "commander";
+import type { TransactionView } from "../../../api/governance.ts";
 import type { SiteStepsView } from "../../../api/printed/bills.ts";
+import { untilDecided } from "../../../app/admin/awaitOutcome.ts";
+import { readQueue } from "../../../app/admin/readQueue.ts";
 import { Bookkeeper, siteTariff } from "../../../billing/accounts/bookkeeper.ts";
 import { type OpenAccounts, openAccounts, submitSteps } from "../../../billing/accounts/openAccounts.ts";
-import { PendingTransactions } from "../../../billing/accounts/pendingTransactions.ts";
 import { pointName, type SiteAccounts } from "../../../billing/accounts/siteAccounts.ts";
 import { BillingError } from "../../../billing/billingError.ts";
 import { centsOf } from "../../../billing/bills/figures.ts";
@@ -16,15 +17,11 @@ import { BILL_FILE_NAME, type BillSettings, readBillSettings } from "../../../co
 import { LocalTime } from "../../../config/policy/localTime.ts";
 import { equalBytes } from "../../../core/bytes.ts";
 import { holderOf } from "../../../core/ledger/state/successions.ts";
-import {
-  GRID_ADMIN,
-  MAX_WAITING_PER_SIGNER,
-  type Transaction,
-} from "../../../core/ledger/state/transaction.ts";
+import { GRID_ADMIN } from "../../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../../core/ledger/transactions/validateTransaction.ts";
 import { currencyOf } from "../../../core/market/policy.ts";
 import { isSiteAccount } from "../../../core/market/siteAccount.ts";
-import { type AccountStep, accountStepText, MAX_STEPS } from "../../../core/site/accountSteps.ts";
+import { type AccountStep, accountStepText } from "../../../core/site/accountSteps.ts";
 import type { Identity } from "../../../ports/signer.ts";
 import { type AdminKeyFlags, withAdminKey } from "../../admin/adminKey.ts";
 import type { CliDependencies } from "../../dependencies.ts";
@@ -54,7 +51,6 @@ export type AccountsSession = OpenAccounts & {
   readonly source: LedgerSource;
 };
 
-const POLL_EVERY_MS = 500;
 /** Reading up to this many blocks is quick enough to need no notice. */
 const MANY_BLOCKS = 2_000;
 
@@ -85,14 +81,19 @@ export function withAccountsSession(
         `edso: warning: days are counted in ${settings.timeZone}, but the prices follow ${tariff.timeZone}; check \`timeZone\` in ${BILL_FILE_NAME}\n`,
       );
     const keeper = new Bookkeeper(source, { context, dataDirectory, time: new LocalTime(settings.timeZone) });
+    const agent = agentOf(flags, dependencies);
+    const queue = await readQueue(agent, dataDirectory);
     const read = await readSiteAccounts(keeper, flags, terminal);
-    const waiting = new PendingTransactions(
-      dataDirectory,
-      agentOf(flags, dependencies),
-      ({ sequence, text }) =>
-        terminal.error(`edso: transaction ${sequence} had no effect; enter it again: ${text}\n`),
-    );
-    await work({ flags, dependencies, source, ...(await openAccounts(read, { keeper, waiting, settings })) });
+    for (const { sequence, what } of queue.refused)
+      terminal.error(
+        `edso: transaction ${sequence} had no effect; see \`edso changes\`: ${escapeControls(what)}\n`,
+      );
+    await work({
+      flags,
+      dependencies,
+      source,
+      ...(await openAccounts(read, queue, { keeper, agent, settings })),
+    });
   });
 }
 
@@ -123,7 +124,7 @@ export async function confirmAndSubmit(
 export function stepsView(
   { siteAccounts }: AccountsSession,
   steps: readonly AccountStep[],
-  submitted: readonly Transaction[],
+  submitted: readonly TransactionView[],
 ): SiteStepsView {
   const [nameOf, currency] = [pointName.bind(null, siteAccounts), currencyOf(siteAccounts.state)];
   return {
@@ -136,7 +137,7 @@ export function stepsView(
 export function submittedText({ sequences }: SiteStepsView): string {
   return sequences.length === 0
     ? "no changes, so nothing was signed\n"
-    : `signed; takes effect with the next block (transaction ${sequences.join(", ")})\n`;
+    : `signed; waiting for a block (transaction ${sequences.join(", ")}); \`edso changes\` shows the outcome\n`;
 }
 
 /**
@@ -148,33 +149,17 @@ export async function signAndSubmit(
   session: AccountsSession,
   steps: readonly AccountStep[],
   onConsent?: () => Promise<unknown>,
-): Promise<readonly Transaction[]> {
-  printLines(session, durationLines(session, steps));
+): Promise<readonly TransactionView[]> {
   const signer = steps.length === 0 ? null : await confirmedSigner(session);
   await onConsent?.();
   if (signer === null) return [];
-  return submitSteps(session, steps, {
-    signer,
-    byCashier: session.flags.cashierKeys !== undefined,
-    untilSettled: (sequence) => untilSettled(session, sequence),
-  });
-}
-
-/** Says how long the command has to run if the steps need more than the next block. */
-function durationLines({ siteAccounts }: AccountsSession, steps: readonly AccountStep[]): readonly string[] {
-  const perBlock = MAX_STEPS * MAX_WAITING_PER_SIGNER;
-  const waits = Math.ceil(steps.length / perBlock) - 1;
-  if (waits < 1) return [];
-  const minutes = Math.ceil((waits * siteAccounts.genesis.intervalMs) / 60_000);
-  return [
-    `note: a block takes ${perBlock} of these ${steps.length} entries, so this command runs for about ${minutes} min`,
-  ];
+  return submitSteps(session, steps, signer, session.flags.cashierKeys !== undefined);
 }
 
 /**
  * Waits until a block contains the GridAdmin's transaction with this sequence number.
  *
- * @throws CliError `TRANSACTION_UNSETTLED`
+ * @throws ChangeError `TRANSACTION_UNSETTLED`
  */
 export async function untilSettled(session: AccountsSession, sequence: number): Promise<void> {
   const { flags, dependencies, siteAccounts } = session;
@@ -183,11 +168,7 @@ export async function untilSettled(session: AccountsSession, sequence: number): 
   printLines(session, [
     `waiting up to ${Math.ceil(siteAccounts.genesis.intervalMs / 60_000)} min for the next block; if you press Ctrl-C, run the same command again to resume`,
   ]);
-  while ((await agent.dso()).nextAdminSequence <= sequence) {
-    if ((await agent.status()).settlement.state === "no-quorum")
-      throw new CliError("TRANSACTION_UNSETTLED", { sequence });
-    await sleep(POLL_EVERY_MS);
-  }
+  await untilDecided(agent, sequence);
 }
 
 /**

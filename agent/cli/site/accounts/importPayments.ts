@@ -3,11 +3,11 @@
 import { Command } from "commander";
 import type { SiteStepsView } from "../../../api/printed/bills.ts";
 import { BillingError } from "../../../billing/billingError.ts";
-import { assertCurrent, signBatch, submitBatch } from "../../../billing/street/signedBatch.ts";
 import { householdOf } from "../../../billing/street/streetAccounts.ts";
 import { paymentContents, streetImportTerms } from "../../../billing/street/streetImport.ts";
+import { assertCurrent, submitPlanned, untilApplied } from "../../../billing/street/submitPlanned.ts";
 import { transactionText } from "../../../core/ledger/reports/transactionText.ts";
-import { MAX_WAITING_PER_SIGNER, type TransactionContent } from "../../../core/ledger/state/transaction.ts";
+import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
 import { withAdminKey } from "../../admin/adminKey.ts";
 import { isConfirmed, type SubmitFlags, withSubmitOptions } from "../../admin/confirmAndSubmit.ts";
 import { adminOf } from "../../admin/signing.ts";
@@ -18,7 +18,7 @@ import { usageError } from "../../failures/cliError.ts";
 import { withGateway } from "../../options/gatewayOption.ts";
 import { householdText, type StreetSession, withStreetSession } from "../../street/streetSession.ts";
 import { print } from "../../terminal/print.ts";
-import { type AccountsFlags, withAccountsSession } from "./accountsSession.ts";
+import { type AccountsFlags, submittedText, withAccountsSession } from "./accountsSession.ts";
 import { CASHIER_KEYS } from "./optionValues.ts";
 import { pay } from "./pay.ts";
 
@@ -65,8 +65,7 @@ async function payStreet(session: StreetSession, path: string, flags: Flags): Pr
   const result: SiteStepsView = { schema: "edso.site-steps/1", steps, sequences, import: view };
   print(flags, dependencies, result, () => {
     if (sequences.length === 0) return flags.preview === true ? "" : "no changes, so nothing was signed\n";
-    const outcome = flags.wait === true ? "recorded" : "signed; takes effect with the next block";
-    return `${outcome} (transaction ${sequences.join(", ")})\n`;
+    return flags.wait === true ? `recorded (transaction ${sequences.join(", ")})\n` : submittedText(result);
   });
 }
 
@@ -81,12 +80,10 @@ async function confirmAndBook(
   if (!(await isConfirmed(flags, dependencies.terminal)))
     throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
   await keep();
-  const batch = await signBatch(street, contents, admin);
-  const minutes = Math.ceil(street.genesis.intervalMs / 60_000);
-  const onWait = (submitted: number) =>
-    show([
-      `${submitted} of ${batch.length} submitted; a block takes ${MAX_WAITING_PER_SIGNER}, and the next comes within ${minutes} min; if you press Ctrl-C, run the same command again to resume`,
-    ]);
-  await submitBatch(street, batch, { waitsForLast: flags.wait === true, onWait });
-  return batch.map(({ transaction }) => transaction.sequence);
+  const submitted = await submitPlanned(street, contents, admin);
+  if (flags.wait === true) {
+    show(["the gateway has stored the payments; if you press Ctrl-C, `edso changes` shows their outcome"]);
+    await untilApplied(street, submitted);
+  }
+  return submitted.map(({ sequence }) => sequence);
 }

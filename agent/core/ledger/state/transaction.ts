@@ -28,6 +28,8 @@ export type Transaction = {
 /** A transaction with its signer's signature. */
 export type SignedTransaction = { readonly transaction: Transaction; readonly signature: Uint8Array };
 
+/** The most changes that may be waiting or refused in one gateway's queue: half a year's payments of 200 homes. */
+export const MAX_QUEUED_CHANGES = 1_200;
 /** The signer id of the GridAdmin. It sorts before every member id. */
 export const GRID_ADMIN = "grid-admin";
 /** The maximum size of an encoded signed transaction in bytes. It fits an enrolment and its framing. */

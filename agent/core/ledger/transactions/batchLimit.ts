@@ -17,17 +17,28 @@ export const MAX_BATCH_BYTES = 65_536;
 /** The kinds of which a block takes more than four. Other kinds can add results to the block or to an upload. */
 const BATCH_KINDS: readonly TransactionContent["kind"][] = ["payment", "issue", "roster"];
 
+/** The GridAdmin's transactions in a block. `others` counts those of the kinds that are limited to four. */
+export type BlockLoad = { readonly count: number; readonly bytes: number; readonly others: number };
+export const NO_LOAD: BlockLoad = { count: 0, bytes: 0, others: 0 };
+
 /** Drops the GridAdmin's transactions from the first one that does not fit. They must be in ascending order. */
 export function withinOneBlock(listed: readonly SignedTransaction[]): readonly SignedTransaction[] {
-  let [position, bytes, others] = [0, 0, 0];
+  let load = NO_LOAD;
   return listed.filter((signed) => {
-    const { signer, content } = signed.transaction;
-    if (signer !== GRID_ADMIN) return true;
-    position += 1;
-    bytes += encodeTransaction(signed).length;
-    if (!BATCH_KINDS.includes(content.kind)) others += 1;
-    return (
-      position <= MAX_WAITING_PER_SIGNER || (bytes <= MAX_BATCH_BYTES && others <= MAX_WAITING_PER_SIGNER)
-    );
+    if (signed.transaction.signer !== GRID_ADMIN) return true;
+    load = loadWith(load, signed.transaction.content.kind, encodeTransaction(signed).length);
+    return fitsOneBlock(load);
   });
+}
+
+export function loadWith(
+  { count, bytes, others }: BlockLoad,
+  kind: TransactionContent["kind"],
+  size: number,
+): BlockLoad {
+  return { count: count + 1, bytes: bytes + size, others: others + (BATCH_KINDS.includes(kind) ? 0 : 1) };
+}
+
+export function fitsOneBlock({ count, bytes, others }: BlockLoad): boolean {
+  return count <= MAX_WAITING_PER_SIGNER || (bytes <= MAX_BATCH_BYTES && others <= MAX_WAITING_PER_SIGNER);
 }

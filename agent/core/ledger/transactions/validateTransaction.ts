@@ -133,7 +133,8 @@ export function isByGridAdmin(
   );
 }
 
-function validateSignature(
+/** Like {@link validateTransaction}, but ignores the sequence number. */
+export function validateSignature(
   context: LedgerContext,
   state: LedgerState,
   signed: SignedTransaction,

@@ -47,7 +47,7 @@ async function upload(region: Region, genesis: Uint8Array, disk: StoreDisk) {
     region: { publicGenesis: async () => publicGenesisFile(file.value) },
     stopped: new AbortController().signal,
   });
-  const intake = new AnswerIntake({ ...modules, submit: () => reject("UNEXPECTED") });
+  const intake = new AnswerIntake({ ...modules, submit: async () => reject("UNEXPECTED") });
   const post = async (bytes: Uint8Array) =>
     ({ kind: "answered", answer: await receiveUpload(region, bytes) }) as const;
   const plan = { due: disk.blocks.length, wanted: null, maySkip: false };

@@ -125,14 +125,14 @@ export class Manager {
   }
 
   /** The commands keep a signed transaction in a file, and every start of the gateway hands it in again. */
-  handInWaiting(): void {
+  async handInWaiting(): Promise<void> {
     const last = this.#last;
     if (last !== null && lastSequence(this.#site.agent!.ledger.state, GRID_ADMIN) < last.sequence)
-      this.#site.submit(last.content);
+      await this.#site.submit(last.content);
   }
 
   /** Signs the next transaction if the gateway runs and the ledger has the previous one, or has lost it. */
-  sign(): void {
+  async sign(): Promise<void> {
     const state = this.#site.agent?.ledger.state;
     if (state === undefined) return;
     const [last, sequence] = [this.#last, lastSequence(state, GRID_ADMIN)];
@@ -146,7 +146,7 @@ export class Manager {
     this.#steps = [];
     const content = this.#queue.shift();
     if (content === undefined) return;
-    const outcome = this.#site.submit(content);
+    const outcome = await this.#site.submit(content);
     if (outcome !== "accept") this.refusals.push(`${content.kind}: ${outcome}`);
     else
       this.#last = { content, sequence: sequence + 1, height: state.height, atMs: this.#site.clock.nowMs() };

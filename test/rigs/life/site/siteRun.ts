@@ -152,7 +152,7 @@ class SiteRun {
 
   async #start(): Promise<void> {
     await this.#site.start("gateway");
-    this.#manager.handInWaiting();
+    await this.#manager.handInWaiting();
     this.#watchUntilMs = this.#nowMs + WATCH_MS;
   }
 
@@ -172,7 +172,7 @@ class SiteRun {
       if (!isClockRight || nowMs < this.#watchUntilMs) await clock.advance(Math.min(leftMs, SLICE_MS));
       else if (isSkipped) clock.leapTo(nowMs + Math.min(leftMs, forMs));
       else await clock.advance(Math.min(leftMs, forMs));
-      if (isMiddle && isClockRight) this.#manager.sign();
+      if (isMiddle && isClockRight) await this.#manager.sign();
       this.#look(isMiddle);
     }
   }

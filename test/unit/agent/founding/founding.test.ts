@@ -36,6 +36,7 @@ import {
   startPage,
   type WaitingGateway,
 } from "../../../support/foundingStreet.ts";
+import { NO_CHANGES } from "../../../support/memoryChanges.ts";
 import { identityOf } from "../../../support/realDisk.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 
@@ -389,6 +390,7 @@ test("a home that comes later is admitted with the GridAdmin's key, and that key
     const gridAdminLine: unknown[] = [];
     const agent = () => ({
       charter: async () => ({ gridAdminLine, nextAdminSequence: 6, waitingAdminTransactions: ["00"] }),
+      ...NO_CHANGES,
       submit: async (bytes: Uint8Array) => void submitted.push(bytes),
     });
     const founder = await add("haus1", {
@@ -433,6 +435,7 @@ test("a consent covers no wider terms and no other Regulator, and a later home i
     const submitted: Uint8Array[] = [];
     const agent = () => ({
       charter: async () => ({ gridAdminLine: [], nextAdminSequence: 1, records: offer }),
+      ...NO_CHANGES,
       submit: async (bytes: Uint8Array) => void submitted.push(bytes),
     });
     const founder = await add("haus1", {

@@ -14,19 +14,19 @@ test("leads to a proposal, and to a member once that is carried", () =>
   withInvitingStreet(
     async (street) => {
       await joinStreet(await street.home("ben"), await street.invite("ben"));
-      for (let block = 0; block < 4; block += 1) street.commit();
+      for (let block = 0; block < 4; block += 1) await street.commit();
       const { constitution, open } = street.state.council!;
       const { members } = street.next.roster;
       assert.equal([constitution, open.length, members.length], [{ share: [2, 3], period: 672 }, 1, 1]);
       const act = { kind: "vote", number: 1, motion: motionHash(open[0]!.motion), isYes: true } as const;
-      street.commit(
+      await street.commit(
         signTransaction(street.next, {
           signer: members[0]!.id,
           sequence: 1,
           content: { kind: "council", act },
         }),
       );
-      street.commit();
+      await street.commit();
       assert.equal(street.next.roster.members.map(({ name }) => name).sort(), ["anna", "ben"]);
     },
     undefined,

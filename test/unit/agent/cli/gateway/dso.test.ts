@@ -17,6 +17,7 @@ import { ledgerHistory } from "../../../../../agent/services/ledger/ledgerHistor
 import { testEnrolment, testGenesis, verify } from "../../../../support/chainBuilder.ts";
 import { edso } from "../../../../support/cliWorld.ts";
 import { DSO, EVIDENCE, hashAt } from "../../../../support/fakeAgentView.ts";
+import { NO_CHANGES } from "../../../../support/memoryChanges.ts";
 import { memoryStore } from "../../../../support/memoryStore.ts";
 import { secretKeyOf } from "../../../../support/memoryStreet.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
@@ -58,6 +59,7 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     profile: never,
     headers: () => Promise.reject(new Error("not expected")),
     pointers: () => Promise.reject(new Error("not expected")),
+    ...NO_CHANGES,
     submit: async (bytes) => {
       asked.push(bytes.length);
       return { ...waiting, kind: "roster", signer: "grid-admin" };

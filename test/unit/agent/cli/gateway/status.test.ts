@@ -11,6 +11,7 @@ import { writeStartNote } from "../../../../../agent/files/startNote.ts";
 import { ledgerHistory } from "../../../../../agent/services/ledger/ledgerHistory.ts";
 import { edso, writeConfig } from "../../../../support/cliWorld.ts";
 import { healthWith, statusAt } from "../../../../support/fakeAgentView.ts";
+import { NO_CHANGES } from "../../../../support/memoryChanges.ts";
 import { memoryStore } from "../../../../support/memoryStore.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
@@ -247,6 +248,7 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       profile: never,
       headers: () => Promise.reject(new Error("not expected")),
       pointers: () => Promise.reject(new Error("not expected")),
+      ...NO_CHANGES,
       submit: never,
       commits: () => {
         throw new Error("not asked here");

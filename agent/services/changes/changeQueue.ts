@@ -1,0 +1,294 @@
+/**
+ * Owns every signed change from its acceptance to its outcome. A change is stored before it is acknowledged or
+ * sent, held back until a block can take it, and offered again after every start.
+ *
+ * @source docs/reference/changes.md
+ */
+
+import type { Submitted } from "../../api/changes.ts";
+import { encode } from "../../core/codec.ts";
+import { hashOf } from "../../core/hash.ts";
+import {
+  GRID_ADMIN,
+  MAX_QUEUED_CHANGES,
+  type SignedTransaction,
+} from "../../core/ledger/state/transaction.ts";
+import {
+  isByGridAdmin,
+  lastSequence,
+  validateTransaction,
+} from "../../core/ledger/transactions/validateTransaction.ts";
+import { learnSealed, sealPlainNamesOf } from "../../core/membership/sealedDirectory.ts";
+import { accept, reject, type Verdict } from "../../core/verdict.ts";
+import type { Change, ChangeStore } from "../../ports/changeStore.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { LedgerStore } from "../../ports/ledgerStore.ts";
+import type { Logger } from "../../ports/logger.ts";
+import { Turns } from "../../turns.ts";
+import { ServiceError } from "../base/serviceError.ts";
+import type { CommittedBlock, LedgerService } from "../ledger/ledger.ts";
+import type { TransactionPool } from "../pools/transactionPool.ts";
+import {
+  canSignAgain,
+  isOfGridAdmin,
+  isOpen,
+  isSameTransaction,
+  stateOf,
+  withoutOld,
+  withoutOvertaken,
+  withRepeats,
+} from "./changeRules.ts";
+import type { Forecast } from "./forecast.ts";
+import { withOutcomes } from "./outcomes.ts";
+import { Schedule } from "./schedule.ts";
+import { formerKey, type SubmissionModules, validateSubmitted } from "./validateSubmitted.ts";
+
+/** The dependencies of {@link ChangeQueue}. */
+export type ChangeQueueModules = SubmissionModules & {
+  readonly ledger: Pick<LedgerService, "onCommit" | "onHeight">;
+  readonly store: Pick<LedgerStore, "block">;
+  /** If absent, the changes are kept in memory. */
+  readonly changeStore?: ChangeStore;
+  readonly transactionPool: Pick<TransactionPool, "add" | "next" | "held">;
+  readonly publish: (signed: SignedTransaction) => void;
+  readonly clock: Pick<Clock, "nowMs">;
+  readonly logger: Logger;
+};
+
+export type SubmitOptions = {
+  /** Pass `taken` to accept a transaction that will have no effect, because later ones need its number to be used. */
+  readonly inVain?: "refused" | "taken";
+  /** The ids of the refused changes that are being signed again. */
+  readonly replaces?: readonly string[];
+};
+
+/** The queue of a running gateway. The methods that write throw ServiceError `TRANSACTION_NOT_DURABLE`. */
+export class ChangeQueue {
+  readonly #modules: ChangeQueueModules;
+  readonly #turns = new Turns();
+  #changes: readonly Change[] = [];
+  /** The transactions that took effect since the last update, and that other gateways had accepted. */
+  #foreign: SignedTransaction[] = [];
+  /** The network is not up during the start. Neighbours fetch what is offered then when they connect. */
+  #isStarted = false;
+  #stops: readonly (() => void)[] = [];
+  readonly #schedule: Schedule;
+
+  constructor(modules: ChangeQueueModules) {
+    this.#modules = modules;
+    this.#schedule = new Schedule(modules);
+  }
+
+  async start(): Promise<void> {
+    const { changeStore, ledger } = this.#modules;
+    this.#changes = (await changeStore?.load()) ?? [];
+    for (const { enclosure } of this.#changes.filter(isOpen)) learnSealed(ledger.next.genesis, enclosure);
+    this.#stops = [
+      ledger.onCommit((block) => this.#noteForeign(block)),
+      ledger.onHeight(() => void this.#update()),
+    ];
+    await this.#update();
+    this.#isStarted = true;
+  }
+
+  async stop(): Promise<void> {
+    for (const stop of this.#stops) stop();
+    await this.settled();
+  }
+
+  /** Resolves once the outcomes of all committed blocks are recorded. */
+  settled(): Promise<void> {
+    return this.#turns.ended();
+  }
+
+  /** Returns the changes that this gateway has accepted, oldest first. */
+  accepted(): readonly Change[] {
+    return this.#changes.filter(({ origin }) => origin !== "heard");
+  }
+
+  /** Returns the GridAdmin's waiting transactions from any gateway, consecutive from its next sequence number. */
+  waitingOfGridAdmin(): readonly SignedTransaction[] {
+    return this.#schedule.consecutive(this.#changes);
+  }
+
+  /** Predicts the blocks of {@link waitingOfGridAdmin}. */
+  forecast(): Forecast {
+    return this.#schedule.forecastOf(this.#changes);
+  }
+
+  /** Stores all of the transactions or none. Those that the next block can take are then sent. */
+  submit(batch: readonly Submitted[], options: SubmitOptions = {}): Promise<Verdict<readonly Change[]>> {
+    return this.#turns.take(() => this.#submit(batch, options));
+  }
+
+  /**
+   * Lets `sign` make the GridAdmin's next transaction, and submits it before anything else can take its number.
+   * `sign` may instead return a transaction that is already in the queue.
+   */
+  submitNext<Made extends Submitted>(
+    sign: (sequence: number, waiting: readonly SignedTransaction[]) => Verdict<Made>,
+  ): Promise<Verdict<Made>> {
+    return this.#turns.take(async () => {
+      const waiting = this.waitingOfGridAdmin();
+      const made = sign(lastSequence(this.#modules.ledger.state, GRID_ADMIN) + waiting.length + 1, waiting);
+      if (made.kind !== "accept" || this.#changes.some(({ signed }) => signed === made.value.signed))
+        return made;
+      const stored = await this.#submit([made.value], { inVain: "taken" });
+      return stored.kind === "accept" ? made : stored;
+    });
+  }
+
+  /**
+   * Lists a transaction that this gateway has signed for a person. It is already in the gateway's journal and will
+   * reach a block, so a failed write is only logged.
+   */
+  async follow(signed: SignedTransaction): Promise<void> {
+    await this.#update(() => {
+      const own = this.#newChanges([signed], "own");
+      return [...this.#withReplaced(own, []), ...own];
+    });
+  }
+
+  /**
+   * Adds the GridAdmin's transactions that were acknowledged outside the queue, unless it knows them. Returns those
+   * whose signature is valid in no epoch.
+   */
+  adopt(found: readonly SignedTransaction[]): Promise<readonly SignedTransaction[]> {
+    return this.#turns.take(async () => {
+      const { next, state } = this.#modules.ledger;
+      const epochOf = (signed: SignedTransaction) =>
+        next.epochs.find(({ chainId, number: epoch }) =>
+          isByGridAdmin({ ...next, voters: { ...next.voters, chainId, epoch } }, state, signed),
+        )?.number;
+      const adopted = this.#newChanges(found, "adopted").flatMap((change) => {
+        const epoch = epochOf(change.signed);
+        const isKnown = this.#changes.some(
+          (one) => one.epoch === epoch && isSameTransaction(one.signed, change.signed),
+        );
+        return epoch === undefined || isKnown ? [] : { ...change, epoch };
+      });
+      await this.#record([...this.#changes, ...adopted]);
+      return found.filter((signed) => epochOf(signed) === undefined);
+    });
+  }
+
+  /** Dismisses refused changes, and returns them. */
+  markSeen(ids: readonly string[]): Promise<Verdict<readonly Change[]>> {
+    return this.#turns.take(async () => {
+      const unknown = ids.find(
+        (id) => !this.#changes.some((one) => one.id === id && stateOf(one) === "refused"),
+      );
+      if (unknown !== undefined) return reject("CHANGE_NOT_REFUSED", `change ${unknown}`);
+      const changes = this.#changes.map((one) => (ids.includes(one.id) ? { ...one, isSeen: true } : one));
+      await this.#keep(changes);
+      return accept(changes.filter(({ id }) => ids.includes(id)));
+    });
+  }
+
+  async #submit(
+    batch: readonly Submitted[],
+    { inVain = "refused", replaces = [] }: SubmitOptions,
+  ): Promise<Verdict<readonly Change[]>> {
+    const { ledger, logger } = this.#modules;
+    const wrong = replaces.find((id) => !this.#changes.some((one) => one.id === id && canSignAgain(one)));
+    if (wrong !== undefined) return reject("CHANGE_NOT_REPEATABLE", `change ${wrong}`);
+    for (const { enclosure } of batch) learnSealed(ledger.next.genesis, enclosure);
+    const submitted = batch.map(({ signed }) => signed);
+    const valid = validateSubmitted(this.#modules, submitted, this.#schedule.waitingByPlace(this.#changes));
+    if (valid.kind !== "accept") return valid;
+    const added = this.#newChanges(submitted, "submitted");
+    const stored = new Set(this.#changes.map(({ signed }) => signed));
+    const heard = added.some(isOfGridAdmin)
+      ? this.waitingOfGridAdmin().filter((one) => !stored.has(one))
+      : [];
+    const changes = [...this.#withReplaced(added, replaces), ...this.#newChanges(heard, "heard"), ...added];
+    if (changes.filter(isOpen).length > MAX_QUEUED_CHANGES)
+      return reject("CHANGES_TOO_MANY", `the limit is ${MAX_QUEUED_CHANGES}`);
+    const { bySequence } = this.#schedule.forecastOf(changes);
+    for (const { transaction } of inVain === "refused" ? submitted : []) {
+      const predicted = transaction.signer === GRID_ADMIN ? bySequence.get(transaction.sequence) : undefined;
+      const futile = formerKey(ledger, transaction.content) ?? predicted?.refusal;
+      if (futile) return futile;
+    }
+    await this.#keep(changes);
+    for (const change of added) logger.info("change.accepted", fieldsOf(change));
+    return accept(added);
+  }
+
+  /** Marks the refused changes that `added` makes again. The person who repeats a change has seen its refusal. */
+  #withReplaced(added: readonly Change[], replaces: readonly string[]): readonly Change[] {
+    const repeated = replaces.length > 0 ? [] : added.map(({ signed }) => signed);
+    return withRepeats(this.#changes, repeated, (one) => stateOf(one) === "refused").map((one, at) =>
+      one !== this.#changes[at] || replaces.includes(one.id)
+        ? { ...one, isSignedAgain: true, isSeen: true }
+        : one,
+    );
+  }
+
+  #noteForeign({ block }: CommittedBlock): void {
+    if (this.#changes.every((one) => stateOf(one) === "applied")) return;
+    const own = this.accepted().filter((one) => stateOf(one) !== "refused");
+    for (const { signed, refusal } of block.body.transactions.filter(isOfGridAdmin))
+      if (refusal === null && !own.some((one) => isSameTransaction(one.signed, signed)))
+        this.#foreign.push(signed);
+  }
+
+  /** Records what the ledger shows. If that fails, the next block repeats the attempt. */
+  #update(changes: () => readonly Change[] = () => this.#changes): Promise<void> {
+    return this.#turns
+      .take(() => this.#record(changes()))
+      .catch((error: unknown) => this.#modules.logger.error("changes.not-updated", error));
+  }
+
+  async #record(before: readonly Change[]): Promise<void> {
+    const { ledger, store, logger } = this.#modules;
+    const foreign = this.#foreign.splice(0);
+    const { next, state } = ledger;
+    const after = withRepeats(
+      withoutOvertaken(await withOutcomes(before, { next, state }, store)),
+      foreign,
+      (one) => one.origin !== "heard" && stateOf(one) !== "applied" && one.afterHeight < state.height,
+    );
+    await this.#keep(after);
+    for (const [at, change] of after.entries()) {
+      if (change.origin === "heard" || change.outcome === before[at]?.outcome) continue;
+      if (stateOf(change) === "applied") logger.info("change.applied", fieldsOf(change));
+      else if (this.#changes.includes(change)) logger.warn("change.refused", fieldsOf(change));
+    }
+  }
+
+  /** Stores the changes, and then sends those that the next block can take. */
+  async #keep(wanted: readonly Change[]): Promise<void> {
+    const { changeStore, ledger, transactionPool, publish } = this.#modules;
+    const due = this.#schedule.dueAmong(wanted);
+    const changes = withoutOld(
+      wanted.map((one) => (due.has(one) && !one.isSent ? { ...one, isSent: true } : one)),
+    );
+    if (changes.length !== this.#changes.length || changes.some((one, at) => one !== this.#changes[at]))
+      await changeStore?.keep(changes).catch((cause: unknown) => {
+        throw new ServiceError("TRANSACTION_NOT_DURABLE", {}, cause);
+      });
+    this.#changes = changes;
+    for (const { signed } of due) {
+      const isValid = validateTransaction(ledger.next, ledger.state, signed).kind === "accept";
+      if (isValid && transactionPool.add(signed).kind === "accept" && this.#isStarted) publish(signed);
+    }
+  }
+
+  #newChanges(batch: readonly SignedTransaction[], origin: Change["origin"]): readonly Change[] {
+    const { ledger, clock } = this.#modules;
+    const acceptedAtMs = Math.floor(clock.nowMs());
+    const ids = batch.map(({ signature }) => hashOf(encode([signature, acceptedAtMs])).slice(-8));
+    return batch.map((signed, at) => ({
+      ...{ id: ids[at] ?? "", batch: ids[0] ?? "", signed, origin, acceptedAtMs },
+      enclosure: sealPlainNamesOf(ledger.next.genesis, signed.transaction.content),
+      epoch: ledger.next.roster.epoch,
+      afterHeight: ledger.state.height,
+      ...{ isSent: origin !== "submitted", outcome: null, isSeen: false, isSignedAgain: false },
+    }));
+  }
+}
+
+function fieldsOf({ id, outcome, signed: { transaction } }: Change): Record<string, string | number | null> {
+  return { id, content: transaction.content.kind, sequence: transaction.sequence, ...outcome };
+}

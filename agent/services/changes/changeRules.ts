@@ -1,0 +1,115 @@
+/**
+ * The rules for the list of changes that need no ledger.
+ *
+ * @source docs/reference/changes.md
+ */
+
+import type { ChangeView } from "../../api/changes.ts";
+import { GRID_ADMIN, type SignedTransaction, transactionId } from "../../core/ledger/state/transaction.ts";
+import { PUT_TO_VOTE } from "../../core/ledger/transactions/council/applyCouncilAct.ts";
+import type { Change } from "../../ports/changeStore.ts";
+
+/**
+ * How many finished changes stay in the list. The GridAdmin's cover a month's payments of the largest street. A
+ * household's are few, because a script may place a bid in every interval, and each one rewrites the file.
+ */
+const MAX_FINISHED = { ofGridAdmin: 256, ofHouseholds: 20 } as const;
+
+export function stateOf({ outcome }: Change): ChangeView["state"] {
+  if (outcome === null) return "waiting";
+  return outcome.code === null || outcome.code === PUT_TO_VOTE ? "applied" : "refused";
+}
+
+export function isUnseenRefusal(change: Change): boolean {
+  return stateOf(change) === "refused" && !change.isSeen;
+}
+
+/** Returns true while a change needs a block or somebody's attention. Such a change never leaves the list. */
+export function isOpen(change: Change): boolean {
+  return change.outcome === null || isUnseenRefusal(change);
+}
+
+export function isOfGridAdmin({ signed }: { readonly signed: SignedTransaction }): boolean {
+  return signed.transaction.signer === GRID_ADMIN;
+}
+
+/**
+ * Returns true if the GridAdmin may sign the same content again. A key succession statement is bound to its
+ * sequence number, and a bill to the accounts at the time of its issue.
+ */
+export function canSignAgain(change: Change): boolean {
+  const { content } = change.signed.transaction;
+  const isBound =
+    content.kind === "succession" ||
+    (content.kind === "accounts" && content.steps.some(({ kind }) => kind === "bill"));
+  const isLost = stateOf(change) === "refused" && change.outcome?.code !== "CHANGE_OUTCOME_UNKNOWN";
+  return isLost && isOfGridAdmin(change) && !change.isSignedAgain && !isBound;
+}
+
+/**
+ * Marks, for each of `others`, one change among the candidates that has the same content. Signing that change
+ * again would make it twice.
+ */
+export function withRepeats(
+  changes: readonly Change[],
+  others: readonly SignedTransaction[],
+  isCandidate: (change: Change) => boolean,
+): readonly Change[] {
+  const unmatched = others.map(contentId);
+  return changes.map((change) => {
+    const isCompared = unmatched.length > 0 && !change.isSignedAgain && isCandidate(change);
+    const at = isCompared ? unmatched.indexOf(contentId(change.signed)) : -1;
+    if (at < 0) return change;
+    unmatched.splice(at, 1);
+    return { ...change, isSignedAgain: true };
+  });
+}
+
+/**
+ * Withdraws the unsent rest of a batch that has lost a sequence number, because the other transaction may have
+ * made its plan obsolete. Later changes would wait for the missing numbers, so they are withdrawn too.
+ */
+export function withoutOvertaken(changes: readonly Change[]): readonly Change[] {
+  const overtaken = new Set(
+    changes.flatMap(({ outcome, batch }) => (outcome?.code === "CHANGE_DISPLACED" ? batch : [])),
+  );
+  const isUnsent = (change: Change) => change.outcome === null && !change.isSent;
+  const first = changes.findIndex((change) => isUnsent(change) && overtaken.has(change.batch));
+  return changes.map((change, at) =>
+    first >= 0 && at >= first && isUnsent(change) ? refusedAs(change, "CHANGE_OVERTAKEN") : change,
+  );
+}
+
+export function refusedAs(change: Change, code: string): Change {
+  return { ...change, outcome: { height: null, code } };
+}
+
+/** Drops the oldest finished changes, and those about which nobody expects a report from this gateway. */
+export function withoutOld(changes: readonly Change[]): readonly Change[] {
+  const kept = changes.filter(({ origin, outcome }) =>
+    origin === "heard"
+      ? outcome === null
+      : origin !== "adopted" || outcome?.code !== "CHANGE_OUTCOME_UNKNOWN",
+  );
+  const finished = kept.filter((change) => !isOpen(change));
+  const old = new Set([
+    ...finished.filter(isOfGridAdmin).slice(0, -MAX_FINISHED.ofGridAdmin),
+    ...finished.filter((change) => !isOfGridAdmin(change)).slice(0, -MAX_FINISHED.ofHouseholds),
+  ]);
+  return kept.filter((change) => !old.has(change));
+}
+
+/** Identifies the one place in the ledger that a transaction can take. */
+export function placeOf({ transaction: { signer, sequence } }: SignedTransaction): string {
+  return `${signer} ${sequence}`;
+}
+
+export function isSameTransaction(one: SignedTransaction, other: SignedTransaction): boolean {
+  return (
+    placeOf(one) === placeOf(other) && transactionId(one.transaction) === transactionId(other.transaction)
+  );
+}
+
+function contentId({ transaction }: SignedTransaction): string {
+  return transactionId({ ...transaction, sequence: 1 });
+}

@@ -1,0 +1,98 @@
+/**
+ * Reads the outcomes of waiting changes from the ledger. A change is refused only when no block can apply it any
+ * more, so that signing it again never applies it twice.
+ */
+
+import { readBlock } from "../../core/ledger/blocks/block.ts";
+import type { SettledTransaction } from "../../core/ledger/settlement/settledTransaction.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
+import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
+import { epochAt } from "../../core/membership/epoch.ts";
+import { type Height, height } from "../../core/units.ts";
+import type { Change } from "../../ports/changeStore.ts";
+import type { LedgerStore } from "../../ports/ledgerStore.ts";
+import { damagedBy } from "../ledger/ledgerOpening.ts";
+import { isSameTransaction, placeOf, refusedAs, stateOf } from "./changeRules.ts";
+
+/** The ledger at one height. */
+export type LedgerHead = { readonly next: LedgerContext; readonly state: LedgerState };
+
+type Found = SettledTransaction & { readonly height: Height };
+
+/** Earlier releases left the files of applied transactions for years. The search for them covers a week. */
+const MAX_BLOCKS_FOR_ADOPTED = 672;
+
+/** Returns the changes with the outcomes that the ledger shows. A change without news is returned as it is. */
+export async function withOutcomes(
+  changes: readonly Change[],
+  head: LedgerHead,
+  store: Pick<LedgerStore, "block">,
+): Promise<readonly Change[]> {
+  const isDecided = ({ outcome, signed: { transaction } }: Change) =>
+    outcome === null && transaction.sequence <= lastSequence(head.state, transaction.signer);
+  const found = await findPlaces(changes.filter(isDecided), head.state.height, store);
+  return changes.map((change) => {
+    if (isDecided(change)) return decided(change, found.get(placeOf(change.signed)), head);
+    if (change.outcome !== null)
+      return isDiscarded(change, head) ? refusedAs(change, "CHANGE_EPOCH_ENDED") : change;
+    const code = whyInvalid(change, head);
+    return code === null ? change : refusedAs(change, code);
+  });
+}
+
+/** Searches from the newest block downwards, which usually reads one block. */
+async function findPlaces(
+  changes: readonly Change[],
+  newest: Height,
+  store: Pick<LedgerStore, "block">,
+): Promise<ReadonlyMap<string, Found>> {
+  const found = new Map<string, Found>();
+  const isWantedAt = (at: number) =>
+    changes.some(
+      ({ signed, origin }) =>
+        !found.has(placeOf(signed)) && (origin !== "adopted" || newest - at < MAX_BLOCKS_FOR_ADOPTED),
+    );
+  for (let at = newest; at > 0 && isWantedAt(at); at = height(at - 1)) {
+    const stored = await store.block(at);
+    if (stored === null) break;
+    const read = readBlock(stored.block);
+    if (read.kind !== "accept") throw damagedBy(at, read);
+    for (const settled of read.value.body.transactions)
+      found.set(placeOf(settled.signed), { ...settled, height: at });
+  }
+  return found;
+}
+
+function decided(change: Change, found: Found | undefined, { next }: LedgerHead): Change {
+  if (found === undefined) return refusedAs(change, "CHANGE_OUTCOME_UNKNOWN");
+  const code = isSameTransaction(found.signed, change.signed) ? found.refusal : "CHANGE_DISPLACED";
+  return {
+    ...change,
+    epoch: epochAt(next.epochs, found.height).number,
+    outcome: { height: found.height, code },
+  };
+}
+
+/** Returns true if a forced recovery has replaced the block that applied the change. */
+function isDiscarded(change: Change, { next }: LedgerHead): boolean {
+  return (
+    stateOf(change) === "applied" &&
+    epochAt(next.epochs, height(change.outcome?.height ?? 0)).number > change.epoch
+  );
+}
+
+function whyInvalid(
+  { signed, origin, epoch, afterHeight }: Change,
+  { next, state }: LedgerHead,
+): string | null {
+  const { signer } = signed.transaction;
+  // The gateway signs its own transactions again for a new epoch.
+  if (origin !== "own" && next.roster.epoch > epoch) return "CHANGE_EPOCH_ENDED";
+  // A ledger that is being fetched again does not know the newest keys.
+  if (state.height < afterHeight || next.roster.epoch < epoch) return null;
+  const isValid =
+    signer === GRID_ADMIN ? isByGridAdmin(next, state, signed) : !state.roster.removed.includes(signer);
+  return isValid ? null : "CHANGE_KEY_REPLACED";
+}

@@ -1,0 +1,99 @@
+/** Checks the transactions that a person submits to this gateway, and explains a refusal. */
+
+import { quorum } from "../../core/consensus/quorum.ts";
+import { contextAt, rosterWithPendingChange } from "../../core/ledger/state/context.ts";
+import {
+  GRID_ADMIN,
+  type SignedTransaction,
+  type TransactionContent,
+} from "../../core/ledger/state/transaction.ts";
+import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
+import {
+  lastSequence,
+  validateSignature,
+  validateTransaction,
+} from "../../core/ledger/transactions/validateTransaction.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
+import { rosterOf } from "../../core/membership/roster.ts";
+import { height } from "../../core/units.ts";
+import { accept, ignore, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
+import type { Releases } from "../ledger/releases.ts";
+import { isSameTransaction, placeOf } from "./changeRules.ts";
+import type { LedgerHead } from "./outcomes.ts";
+
+/** The services that validate a transaction. */
+export type SubmissionModules = { readonly ledger: LedgerHead; readonly releases: Releases };
+
+/**
+ * Checks the signatures and sequence numbers of a batch. The GridAdmin's numbers may go beyond what the next block
+ * takes, as long as they leave no gap.
+ *
+ * @param waiting the waiting transactions by their {@link placeOf}
+ */
+export function validateSubmitted(
+  modules: SubmissionModules,
+  batch: readonly SignedTransaction[],
+  waiting: ReadonlyMap<string, SignedTransaction>,
+): Verdict<null> {
+  const { next, state } = modules.ledger;
+  const taken = new Map(waiting);
+  for (const signed of batch) {
+    const { signer, sequence } = signed.transaction;
+    const before = placeOf({ ...signed, transaction: { ...signed.transaction, sequence: sequence - 1 } });
+    const follows = signer === GRID_ADMIN && sequence > lastSequence(state, signer) && taken.has(before);
+    const verdict = (follows ? validateSignature : validateTransaction)(next, state, signed);
+    if (verdict.kind !== "accept") return explained(verdict, signed);
+    if (!modules.releases.isReadable(signed)) return ignore("RULES_NOT_READY", unready(modules));
+    const known = taken.get(placeOf(signed));
+    if (known !== undefined)
+      return isSameTransaction(known, signed)
+        ? ignore("TRANSACTION_DUPLICATE")
+        : ignore("TRANSACTION_CONTRADICTED", signer);
+    taken.set(placeOf(signed), signed);
+  }
+  return accept(null);
+}
+
+/**
+ * Refuses a transaction that names a removed key. A removed key never returns, so the transaction can never
+ * have an effect.
+ */
+export function formerKey({ state, next }: LedgerHead, content: TransactionContent): Refusal | null {
+  const member = memberNamedBy(content);
+  const now = contextAt(next, state, height(state.height + ACTIVE_AFTER)).roster;
+  const first = rosterOf(next.genesis).byId;
+  if (member === null || now.byId.has(member)) return null;
+  if (!first.has(member) && !rosterWithPendingChange(state).removed.includes(member)) return null;
+  const name = first.get(member)?.name;
+  const bearer = now.members.find((one) => one.name === name);
+  const why =
+    bearer === undefined
+      ? `${name ?? member} is no longer a member`
+      : `it names a former key of ${name}, whose address is now ${bearer.id}`;
+  return reject(content.kind === "issue" ? "ISSUE_NOT_MEMBER" : "ROSTER_UNKNOWN_MEMBER", why);
+}
+
+function memberNamedBy(content: TransactionContent): MemberId | null {
+  if (content.kind === "issue") return content.to;
+  return content.kind === "roster" && "member" in content.change ? content.change.member : null;
+}
+
+function explained(refusal: Refusal, { transaction }: SignedTransaction): Refusal {
+  const why = "it was not signed by this street's GridAdmin, or it was signed with another street's genesis";
+  return refusal.code === "BAD_SIGNATURE" && transaction.signer === GRID_ADMIN
+    ? reject(refusal.code, why)
+    : refusal;
+}
+
+function unready({ ledger, releases }: SubmissionModules): string {
+  if (releases.own < releases.newest) return "this gateway's update has not passed its health check yet";
+  const stated = releases.stated();
+  const voters = ledger.next.roster.members.filter(({ isVoter }) => isVoter);
+  const lacking = voters.filter(({ id }) => (stated.get(id) ?? FIRST_RELEASE) === FIRST_RELEASE);
+  const names = lacking
+    .map(({ name }) => name)
+    .sort()
+    .join(", ");
+  return `${quorum(voters.length)} of ${voters.length} voters must support a change of protocol version; no recent reading shows that support for ${names}`;
+}

@@ -1,0 +1,169 @@
+/** Implements the local API for the queue of changes, and builds its notices. */
+
+import type { ChangesApi, ChangesView, ChangeView } from "../../api/changes.ts";
+import type { NoticeView } from "../../api/status.ts";
+import { CODES, codeText } from "../../codes/codes.ts";
+import { toHex } from "../../core/bytes.ts";
+import { transactionText } from "../../core/ledger/reports/transactionText.ts";
+import {
+  encodeTransaction,
+  GRID_ADMIN,
+  type Transaction,
+  transactionId,
+} from "../../core/ledger/state/transaction.ts";
+import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
+import { currencyOf } from "../../core/market/policy.ts";
+import { refusalWithPlainNames, resolveAliases } from "../../core/membership/aliases.ts";
+import { accept, type Verdict } from "../../core/verdict.ts";
+import type { Change, ChangeStore } from "../../ports/changeStore.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { ChangeQueue } from "../changes/changeQueue.ts";
+import { canSignAgain, isUnseenRefusal, stateOf } from "../changes/changeRules.ts";
+import type { Forecast } from "../changes/forecast.ts";
+import type { LedgerHead } from "../changes/outcomes.ts";
+import type { Releases } from "../ledger/releases.ts";
+import { namesOf } from "./governanceView.ts";
+
+export type ChangeFacts = {
+  readonly changes: ChangeQueue;
+  readonly changeStore?: Pick<ChangeStore, "wasDamaged">;
+  readonly ledger: LedgerHead;
+  readonly releases: Pick<Releases, "isReadable">;
+  readonly clock: Pick<Clock, "nowMs">;
+};
+
+type Reason = Pick<ChangeView, "code" | "why" | "next">;
+
+const NO_REASON: Reason = { code: null, why: null, next: null };
+
+export function changesApi(facts: ChangeFacts): ChangesApi {
+  const { changes, ledger } = facts;
+  const list = () => changesView(facts, changes.accepted());
+  const shown = (verdict: Verdict<readonly Change[]>): Verdict<ChangesView> =>
+    verdict.kind === "accept"
+      ? accept(changesView(facts, verdict.value))
+      : refusalWithPlainNames(ledger.next.genesis, verdict);
+  return {
+    list,
+    settledList: () => changes.settled().then(list),
+    submit: (batch, replaces = []) => changes.submit(batch, { replaces }).then(shown),
+    markSeen: (ids) => changes.markSeen(ids).then(shown),
+  };
+}
+
+/** Describes a transaction with the members' names. */
+export function describedBy({ next, state }: LedgerHead, { content }: Transaction): string {
+  return resolveAliases(next.genesis, transactionText(content, namesOf(next), currencyOf(state)));
+}
+
+/**
+ * Returns the notices about refused and blocked changes. They name no amount and no vote, because a notification
+ * leaves the gateway.
+ */
+export function changeNotices(facts: ChangeFacts): readonly NoticeView[] {
+  const { changes, changeStore, ledger } = facts;
+  const notice = (
+    code: "CHANGE_REFUSED" | "CHANGE_STUCK" | "CHANGES_DAMAGED",
+    says: string = CODES[code].what,
+  ) => ({
+    code,
+    says,
+    next: CODES[code].next,
+  });
+  const refused = changes.accepted().filter(isUnseenRefusal);
+  const late = changes
+    .accepted()
+    .filter((one) => one.outcome === null && one.afterHeight < ledger.state.height);
+  const predicted = late.length === 0 ? null : changes.forecast();
+  const newest = refused.at(-1);
+  return [
+    ...(newest === undefined
+      ? []
+      : [{ ...notice("CHANGE_REFUSED", refusalsText(newest, refused.length)), subject: newest.id }]),
+    ...(predicted && late.some((one) => obstacleOf(facts, predicted, one) !== null)
+      ? [notice("CHANGE_STUCK")]
+      : []),
+    ...(changeStore?.wasDamaged() ? [notice("CHANGES_DAMAGED")] : []),
+  ];
+}
+
+function refusalsText(newest: Change, count: number): string {
+  const { kind } = newest.signed.transaction.content;
+  const lead =
+    count === 1
+      ? `A transaction (${kind}) was refused`
+      : `${count} transactions were refused. The newest (${kind})`;
+  return `${lead}: ${endOf(newest).why}.`;
+}
+
+function changesView(facts: ChangeFacts, changes: readonly Change[]): ChangesView {
+  const predicted = facts.changes.forecast();
+  return { schema: "edso.changes/1", changes: changes.map((change) => changeView(facts, predicted, change)) };
+}
+
+function changeView(facts: ChangeFacts, predicted: Forecast, change: Change): ChangeView {
+  const { id, signed, outcome, isSeen } = change;
+  const { transaction } = signed;
+  const reason = outcome === null ? obstacleOf(facts, predicted, change) : endOf(change);
+  return {
+    id,
+    transaction: transactionId(transaction),
+    signer: namesOf(facts.ledger.next)(transaction.signer),
+    sequence: transaction.sequence,
+    kind: transaction.content.kind,
+    what: describedBy(facts.ledger, transaction),
+    signed: toHex(encodeTransaction(signed)),
+    acceptedAt: new Date(change.acceptedAtMs).toISOString(),
+    state: stateOf(change),
+    height: outcome?.height ?? null,
+    expectedAt: reason === null ? expectedAt(facts, predicted, transaction) : null,
+    ...(reason ?? NO_REASON),
+    isSeen,
+    canSignAgain: canSignAgain(change),
+    isSignedAgain: change.isSignedAgain && stateOf(change) === "refused",
+  };
+}
+
+function expectedAt(
+  { ledger, clock }: ChangeFacts,
+  { bySequence }: Forecast,
+  { signer, sequence }: Transaction,
+): string {
+  const { intervalMs } = ledger.next.genesis;
+  const blocks = (signer === GRID_ADMIN && bySequence.get(sequence)?.blocks) || 1;
+  const running = Math.max(ledger.state.nextInterval, Math.floor(clock.nowMs() / intervalMs));
+  return new Date((running + blocks) * intervalMs).toISOString();
+}
+
+/** Returns what keeps a waiting change from its block, or null if it only needs time. */
+function obstacleOf(
+  { ledger, releases }: ChangeFacts,
+  { bySequence }: Forecast,
+  { signed }: Change,
+): Reason | null {
+  const { signer, sequence } = signed.transaction;
+  if (signer !== GRID_ADMIN) return null;
+  if (!releases.isReadable(signed)) return reasonOf("RULES_NOT_READY");
+  if (bySequence.get(sequence)?.blocks === Infinity) return reasonOf("PROPOSALS_TOO_MANY");
+  const missing = lastSequence(ledger.state, GRID_ADMIN) + bySequence.size + 1;
+  if (sequence < missing) return null;
+  return {
+    code: "CHANGE_STUCK",
+    why: `the GridAdmin's transaction ${missing} must come first, and this gateway does not have it`,
+    next: `submit transaction ${missing}, or sign any other single change, which takes that number`,
+  };
+}
+
+function endOf(change: Change): Reason {
+  if (change.outcome?.code == null) return NO_REASON;
+  const reason = reasonOf(change.outcome.code);
+  const isRepeated = change.isSignedAgain && stateOf(change) === "refused";
+  return isRepeated
+    ? { ...reason, next: "do not repeat it, because another transaction makes the same change" }
+    : reason;
+}
+
+function reasonOf(code: string): Reason {
+  const { what, next } = codeText(code) ?? CODES.TRANSACTION_NO_EFFECT;
+  return { code, why: what, next };
+}
