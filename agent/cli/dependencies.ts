@@ -159,6 +159,8 @@ export type OfferedPage = { readonly url: string | null; stop(): Promise<void> }
 export type RenouncedEpoch = {
   readonly signed: SignedReport;
   readonly abstention: Abstention | null;
+  /** Describes the GridAdmin's transactions that are waiting for a block. */
+  readonly waiting?: readonly string[];
   /** The member directory, enclosed for the GridAdmin. */
   readonly enclosure?: Uint8Array | null;
 };

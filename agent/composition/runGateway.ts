@@ -224,8 +224,11 @@ export async function renounceEpoch(config: Config): Promise<RenouncedEpoch> {
   const start = { context, logger, setAside: 0 };
   const renounced = async () => {
     const disk = await openDisk(config, closers, start);
+    const { state, ...report } = await renounce({ ...start, signer, ...disk });
+    const { describeWaiting } = await import("../app/admin/readQueue.ts");
     return {
-      ...(await renounce({ ...start, signer, ...disk })),
+      ...report,
+      waiting: await describeWaiting(config.dataDirectory, context, state),
       enclosure: await directoryForGridAdmin(context, disk.store),
     };
   };

@@ -18,7 +18,7 @@ export type Change = {
   readonly enclosure: Uint8Array | null;
   /**
    * `submitted` changes arrived signed, and this gateway signed its `own`. `adopted` ones were found in a file at
-   * a start. `heard` ones belong to another gateway, and are kept because a later change needs their numbers.
+   * a start. `heard` ones were accepted by another gateway, and are kept only while they are waiting.
    */
   readonly origin: "submitted" | "own" | "adopted" | "heard";
   /** The id of the first change that was submitted together with this one. */

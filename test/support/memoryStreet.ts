@@ -103,6 +103,7 @@ export type StreetOptions = {
     | "priceSource"
     | "surplusConsent"
     | "region"
+    | "changeStore"
   >;
   /** Gateways that are not in the genesis. */
   readonly newcomers?: readonly string[];

@@ -69,6 +69,10 @@ export const renouncedView = z.object({
   preparedHeight: z.int().nullable(),
   sound: z.boolean(),
   because: z.string().nullable(),
+  waiting: z
+    .array(z.string())
+    .optional()
+    .describe("The GridAdmin's changes that were waiting for a block. Absent if there are none."),
 });
 
 /** The output of `edso admin recover`. */

@@ -6,6 +6,8 @@ import { waitingTransactions } from "../../config/policy/tariffStreet.ts";
 import { readChanges } from "../../config/stored/changeFile.ts";
 import { readPendingTransactions } from "../../config/stored/pendingTransactions.ts";
 import { isAgentError } from "../../core/errors.ts";
+import { transactionText } from "../../core/ledger/reports/transactionText.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import {
   GRID_ADMIN,
@@ -14,6 +16,9 @@ import {
   transactionId,
 } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
+import { currencyOf } from "../../core/market/policy.ts";
+import { resolveAliases } from "../../core/membership/aliases.ts";
+import { memberNames } from "../../core/membership/memberNames.ts";
 import { refusalCodeOf } from "./changeError.ts";
 
 const MAX_IN_NOTICE = 20;
@@ -79,4 +84,18 @@ export async function storedWaiting(dataDirectory: string): Promise<readonly Sig
   return [...changes.flatMap(({ outcome, signed }) => (outcome === null ? signed : [])), ...inFiles]
     .filter(({ transaction }) => transaction.signer === GRID_ADMIN)
     .sort((one, other) => one.transaction.sequence - other.transaction.sequence);
+}
+
+/** Describes the GridAdmin's transactions that wait on a stopped gateway whose ledger has reached `state`. */
+export async function describeWaiting(
+  dataDirectory: string,
+  context: LedgerContext,
+  state: LedgerState,
+): Promise<readonly string[]> {
+  const nameOf = memberNames(context.genesis, state.roster);
+  return (await storedWaiting(dataDirectory))
+    .filter(({ transaction }) => transaction.sequence > lastSequence(state, GRID_ADMIN))
+    .map(({ transaction }) =>
+      resolveAliases(context.genesis, transactionText(transaction.content, nameOf, currencyOf(state))),
+    );
 }

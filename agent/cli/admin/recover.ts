@@ -131,6 +131,7 @@ function recoveryText({ plan, context, file }: RecoveryResult): string {
       ? `  proven   the chain contains every decided block${lost === "" ? "" : ", provided that the lost voters never vote again"}`
       : "  UNPROVEN too few reports: later blocks may have been decided, and anything settled only in them is lost",
     "  kept     readings that are not in a block stay on their gateways and are settled in the new epoch",
+    "  refused  changes that the GridAdmin signed and that are not in a block; `edso changes` will list them for signing again",
     `  wrote    ${file}`,
     "next: replace the genesis on every remaining gateway with this file, then start the agents",
     "",

@@ -8,6 +8,7 @@ import { encodeReport } from "../../core/ledger/chain/recoveryReport.ts";
 import { enclose } from "../../core/membership/enclosure.ts";
 import type { MeterDependencies, RenouncedEpoch } from "../dependencies.ts";
 import { CliError } from "../failures/cliError.ts";
+import { escapeControls } from "../failures/escapeControls.ts";
 import { configOf } from "../options/checkedConfig.ts";
 import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { writeNewFile } from "../terminal/files.ts";
@@ -34,7 +35,7 @@ async function renounce(flags: Flags, dependencies: MeterDependencies): Promise<
 }
 
 function printReport(
-  { signed, abstention }: RenouncedEpoch,
+  { signed, abstention, waiting = [] }: RenouncedEpoch,
   flags: Flags,
   { terminal }: MeterDependencies,
 ): void {
@@ -43,7 +44,12 @@ function printReport(
   if (flags.json === true) {
     const { height, hash } = head;
     const body = { schema: "edso.renounced/1", file: flags.out, epoch, height, head: hash, preparedHeight };
-    terminal.out(`${JSON.stringify({ ...body, sound: isSound, because: abstention?.reason ?? null })}\n`);
+    const facts = {
+      sound: isSound,
+      because: abstention?.reason ?? null,
+      ...(waiting.length > 0 && { waiting }),
+    };
+    terminal.out(`${JSON.stringify({ ...body, ...facts })}\n`);
     return;
   }
   const above =
@@ -59,14 +65,24 @@ function printReport(
         isSound
           ? "  valid    yes"
           : `  valid    no: ${abstention?.reason ?? "unknown reason"}; send it to the GridAdmin anyway`,
+        ...waiting.map((what) => `  waiting  ${escapeControls(what)}`),
         `  wrote    ${flags.out}`,
-        "next:",
-        "  1. send the report to the GridAdmin; the gateway with the greatest height also sends its blocks:",
-        "     edso ledger export --format cbor --short > blocks.cbor",
-        "  2. replace the old genesis with the one you get back, then start the agent",
-        "",
+        ...nextSteps(waiting),
       ].join("\n"),
       terminal.columns,
     ),
   );
+}
+
+function nextSteps(waiting: readonly string[]): readonly string[] {
+  return [
+    "next:",
+    "  1. send the report to the GridAdmin; the gateway with the greatest height also sends its blocks:",
+    "     edso ledger export --format cbor --short > blocks.cbor",
+    "  2. replace the old genesis with the one you get back, then start the agent",
+    ...(waiting.length > 0
+      ? ["  3. send the GridAdmin the waiting changes above, which may have to be signed again"]
+      : []),
+    "",
+  ];
 }

@@ -14,6 +14,8 @@ export const EXAMPLES: readonly Example[] = [
     "edso init --name oak-1 --data ./gateway --line /dev/ttyUSB0 --meter consumption:eastron-sdm630:2:20239881",
     "Set up a gateway with one consumption meter at unit id 2.",
   ],
+  ["edso changes", "List what became of the changes that this gateway accepted."],
+  ["edso changes sign --all --admin-key admin.key", "Review the refused changes, and sign them again."],
   ["edso board list", "List the supported HATs and real-time clocks."],
   [
     "edso board enable rs485-can-hat",

@@ -37,5 +37,5 @@ export const notifySchema = z
   .optional()
   .meta({
     description:
-      "Sends a message when a fault lasts, when it ends, when credit runs low and when a vote is due. If omitted, nothing is sent.",
+      "Sends a message when a fault lasts, when it ends, when credit runs low, when a vote is due and when a change is refused. If omitted, nothing is sent.",
   });

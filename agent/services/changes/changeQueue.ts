@@ -21,7 +21,7 @@ import {
 import { learnSealed, sealPlainNamesOf } from "../../core/membership/sealedDirectory.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
 import type { Change, ChangeStore } from "../../ports/changeStore.ts";
-import type { Clock } from "../../ports/clock.ts";
+import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { Logger } from "../../ports/logger.ts";
 import { Turns } from "../../turns.ts";
@@ -40,20 +40,24 @@ import {
 } from "./changeRules.ts";
 import type { Forecast } from "./forecast.ts";
 import { withOutcomes } from "./outcomes.ts";
-import { Schedule } from "./schedule.ts";
+import { Schedule, type ScheduleModules } from "./schedule.ts";
 import { formerKey, type SubmissionModules, validateSubmitted } from "./validateSubmitted.ts";
 
+/** The transactions of a neighbour's batch arrive one by one, and are stored together after this time. */
+const STORE_HEARD_AFTER_MS = 1_000;
+
 /** The dependencies of {@link ChangeQueue}. */
-export type ChangeQueueModules = SubmissionModules & {
-  readonly ledger: Pick<LedgerService, "onCommit" | "onHeight">;
-  readonly store: Pick<LedgerStore, "block">;
-  /** If absent, the changes are kept in memory. */
-  readonly changeStore?: ChangeStore;
-  readonly transactionPool: Pick<TransactionPool, "add" | "next" | "held">;
-  readonly publish: (signed: SignedTransaction) => void;
-  readonly clock: Pick<Clock, "nowMs">;
-  readonly logger: Logger;
-};
+export type ChangeQueueModules = SubmissionModules &
+  ScheduleModules & {
+    readonly ledger: Pick<LedgerService, "onCommit" | "onHeight">;
+    readonly store: Pick<LedgerStore, "block">;
+    /** If absent, the changes are kept in memory. */
+    readonly changeStore?: ChangeStore;
+    readonly transactionPool: Pick<TransactionPool, "add" | "next" | "held" | "onAdded">;
+    readonly publish: (signed: SignedTransaction) => void;
+    readonly clock: Pick<Clock, "nowMs" | "after">;
+    readonly logger: Logger;
+  };
 
 export type SubmitOptions = {
   /** Pass `taken` to accept a transaction that will have no effect, because later ones need its number to be used. */
@@ -71,6 +75,7 @@ export class ChangeQueue {
   #foreign: SignedTransaction[] = [];
   /** The network is not up during the start. Neighbours fetch what is offered then when they connect. */
   #isStarted = false;
+  #storingHeard: Cancel | null = null;
   #stops: readonly (() => void)[] = [];
   readonly #schedule: Schedule;
 
@@ -80,7 +85,7 @@ export class ChangeQueue {
   }
 
   async start(): Promise<void> {
-    const { changeStore, ledger } = this.#modules;
+    const { changeStore, ledger, transactionPool } = this.#modules;
     this.#changes = (await changeStore?.load()) ?? [];
     for (const { enclosure } of this.#changes.filter(isOpen)) learnSealed(ledger.next.genesis, enclosure);
     this.#stops = [
@@ -89,9 +94,12 @@ export class ChangeQueue {
     ];
     await this.#update();
     this.#isStarted = true;
+    transactionPool.onAdded((signed) => this.#storeSoon(signed));
   }
 
   async stop(): Promise<void> {
+    this.#isStarted = false;
+    this.#storingHeard?.();
     for (const stop of this.#stops) stop();
     await this.settled();
   }
@@ -197,11 +205,7 @@ export class ChangeQueue {
     const valid = validateSubmitted(this.#modules, submitted, this.#schedule.waitingByPlace(this.#changes));
     if (valid.kind !== "accept") return valid;
     const added = this.#newChanges(submitted, "submitted");
-    const stored = new Set(this.#changes.map(({ signed }) => signed));
-    const heard = added.some(isOfGridAdmin)
-      ? this.waitingOfGridAdmin().filter((one) => !stored.has(one))
-      : [];
-    const changes = [...this.#withReplaced(added, replaces), ...this.#newChanges(heard, "heard"), ...added];
+    const changes = [...this.#withReplaced(added, replaces), ...this.#heard(), ...added];
     if (changes.filter(isOpen).length > MAX_QUEUED_CHANGES)
       return reject("CHANGES_TOO_MANY", `the limit is ${MAX_QUEUED_CHANGES}`);
     const { bySequence } = this.#schedule.forecastOf(changes);
@@ -222,6 +226,23 @@ export class ChangeQueue {
       one !== this.#changes[at] || replaces.includes(one.id)
         ? { ...one, isSignedAgain: true, isSeen: true }
         : one,
+    );
+  }
+
+  /** Stores a neighbour's transaction, so that it outlasts the loss of the gateway that accepted it. */
+  #storeSoon(signed: SignedTransaction): void {
+    if (!this.#isStarted || !isOfGridAdmin({ signed })) return;
+    this.#storingHeard ??= this.#modules.clock.after(STORE_HEARD_AFTER_MS, () => {
+      this.#storingHeard = null;
+      void this.#update(() => [...this.#changes, ...this.#heard()]);
+    });
+  }
+
+  #heard(): readonly Change[] {
+    const stored = new Set(this.#changes.map(({ signed }) => signed));
+    return this.#newChanges(
+      this.waitingOfGridAdmin().filter((one) => !stored.has(one)),
+      "heard",
     );
   }
 

@@ -3,13 +3,17 @@
 import { GRID_ADMIN, type SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import type { Change } from "../../ports/changeStore.ts";
+import type { Clock } from "../../ports/clock.ts";
 import type { Releases } from "../ledger/releases.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
 import { isOfGridAdmin, isSameTransaction, placeOf } from "./changeRules.ts";
 import { type Forecast, forecast } from "./forecast.ts";
 import type { LedgerHead } from "./outcomes.ts";
 
-type ScheduleModules = {
+export type ScheduleModules = {
+  readonly clock: Pick<Clock, "nowMs">;
+  /** Returns true while peers report a higher head. */
+  readonly isBehind?: () => boolean;
   readonly ledger: LedgerHead;
   readonly releases: Pick<Releases, "isReadable">;
   readonly transactionPool: Pick<TransactionPool, "next" | "held">;
@@ -31,8 +35,8 @@ export class Schedule {
     const waiting = this.#offerable(changes);
     const predicted = waiting.length === 0 ? null : this.forecastOf(changes).bySequence;
     const due = new Set<Change>();
-    // While another transaction competes for a number, the later changes stay here, where they can be withdrawn.
-    let isContested = false;
+    // While another transaction may have a number, the later changes stay here, where they can be withdrawn.
+    let isContested = this.#isCatchingUp();
     for (const change of waiting) {
       const { signed, isSent } = change;
       const rival = pooled.get(placeOf(signed));
@@ -71,6 +75,15 @@ export class Schedule {
     if (this.#cached === null || of.some((part, at) => part !== this.#cached?.of[at]))
       this.#cached = { of, forecast: forecast(ledger.next, ledger.state, waiting, pooled) };
     return this.#cached.forecast;
+  }
+
+  /** The clock must agree with the peers, so that neither a wrong clock nor a lying peer can hold changes back. */
+  #isCatchingUp(): boolean {
+    const { ledger, clock, isBehind } = this.#modules;
+    return (
+      isBehind?.() === true &&
+      (ledger.state.nextInterval + 1) * ledger.next.genesis.intervalMs < clock.nowMs()
+    );
   }
 
   /** An upgrade that too few voters can read leaves its number to other changes, so that it cannot block them. */

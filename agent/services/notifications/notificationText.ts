@@ -13,7 +13,7 @@ export type Sender = {
 const MAX_TEXT_BYTES = 3_800;
 const ORDER = ["begun", "reminder", "ended"] as const;
 const CONFIRMATION =
-  "This gateway will send a message when a fault lasts, when it ends, when credit runs low and when a vote is due.";
+  "This gateway will send a message when a fault lasts, when it ends, when credit runs low, when a vote is due and when a change is refused.";
 
 /** Returns one message for all the events. Without events, it confirms that notifications work. */
 export function notificationOf(

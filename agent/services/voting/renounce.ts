@@ -15,6 +15,7 @@ import {
   type SignedReport,
 } from "../../core/ledger/chain/recoveryReport.ts";
 import { type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { type MemberId, memberIdOf } from "../../core/membership/address.ts";
 import { height as heightOf } from "../../core/units.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
@@ -40,7 +41,11 @@ export type RenounceModules = {
 };
 
 /** A signed report. `abstention` is the reason why it does not count, or null if it counts. */
-export type Renunciation = { readonly signed: SignedReport; readonly abstention: Abstention | null };
+export type Renunciation = {
+  readonly signed: SignedReport;
+  readonly abstention: Abstention | null;
+  readonly state: LedgerState;
+};
 
 /** The inputs of a recovery report. */
 export type ReportFacts = {
@@ -76,7 +81,11 @@ export async function renounce(modules: RenounceModules): Promise<Renunciation> 
   if (voteJournal.renounced() === null) await voteJournal.renounce(outbox.boot);
   const isSound = abstention === null;
   const report = reportOf({ self, context, ledger, votes: voteJournal.votes(), isSound });
-  return { signed: { report, signature: await signer.sign(reportSignBytes(report)) }, abstention };
+  return {
+    signed: { report, signature: await signer.sign(reportSignBytes(report)) },
+    abstention,
+    state: ledger.state,
+  };
 }
 
 /** Builds the unsigned report of a gateway whose renunciation is already stored. */

@@ -203,25 +203,14 @@ test("a SEPA file collects a household's bill once", async () => {
   assert.is((await planned()).skipped[0]?.reason, "waiting");
 });
 
-test("an import settles every bill over two blocks, and no gateway books it again", async () => {
+test("an import settles every bill, and no gateway books it again", async () => {
   const rows = issued.map(
     ({ figures, terms }) => `2026-04-01,${(figures.dueCents / 100).toFixed(2)},Payer,${terms?.reference}`,
   );
   const [all, first] = [await bankFile("all.csv", rows), await bankFile("first.csv", rows.slice(0, 2))];
   assert.is((await runSecond(["pay", first, ...AS_ADMIN])).exit, 0);
   await street.street.clock.advance(500);
-  const done = await run(["pay", all, ...AS_ADMIN, "--json"], {
-    agentClient: (path) => {
-      const client = agentClient(path);
-      const submit: typeof client.submit = async (...args) => {
-        const view = await client.submit(...args);
-        if (view.sequence === headStateOf(storeDisk).sequences.get("grid-admin")! + 4)
-          await street.nextBlock();
-        return view;
-      };
-      return { ...client, submit };
-    },
-  });
+  const done = await run(["pay", all, ...AS_ADMIN, "--json"]);
   assert.is((done.json().sequences as number[]).length, 5, done.error);
   await street.nextBlock();
   assert.equal((await runSecond(["pay", all, ...AS_ADMIN, "--json"])).json().sequences, []);
@@ -276,7 +265,7 @@ test("of two plans for the same numbers, only the first is issued", async () => 
   await writeFile(join(dataDirectory, "bill.yaml"), "issuer: Test Street Association\n");
   const ledger = { head: async () => (await agent.status()).ledger, block: agent.block, history: agent };
   const open = streetAccounting({ ledger, agent, context: street.street.context, dataDirectory, env: {} });
-  const planned = async (from: string, to: string) => (await open(() => {})).planBills({ from, to }, false);
+  const planned = async (from: string, to: string) => (await open()).planBills({ from, to }, false);
   const [first, second] = [
     await planned("2026-03-29", "2026-03-31"),
     await planned("2026-03-31", "2026-04-01"),

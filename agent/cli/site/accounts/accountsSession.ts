@@ -137,7 +137,7 @@ export function stepsView(
 export function submittedText({ sequences }: SiteStepsView): string {
   return sequences.length === 0
     ? "no changes, so nothing was signed\n"
-    : `signed; waiting for a block (transaction ${sequences.join(", ")}); \`edso changes\` shows the outcome\n`;
+    : `signed; waiting for a block (transaction ${sequences.join(", ")})\nnext: \`edso changes\` shows the outcome\n`;
 }
 
 /**

@@ -1,0 +1,125 @@
+// time limit: 600 s
+/**
+ * Accepted changes in the built program, with real processes, disks and libp2p. The intervals have a few seconds,
+ * except where a test must not see a block.
+ */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import type { ChangesView } from "../../agent/api/changes.ts";
+import { type GuideShell, type Started, withGuideShell } from "../support/guideShell.ts";
+
+const test = suite("accepted changes");
+
+const PRICES = "--currency EUR --time-zone Europe/Vienna --supplier-sells 0.32 --supplier-buys 0.08";
+const ADMIN = "--admin-keys admin --data h1";
+const addressOf = (home: number) => `/ip4/127.0.0.1/tcp/${4100 + home}`;
+
+async function createStreet(shell: GuideShell, homes: number, founders: number, options = "") {
+  for (let home = 1; home <= homes; home += 1)
+    await shell.run(`edso init --name h${home} --street lab --data h${home} --no-open-port --line $PWD/no-tty \\
+      --meter consumption:eastron-sdm630:1:9000000${home} --listen ${addressOf(home)} --address ${addressOf(home)}`);
+  await shell.run(`edso admin genesis h[1-${founders}]/enrolment.cbor --out genesis.cbor --admin-keys admin --street lab \\
+      --mode grid-tied --interval-seconds 4 ${PRICES} --supplier-paid-by homes ${options}
+    for home in h[1-${founders}]; do cp genesis.cbor $home; done`);
+}
+
+async function start(shell: GuideShell, name: string): Promise<Started> {
+  const started = shell.start(`edso start --no-page --data ${name}`);
+  await shell.until(`edso dso --data ${name}`, /admin/);
+  return started;
+}
+
+async function kill({ child, exit }: Started): Promise<void> {
+  child.kill("SIGKILL");
+  await exit;
+}
+
+async function decided(shell: GuideShell) {
+  const { changes }: ChangesView = JSON.parse(
+    await shell.until("edso changes --json --data h1", /^(?!.*"waiting")/),
+  );
+  return changes.map(({ kind, state, code }) => `${kind} ${code ?? state}`);
+}
+
+test("a payment and prices survive a restart and a power cut, and expired prices can be signed again", () =>
+  withGuideShell(async (shell) => {
+    await createStreet(shell, 2, 2);
+    // One of two gateways makes no block, so the changes are certain to be waiting.
+    const first = await start(shell, "h1");
+    await shell.run(`edso admin payment --account h2 --paid-in 31.20 --reason cash --yes ${ADMIN}
+      edso tariff set --trade 0.22 --from $(date -d '3 days' +%F) --yes ${ADMIN}`);
+    await shell.stop(first);
+    await kill(await start(shell, "h1"));
+    const [one, two] = [await start(shell, "h1"), await start(shell, "h2")];
+    assert.equal(await decided(shell), ["payment applied", "policy applied"]);
+    await shell.until("edso accounts --data h2", /h2.*31\.20/);
+
+    await kill(two);
+    await shell.until("edso status --json --data h1 || true", /no-quorum/);
+    assert.match(await shell.run(`edso tariff set --trade 0.21 --yes ${ADMIN}`), "makes no blocks");
+    await kill(one);
+    // The outage lasts beyond the start of the prices.
+    await shell.run("sleep 32");
+    for (const name of ["h1", "h2"]) await start(shell, name);
+    assert.is((await decided(shell)).at(-1), "policy POLICY_PAST");
+    assert.match(await shell.run("edso status --data h1 || true"), /policy.*refused/);
+    assert.match(await shell.run("edso changes --data h1"), /refused.*why:.*POLICY_PAST.*edso changes sign/s);
+    assert.match(
+      await shell.run(`edso changes sign --all ${ADMIN}`, "n\n", 64),
+      /0\.21.*SIGNING_UNCONFIRMED/s,
+    );
+    await shell.until(
+      `edso changes sign --all --yes ${ADMIN}; edso tariff show --data h2 | sed 's/^/shown/'`,
+      /^shown.*0\.21 EUR/m,
+    );
+    assert.not.match(await shell.run("edso status --json --data h1 || true"), "CHANGE_REFUSED");
+  }));
+
+test("a payment before two invited homes join and a price change after them cancel nothing", () =>
+  withGuideShell(async (shell) => {
+    await createStreet(shell, 4, 2, "--protocol-version 5");
+    await start(shell, "h1");
+    await shell.run(`edso admin payment --account h1 --paid-in 5 --reason rent --yes ${ADMIN}
+      for home in h3 h4; do
+        edso street invite $home --address ${addressOf(1)} --out $home.txt ${ADMIN}
+        edso street join --file $home.txt --data $home
+      done
+      edso tariff set --supplier-sells 0.34 --from $(date -d '3 days' +%F) --yes ${ADMIN}`);
+    await start(shell, "h2");
+    assert.equal(await decided(shell), [
+      "payment applied",
+      "roster applied",
+      "roster applied",
+      "policy applied",
+    ]);
+    assert.match(await shell.run("edso street-info --data h1"), /h3.*h4/s);
+  }));
+
+test("a site keeps what was submitted through its socket, and reports a damaged queue", () =>
+  withGuideShell(async (shell) => {
+    await shell.run(
+      `edso site init --name elm --data elm --line a=$PWD/no-tty --listen ${addressOf(1)} ${PRICES}`,
+    );
+    const first = await start(shell, "elm");
+    await shell.run(`edso admin payment --account supplier --paid-out 5 --reason invoice --yes --data elm --out one.tx
+      edso submit one.tx --socket elm/agent.sock`);
+    await kill(first);
+    const second = await start(shell, "elm");
+    const info = JSON.parse(await shell.run("edso street-info --json --data elm"));
+    assert.is(info.nextAdminSequence + (info.waitingAdminTransactions?.length ?? 0), 2);
+    await kill(second);
+    await shell.run("sed -i s/invoice/invoicx/ elm/changes.cbor");
+    await start(shell, "elm");
+    const codes = async () =>
+      JSON.parse(await shell.run("edso status --json --data elm || true")).notices.map(
+        ({ code }: { code: string }) => code,
+      );
+    assert.is(
+      (await codes()).find((code: string) => code.startsWith("CHANGE")),
+      "CHANGES_DAMAGED",
+    );
+    await shell.run("rm elm/changes.cbor.damaged");
+    assert.not((await codes()).includes("CHANGES_DAMAGED"));
+  }));
+
+test.run();

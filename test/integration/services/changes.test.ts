@@ -1,0 +1,195 @@
+/** Every change that a gateway has accepted is applied once, or is reported as refused. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
+import { microCoins } from "../../../agent/core/units.ts";
+import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
+import { accepted } from "../../released/formats/vector.ts";
+import { signBatch } from "../../support/batchCases.ts";
+import { byAdmin, successionOf } from "../../support/governedChain.ts";
+import { memoryChanges } from "../../support/memoryChanges.ts";
+import { enrolmentOf, MemoryStreet, type StreetOptions } from "../../support/memoryStreet.ts";
+
+const test = suite("the queue of changes");
+
+async function running(options: Partial<StreetOptions> = {}) {
+  const stores: Record<string, ChangeStore> = {};
+  const moreModules = (name: string) => {
+    stores[name] ??= memoryChanges();
+    return { changeStore: stores[name] };
+  };
+  const street = new MemoryStreet({ gateways: 3, rules: 5, moreModules, ...options });
+  await street.start(options.newcomers);
+  await street.pass(2, {});
+  const agent = (name: string) => street.gateway(name).agent;
+  const to = street.context.roster.members[0]!.id;
+  const submit = (
+    name: string,
+    first: number,
+    contents: readonly TransactionContent[],
+    replaces?: string[],
+  ) =>
+    agent(name).changes.submit(
+      signBatch(street.context, contents, first).map((signed) => ({ signed })),
+      replaces,
+    );
+  return {
+    ...{ street, stores, agent, submit },
+    issues: (...amounts: number[]) =>
+      amounts.map((amount) => ({ kind: "issue", to, amount: microCoins(BigInt(amount)) }) as const),
+    outcomes: (name: string) =>
+      agent(name)
+        .changes.list()
+        .changes.map(({ state, code }) => code ?? state),
+    notices: async (name: string) =>
+      (await agent(name).status()).notices
+        ?.map(({ code }) => code)
+        .filter((code) => code.startsWith("CHANGE")),
+    used: async (name: string) => (await agent(name).governance.dso()).nextAdminSequence - 1,
+    restart: async (...names: string[]) => {
+      for (const name of names) street.cutPower(name);
+      for (const name of names) await street.restart(name);
+    },
+  };
+}
+
+const codeOf = (verdict: { kind: string; code?: string }) => verdict.code ?? verdict.kind;
+
+test("a batch beyond one block and a ballot survive a power cut in the whole street", async () => {
+  const { street, agent, submit, issues, outcomes, restart } = await running();
+  const { changes } = accepted(await submit("dep1", 1, issues(1, 2, 3, 4, 5, 6, 7, 8, 9)));
+  assert.is(new Set(changes.map(({ expectedAt }) => expectedAt)).size, 3);
+  assert.is((await agent("dep1").governance.charter()).blocksBeforeAdminTransaction, 2);
+  await agent("dep1").governance.castBallot("dep2");
+  await restart("dep1", "dep2", "dep3");
+  assert.equal(outcomes("dep1"), Array(10).fill("waiting"));
+  await street.pass(6, {});
+  assert.equal([outcomes("dep1"), outcomes("dep2")], [Array(10).fill("applied"), []]);
+});
+
+test("the neighbours deliver a change whose gateway does not return from the power cut", async () => {
+  const { street, submit, issues, used, restart } = await running({ intervalMs: 60_000 });
+  await street.clock.advance(20_000);
+  accepted(await submit("dep1", 1, issues(1)));
+  await street.clock.advance(2_000);
+  assert.is(await used("dep2"), 0);
+  street.cutPower("dep1");
+  await restart("dep2", "dep3");
+  await street.pass(3, {});
+  assert.is(await used("dep2"), 1);
+});
+
+test("a batch is stored completely or not at all, and nothing is sent before it is stored", async () => {
+  const { street, stores, submit, issues, outcomes, used } = await running();
+  assert.is(codeOf(await submit("dep1", 1, issues(1, 2, 3, 4, 5, 0))), "ISSUE_RANGE");
+  assert.is(codeOf(await submit("dep1", 1, issues(...Array(1_201).fill(1)))), "CHANGES_TOO_MANY");
+  stores.dep1!.keep = () => Promise.reject(new Error("the disk is full"));
+  assert.is(await submit("dep1", 1, issues(1)).catch(codeOf), "TRANSACTION_NOT_DURABLE");
+  await street.pass(3, {});
+  assert.equal([outcomes("dep1"), await used("dep1")], [[], 0]);
+});
+
+test("admissions wait for each other on protocol version 5, and a later change cancels none", async () => {
+  const { street, submit, issues, outcomes } = await running({ gateways: 5, newcomers: ["dep4", "dep5"] });
+  for (const [at, name] of ["dep4", "dep5"].entries())
+    accepted(
+      await submit("dep1", at + 1, [
+        { kind: "roster", change: { kind: "admit", enrolment: enrolmentOf(name), isVoter: false } },
+      ]),
+    );
+  assert.is(codeOf(await submit("dep1", 2, issues(1))), "TRANSACTION_CONTRADICTED");
+  accepted(await submit("dep1", 3, issues(1)));
+  await street.pass(5, {});
+  assert.equal(outcomes("dep1"), Array(3).fill("applied"));
+});
+
+test("a displaced batch stops, and its notice stays until each change is signed again or dismissed", async () => {
+  const { street, agent, submit, issues, outcomes, notices, restart } = await running();
+  const ids = accepted(await submit("dep1", 1, issues(1, 2, 3, 4, 5, 6, 7))).changes.map(({ id }) => id);
+  await street.clock.advance(100);
+  accepted(await submit("dep2", 5, issues(7)));
+  street.cutPower("dep1");
+  await street.pass(5, {});
+  await street.restart("dep1");
+  await street.pass(4, {});
+  assert.equal(outcomes("dep1").slice(3), [
+    "applied",
+    "CHANGE_DISPLACED",
+    "CHANGE_OVERTAKEN",
+    "CHANGE_OVERTAKEN",
+  ]);
+  await restart("dep1");
+  assert.equal([await notices("dep1"), await notices("dep2")], [["CHANGE_REFUSED"], []]);
+  assert.is(
+    codeOf(await submit("dep1", 6, issues(7), [ids[6]!])),
+    "CHANGE_NOT_REPEATABLE",
+    "dep2 made this change",
+  );
+  accepted(await submit("dep1", 6, issues(5), [ids[4]!]));
+  assert.is(codeOf(await submit("dep1", 7, issues(5), [ids[4]!])), "CHANGE_NOT_REPEATABLE");
+  accepted(await submit("dep1", 7, issues(6)));
+  assert.is(codeOf(await agent("dep1").changes.markSeen([ids[0]!])), "CHANGE_NOT_REFUSED");
+  assert.equal(await notices("dep1"), ["CHANGE_REFUSED"]);
+  accepted(await agent("dep1").changes.markSeen([ids[6]!]));
+  await restart("dep1");
+  assert.equal(await notices("dep1"), []);
+});
+
+test("a change behind a missing number raises a notice until that number is used", async () => {
+  const { street, submit, issues, outcomes, notices } = await running({ gateways: 1 });
+  assert.is(codeOf(await submit("dep1", 9, issues(9))), "TRANSACTION_AHEAD");
+  accepted(await submit("dep1", 2, issues(2)));
+  await street.pass(2, {});
+  assert.equal([outcomes("dep1"), await notices("dep1")], [["CHANGE_STUCK"], ["CHANGE_STUCK"]]);
+  accepted(await submit("dep1", 1, issues(1)));
+  await street.pass(2, {});
+  assert.equal([outcomes("dep1"), await notices("dep1")], [["applied", "applied"], []]);
+});
+
+test("a change of the former key is refused once its successor has taken over", async () => {
+  const { street, agent, submit, issues, outcomes } = await running({ gateways: 1 });
+  const { context } = street;
+  accepted(await submit("dep1", 4, issues(4)));
+  for (const [sequence, by] of [
+    [1, "grid-admin"],
+    [2, "next"],
+  ] as const) {
+    accepted(
+      await agent("dep1").governance.take(
+        byAdmin(context, sequence, successionOf(context, sequence, "grid-admin", by, "next"), by),
+      ),
+    );
+    await street.pass(2, {});
+  }
+  assert.equal(outcomes("dep1"), ["CHANGE_KEY_REPLACED", "applied", "applied"]);
+});
+
+test("the list keeps the newest finished changes, and an idle queue writes nothing", async () => {
+  const { street, stores, agent, submit, issues } = await running({ gateways: 1, rules: 6 });
+  accepted(await submit("dep1", 1, issues(...Array(260).fill(1))));
+  await street.pass(3, {});
+  const { changes } = agent("dep1").changes.list();
+  assert.equal([changes.length, changes[0]?.sequence, changes.at(-1)?.state], [256, 5, "applied"]);
+  let writes = 0;
+  stores.dep1!.keep = async () => void writes++;
+  await street.pass(3, {});
+  assert.is(writes, 0);
+});
+
+test("a change whose block is missing is not offered for signing again", async () => {
+  let isSkipped = false;
+  const { street, agent, submit, issues } = await running({
+    gateways: 1,
+    wrapStore: (_, store) =>
+      Object.assign(Object.create(store), {
+        block: async (at: never) => (isSkipped ? null : store.block(at)),
+      }),
+  });
+  accepted(await submit("dep1", 1, issues(1)));
+  isSkipped = true;
+  await street.pass(2, {});
+  const [change] = agent("dep1").changes.list().changes;
+  assert.equal([change?.code, change?.canSignAgain], ["CHANGE_OUTCOME_UNKNOWN", false]);
+});
+
+test.run();
