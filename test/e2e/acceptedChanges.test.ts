@@ -95,7 +95,7 @@ test("a payment before two invited homes join and a price change after them canc
     assert.match(await shell.run("edso street-info --data h1"), /h3.*h4/s);
   }));
 
-test("a site keeps what was submitted through its socket, and reports a damaged queue", () =>
+test("a site keeps what was submitted through its socket before an import, and reports a damaged queue", () =>
   withGuideShell(async (shell) => {
     await shell.run(
       `edso site init --name elm --data elm --line a=$PWD/no-tty --listen ${addressOf(1)} ${PRICES}`,
@@ -104,9 +104,11 @@ test("a site keeps what was submitted through its socket, and reports a damaged 
     await shell.run(`edso admin payment --account supplier --paid-out 5 --reason invoice --yes --data elm --out one.tx
       edso submit one.tx --socket elm/agent.sock`);
     await kill(first);
+    await shell.run(`printf 'name,meter,line,unit,serial\\nflat-1,eastron-sdm120,a,1,101\\n' > meters.csv
+      edso site import meters.csv --no-compare --yes --data elm`);
     const second = await start(shell, "elm");
     const info = JSON.parse(await shell.run("edso street-info --json --data elm"));
-    assert.is(info.nextAdminSequence + (info.waitingAdminTransactions?.length ?? 0), 2);
+    assert.is(info.nextAdminSequence + (info.waitingAdminTransactions?.length ?? 0), 3);
     await kill(second);
     await shell.run("sed -i s/invoice/invoicx/ elm/changes.cbor");
     await start(shell, "elm");

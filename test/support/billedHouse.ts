@@ -5,9 +5,11 @@ import { join } from "node:path";
 import type { BlockRange } from "../../agent/api/blocks.ts";
 import type { LocalApi } from "../../agent/api/endpoints.ts";
 import { LocalTime } from "../../agent/config/policy/localTime.ts";
+import { toHex } from "../../agent/core/bytes.ts";
 import { decode } from "../../agent/core/codec.ts";
 import { AgentError } from "../../agent/core/errors.ts";
 import {
+  encodeTransaction,
   GRID_ADMIN,
   MAX_TRANSACTION_BYTES,
   signedTransaction,
@@ -21,6 +23,7 @@ import { accountNumbered } from "../../agent/core/market/siteAccount.ts";
 import { type IntervalIndex, intervalIndex } from "../../agent/core/units.ts";
 import { ledgerHistory } from "../../agent/services/ledger/ledgerHistory.ts";
 import { transactionPool } from "../../agent/services/pools/transactionPool.ts";
+import { transactionView } from "../../agent/services/views/governanceView.ts";
 import { createHouse } from "../../agent/siteDemo/createHouse.ts";
 import { settleUntil } from "../../agent/siteDemo/demoSite.ts";
 import type { HistoryGateway } from "../../agent/siteDemo/historyGateway.ts";
@@ -122,14 +125,24 @@ export function agentOver(past: HistoryGateway): LocalApi {
     const taken = verdict.kind === "accept" ? pool.add(verdict.value) : verdict;
     if (taken.kind !== "accept") throw new AgentError("API_REFUSED", { apiCode: taken.code });
     past.waiting.push(taken.value);
+    return transactionView(taken.value, String);
   };
+  const noRoute = () => Promise.reject(new AgentError("API_REFUSED", { apiCode: "API_NO_SUCH_ROUTE" }));
   return {
     ...ledgerHistory(store),
     submit,
+    // Like an agent of release 0.2.0, this one has no queue of changes.
+    ...{ changes: noRoute, submitChanges: noRoute },
+    charter: async () => ({
+      nextAdminSequence: lastSequence(past.state, GRID_ADMIN) + 1,
+      waitingAdminTransactions: past.waiting
+        .filter(({ transaction }) => transaction.signer === GRID_ADMIN)
+        .map((signed) => toHex(encodeTransaction(signed))),
+    }),
     block: past.ledger.block,
     blocks: (range: BlockRange) => blockRun(store, range),
     frames: async () => null,
-    status: async () => ({ ledger: { ...past.state, base: store.base } }),
+    status: async () => ({ ledger: { ...past.state, base: store.base }, settlement: {} }),
     dso: () => past.settle(1).then(() => ({ nextAdminSequence: lastSequence(past.state, GRID_ADMIN) + 1 })),
   } as unknown as LocalApi;
 }

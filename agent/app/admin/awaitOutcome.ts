@@ -8,6 +8,7 @@ import { transactionId } from "../../core/ledger/state/transaction.ts";
 import { height } from "../../core/units.ts";
 import { ChangeError } from "./changeError.ts";
 import { listChanges } from "./readQueue.ts";
+import { freeSequenceOf } from "./submitChanges.ts";
 
 /** The block that used a transaction's sequence number, and the error code if the transaction had no effect. */
 export type Outcome = { readonly height: number | null; readonly refusal: string | null };
@@ -58,15 +59,13 @@ export async function awaitOutcome(
  * @throws ChangeError `TRANSACTION_UNSETTLED` if the street makes no blocks
  */
 export async function untilDecided(
-  agent: Pick<LocalApi, "status" | "charter">,
+  agent: Pick<LocalApi, "status" | "dso" | "charter">,
   sequence: number,
 ): Promise<void> {
-  for (let seen = -1; ; await sleep(POLL_EVERY_MS)) {
+  for (let seen = -1; (await agent.dso()).nextAdminSequence <= sequence; await sleep(POLL_EVERY_MS)) {
     const { ledger, settlement } = await agent.status();
-    if (ledger.height !== seen) {
-      const { nextAdminSequence, waitingAdminTransactions = [] } = await agent.charter();
-      if (nextAdminSequence > sequence || waitingAdminTransactions.length === 0) return;
-    }
+    // The queue may have withdrawn the transactions, and their numbers then stay free.
+    if (ledger.height !== seen && freeSequenceOf(await agent.charter()) <= sequence) return;
     if (settlement.state === "no-quorum") throw new ChangeError("TRANSACTION_UNSETTLED", { sequence });
     seen = ledger.height;
   }

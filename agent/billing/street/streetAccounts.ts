@@ -25,7 +25,7 @@ import { StreetLedger } from "./streetLedger.ts";
 /** The gateway on which a treasurer works. */
 export type StreetModules = {
   readonly ledger: SiteLedger;
-  readonly agent: Pick<LocalApi, "charter" | "status" | "submit" | "submitChanges" | "changes">;
+  readonly agent: Pick<LocalApi, "charter" | "dso" | "status" | "submit" | "submitChanges" | "changes">;
   readonly context: LedgerContext;
   readonly dataDirectory: string;
   readonly env: Environment;

@@ -1,6 +1,7 @@
 // time limit: 600 s
 /** Follows the operator's guides in one street of four gateways, from routine checks to a lost quorum. */
 import { test } from "uvu";
+import * as assert from "uvu/assert";
 import { startHouse } from "../../rigs/site/simulatedHouse.ts";
 import { type GuideShell, type Reader, type Started, withGuideShell } from "../../support/guideShell.ts";
 
@@ -121,6 +122,9 @@ async function troubleshoot(shell: GuideShell, street: OakRoad): Promise<void> {
 async function recoverQuorum(shell: GuideShell, street: OakRoad): Promise<void> {
   const before = async (text: string) => {
     if (text.includes("systemctl stop")) {
+      await shell.run(
+        "edso admin payment --account oak-2 --paid-in 31.20 --reason cash --yes --admin-keys grid-admin",
+      );
       await street.stop(1, 2);
       await shell.run("edso recover renounce --data oak-2 --out oak-2.report");
     }
@@ -136,6 +140,13 @@ async function recoverQuorum(shell: GuideShell, street: OakRoad): Promise<void> 
     "docs/guides/operator/lost-quorum.md",
     street.reader({ before, answers: () => PASSPHRASE }),
   );
+  assert.match(shell.printed, /waiting +31\.2.* oak-2/);
+  const signed = await shell.run("edso changes sign --all --yes --admin-keys grid-admin");
+  await shell.until(
+    "edso changes",
+    new RegExp(`${/(\w{8}) {2}(waiting|applied)/.exec(signed)?.[1]} {2}applied`),
+  );
+  assert.is(JSON.parse(await shell.run("edso changes --json")).changes.at(-2).code, "CHANGE_EPOCH_ENDED");
 }
 
 /** oak-2 may have stored one block more than oak-1. Its export is then the larger one. */

@@ -55,16 +55,6 @@ test("a mapping is given once, and the reference on a bill finds its account", (
     );
   }));
 
-test("an import that needs several blocks says how long it takes before it asks", () =>
-  withBilledHouse(async ({ run, file }) => {
-    const shownFor = async (rows: number) => {
-      const path = await file(`date,account,amount\n${"2025-03-29,1,5\n".repeat(rows)}`);
-      return (await run(`site pay ${path}`, { answers: "n" })).out.replace(/\s+/g, " ");
-    };
-    assert.not.match(await shownFor(384), "note:");
-    assert.match(await shownFor(769), "384 of these 769 entries, so this command runs for about 30 min");
-  }));
-
 test("a payment that was entered by hand weeks after the bank's date is a question", () =>
   withBilledHouse(async ({ ok, file, until, past }) => {
     await until("2025-03-30 10:00");

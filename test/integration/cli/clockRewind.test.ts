@@ -8,6 +8,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { commitRewind, completeRewind } from "../../../agent/adapters/store/rewindFiles.ts";
 import { statementFiles } from "../../../agent/adapters/store/statementFiles.ts";
+import { changeFile } from "../../../agent/config/stored/changeFile.ts";
 import { readPendingTransactions } from "../../../agent/config/stored/pendingTransactions.ts";
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
 import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
@@ -66,6 +67,7 @@ test("the tenant pays for the energy and the days that really passed, and a paym
     site.clock.stepWall(-AHEAD_MS);
     assert.is(intervalsAhead(), 960);
     const ahead = state();
+    await changeFile(directory).keep(site.agent!.changes.accepted());
     site.cutPower("gateway");
 
     await writeDisks(site.gateways.gateway.disks, directory);
@@ -76,6 +78,8 @@ test("the tenant pays for the energy and the days that really passed, and a paym
       "the bill is not repeated",
     );
     const copy = await rewind.apply();
+    const [repeated, bill] = await changeFile(directory).load();
+    assert.equal([repeated?.outcome, bill?.outcome?.code], [null, "CHANGE_REWOUND"]);
     await readDisks(site.gateways.gateway.disks, directory);
     await site.start("gateway");
     assert.equal([state().height, state().head], [before.height, before.head]);

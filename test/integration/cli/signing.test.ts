@@ -4,7 +4,6 @@ import { writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
-import { readPendingTransactions } from "../../../agent/config/stored/pendingTransactions.ts";
 import { toHex } from "../../../agent/core/bytes.ts";
 import { MAX_WAITING_PER_SIGNER } from "../../../agent/core/ledger/state/transaction.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
@@ -97,7 +96,7 @@ test("numbers transactions after those that are waiting, and refuses the same on
     const third = JSON.parse(await signed(office, ...issue(4), "--json"));
     assert.equal([third.schema, third.sequence, third.shown.length], ["edso.transaction/1", 3, 2]);
     await signed(office, ...issue(8));
-    assert.match(await withBlocks(office, signed(office, ...issue(16))), "transaction 5 of the GridAdmin");
+    assert.match(await signed(office, ...issue(16)), "transaction 5 of the GridAdmin");
     assert.is(await issued(office), "31000000");
   }));
 
@@ -113,19 +112,26 @@ test("reports a transaction that took the number while the question was open", (
     assert.is(await issued(office), "1000000");
   }));
 
-test("saves the transaction of a lone voter, but not one that the gateway refused", () =>
+test("lists the accepted changes, and signs again or dismisses only refused ones", () =>
   withOffice({}, async (office) => {
     const payment = ["admin", "payment", "--account", "dep1", "--paid-in", "1", "--reason", "May"];
     const refused = await run(office, [...payment, "--reverses", "9", ...AS_ADMIN, "--yes"]);
     assert.match(refused.error, "PAYMENT_NOT_OPEN");
-    assert.equal(await readPendingTransactions(office.file(".")), []);
+    assert.match((await run(office, ["changes"])).out, "no changes");
     await signed(office, ...payment, ...AS_ADMIN);
-    const [saved] = await readPendingTransactions(office.file("."));
-    assert.equal([saved?.name, saved?.read.kind], ["1.tx", "accept"]);
     await run(office, [...issue(3), "--out", office.file("a.tx")]);
     assert.is((await run(office, ["submit", office.file("a.tx")])).error, "");
-    const [, submitted] = await readPendingTransactions(office.file("."));
-    assert.equal([submitted?.name, submitted?.read.kind], ["2.tx", "accept"]);
+    const { out } = await run(office, ["changes"]);
+    assert.match(out, /waiting {2}1 .*May.*expected .*waiting {2}issue 3 /s);
+    for (const args of [["dismiss"], ["sign", ...AS_ADMIN]]) {
+      assert.match((await run(office, ["changes", ...args, out.slice(0, 8)])).error, "CHANGE_NOT_REFUSED");
+      for (const wrong of [[], ["1"], ["--all", out.slice(0, 8)]])
+        assert.is((await run(office, ["changes", ...args, ...wrong])).exit, 64);
+    }
+    const bad = await agentClient(office.file("socket"))
+      .submitChanges({ transactions: ["xyz"] })
+      .catch(({ detail }) => detail.apiCode);
+    assert.is(bad, "API_BAD_CHANGES");
   }));
 
 test("writes a file with --out, and does not mix offline options with a gateway", () =>

@@ -66,8 +66,11 @@ test("refuses while a gateway lacks the new version, and signs nothing if that v
 
 test("tells the GridAdmin of a street to wait while another transaction has the number", () =>
   withOffice({ rules: 4, gateways: 2 }, async (office) => {
+    const client = agentClient(office.file("socket"));
+    const before = await client.charter();
     assert.is((await upgrade(office, ["--yes", ...AS_ADMIN])).error, "");
-    assert.match((await upgrade(office, ["--yes", ...AS_ADMIN])).error, "UPGRADE_WAITING");
+    const late = { agentClient: () => ({ ...client, charter: async () => before }) };
+    assert.match((await upgrade(office, ["--yes", ...AS_ADMIN], late)).error, "UPGRADE_WAITING");
   }));
 
 test("asks for a restart where the running agent is an older release", () =>

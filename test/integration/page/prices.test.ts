@@ -4,7 +4,6 @@ import { randomBytes } from "node:crypto";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
-import { readPendingTransactions } from "../../../agent/config/stored/pendingTransactions.ts";
 import { toHex } from "../../../agent/core/bytes.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { IntervalIndex } from "../../../agent/core/units.ts";
@@ -53,7 +52,7 @@ test("first prices are signed, corrected while they wait for a block, and come i
     assert.equal([second.prices.version, second.before?.week[0]?.trade], [2, "200000"]);
     assert.is(said(await sign(world, { trade: "0.18" }, second)), "200");
     assert.equal((await stateOf(world)).waiting, [first.hash, second.hash]);
-    assert.is((await readPendingTransactions(world.directory)).length, 2);
+    assert.is(street.gateway("dep1").agent.changes.list().changes.length, 2);
     await street.pass(10, {});
     const { current, scheduled, deployed } = await stateOf(world);
     assert.equal([current, scheduled, deployed], [second.prices, [], [second.hash]]);

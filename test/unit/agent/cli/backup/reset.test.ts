@@ -22,6 +22,7 @@ const MADE = [
   "mqtt-totals.json",
   "meter-series.json",
   "baselines.cbor",
+  "changes.cbor",
   "notified.json",
   "addresses.cbor",
   "prices.queue",

@@ -16,7 +16,7 @@ import { publicKeyOf, signMessage } from "../../../../../agent/core/signature.ts
 import { ledgerHistory } from "../../../../../agent/services/ledger/ledgerHistory.ts";
 import { testEnrolment, testGenesis, verify } from "../../../../support/chainBuilder.ts";
 import { edso } from "../../../../support/cliWorld.ts";
-import { DSO, EVIDENCE, hashAt } from "../../../../support/fakeAgentView.ts";
+import { DSO, EVIDENCE, hashAt, statusAt } from "../../../../support/fakeAgentView.ts";
 import { NO_CHANGES } from "../../../../support/memoryChanges.ts";
 import { memoryStore } from "../../../../support/memoryStore.ts";
 import { secretKeyOf } from "../../../../support/memoryStreet.ts";
@@ -35,7 +35,7 @@ const waiting = {
 function answering(asked: unknown[]): (socketPath: string) => LocalApi {
   const never = () => Promise.reject(new Error("not asked here"));
   return () => ({
-    status: never,
+    status: async () => statusAt(1),
     intervals: never,
     block: never,
     blocks: never,
