@@ -1,7 +1,8 @@
 /** The column headings of the CSV files that people give to edso. */
-import { writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { meaningOf } from "../../agent/billing/bank/headings.ts";
+import { type KnownRecipients, parseBankDetailsList } from "../../agent/billing/sepa/bankDetailsList.ts";
 import { readMeteringPointList } from "../../agent/cli/site/meteringPointList.ts";
 import {
   readFeedInRequestTable,
@@ -24,8 +25,12 @@ export async function columnPhrases(directory: string): Promise<Surface> {
     [CSV_TABLES.points, (path: string) => readMeteringPointList(path, { lines: [], definitions: [] })],
     [CSV_TABLES.feedIn, (path: string) => readFeedInRequestTable(path, clock)],
     [CSV_TABLES.supply, (path: string) => readSupplyTable(path, clock)],
+    [
+      CSV_TABLES.bankDetails,
+      async (path: string) => parseBankDetailsList(path, await readFile(path), {} as KnownRecipients),
+    ],
   ] as const;
-  const found: Surface[] = [paymentPhrases()];
+  const found: Surface[] = [paymentPhrases(), await bankPhrases()];
   for (const [table, read] of readers) {
     const refusal: Refusal = (path) =>
       read(path).then(String, (error) => JSON.stringify(error.faults ?? null));
@@ -57,6 +62,18 @@ export async function headingPhrases(table: CsvTable, refusal: Refusal, director
         phrases.push(`column heading "${heading}" for ${column} of ${table.name}`);
   }
   return Object.fromEntries(phrases.map((phrase) => [phrase, ""]));
+}
+
+/** Returns the field that the product reads from a bank file's column, for each heading in bankHeadings.json. */
+async function bankPhrases(): Promise<Surface> {
+  const lists = JSON.parse(await readFile(join(import.meta.dirname, "bankHeadings.json"), "utf8"));
+  const headings = Object.values<string>(lists).flatMap((list) => list.split(", "));
+  return Object.fromEntries(
+    headings.map((heading) => [
+      `column heading "${heading}" of a bank file`,
+      meaningOf(heading)?.field ?? "unknown",
+    ]),
+  );
 }
 
 /** Returns those headings of a payment file that the product reads as the released column. */

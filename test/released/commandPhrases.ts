@@ -14,7 +14,7 @@ export async function commandPhrases(): Promise<Surface> {
   const loaders = { loadVerify: async () => null, loadMeterCatalog: async () => ({}) };
   const dependencies = { version: "0.0.0", env: {}, terminal, ...loaders } as unknown as CliDependencies;
   const program = await createProgram(dependencies);
-  const phrases = [...phrasesOf(program, program.name())];
+  const phrases = [...treePhrases(program, program.name())];
   for (const form of HELP_FORMS) {
     const exit = await run(["node", "edso", ...form.split(" ")], dependencies);
     phrases.push([`exit of edso ${form}`, String(exit)]);
@@ -23,7 +23,7 @@ export async function commandPhrases(): Promise<Surface> {
 }
 
 /** An alias gets the phrases of its command, so a renamed command that keeps its old name as an alias passes. */
-function phrasesOf(command: Command, name: string): readonly Phrase[] {
+export function treePhrases(command: Command, name: string): readonly Phrase[] {
   const { registeredArguments, options, commands } = command;
   // Commander has no public accessor for the subcommand that runs when none is named.
   const defaultName = (command as { _defaultCommandName?: string | null })._defaultCommandName;
@@ -35,7 +35,7 @@ function phrasesOf(command: Command, name: string): readonly Phrase[] {
     ...registeredArguments.flatMap((argument, index) => argumentPhrases(argument, index + 1, name)),
     ...options.flatMap((option) => spellingsOf(option).flatMap((flag) => flagPhrases(option, flag, name))),
     ...namesOf(byDefault).map((inner): Phrase => [`leaving out subcommand ${inner} of ${name}`, ""]),
-    ...commands.flatMap((inner) => namesOf(inner).flatMap((word) => phrasesOf(inner, `${name} ${word}`))),
+    ...commands.flatMap((inner) => namesOf(inner).flatMap((word) => treePhrases(inner, `${name} ${word}`))),
   ];
 }
 
@@ -63,7 +63,9 @@ function argumentPhrases(argument: Argument, position: number, name: string): re
 function flagPhrases(option: Option, flag: string, name: string): readonly Phrase[] {
   const subject = `${flag} of ${name}`;
   // The promise is that a new street gets the newest protocol version, whichever number that has.
-  const isNewest = flag === "--rules" && String(option.defaultValue) === String(NEWEST_PROTOCOL_VERSION);
+  const isNewest =
+    spellingsOf(option).includes("--rules") &&
+    String(option.defaultValue) === String(NEWEST_PROTOCOL_VERSION);
   return [
     [`flag ${subject}`, whatFollows(option)],
     ...(option.mandatory ? [] : [[`leaving out ${subject}`, ""] as const]),

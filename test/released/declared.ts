@@ -9,6 +9,7 @@ import { literalPhrases } from "./literalPhrases.ts";
 import { metricPhrases } from "./metricPhrases.ts";
 import { mqttPhrases } from "./mqttPhrases.ts";
 import { outputPhrases } from "./outputPhrases.ts";
+import { regionPhrases } from "./regionPhrases.ts";
 import { routePhrases } from "./routePhrases.ts";
 import type { Surface } from "./surface.ts";
 
@@ -21,6 +22,7 @@ export function declared(): Promise<Surface> {
       codePhrases(),
       ...[...outputJsonSchemas()].map(([name, schema]) => outputPhrases(schema, name)),
       await routePhrases(),
+      await regionPhrases(),
       await filePhrases(directory),
       await columnPhrases(directory),
       await metricPhrases(),

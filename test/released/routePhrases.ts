@@ -34,11 +34,11 @@ type Operation = {
 const SITE_PATH = "/page/v1/site";
 const ACCOUNTS_PATH = "/page/v1/accounts";
 /** The routes by which gateways found a street. A `switch` serves them, so they cannot be listed. */
-const FOUNDING_PATHS = ["hello", "code", "renew", "genesis"].map((name) => `/street/v1/${name}`);
+const FOUNDING_PATHS = ["hello", "code", "renew", "terms", "genesis"].map((name) => `/street/v1/${name}`);
 const NOT_FOUND = 404;
 
 /** A stub for every module that a route uses. Each property and each call returns the stub itself. */
-const STUB: unknown = new Proxy(() => {}, {
+export const STUB: unknown = new Proxy(() => {}, {
   get: (_target, key) => (typeof key === "symbol" || key === "then" ? undefined : STUB),
   apply: () => STUB,
 });
@@ -157,11 +157,11 @@ async function handedOnPhrases(): Promise<Surface> {
 }
 
 /** Middleware and wildcards are implementation details, and are omitted. */
-function endpointsOf({ routes }: Hono): readonly Route[] {
+export function endpointsOf({ routes }: Pick<Hono, "routes">): readonly Route[] {
   return routes.filter(({ method }) => method !== "ALL");
 }
 
 /** A client does not see the name of a path parameter, so the phrase leaves it out. */
-function nameOf({ method, path }: Pick<Route, "method" | "path">): string {
+export function nameOf({ method, path }: Pick<Route, "method" | "path">): string {
   return `${method.toUpperCase()} ${path.replace(/:\w+|\{\w+\}/g, "{}")}`;
 }

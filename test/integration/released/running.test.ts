@@ -21,7 +21,9 @@ running.before(async () => {
   today = await offeredRunning(PROGRAM, (line) => logLines.push(line));
 });
 
-running("has a list of each release", () => assert.ok(lists.has("a8c1630") && lists.has("b4f8edfa")));
+running("has a list of each release", () =>
+  assert.ok(["a8c1630", "b4f8edfa", "c8f0e240"].every((release) => lists.has(release))),
+);
 
 for (const [release, list] of lists)
   running(`offers what one of ${release} did`, () =>

@@ -21,7 +21,9 @@ surface.before(async () => {
   today = await declared();
 });
 
-surface("has a list of each release", () => assert.ok(lists.has("a8c1630") && lists.has("b4f8edfa")));
+surface("has a list of each release", () =>
+  assert.ok(["a8c1630", "b4f8edfa", "c8f0e240"].every((release) => lists.has(release))),
+);
 
 for (const [release, list] of lists)
   surface(`of ${release} is offered today`, () => assert.equal(broken(partOf(list, "declared"), today), []));
