@@ -9,7 +9,7 @@ import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contract
 import { buildProgram, PROGRAM } from "../../support/demoProcess.ts";
 import { closingLine, EXIT_USAGE, optionsOrExit, parseFlags, UsageError, valueFlag, whole } from "../rig.ts";
 import { type MixedStreet, withMixedStreet } from "./mixedStreet.ts";
-import { runSameVersion } from "./sameVersion.ts";
+import { RELEASED_VERSION, runSameVersion } from "./sameVersion.ts";
 import {
   agree,
   begins,
@@ -22,17 +22,21 @@ import {
   withoutNewerRules,
 } from "./steps.ts";
 
-const { earlier, blocks } = optionsOrExit({
+const { earlier, blocks, upgrades } = optionsOrExit({
   name: "releases",
-  usage: `npm run rig -- releases PROGRAM [--blocks 20]
+  usage: `npm run rig -- releases PROGRAM [--blocks 20] [--no-upgrade]
 PROGRAM is the dist/edso.js of a built release whose protocol version is at most ${NEWEST_PROTOCOL_VERSION}.`,
   read: (args) => {
-    const options = { blocks: valueFlag(20) };
+    const options = { blocks: valueFlag(20), "no-upgrade": { type: "boolean" } } as const;
     const { values, positionals } = parseFlags({ args: [...args], allowPositionals: true, options });
     const [program] = positionals;
     if (program === undefined || !existsSync(program))
       throw new UsageError("give the path of a built program");
-    return { earlier: resolve(program), blocks: whole("blocks", values.blocks, 1) };
+    return {
+      earlier: resolve(program),
+      blocks: whole("blocks", values.blocks, 1),
+      upgrades: !values["no-upgrade"],
+    };
   },
 });
 await buildProgram();
@@ -41,10 +45,14 @@ if (knows > NEWEST_PROTOCOL_VERSION) {
   console.error(`releases: ${earlier} has protocol version ${knows}, which is newer than this build's`);
   process.exit(EXIT_USAGE);
 }
-const scenarios =
-  knows === NEWEST_PROTOCOL_VERSION
-    ? [() => runSameVersion(earlier, PROGRAM, blocks)]
-    : [updateAll, leaveOneBehind];
+const scenarios = [
+  ...(knows >= RELEASED_VERSION ? [() => runSameVersion(earlier, PROGRAM, blocks)] : []),
+  ...(knows < NEWEST_PROTOCOL_VERSION && upgrades ? [updateAll, leaveOneBehind] : []),
+];
+if (scenarios.length === 0) {
+  console.error(`releases: --no-upgrade needs a program with protocol version ${RELEASED_VERSION} or later`);
+  process.exit(EXIT_USAGE);
+}
 for (const scenario of scenarios) await scenario();
 console.log(closingLine({ passed: scenarios.length, failed: 0 }));
 

@@ -1,25 +1,28 @@
-/** Two builds of the same protocol version share a street. Each must accept the blocks that the other proposes. */
+/** Two builds share a street whose protocol version both support. Each must accept the blocks of the other. */
 import * as assert from "uvu/assert";
 import type { StreetInfoView } from "../../../agent/api/streetInfo.ts";
-import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
+import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { type MixedStreet, WITNESS, withMixedStreet } from "./mixedStreet.ts";
 import { ALL, agree, LAST, updateTo } from "./steps.ts";
 
-/** The folder of test/released with the newest stored street. */
-const STORED_STREET = "version5";
+/** The folder of test/released with the street of the latest release. */
+const STORED_STREET = "c8f0e240";
+/** The protocol version of that street. */
+export const RELEASED_VERSION = 5;
 /** How often the rig swaps the builds before it gives up on seeing blocks from both. */
 const MOST_SWAPS = 2;
 
 /** Runs two gateways on each program until all four agree on `blocks` new blocks and both programs have proposed. */
 export function runSameVersion(earlier: string, today: string, blocks: number): Promise<void> {
   console.log(
-    `== two gateways run the given release and two run this build, on protocol version ${NEWEST_PROTOCOL_VERSION}`,
+    `== two gateways run the given release and two run this build, on protocol version ${RELEASED_VERSION}`,
   );
   const programs = new Map<string, string>(
     ALL.map((name) => [name, name === "dep3" || name === LAST ? earlier : today]),
   );
   const use = async (street: MixedStreet) => {
     const waiting = new Set([earlier, today]);
+    await recordPayments(street, programs);
     for (let swaps = 0; ; swaps += 1) {
       for (const [name, count] of await proposersOf(street, await agree(street, blocks))) {
         console.log(`${name} proposed ${count} of them with ${programs.get(name)}`);
@@ -32,6 +35,32 @@ export function runSameVersion(earlier: string, today: string, blocks: number): 
     }
   };
   return withMixedStreet((name) => programs.get(name)!, today, use, STORED_STREET);
+}
+
+/** Records a payment with each build's command on each build's agent, and checks that each takes effect once. */
+async function recordPayments(street: MixedStreet, programs: ReadonlyMap<string, string>): Promise<void> {
+  const gateways = new Map([...programs].map(([name, program]) => [program, name]));
+  const payment = ["admin", "payment", "--account", WITNESS, "--reason", "advance", "--yes", "--wait"];
+  const keys = ["--admin-keys", street.keysOf("grid-admin")];
+  const from = (await street.height()) + 1;
+  let [last, count] = [from, 0];
+  for (const [agent, name] of gateways)
+    for (const command of gateways.keys()) {
+      await street.block(last, ALL);
+      count += 1;
+      const { exit, said } = await street.edso(
+        [...payment, "--paid-in", `${count}`, ...keys, ...street.data(name)],
+        command,
+      );
+      assert.is(exit, 0, said);
+      last = (await street.status(name)).ledger.height;
+      console.log(`${command} recorded a payment on ${name}, which runs ${agent}`);
+    }
+  const refusals: (string | null)[] = [];
+  for (let at = from; at <= last; at += 1)
+    for (const { signed, refusal } of (await street.block(at, ALL)).body.transactions)
+      if (signed.transaction.signer === GRID_ADMIN) refusals.push(refusal);
+  assert.equal(refusals, Array(count).fill(null));
 }
 
 /**
@@ -54,14 +83,14 @@ async function giveOfficeTo(
   for (const name of ALL.filter((one) => !dso.has(one)).slice(-2)) await switchTo(name, other);
 }
 
-/** Counts these blocks by the gateway that proposed them, and checks that each has the newest protocol version. */
+/** Counts these blocks by the gateway that proposed them, and checks that each has the street's protocol version. */
 async function proposersOf(street: MixedStreet, heights: readonly number[]): Promise<Map<string, number>> {
   const { members } = await street.ask<StreetInfoView>(WITNESS, "charter");
   const names = new Map(members.map(({ address, name }) => [address, name]));
   const counts = new Map<string, number>();
   for (const height of heights) {
     const { header } = await street.block(height, ALL);
-    assert.is(header.rules, NEWEST_PROTOCOL_VERSION);
+    assert.is(header.rules, RELEASED_VERSION);
     const name = names.get(header.dso);
     assert.ok(name, `block ${height} was proposed by a stranger`);
     counts.set(name, (counts.get(name) ?? 0) + 1);

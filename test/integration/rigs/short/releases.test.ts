@@ -4,7 +4,7 @@ import { testShortRuns } from "./shortRuns.ts";
 testShortRuns([
   {
     rig: "releases",
-    does: "agrees on a block of the newest protocol version",
-    prints: [/^dep1, dep2, dep3, home4 agree on blocks/m, / proposed 1 of them /],
+    does: "records a payment and agrees on a block",
+    prints: [/ recorded a payment on /, /^dep1, dep2, dep3, home4 agree on blocks/m, / proposed 1 of them /],
   },
 ]);
