@@ -23,9 +23,13 @@ export type Run = (args: readonly string[], until?: string) => Promise<Ended>;
  * Calls `use` with the running program, and returns its result after the process has exited.
  * @param program a bundle to run instead of the sources
  */
-export async function withProgram<T>(use: (run: Run) => Promise<T>, program: string = SOURCES): Promise<T> {
+export async function withProgram<T>(
+  use: (run: Run) => Promise<T>,
+  program: string = SOURCES,
+  nodeOptions: readonly string[] = [],
+): Promise<T> {
   // A bundle needs no loader.
-  const execArgv = program === SOURCES ? ["--import", "tsx"] : [];
+  const execArgv = [...nodeOptions, ...(program === SOURCES ? ["--import", "tsx"] : [])];
   const child = fork(DRIVER, [program], { env: environment(), stdio: "inherit", execArgv });
   const ended = once(child, "exit").then(() => [{ exit: -1, bytes: "", stderr: "the process ended" }]);
   const answer = async (): Promise<Ended> => {

@@ -23,6 +23,7 @@ export function runSameVersion(earlier: string, today: string, blocks: number): 
   const use = async (street: MixedStreet) => {
     const waiting = new Set([earlier, today]);
     await recordPayments(street, programs);
+    await repeatImport(street);
     for (let swaps = 0; ; swaps += 1) {
       for (const [name, count] of await proposersOf(street, await agree(street, blocks))) {
         console.log(`${name} proposed ${count} of them with ${programs.get(name)}`);
@@ -61,6 +62,15 @@ async function recordPayments(street: MixedStreet, programs: ReadonlyMap<string,
     for (const { signed, refusal } of (await street.block(at, ALL)).body.transactions)
       if (signed.transaction.signer === GRID_ADMIN) refusals.push(refusal);
   assert.equal(refusals, Array(count).fill(null));
+}
+
+/** Checks that this build skips the payments that the release imported. An import needs a street that is settling. */
+async function repeatImport(street: MixedStreet): Promise<void> {
+  const data = street.data(WITNESS);
+  const { said } = await street.edso(["pay", `${data[1]}/bank.csv`, "--preview", ...data]);
+  if (!said.includes("BOOKS_BEHIND")) return assert.match(said, /\b0 to record.*; 2 already recorded/, said);
+  await street.block((await street.height()) + 1);
+  return repeatImport(street);
 }
 
 /**

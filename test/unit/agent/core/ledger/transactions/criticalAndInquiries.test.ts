@@ -192,7 +192,6 @@ test("a repeated request may add recent days to an inquiry's, but no old days an
   );
 });
 
-// The stored street of version 5 can use neither rule, so this root takes its place. See test/released/README.md.
 test("a chain with a critical member, an answered inquiry and an open one keeps its state root", () => {
   const street = dailyStreet();
   assert.equal(street.say(critical("dep3"), inquiry(street)), [null, null]);
