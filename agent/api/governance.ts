@@ -56,7 +56,9 @@ export const dsoView = z.object({
   pending: z
     .object({ change: z.string(), activeAt: z.int() })
     .nullable()
-    .describe("The pending membership change, or null if there is none."),
+    .describe(
+      "The pending membership changes and the height at which all are active, or null if there are none.",
+    ),
   nextAdminSequence: z.int().describe("The sequence number that the GridAdmin's next transaction must have."),
 });
 export type DsoView = InferReadonly<typeof dsoView>;

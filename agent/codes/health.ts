@@ -43,7 +43,7 @@ export const HEALTH = {
   MQTT_REFUSED: { what: "the MQTT broker rejected this gateway's login", next: "fix `mqtt.username` and the password, then restart the agent" },
   MQTT_UNREACHABLE: { what: "the gateway cannot connect to the MQTT broker", next: "check `mqtt.url` and the broker's certificate, and that the broker is running; the agent keeps retrying" },
   NOTIFY_FAILED: { what: "the gateway could not deliver a notification", next: "check `notify.url`, the token and the network; the agent keeps retrying (see docs/guides/operator/notifications.md)" },
-  NOT_A_VOTER: { what: "this gateway is not a voter: it is a guest, is suspended or has not been admitted", next: "a suspended gateway automatically asks to be reinstated; otherwise contact the GridAdmin" },
+  NOT_A_VOTER: { what: "this gateway is not a voter: it is new, is a guest, is suspended or has not been admitted", next: "a new or suspended member automatically asks for its vote; otherwise contact the GridAdmin" },
   PEERS_CONNECTING: { what: "This gateway or a neighbour has just started or stopped, and they are not connected yet.", next: "no action is needed; after 22 s the neighbour counts as offline" },
   PEERS_TOO_FEW: { what: "fewer voters are online than a quorum needs", next: "run `edso peers` to see which gateways are offline, and bring them back online" },
   PEER_NOT_LINKED: { what: "a neighbour's port is open, but no connection to its gateway is established", next: "wait a minute; then compare the chain id in `edso status --verbose` on both gateways, and check that the address still belongs to that gateway" },

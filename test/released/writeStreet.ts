@@ -1,8 +1,9 @@
 /**
  * Stores the next stage of the street:
- * `npx tsx test/released/writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs]`.
+ * `npx tsx test/released/writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--batches]`.
  * It runs the street of the folder FROM with PROGRAM for a few blocks, and writes the folder TO.
  */
+
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -14,13 +15,14 @@ import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 import { setTariffs } from "./setTariffs.ts";
 import { startGateways } from "./storedGateway.ts";
 import { QUESTIONS, type StoredStreet, unpackStreet } from "./storedStreet.ts";
+import { submitBatches } from "./submitBatches.ts";
 
 const BLOCKS = 4;
 const INTERVAL_MS = 5_000;
 
 const [from, to, program, ...options] = process.argv.slice(2);
 if (from === undefined || to === undefined || program === undefined)
-  throw new Error("usage: writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs]");
+  throw new Error("usage: writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--batches]");
 const folder = join(import.meta.dirname, to);
 
 await withTemporaryDirectory(async (directory) => {
@@ -48,10 +50,13 @@ async function runOn(street: MixedStreet, stored: StoredStreet) {
   if (options.includes("--tariffs"))
     await withTemporaryDirectory((directory) => setTariffs(street, directory));
   await agree(street, BLOCKS);
+  if (options.includes("--batches")) await submitBatches(street, stored);
   const { members } = await street.ask<StreetInfoView>(WITNESS, "charter");
   const nextBlock = async () => street.block((await street.height()) + 1, stored.members);
   let { header, body } = await nextBlock();
-  while (body.intervals.some(({ outcome }) => outcome.missing.length > 0))
+  while (
+    body.intervals.some(({ outcome }) => outcome.missing.length > members.length - stored.members.length)
+  )
     ({ header, body } = await nextBlock());
   const { interval, readings } = body.intervals.at(-1)!;
   const before = JSON.parse(readFileSync(join(import.meta.dirname, from!, "street.json"), "utf8"));

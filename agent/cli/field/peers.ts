@@ -47,7 +47,7 @@ export function peerLines(
     .map(({ name, isVoter, state, way, clockAheadMs, addresses: [address = "unknown"] }) =>
       [
         shownName(name, displayNames),
-        name === dso ? "DSO" : isVoter ? "voter" : "guest",
+        name === dso ? "DSO" : isVoter ? "voter" : "no vote",
         STATE_NAMES[state],
         way === null ? "-" : LINK_NAMES[way],
         clockAheadMs === null ? "-" : `${clockAheadMs > 0 ? "+" : ""}${clockAheadMs} ms`,

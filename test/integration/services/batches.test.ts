@@ -41,7 +41,7 @@ test("after the upgrade from version 5, one block takes 200 payments that the DS
   const street = new MemoryStreet({
     gateways: 4,
     rules: 5,
-    intervalMs: 60_000,
+    intervalMs: 300_000,
     wrapTransport: (_name, transport) =>
       wrappedTransport(transport, {
         publish: async (channel, bytes) => {
@@ -53,7 +53,7 @@ test("after the upgrade from version 5, one block takes 200 payments that the DS
   await street.pass(3, {});
   await submit(street, "dep1", [{ kind: "rules", edition: 6, from: height(1) }]);
   await street.pass(2, {});
-  await street.clock.advance(20_000);
+  await street.clock.advance(60_000);
   const { office, ledger } = await street.gateway("dep1").agent.status();
   isGossipLost = true;
   await submit(street, office?.name === "dep1" ? "dep2" : "dep1", paymentsOf(street.context, 200), 2);
@@ -67,7 +67,7 @@ test("ten homes are admitted by one block and trade two heights later, and only 
   const newcomers = Array.from({ length: 10 }, (_, index) => `dep${index + 3}`);
   const [online, offline] = [newcomers.slice(0, 3), newcomers.slice(3)];
   const energies = { dep1: [900, 0], dep3: [0, 50], dep4: [0, 50], dep5: [0, 50] } as const;
-  const street = new MemoryStreet({ gateways: 12, newcomers });
+  const street = new MemoryStreet({ gateways: 12, newcomers, intervalMs: 30_000 });
   await street.start(offline);
   await street.pass(3, energies);
   await submit(

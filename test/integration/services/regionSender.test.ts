@@ -49,7 +49,8 @@ test("leaves the uploads to the DSO, and the next two candidates take over after
   assert.is(region.blocks.at(-1)?.proof?.intervals[0]?.totals.consumed, 600n);
 
   region.cutOff.add(dso);
-  await street.pass(7, ENERGIES);
+  // The five minutes follow the next block and the street's offset, which depends on its chain id.
+  await street.pass(8, ENERGIES);
   assert.ok((await lag()) <= 1);
   const roles = await Promise.all(street.gateways.map(async ({ name }) => (await status(name)).region?.role));
   assert.equal(roles.toSorted(), ["dso", "standby", "standby", "standby", "substitute"]);

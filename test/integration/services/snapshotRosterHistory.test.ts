@@ -76,7 +76,7 @@ async function takesSnapshot(
       "nobody lied",
     );
     const heights = storeDisk.changes?.map((change) => change.height) ?? [];
-    assert.equal(heights.slice(0, 6), [3, 10, 20, 30, 250, SNAPSHOT]);
+    assert.equal(heights.slice(0, 7), [3, 4, 10, 20, 30, 250, SNAPSHOT]);
     return storeDisk;
   } finally {
     await street.stop();
@@ -91,7 +91,7 @@ test("works across changes of the voters, and from gateways that began with a sn
   assert.ok(began.blocks[SNAPSHOT - 2] === undefined, "no block of a change is here");
   const again = await takesSnapshot(() => began, "dep1");
   assert.is(again.base, height(SNAPSHOT));
-  assert.equal(again.changes?.slice(0, 6), began.changes?.slice(0, 6));
+  assert.equal(again.changes?.slice(0, 7), began.changes?.slice(0, 7));
 });
 
 test.run();

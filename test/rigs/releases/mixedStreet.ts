@@ -124,6 +124,12 @@ export class MixedStreet {
     }
   }
 
+  /** Posts JSON or bytes to an API route. @throws Error when the gateway refuses them */
+  async post(name: string, route: string, content: unknown): Promise<void> {
+    const { status, body } = await askSocket(this.#gateways.get(name)!.socket, `/api/v1/${route}`, content);
+    if (status < 200 || status >= 300) throw new Error(`${name}, ${route}: ${body}`);
+  }
+
   status(name: string, isWanted?: (status: StatusView) => boolean): Promise<StatusView> {
     return this.ask(name, "status", isWanted);
   }

@@ -285,4 +285,21 @@ test("stopping closes every socket and frees the port", async () => {
   await once(server.close(), "close");
 });
 
+test("a full batch of transactions that is published at once reaches every neighbour", () =>
+  inStreet({ gateways: ["a", "b", "c"] }, async (street) => {
+    const heard = await startAll(street, ["a", "b", "c"]);
+    const publish = (content: string) =>
+      street.gateway("a").transport.publish("transactions", new TextEncoder().encode(content));
+    let probes = 0;
+    await until("a reaches both", () => {
+      void publish(`probe ${probes++}`);
+      return ["b", "c"].every((name) => heard.get(name)!.length > 0);
+    });
+    const batch = Array.from({ length: 256 }, (_, index) => `${index}`.padEnd(256));
+    await Promise.all(batch.map(publish));
+    await until("both have the batch", () =>
+      ["b", "c"].every((name) => batch.every((one) => heard.get(name)!.includes(one))),
+    );
+  }));
+
 test.run();

@@ -1,4 +1,5 @@
 /** Uploads of blocks that the ledger's own code has built, or that a release has stored. */
+
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,6 +16,7 @@ import {
 } from "../../../../agent/core/ledger/state/context.ts";
 import type { LedgerState } from "../../../../agent/core/ledger/state/state.ts";
 import type { TransactionContent } from "../../../../agent/core/ledger/state/transaction.ts";
+import { enrolledMember } from "../../../../agent/core/membership/enrolment.ts";
 import type { RecoveryBody } from "../../../../agent/core/membership/epoch.ts";
 import { chainIdOf, encodeGenesis } from "../../../../agent/core/membership/genesis.ts";
 import { encodeGenesisFile, openGenesisFile } from "../../../../agent/core/membership/genesisFile.ts";
@@ -61,6 +63,7 @@ const RELEASED = join(import.meta.dirname, "../../../released");
 const ARCHIVES = {
   "b4f8edfa/street": "street/dep1",
   "version5/street": "street/dep1",
+  "version6/street": "street/dep1",
   "formats/site": ".",
   "formats/dispatch": ".",
 };
@@ -170,6 +173,7 @@ async function changesVoters(region: TestRegion) {
   const changes = [
     { kind: "admit", enrolment: testEnrolment("guest"), isVoter: false },
     { kind: "admit", enrolment: testEnrolment("dep6"), isVoter: true },
+    { kind: "reinstate", member: enrolledMember(testEnrolment("dep6").body) },
     { kind: "revoke", member: memberNamed(chain.context, "dep1").id },
   ] as const;
   for (const [place, change] of changes.entries()) {
