@@ -1,6 +1,8 @@
 /** Defers metering until the ledger admits this gateway. */
+
 import { contextAt } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { enrolledMember } from "../../core/membership/enrolment.ts";
 import { height } from "../../core/units.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 
@@ -16,7 +18,8 @@ export function onceAdmitted(ledger: LedgerService, self: MemberId, run: () => v
     const { next, state } = ledger;
     if (next.roster.byId.has(self)) return true;
     const { byId } = contextAt(next, state, height(state.height + ahead)).roster;
-    return byId.has(self) && next.roster.members.every(({ id }) => byId.has(id));
+    const change = state.pendingChange?.change;
+    return byId.has(self) && !(change?.kind === "rekey" && enrolledMember(change.enrolment.body) === self);
   };
   if (isAdmitted()) {
     run();

@@ -10,7 +10,9 @@ import { readKnownBlock, versionSupportedByAll } from "../../core/ledger/blocks/
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
 import type { BlockRefusal } from "../../core/ledger/blocks/validateBlock.ts";
 import { validateForSettlement } from "../../core/ledger/settlement/validateForSettlement.ts";
-import { type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
+import { beginBlock, type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
+import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { GRID_ADMIN, type SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import {
   type TransactionRefusal,
@@ -168,7 +170,7 @@ function validateReceivedReading(
   signed: SignedReading,
 ): Verdict<SignedReading, InboxRefusal> {
   const { next } = ledger;
-  const verdict = validateForSettlement(next, ledger.state, signed);
+  const verdict = validateForSettlement(next, stateFor(ledger, signed.reading.member), signed);
   if (signed.reading.member === self)
     heard.hear(
       signed,
@@ -181,6 +183,16 @@ function validateReceivedReading(
     return ignore("READING_EARLY");
   presence?.note(signed.reading.member, intervalEndMs(interval, context.genesis.intervalMs));
   return readingPool.add(signed);
+}
+
+/**
+ * Returns the state against which a member's reading is checked. A new member enters the state only when its first
+ * block begins. Before protocol version 6, the DSO may run a release that ignores the reading for that block, and
+ * voters that held the reading would recall it.
+ */
+function stateFor({ next, state }: LedgerService, member: MemberId): LedgerState {
+  const isNew = next.roster.byId.has(member) && !state.members.has(member);
+  return isNew && isInForce("jointAdmissions", next.genesis, state) ? beginBlock(next, state).state : state;
 }
 
 function takeTransaction(

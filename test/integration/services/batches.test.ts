@@ -44,9 +44,8 @@ test("after the upgrade from version 5, one block takes 200 payments that the DS
     intervalMs: 300_000,
     wrapTransport: (_name, transport) =>
       wrappedTransport(transport, {
-        publish: async (channel, bytes) => {
-          if (!isGossipLost || channel !== "transactions") await transport.publish(channel, bytes);
-        },
+        publish: async (channel, bytes) =>
+          isGossipLost && channel === "transactions" ? 0 : transport.publish(channel, bytes),
       }),
   });
   await street.start();
@@ -56,10 +55,10 @@ test("after the upgrade from version 5, one block takes 200 payments that the DS
   await street.clock.advance(60_000);
   const { office, ledger } = await street.gateway("dep1").agent.status();
   isGossipLost = true;
-  await submit(street, office?.name === "dep1" ? "dep2" : "dep1", paymentsOf(street.context, 200), 2);
+  await submit(street, office?.dsoName === "dep1" ? "dep2" : "dep1", paymentsOf(street.context, 200), 2);
   await street.pass(2, {});
   assert.equal((await batchesOf(street)).slice(1), [{ at: ledger.height + 1, length: 200 }]);
-  assert.is((await street.gateway("dep1").agent.status()).office?.name, office?.name);
+  assert.is((await street.gateway("dep1").agent.status()).office?.dsoName, office?.dsoName);
   await street.stop();
 });
 
@@ -67,7 +66,7 @@ test("ten homes are admitted by one block and trade two heights later, and only 
   const newcomers = Array.from({ length: 10 }, (_, index) => `dep${index + 3}`);
   const [online, offline] = [newcomers.slice(0, 3), newcomers.slice(3)];
   const energies = { dep1: [900, 0], dep3: [0, 50], dep4: [0, 50], dep5: [0, 50] } as const;
-  const street = new MemoryStreet({ gateways: 12, newcomers, intervalMs: 30_000 });
+  const street = new MemoryStreet({ gateways: 12, newcomers });
   await street.start(offline);
   await street.pass(3, energies);
   await submit(

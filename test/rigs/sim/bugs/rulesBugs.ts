@@ -47,7 +47,7 @@ const TABLE = [
     "agent/core/membership/contracts.ts",
     "jointAdmissions: 6",
     "jointAdmissions: 1",
-    0,
+    10,
   ],
   ["successors in edition 1", "agent/core/membership/contracts.ts", "successors: 2", "successors: 1", 5],
   ["records in edition 1", "agent/core/membership/contracts.ts", "records: 4", "records: 1", 1],
