@@ -31,7 +31,9 @@ export const changeView = z.object({
   code: z
     .string()
     .nullable()
-    .describe("Why it was refused or cannot be sent, or `PUT_TO_VOTE` for a proposal."),
+    .describe(
+      "Why it was refused or cannot be sent. An applied change may have `PUT_TO_VOTE` or `CHANGE_DOUBLED`.",
+    ),
   why: z.string().nullable(),
   next: z.string().nullable(),
   isSeen: z.boolean().describe("True once a refusal has been dismissed."),

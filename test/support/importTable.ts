@@ -157,6 +157,7 @@ export const ROWS: readonly Row[] = [
     rule: "config-imports",
     from: /^agent\/config\//,
     may: [/^agent\/(core|files|config)\//, /^node:(fs|fs\/promises|path|zlib)$/, NPM],
+    mayTypes: [/^agent\/ports\/changeStore\.ts$/],
   },
   {
     rule: "app-imports",

@@ -121,7 +121,7 @@ function listText({ changes }: ChangesView, flags: Flags, dependencies: CliDepen
     changesText([...shown, ...waiting, ...refused], dependencies),
     refused.some(({ canSignAgain }) => canSignAgain) &&
       "To sign a refused change again, run `edso changes sign ID` with the GridAdmin's key.\n",
-    refused.length > 0 && "To end the notice without that change, run `edso changes dismiss ID`.\n",
+    refused.length > 0 && "To end the notice about a change, run `edso changes dismiss ID`.\n",
   ]
     .filter(Boolean)
     .join("");
@@ -152,6 +152,6 @@ function changesText(changes: readonly ChangeView[], { env }: CliDependencies): 
     .join("");
 }
 
-function needsAttention({ state, isSeen }: ChangeView): boolean {
-  return state === "refused" && !isSeen;
+function needsAttention({ state, code, isSeen }: ChangeView): boolean {
+  return (state === "refused" || code === "CHANGE_DOUBLED") && !isSeen;
 }

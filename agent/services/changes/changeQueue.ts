@@ -32,6 +32,7 @@ import {
   canSignAgain,
   isOfGridAdmin,
   isOpen,
+  isReported,
   isSameTransaction,
   stateOf,
   withoutOld,
@@ -180,12 +181,10 @@ export class ChangeQueue {
     });
   }
 
-  /** Dismisses refused changes, and returns them. */
+  /** Dismisses refused or doubled changes, and returns them. */
   markSeen(ids: readonly string[]): Promise<Verdict<readonly Change[]>> {
     return this.#turns.take(async () => {
-      const unknown = ids.find(
-        (id) => !this.#changes.some((one) => one.id === id && stateOf(one) === "refused"),
-      );
+      const unknown = ids.find((id) => !this.#changes.some((one) => one.id === id && isReported(one)));
       if (unknown !== undefined) return reject("CHANGE_NOT_REFUSED", `change ${unknown}`);
       const changes = this.#changes.map((one) => (ids.includes(one.id) ? { ...one, isSeen: true } : one));
       await this.#keep(changes);
@@ -265,11 +264,12 @@ export class ChangeQueue {
     const { ledger, store, logger } = this.#modules;
     const foreign = this.#foreign.splice(0);
     const { next, state } = ledger;
-    const after = withRepeats(
-      withoutOvertaken(await withOutcomes(before, { next, state }, store)),
+    const marked = withRepeats(
+      before,
       foreign,
       (one) => one.origin !== "heard" && stateOf(one) !== "applied" && one.afterHeight < state.height,
     );
+    const after = withoutOvertaken(await withOutcomes(marked, { next, state }, store));
     await this.#keep(after);
     for (const [at, change] of after.entries()) {
       if (change.origin === "heard" || change.outcome === before[at]?.outcome) continue;

@@ -20,13 +20,26 @@ export function stateOf({ outcome }: Change): ChangeView["state"] {
   return outcome.code === null || outcome.code === PUT_TO_VOTE ? "applied" : "refused";
 }
 
+/** Returns true if money was booked although another gateway booked the same while this change was waiting. */
+export function isDoubled(change: Change): boolean {
+  const { kind } = change.signed.transaction.content;
+  return (
+    change.isSignedAgain && stateOf(change) === "applied" && ["payment", "issue", "accounts"].includes(kind)
+  );
+}
+
+/** Returns true if the outcome raises a notice until somebody dismisses it. */
+export function isReported(change: Change): boolean {
+  return stateOf(change) === "refused" || isDoubled(change);
+}
+
 export function isUnseenRefusal(change: Change): boolean {
   return stateOf(change) === "refused" && !change.isSeen;
 }
 
 /** Returns true while a change needs a block or somebody's attention. Such a change never leaves the list. */
 export function isOpen(change: Change): boolean {
-  return change.outcome === null || isUnseenRefusal(change);
+  return change.outcome === null || (isReported(change) && !change.isSeen);
 }
 
 export function isOfGridAdmin({ signed }: { readonly signed: SignedTransaction }): boolean {

@@ -2,7 +2,7 @@
 
 import type { ChangesApi, ChangesView, ChangeView } from "../../api/changes.ts";
 import type { NoticeView } from "../../api/status.ts";
-import { CODES, codeText } from "../../codes/codes.ts";
+import { CODES, type Code, codeText } from "../../codes/codes.ts";
 import { toHex } from "../../core/bytes.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import {
@@ -18,7 +18,7 @@ import { accept, type Verdict } from "../../core/verdict.ts";
 import type { Change, ChangeStore } from "../../ports/changeStore.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ChangeQueue } from "../changes/changeQueue.ts";
-import { canSignAgain, isUnseenRefusal, stateOf } from "../changes/changeRules.ts";
+import { canSignAgain, isDoubled, isUnseenRefusal, stateOf } from "../changes/changeRules.ts";
 import type { Forecast } from "../changes/forecast.ts";
 import type { LedgerHead } from "../changes/outcomes.ts";
 import type { Releases } from "../ledger/releases.ts";
@@ -62,10 +62,7 @@ export function describedBy({ next, state }: LedgerHead, { content }: Transactio
  */
 export function changeNotices(facts: ChangeFacts): readonly NoticeView[] {
   const { changes, changeStore, ledger } = facts;
-  const notice = (
-    code: "CHANGE_REFUSED" | "CHANGE_STUCK" | "CHANGES_DAMAGED",
-    says: string = CODES[code].what,
-  ) => ({
+  const notice = (code: Code, says: string = CODES[code].what) => ({
     code,
     says,
     next: CODES[code].next,
@@ -83,6 +80,7 @@ export function changeNotices(facts: ChangeFacts): readonly NoticeView[] {
     ...(predicted && late.some((one) => obstacleOf(facts, predicted, one) !== null)
       ? [notice("CHANGE_STUCK")]
       : []),
+    ...(changes.accepted().some((one) => isDoubled(one) && !one.isSeen) ? [notice("CHANGE_DOUBLED")] : []),
     ...(changeStore?.wasDamaged() ? [notice("CHANGES_DAMAGED")] : []),
   ];
 }
@@ -155,6 +153,7 @@ function obstacleOf(
 }
 
 function endOf(change: Change): Reason {
+  if (isDoubled(change)) return reasonOf("CHANGE_DOUBLED");
   if (change.outcome?.code == null) return NO_REASON;
   const reason = reasonOf(change.outcome.code);
   const isRepeated = change.isSignedAgain && stateOf(change) === "refused";

@@ -135,6 +135,19 @@ test("a displaced batch stops, and its notice stays until each change is signed 
   assert.equal(await notices("dep1"), []);
 });
 
+test("a booking that two gateways make at the same time is reported until it is dismissed", async () => {
+  const { street, agent, submit, issues, outcomes, notices } = await running();
+  accepted(await submit("dep1", 1, issues(7)));
+  const { changes } = accepted(await submit("dep2", 2, issues(7, 8)));
+  await street.pass(3, {});
+  assert.equal(
+    [outcomes("dep2"), await notices("dep2")],
+    [["CHANGE_DOUBLED", "applied"], ["CHANGE_DOUBLED"]],
+  );
+  accepted(await agent("dep2").changes.markSeen([changes[0]!.id]));
+  assert.equal(await notices("dep2"), []);
+});
+
 test("a change behind a missing number raises a notice until that number is used", async () => {
   const { street, submit, issues, outcomes, notices } = await running({ gateways: 1 });
   assert.is(codeOf(await submit("dep1", 9, issues(9))), "TRANSACTION_AHEAD");
