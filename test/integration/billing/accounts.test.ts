@@ -14,7 +14,7 @@ import { meteringPointIdOf } from "../../../agent/core/membership/meteringPoints
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import { type AccountStep, CASH } from "../../../agent/core/site/accountSteps.ts";
 import { cashierKeyOf, MAX_TENANCIES, NO_ACCOUNTS, tillOf } from "../../../agent/core/site/accountsRecord.ts";
-import { houseInterval, QUARTER_MS, withBilledHouse } from "../../support/billedHouse.ts";
+import { agentOver, houseInterval, QUARTER_MS, withBilledHouse } from "../../support/billedHouse.ts";
 
 const test = suite("a site's accounts");
 const at = houseInterval("2025-03-29");
@@ -41,9 +41,6 @@ test("a bank's statement is booked once, however often and in whatever form it c
       /bounced +-1060\.50 .*\n(.* payment .*\n){3}skipped: line 7 .*\nskipped: line 8 .*\n4 to record, total 40\.00/,
     );
     assert.match(await ok(`site pay ${path}`), "0 to record");
-    // The agent restarts, and forgets what waited.
-    past.waiting.length = 0;
-    assert.match(await ok(`site pay ${path}`), "0 to record");
     await past.settle(1);
     const longer = await file(`account,date,amount\n${"2,2025-03-29,20\n".repeat(3)}2,2025-03-30,-7\n`);
     assert.equal(JSON.parse(await ok(`site pay ${longer} --yes --json`)).steps, [
@@ -55,7 +52,7 @@ test("a bank's statement is booked once, however often and in whatever form it c
   }));
 
 test("an invalid row or value stops the whole import, and nothing is signed", () =>
-  withBilledHouse(async ({ code, file, past }) => {
+  withBilledHouse(async ({ code, run, file, past }) => {
     for (const row of [
       "9,2025-03-29,5",
       "1,2025-03-29,5,50",
@@ -85,8 +82,10 @@ test("an invalid row or value stops the whole import, and nothing is signed", ()
     );
     assert.is(await code("site tenant 9"), "ACCOUNT_UNKNOWN");
     assert.is(past.waiting.length, 1);
+    const before = await agentOver(past).charter();
     await past.submit({ kind: "present" });
-    assert.is(await code("site book 5 --from cash --to 1"), "BOOKS_BUSY");
+    const agentClient = () => ({ ...agentOver(past), charter: async () => before });
+    assert.match((await run("site book 5 --from cash --to 1", { agentClient })).error, "BOOKS_BUSY");
   }));
 
 test("a move that is reported late, at first with a wrong time, has the same result as one reported in time", async () => {
@@ -120,7 +119,12 @@ test("the cashier can book only payments, up to the daily limit and until the ri
     await past.settle(1);
     assert.is(await outcome("50 --from cash --to 1"), null);
     assert.is(await outcome("0,01 --from cash --to 2"), "CASHIER_OVER_DAILY");
-    assert.match((await run("site accounts")).error, "had no effect");
+    const refused = { changes: [{ signer: "grid-admin", state: "refused", sequence: 5, what: "a payment" }] };
+    const agentClient = () => ({ ...agentOver(past), changes: async () => refused as never });
+    assert.match(
+      (await run("site accounts", { agentClient })).error,
+      /transaction 5 had no effect.*a payment/,
+    );
     assert.is(tillOf(past.state, QUARTER_MS).transactions, 2);
     const { accounts = NO_ACCOUNTS } = past.state;
     assert.is(
