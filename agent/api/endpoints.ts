@@ -39,6 +39,7 @@ import {
 import { GRID_ENDPOINTS } from "./grid.ts";
 import { ARCHIVE_RANGES, cborResponse, STORED_CHANGE } from "./history.ts";
 import { type IntervalView, intervalView } from "./interval.ts";
+import { JOINING } from "./joining.ts";
 import { type AccountsView, accountsView, type PoliciesView, policiesView } from "./money.ts";
 import { QUEUE_PRICES } from "./priceQueue.ts";
 import { PROFILE, PROFILE_QUERY } from "./profile.ts";
@@ -266,6 +267,7 @@ export const ENDPOINTS = {
 
 /** The endpoints that the web UI's port does not forward. Only the gateway's own commands can call them. */
 export const SOCKET_ENDPOINTS = {
+  joining: JOINING,
   probeHardware: PROBE_HARDWARE,
   buildUpload: BUILD_UPLOAD,
   takeAnswer: TAKE_ANSWER,

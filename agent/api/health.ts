@@ -34,6 +34,7 @@ export const faultView = z.object({
     .describe(
       "What is wrong. The sentence has no time in it, so that each reader can add `since` in local time.",
     ),
+  activeAt: z.string().optional().describe("When an accepted home is expected to become active."),
   next: z.string().describe("What to do about it."),
 });
 export type FaultView = InferReadonly<typeof faultView>;

@@ -11,6 +11,7 @@ import { dispatchableView } from "./dispatchables.ts";
 import { mandateView } from "./governance.ts";
 import { healthView } from "./health.ts";
 import { diskUsageView } from "./history.ts";
+import { admissionView } from "./joining.ts";
 import { updateView } from "./lastUpdate.ts";
 import { meterView } from "./meterView.ts";
 import { regionView } from "./region.ts";
@@ -182,6 +183,7 @@ export const statusView = z.object({
     .record(z.string(), z.string())
     .optional()
     .describe("The display names that homes have chosen, by member name. They need not be unique."),
+  admission: admissionView.optional().describe("Present while this home is accepted but not a member yet."),
   ownVote: ownVoteView.optional().describe("Absent if member voting is not enabled."),
   surplus: surplusView.optional().describe("The surplus signal. Absent in older versions."),
   region: regionView.optional().describe("The uploads to a regional service. Absent if none is configured."),

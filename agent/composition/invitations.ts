@@ -11,6 +11,7 @@ import { openAdminKey } from "../cli/street/sealedAdminKey.ts";
 import { addRelays } from "../config/settings/addRelays.ts";
 import { loadReach } from "../config/settings/partialLoad.ts";
 import { gridAdminLine } from "../founding/gridAdminSuccession.ts";
+import { AdmissionWatch, type AdmissionWatchModules } from "../founding/invitations/admissionWatch.ts";
 import { type InviteOptions, invite } from "../founding/invitations/invite.ts";
 import { runJoinRequest, submitJoinRequest } from "../founding/invitations/joinRequest.ts";
 import { type JoinOptions, joinStreet } from "../founding/invitations/joinStreet.ts";
@@ -46,6 +47,16 @@ export function pageInvitations(dataDirectory: string, isService: boolean): Page
   return isService
     ? { ...own, join: (code, addresses) => submitJoinRequest(dataDirectory, code, addresses, clock) }
     : { ...own, join: (code, addresses) => own.join(code, addresses, true) };
+}
+
+/** Opens the watch over the admission of a gateway that is not a founder, without starting it. */
+export async function openAdmissionWatch(
+  dataDirectory: string,
+  modules: Pick<AdmissionWatchModules, "context" | "self" | "clock" | "logger" | "onRenew">,
+): Promise<AdmissionWatch> {
+  const watch = new AdmissionWatch({ ...optionsOf(dataDirectory), ...modules });
+  await watch.open();
+  return watch;
 }
 
 function optionsOf(dataDirectory: string): InviteOptions & JoinOptions {

@@ -187,8 +187,16 @@ async function agentState(socketPath: string): Promise<AgentState | null> {
     .status()
     .catch(() => null);
   if (status === null) return null;
+  const ownVotes = status.observesCode === "NOT_A_VOTER" ? 0 : 1;
   return {
     homes: await memberNames(socketPath).catch(() => undefined),
+    joining: await agentClient(socketPath)
+      .joining()
+      .then(
+        ({ homes }) => homes,
+        () => undefined,
+      ),
+    admission: status.admission,
     height: status.ledger.height,
     isClockSet: status.clock !== "unsynchronised",
     hasPrices: await agentClient(socketPath)
@@ -203,7 +211,7 @@ async function agentState(socketPath: string): Promise<AgentState | null> {
       powerW,
       ageSeconds,
     })),
-    connected: Math.max(0, status.voters.connected - 1),
-    others: Math.max(0, status.voters.total - 1),
+    connected: Math.max(0, status.voters.connected - ownVotes),
+    others: Math.max(0, status.voters.total - ownVotes),
   };
 }

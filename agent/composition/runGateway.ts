@@ -40,7 +40,7 @@ import { reportStart, type StartReportModules } from "../services/startReport.ts
 import { type RunStart, superviseRuns } from "../services/supervisor.ts";
 import { renounce } from "../services/voting/renounce.ts";
 import { ledgerDirectory, openDisk, refuseNewerDisk } from "./disk.ts";
-import { startInvitationService } from "./invitationService.ts";
+import { startInvitationService, withAdmission } from "./invitationService.ts";
 import { actuatorsOf, meteredMeter, type OpenedLine, openLines, switchesOf } from "./lines.ts";
 import { openMetrics, startMonitoring } from "./monitoring.ts";
 import { directoryForGridAdmin, ownStreet } from "./ownStreet.ts";
@@ -117,7 +117,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   const meters = (await matchEnrolledMeters(self, disk.store, lines, context.genesis)).map((placed) =>
     meteredMeter(placed, logger),
   );
-  const shared = { context, self, clock, logger, ...start };
+  const shared = await withAdmission(config, { context, self, clock, logger, ...start });
   const { transport, visitorAccess } = networkOf(config, keys.transport, shared);
   const agent = await startAgent({
     version: VERSION,
@@ -142,9 +142,9 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   });
   closers.push(agent.stop, startTotals(config.dataDirectory, agent, { ...shared, ...disk }));
   await adoptWaiting(config.dataDirectory, agent, logger);
-  closers.push(await startInvitationService(config, agent, { reception: visitorAccess, clock, logger }));
+  const joining = await startInvitationService(config, agent, { ...shared, visitorAccess }, closers);
   const expose = await startMonitoring(config, { agent, metrics, clock, logger, self }, closers);
-  await serveApi(config, lines, { view: agent.view, expose, clock, logger }, closers);
+  await serveApi(config, lines, { view: agent.view, expose, joining, clock, logger }, closers);
   return agent.view;
 }
 

@@ -1,4 +1,6 @@
 /** The setup state that is sent to the browser. Every device receives the same state. */
+
+import type { AdmissionView, JoiningHome } from "../api/joining.ts";
 import type { DisplayNames } from "../core/membership/displayName.ts";
 import type { SignFinding } from "../core/metering/signCheck.ts";
 import type { CharacterSettings } from "../ports/commissioning.ts";
@@ -74,6 +76,10 @@ export type FoundMeter = {
 export type AgentState = {
   /** The current members, including those that joined later. */
   readonly homes?: readonly string[] | undefined;
+  /** The homes that were recently invited or admitted on this gateway. */
+  readonly joining?: readonly JoiningHome[] | undefined;
+  /** Present while this home is accepted but not a member yet. */
+  readonly admission?: AdmissionView | undefined;
   /** The number of blocks in the ledger. */
   readonly height: number;
   readonly isClockSet: boolean;

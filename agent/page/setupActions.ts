@@ -250,7 +250,7 @@ export class SetupActions {
    */
   join(sealed: Uint8Array, addresses: readonly string[]): Promise<void> {
     return this.withSecret(sealed, async (code) => {
-      await this.#expect("waiting");
+      if (!(await this.#modules.agentState())?.admission) await this.#expect("waiting");
       await this.#modules.invitations.join(code, addresses);
     });
   }

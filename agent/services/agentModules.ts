@@ -1,4 +1,5 @@
 /** The dependencies of an agent. */
+
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import type { RosterMember } from "../core/membership/roster.ts";
 import type { MeteringPointSwitch } from "../ports/actuator.ts";
@@ -32,6 +33,7 @@ import type { MeteredMeter } from "./metering/meterReader.ts";
 import type { ProfilePlan } from "./metering/profile.ts";
 import type { OpenRecords } from "./records/onDemand.ts";
 import type { ConfiguredControllers } from "./surplus/startControllers.ts";
+import type { AdmissionFacts } from "./views/admissionNotices.ts";
 
 /** The dependencies of an agent. The composition root builds them, and closes them after `stop`. */
 export type AgentModules = OpenRecords &
@@ -97,6 +99,8 @@ export type AgentModules = OpenRecords &
     readonly neighbours?: readonly NamedAddress[];
     /** The member that invited this gateway, and the address at which it answered. */
     readonly inviter?: RosterEntry | null;
+    /** Follows this gateway's admission. Absent for a founder. */
+    readonly admission?: AdmissionFacts["admission"];
     /** The router on which to open a port. Absent unless the owner has agreed to that. */
     readonly router?: Router;
     /**

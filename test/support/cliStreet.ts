@@ -112,6 +112,7 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     headers: never,
     pointers: never,
     probeHardware: never,
+    joining: never,
     buildUpload: never,
     takeAnswer: never,
     castBallot: never,

@@ -222,6 +222,7 @@ function fakeDependencies(): Omit<MeterDependencies, "terminal" | "loadVerify" |
         surplusClaim: unreachable,
         surplusWithdraw: unreachable,
         probeHardware: unreachable,
+        joining: unreachable,
         buildUpload: unreachable,
         takeAnswer: unreachable,
         votes: unreachable,

@@ -9,6 +9,7 @@ import { generateKeys } from "../../agent/adapters/signer/keyFiles.ts";
 import { addressFile } from "../../agent/adapters/transport/addressFile.ts";
 import { peerIdOf } from "../../agent/adapters/transport/peerId.ts";
 import { GatewayVisitorAccess } from "../../agent/adapters/transport/visits/gatewayVisitorAccess.ts";
+import type { JoiningHome } from "../../agent/api/joining.ts";
 import { addRelays } from "../../agent/config/settings/addRelays.ts";
 import { encodeBlock } from "../../agent/core/ledger/blocks/block.ts";
 import { contextOfNext, type LedgerContext } from "../../agent/core/ledger/state/context.ts";
@@ -28,6 +29,7 @@ import type { StoredBlock } from "../../agent/ports/ledgerStore.ts";
 import type { RequestHandler } from "../../agent/ports/transport.ts";
 import { ChangeQueue } from "../../agent/services/changes/changeQueue.ts";
 import { type TransactionPool, transactionPool } from "../../agent/services/pools/transactionPool.ts";
+import { changesApi } from "../../agent/services/views/changesApi.ts";
 import { ChainBuilder } from "./chainBuilder.ts";
 import { eventLog } from "./eventLog.ts";
 import { FakeClock } from "./fakeClock.ts";
@@ -114,6 +116,12 @@ export class InvitingStreet {
     this.#desk = new InvitationService({
       ...{ ...modules, dataDirectory, reception, ledger: this },
       changes: this.changes,
+      listChanges: changesApi({
+        changes: this.changes,
+        ledger: this,
+        clock: this.clock,
+        releases: { isReadable: () => true },
+      }).settledList,
       papers: async () => ({ genesis, addresses: ADDRESSES, relays: [RELAY] }),
     });
     await this.#desk.start();
@@ -147,6 +155,10 @@ export class InvitingStreet {
     this.#pool.forgetSettled(state);
     this.#onHeight(state.height);
     await this.changes.settled();
+  }
+
+  async joining(): Promise<readonly JoiningHome[]> {
+    return (await this.#desk?.joining())?.homes ?? [];
   }
 
   /** Creates an invitation and returns its code. */

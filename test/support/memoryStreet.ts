@@ -95,6 +95,7 @@ export type StreetOptions = {
   ) => Pick<
     AgentModules,
     | "profile"
+    | "admission"
     | "baselineStore"
     | "openRecords"
     | "agePerBlock"

@@ -7,6 +7,7 @@ import { type SSEStreamingApi, streamSSE } from "hono/streaming";
 import type { AgentView } from "../../api/agentView.ts";
 import { type CommitEvent, ENDPOINTS, HEIGHT, SOCKET_ENDPOINTS, STREAMS } from "../../api/endpoints.ts";
 import type { LedgerHistory } from "../../api/history.ts";
+import type { JoiningView } from "../../api/joining.ts";
 import type { ProbeView } from "../../api/selftest.ts";
 import type { VotesApi } from "../../api/votes.ts";
 import { CODES } from "../../codes/codes.ts";
@@ -35,6 +36,7 @@ export type ApiModules = {
   readonly lender: LineLender;
   readonly expose?: Expose | undefined;
   readonly probeHardware?: (() => Promise<ProbeView>) | undefined;
+  readonly joining?: (() => Promise<JoiningView>) | undefined;
   readonly feed: CommitFeed;
   readonly logger: Logger;
   /** Maximum number of clients that may follow the commits at the same time. */
@@ -65,6 +67,7 @@ export function createApi(modules: ApiModules): Hono {
   if (modules.expose !== undefined) api.get("/metrics", metricsRoute(modules.expose));
   if (modules.probeHardware !== undefined) serveProbe(api, modules.probeHardware);
   for (const serve of [serveGrid, serveView, serveChanges]) serve(api, view);
+  if (modules.joining !== undefined) serveCall(api, SOCKET_ENDPOINTS.joining, modules.joining);
   serveHistory(api, view.history);
   serveCall(api, ENDPOINTS.queuePrices, async (request) =>
     accepted(await view.prices.queuePrices(request), "the prices were not queued"),

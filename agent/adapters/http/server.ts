@@ -1,6 +1,7 @@
 /** The local API of a running agent: HTTP over a Unix socket that only the agent's user can open. */
 import { createServer, type RequestListener, type Server } from "node:http";
 import type { AgentView } from "../../api/agentView.ts";
+import type { JoiningView } from "../../api/joining.ts";
 import type { ProbeView } from "../../api/selftest.ts";
 import type { LineLender } from "../../ports/commissioning.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -31,6 +32,8 @@ export type ApiServerModules = {
   readonly lender: LineLender;
   /** Renders the metrics. Without it, there is no `/metrics` route. */
   readonly expose?: Expose;
+  /** Lists the homes that are joining. Without it, there is no such route. */
+  readonly joining?: () => Promise<JoiningView>;
   /** Tests the hardware for `edso selftest`. Without it, there is no such route. */
   readonly probeHardware?: () => Promise<ProbeView>;
   readonly logger: Logger;

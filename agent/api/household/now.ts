@@ -5,6 +5,7 @@
 import * as z from "zod";
 import { boostRelayView } from "../boostRelay.ts";
 import { type InferReadonly, microCoinsText } from "../commonSchemas.ts";
+import { admissionView } from "../joining.ts";
 import { curtailmentView } from "../status.ts";
 import { surplusView } from "../surplus.ts";
 import { tariffView } from "../tariff.ts";
@@ -55,6 +56,7 @@ const homeView = z.object({
     .array(z.object({ role: z.string(), wh: z.int().nullable() }))
     .describe("The energy counter of each meter."),
   freeBytes: z.int().nullable(),
+  admission: admissionView.optional(),
   ownVote: ownVoteView.optional(),
   orders: z.array(curtailmentView),
   surplus: surplusView

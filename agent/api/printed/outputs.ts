@@ -12,6 +12,7 @@ import { disconnectionListView } from "../disconnections.ts";
 import { dsoView, evidenceView, transactionView } from "../governance.ts";
 import { gridView } from "../grid.ts";
 import { intervalView } from "../interval.ts";
+import { joiningView } from "../joining.ts";
 import { accountsView, policiesView } from "../money.ts";
 import { selftestReport, selftestView } from "../selftest.ts";
 import { statusView } from "../status.ts";
@@ -74,6 +75,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
       .optional()
       .describe("The hash of each gateway's block at that height. Only `edso demo` includes it."),
   }),
+  "edso.joining/1": joiningView,
   "edso.invitation/1": street.invitationView,
   "edso.ledger-frames/1": ledger.framesView,
   "edso.ledger-verify/1": verifyView,

@@ -85,6 +85,11 @@ function checksOf(examined: Examined, { agent, isStarting }: Asked): readonly Ch
     () =>
       status === null ? [findingsOf(check).unknown("not checked, because no agent responds")] : run(status),
   ];
+  const ofMember: typeof ofAgent = (check, run) =>
+    ofAgent(
+      check,
+      status?.admission ? () => [findingsOf(check).unknown("not checked until this home is active")] : run,
+    );
   // A starting agent is about to open its TCP and serial ports, so a check would give wrong results or block
   // the agent.
   const unlessStarting = (check: Finding["check"], run: () => Found): Check => [
@@ -105,8 +110,8 @@ function checksOf(examined: Examined, { agent, isStarting }: Asked): readonly Ch
     // The meters were checked with their buses. This entry shows what the agent reports about them.
     ["meter", () => []],
     ofAgent("clock", checkClock),
-    ofAgent("peers", (reported) => checkPeers(reported, machine)),
-    ofAgent("ledger", checkLedger),
+    ofMember("peers", (reported) => checkPeers(reported, machine)),
+    ofMember("ledger", checkLedger),
     ["region", () => checkRegion(status)],
   ];
 }

@@ -53,11 +53,11 @@ export function verdictText(errors: number, warnings: number): string {
 }
 
 /** Says what is wrong and since when, in local time. */
-export function faultText({ says, since, severity }: FaultView, now: string): string {
-  if (severity === "info") return says;
-  const [began, today] = [localTime(since), localTime(now).slice(0, "YYYY-MM-DD ".length)];
-  const time = began.slice(began.startsWith(today) ? today.length : 0, -":SS".length);
-  return `${says.replace(/\.$/, "")} (since ${time}).`;
+export function faultText({ says, since, severity, activeAt }: FaultView, now: string): string {
+  const today = localTime(now).slice(0, "YYYY-MM-DD ".length);
+  const time = (instant: string) => localTime(instant).replace(today, "").slice(0, -":SS".length);
+  if (activeAt !== undefined) return `${says} It is active from about ${time(activeAt)}.`;
+  return severity === "info" ? says : `${says.replace(/\.$/, "")} (since ${time(since)}).`;
 }
 
 /** Returns the lines of a fault with its advice, wrapped to `columns`. */

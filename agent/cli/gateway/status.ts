@@ -54,10 +54,7 @@ export function statusText(status: StatusView, hasColour: boolean, columns?: num
       : [`               starts at block ${ledger.base}, from a state that a quorum certified`]),
     ...diskLines(status),
     `  consensus    height ${agreement.height}, round ${agreement.round} since ${localTime(agreement.since)}`,
-    votersLine(status),
-    ...offlineLines(status),
-    ...reachLines(status),
-    ...settlementLines(status, hasColour),
+    ...(status.admission ? [] : connectionLines(status, hasColour)),
     ...syncLines(status, hasColour),
     ...bftLines(status, hasColour),
     clockLine(status),
@@ -118,7 +115,7 @@ function mainFacts(status: StatusView, hasColour: boolean): readonly (readonly s
     [roleLine(status)],
     rules === undefined ? [] : protocolVersionLines(rules, hasColour),
     [`  ledger       height ${ledger.height}`, ...syncLines(status, hasColour)],
-    [votersLine(status)],
+    status.admission ? [] : [votersLine(status)],
     [clockLine(status)],
     all.length > MAX_METERS_SHOWN ? [`  meters       ${counts.join(", ")}`] : indented(meterLines(status)),
     curtailmentLines(status, hasColour),
@@ -127,6 +124,15 @@ function mainFacts(status: StatusView, hasColour: boolean): readonly (readonly s
     boostRelayLines(status.boostRelay),
     regionLines(status.region).slice(0, 1),
     reachLines(status).slice(0, 1),
+  ];
+}
+
+function connectionLines(status: StatusView, hasColour: boolean): readonly string[] {
+  return [
+    votersLine(status),
+    ...offlineLines(status),
+    ...reachLines(status),
+    ...settlementLines(status, hasColour),
   ];
 }
 

@@ -74,6 +74,7 @@ function invitedText({ name, microgridId, code, validUntil, ways }: CreatedInvit
     "next:",
     "  1. keep this code secret and leave no copy in this home; keep this gateway switched on",
     `  2. at ${name}, enter it in the setup wizard or run \`edso street join CODE\``,
+    "  3. follow its progress here with `edso street joining`",
     "",
   ].join("\n");
 }

@@ -53,7 +53,7 @@ async function join(groups: readonly string[], flags: Flags, dependencies: BaseD
 function joinedText({ name, microgridId, through }: Joined): string {
   return [
     `${name} is admitted to ${microgridId}, through a ${through === "door" ? "publicly reachable gateway" : "relay"}`,
-    "it takes part from the third block, or after any homes that joined just before it",
+    "once it is running, `edso status` shows when it becomes active",
     "if member voting is enabled, the households must approve it first: ask them to vote",
     "next: run `edso start` now, unless edso runs as a service; the street needs this gateway's vote",
     "",

@@ -16,6 +16,7 @@ import { createStreetCommand } from "./create.ts";
 import { householdsCommand, recipientCommand } from "./households.ts";
 import { inviteCommand } from "./invite.ts";
 import { joinCommand } from "./join.ts";
+import { joiningCommand } from "./joining.ts";
 import { termsCommand } from "./terms.ts";
 import { type StreetFlags, withFounding, withStreetCommandOptions } from "./withFounding.ts";
 
@@ -29,6 +30,7 @@ export function streetCommand(dependencies: BaseDependencies): Command {
     admitCommand(dependencies),
     inviteCommand(dependencies),
     joinCommand(dependencies),
+    joiningCommand(dependencies),
     termsCommand(dependencies),
     forgetCommand(dependencies),
     householdsCommand(dependencies),

@@ -5,7 +5,19 @@
  * @source docs/reference/protocol/invitations.md, "How it works"
  */
 
-import { bytes, type Decoder, decode, encode, list, nullable, oneOf, text, tuple } from "../codec.ts";
+import {
+  bytes,
+  type Cbor,
+  count,
+  type Decoder,
+  decode,
+  encode,
+  list,
+  nullable,
+  oneOf,
+  text,
+  tuple,
+} from "../codec.ts";
 import { cborEnrolment, type Enrolment, enrolment, MAX_ENROLMENT_BYTES } from "../membership/enrolment.ts";
 import { cborPass, type Pass, passDecoder } from "../membership/pass.ts";
 import { cborRecordOffer, type RecordOffer, recordOfferDecoder } from "../membership/recordOffer.ts";
@@ -53,6 +65,9 @@ export const MAX_RELAYS = 4;
 const HALF_BYTES = 32;
 const MAX_RELAY_CHARACTERS = 340;
 const MAX_DETAIL_CHARACTERS = 160;
+/** The latest time that a pass can state. */
+const LATEST_MS = 2 ** 32 * 1000;
+const ERROR_CODE = /^[A-Z][A-Z0-9_]*$/;
 /** A refusal's detail is shown on a terminal, so it must be printable ASCII. */
 const PRINTABLE = /^[\x20-\x7e]*$/;
 
@@ -70,6 +85,53 @@ export function encodeTermsAnswer(offer: RecordOffer | null): Uint8Array {
 /** Decodes an untrusted response to {@link TERMS_REQUEST}. */
 export function readTermsAnswer(encoded: Uint8Array): Verdict<RecordOffer | null> {
   return decode(encoded, nullable(recordOfferDecoder), MAX_JOIN_ANSWER_BYTES);
+}
+
+/** The states of a home that joins a street. */
+export const JOINING_STATES = ["invited", "accepted", "voting", "active", "failed"] as const;
+
+/** How far a home has got with joining. */
+export type JoiningProgress = {
+  readonly state: (typeof JOINING_STATES)[number];
+  /** When the state is expected to end, if that is known. */
+  readonly atMs: number | null;
+  /** The error code for which the admission failed or is held up. */
+  readonly code: string | null;
+};
+
+/** The response to {@link PROGRESS_REQUEST}. `epoch` is the street's current epoch. */
+export type ProgressAnswer = { readonly progress: JoiningProgress; readonly epoch: number };
+
+/** An accepted home's request for the progress of its admission. An older release does not respond to it. */
+export const PROGRESS_REQUEST = encode("progress");
+
+/** Converts a home's progress to its CBOR value. */
+export function cborProgress({ state, atMs, code }: JoiningProgress): Cbor {
+  return [state, atMs, code];
+}
+
+/** Decoder of a home's progress. */
+export function progressDecoder(value: unknown): JoiningProgress {
+  const [state, atMs, code] = tuple(
+    oneOf(JOINING_STATES),
+    nullable(count(LATEST_MS)),
+    nullable(text(64, ERROR_CODE)),
+  )(value);
+  return { state, atMs, code };
+}
+
+/** Encodes the response to {@link PROGRESS_REQUEST}. */
+export function encodeProgressAnswer({ progress, epoch }: ProgressAnswer): Uint8Array {
+  return encode([cborProgress(progress), epoch]);
+}
+
+/** Decodes an untrusted response to {@link PROGRESS_REQUEST}. */
+export function readProgressAnswer(encoded: Uint8Array): Verdict<ProgressAnswer> {
+  const decoder: Decoder<ProgressAnswer> = (value) => {
+    const [progress, epoch] = tuple(progressDecoder, count())(value);
+    return { progress, epoch };
+  };
+  return decode(encoded, decoder, MAX_JOIN_ANSWER_BYTES);
 }
 
 /** Encodes an invited gateway's request. */

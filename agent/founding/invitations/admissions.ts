@@ -1,6 +1,5 @@
 /** Validates and signs the admissions that result from invitations. */
 import { equalBytes } from "../../core/bytes.ts";
-import type { OpenProposal } from "../../core/council/council.ts";
 import { contextAt, type LedgerContext } from "../../core/ledger/state/context.ts";
 import { protocolVersionInForce } from "../../core/ledger/state/protocolVersion.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
@@ -12,6 +11,7 @@ import {
   transactionSignBytes,
 } from "../../core/ledger/state/transaction.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
+import type { MemberId } from "../../core/membership/address.ts";
 import { enrolmentOnLedger, refusalWithPlainNames } from "../../core/membership/aliases.ts";
 import { claimsOf, type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import { chainIdOf, MAX_MEMBERS } from "../../core/membership/genesis.ts";
@@ -20,6 +20,7 @@ import { validateRosterChange } from "../../core/membership/validateRosterChange
 import { publicKeyOf, signMessage } from "../../core/signature.ts";
 import { height } from "../../core/units.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
+import type { JoiningProgress } from "../../core/wire/joinRequest.ts";
 import type { Admission } from "./invitationFiles.ts";
 
 /** The current state of a running gateway's committed chain. */
@@ -36,12 +37,23 @@ export type Application = {
  * Returns true if the home is a member, is scheduled to become one, or is the subject of an open member vote.
  */
 export function hasEffect(street: StreetNow, { enrolment }: Pick<Admission, "enrolment">): boolean {
-  const member = enrolledMember(enrolment.body);
-  const admits = ({ motion }: OpenProposal) =>
-    motion.kind === "roster" &&
-    motion.change.kind === "admit" &&
-    enrolledMember(motion.change.enrolment.body) === member;
-  return ahead(street).roster.byId.has(member) || (street.state.council?.open.some(admits) ?? false);
+  return progressOnLedger(street, enrolledMember(enrolment.body)) !== null;
+}
+
+/** Returns what the ledger says about a home's admission, or null if it has none. */
+export function progressOnLedger(street: StreetNow, member: MemberId): JoiningProgress | null {
+  const { next, state } = street;
+  const { intervalMs } = next.genesis;
+  if (next.roster.byId.has(member)) return { state: "active", atMs: null, code: null };
+  if (ahead(street).roster.byId.has(member))
+    return { state: "accepted", atMs: (state.nextInterval + 1) * intervalMs, code: null };
+  const proposal = state.council?.open.find(
+    ({ motion }) =>
+      motion.kind === "roster" &&
+      motion.change.kind === "admit" &&
+      enrolledMember(motion.change.enrolment.body) === member,
+  );
+  return proposal === undefined ? null : { state: "voting", atMs: proposal.ends * intervalMs, code: null };
 }
 
 /**

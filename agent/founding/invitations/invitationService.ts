@@ -3,21 +3,25 @@
  * and destroys its half of the GridAdmin key as soon as an invitation is used or expires.
  */
 
+import type { ChangesView } from "../../api/changes.ts";
+import type { JoiningView } from "../../api/joining.ts";
 import { genesisFor } from "../../config/stored/newGenesis.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import { currentRecordOffer } from "../../core/ledger/state/currentRecordOffer.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
-import { validateEnrolment } from "../../core/membership/enrolment.ts";
-import { isExpired, isPassPeerId, isStillAnswered } from "../../core/membership/pass.ts";
+import { enrolledMember, validateEnrolment } from "../../core/membership/enrolment.ts";
+import { isExpired, isPassPeerId, isStillAnswered, type Pass } from "../../core/membership/pass.ts";
 import type { Verdict } from "../../core/verdict.ts";
 import {
   encodeJoinAnswer,
+  encodeProgressAnswer,
   encodeTermsAnswer,
   type JoinAnswer,
   type JoinFiles,
   type JoinRefusal,
   type JoinRequest,
   MAX_JOIN_ANSWER_BYTES,
+  PROGRESS_REQUEST,
   readJoinRequest,
   TERMS_REQUEST,
 } from "../../core/wire/joinRequest.ts";
@@ -40,6 +44,7 @@ import {
   type StoredInvitation,
   xorBytes,
 } from "./invitationFiles.ts";
+import { admittingChanges, isFollowed, joiningHomes, progressOf } from "./joiningHomes.ts";
 
 /** The dependencies of {@link InvitationService}. */
 export type InvitationModules = {
@@ -52,6 +57,7 @@ export type InvitationModules = {
       sign: (sequence: number, waiting: readonly SignedTransaction[]) => Verdict<Admission>,
     ): Promise<Verdict<Admission>>;
   };
+  readonly listChanges: () => Promise<ChangesView>;
   readonly papers: () => Promise<Omit<JoinFiles, "pass">>;
   readonly reception: VisitorAccess;
   readonly clock: Pick<Clock, "nowMs" | "monotonicMs" | "after">;
@@ -92,6 +98,14 @@ export class InvitationService {
     await this.#turns.ended();
   }
 
+  /** Lists the homes that were recently invited or admitted on this gateway. */
+  async joining(): Promise<JoiningView> {
+    const { ledger, listChanges, clock } = this.#modules;
+    await this.#turns.take(() => this.#check());
+    const changes = admittingChanges(ledger, (await listChanges()).changes);
+    return { schema: "edso.joining/1", homes: joiningHomes(ledger, this.#kept, changes, clock.nowMs()) };
+  }
+
   async #wake(): Promise<void> {
     const { clock, logger } = this.#modules;
     let pauseMs = CHECK_EVERY_MS;
@@ -112,16 +126,24 @@ export class InvitationService {
       this.#fileNames = fileNames;
     }
     const nowMs = clock.nowMs();
-    const passes = this.#kept.flatMap(({ pass, admission }) =>
-      admission === null ? pass : [pass, admission.pass],
-    );
-    reception.expect(passes.filter((pass) => isStillAnswered(pass, nowMs)));
+    reception.expect(this.#kept.flatMap((one) => this.#passesOf(one, nowMs)));
     this.#logLost();
     for (const { pass, half, admission } of this.#kept) {
       if (half !== null && (admission !== null || isExpired(pass, nowMs)))
         await destroyHalf(dataDirectory, pass);
       if (admission === null && !isStillAnswered(pass, nowMs)) await forgetInvitation(dataDirectory, pass);
     }
+  }
+
+  /** Returns the passes that are in force. A home that has not become a member may ask after its pass has expired. */
+  #passesOf({ pass, admission }: StoredInvitation, nowMs: number): readonly Pass[] {
+    if (isStillAnswered(pass, nowMs)) return admission === null ? [pass] : [pass, admission.pass];
+    if (admission === null) return [];
+    if (!isFollowed(pass, nowMs)) return [admission.pass];
+    const { next, state } = this.#modules.ledger;
+    const member = enrolledMember(admission.enrolment.body);
+    const wasAdmitted = next.roster.byId.has(member) || state.roster.removed.includes(member);
+    return wasAdmitted ? [admission.pass] : [pass, admission.pass];
   }
 
   #logLost(): void {
@@ -141,6 +163,7 @@ export class InvitationService {
   async #serve({ peerId, bytes }: PeerRequest): Promise<Uint8Array | null> {
     const { next, state } = this.#modules.ledger;
     if (equalBytes(bytes, TERMS_REQUEST)) return encodeTermsAnswer(currentRecordOffer(next.genesis, state));
+    if (equalBytes(bytes, PROGRESS_REQUEST)) return this.#progress(peerId);
     const read = readJoinRequest(bytes);
     if (read.kind !== "accept") return null;
     await this.#check();
@@ -152,6 +175,15 @@ export class InvitationService {
     const encoded = encodeJoinAnswer(answer);
     if (encoded.length <= MAX_JOIN_ANSWER_BYTES) return encoded;
     return encodeJoinAnswer(refused("INVITATION_REFUSED", "the genesis is too long to be sent"));
+  }
+
+  async #progress(peerId: string): Promise<Uint8Array | null> {
+    const { ledger, listChanges } = this.#modules;
+    const admission = this.#kept.find(({ pass }) => pass.peerId === peerId)?.admission;
+    if (!admission) return null;
+    const changes = admittingChanges(ledger, (await listChanges()).changes);
+    const progress = progressOf(ledger, changes, enrolledMember(admission.enrolment.body));
+    return encodeProgressAnswer({ progress, epoch: ledger.next.roster.epoch });
   }
 
   async #answer({ pass, half, admission }: StoredInvitation, asked: JoinRequest): Promise<JoinAnswer> {

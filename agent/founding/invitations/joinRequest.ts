@@ -5,6 +5,7 @@
  * result to a second file.
  */
 
+import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { list, nullable, text, tuple } from "../../core/codec.ts";
 import { AgentError, isAgentError } from "../../core/errors.ts";
@@ -61,20 +62,28 @@ export async function submitJoinRequest(
   throw new InvitationError("INVITATION_NOT_TRIED");
 }
 
+/** Returns true if the web UI has written a request. */
+export function hasJoinRequest(dataDirectory: string): boolean {
+  return existsSync(foundingPath(dataDirectory, ASKED_FILE));
+}
+
 /**
  * Makes one attempt at the request that the web UI has written. The request is ignored if the gateway already
  * belongs to a street, so that it never prevents the agent from starting. Rethrows the errors of `join`.
+ *
+ * @param isRunning true if the running agent of a home that is not a member yet makes the attempt
  */
 export async function runJoinRequest(
   gateway: OwnGateway,
   join: (code: string, addresses: readonly string[]) => Promise<unknown>,
+  isRunning = false,
 ): Promise<void> {
   const asked = foundingPath(gateway.dataDirectory, ASKED_FILE);
   const answered = foundingPath(gateway.dataDirectory, ANSWERED_FILE);
   const [code = "", addresses = []] =
     (await readStored(asked, tuple(text(MAX_TYPED_INVITATION), list(text(MAX_FACT), MAX_ROUTES)))) ?? [];
   try {
-    if (!isInStreet(gateway)) await join(code, addresses);
+    if (isRunning || !isInStreet(gateway)) await join(code, addresses);
   } catch (error) {
     const fact = isAgentError(error) ? String(error.detail.fact ?? "").slice(0, MAX_FACT) : "";
     await keep(answered, [isAgentError(error) ? error.code : "UNEXPECTED", fact === "" ? null : fact]);

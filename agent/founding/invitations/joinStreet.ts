@@ -7,9 +7,10 @@ import { isRelayAddress } from "../../config/settings/multiaddress.ts";
 import { renewClaimCode } from "../../config/stored/claimCodeFile.ts";
 import { keepOfferedTerms } from "../../config/stored/recordConsentFiles.ts";
 import { equalBytes } from "../../core/bytes.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { enrolledMember } from "../../core/membership/enrolment.ts";
 import { chainIdOf, type GenesisBody } from "../../core/membership/genesis.ts";
-import { openGenesisFile } from "../../core/membership/genesisFile.ts";
+import { epochsOf, openGenesisFile } from "../../core/membership/genesisFile.ts";
 import {
   type Invitation,
   invitationKeys,
@@ -32,17 +33,18 @@ import {
   readTermsAnswer,
   TERMS_REQUEST,
 } from "../../core/wire/joinRequest.ts";
-import { createDurably } from "../../files/durableFile.ts";
+import { createDurably, replaceDurably } from "../../files/durableFile.ts";
 import type { AddressStore } from "../../ports/addressStore.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { DialInviter, InviterConnection, Joined } from "../../ports/invitations.ts";
 import { forgetHome, readHomes } from "../foundingFiles.ts";
 import { genesisPath, type OwnGateway } from "../ownGateway.ts";
-import { inStreet, waitingHousehold } from "../preconditions.ts";
+import { inStreet, memberHousehold, waitingHousehold } from "../preconditions.ts";
 import { renewEnrolment } from "../renewEnrolment.ts";
 import { InvitationError, momentOf } from "./invitationError.ts";
 import { keepInviter } from "./invitationFiles.ts";
 import { validateRoutes } from "./invitationRoutes.ts";
+import { awaitsAdmission, keepVisit, readVisit } from "./ownAdmissionFiles.ts";
 
 /** The dependencies of {@link joinStreet}. */
 export type JoinOptions = {
@@ -76,7 +78,8 @@ export function invitationOf(typed: string): Invitation {
 }
 
 /**
- * Contacts the inviting gateway, obtains this gateway's admission and stores the genesis.
+ * Contacts the inviting gateway, obtains this gateway's admission and stores the genesis. A gateway that has
+ * not become a member may join the same street again with another invitation.
  *
  * @param named addresses to use instead of those in the invitation code
  * @param needsConsent whether the household must first accept the street's terms for records
@@ -92,11 +95,13 @@ export async function joinStreet(
   const { dataDirectory } = gateway;
   const invitation = invitationOf(typed);
   validateRoutes(named);
-  const household = await waitingHousehold(gateway);
+  const { transport: secretKey, half } = invitationKeys(invitation);
+  const { household, street } = await joiningHousehold(gateway, secretKey);
+  const routes = named.length > 0 ? named : invitation.routes;
   const request = encodeJoinRequest({ enrolment: household.enrolment, half: null });
-  const visit = await reach(options, invitation, named.length > 0 ? named : invitation.routes, request);
+  const visit = await reach(options, invitation, routes, request);
   try {
-    const { papers, body } = validatePapers(visit, gateway);
+    const { papers, body } = validatePapers(visit, gateway, street);
     if (isConsentNeeded(needsConsent, body.contracts)) await requireConsent(visit, body, dataDirectory);
     const { inviter, address, through } = visit;
     const enrolment = await renewEnrolment(gateway, household, body.microgridId);
@@ -105,19 +110,51 @@ export async function joinStreet(
     await options.addRelays(papers.relays);
     if (papers.addresses.length > 0) await options.addressStore.keep(papers.addresses);
     await keepInviter(dataDirectory, { peerId: inviter, addresses: through === "door" ? [address] : [] });
-    const answer = await visit.ask(encodeJoinRequest({ enrolment, half: invitationKeys(invitation).half }));
+    const answer = await visit.ask(encodeJoinRequest({ enrolment, half }));
     if (answer === null) throw new InvitationError("INVITATION_UNREACHABLE", address);
     if (answerIn(answer).kind !== "admitted") throw unusable("the response is not an admission");
-    // Forget any neighbours that this gateway confirmed for a street of its own, so that they are not sent
-    // this street's genesis.
-    for (const home of await readHomes(dataDirectory))
-      await forgetHome(dataDirectory, enrolledMember(home.enrolment.body));
-    if (!(await createDurably(genesisPath(dataDirectory), papers.genesis))) throw inStreet();
-    await renewClaimCode(dataDirectory, gateway.drawBytes(SHORT_CODE_BYTES));
+    await keepVisit(dataDirectory, { secretKey, inviter, routes });
+    if (street === null) await enterStreet(gateway, papers.genesis);
     return { name: enrolment.body.name, microgridId: body.microgridId, through };
   } finally {
     await visit.end();
   }
+}
+
+/**
+ * Replaces the genesis file of an accepted home with its inviter's, if a recovery has added an epoch to that.
+ *
+ * @returns true if the file was replaced
+ * @throws InvitationError
+ */
+export async function fetchNewerGenesis(gateway: OwnGateway, visit: InviterConnection): Promise<boolean> {
+  const { street, household } = await memberHousehold(gateway);
+  const answer = await visit.ask(encodeJoinRequest({ enrolment: household.enrolment, half: null }));
+  if (answer === null) return false;
+  const { papers, epochs } = validatePapers({ ...visit, answer }, gateway, street);
+  const isNewer =
+    epochs.length > street.epochs.length &&
+    street.epochs.every(({ chainId }, at) => epochs[at]?.chainId === chainId);
+  if (isNewer) await replaceDurably(genesisPath(gateway.dataDirectory), papers.genesis);
+  return isNewer;
+}
+
+/** Returns the household that uses the invitation with this key, and its street if it is joining that again. */
+async function joiningHousehold(gateway: OwnGateway, secretKey: Uint8Array) {
+  if (!(await awaitsAdmission(gateway.dataDirectory)))
+    return { household: await waitingHousehold(gateway), street: null };
+  const used = await readVisit(gateway.dataDirectory);
+  if (used !== null && equalBytes(used.secretKey, secretKey)) throw inStreet();
+  return memberHousehold(gateway);
+}
+
+async function enterStreet({ dataDirectory, drawBytes }: OwnGateway, genesis: Uint8Array): Promise<void> {
+  // Forget any neighbours that this gateway confirmed for a street of its own, so that they are not sent this
+  // street's genesis.
+  for (const home of await readHomes(dataDirectory))
+    await forgetHome(dataDirectory, enrolledMember(home.enrolment.body));
+  if (!(await createDurably(genesisPath(dataDirectory), genesis))) throw inStreet();
+  await renewClaimCode(dataDirectory, drawBytes(SHORT_CODE_BYTES));
 }
 
 /**
@@ -162,7 +199,8 @@ async function requireConsent(
     throw new InvitationError("INVITATION_TERMS", recordOfferLines(offer).join(" "));
 }
 
-function validatePapers(visit: InviterConnection, { verify }: OwnGateway) {
+/** Verifies the inviter's files. `own` is the street whose genesis this gateway already has, if any. */
+function validatePapers(visit: InviterConnection, { verify }: OwnGateway, own: LedgerContext | null) {
   const answer = answerIn(visit.answer);
   if (answer.kind !== "papers") throw unusable("the response contains no genesis");
   const { papers } = answer;
@@ -170,10 +208,11 @@ function validatePapers(visit: InviterConnection, { verify }: OwnGateway) {
   if (opened.kind !== "accept") throw unusable(`the genesis in the response was rejected: ${opened.code}`);
   const { body } = opened.value.genesis;
   const issuer = { chainId: chainIdOf(body), gridAdminKey: body.gridAdminKey };
+  if (own !== null && chainIdOf(own.genesis) !== issuer.chainId) throw inStreet();
   if (!isPassOf(papers.pass, issuer, verify) || papers.pass.inviter !== visit.inviter)
     throw unusable("the invitation is not signed by the GridAdmin of that street");
   if (!papers.relays.every(isRelayAddress)) throw unusable("the response contains an invalid relay address");
-  return { papers, body };
+  return { papers, body, epochs: epochsOf(opened.value) };
 }
 
 function answerIn(encoded: Uint8Array): JoinAnswer {

@@ -146,6 +146,7 @@ function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
     })),
     freeBytes: freeSpace?.freeBytes ?? null,
     ...(status.displayNames && { displayNames: status.displayNames }),
+    ...(status.admission && { admission: status.admission }),
     ...(status.ownVote && { ownVote: status.ownVote }),
     orders: curtailment.orders,
     ...(status.surplus && { surplus: status.surplus }),

@@ -23,6 +23,7 @@ import type { DatedPrices } from "../prices/datedPrices.ts";
 import type { RecordsOnDemand } from "../records/onDemand.ts";
 import type { Uploads } from "../region/onDemand.ts";
 import type { Controllers } from "../surplus/startControllers.ts";
+import { admissionOf } from "./admissionNotices.ts";
 import { bidApi } from "./bidApi.ts";
 import { changesApi } from "./changesApi.ts";
 import { councilApi } from "./councilApi.ts";
@@ -116,6 +117,7 @@ async function statusOf(modules: AgentViewModules): Promise<StatusView> {
   if (lastUpdate) update.last = await lastUpdate();
   const health = modules.health.check();
   const { peers: _peers, ...street } = streetStatus(modules);
+  const admission = admissionOf(modules);
   return {
     ...statusView({
       ...modules,
@@ -129,6 +131,7 @@ async function statusOf(modules: AgentViewModules): Promise<StatusView> {
     }),
     health,
     ...street,
+    ...(admission && { admission, reach: [] }),
     ...meterViews(shownMeters(modules), modules.counterSeries, modules.clock.nowMs()),
     ...disconnectionsView(modules),
     room: modules.keeper.room,

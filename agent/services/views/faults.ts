@@ -15,6 +15,7 @@ import { type FoundFault, fault, partOf, sentence } from "../health/fault.ts";
 import { meterFaults } from "../health/meterFaults.ts";
 import { peerFaults } from "../health/peerFaults.ts";
 import type { Uploads } from "../region/onDemand.ts";
+import { admissionOf, withoutEffectsOfWaiting } from "./admissionNotices.ts";
 import { type ShownMeterFacts, shownMeters } from "./meterViews.ts";
 import { type NoticeFacts, notices } from "./notices.ts";
 import { protocolVersionView } from "./streetInfoView.ts";
@@ -55,7 +56,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
   const timeZone = newestTariff(ledger.state.policies.map(({ policy }) => policy))?.timeZone;
   const times = { nowMs: clock.nowMs(), runningMs: clock.monotonicMs() - facts.startedAtMs, timeZone };
   const blockers = facts.votingRight.blockers();
-  return [
+  return withoutEffectsOfWaiting<FoundFault>(facts, [
     ...blockers.map(({ code, because, next }) => ({
       ...({ code, severity: "error", part: partOf(code), subject: null } as const),
       says: sentence(`this gateway is not voting: ${because()}`),
@@ -69,17 +70,26 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
       shown: (name) => shownName(name, facts.displayNames.all()),
       hasNetwork: facts.hasNetwork?.() ?? true,
     }),
-    ...notices(facts).map(noticeFault),
+    ...notices(facts).map((one) => ({
+      ...noticeFault(one),
+      ...(one.code === "NOT_ADMITTED" && acceptedNote(facts)),
+    })),
     ...(clock.trust() === "peers" ? [fault("CLOCK_FROM_PEERS", "info")] : []),
     ...ledgerFaults(street, times.nowMs),
     ...softwareFaults(facts),
     ...regionFaults(facts),
-  ];
+  ]);
 }
 
 function noticeFault({ code, says, next, subject }: NoticeView): FoundFault {
   const severity = NOTICE_SEVERITIES.find(([codes]) => codes.test(code))?.[1] ?? "warning";
   return { code, severity, part: partOf(code), subject: subject ?? null, says, next };
+}
+
+/** A home that has been accepted only has to wait, so its notice is a note. */
+function acceptedNote(facts: FaultFacts): Partial<FoundFault> {
+  const { state, at } = admissionOf(facts) ?? {};
+  return state === undefined ? {} : { severity: "info", ...(state === "accepted" && at && { activeAt: at }) };
 }
 
 function diskFaults({ keeper: { room } }: FaultFacts): readonly FoundFault[] {

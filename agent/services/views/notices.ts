@@ -26,6 +26,7 @@ import type { RecordsOnDemand } from "../records/onDemand.ts";
 import type { Controllers } from "../surplus/startControllers.ts";
 import type { ClockJump, GuardedClock } from "../time/guardedClock.ts";
 import { type ChangeFacts, changeNotices } from "./changesApi.ts";
+import { type AdmissionFacts, admissionNotices, withoutEffectsOfWaiting } from "./admissionNotices.ts";
 import { type OwnVoteFacts, ownVoteOf } from "./councilOwnVote.ts";
 import { type DisconnectionFacts, switchFaults } from "./disconnectionsView.ts";
 import { type MeteringPointFacts, meteringPointNotices } from "./meteringPointViews.ts";
@@ -36,6 +37,7 @@ import { type NeighbourFacts, neighbourViews } from "./neighbourViews.ts";
 export type NoticeFacts = MeteringPointFacts &
   ChangeFacts &
   DisconnectionFacts &
+  AdmissionFacts &
   MeterFacts &
   OwnVoteFacts &
   NeighbourFacts & {
@@ -53,10 +55,9 @@ const HOUR_MS = 3_600_000;
 
 /** Returns the current notices, most important first. The list is empty if there are no problems. */
 export function notices(facts: NoticeFacts): readonly NoticeView[] {
-  const waits = facts.ledger.next.roster.byId.has(facts.enrolled.id) ? [] : [notice("NOT_ADMITTED")];
-  return [
+  return withoutEffectsOfWaiting(facts, [
     ...keyNotices(facts),
-    ...waits,
+    ...admissionNotices(facts),
     ...enrolmentNotices(facts),
     ...changeNotices(facts),
     ...voteNotices(facts),
@@ -74,7 +75,7 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
     ),
     ...(facts.records?.notices() ?? []).map(({ code, says }) => notice(code, says)),
     ...upgradeNotices(facts.ledger),
-  ];
+  ]);
 }
 
 function notice(code: Code, says: string = CODES[code].what, subject?: string): NoticeView {

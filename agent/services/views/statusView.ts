@@ -95,7 +95,7 @@ export function statusView(
 function notVoterReason(context: LedgerContext, state: LedgerState, self: RosterMember): string | null {
   if (context.voters.voters.some(({ id }) => id === self.id)) return null;
   if (!context.roster.byId.has(self.id))
-    return "not admitted yet: the GridAdmin must admit this gateway, and the admission must reach the ledger";
+    return "not a member of the street yet";
   if (
     [state.roster, rosterWithPendingChange(state)].some(({ awaitingVote }) => awaitingVote?.includes(self.id))
   )

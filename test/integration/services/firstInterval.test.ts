@@ -4,6 +4,7 @@ import * as assert from "uvu/assert";
 import { readState } from "../../../agent/core/ledger/state/state.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
+import { height } from "../../../agent/core/units.ts";
 import { signTransaction } from "../../support/chainBuilder.ts";
 import { enrolmentOf, INTERVAL_MS, MemoryStreet } from "../../support/memoryStreet.ts";
 
@@ -81,6 +82,14 @@ for (const [name, interrupt] of Object.entries(INTERRUPTIONS))
     test(`${isFounder ? "a founder" : "an admitted home"} loses no energy through ${name}`, async () => {
       assert.equal(await lostWh(isFounder, interrupt), [0, 0]);
     });
+
+test("an admitted home's first reading is in time for its first block", async () => {
+  await lostWh(false, async (street, pass) => {
+    await pass(2);
+    const [first] = (await street.gateway("dep1").agent.intervals(height(3))) ?? [];
+    assert.is(first?.members.find(({ name }) => name === HOME)?.consumedWh, 500);
+  });
+});
 
 test("a register that jumps during the restart is not charged", async () => {
   const lost = await lostWh(true, async (street, pass) => {

@@ -71,7 +71,7 @@ export async function checkPorts(
     return [fail("TRANSPORT_LISTEN", `port ${own[0]?.port} is in use, but no agent responds`)];
   if (status !== null && own.length === 0 && !wanted.includes(0))
     return [warn("CONFIG_NOT_IN_USE", `the agent is not listening on port ${wanted.join(", ")}`)];
-  const isAlone = status !== null && status.voters.connected < status.voters.quorum;
+  const isAlone = status !== null && !status.admission && status.voters.connected < status.voters.quorum;
   if (isAlone && own.length > 0 && own.every(({ isLoopback }) => isLoopback))
     return [warn("LISTEN_LOOPBACK")];
   const open = new Set(listening.flatMap(({ port, isLoopback }) => (isLoopback ? [] : [port])));

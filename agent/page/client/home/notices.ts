@@ -1,4 +1,7 @@
 /** Selects the single most important notice to show above the dashboard's figures. */
+
+import type { AdmissionView } from "../../../api/joining.ts";
+import { admissionText } from "../admissionText.ts";
 import { type Child, h } from "../dom.ts";
 import { intervalText } from "./components.ts";
 import { isLost, type LastEvent, type Live, liveOf } from "./live.ts";
@@ -21,7 +24,9 @@ const OF_RECORDS = [
  */
 export function noticeOf(status: LastEvent | null, tab: string): Child {
   if (isLost) return box("bad", t.notices.lost, t.notices.lostText);
-  if (status === null || tab === "health") return null;
+  if (status === null) return null;
+  const joining = status.home?.admission ? admission(status.home.admission) : null;
+  if (tab === "health") return joining;
   const [worst] = status.health;
   if (worst?.state === "bad") {
     const { bad, means } = t.parts[worst.part];
@@ -29,7 +34,7 @@ export function noticeOf(status: LastEvent | null, tab: string): Child {
     return box("bad", bad, means, worst.part === "clock" ? [todo, " ", clockLink()] : todo);
   }
   const live = liveOf(status);
-  if (live === null) return null;
+  if (live === null || joining !== null) return joining;
   if (tab !== "now") return tab === "money" && noPrices(live);
   return order(live) ?? vote(live) ?? records(live) ?? noPrices(live) ?? credit(live) ?? calm(live);
 }
@@ -37,6 +42,11 @@ export function noticeOf(status: LastEvent | null, tab: string): Child {
 /** Returns the link to the page on which the owner can give the gateway the time of this device. */
 export function clockLink(): Child {
   return h("a", { href: "#/gateway" }, t.setClock);
+}
+
+function admission(view: AdmissionView): Child {
+  const { title, text, isCalm } = admissionText(t.admission, view);
+  return box(isCalm ? "" : "ask", title, text, !isCalm && h("a", { href: "#code=" }, t.admission.again));
 }
 
 function noPrices(live: Live): Child {

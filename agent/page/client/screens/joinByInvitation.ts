@@ -16,6 +16,16 @@ const USUAL_PORT = "4001";
 
 /** Renders the form. `terms` are the street's terms for load profiles, once an attempt has fetched them. */
 export function joinByInvitation(ui: Ui, terms: Child): Child {
+  const back = backButton(() => updateDraft({ street: null }));
+  return invitationForm(ui, heading(2, t.invited.title), [terms, renameButton(ui)], back);
+}
+
+/** Renders the form for a home whose first admission has not taken effect. */
+export function joinAgain(ui: Ui): Child {
+  return h("section", {}, invitationForm(ui, h("h2", {}, t.admission.again), null, null));
+}
+
+function invitationForm(ui: Ui, title: Child, remedies: Child, back: Child): Child {
   const { invitation = "" } = ui.typed;
   const join = async () => {
     const code = await encryptForGateway(invitation.replace(/[^0-9a-z]/gi, ""), ui.state?.wordKey ?? "");
@@ -25,7 +35,7 @@ export function joinByInvitation(ui: Ui, terms: Child): Child {
     type("invitation", (await file?.slice(0, MAX_CHARACTERS).text())?.trim() ?? "");
   return form(
     () => void join(),
-    heading(2, t.invited.title),
+    title,
     field({
       id: "invitation",
       label: t.invited.code,
@@ -37,14 +47,8 @@ export function joinByInvitation(ui: Ui, terms: Child): Child {
     fileField("invitation-file", t.invited.file, (file) => void read(file)),
     h("details", {}, h("summary", {}, t.invited.moved), addressField(ui, t.invited.address, "")),
     faultOf(ui, ACTION),
-    terms,
-    renameButton(ui),
-    h(
-      "p",
-      { class: "buttons" },
-      submit(ui, t.invited.join, ACTION),
-      backButton(() => updateDraft({ street: null })),
-    ),
+    remedies,
+    h("p", { class: "buttons" }, submit(ui, t.invited.join, ACTION), back),
   );
 }
 

@@ -13,6 +13,7 @@ import { heading, homeText } from "../stepParts.ts";
 import type { Ui } from "../ui.ts";
 import { admission } from "./admission.ts";
 import { invitation, invite } from "./invite.ts";
+import { joiningHomes, ownAdmission } from "./joining.ts";
 
 export function setupComplete(
   ui: Ui,
@@ -24,26 +25,19 @@ export function setupComplete(
   const homes = agent?.homes ?? place.members;
   const isAlone = homes.every((name) => name === place.name);
   const waiting = neighbours.filter(({ hasGenesis }) => hasGenesis === false);
-  // The notices share one element, so that the forms below them keep their state when a notice appears.
-  const notices = h(
-    "div",
-    {},
-    isAlone && notice(t.settled.alone, h("p", {}, t.settled.aloneText)),
-    agent !== null &&
-      agent.others > 0 &&
-      agent.connected === 0 &&
-      notice(t.settled.unreached, h("p", {}, t.settled.unreachedText)),
-    !homes.includes(place.name) && notice(t.invited.soon),
-    agent?.hasPrices === false &&
-      notice(t.prices.none, h("p", {}, t.prices.noneText), link("#/prices", t.prices.set)),
-    agent === null && notice(t.settled.noAgent, h("p", {}, t.settled.noAgentText)),
-    (agent?.isClockSet === false || ui.fault?.refusal?.code === "FOUNDING_CLOCK") &&
-      notice(t.clock.unset, h("p", {}, t.settled.clock), link("#/gateway", t.clock.title)),
-  );
+  if (agent?.admission)
+    return [
+      heading(3, agent.admission.state === "failed" ? t.invited.title : t.settled.title),
+      h("p", { class: "lead" }, place.microgridId),
+      ownAdmission(ui, agent.admission),
+      h("div", {}, !agent.isClockSet && clockNotice()),
+      handOver(state.ownerCode, place.code),
+      meterPart(agent),
+    ];
   return [
     heading(3, t.settled.title),
     h("p", { class: "lead" }, t.settled.street(place.microgridId, homes.length)),
-    notices,
+    notices(ui, agent, isAlone),
     invite(ui, isAlone),
     handOver(state.ownerCode, place.code),
     h("div", {}, agent !== null && agentPart(agent)),
@@ -57,6 +51,29 @@ export function setupComplete(
     admission(ui, homes),
     agent?.hasPrices !== false && link("#/prices", t.change.title),
   ];
+}
+
+/** The notices share one element, so that the forms below them keep their state when a notice appears. */
+function notices(ui: Ui, agent: AgentState | null, isAlone: boolean): Child {
+  const joining = agent?.joining ?? [];
+  return h(
+    "div",
+    {},
+    isAlone && joining.length === 0 && notice(t.settled.alone, h("p", {}, t.settled.aloneText)),
+    agent !== null &&
+      agent.others > 0 &&
+      agent.connected === 0 &&
+      notice(t.settled.unreached, h("p", {}, t.settled.unreachedText)),
+    agent?.hasPrices === false &&
+      notice(t.prices.none, h("p", {}, t.prices.noneText), link("#/prices", t.prices.set)),
+    agent === null && notice(t.settled.noAgent, h("p", {}, t.settled.noAgentText)),
+    (agent?.isClockSet === false || ui.fault?.refusal?.code === "FOUNDING_CLOCK") && clockNotice(),
+    joiningHomes(ui, joining),
+  );
+}
+
+function clockNotice(): Child {
+  return notice(t.clock.unset, h("p", {}, t.settled.clock), link("#/gateway", t.clock.title));
 }
 
 function link(href: string, text: string): Child {
@@ -84,9 +101,10 @@ function handOver(ownerCode: string | null, setupCode: string): Child {
   );
 }
 
-function agentPart({ height, meters, connected, others }: AgentState): Child {
+function agentPart(agent: AgentState): Child {
+  const { height, connected, others } = agent;
   return [
-    h("section", {}, h("h2", {}, t.settled.meters), h("ul", { class: "rows" }, ...meters.map(meterRow))),
+    meterPart(agent),
     h(
       "section",
       {},
@@ -95,6 +113,10 @@ function agentPart({ height, meters, connected, others }: AgentState): Child {
       quiet(t.settled.neighbours(connected, others)),
     ),
   ];
+}
+
+function meterPart({ meters }: AgentState): Child {
+  return h("section", {}, h("h2", {}, t.settled.meters), h("ul", { class: "rows" }, ...meters.map(meterRow)));
 }
 
 function meterRow({ role, powerW, ageSeconds }: AgentState["meters"][number]): Child {

@@ -1,5 +1,6 @@
 /** The setup wizard's German texts. They address the user as "Sie" and call a street a "Gemeinschaft". */
 
+import { deAdmission } from "./deAdmission.ts";
 import { deGateway } from "./deGateway.ts";
 import { deInvitations } from "./deInvitations.ts";
 import { deMeters } from "./deMeters.ts";
@@ -127,6 +128,7 @@ export const de: Texts = {
     savedDone: "Vom Gateway löschen",
     missing: "Wählen Sie zuerst eine sicherere Passphrase.",
   },
+  admission: deAdmission,
   settled: {
     title: "Einrichtung abgeschlossen",
     street: (street, count) => `${street}, ${homes(count)}`,

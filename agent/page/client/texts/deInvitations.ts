@@ -19,6 +19,11 @@ export const deInvitations = {
     care: "Die Einladung wird nur einmal angezeigt. Halten Sie sie geheim, nehmen Sie sie mit und lassen Sie keine Kopie in diesem Haushalt zurück.",
     done: "Einladung schließen",
     nameSeen: (name: string) => `Er erhält dauerhaft den Kurznamen ${name}.`,
+    homes: "Neue Haushalte",
+    active: "Aktiv",
+    until: (time: string) => `Eingeladen, gültig bis ${time}`,
+    again: "Laden Sie den Haushalt erneut ein.",
+    signAgain: "Aufnahme erneut signieren",
   },
   invited: {
     title: "Mit Einladung beitreten",
@@ -30,7 +35,6 @@ export const deInvitations = {
     moved: "Hat der einladende Haushalt eine neue Adresse?",
     address: "Neue öffentliche Adresse",
     join: "Gemeinschaft beitreten",
-    soon: "Dieser Haushalt wurde aufgenommen und ist in der Regel innerhalb einer Stunde aktiv. Lassen Sie das Gateway eingeschaltet. Wenn in Ihrer Gemeinschaft die Haushalte entscheiden, müssen sie zuerst zustimmen.",
     rename: (name: string) => `Kurznamen ${name} verwenden`,
   },
   refusals: {

@@ -1,5 +1,6 @@
 /** The setup wizard's English texts. To add a language, translate copies of this file and its imports. */
 
+import { enAdmission } from "./enAdmission.ts";
 import { enGateway } from "./enGateway.ts";
 import { enInvitations } from "./enInvitations.ts";
 import { enMeters } from "./enMeters.ts";
@@ -124,6 +125,7 @@ export const en = {
     savedDone: "Delete key from gateway",
     missing: "Choose a stronger passphrase first.",
   },
+  admission: enAdmission,
   settled: {
     title: "Setup is complete",
     street: (street: string, count: number) => `${street}, ${homes(count)}`,

@@ -18,6 +18,11 @@ export const enInvitations = {
     care: "The invitation is shown only once. Keep it secret, take it with you, and do not leave a copy in this home.",
     done: "Close invitation",
     nameSeen: (name: string) => `Its permanent short name will be ${name}.`,
+    homes: "New homes",
+    active: "Active",
+    until: (time: string) => `Invited, valid until ${time}`,
+    again: "Invite the home again.",
+    signAgain: "Sign the admission again",
   },
   invited: {
     title: "Join with an invitation",
@@ -28,7 +33,6 @@ export const enInvitations = {
     moved: "Has the inviting home’s address changed?",
     address: "New public address",
     join: "Join the street",
-    soon: "This home has been accepted and usually becomes active within an hour. Leave the gateway on. If your street uses member voting, the homes must approve it first.",
     rename: (name: string) => `Use the short name ${name}`,
   },
   refusals: {

@@ -9,16 +9,21 @@ import { clockLink } from "../notices.ts";
 import { noPricesText } from "./prices.ts";
 
 const GIGABYTE = 1e9;
+/** A home that is not a member yet cannot tell that these parts are well. */
+const OF_MEMBERS = ["neighbours", "books", "prices"];
 
 export function health(status: LastEvent): Child {
   const lines = status.health.map(({ part, state, causes, since }) =>
     [part, state, ...causes.map(({ code }) => code), since].join(" "),
   );
+  const shown = status.health.filter(
+    ({ part, state }) => !(status.home?.admission && state === "well" && OF_MEMBERS.includes(part)),
+  );
   return [
     head("health"),
     !isLost && lead(t.health[status.health[0]?.state ?? "well"]),
     quiet(t.health.checked(age(status.seconds))),
-    h("ul", { class: "parts" }, ...status.health.map((finding) => part(finding, status))),
+    h("ul", { class: "parts" }, ...shown.map((finding) => part(finding, status))),
     h(
       "details",
       {},

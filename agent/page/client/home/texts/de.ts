@@ -4,6 +4,7 @@
  */
 
 import { deBestTime } from "../../bestTime/texts/de.ts";
+import { deAdmission } from "../../texts/deAdmission.ts";
 import type { Texts } from "./en.ts";
 
 const attempts = (count: number) => (count === 1 ? "Noch 1 Versuch" : `Noch ${count} Versuche`);
@@ -185,6 +186,7 @@ export const de: Texts = {
     },
   },
   votes: { title: "Abstimmungen", due: "Ihre Stimme zu einem Antrag steht noch aus", stopped: "Der Schlüssel Ihres Gateways wurde als gestohlen gemeldet", stoppedText: "Seine Messwerte und Stimmen werden nicht berücksichtigt. Bitte sprechen Sie mit Ihren Nachbarn." },
+  admission: deAdmission,
   notices: {
     lost: "Keine Verbindung zu Ihrem Gateway",
     lostText: "Sie sehen die zuletzt empfangenen Werte. Prüfen Sie, ob dieses Gerät mit Ihrem Heimnetz verbunden und das Gateway eingeschaltet ist. Die Seite verbindet sich automatisch neu.",

@@ -1,5 +1,6 @@
 /** The dashboard's English texts. To add a language, translate a copy of this file. */
 import { enBestTime } from "../../bestTime/texts/en.ts";
+import { enAdmission } from "../../texts/enAdmission.ts";
 
 type ByName = Readonly<Record<string, string>>;
 const attempts = (count: number) => (count === 1 ? "1 attempt left" : `${count} attempts left`);
@@ -181,6 +182,7 @@ export const en = {
     },
   },
   votes: { title: "Votes", due: "A proposal is waiting for your vote", stopped: "Your gateway’s key was reported stolen", stoppedText: "Its readings and votes are not counted. Please talk to your neighbours." },
+  admission: enAdmission,
   notices: {
     lost: "No connection to your gateway",
     lostText: "These are the last figures received. Check that this device is on your home network and that the gateway is plugged in. The page reconnects automatically.",

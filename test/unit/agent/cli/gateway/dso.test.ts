@@ -75,6 +75,7 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     surplusClaim: never,
     surplusWithdraw: never,
     probeHardware: never,
+    joining: never,
     buildUpload: never,
     takeAnswer: never,
     votes: never,

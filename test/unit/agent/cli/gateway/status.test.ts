@@ -235,6 +235,7 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       surplusClaim: never,
       surplusWithdraw: never,
       probeHardware: never,
+      joining: never,
       buildUpload: never,
       takeAnswer: never,
       votes: never,
