@@ -41,7 +41,7 @@ const TABLE = [
     "evidenceNotAhead: 3",
     16,
   ],
-  ["batches before protocol version 6", "agent/core/membership/contracts.ts", "batches: 6", "batches: 1", 0],
+  ["batches before protocol version 6", "agent/core/membership/contracts.ts", "batches: 6", "batches: 1", 4],
   [
     "joint admissions before protocol version 6",
     "agent/core/membership/contracts.ts",
