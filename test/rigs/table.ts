@@ -306,6 +306,14 @@ export const RIGS: readonly RigRow[] = [
     short: { kind: "load" },
   },
   {
+    name: "page-joining",
+    description: "has homes join while prices and payments are signed, and then kills every gateway",
+    module: "rigs/page/joining.ts",
+    needs: ["chromium", "ip", "pgrep"],
+    hasOwnNetwork: true,
+    short: { kind: "load" },
+  },
+  {
     name: "page-meters",
     description: "takes each kind of utility and M-Bus meter from the wizard's scan to a block",
     module: "rigs/page/meters.ts",

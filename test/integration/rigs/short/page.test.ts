@@ -8,6 +8,7 @@ testShortRuns([
     prints: [/^page-code.png \d+ bytes/m, /^page-settled.png \d+ bytes/m],
   },
   { rig: "page-setup", does: "loads and prints its usage", prints: [/^npm run rig -- page-setup/] },
+  { rig: "page-joining", does: "loads and prints its usage", prints: [/^npm run rig -- page-joining/] },
   { rig: "forecast", does: "compares it with yesterday", prints: [/^all 24 hours +\d+ +\d+ +[\d.]+ %/m] },
   { rig: "page-best-time", does: "loads and prints its usage", prints: [/^npm run rig -- page-best-time/] },
   { rig: "month", does: "loads and prints its usage", prints: [/^npm run rig -- month/] },

@@ -3,9 +3,12 @@
  * wizard runs in this process, where a list in memory replaces mDNS. From then on, the built program runs the agent and
  * serves the web UI on the same port.
  */
+
+import { spawn, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
+import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { mkdir } from "node:fs/promises";
+import { appendFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { systemClock } from "../../../../agent/adapters/clock/systemClock.ts";
@@ -15,6 +18,7 @@ import { genesisPath } from "../../../../agent/founding/ownGateway.ts";
 import { runFounding } from "../../../../agent/founding/runFounding.ts";
 import type { Founding } from "../../../../agent/ports/founding.ts";
 import { scanLine } from "../../../../drivers/commissioning/scan.ts";
+import { PROGRAM } from "../../../support/demoProcess.ts";
 import { type Board, optionsOf, SEALED_KEYS } from "../../../support/foundingStreet.ts";
 import { freePorts } from "../../../support/freePorts.ts";
 import {
@@ -25,62 +29,122 @@ import {
 } from "../../../support/householdLine.ts";
 import { withPage } from "../../../support/pageWorld.ts";
 import { SoloProcess } from "../../../support/soloGateway.ts";
+import { until } from "../../../support/until.ts";
 
-/** A running gateway. `code` is the setup code on its SD card. */
+/** A running gateway. `code` is the setup code on its SD card, and `listen` is the address of its agent. */
 export type EmptyGateway = {
+  readonly name: string;
   readonly url: string;
   readonly code: string;
   readonly socket: string;
+  readonly listen: string;
   readonly line: HouseholdLine;
   /** Waits until the gateway is in a street and the built program serves its web UI. */
   hasStarted(): Promise<void>;
+  /** Ends the agent and the web UI with SIGKILL. */
+  kill(): Promise<void>;
+  restart(): Promise<void>;
+};
+
+export type EmptyGatewayOptions = {
+  readonly root: string;
+  readonly name: string;
+  /** Null for a home that joins by invitation. `edso page` then serves its wizard until `hasStarted` is called. */
+  readonly board: Board | null;
+  readonly power: HouseholdPower;
+  readonly intervalSeconds?: number;
 };
 
 /** The wizard always creates 15-minute intervals. The rig shortens them, because it would otherwise take hours. */
 export const INTERVAL_SECONDS = 10;
 const GENESIS_POLL_MS = 500;
-const START_LIMIT_MS = 60_000;
+const START_LIMIT_MS = 300_000;
 
-type Place = { readonly directory: string; readonly port: number; readonly listen: string };
+type Place = EmptyGatewayOptions &
+  Pick<EmptyGateway, "listen" | "line"> & { readonly directory: string; readonly port: number };
+/** The address of a setup wizard, and a promise for its end. */
+type Wizard = readonly [url: Promise<string>, ended: Promise<unknown>];
 
-/** Runs `act` with a gateway whose data directory is `root/name`. */
+/** Runs `act` with a gateway whose data directory is `root/name`. Its log is saved as `root/name.log`. */
 export async function withEmptyGateway(
-  { root, name, board, power }: { root: string; name: string; board: Board; power: HouseholdPower },
+  options: EmptyGatewayOptions,
   act: (gateway: EmptyGateway) => Promise<void>,
 ): Promise<void> {
+  const { root, name, board, power } = options;
   const directory = join(root, name);
   await mkdir(directory);
   const line = await startHouseholdLine(power, 1);
   const [port = 0, agentPort] = await freePorts(2);
-  const place = { directory, port, listen: `/ip4/127.0.0.1/tcp/${agentPort}` };
+  const listen = `/ip4/127.0.0.1/tcp/${agentPort}`;
+  const place = { ...options, directory, port, listen, line };
   const code = showShortCode(await claimCodeIn(directory));
-  const end = new AbortController();
-  const [listening, wizard] = runWizard(place, { name, board, line }, end.signal);
-  const settings = { EDSO_LISTEN: place.listen, EDSO_PAGE_PORT: `${port}` };
-  const agent = wizard.then(() => (end.signal.aborted ? null : new SoloProcess(directory, settings)));
-  const hasStarted = async () => (await agent)?.logged("page.offered", 1, START_LIMIT_MS);
+  const [end, joined] = [new AbortController(), new AbortController()];
+  const [listening, wizard] = board ? runWizard(place, board, end.signal) : runPage(place, joined.signal);
+  const start = () => (end.signal.aborted ? null : new SoloProcess(directory, settingsOf(place)));
+  let agent = wizard.then(start);
+  const hasStarted = async () => {
+    joined.abort();
+    await (await agent)?.logged("page.offered", 1, START_LIMIT_MS);
+  };
+  const restart = () => {
+    agent = agent.then(start);
+    return hasStarted();
+  };
+  const kill = async () => stop(await agent, place, "SIGKILL");
+  const socket = join(directory, "agent.sock");
   try {
-    await act({ url: await listening, line, code, socket: join(directory, "agent.sock"), hasStarted });
+    await act({ name, url: await listening, line, code, socket, listen, hasStarted, kill, restart });
   } finally {
     end.abort();
-    await (await agent)?.stop();
+    joined.abort();
+    await stop(await agent, place, "SIGTERM");
     await line.stop();
   }
 }
 
-/** Serves the wizard until every home has the genesis. Returns its address, and a promise for its end. */
-function runWizard(
-  { directory, port, listen }: Place,
-  { name, board, line }: { name: string; board: Board; line: HouseholdLine },
-  end: AbortSignal,
-): readonly [url: Promise<string>, ended: Promise<void>] {
+function settingsOf({ listen, port }: Place): Readonly<Record<string, string>> {
+  return { EDSO_LISTEN: listen, EDSO_PAGE_PORT: `${port}`, EDSO_CLOCK_TRUST: "assume" };
+}
+
+async function stop(agent: SoloProcess | null, { directory }: Place, signal: NodeJS.Signals): Promise<void> {
+  if (agent === null) return;
+  // The web UI is a child of the agent, and would otherwise shut down cleanly.
+  if (signal === "SIGKILL") spawnSync("kill", ["-KILL", ...childrenOf(agent)]);
+  await agent.stop(signal);
+  await appendFile(`${directory}.log`, agent.events.map((event) => `${JSON.stringify(event)}\n`).join(""));
+}
+
+function childrenOf({ pid }: SoloProcess): readonly string[] {
+  return spawnSync("pgrep", ["--parent", `${pid}`], { encoding: "utf8" }).stdout.match(/\d+/g) ?? [];
+}
+
+function runPage(place: Place, end: AbortSignal): Wizard {
+  const { directory, port, line } = place;
+  const flags = ["--data", directory, "--address", "127.0.0.1", "--port", `${port}`, "--line", line.path];
+  const env = { ...process.env, ...settingsOf(place) };
+  const page = spawn(process.execPath, [PROGRAM, "page", ...flags], {
+    env,
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  end.addEventListener("abort", () => page.kill());
+  let log = "";
+  page.stdout.on("data", (text) => {
+    log += text;
+  });
+  const listening = until("the wizard listens", () => log.includes("page.listening"), START_LIMIT_MS);
+  return [listening.then(() => `http://127.0.0.1:${port}`), once(page, "close")];
+}
+
+/** Serves the wizard until every home has the genesis. */
+function runWizard(place: Place, board: Board, end: AbortSignal): Wizard {
+  const { directory, port, listen, name, line, intervalSeconds = INTERVAL_SECONDS } = place;
   const usual = optionsOf(directory, board);
   const gateway = { ...usual.gateway, addresses: () => [listen] };
   const clock = systemClock({ trust: "assume" });
   const running = runFounding({ ...usual, ...SEALED_KEYS, gateway, clock, port });
   const { definitions, path } = line;
   const modules = {
-    founding: withShortIntervals(running.founding),
+    founding: withIntervals(running.founding, intervalSeconds),
     street: running.handle,
     outstanding: running.outstanding,
     claimCode: () => claimCodeIn(directory),
@@ -100,11 +164,10 @@ function runWizard(
   return [listening, served.finally(running.stop)];
 }
 
-function withShortIntervals(founding: Founding): Founding {
+function withIntervals(founding: Founding, intervalSeconds: number): Founding {
   return {
     ...founding,
-    createStreet: (terms, ...key) =>
-      founding.createStreet({ ...terms, intervalSeconds: INTERVAL_SECONDS }, ...key),
+    createStreet: (terms, ...key) => founding.createStreet({ ...terms, intervalSeconds }, ...key),
   };
 }
 

@@ -29,9 +29,7 @@ export class GuideReader {
     for (const action of actions) {
       const [label, value] = typeof action === "string" ? [action] : action;
       if (!this.#guides.includes(plain(label))) this.flaws.push(`no guide mentions "${label}"`);
-      if (value === undefined) await tab.press(label);
-      else if (typeof value === "string") await tab.fill(label, value);
-      else await tab.selectFile(label, value.file);
+      await perform(tab, action);
       count[value === undefined ? "taps" : "fields"] += 1;
     }
   }
@@ -53,6 +51,16 @@ export class GuideReader {
     return [...this.#counts].map(
       ([task, { taps, fields }]) => `${task}: ${taps + fields} actions (taps: ${taps}, fields: ${fields})`,
     );
+  }
+}
+
+/** Performs actions without counting them. */
+export async function perform(tab: Tab, ...actions: readonly Action[]): Promise<void> {
+  for (const action of actions) {
+    const [label, value] = typeof action === "string" ? [action] : action;
+    if (value === undefined) await tab.press(label);
+    else if (typeof value === "string") await tab.fill(label, value);
+    else await tab.selectFile(label, value.file);
   }
 }
 
