@@ -10,7 +10,7 @@ import { hash, type InferReadonly } from "./commonSchemas.ts";
 import { type Endpoint, jsonResponse } from "./endpoint.ts";
 
 const changeId = z.string().regex(/^[0-9a-f]{8}$/);
-const changeIds = z.array(changeId).max(2 * MAX_QUEUED_CHANGES);
+export const changeIds = z.array(changeId).max(2 * MAX_QUEUED_CHANGES);
 
 /** A signed change that this gateway has accepted. */
 export const changeView = z.object({

@@ -3,6 +3,7 @@
 import type { ServerResponse } from "node:http";
 import type { Context, Hono, MiddlewareHandler } from "hono";
 import { streamSSE } from "hono/streaming";
+import { CHANGE_ENDPOINTS } from "../api/changes.ts";
 import { HOUSEHOLD_ENDPOINTS, HOUSEHOLD_EVENTS } from "../api/household/endpoints.ts";
 import type { NowView } from "../api/household/now.ts";
 import { OPEN_API_PATH } from "../api/openApi.ts";
@@ -31,6 +32,8 @@ const WITHOUT_FLATS: readonly string[] = [
   HOUSEHOLD_ENDPOINTS.prices,
   HOUSEHOLD_ENDPOINTS.sums,
 ].map(({ path }) => path);
+/** The access log has the Regulator's reasons for reading records, and the changes have payments and votes. */
+const NEVER_ANONYMOUS: readonly string[] = [RECORD_ENDPOINTS.access.path, CHANGE_ENDPOINTS.changes.path];
 /** The maximum number of event streams in total and per device, so that one device cannot use them all. */
 export const MAX_EVENT_STREAMS = { all: 200, each: 128 } as const;
 
@@ -53,13 +56,10 @@ function allowed(parts: PageParts): MiddlewareHandler {
     if (visitor === null) return notSignedIn(context);
     if (visitor.device !== undefined) return answerDevice(context, visitor.device, parts.modules.household);
     const isLook = req.method === "GET" || req.method === "HEAD";
-    // The access log includes the Regulator's reasons for reading records, so anonymous viewers may not see
-    // it.
     if (isLook && visitor.as !== "anybody") return next();
     if (isLook && req.path === HOUSEHOLD_ENDPOINTS.now.path)
       return context.json(await nowFor(visitor, parts));
-    if (isLook && req.path !== RECORD_ENDPOINTS.access.path)
-      return (await refusalOnSite(context, parts)) ?? next();
+    if (isLook && !NEVER_ANONYMOUS.includes(req.path)) return (await refusalOnSite(context, parts)) ?? next();
     if (visitor.right !== "change") return refuse(context, 403, "PAGE_LOOK_ONLY");
     // Browsers send cookies automatically, so a request without an API key must come from our own origin.
     const isMeant = visitor.as === "key" || isFromOwnPage(context);

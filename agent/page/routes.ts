@@ -9,6 +9,7 @@ import type * as z from "zod";
 import { type ErrorDetail, isAgentError } from "../core/errors.ts";
 import { serveApi } from "./apiRoutes.ts";
 import { serveAsset } from "./assets.ts";
+import { changeRoutes } from "./changes/changeRoutes.ts";
 import { recogniseProxy, remoteClient } from "./clients.ts";
 import { gatewayRoutes } from "./gateway/gatewayRoutes.ts";
 import {
@@ -70,6 +71,7 @@ export function pageRoutes(parts: PageParts): Hono {
   app.use(`${API}/*`, ownPageOnly(), limitBody());
   app.route(`${API}/owner`, ownerRoutes(parts));
   app.route(`${API}/prices`, priceRoutes(parts));
+  app.route(`${API}/changes`, changeRoutes(parts));
   app.route(`${API}/gateway`, gatewayRoutes(parts));
   app.all(`${API}/site/*`, billing("site"));
   app.post(`${API}/session`, sessionRoute(parts));

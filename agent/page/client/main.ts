@@ -1,12 +1,13 @@
 /**
  * The web UI's entry point. It loads the setup wizard for an installer or a gateway that has no street yet,
- * the form for changing prices at `#/prices`, the page about this gateway at `#/gateway`, and the dashboard otherwise.
+ * the form for changing prices at `#/prices`, the list of changes at `#/changes`, the page about this gateway at
+ * `#/gateway`, and the dashboard otherwise.
  */
 import type { OwnerState } from "../owner/ownerState.ts";
 import { askOwnerState } from "./gateway.ts";
 import { language } from "./locale.ts";
 
-type Part = "wizard" | "accounts" | "prices" | "gateway" | "dashboard";
+type Part = "wizard" | "accounts" | "prices" | "changes" | "gateway" | "dashboard";
 
 const RETRY_MS = 2_000;
 
@@ -19,11 +20,12 @@ async function open(): Promise<void> {
   if (answer.value.isSite && location.hash === "") history.replaceState(null, "", "#/accounts");
   const part = partOf(answer.value);
   addEventListener("hashchange", () => {
-    if ((location.hash !== "" || part === "prices" || part === "gateway") && linkedPart() !== part)
+    if ((location.hash !== "" || ["prices", "changes", "gateway"].includes(part)) && linkedPart() !== part)
       location.reload();
   });
   if (part === "wizard") await import("./setupWizard.ts");
   else if (part === "prices") (await import("./prices/changePrices.ts")).openPrices(answer.value);
+  else if (part === "changes") (await import("./changes/changesPage.ts")).openChanges(answer.value);
   else if (part === "gateway") (await import("./ownGateway/gatewayPage.ts")).openGateway();
   else if (part === "accounts") await (await import("./accounts/accountsPage.ts")).openAccounts(answer.value);
   else await (await import("./home/dashboard.ts")).openDashboard(answer.value);
@@ -38,6 +40,7 @@ function partOf({ isInStreet, isInstaller, right }: OwnerState): Part {
 /** Returns the part that the URL fragment names. A fragment that is not a route is a setup code. */
 function linkedPart(): Part {
   if (location.hash === "#/prices") return "prices";
+  if (location.hash === "#/changes") return "changes";
   if (/^#\/accounts(\/|$)/.test(location.hash)) return "accounts";
   if (location.hash === "#/gateway") return "gateway";
   return location.hash.startsWith("#/") ? "dashboard" : "wizard";

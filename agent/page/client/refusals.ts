@@ -21,7 +21,8 @@ export function faultFor({ code, detail }: Refusal): Fault {
   if (code === "PAGE_CODE_WRONG") return { text: t.code.wrong(Number(detail.triesLeft)) };
   if (code === "PAGE_PASSWORD_WRONG") return { text: t.change.wrongPassword(Number(detail.triesLeft)) };
   if (code === "PAGE_DOOR_CLOSED") return { text: t.code.closed(Number(detail.seconds)) };
-  const text = t.refusals[code]?.replace("%", () => String(detail.fact)) ?? t.refused(code);
+  const text =
+    t.refusals[code]?.replace("%", () => String(detail.fact)) ?? t.refused(String(detail.apiCode ?? code));
   const field = code === "PAGE_PRICES_INVALID" ? FIELDS.find((name) => name === detail.field) : undefined;
   if (field === undefined) return { text };
   const { faults } = t.prices;

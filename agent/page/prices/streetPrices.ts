@@ -21,7 +21,10 @@ import type { PriceObstacle } from "./priceViews.ts";
 /** The dependencies of the form for changing prices. */
 export type PriceModules = {
   readonly dataDirectory: string;
-  agent(): Pick<LocalApi, "charter" | "tariff" | "status" | "votes" | "submit" | "submitChanges">;
+  agent(): Pick<
+    LocalApi,
+    "charter" | "tariff" | "status" | "votes" | "submit" | "submitChanges" | "changes" | "markChangesSeen"
+  >;
   street(): Promise<LedgerContext>;
   /**
    * Decrypts a key file, and checks that it holds the GridAdmin's current key.

@@ -146,8 +146,11 @@ function outcome(): Child {
 }
 
 function pending({ waiting, lost, changing, damage }: AccountsState): Child {
+  const toList = h("a", { href: "#/changes" }, t.changes);
   return [
     damage.map(refusalNotice),
+    state.status?.health?.faults.some(({ code }) => code === "CHANGE_REFUSED") === true &&
+      h("p", { class: "notice bad" }, h("b", {}, t.refusedChange), " ", toList),
     lost.length > 0 &&
       h(
         "div",
@@ -155,7 +158,7 @@ function pending({ waiting, lost, changing, damage }: AccountsState): Child {
         h("b", {}, t.lost),
         lost.map((text) => h("p", { lang: "en" }, text)),
       ),
-    (waiting > 0 || changing?.stage === "waiting") && h("p", { class: "notice" }, t.waiting),
+    (waiting > 0 || changing?.stage === "waiting") && h("p", { class: "notice" }, t.waiting, " ", toList),
   ];
 }
 

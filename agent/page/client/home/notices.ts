@@ -36,7 +36,15 @@ export function noticeOf(status: LastEvent | null, tab: string): Child {
   const live = liveOf(status);
   if (live === null || joining !== null) return joining;
   if (tab !== "now") return tab === "money" && noPrices(live);
-  return order(live) ?? vote(live) ?? records(live) ?? noPrices(live) ?? credit(live) ?? calm(live);
+  return (
+    order(live) ??
+    refused(live) ??
+    vote(live) ??
+    records(live) ??
+    noPrices(live) ??
+    credit(live) ??
+    calm(live)
+  );
 }
 
 /** Returns the link to the page on which the owner can give the gateway the time of this device. */
@@ -62,6 +70,13 @@ function order(live: Live): Child {
   if (due.kind === "generation" && due.reason === null) return null;
   const { title, text } = t.notices[due.kind];
   return box("ask", title(energy(due.maxWh), intervalText(live, due.interval)), text);
+}
+
+function refused({ health }: Live): Child {
+  const isRefused = health.some(({ causes }) => causes.some(({ code }) => code === "CHANGE_REFUSED"));
+  return isRefused
+    ? box("bad", t.notices.refused, "", h("a", { href: "#/changes" }, t.notices.changes))
+    : null;
 }
 
 function vote({ home: { ownVote } }: Live): Child {

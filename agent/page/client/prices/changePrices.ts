@@ -2,10 +2,9 @@
 import type { OwnerState } from "../../owner/ownerState.ts";
 import type { PricesState } from "../../prices/priceViews.ts";
 import { type Child, h } from "../dom.ts";
-import { button, faultText, field, fileField, form, notice, quiet } from "../formControls.ts";
+import { button, field, form, notice, quiet } from "../formControls.ts";
 import { t } from "../messages.ts";
-import { drawScreen } from "../stepParts.ts";
-import { change, isSignedIn, preview, type Review, sign, signIn, start, state } from "./changeState.ts";
+import { change, isSignedIn, preview, type Review, sign, start, state } from "./changeState.ts";
 import {
   amountField,
   BROWSER,
@@ -18,47 +17,22 @@ import {
 } from "./priceFields.ts";
 import { fieldText, requestOf } from "./priceInput.ts";
 import { priceRows, startText, summaryList, termRows, warningList } from "./priceSummary.ts";
+import { drawPage, generalFault, keyFields, signInScreen, submit, title } from "./signingParts.ts";
 
 /** Starts the page. */
 export function openPrices(rights: OwnerState): void {
   document.title = `${t.change.title} · edso`;
-  start(rights, () =>
-    drawScreen(
-      h("a", { class: "button link", href: "/" }, t.change.leave),
-      h(
-        "div",
-        { role: "status" },
-        state.problem !== null && notice(t.change.unavailable, h("p", {}, state.problem)),
-      ),
-      screen(),
-    ),
-  );
+  start(rights, () => drawPage(t.change.unavailable, screen()));
 }
 
 function screen(): Child {
   const { prices, review } = state;
-  if (!isSignedIn(state)) return signInScreen();
+  if (!isSignedIn(state)) return signInScreen(t.change.title, t.change.signInLead);
   if (prices === null) return [title(t.change.title), state.problem === null && quiet(t.busy)];
   if (review !== null) return state.isSigned ? signedScreen(prices, review) : reviewScreen(prices, review);
   if (prices.obstacle === null) return editScreen(prices);
   const obstacle = notice(t.change.impossible, h("p", {}, t.change.obstacles[prices.obstacle]));
-  return [title(t.change.title), obstacle, knownPrices(prices)];
-}
-
-function signInScreen(): Child {
-  const withSecret = (by: "password" | "code", label: string) =>
-    form(() => void signIn(by), secretField(by, label), submit(t.change.signIn));
-  const byCode = withSecret("code", t.code.label);
-  return [
-    title(t.change.title),
-    h("p", { class: "lead" }, t.change.signInLead),
-    state.rights?.hasPassword === true
-      ? [
-          withSecret("password", t.change.password),
-          h("details", {}, h("summary", {}, t.change.byCode), byCode),
-        ]
-      : byCode,
-  ];
+  return [title(t.change.title), obstacle, knownPrices(prices), listLink()];
 }
 
 function editScreen(prices: PricesState): Child {
@@ -78,7 +52,7 @@ function editScreen(prices: PricesState): Child {
   return form(
     () => void preview(requestOf(input)).then(() => focusFault(state.fault)),
     title(t.change.title),
-    h("div", {}, knownPrices(prices)),
+    h("div", {}, knownPrices(prices), listLink()),
     h(
       "section",
       {},
@@ -127,21 +101,7 @@ function reviewScreen(street: PricesState, review: Review): Child {
     h("div", {}, warningList(warnings)),
     summaryList(termRows(prices, street), before === null ? [] : termRows(before, street)),
     quiet(before === null ? "" : t.change.kept),
-    h(
-      "section",
-      {},
-      h("h2", {}, t.change.signTitle),
-      quiet(street.isSite ? t.change.siteKey : t.change.keyText),
-    ),
-    fileField("key-file", t.settled.keyFile, (keyFile) => change({ keyFile, fault: null })),
-    secretField("passphrase", t.key.first),
-    generalFault(),
-    h(
-      "p",
-      { class: "buttons" },
-      submit(t.change.sign),
-      button(t.back, () => change({ review: null, keyFile: null, secrets: {}, fault: null })),
-    ),
+    keyFields(street.isSite, () => change({ review: null, keyFile: null, secrets: {}, fault: null })),
   );
 }
 
@@ -152,7 +112,7 @@ function signedScreen(street: PricesState, { prices, hash }: Review): Child {
     return [
       title(t.change.failed),
       h("p", { class: "lead" }, t.change.failedText),
-      h("p", { class: "buttons" }, again),
+      h("p", { class: "buttons" }, again, listLink()),
     ];
   return [
     title(t.change.signed),
@@ -163,34 +123,10 @@ function signedScreen(street: PricesState, { prices, hash }: Review): Child {
       isDeployed ? t.change.confirmed : t.change.waiting,
     ),
     summaryList(priceRows(prices, street)),
-    h("p", { class: "buttons" }, again),
+    h("p", { class: "buttons" }, again, listLink()),
   ];
 }
 
-function title(text: string): Child {
-  return h("h1", { tabindex: "-1", key: text }, text);
-}
-
-function secretField(id: "password" | "code" | "passphrase", label: string): Child {
-  const { secrets, fault } = state;
-  return field({
-    ...{ id, label, value: secrets[id] ?? "", fault: fault?.field === id ? fault.text : null },
-    ...(id === "code" ? { class: "code", maxlength: 32 } : { type: "password", maxlength: 256 }),
-    autocomplete: id === "password" ? "current-password" : "off",
-    onInput: (text) => change({ secrets: { ...secrets, [id]: text }, fault: null }),
-  });
-}
-
-function generalFault(): Child {
-  const { fault } = state;
-  return h("div", {}, fault !== null && fault.field === undefined && faultText(fault.text));
-}
-
-function submit(text: string): Child {
-  const { isBusy } = state;
-  return h(
-    "button",
-    { type: "submit", class: "main", "aria-disabled": isBusy && "true" },
-    isBusy ? t.busy : text,
-  );
+function listLink(): Child {
+  return h("a", { class: "button link", href: "#/changes" }, t.change.list);
 }

@@ -1,4 +1,7 @@
-/** The state of the form for changing prices, and its requests to the gateway. Nothing in it is stored. */
+/**
+ * The state of the form for changing prices, and its requests to the gateway. The list of changes shares its
+ * sign-in and its key fields. Nothing in it is stored.
+ */
 import type { OwnerState } from "../../owner/ownerState.ts";
 import { boundPassphrase } from "../../prices/boundPassphrase.ts";
 import type { ChangePreview, PricesState } from "../../prices/priceViews.ts";
@@ -36,12 +39,13 @@ export let state: ChangeState = {
   ...{ keyFile: null, secrets: {}, isBusy: false, fault: null },
 };
 let onChange = () => {};
-/** Counts requests for the prices, so that an answer that a later one has overtaken is discarded. */
+let refresh = refreshPrices;
+/** Counts requests for the data, so that an answer that a later one has overtaken is discarded. */
 let asked = 0;
 
-/** Loads the prices, and keeps them current. `show` is called after every change of the state. */
-export function start(rights: OwnerState, show: () => void): void {
-  onChange = show;
+/** Loads the page's data, and keeps it current. `show` is called after every change of the state. */
+export function start(rights: OwnerState, show: () => void, reload = refreshPrices): void {
+  [onChange, refresh] = [show, reload];
   change({ rights });
   const poll = async () => {
     if (!document.hidden && !state.isBusy) await refresh();
@@ -83,12 +87,9 @@ export function preview(tariff: TypedTariff): Promise<void> {
 /** Sends the key file and its passphrase, with which the gateway signs the change that is under review. */
 export function sign({ tariff, start, hash }: Review): Promise<void> {
   return whileBusy(async () => {
-    const { keyFile, secrets } = state;
-    if (keyFile === null || !secrets.passphrase) return change({ fault: { text: t.change.keyMissing } });
-    const sealedKey = await keyFileText(keyFile);
-    if (sealedKey === null) return change({ fault: faultFor({ code: "ADMIN_KEY_FOREIGN", detail: {} }) });
-    const passphrase = await encrypted(boundPassphrase(hash, secrets.passphrase));
-    const answer = await act("prices/sign", { tariff, start, hash, sealedKey, passphrase });
+    const key = await keyFor(hash);
+    if (key === null) return;
+    const answer = await act("prices/sign", { tariff, start, hash, ...key });
     await refresh();
     // The gateway may have signed even though its answer was lost.
     const known = [...(state.prices?.waiting ?? []), ...(state.prices?.deployed ?? [])];
@@ -99,28 +100,62 @@ export function sign({ tariff, start, hash }: Review): Promise<void> {
   });
 }
 
+/** Returns the key file with a passphrase that is bound to `hash`. If one is missing, it shows that and returns null. */
+export async function keyFor(hash: string): Promise<object | null> {
+  const { keyFile, secrets } = state;
+  const sealedKey = keyFile && (await keyFileText(keyFile));
+  if (sealedKey !== null && secrets.passphrase)
+    return { sealedKey, passphrase: await encrypted(boundPassphrase(hash, secrets.passphrase)) };
+  const isMissing = keyFile === null || !secrets.passphrase;
+  change({
+    fault: isMissing ? { text: t.change.keyMissing } : faultFor({ code: "ADMIN_KEY_FOREIGN", detail: {} }),
+  });
+  return null;
+}
+
+/** Requests the page's data, and passes it to `keep` or shows why it is not available. */
+export async function load<Value>(
+  ask: () => Promise<Answer<Value>>,
+  keep: (value: Value) => void,
+): Promise<void> {
+  if (!isSignedIn(state)) return;
+  asked += 1;
+  const own = asked;
+  const answer = await ask();
+  if (own !== asked) return;
+  if (answer.kind === "refused" && answer.refusal.code === "PAGE_NO_SESSION") return refreshRights();
+  if (answer.kind === "done") keep(answer.value);
+  change({ problem: answer.kind === "done" ? null : faultOf(answer).text });
+}
+
+export async function whileBusy(run: () => Promise<void>): Promise<void> {
+  if (state.isBusy) return;
+  change({ isBusy: true, fault: null });
+  // The code that encrypts is loaded on demand, which fails while the gateway is unreachable.
+  await run().catch(() => change({ fault: { text: t.lost } }));
+  change({ isBusy: false });
+}
+
+export function faultOf(answer: Exclude<Answer<unknown>, { kind: "done" }>): Fault {
+  if (answer.kind === "lost") return { text: t.lost };
+  const field = FIELD_OF_REFUSAL[answer.refusal.code];
+  return { ...faultFor(answer.refusal), ...(field !== undefined && { field }) };
+}
+
 async function plan(tariff: TypedTariff): Promise<void> {
   const answer = await act<ChangePreview>("prices/preview", tariff);
   if (answer.kind === "done") change({ review: { ...answer.value, tariff } });
   else change({ review: null, keyFile: null, fault: faultOf(answer) });
 }
 
-async function refresh(): Promise<void> {
-  if (!isSignedIn(state)) return;
-  asked += 1;
-  const own = asked;
-  const answer = await askPrices(BROWSER.timeZone);
-  if (own !== asked) return;
-  if (answer.kind === "done") {
-    const prices = answer.value;
-    const isSame = state.prices !== null && state.prices.replaced?.version === prices.replaced?.version;
-    change({
-      prices,
-      problem: null,
-      initial: isSame ? state.initial : initialTexts(prices.replaced, BROWSER),
-    });
-  } else if (answer.kind === "refused" && answer.refusal.code === "PAGE_NO_SESSION") await refreshRights();
-  else change({ problem: faultOf(answer).text });
+function refreshPrices(): Promise<void> {
+  return load(
+    () => askPrices(BROWSER.timeZone),
+    (prices) => {
+      const isSame = state.prices !== null && state.prices.replaced?.version === prices.replaced?.version;
+      change({ prices, initial: isSame ? state.initial : initialTexts(prices.replaced, BROWSER) });
+    },
+  );
 }
 
 async function refreshRights(): Promise<void> {
@@ -132,18 +167,4 @@ async function refreshRights(): Promise<void> {
 async function encrypted(secret: string): Promise<string> {
   await refreshRights();
   return encryptForGateway(secret, state.rights?.wordKey ?? "");
-}
-
-async function whileBusy(run: () => Promise<void>): Promise<void> {
-  if (state.isBusy) return;
-  change({ isBusy: true, fault: null });
-  // The code that encrypts is loaded on demand, which fails while the gateway is unreachable.
-  await run().catch(() => change({ fault: { text: t.lost } }));
-  change({ isBusy: false });
-}
-
-function faultOf(answer: Exclude<Answer<unknown>, { kind: "done" }>): Fault {
-  if (answer.kind === "lost") return { text: t.lost };
-  const field = FIELD_OF_REFUSAL[answer.refusal.code];
-  return { ...faultFor(answer.refusal), ...(field !== undefined && { field }) };
 }

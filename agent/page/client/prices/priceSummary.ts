@@ -74,7 +74,7 @@ function daysText({ days }: WeekLine): string {
 }
 
 /** Formats an amount without rounding it, because the text stands for what is signed. */
-function moneyText(micro: string, currency: string | null): string {
+export function moneyText(micro: string, currency: string | null): string {
   const amount = Number(micro) / MICRO;
   if (currency !== null)
     return amount.toLocaleString(locale, { style: "currency", currency, maximumFractionDigits: 6 });

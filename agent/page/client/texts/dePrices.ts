@@ -120,6 +120,7 @@ export const dePrices: typeof enPrices = {
   },
   change: {
     title: "Preise ändern",
+    list: "Liste der Änderungen",
     leave: "← Zur Startseite",
     unavailable: "Die Preise können nicht geladen werden",
     signInLead:
@@ -161,10 +162,17 @@ export const dePrices: typeof enPrices = {
     confirmed: "Die Gemeinschaft hat sie bestätigt.",
     failed: "Diese Preise werden nicht gelten",
     failedText:
-      "Sie haben keinen Block rechtzeitig erreicht oder wurden durch andere Preise ersetzt. Prüfen Sie die aktuellen Preise.",
+      "Sie haben keinen Block rechtzeitig erreicht oder wurden durch andere Preise ersetzt. Die Liste der Änderungen zeigt, was geschehen ist.",
     again: "Aktuelle Preise anzeigen",
   },
   refusals: {
+    PAGE_REVIEW_OUTDATED:
+      "Es wurde nichts signiert, weil die Zusammenfassung veraltet war. Prüfen Sie sie und signieren Sie erneut.",
+    SIGNING_OVERTAKEN:
+      "Es wurde nichts signiert, weil gleichzeitig eine andere Änderung eintraf. Signieren Sie erneut.",
+    CHANGE_NOT_REFUSED: "Diese Änderung wird nicht mehr als abgelehnt geführt.",
+    CHANGE_NOT_REPEATABLE:
+      "Diese Änderung lässt sich nicht erneut signieren. Das ist bereits geschehen, oder ihr Zeitraum ist abgelaufen.",
     PAGE_PRICES_INVALID: "Diese Preise sind nicht verwendbar. Prüfen Sie Ihre Eingaben.",
     PAGE_PRICES_OUTDATED:
       "Es wurde nichts signiert, weil sich der Beginn oder die Preise der Gemeinschaft geändert haben. Prüfen Sie die aktualisierte Übersicht und signieren Sie erneut.",

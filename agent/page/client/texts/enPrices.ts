@@ -113,6 +113,7 @@ export const enPrices = {
   },
   change: {
     title: "Change prices",
+    list: "List of changes",
     leave: "← Back to the start page",
     unavailable: "The prices cannot be loaded",
     signInLead: "Sign in to this gateway first. To change prices, you also need the street’s admin key file.",
@@ -151,10 +152,16 @@ export const enPrices = {
     confirmed: "The street has confirmed them.",
     failed: "These prices will not apply",
     failedText:
-      "They did not reach a block in time, or other prices have replaced them. Check the current prices.",
+      "They did not reach a block in time, or other prices have replaced them. The list of changes shows what happened.",
     again: "Show current prices",
   },
   refusals: {
+    PAGE_REVIEW_OUTDATED:
+      "Nothing was signed, because the summary was out of date. Check it, and sign again.",
+    SIGNING_OVERTAKEN: "Nothing was signed, because another change arrived at the same moment. Sign again.",
+    CHANGE_NOT_REFUSED: "This change is no longer listed as refused.",
+    CHANGE_NOT_REPEATABLE:
+      "This change cannot be signed again. Somebody has already done so, or its period has ended.",
     PAGE_PRICES_INVALID: "These prices cannot be used. Check your input.",
     PAGE_PRICES_OUTDATED:
       "Nothing was signed, because the start time or the street’s prices have changed. Check the updated summary, and sign again.",

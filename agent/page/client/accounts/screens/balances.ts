@@ -43,6 +43,7 @@ export function balances(state: AccountsState): Child {
       ),
       quiet(t.balances.explanation),
     ],
+    h("a", { class: "aside", href: "#/changes" }, t.changes),
   ];
 }
 

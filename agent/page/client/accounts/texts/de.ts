@@ -30,6 +30,8 @@ export const de: Texts = {
   waiting:
     "Ihre letzten Änderungen sind signiert und hier bereits enthalten. Mit dem nächsten Block werden sie endgültig.",
   lost: "Diese signierten Änderungen blieben ohne Wirkung. Geben Sie sie erneut ein.",
+  refusedChange: "Eine signierte Änderung wurde abgelehnt.",
+  changes: "Liste der Änderungen",
   stages: {
     reading: "Die Konten werden gelesen …",
     signing: "Die Änderung wird signiert …",

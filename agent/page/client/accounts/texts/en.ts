@@ -31,6 +31,8 @@ export const en = {
   waiting:
     "Your latest changes are signed and are already shown here. They become final with the next block.",
   lost: "These signed changes had no effect. Enter them again.",
+  refusedChange: "A signed change was refused.",
+  changes: "List of changes",
   stages: {
     reading: "Reading the accounts…",
     signing: "Signing…",

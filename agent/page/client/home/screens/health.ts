@@ -52,6 +52,8 @@ function part({ part, state, since, causes }: FindingView, status: LastEvent): C
     state === "bad" && [h("p", {}, texts.means), h("p", {}, h("b", {}, `${t.health.todo}: `), texts.todo)],
     part === "prices" && state !== "well" && h("a", { class: "button", href: "#/prices" }, t.prices.set),
     part === "clock" && state === "bad" && h("p", {}, clockLink()),
+    causes.some(({ code }) => code.startsWith("CHANGE_")) &&
+      h("a", { class: "button", href: "#/changes" }, t.notices.changes),
     causes.map(({ code, what, next }) =>
       h("p", { class: "quiet", lang: "en" }, h("b", {}, code), what !== null && ` ${what}: ${next}`),
     ),

@@ -188,6 +188,8 @@ export const de: Texts = {
   votes: { title: "Abstimmungen", due: "Ihre Stimme zu einem Antrag steht noch aus", stopped: "Der Schlüssel Ihres Gateways wurde als gestohlen gemeldet", stoppedText: "Seine Messwerte und Stimmen werden nicht berücksichtigt. Bitte sprechen Sie mit Ihren Nachbarn." },
   admission: deAdmission,
   notices: {
+    refused: "Eine signierte Änderung wurde abgelehnt",
+    changes: "Liste der Änderungen",
     lost: "Keine Verbindung zu Ihrem Gateway",
     lostText: "Sie sehen die zuletzt empfangenen Werte. Prüfen Sie, ob dieses Gerät mit Ihrem Heimnetz verbunden und das Gateway eingeschaltet ist. Die Seite verbindet sich automatisch neu.",
     calm: "Ihre Stromversorgung und Ihre Messwerte sind nicht betroffen.",

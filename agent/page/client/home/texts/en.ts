@@ -184,6 +184,8 @@ export const en = {
   votes: { title: "Votes", due: "A proposal is waiting for your vote", stopped: "Your gateway’s key was reported stolen", stoppedText: "Its readings and votes are not counted. Please talk to your neighbours." },
   admission: enAdmission,
   notices: {
+    refused: "A signed change was refused",
+    changes: "List of changes",
     lost: "No connection to your gateway",
     lostText: "These are the last figures received. Check that this device is on your home network and that the gateway is plugged in. The page reconnects automatically.",
     calm: "Your power supply and your readings are not affected.",

@@ -1,0 +1,83 @@
+/** The German texts of the list of changes. */
+import type { enChanges } from "./enChanges.ts";
+
+export const deChanges: typeof enChanges = {
+  unavailable: "Die Änderungen können nicht geladen werden",
+  signIn: "Melden Sie sich zuerst an diesem Gateway an.",
+  lead: "Dieses Gateway hat die folgenden Änderungen gespeichert. Sie bleiben bei einem Neustart oder Stromausfall erhalten.",
+  none: "Auf diesem Gateway gibt es keine Änderungen anzuzeigen.",
+  forInstallers:
+    "Mit dem Einrichtungscode sehen Sie nur Preise und Mitgliedschaften. Melden Sie sich für alles Weitere in der Übersicht an.",
+  sections: {
+    refused: "Abgelehnt",
+    waiting: "Ausstehend",
+    applied: "Übernommen",
+    closed: "Frühere Ablehnungen",
+  },
+  kinds: {
+    policy: "Preise",
+    payment: "Zahlungen",
+    accounts: "Buchungen",
+    roster: "Mitgliedschaft",
+    council: "Abstimmungen",
+    ballot: "DSO-Wahl",
+    bid: "Gebote",
+    "meter-swap": "Zählerwechsel",
+    rules: "Neue Protokollversion",
+    cut: "Sperrungen",
+  },
+  other: "Sonstige Änderungen",
+  lines: {
+    received: "Eingang von",
+    paid: "Auszahlung an",
+    reversed: "Storno für",
+    moved: "Umbuchung",
+    admit: "Aufnahme von",
+    revoke: "Ende der Mitgliedschaft von",
+    tenancy: "Mietverhältnis",
+    bill: "Rechnung",
+    yes: "Ja zu Antrag",
+    no: "Nein zu Antrag",
+  },
+  totals: { received: "Summe der Eingänge", paid: "Summe der Auszahlungen" },
+  show: (count) => `Alle ${count} Einträge anzeigen`,
+  accepted: (time) => `Eingereicht am ${time}`,
+  expected: (first, last) =>
+    first === last
+      ? `Der Block wird am ${first} erwartet.`
+      : `Die Blöcke werden vom ${first} bis zum ${last} erwartet.`,
+  applied: (first, last) =>
+    first === last
+      ? `Die Änderung steht in Block ${first}.`
+      : `Die Änderungen stehen in den Blöcken ${first} bis ${last}.`,
+  reasons: {
+    PUT_TO_VOTE: "Aus der Änderung wurde ein Antrag. Sie gilt nur, wenn die Haushalte zustimmen.",
+    POLICY_PAST: "Die Preise kamen nicht rechtzeitig vor ihrem Beginn in einen Block.",
+    POLICY_VERSION:
+      "Diese Preise wurden geplant, bevor eine andere Preisänderung übernommen oder abgelehnt wurde.",
+    CHANGE_DISPLACED:
+      "Eine andere Änderung kam dieser zuvor. Meist wurde sie auf einem anderen Gateway signiert.",
+    CHANGE_OVERTAKEN:
+      "Das Gateway hat die Änderung nicht gesendet, weil eine frühere von einer anderen verdrängt wurde.",
+    CHANGE_EPOCH_ENDED:
+      "Die Gemeinschaft wurde wiederhergestellt, und der neue Stand enthält die Änderung nicht.",
+    CHANGE_KEY_REPLACED: "Der Schlüssel, mit dem die Änderung signiert wurde, gilt nicht mehr.",
+    CHANGE_REWOUND: "Das Gateway wurde auf einen Block vor dieser Änderung zurückgesetzt.",
+    CHANGE_OUTCOME_UNKNOWN:
+      "Dieses Gateway hat den entscheidenden Block übersprungen, die Änderung kann also übernommen worden sein. Suchen Sie sie mit „edso ledger export“ auf einem anderen Gateway und wiederholen Sie sie nur, wenn sie fehlt.",
+    CHANGE_STUCK:
+      "Zuerst ist eine frühere Änderung an der Reihe, die diesem Gateway fehlt. Reichen Sie diese ein oder signieren Sie eine andere einzelne Änderung.",
+  },
+  next: {
+    sign: "Wenn Sie die Änderung noch wünschen, signieren Sie sie erneut.",
+    repeat: "Wenn Sie die Änderung noch wünschen, geben Sie sie an derselben Stelle erneut ein.",
+    none: "Die Änderung wurde erneut signiert. Wiederholen Sie sie nicht.",
+  },
+  review: (count) => (count === 1 ? "Erneut signieren" : "Alle erneut signieren"),
+  dismiss: (count) => (count === 1 ? "Verwerfen" : "Alle verwerfen"),
+  dismissed: "Die abgelehnte Änderung ist verworfen.",
+  reviewTitle: "Prüfen Sie, was Sie erneut signieren",
+  once: "Vergewissern Sie sich, dass niemand die Änderung inzwischen erneut eingegeben hat.",
+  replaces: "Ab ihrem Beginn ersetzen diese Preise alle anderen.",
+  signed: "Sie haben erneut signiert, und das Gateway hat die Änderung gespeichert.",
+};

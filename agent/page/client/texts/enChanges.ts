@@ -1,0 +1,73 @@
+/** The English texts of the list of changes. */
+
+type Table = Readonly<Partial<Record<string, string>>>;
+
+export const enChanges = {
+  unavailable: "The changes cannot be loaded",
+  signIn: "Sign in to this gateway first.",
+  lead: "This gateway has stored these changes. They survive a restart or a power cut.",
+  none: "This gateway has no changes to show.",
+  forInstallers: "The setup code shows only prices and membership. For the rest, sign in on the dashboard.",
+  sections: { refused: "Refused", waiting: "Waiting", applied: "Applied", closed: "Earlier refusals" },
+  kinds: {
+    policy: "Prices",
+    payment: "Payments",
+    accounts: "Account entries",
+    roster: "Membership",
+    council: "Member voting",
+    ballot: "DSO ballot",
+    bid: "Bids",
+    "meter-swap": "Meter swap",
+    rules: "Protocol upgrade",
+    cut: "Disconnections",
+  } as Table,
+  other: "Other changes",
+  lines: {
+    received: "Received from",
+    paid: "Paid to",
+    reversed: "Reversal for",
+    moved: "Transfer",
+    admit: "Admission of",
+    revoke: "End of the membership of",
+    tenancy: "Tenancy",
+    bill: "Bill",
+    yes: "Yes to proposal",
+    no: "No to proposal",
+  },
+  totals: { received: "Total received", paid: "Total paid out" },
+  show: (count: number) => `Show all ${count} entries`,
+  accepted: (time: string) => `Submitted on ${time}`,
+  expected: (first: string, last: string) =>
+    first === last
+      ? `The block is expected on ${first}.`
+      : `The blocks are expected from ${first} to ${last}.`,
+  applied: (first: number, last: number) =>
+    `The ledger has this in ${first === last ? `block ${first}` : `blocks ${first} to ${last}`}.`,
+  reasons: {
+    PUT_TO_VOTE: "The change became a proposal. It takes effect only if the homes approve it.",
+    POLICY_PAST: "The prices did not reach a block in time for their start.",
+    POLICY_VERSION: "These prices were planned before another change of prices was applied or refused.",
+    CHANGE_DISPLACED: "Another change took its place, usually one that was signed on another gateway.",
+    CHANGE_OVERTAKEN:
+      "The gateway did not send this, because an earlier change lost its place to another one.",
+    CHANGE_EPOCH_ENDED: "The street was recovered, and the recovered ledger does not contain this.",
+    CHANGE_KEY_REPLACED: "The key that signed this is no longer valid.",
+    CHANGE_REWOUND: "A rewind of the ledger undid this.",
+    CHANGE_OUTCOME_UNKNOWN:
+      "This gateway skipped the block that decided on this, so it may have been applied. Look for it with “edso ledger export” on another gateway, and repeat it only if it is missing.",
+    CHANGE_STUCK:
+      "An earlier change must come first, and this gateway does not have it. Submit that change, or sign any other single change.",
+  } as Table,
+  next: {
+    sign: "If you still want this, sign it again.",
+    repeat: "If you still want this, enter it again where you first entered it.",
+    none: "This has been signed again. Do not repeat it.",
+  },
+  review: (count: number): string => (count === 1 ? "Sign again" : "Sign all again"),
+  dismiss: (count: number): string => (count === 1 ? "Dismiss" : "Dismiss all"),
+  dismissed: "The refusal is dismissed.",
+  reviewTitle: "Check before you sign again",
+  once: "Make sure that nobody has entered this again in the meantime.",
+  replaces: "From their start, these prices replace any others.",
+  signed: "You have signed again, and the gateway has stored the change.",
+};

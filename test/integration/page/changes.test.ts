@@ -1,0 +1,205 @@
+/** Tests the web UI's list of changes: who sees what, dismissing, and signing again. */
+import { randomBytes } from "node:crypto";
+import { writeFile } from "node:fs/promises";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { agentClient } from "../../../agent/adapters/http/client.ts";
+import { submitChanges } from "../../../agent/app/admin/submitChanges.ts";
+import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
+import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
+import type { SiteAccount } from "../../../agent/core/market/siteAccount.ts";
+import type { MemberId } from "../../../agent/core/membership/address.ts";
+import { type AccountStep, CASH } from "../../../agent/core/site/accountSteps.ts";
+import { intervalIndex, microCoins } from "../../../agent/core/units.ts";
+import { contentOf, type ListedChange, type SigningReview } from "../../../agent/page/changes/changeViews.ts";
+import { sealPassphrase } from "../../../agent/page/client/sealPassphrase.ts";
+import { deChanges } from "../../../agent/page/client/texts/deChanges.ts";
+import { enChanges } from "../../../agent/page/client/texts/enChanges.ts";
+import { boundPassphrase } from "../../../agent/page/prices/boundPassphrase.ts";
+import { Chromium } from "../../support/chromium.ts";
+import { hasPrograms } from "../../support/hasPrograms.ts";
+import { MemoryStreet, signerOf } from "../../support/memoryStreet.ts";
+import type { Office } from "../../support/office.ts";
+import { PHONE, pageFlaws } from "../../support/pageFlaws.ts";
+import type { PageWorld } from "../../support/pageWorld.ts";
+import { KEY_PASSPHRASE, keyFileOf, withPrices } from "../../support/pricesWorld.ts";
+import { signPolicy } from "../../support/testPolicy.ts";
+import { euroPolicy } from "../../support/testTariff.ts";
+
+const CHANGES = "/page/v1/changes";
+const keyFile = Buffer.from(await keyFileOf("grid-admin"));
+
+const test = suite("the list of changes in the web UI");
+
+test("the owner sees every change, an installer no payment, and nobody else anything", () =>
+  withRefusedPrices(1, async (world) => {
+    const { ask, directory } = world;
+    const [prices, payment] = await listOf(world);
+    assert.equal([prices?.state, prices?.code], ["refused", "POLICY_PAST"]);
+    assert.equal(payment?.lines, [{ kind: "received", subject: "dep2", micro: "1000000" }]);
+    const [key, ids] = [
+      await new OwnerFiles(directory, randomBytes).newKey("script", "change"),
+      [prices?.id],
+    ];
+    for (const headers of [{ cookie: "" }, { cookie: "", authorization: `Bearer ${key}` }])
+      for (const path of ["", "/dismiss", "/review", "/sign"])
+        assert.is(
+          (await ask(CHANGES + path, path ? { ids } : undefined, headers)).body.code,
+          "PAGE_NO_SESSION",
+        );
+    assert.is((await ask("/api/v1/changes", undefined, { cookie: "" })).body.code, "PAGE_LOOK_ONLY");
+    await world.signIn();
+    assert.equal(await listOf(world), [prices]);
+    assert.is((await ask(`${CHANGES}/dismiss`, { ids: [payment?.id] })).body.code, "CHANGE_NOT_REFUSED");
+    assert.is((await ask(`${CHANGES}/dismiss`, { ids: [] })).body.code, "PAGE_BAD_REQUEST");
+    await ask(`${CHANGES}/dismiss`, { ids });
+    assert.equal(await listOf(world), [{ ...prices, isSeen: true }]);
+  }));
+
+test("refused prices are signed again only as reviewed, and only once", () =>
+  withRefusedPrices(0, async (world, { street }) => {
+    const ids = (await listOf(world)).map(({ id }) => id);
+    const review = async (): Promise<SigningReview> => (await world.ask(`${CHANGES}/review`, { ids })).body;
+    const sign = async ({ hash }: SigningReview, boundTo = hash) => {
+      const passphrase = await encrypted(world, boundPassphrase(boundTo, KEY_PASSPHRASE));
+      const { status, body } = await world.ask(`${CHANGES}/sign`, {
+        ids,
+        hash,
+        passphrase,
+        sealedKey: keyFile.toString("base64"),
+      });
+      return body.code ?? status;
+    };
+    const old = await review();
+    await street.pass(1, {});
+    const fresh = await review();
+    assert.is(await sign(old), "PAGE_REVIEW_OUTDATED");
+    assert.is(await sign(fresh, old.hash), "PAGE_REVIEW_OUTDATED");
+    assert.equal([await sign(fresh), await sign(fresh)], [200, "CHANGE_NOT_REPEATABLE"]);
+    await street.pass(2, {});
+    const [, ...added] = await listOf(world);
+    assert.equal(
+      added.map(({ state, prices }) => [state, prices]),
+      [["applied", fresh.contents[0]?.prices]],
+    );
+  }));
+
+test("a site's entries have one line each, unless one of them has only an English description", () => {
+  const [account, point, at] = ["0007" as SiteAccount, "meter1" as MemberId, intervalIndex(1)];
+  const street = {
+    genesis: new MemoryStreet({ gateways: 1 }).genesis.body,
+    names: new Map([[point, "flat-1"]]),
+  };
+  const linesOf = (...steps: AccountStep[]) =>
+    contentOf({ kind: "accounts", byCashier: false, steps }, "", street).lines;
+  const paid = {
+    kind: "book",
+    reason: "payment",
+    from: CASH,
+    to: account,
+    amount: microCoins(5n),
+    at,
+  } as const;
+  assert.equal(
+    linesOf(
+      paid,
+      { ...paid, from: account, to: CASH },
+      { kind: "tenancy", point, account, from: at, register: null },
+    ),
+    [
+      { kind: "received", subject: "0007", micro: "5" },
+      { kind: "paid", subject: "0007", micro: "5" },
+      { kind: "tenancy", subject: "flat-1 → 0007" },
+    ],
+  );
+  assert.is(linesOf(paid, { kind: "cashier", cashier: null }), undefined);
+});
+
+test("both languages know the same kinds and reasons", () => {
+  for (const table of ["kinds", "reasons"] as const)
+    assert.equal(Object.keys(deChanges[table]), Object.keys(enChanges[table]));
+});
+
+if (hasPrograms("the list of changes in a browser", "chromium"))
+  test("a phone shows 200 payments as their total, and signs refused prices again", () =>
+    withRefusedPrices(200, async ({ url }, { file }) => {
+      await writeFile(file("key"), keyFile);
+      const browser = await Chromium.start();
+      try {
+        const tab = await browser.open(`${url}/#/changes`, PHONE);
+        await tab.fill("Dashboard password", KEY_PASSPHRASE);
+        await tab.press("Sign in");
+        for (const text of [
+          "did not reach a block in time",
+          "is expected on",
+          "all 200 entries",
+          "€20,100.00",
+        ])
+          await tab.sees(text);
+        assert.equal(await pageFlaws(tab), []);
+        await tab.press("Sign again");
+        await tab.selectFile("Admin key file", file("key"));
+        await tab.fill("Passphrase", KEY_PASSPHRASE);
+        await tab.sees("€0.18/kWh");
+        await tab.press("Sign and submit");
+        await tab.sees("This has been signed again.");
+        assert.equal(tab.faults, []);
+      } finally {
+        await browser.close();
+      }
+    }));
+
+test.run();
+
+/**
+ * Runs `act` as the owner of a dashboard that anyone may view. New prices have expired during an outage, and
+ * payments of 1, 2, … euros are waiting.
+ */
+function withRefusedPrices(payments: number, act: (world: PageWorld, office: Office) => Promise<void>) {
+  const pricesFrom = (from: number, trade: string, version: number) => {
+    const street = { microgridId: "test-street", intervalMs: 60_000, earliest: intervalIndex(from) };
+    return signPolicy({ ...euroPolicy({ trade }, street), version }, "grid-admin");
+  };
+  return withPrices(
+    { gateways: 2, policiesFrom: (first) => [pricesFrom(first, "0.20", 1)] },
+    async (world, office) => {
+      const { street, file } = office;
+      const agent = agentClient(file("socket"), { timeoutMs: 300_000 });
+      const signing = { agent, context: street.context, admin: signerOf("grid-admin") };
+      street.cutPower("dep2");
+      await street.pass(2, {});
+      const signed = pricesFrom((await agent.tariff()).nextInterval + 6, "0.18", 2);
+      await submitChanges({ ...signing, sequence: 1 }, [{ kind: "policy", signed }]);
+      await street.pass(6, {});
+      await street.restart("dep2");
+      await street.pass(4, {});
+      const account = (await agent.charter()).members.find(({ name }) => name === "dep2")
+        ?.address as MemberId;
+      const paid = Array.from({ length: payments }, (_, at): TransactionContent => {
+        return {
+          kind: "payment",
+          account,
+          amount: microCoins(BigInt(at + 1) * 1_000_000n),
+          reason: "cash",
+          booksBack: null,
+        };
+      });
+      await submitChanges({ ...signing, sequence: 2 }, paid);
+      const code = await new OwnerFiles(world.directory, randomBytes).firstCode();
+      await world.ask("/page/v1/owner/claim", {
+        code,
+        password: await encrypted(world, KEY_PASSPHRASE),
+        isOpen: true,
+      });
+      await act(world, office);
+    },
+  );
+}
+
+async function listOf({ ask }: PageWorld): Promise<readonly ListedChange[]> {
+  return (await ask(CHANGES)).body.changes;
+}
+
+async function encrypted({ ask }: PageWorld, secret: string): Promise<string> {
+  return sealPassphrase(secret, (await ask("/page/v1/owner")).body.wordKey);
+}
