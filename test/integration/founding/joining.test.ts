@@ -2,6 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { AdmissionView } from "../../../agent/api/joining.ts";
+import { agentFindingsOf } from "../../../agent/cli/field/checks/street.ts";
 import { statusText } from "../../../agent/cli/gateway/status.ts";
 import { joiningText } from "../../../agent/cli/street/joining.ts";
 import { motionHash } from "../../../agent/core/council/motion.ts";
@@ -188,6 +189,10 @@ test("the health of an accepted home has one entry, which is a warning only if s
   const text = statusText(await agent.status(), false);
   assert.match(text, /accepted\. It is active from about .*\d\d:\d\d/);
   assert.not.match(text, /quorum|offline|port 4001|enrolment/);
+  assert.equal(
+    agentFindingsOf(await agent.status()).map(({ state }) => state),
+    ["ok"],
+  );
   for (const [state, expected] of [
     ["accepted", "info NOT_ADMITTED"],
     ["voting", "info NOT_ADMITTED"],

@@ -30,17 +30,15 @@ const PEERS = findingsOf("peers");
 
 /** Converts the agent's faults into findings. */
 export function agentFindingsOf(status: StatusView): readonly Finding[] {
-  return healthIn(status).faults.map((fault) =>
-    fault.code === "NOT_ADMITTED" && status.admission
-      ? findingsOf("agent").ok(faultText(fault, status.now))
-      : {
-          check: CHECK_OF.find(([codes]) => codes.test(fault.code))?.[1] ?? "agent",
-          state: fault.severity === "error" ? "fail" : "warn",
-          says: faultText(fault, status.now),
-          code: fault.code,
-          next: fault.next,
-        },
-  );
+  return healthIn(status).faults.map((fault) => ({
+    check: CHECK_OF.find(([codes]) => codes.test(fault.code))?.[1] ?? "agent",
+    state: fault.severity === "error" ? "fail" : "warn",
+    says: faultText(fault, status.now),
+    code: fault.code,
+    next: fault.next,
+    // An accepted home only has to wait.
+    ...(fault.code === "NOT_ADMITTED" && status.admission && { state: "ok", next: null }),
+  }));
 }
 
 /** Describes the clock. Like the next two, this finding is replaced by any fault that the agent reports. */

@@ -29,6 +29,11 @@ function progress({ state, at, code, change }: JoiningHome): Child {
   if (state === "invited") return t.invite.until(momentText(at ?? ""));
   const { title, reason } = admissionText(t.admission, { state, at, code });
   if (state !== "failed") return reason === "" ? title : `${title}. ${reason}`;
-  const next = change === null ? t.invite.again : h("a", { href: "#/changes" }, t.invite.signAgain);
+  const signAgain = h(
+    "p",
+    { class: "buttons" },
+    h("a", { class: "button", href: "#/changes" }, t.invite.signAgain),
+  );
+  const next = change === null ? t.invite.again : signAgain;
   return [h("strong", {}, `${title}.`), ` ${reason} `, next];
 }
