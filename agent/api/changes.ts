@@ -9,6 +9,9 @@ import type { Verdict } from "../core/verdict.ts";
 import { hash, type InferReadonly } from "./commonSchemas.ts";
 import { type Endpoint, jsonResponse } from "./endpoint.ts";
 
+/** A client that gave up on a slow SD card would report a failure for a change that is stored. */
+export const STORING_PATIENCE_MS = 120_000;
+
 const changeId = z.string().regex(/^[0-9a-f]{8}$/);
 export const changeIds = z.array(changeId).max(2 * MAX_QUEUED_CHANGES);
 
@@ -95,6 +98,7 @@ export const CHANGE_ENDPOINTS: {
   submitChanges: {
     method: "POST",
     path: "/api/v1/changes/batch",
+    patienceMs: STORING_PATIENCE_MS,
     says: "Submits several signed transactions. The gateway stores all of them or none.",
     asked: { in: "json", schema: submitRequest, maxBytes: 4 * 1_048_576, refusal },
     answer: CHANGES,

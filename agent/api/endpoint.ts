@@ -52,6 +52,8 @@ export type Endpoint<Asked, Answer> = {
   readonly says: string;
   readonly asked: RequestFormat<Asked>;
   readonly answer: ResponseFormat<NonNullable<Answer>, Asked>;
+  /** How long a client waits at least, if the usual time limit is too short. */
+  readonly patienceMs?: number;
   /** The refusal that the server sends for a null result. The client converts it back to null. */
   readonly absent?: (asked: Asked) => ApiRefusal;
 };

@@ -12,7 +12,7 @@ import type { StoredBlock, StoredChange } from "../ports/ledgerStore.ts";
 import type { ProfileQuery, ProfileSample } from "../ports/profileStore.ts";
 import { BID, type BidRequest, type BidsView, bidsView } from "./bids.ts";
 import { BLOCK_RANGE, type BlockRange, STORED_BLOCK, STORED_BLOCKS } from "./blocks.ts";
-import { CHANGE_ENDPOINTS } from "./changes.ts";
+import { CHANGE_ENDPOINTS, STORING_PATIENCE_MS } from "./changes.ts";
 import { hash, type InferReadonly } from "./commonSchemas.ts";
 import {
   type Endpoint,
@@ -224,6 +224,7 @@ export const ENDPOINTS = {
   }),
   submit: post<Uint8Array, TransactionView>({
     path: "/api/v1/transactions",
+    patienceMs: STORING_PATIENCE_MS,
     says: "Submits a signed transaction to the street.",
     asked: { in: "cbor", maxBytes: MAX_TRANSACTION_BYTES },
     answer: TRANSACTION,

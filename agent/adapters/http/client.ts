@@ -92,13 +92,16 @@ async function* commits(
  */
 async function askCall(
   target: SocketTarget,
-  { method, path, asked: form, answer, absent }: AnyCall,
+  { method, path, asked: form, answer, absent, patienceMs = 0 }: AnyCall,
   asked: unknown,
 ) {
   const url = form.in === "url" ? urlOf(path, form.write(asked)) : path;
   const sent = method === "POST" ? sentAs(form, asked) : null;
   try {
-    return read(await ask(target, url, sent), answer.read);
+    return read(
+      await ask({ ...target, timeoutMs: Math.max(target.timeoutMs, patienceMs) }, url, sent),
+      answer.read,
+    );
   } catch (error) {
     if (absent !== undefined && isRefusedAs(error, absent(asked).code)) return null;
     throw error;

@@ -60,7 +60,8 @@ export async function planSigningAgain(
     const signed = await Promise.all(
       contents.map((one) => (isRegulator(info) ? withPolicySigned(one, admin) : one)),
     );
-    const submitted = await submitChanges({ agent, context, admin, sequence }, signed, ids);
+    const overtaken = () => new ChangeError("SIGNING_OVERTAKEN", { sequence });
+    const submitted = await submitChanges({ agent, context, admin, sequence, overtaken }, signed, ids);
     const { changes } = await agent.changes();
     return submitted.flatMap(({ id }) => changes.findLast(({ transaction }) => transaction === id) ?? []);
   };

@@ -55,7 +55,7 @@ function joinedText({ name, microgridId, through }: Joined): string {
     `${name} is admitted to ${microgridId}, through a ${through === "door" ? "publicly reachable gateway" : "relay"}`,
     "once it is running, `edso status` shows when it becomes active",
     "if member voting is enabled, the households must approve it first: ask them to vote",
-    "next: run `edso start` now, unless edso runs as a service; the street needs this gateway's vote",
+    "next: run `edso start` now, unless edso runs as a service, and leave the gateway switched on",
     "",
   ].join("\n");
 }

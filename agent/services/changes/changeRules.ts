@@ -15,6 +15,9 @@ import type { Change } from "../../ports/changeStore.ts";
  */
 const MAX_FINISHED = { ofGridAdmin: 256, ofHouseholds: 20 } as const;
 
+/** A script whose requests keep being refused must not fill the queue. */
+const MAX_REFUSED_OF_HOUSEHOLDS = 100;
+
 export function stateOf({ outcome }: Change): ChangeView["state"] {
   if (outcome === null) return "waiting";
   return outcome.code === null || outcome.code === PUT_TO_VOTE ? "applied" : "refused";
@@ -37,7 +40,7 @@ export function isUnseenRefusal(change: Change): boolean {
   return stateOf(change) === "refused" && !change.isSeen;
 }
 
-/** Returns true while a change needs a block or somebody's attention. Such a change never leaves the list. */
+/** Returns true while a change needs a block or somebody's attention. */
 export function isOpen(change: Change): boolean {
   return change.outcome === null || (isReported(change) && !change.isSeen);
 }
@@ -106,6 +109,9 @@ export function withoutOld(changes: readonly Change[]): readonly Change[] {
   );
   const finished = kept.filter((change) => !isOpen(change));
   const old = new Set([
+    ...kept
+      .filter((change) => !isOfGridAdmin(change) && isUnseenRefusal(change))
+      .slice(0, -MAX_REFUSED_OF_HOUSEHOLDS),
     ...finished.filter(isOfGridAdmin).slice(0, -MAX_FINISHED.ofGridAdmin),
     ...finished.filter((change) => !isOfGridAdmin(change)).slice(0, -MAX_FINISHED.ofHouseholds),
   ]);

@@ -14,7 +14,7 @@ import { contentRows, type Street, texts } from "./contentRows.ts";
 /** Changes of one kind and one day that have the same state and reason. */
 type Group = readonly [ListedChange, ...ListedChange[]];
 
-const SECTIONS = ["refused", "waiting", "applied", "closed"] as const;
+const SECTIONS = ["refused", "doubled", "waiting", "applied", "closed"] as const;
 
 let list: ChangeList | null = null;
 let review: SigningReview | null = null;
@@ -46,7 +46,8 @@ function screen(): Child {
   ];
 }
 
-function sectionOf({ state, isSeen }: ListedChange): (typeof SECTIONS)[number] {
+function sectionOf({ state, code, isSeen }: ListedChange): (typeof SECTIONS)[number] {
+  if (code === "CHANGE_DOUBLED" && !isSeen) return "doubled";
   return state === "refused" && isSeen ? "closed" : state;
 }
 
@@ -65,7 +66,7 @@ function groupsOf(changes: readonly ListedChange[]): Group[] {
 function card(group: Group, street: Street): Child {
   const [first, last = first] = [group[0], group.at(-1)];
   const { id, kind, acceptedAt, expectedAt, height, canSignAgain } = first;
-  const [ids, isOpen] = [group.map((one) => one.id), sectionOf(first) === "refused"];
+  const [ids, isOpen] = [group.map((one) => one.id), ["refused", "doubled"].includes(sectionOf(first))];
   const actions = (chosen: readonly string[], look: "plain" | "link") =>
     (canSignAgain || isOpen) &&
     h(

@@ -10,6 +10,7 @@ export const deChanges: typeof enChanges = {
     "Mit dem Einrichtungscode sehen Sie nur Preise und Mitgliedschaften. Melden Sie sich für alles Weitere in der Übersicht an.",
   sections: {
     refused: "Abgelehnt",
+    doubled: "Möglicherweise doppelt gebucht",
     waiting: "Ausstehend",
     applied: "Übernommen",
     closed: "Frühere Ablehnungen",
@@ -59,6 +60,8 @@ export const deChanges: typeof enChanges = {
       "Eine andere Änderung kam dieser zuvor. Meist wurde sie auf einem anderen Gateway signiert.",
     CHANGE_OVERTAKEN:
       "Das Gateway hat die Änderung nicht gesendet, weil eine frühere von einer anderen verdrängt wurde.",
+    CHANGE_DOUBLED:
+      "Ein anderes Gateway hat gleichzeitig dasselbe gebucht, und beide Buchungen gelten. War nur eine gemeint, stornieren Sie die andere. „Verwerfen“ beendet nur die Warnung.",
     CHANGE_EPOCH_ENDED:
       "Die Gemeinschaft wurde wiederhergestellt, und der neue Stand enthält die Änderung nicht.",
     CHANGE_KEY_REPLACED: "Der Schlüssel, mit dem die Änderung signiert wurde, gilt nicht mehr.",
@@ -75,7 +78,7 @@ export const deChanges: typeof enChanges = {
   },
   review: (count) => (count === 1 ? "Erneut signieren" : "Alle erneut signieren"),
   dismiss: (count) => (count === 1 ? "Verwerfen" : "Alle verwerfen"),
-  dismissed: "Die abgelehnte Änderung ist verworfen.",
+  dismissed: "Die Warnung ist beendet.",
   reviewTitle: "Prüfen Sie, was Sie erneut signieren",
   once: "Vergewissern Sie sich, dass niemand die Änderung inzwischen erneut eingegeben hat.",
   replaces: "Ab ihrem Beginn ersetzen diese Preise alle anderen.",

@@ -8,7 +8,13 @@ export const enChanges = {
   lead: "This gateway has stored these changes. They survive a restart or a power cut.",
   none: "This gateway has no changes to show.",
   forInstallers: "The setup code shows only prices and membership. For the rest, sign in on the dashboard.",
-  sections: { refused: "Refused", waiting: "Waiting", applied: "Applied", closed: "Earlier refusals" },
+  sections: {
+    refused: "Refused",
+    doubled: "Possibly booked twice",
+    waiting: "Waiting",
+    applied: "Applied",
+    closed: "Earlier refusals",
+  },
   kinds: {
     policy: "Prices",
     payment: "Payments",
@@ -50,6 +56,8 @@ export const enChanges = {
     CHANGE_DISPLACED: "Another change took its place, usually one that was signed on another gateway.",
     CHANGE_OVERTAKEN:
       "The gateway did not send this, because an earlier change lost its place to another one.",
+    CHANGE_DOUBLED:
+      "Another gateway made the same booking at the same time, and both took effect. If it was meant once, reverse one of them. Dismissing this only ends the warning.",
     CHANGE_EPOCH_ENDED: "The street was recovered, and the recovered ledger does not contain this.",
     CHANGE_KEY_REPLACED: "The key that signed this is no longer valid.",
     CHANGE_REWOUND: "A rewind of the ledger undid this.",
@@ -65,7 +73,7 @@ export const enChanges = {
   },
   review: (count: number): string => (count === 1 ? "Sign again" : "Sign all again"),
   dismiss: (count: number): string => (count === 1 ? "Dismiss" : "Dismiss all"),
-  dismissed: "The refusal is dismissed.",
+  dismissed: "The warning is dismissed.",
   reviewTitle: "Check before you sign again",
   once: "Make sure that nobody has entered this again in the meantime.",
   replaces: "From their start, these prices replace any others.",
