@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeCbor } from "../../../../agent/core/cbor.ts";
+import { propertySeed } from "../../../support/propertySeed.ts";
 
 const cbor = suite("cbor");
 
@@ -25,7 +26,7 @@ cbor("writes what the library writes", () => {
     fc.property(anyValue, (value) => {
       assert.equal(encodeCbor(value), new Uint8Array(dagCbor.encode(value)));
     }),
-    { numRuns: 3_000 },
+    { seed: propertySeed("cbor"), numRuns: 3_000 },
   );
 });
 

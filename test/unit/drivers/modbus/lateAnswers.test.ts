@@ -11,6 +11,7 @@ import {
 } from "../../../../drivers/modbus/lateAnswers.ts";
 import type { AnswerShape } from "../../../../drivers/modbus/lineRequest.ts";
 import type { RegisterRead } from "../../../../drivers/reading/plan.ts";
+import { propertySeed } from "../../../support/propertySeed.ts";
 
 const NEXT: RegisterRead = { table: "input", address: 72, count: 4 };
 const FOUR: AnswerShape = { table: "input", count: 4 };
@@ -87,7 +88,7 @@ test("a read sent while not ambiguous never gets another's answer, whatever is l
       }
     }
   });
-  fc.assert(property, { numRuns: 2000 });
+  fc.assert(property, { seed: propertySeed("lateAnswers"), numRuns: 2000 });
 });
 
 test.run();

@@ -11,6 +11,7 @@ import {
 import { decodeIdentity, decodeRegister, decodeWhole } from "../../../../drivers/reading/decode.ts";
 import { meterDefinition } from "../../../../drivers/registry.ts";
 import { failsWith } from "../../../support/failure.ts";
+import { propertySeed } from "../../../support/propertySeed.ts";
 import { ABB_ABSENT_POWER_FACTOR, SDM230_TRUNCATED_CAPTURE } from "../../../vectors/modbusFrames.ts";
 
 const ENERGY: MeterRegister = {
@@ -91,7 +92,7 @@ test("every float32 energy is the floor of its product, which a double holds exa
     view.setUint32(0, bits);
     assert.is((decoded as { value: bigint }).value, BigInt(Math.floor(view.getFloat32(0) * WH_PER_KWH)));
   });
-  fc.assert(property, { numRuns: 2000 });
+  fc.assert(property, { seed: propertySeed("decode"), numRuns: 2000 });
 });
 
 test("a negative number that is not cumulative stays negative", () => {

@@ -13,6 +13,7 @@ import {
   type RegisterRead,
   wordsOf,
 } from "../../../../drivers/reading/plan.ts";
+import { propertySeed } from "../../../support/propertySeed.ts";
 
 const TYPES: readonly RegisterType[] = ["u16", "i32", "f32", "u64"];
 const OPEN: ReadLimits = { maxRegistersPerRead: 60, maxGapRegisters: 8, readsInPairs: false };
@@ -85,7 +86,7 @@ test("any registers are all covered, within the limits, by as few reads as an ex
       assert.is(reads.length, fewestReads(definition, places));
     },
   );
-  fc.assert(property, { numRuns: 500 });
+  fc.assert(property, { seed: propertySeed("plan"), numRuns: 500 });
 });
 
 test("a register that is read alone is read once, and is never merged or taken from a longer read", () => {

@@ -2,6 +2,7 @@ import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MAX_SUNSPEC_MODELS, SUNSPEC_BASES, walkSunspec } from "../../../../drivers/reading/sunspec.ts";
+import { propertySeed } from "../../../support/propertySeed.ts";
 import { registerSpace } from "../../../support/registerSpace.ts";
 import { common, oneDevice, putModels, SOLAREDGE, solarEdge } from "../../../support/sunspecDevice.ts";
 
@@ -114,7 +115,7 @@ test("whatever a device answers, the walk ends, reads within the address space, 
     for (const [index, { address, length }] of models.entries())
       assert.ok(address + 2 + length <= (models[index + 1]?.address ?? 0x10000));
   });
-  await fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { seed: propertySeed("sunspec"), numRuns: 300 });
 });
 
 test.run();

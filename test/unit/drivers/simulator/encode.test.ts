@@ -4,6 +4,7 @@ import * as assert from "uvu/assert";
 import type { MeterRegister, WordOrder } from "../../../../drivers/definition/register.ts";
 import { decodeRegister, decodeWhole } from "../../../../drivers/reading/decode.ts";
 import { encodeCumulative, encodeNumber, encodeWhole } from "../../../../drivers/simulator/encode.ts";
+import { propertySeed } from "../../../support/propertySeed.ts";
 
 const MSW = "most-significant-first";
 const ENERGY: MeterRegister = {
@@ -49,7 +50,7 @@ test("what is encoded decodes to within one step of the register, in any type, s
       assert.ok(errorMilli <= boundMilli && errorMilli >= -boundMilli, `${errorMilli}`);
     },
   );
-  fc.assert(property, { numRuns: 1000 });
+  fc.assert(property, { seed: propertySeed("encode"), numRuns: 1000 });
 });
 
 test.run();

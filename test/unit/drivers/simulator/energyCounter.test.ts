@@ -4,6 +4,7 @@ import * as assert from "uvu/assert";
 import { unixMs } from "../../../../agent/core/units.ts";
 import { constantCurve, householdLoad, type PowerCurve } from "../../../../drivers/simulator/curve.ts";
 import { createEnergyCounter, initialEnergies } from "../../../../drivers/simulator/energyCounter.ts";
+import { propertySeed } from "../../../support/propertySeed.ts";
 
 const START_MS = 1_700_000_000_000;
 const NONE = { importWh: 0n, exportWh: 0n };
@@ -57,7 +58,7 @@ test("an instant gives the same registers in whatever order instants are asked, 
         assert.ok(index === 0 || state.importMilliWh >= (alone[index - 1]?.importMilliWh ?? 0n));
     },
   );
-  fc.assert(property, { numRuns: 50 });
+  fc.assert(property, { seed: propertySeed("energyCounter"), numRuns: 50 });
 });
 
 test("meters start with some thousand kWh in their direction, the same for the same seed", () => {

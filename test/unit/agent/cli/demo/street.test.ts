@@ -9,6 +9,7 @@ import {
   timeLapseOf,
 } from "../../../../../agent/cli/demo/street.ts";
 import { isRoleSet, MEMBER_NAME } from "../../../../../agent/core/membership/enrolment.ts";
+import { propertySeed } from "../../../../support/propertySeed.ts";
 
 const street = suite("demo street");
 
@@ -99,7 +100,7 @@ street("plans what can be enrolled, whatever the seed", () => {
         }
       }
     }),
-    { numRuns: 200, verbose: true },
+    { seed: propertySeed("street"), numRuns: 200, verbose: true },
   );
 });
 

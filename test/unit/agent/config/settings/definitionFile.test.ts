@@ -17,6 +17,7 @@ import { termsOf } from "../../../../../drivers/definition/register.ts";
 import { decodeRegister } from "../../../../../drivers/reading/decode.ts";
 import { covers, planReads, wordsOf } from "../../../../../drivers/reading/plan.ts";
 import { failsWith } from "../../../../support/failure.ts";
+import { propertySeed } from "../../../../support/propertySeed.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
 const SOUND = {
@@ -87,7 +88,7 @@ test("a changed definition is refused with faults that have a place and a fix, o
         assert.ok(line >= 1 && column >= 1 && message !== "" && fix !== "");
     }
   });
-  fc.assert(property, { numRuns: 500 });
+  fc.assert(property, { seed: propertySeed("definitionFile"), numRuns: 500 });
   assert.ok(accepted > 10, `only ${accepted} were accepted: the property shows too little`);
 });
 

@@ -39,6 +39,7 @@ import {
   testGenesis,
 } from "../../../../support/chainBuilder.ts";
 import { appendValidated, outcomeOf } from "../../../../support/governedChain.ts";
+import { propertySeed } from "../../../../support/propertySeed.ts";
 import { testPolicy } from "../../../../support/testPolicy.ts";
 
 const test = suite("what is signed is read back");
@@ -289,7 +290,10 @@ test("after any series of extreme readings, catch-up readings and swaps, in any 
     }
     corrections += chain.blocks.flatMap(({ block }) => block.body.late).length;
   });
-  fc.assert(readsBack, { numRuns: Number(process.env.READS_BACK_RUNS ?? 100) });
+  fc.assert(readsBack, {
+    seed: propertySeed("readsBack"),
+    numRuns: Number(process.env.READS_BACK_RUNS ?? 100),
+  });
   assert.ok(corrections > 0);
 });
 
