@@ -172,6 +172,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("--kind street --seeds 5 --days 2"),
   },
   {
+    name: "administration",
+    description: "administers streets at random under faults, and checks that no accepted change is lost",
+    module: "rigs/administration/run.ts",
+    needs: [],
+    short: run("--operations 20 --seed 1"),
+  },
+  {
     name: "week",
     description: "compares a week of meter faults with perfect meters",
     module: "rigs/week/run.ts",

@@ -46,9 +46,10 @@ export class FakeClock implements Clock {
    * Lets time pass. Callbacks run at their own instants, in the order of due time and then of request. Promises settle
    * before, between and after them. Work that a callback schedules within the duration runs too.
    * @param durationMs Must not be negative.
+   * @param isDone Is asked after each callback, and stops the clock there by returning true.
    * @throws Whatever a callback throws.
    */
-  async advance(durationMs: number): Promise<void> {
+  async advance(durationMs: number, isDone = () => false): Promise<void> {
     const endMs = this.#monotonicMs + durationMs;
     await this.#settle();
     for (let wake = this.#nextUntil(endMs); wake !== undefined; wake = this.#nextUntil(endMs)) {
@@ -56,6 +57,7 @@ export class FakeClock implements Clock {
       this.#moveTo(Math.max(wake.dueMs, this.#monotonicMs));
       wake.callback();
       await this.#settle();
+      if (isDone()) return;
     }
     this.#moveTo(endMs);
   }

@@ -106,6 +106,8 @@ export type StreetOptions = {
     | "region"
     | "changeStore"
   >;
+  /** Replaces {@link enrolmentOf}. The hub knows a gateway by the PeerId in its enrolment. */
+  readonly enrolment?: (name: string) => Enrolment;
   /** Gateways that are not in the genesis. */
   readonly newcomers?: readonly string[];
   /** The length of an interval. If it is set, the meters run at the pace of real ones. */
@@ -161,10 +163,11 @@ export class MemoryStreet {
   }
 
   /** Starts a gateway for the first time. */
-  async startGateway(name: string): Promise<void> {
+  async startGateway(name: string): Promise<StartedAgent> {
     const gateway = this.gateway(name);
-    const { view, stop } = await startAgent(gateway.power.modules);
-    Object.assign(gateway, { agent: view, stop });
+    const started = await startAgent(gateway.power.modules);
+    Object.assign(gateway, { agent: started.view, stop: started.stop });
+    return started;
   }
 
   async stop(): Promise<void> {
@@ -177,7 +180,7 @@ export class MemoryStreet {
   }
 
   /** Restarts a gateway on its disks after a power cut. */
-  async restart(name: string): Promise<void> {
+  async restart(name: string): Promise<StartedAgent> {
     const gateway = this.gateway(name);
     const names = this.gateways.map((one) => one.name);
     const signing = { signer: signerOf(name), verify: verifier.verify, roster: this.context.roster };
@@ -189,7 +192,7 @@ export class MemoryStreet {
       signing,
     );
     Object.assign(gateway, { ...notRunning(name), power: this.#power(gateway, names, outboxes) });
-    await this.startGateway(name);
+    return this.startGateway(name);
   }
 
   /** Lets whole intervals pass; each gateway generates and consumes what the table says in each of them. */
@@ -256,13 +259,14 @@ export class MemoryStreet {
     },
   ): Power {
     const { name, secretKey, generation, consumption, faults } = lasting;
-    const { wrapTransport, wrapJournal, wrapStore } = this.#options;
+    const { wrapTransport, wrapJournal, wrapStore, enrolment = enrolmentOf } = this.#options;
     const onFault = (error: unknown) => {
       faults.push(error);
       this.#options.onFault?.(name, error);
     };
-    const roster = names.filter((other) => other !== name);
-    const transport = this.hub.join({ peerId: name, roster, onFault });
+    const peerIdOf = (one: string) => this.#options.enrolment?.(one).body.peerId ?? one;
+    const roster = names.filter((other) => other !== name).map(peerIdOf);
+    const transport = this.hub.join({ peerId: peerIdOf(name), roster, onFault });
     const voteJournal = memoryVoteJournal(lasting.voteDisk);
     const store = memoryStore(lasting.storeDisk);
     return powered({
@@ -270,7 +274,7 @@ export class MemoryStreet {
       ...this.#options.release?.(name),
       ...this.#options.moreModules?.(name),
       context: this.context,
-      self: memberOfKey(this.context, publicKeyOf(secretKey), enrolmentOf(name)),
+      self: memberOfKey(this.context, publicKeyOf(secretKey), enrolment(name)),
       meters: [
         { role: "generation", definition: "counter", unitId: 1, meter: generation },
         {
@@ -348,7 +352,9 @@ function streetGenesis(
     firstInterval,
     mode: options.mode ?? "islanded",
     termMax: options.termMax ?? 96,
-    members: names.filter((name) => options.newcomers?.includes(name) !== true).map(enrolmentOf),
+    members: names
+      .filter((name) => options.newcomers?.includes(name) !== true)
+      .map(options.enrolment ?? enrolmentOf),
     contracts: contractsOf(options.rules ?? NEWEST_PROTOCOL_VERSION),
     policies: options.policiesFrom?.(firstInterval) ?? [],
   };

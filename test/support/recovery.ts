@@ -90,10 +90,10 @@ export async function adminRecover(
 }
 
 /** Makes the street's gateways start with a new genesis file. */
-export function adoptGenesis(street: MemoryStreet, encoded: Uint8Array): void {
+export function adoptGenesis(street: MemoryStreet, encoded: Uint8Array, verifyWith = verify): void {
   const read = openGenesisFile(encoded, verify);
   if (read.kind !== "accept") throw new Error(read.code);
-  street.context = chainContext(read.value, verify);
+  street.context = chainContext(read.value, verifyWith);
 }
 
 /** Encodes the blocks as `edso ledger export --format cbor` does. */

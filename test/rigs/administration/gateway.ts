@@ -1,0 +1,80 @@
+/** A gateway at which somebody administers the street. It has a data directory, the local API and the command line. */
+import { join } from "node:path";
+import { agentClient } from "../../../agent/adapters/http/client.ts";
+import { ApiServer } from "../../../agent/adapters/http/server.ts";
+import type { LocalApi } from "../../../agent/api/endpoints.ts";
+import { changeFile } from "../../../agent/config/stored/changeFile.ts";
+import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
+import type { StartedAgent } from "../../../agent/services/startAgent.ts";
+import { type CliRun, edso } from "../../support/cliWorld.ts";
+import type { MemoryStreet } from "../../support/memoryStreet.ts";
+import { identityNamed } from "./homes.ts";
+import { Inviter } from "./invitations.ts";
+
+/** Owns what a gateway runs besides its agent. */
+export class AdminGateway {
+  readonly name: string;
+  readonly directory: string;
+  readonly api: LocalApi;
+  /** Set this to make the power fail around the next write of the changes. After that, nothing is written. */
+  powerFailure: "before-write" | "after-write" | "happened" | null = null;
+  readonly #street: MemoryStreet;
+  #run: { readonly server: ApiServer; readonly inviter: Inviter } | null = null;
+
+  constructor(street: MemoryStreet, root: string, name: string) {
+    this.#street = street;
+    this.name = name;
+    this.directory = join(root, name);
+    this.api = agentClient(join(this.directory, "agent.sock"));
+  }
+
+  /** Opens the real file of changes. The clock stands still while it is written. */
+  openChanges(): ChangeStore {
+    const file = changeFile(this.directory);
+    const keep: ChangeStore["keep"] = async (changes) => {
+      if (this.powerFailure === null) return file.keep(changes);
+      if (this.powerFailure === "after-write") await file.keep(changes);
+      this.powerFailure = "happened";
+      throw new Error("the power has failed");
+    };
+    return { ...file, keep: (changes) => this.#street.clock.hold(keep(changes)) };
+  }
+
+  async start(agent: StartedAgent): Promise<void> {
+    const logger = this.#street.gateway(this.name).log;
+    const served = { view: agent.view, lender: { lend: async () => null }, logger };
+    this.#run = {
+      server: new ApiServer({ socketPath: join(this.directory, "agent.sock") }, served),
+      inviter: new Inviter(this.#street, this.directory, agent),
+    };
+    await this.#run.inviter.service.start();
+    await this.#run.server.start();
+  }
+
+  async stop(): Promise<void> {
+    await this.#run?.inviter.service.stop();
+    await this.#run?.server.stop();
+  }
+
+  /**
+   * Runs a command with `--json` if it has that option. Every key file and key directory holds the GridAdmin's key.
+   *
+   * @param line the arguments, separated by spaces
+   * @param directory the value of `--data`, or null for an offline command
+   */
+  edso(line: string, directory: string | null = this.directory): Promise<CliRun> {
+    const admin = async () => identityNamed("grid-admin");
+    const json = line.startsWith("admin upgrade") ? [] : ["--json"];
+    const inviter = this.#run?.inviter;
+    return edso([...line.split(" "), ...json, ...(directory === null ? [] : ["--data", directory])], {
+      ...{ agentClient, loadIdentity: admin, openAdminKey: admin, answers: "any passphrase" },
+      ...(inviter && { openInvitations: async (path) => inviter.open(path) }),
+      verify: this.#street.context.voters.verify,
+    });
+  }
+
+  /** Runs a command that signs as the GridAdmin. */
+  sign(line: string): Promise<CliRun> {
+    return this.edso(`${line} --admin-keys keys --yes`);
+  }
+}

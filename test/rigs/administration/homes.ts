@@ -1,0 +1,47 @@
+/** The keys and the data directory of a home. Both follow from its name. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { encode } from "../../../agent/core/codec.ts";
+import {
+  cborEnrolment,
+  type Enrolment,
+  enrolmentSignBytes,
+} from "../../../agent/core/membership/enrolment.ts";
+import type { Identity } from "../../../agent/ports/signer.ts";
+import { SOUND_CONFIG, writeConfig } from "../../support/cliWorld.ts";
+import { signMessage } from "../../support/fixtureSignatures.ts";
+import { enrolmentOf, secretKeyOf } from "../../support/memoryStreet.ts";
+import { identityOf } from "../../support/realDisk.ts";
+
+/** An address that invitations accept. Nothing dials it, because the network is in memory. */
+export const ADDRESS = "/ip4/127.0.0.1/tcp/4001";
+
+const identities = new Map<string, Identity>();
+const enrolments = new Map<string, Enrolment>();
+
+/** Returns the identity of a home or of `grid-admin`. */
+export function identityNamed(name: string): Identity {
+  const key = secretKeyOf(name);
+  const identity = identities.get(name) ?? identityOf({ ledger: key, transport: key, records: key });
+  identities.set(name, identity);
+  return identity;
+}
+
+/** Returns an enrolment with a real PeerId, which an invitation requires. */
+export function enrolmentNamed(name: string): Enrolment {
+  const known = enrolments.get(name);
+  if (known !== undefined) return known;
+  const { peerId, recordsKey } = identityNamed(name);
+  const body = { ...enrolmentOf(name).body, peerId, recordsKey, addresses: [ADDRESS] };
+  const enrolment = { body, signature: signMessage(secretKeyOf(name), enrolmentSignBytes(body)) };
+  enrolments.set(name, enrolment);
+  return enrolment;
+}
+
+/** Writes a home's data directory below `root`, and returns the path of its enrolment. */
+export async function writeHome(root: string, name: string): Promise<string> {
+  const path = join(root, name, "enrolment.cbor");
+  await writeConfig(join(root, name), SOUND_CONFIG.replaceAll("dep1", name));
+  await writeFile(path, encode(cborEnrolment(enrolmentNamed(name))));
+  return path;
+}

@@ -1,0 +1,51 @@
+/**
+ * A label says what the user asked for, such as `payment 17`. An operation writes it from what it typed, and this file
+ * reads it from a transaction. Each amount is used only once in a street, so it identifies a change under any sequence
+ * number.
+ */
+import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
+
+const MICRO = 1_000_000;
+
+/** Returns the label of a transaction, or null if no operation makes such a transaction. */
+export function labelOf(content: TransactionContent): string | null {
+  switch (content.kind) {
+    case "payment":
+    case "issue":
+      return `${content.kind} ${Number(content.amount) / MICRO}`;
+    case "policy":
+      return `prices ${Number(content.signed.policy.creditLimit) / MICRO}`;
+    case "bid":
+      return `bid ${content.bid.cap}`;
+    case "roster": {
+      const { change } = content;
+      if (change.kind === "admit") return `admit ${change.enrolment.body.name}`;
+      return change.kind === "revoke" ? `revoke ${change.member}` : null;
+    }
+    case "critical":
+      return `${content.isCritical ? "critical" : "ordinary"} ${content.member}`;
+    case "rules":
+      return "upgrade";
+    case "ballot":
+      return `ballot ${content.candidate}`;
+    case "council": {
+      const { act } = content;
+      if (act.kind === "vote") return `vote ${act.number}`;
+      return act.kind === "propose" && act.motion.kind === "bylaws"
+        ? `proposal ${Number(act.motion.changes.credit) / MICRO}`
+        : null;
+    }
+    default:
+      return null;
+  }
+}
+
+/** Returns true if the user wants this change once, however often it is imported or signed again. */
+export function isWantedOnce(label: string): boolean {
+  return /^(payment|issue|prices|bid|proposal) /.test(label);
+}
+
+/** Returns true if a gateway also signs such a transaction without being asked. */
+export function isAlsoAutomatic(label: string): boolean {
+  return label.startsWith("ballot ");
+}

@@ -1,0 +1,172 @@
+/** Remembers what the users were told, and compares it with the blocks. It knows nothing else about the gateways. */
+import type { ChangeView } from "../../../agent/api/changes.ts";
+import { fromHex } from "../../../agent/core/bytes.ts";
+import { decode } from "../../../agent/core/codec.ts";
+import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
+import {
+  MAX_TRANSACTION_BYTES,
+  signedTransaction,
+  transactionId,
+} from "../../../agent/core/ledger/state/transaction.ts";
+import type { StoredBlock } from "../../../agent/ports/ledgerStore.ts";
+import { isAlsoAutomatic, isWantedOnce, labelOf } from "./labels.ts";
+
+/** The error of an operation during which the power failed. */
+export const NO_ANSWER = "no answer";
+
+/** What an operation asked for, and what the user was told. */
+export type Told = {
+  readonly labels: readonly string[];
+  /** The error code, or null if the operation reported success. */
+  readonly error: string | null;
+  /** Set if the operation may skip changes that were made before, as a repeated import does. */
+  readonly isRepeat?: boolean;
+  /** The ids of the refusals that the user dismissed or signed again. */
+  readonly seen?: readonly string[];
+};
+
+export type Finding = { readonly check: string; readonly detail: string };
+
+/** A change with the newest entry that its gateway listed for it. */
+export type Listed = { readonly gateway: string; readonly label: string; view: ChangeView; isSeen: boolean };
+
+type Applied = { readonly label: string; readonly transaction: string; readonly height: number };
+
+export class Model {
+  readonly findings: Finding[] = [];
+  readonly listed: Listed[] = [];
+  readonly #acknowledged = new Set<string>();
+  readonly #unanswered = new Set<string>();
+
+  /** Records an operation, with the list of changes that its gateway shows afterwards. */
+  note(gateway: string, told: Told, views: readonly ChangeView[]): void {
+    const added = this.#update(gateway, views);
+    if (/INTERNAL|UNEXPECTED|USAGE|BAD_REQUEST/.test(told.error ?? ""))
+      this.report("exception", `${told.labels}: ${told.error}`);
+    const isUnanswered = told.error === NO_ANSWER;
+    if (isUnanswered) for (const label of told.labels) this.#unanswered.add(label);
+    // Without an answer, the user learns from the list whether the gateway has accepted everything or nothing.
+    const isAccepted = told.error === null || (isUnanswered && added.length > 0);
+    for (const label of isAccepted ? told.labels : []) {
+      this.#acknowledged.add(label);
+      if (added.includes(label)) added.splice(added.indexOf(label), 1);
+      else if (told.isRepeat !== true) this.report("not-listed", `${label} on ${gateway}`);
+    }
+    for (const label of added)
+      this.report("unacknowledged", `${gateway} lists ${label} after ${told.error ?? "no request"}`);
+    if (isAccepted || isUnanswered) this.#noteSeen(gateway, told);
+  }
+
+  /** Checks that a gateway's status has each notice exactly while the user has not seen a change that needs it. */
+  checkNotices(gateway: string, shown: readonly string[]): void {
+    for (const code of ["CHANGE_REFUSED", "CHANGE_DOUBLED"]) {
+      const { length } = this.at(gateway).filter((change) => noticeFor(change) === code);
+      if (shown.includes(code) !== length > 0)
+        this.report("notice", `${code} on ${gateway} is wrong for ${length} unseen changes`);
+    }
+  }
+
+  /** Compares everything with the blocks, after the street has had time to settle all changes. */
+  checkBlocks(blocks: readonly StoredBlock[]): void {
+    const applied = blocks.flatMap(appliedIn);
+    for (const change of this.listed) this.#checkOutcome(change, applied);
+    for (const label of this.#acknowledged) {
+      const heights = applied.filter((one) => one.label === label).map(({ height }) => height);
+      const isRefused = this.listed.some((one) => one.label === label && one.view.state === "refused");
+      if (heights.length === 0 && !isRefused) this.report("lost", label);
+      // The ledger cannot stop two gateways from booking the same bank row at once, so they must report it.
+      const same = this.listed.filter((one) => one.label === label && one.view.state === "applied");
+      const isReported = same.some(({ view }) => view.code === "CHANGE_DOUBLED");
+      const allowed = isReported ? new Set(same.map(({ gateway }) => gateway)).size : 1;
+      if (isReported && heights.length < 2) this.report("notice", `${label} is wrongly reported as doubled`);
+      if (heights.length > allowed && isWantedOnce(label))
+        this.report("applied-twice", `${label} in blocks ${heights}`);
+    }
+    for (const { label, height } of applied)
+      if (!this.#acknowledged.has(label) && !this.#unanswered.has(label) && !isAlsoAutomatic(label))
+        this.report("unacknowledged", `${label} in block ${height}`);
+  }
+
+  at(gateway: string): readonly Listed[] {
+    return this.listed.filter((change) => change.gateway === gateway);
+  }
+
+  report(check: string, detail: string): void {
+    if (!this.findings.some((one) => one.check === check && one.detail === detail))
+      this.findings.push({ check, detail });
+  }
+
+  /** A gateway may also treat a refusal as seen when the user makes the same change again. */
+  #noteSeen(gateway: string, { labels, error, seen = [] }: Told): void {
+    for (const change of this.at(gateway)) {
+      const isNamed = seen.includes(change.view.id);
+      if (isNamed || labels.includes(change.label))
+        change.isSeen ||= change.view.isSeen || (isNamed && error === null);
+    }
+  }
+
+  /** Takes over a gateway's list, and returns the labels of its new entries. */
+  #update(gateway: string, views: readonly ChangeView[]): string[] {
+    const known = new Map(this.at(gateway).map((change) => [change.view.id, change]));
+    const added: string[] = [];
+    for (const view of views) {
+      const change = known.get(view.id);
+      known.delete(view.id);
+      if (change === undefined) {
+        const label = labelIn(view);
+        this.listed.push({ gateway, label, view, isSeen: false });
+        added.push(label);
+        continue;
+      }
+      if (change.view.state !== "waiting" && change.view.state !== view.state)
+        this.report("outcome-changed", `${textOf(change)}, and then ${view.state}`);
+      change.view = view;
+    }
+    for (const change of known.values())
+      if (change.view.state !== "applied" && !change.isSeen)
+        this.report("not-listed", `${textOf(change)}, and then disappears`);
+    return added;
+  }
+
+  #checkOutcome(change: Listed, applied: readonly Applied[]): void {
+    const { state, transaction, height, why, next } = change.view;
+    const found = applied.find((one) => one.transaction === transaction);
+    if (state === "waiting") this.report("still-waiting", textOf(change));
+    if (state === "applied" && found?.height !== height)
+      this.report("not-applied", `${textOf(change)} in block ${height}`);
+    if (state !== "refused") return;
+    if (!why || !next) this.report("unexplained", textOf(change));
+    // A change that the user makes again may get the same number, and is then the same transaction.
+    const later = this.listed.slice(this.listed.indexOf(change) + 1);
+    if (found !== undefined && !later.some(({ view }) => view.transaction === transaction))
+      this.report("refused-but-applied", `${textOf(change)}, but is in block ${found.height}`);
+  }
+}
+
+/** Returns the notice that a change must raise now, or null. */
+export function noticeFor({ view, isSeen }: Listed): string | null {
+  if (isSeen) return null;
+  if (view.state === "refused") return "CHANGE_REFUSED";
+  return view.code === "CHANGE_DOUBLED" ? view.code : null;
+}
+
+function textOf({ gateway, label, view }: Listed): string {
+  return `${label} (number ${view.sequence} on ${gateway}) is ${view.state}${view.code === null ? "" : ` with ${view.code}`}`;
+}
+
+function labelIn({ signed, what }: ChangeView): string {
+  const read = decode(fromHex(signed), signedTransaction, MAX_TRANSACTION_BYTES);
+  return (read.kind === "accept" && labelOf(read.value.transaction.content)) || what;
+}
+
+function appliedIn({ block, height }: StoredBlock): readonly Applied[] {
+  const read = readBlock(block);
+  if (read.kind !== "accept") throw new Error(`block ${height} cannot be read: ${read.code}`);
+  return read.value.body.transactions.flatMap(({ signed, refusal }) => {
+    const label = labelOf(signed.transaction.content);
+    const hasEffect = refusal === null || refusal === "PUT_TO_VOTE";
+    return label !== null && hasEffect
+      ? [{ label, transaction: transactionId(signed.transaction), height }]
+      : [];
+  });
+}

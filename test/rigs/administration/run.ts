@@ -1,0 +1,61 @@
+/** `npm run rig -- administration`: administers streets at random, and prints what the model finds. */
+import { NEWEST_PROTOCOL_VERSION, SINCE } from "../../../agent/core/membership/contracts.ts";
+import { drawnSeed, parseFlags, runRig, type Totals, valueFlag, whole } from "../rig.ts";
+import { runStreet } from "./runStreet.ts";
+
+/** A street is short, so that a failure can be repeated in seconds. */
+const OPERATIONS_PER_STREET = 100;
+
+process.exitCode = await runRig({
+  name: "administration",
+  usage: "npm run rig -- administration [--operations 1000] [--protocol-version N] [--seed N] [--log]",
+  read: readOptions,
+  run: runStreets,
+});
+
+function readOptions(args: readonly string[]) {
+  const { values } = parseFlags({
+    args: [...args],
+    options: {
+      operations: valueFlag(1_000),
+      "protocol-version": valueFlag(NEWEST_PROTOCOL_VERSION),
+      seed: valueFlag(drawnSeed()),
+      log: { type: "boolean", default: false },
+    },
+  });
+  return {
+    operations: whole("operations", values.operations, 1),
+    protocolVersion: whole(
+      "protocol-version",
+      values["protocol-version"],
+      SINCE.tariffs,
+      NEWEST_PROTOCOL_VERSION,
+    ),
+    seed: whole("seed", values.seed),
+    log: values.log,
+  };
+}
+
+async function runStreets(options: ReturnType<typeof readOptions>): Promise<Totals> {
+  const counts = new Map<string, number>();
+  const onEvent = (name: string, detail: string) => {
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+    if (options.log) console.log(`  ${name}: ${detail}`);
+  };
+  const totals = { passed: 0, failed: 0, what: "streets" };
+  for (let { seed, operations: left } = options; left > 0; left -= OPERATIONS_PER_STREET, seed += 1) {
+    const findings = await runStreet({
+      ...options,
+      seed,
+      operations: Math.min(left, OPERATIONS_PER_STREET),
+      onEvent,
+    });
+    totals[findings.length === 0 ? "passed" : "failed"] += 1;
+    console.log(`seed ${seed}: ${findings.length === 0 ? "ok" : "FAILED"}`);
+    for (const { check, detail } of findings) console.log(`  ${check}: ${detail}`);
+  }
+  for (const name of [...counts.keys()].sort()) console.log(`${name}: ${counts.get(name)}`);
+  const { user, system } = process.cpuUsage();
+  console.log(`CPU seconds: ${((user + system) / 1e6).toFixed(1)}`);
+  return totals;
+}

@@ -1,0 +1,155 @@
+/** A street of real agents whose gateways can be switched off, separated and recovered. */
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
+import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
+import { genesisPath } from "../../../agent/founding/ownGateway.ts";
+import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
+import type { StoreDisk } from "../../support/memoryStore.ts";
+import { INTERVAL_MS, MemoryStreet } from "../../support/memoryStreet.ts";
+import { adoptGenesis, blocksFile, reportsOf } from "../../support/recovery.ts";
+import { rememberedVerify } from "../../support/rememberedVerify.ts";
+import { signPolicy } from "../../support/testPolicy.ts";
+import { euroPolicy } from "../../support/testTariff.ts";
+import { AdminGateway } from "./gateway.ts";
+import { enrolmentNamed, identityNamed, writeHome } from "./homes.ts";
+
+export type StreetPlan = {
+  readonly founders: number;
+  readonly administrators: number;
+  readonly protocolVersion: number;
+  readonly hasMemberVoting: boolean;
+  readonly mayUpgrade: boolean;
+};
+
+/** Each home that may join as a voter needs a running agent, and agents take most of the time of a run. */
+const NEWCOMERS = 2;
+const verify = rememberedVerify(nodeVerifier().verify);
+
+/** Owns the agents and the servers of one street. */
+export class Street {
+  readonly memory: MemoryStreet;
+  readonly root: string;
+  readonly admins: readonly [AdminGateway, ...AdminGateway[]];
+  /** The gateways that were started and are not lost. */
+  readonly installed: Set<string>;
+  readonly running = new Set<string>();
+  /** The gateways that have not been admitted or invited yet. */
+  readonly newcomers: string[];
+  #files = 0;
+
+  constructor(root: string, plan: StreetPlan, wrapChanges = (store: ChangeStore) => store) {
+    const names = Array.from({ length: plan.founders + NEWCOMERS }, (_, index) => `dep${index + 1}`);
+    this.root = root;
+    this.installed = new Set(names.slice(0, plan.founders));
+    this.newcomers = names.slice(plan.founders);
+    this.memory = new MemoryStreet({
+      gateways: names.length,
+      newcomers: this.newcomers,
+      enrolment: enrolmentNamed,
+      moreModules: (name) => {
+        // MemoryStreet also asks while it is constructed, for runs that are never started.
+        const admin = this.admins?.find((one) => one.name === name);
+        return admin === undefined ? {} : { changeStore: wrapChanges(admin.openChanges()) };
+      },
+      mode: "grid-tied",
+      rules: plan.protocolVersion,
+      amendGenesis: ({ microgridId, intervalMs, firstInterval: earliest }) => ({
+        regulatorKey: identityNamed("grid-admin").publicKey,
+        policies: [signPolicy(euroPolicy({}, { microgridId, intervalMs, earliest }), "grid-admin")],
+        ...(plan.hasMemberVoting && { constitution: { share: [1, 2], period: 12 } }),
+      }),
+    });
+    const adminAt = (name: string) => new AdminGateway(this.memory, root, name);
+    this.admins = [adminAt("dep1"), ...names.slice(1, plan.administrators).map(adminAt)];
+  }
+
+  async start(): Promise<void> {
+    for (const { name } of this.admins) await writeHome(this.root, name);
+    await this.#installGenesis(encodeGenesis(this.memory.genesis));
+    await this.repair();
+    await this.pass(3);
+  }
+
+  pass(intervals: number): Promise<void> {
+    return this.memory.clock.advance(Math.round(intervals * INTERVAL_MS));
+  }
+
+  async switchOn(names: Iterable<string>): Promise<void> {
+    for (const name of [...names].filter((one) => !this.running.has(one))) {
+      const agent = await this.memory.restart(name);
+      await this.admins.find((admin) => admin.name === name)?.start(agent);
+      this.installed.add(name);
+      this.running.add(name);
+    }
+  }
+
+  async cutPower(names: Iterable<string>): Promise<void> {
+    await this.pass(0);
+    const cut = [...names].filter((name) => this.running.delete(name));
+    for (const name of cut) this.memory.cutPower(name);
+    for (const admin of this.admins) if (cut.includes(admin.name)) await admin.stop();
+  }
+
+  /** Cuts the links between the named gateways and all others. */
+  separate(names: readonly string[]): void {
+    const others = this.memory.gateways.map(({ name }) => name).filter((name) => !names.includes(name));
+    this.memory.hub.partition(
+      ...[names, others].map((side) => side.map((name) => identityNamed(name).peerId)),
+    );
+  }
+
+  /** Restores all links and starts all installed gateways. */
+  repair(): Promise<void> {
+    this.memory.hub.heal();
+    return this.switchOn(this.installed);
+  }
+
+  /** Stops all gateways, and continues in a new epoch without the lost voters. */
+  async recover(broken: readonly string[]): Promise<void> {
+    await this.switchOn(this.installed);
+    const newest = this.memory.gateways.find(({ storeDisk }) => storeDisk === this.longestChain());
+    const members = (await newest?.agent.governance.charter())?.members ?? [];
+    const voters = members.filter(({ isVoter }) => isVoter).map(({ name }) => name);
+    const lost = voters.filter((name) => broken.includes(name) && name !== newest?.name);
+    await this.cutPower(this.installed);
+    const blocks = await this.write(blocksFile(this.longestChain()));
+    for (const name of lost) this.installed.delete(name);
+    const reports = await reportsOf(
+      this.memory,
+      voters.filter((name) => this.installed.has(name)),
+    );
+    const [[admin], out] = [this.admins, this.newPath()];
+    const words = [
+      `admin recover --genesis ${genesisPath(admin.directory)} --blocks ${blocks} --out ${out} --admin-keys keys --force`,
+      ...lost.map((name) => `--lost ${name}`),
+      ...(await Promise.all(Object.values(reports).map((report) => this.write(report)))),
+    ];
+    const { exit, error } = await admin.edso(words.join(" "), null);
+    if (exit !== 0) throw new Error(`the recovery failed: ${error}`);
+    await this.#installGenesis(Uint8Array.from(await readFile(out)));
+    await this.repair();
+  }
+
+  longestChain(): StoreDisk {
+    return [...this.installed]
+      .map((name) => this.memory.gateway(name).storeDisk)
+      .reduce((longest, disk) => (disk.blocks.length > longest.blocks.length ? disk : longest));
+  }
+
+  newPath(): string {
+    return join(this.root, `file-${++this.#files}`);
+  }
+
+  /** Writes a new file and returns its path. */
+  async write(content: string | Uint8Array): Promise<string> {
+    const path = this.newPath();
+    await writeFile(path, content);
+    return path;
+  }
+
+  async #installGenesis(encoded: Uint8Array): Promise<void> {
+    adoptGenesis(this.memory, encoded, verify);
+    for (const { directory } of this.admins) await writeFile(genesisPath(directory), encoded);
+  }
+}
