@@ -32,7 +32,7 @@ const TABLE = [
     "agent/core/membership/contracts.ts",
     "gapsEndWithMember: 2",
     "gapsEndWithMember: 3",
-    38,
+    52,
   ],
   [
     "evidence from the future counts in edition 2",
@@ -115,7 +115,7 @@ const TABLE = [
     "agent/core/ledger/transactions/firstUpgrade.ts",
     "first < 0 || place < first",
     "true",
-    198,
+    210,
   ],
   [
     "a former key has a say in the block of its successor",
