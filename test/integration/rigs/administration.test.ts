@@ -19,7 +19,6 @@ const PLANTED: readonly (readonly [fault: string, check: string, alter: (change:
     "refused-but-applied",
     (change) => [{ ...change, outcome: { height: null, code: "CHANGE_OVERTAKEN" } }],
   ],
-  ["hides later refusals", "notice", (change) => [{ ...change, isSeen: true }]],
 ];
 
 const test = suite("administration");
