@@ -280,6 +280,7 @@ async function pageFiles() {
       page: join(folder, "main.ts"),
       style: join(folder, "style.css"),
       home: join(folder, "home/styles/home.css"),
+      setup: join(folder, "setup.css"),
       accounts: join(folder, "accounts/accounts.css"),
     },
   };

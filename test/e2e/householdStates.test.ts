@@ -106,6 +106,8 @@ test("it says what is missing, keeps the last figure with its age, and never use
         "Other devices are ahead of it.",
       ],
       [{ name: "dep2" }, "0.00 units of credit left"],
+      [{ health: healthWith(["warning", "CHANGE_REFUSED"]) }, "change was refused", "List of changes"],
+      [{ admission: { state: "accepted", at: null, code: null } }, "Accepted, not active yet"],
       [
         { clock: "unsynchronised", health: healthWith(["error", "CLOCK_NOT_SET"]) },
         "The clock is not synchronised",

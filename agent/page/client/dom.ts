@@ -23,6 +23,13 @@ export function draw(parent: Element, ...children: readonly Child[]): void {
   while (parent.childNodes.length > wanted.length) parent.lastChild?.remove();
 }
 
+/** Adds a style sheet to the page, and resolves once it has loaded or failed to load. */
+export function loadStyle(href: string): Promise<unknown> {
+  const stylesheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href });
+  document.head.append(stylesheet);
+  return new Promise((done) => Object.assign(stylesheet, { onload: done, onerror: done }));
+}
+
 function flat(children: readonly Child[]): readonly (MarkupElement | string)[] {
   return children.flatMap((child) => {
     if (child === null || child === false || child === "") return [];

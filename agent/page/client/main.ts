@@ -4,6 +4,7 @@
  * `#/gateway`, and the dashboard otherwise.
  */
 import type { OwnerState } from "../owner/ownerState.ts";
+import { loadStyle } from "./dom.ts";
 import { askOwnerState } from "./gateway.ts";
 import { language } from "./locale.ts";
 
@@ -23,6 +24,7 @@ async function open(): Promise<void> {
     if ((location.hash !== "" || ["prices", "changes", "gateway"].includes(part)) && linkedPart() !== part)
       location.reload();
   });
+  if (part !== "dashboard" && part !== "accounts") await loadStyle("/setup.css");
   if (part === "wizard") await import("./setupWizard.ts");
   else if (part === "prices") (await import("./prices/changePrices.ts")).openPrices(answer.value);
   else if (part === "changes") (await import("./changes/changesPage.ts")).openChanges(answer.value);

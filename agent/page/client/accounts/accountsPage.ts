@@ -1,7 +1,7 @@
 /** The layout and routing of the screens at `#/accounts`, for a site's manager and a street's treasurer. */
 import type { AccountsState } from "../../accounts/accountsViews.ts";
 import type { OwnerState } from "../../owner/ownerState.ts";
-import { type Child, draw, h } from "../dom.ts";
+import { type Child, draw, h, loadStyle } from "../dom.ts";
 import { button, form, quiet } from "../formControls.ts";
 import { leaveScreen, refresh, signIn, signOut } from "./actions.ts";
 import { head, input, link, refusalNotice, submit, written } from "./components.ts";
@@ -62,12 +62,6 @@ async function update(): Promise<void> {
   await refresh();
   const [tab, ...route] = routeOf();
   if (tab === "bills" && route.length === 0 && state.accounts !== null) await reviewBills(state.accounts);
-}
-
-function loadStyle(href: string): Promise<unknown> {
-  const stylesheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href });
-  document.head.append(stylesheet);
-  return new Promise((done) => Object.assign(stylesheet, { onload: done, onerror: done }));
 }
 
 function routeOf(): readonly [Tab, ...string[]] {

@@ -1,6 +1,6 @@
 /** The dashboard's layout and routing. */
 import type { OwnerState } from "../../owner/ownerState.ts";
-import { type Child, draw, h } from "../dom.ts";
+import { type Child, draw, h, loadStyle } from "../dom.ts";
 import { quiet } from "../formControls.ts";
 import { head, icon } from "./components.ts";
 import { homeName, isLost, type LastEvent, lastEvent, liveOf, maintainStream } from "./live.ts";
@@ -21,10 +21,7 @@ let later: LaterScreens | "loading" | "failed" | null = null;
 
 /** Loads the dashboard's styles and texts, and starts rendering. */
 export async function openDashboard(first: OwnerState): Promise<void> {
-  const stylesheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href: "/home.css" });
-  const styled = new Promise((done) => Object.assign(stylesheet, { onload: done, onerror: done }));
-  document.head.append(stylesheet);
-  await Promise.all([loadTexts(), styled]);
+  await Promise.all([loadTexts(), loadStyle("/home.css")]);
   startView(first, show);
   addEventListener("hashchange", () => {
     change();
@@ -52,7 +49,7 @@ function show(): void {
   const main = h(
     "main",
     { key: name },
-    h("div", { role: "status" }, noticeOf(status, tab)),
+    h("div", { role: "status" }, noticeOf(status, tab, joiningNotice(status))),
     screenOf(name === "why" ? name : tab, route, status),
   );
   draw(
@@ -66,6 +63,12 @@ function show(): void {
       foot(status),
     ),
   );
+}
+
+function joiningNotice(status: LastEvent | null): Child {
+  if (!status?.home?.admission) return null;
+  const screens = laterScreens();
+  return typeof screens === "string" ? quiet(screens) : screens.admissionNotice(status.home.admission);
 }
 
 function signInScreenOf(name: string, [code = ""]: readonly string[], status: LastEvent | null): Child {

@@ -1,4 +1,5 @@
 /** The screens that the dashboard loads on first use, so that the first screen appears sooner. */
+export { admissionNotice } from "./admissionNotice.ts";
 export { loadLaterTexts } from "./laterTexts.ts";
 export { compare } from "./screens/compare.ts";
 export { data } from "./screens/data.ts";

@@ -1,7 +1,4 @@
 /** Selects the single most important notice to show above the dashboard's figures. */
-
-import type { AdmissionView } from "../../../api/joining.ts";
-import { admissionText } from "../admissionText.ts";
 import { type Child, h } from "../dom.ts";
 import { intervalText } from "./components.ts";
 import { isLost, type LastEvent, type Live, liveOf } from "./live.ts";
@@ -21,11 +18,12 @@ const OF_RECORDS = [
 /**
  * Returns the notice for the current tab. The Health tab lists faults itself, and notices that are not faults
  * appear only on the Now tab. Missing prices are also reported on the Money tab.
+ *
+ * @param joining the notice of a home that is not a member yet, or null
  */
-export function noticeOf(status: LastEvent | null, tab: string): Child {
+export function noticeOf(status: LastEvent | null, tab: string, joining: Child = null): Child {
   if (isLost) return box("bad", t.notices.lost, t.notices.lostText);
   if (status === null) return null;
-  const joining = status.home?.admission ? admission(status.home.admission) : null;
   if (tab === "health") return joining;
   const [worst] = status.health;
   if (worst?.state === "bad") {
@@ -50,11 +48,6 @@ export function noticeOf(status: LastEvent | null, tab: string): Child {
 /** Returns the link to the page on which the owner can give the gateway the time of this device. */
 export function clockLink(): Child {
   return h("a", { href: "#/gateway" }, t.setClock);
-}
-
-function admission(view: AdmissionView): Child {
-  const { title, text, isCalm } = admissionText(t.admission, view);
-  return box(isCalm ? "" : "ask", title, text, !isCalm && h("a", { href: "#code=" }, t.admission.again));
 }
 
 function noPrices(live: Live): Child {
@@ -105,6 +98,6 @@ function calm({ health }: Live): Child {
   return found !== undefined && box("", t.parts[found.part].unusual, t.notices.calm);
 }
 
-function box(kind: string, title: string, text: string, link: Child = null): Child {
+export function box(kind: string, title: string, text: string, link: Child = null): Child {
   return h("div", { class: `notice ${kind}` }, h("b", {}, title), h("p", {}, text), link);
 }

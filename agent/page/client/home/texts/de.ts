@@ -4,7 +4,6 @@
  */
 
 import { deBestTime } from "../../bestTime/texts/de.ts";
-import { deAdmission } from "../../texts/deAdmission.ts";
 import type { Texts } from "./en.ts";
 
 const attempts = (count: number) => (count === 1 ? "Noch 1 Versuch" : `Noch ${count} Versuche`);
@@ -186,7 +185,6 @@ export const de: Texts = {
     },
   },
   votes: { title: "Abstimmungen", due: "Ihre Stimme zu einem Antrag steht noch aus", stopped: "Der Schlüssel Ihres Gateways wurde als gestohlen gemeldet", stoppedText: "Seine Messwerte und Stimmen werden nicht berücksichtigt. Bitte sprechen Sie mit Ihren Nachbarn." },
-  admission: deAdmission,
   notices: {
     refused: "Eine signierte Änderung wurde abgelehnt",
     changes: "Liste der Änderungen",

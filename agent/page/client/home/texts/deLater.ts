@@ -1,10 +1,12 @@
 /** The German texts of the screens that the dashboard loads on first use. */
+import { deAdmission } from "../../texts/deAdmission.ts";
 import { deMoney } from "./deMoney.ts";
 import { deRecords } from "./deRecords.ts";
 import type { LaterTexts } from "./enLater.ts";
 
 // biome-ignore format: one text per line
 export const deLater: LaterTexts = {
+  admission: deAdmission,
   counters: { generation: "Erzeugung", consumption: "Verbrauch", grid: "Netzbezug", export: "Einspeisung" },
   compare: {
     title: "Prüfen Sie Ihre Zählerstände",

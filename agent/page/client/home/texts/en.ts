@@ -1,6 +1,5 @@
 /** The dashboard's English texts. To add a language, translate a copy of this file. */
 import { enBestTime } from "../../bestTime/texts/en.ts";
-import { enAdmission } from "../../texts/enAdmission.ts";
 
 type ByName = Readonly<Record<string, string>>;
 const attempts = (count: number) => (count === 1 ? "1 attempt left" : `${count} attempts left`);
@@ -182,7 +181,6 @@ export const en = {
     },
   },
   votes: { title: "Votes", due: "A proposal is waiting for your vote", stopped: "Your gateway’s key was reported stolen", stoppedText: "Its readings and votes are not counted. Please talk to your neighbours." },
-  admission: enAdmission,
   notices: {
     refused: "A signed change was refused",
     changes: "List of changes",
