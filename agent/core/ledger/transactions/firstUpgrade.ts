@@ -10,8 +10,14 @@ import type { MemberId } from "../../membership/address.ts";
 import { protocolVersionOf } from "../../membership/contracts.ts";
 import type { LedgerContext } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
-import { GRID_ADMIN, type SignedTransaction, transactionProtocolVersion } from "../state/transaction.ts";
+import {
+  GRID_ADMIN,
+  MAX_WAITING_PER_SIGNER,
+  type SignedTransaction,
+  transactionProtocolVersion,
+} from "../state/transaction.ts";
 import { isKnownToQuorum } from "./applyProtocolVersion.ts";
+import { lastSequence } from "./validateTransaction.ts";
 
 /**
  * Returns false for a street's first upgrade if too few voters can read it, and true for any other
@@ -35,7 +41,8 @@ export function isReadByQuorum(
 
 /**
  * Returns the pending transactions that a consensus vote may list as held. It leaves out a street's first
- * upgrade and the GridAdmin's transactions after it.
+ * upgrade and the GridAdmin's transactions after it. It also leaves out all but the first four of a batch, because
+ * no block can owe them and a vote has no room for them.
  *
  * @param waiting the pending transactions in block order
  */
@@ -46,7 +53,9 @@ export function requirableTransactions(
 ): readonly SignedTransaction[] {
   const first = waiting.findIndex((signed) => isFirstUpgrade(context, state, signed));
   return waiting.filter(
-    ({ transaction }, place) => first < 0 || place < first || transaction.signer !== GRID_ADMIN,
+    ({ transaction: { signer, sequence } }, place) =>
+      signer !== GRID_ADMIN ||
+      ((first < 0 || place < first) && sequence <= lastSequence(state, signer) + MAX_WAITING_PER_SIGNER),
   );
 }
 

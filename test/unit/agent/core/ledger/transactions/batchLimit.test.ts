@@ -1,7 +1,8 @@
 /** How many of the GridAdmin's transactions wait, enter a block and are listed in a sync request. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { omittedFrom } from "../../../../../../agent/core/ledger/blocks/completeness.ts";
+import { namedAtCutOff, omittedFrom } from "../../../../../../agent/core/ledger/blocks/completeness.ts";
+import { holdingAfter } from "../../../../../../agent/core/ledger/blocks/heldItems.ts";
 import { genesisState } from "../../../../../../agent/core/ledger/state/context.ts";
 import {
   encodeTransaction,
@@ -91,6 +92,23 @@ test("is fetched from its first gap on, and not again once it is complete", () =
     const received = transactionsHeldDecoder(context.roster)(cborTransactionsHeld(held, context.roster));
     assert.is(short.find((signed) => !isHeld(received, signed))?.transaction.sequence, gap);
   }
+});
+
+test("is listed in a vote, and stored with it, only up to its fourth transaction", () => {
+  const holding = (transactions: readonly SignedTransaction[]) =>
+    holdingAfter(context, state, { readings: [], transactions });
+  assert.is(holding(short).items.length, 4);
+  assert.equal(holding(short), holding(short.slice(0, 4)));
+  const transactions = short.map((signed) => ({ signed, sinceMs: 0 }));
+  assert.equal(namedAtCutOff(context, state, { readings: [], transactions }, 1), holding(short).list);
+});
+
+test("of the cashier may take only the next four numbers", () => {
+  const content = { kind: "accounts", byCashier: true, steps: [] } as const;
+  const codes = signBatch(context, [content, content], 4).map((one) =>
+    codeOf(validateTransaction(context, state, one)),
+  );
+  assert.equal(codes, ["TRANSACTION_OTHER_KEY", "TRANSACTION_AHEAD"]);
 });
 
 test.run();
