@@ -12,7 +12,7 @@ export const CHANGES = {
   CHANGE_EPOCH_ENDED: { what: "the street was recovered, and its new epoch does not contain the change", next: REPEAT },
   CHANGE_KEY_REPLACED: { what: "the key that signed it is no longer valid", next: REPEAT },
   CHANGE_NOT_REFUSED: { exit: 65, what: "this gateway has no refused change with that id", next: "list the changes with `edso changes`" },
-  CHANGE_NOT_REPEATABLE: { exit: 65, what: "the change cannot be signed again from the list", next: "if it is still wanted, make it again with its own command or form; then dismiss it with `edso changes dismiss`" },
+  CHANGE_NOT_REPEATABLE: { exit: 65, what: "the change cannot be signed again from the list", next: "if it is still missing after the next block, make it with its own command or form; then dismiss it with `edso changes dismiss`" },
   CHANGE_OUTCOME_UNKNOWN: { what: "this gateway skipped the block that decided on the change, so it may have been applied", next: "look for it with `edso ledger export` on another gateway, and make it again only if it is missing" },
   CHANGE_OVERTAKEN: { what: "it was queued behind a batch that lost a sequence number to another transaction, so it was not sent", next: REPEAT },
   CHANGE_REFUSED: { what: "a signed change was refused after this gateway had accepted it", next: "open the list of changes in the web UI or run `edso changes`, and sign the change again or dismiss it" },

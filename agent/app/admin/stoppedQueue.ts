@@ -1,12 +1,15 @@
 /** Changes the queue of a stopped gateway. The caller must have locked the ledger. */
 
 import { changeFile } from "../../config/stored/changeFile.ts";
+import { readStoredMeteringPoints } from "../../config/stored/siteFiles.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import {
   type SignedTransaction,
   type Transaction,
   transactionId,
 } from "../../core/ledger/state/transaction.ts";
+import { resolveAliases } from "../../core/membership/aliases.ts";
 import type { Change } from "../../ports/changeStore.ts";
 import type { RewindPlan } from "../../ports/rewind.ts";
 import { queueAfter, storedWaiting } from "./readQueue.ts";
@@ -16,6 +19,21 @@ export async function sequenceForPoints(dataDirectory: string, state: LedgerStat
   const stored = (await storedWaiting(dataDirectory)).map(({ transaction }) => transaction);
   const { waiting, nextSequence } = queueAfter(state, stored);
   return waiting.find(isListOfPoints)?.sequence ?? nextSequence;
+}
+
+/** Names the metering points that the previous import lists or retires, if a new one would take its number. */
+export async function pointsWaitingAt(
+  dataDirectory: string,
+  { genesis, roster }: LedgerContext,
+  sequence: number,
+): Promise<readonly string[]> {
+  const previous = (await readStoredMeteringPoints(dataDirectory))?.transaction;
+  const content = previous?.sequence === sequence ? previous.content : null;
+  if (content?.kind !== "roster" || content.change.kind !== "points") return [];
+  const { listed, retired } = content.change;
+  return [...listed, ...retired.flatMap((id) => roster.byId.get(id) ?? [])].map(({ name }) =>
+    resolveAliases(genesis, name),
+  );
 }
 
 /** Removes the waiting list of metering points that a new import replaces. */

@@ -137,7 +137,7 @@ function changesText(changes: readonly ChangeView[], { env }: CliDependencies): 
       `accepted ${timeText(change.acceptedAt)}`,
       height !== null && `block ${height}`,
       expectedAt !== null && `expected ${timeText(expectedAt)}`,
-      change.isSignedAgain ? "signed again" : change.isSeen && "dismissed",
+      change.isSeen && (change.isSignedAgain ? "repeated" : "dismissed"),
     ];
     return [
       `${id}  ${state}  ${what}`,

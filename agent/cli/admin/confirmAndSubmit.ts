@@ -1,5 +1,7 @@
 import type { Command } from "commander";
+import { behindGap } from "../../app/admin/readQueue.ts";
 import { submitChanges } from "../../app/admin/submitChanges.ts";
+import { waitingTransactions } from "../../config/policy/tariffStreet.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import { type TransactionContent, transactionId } from "../../core/ledger/state/transaction.ts";
 import { resolveAliases } from "../../core/membership/aliases.ts";
@@ -58,9 +60,10 @@ export async function confirmAndSubmit(
   submitter: Submitter,
   transactions: readonly ShownTransaction[],
 ): Promise<void> {
-  const { gateway, flags, dependencies } = submitter;
+  const { flags, dependencies } = submitter;
+  const gateway = await withChangesBehindGap(submitter.gateway);
   for (const { content } of transactions) if (typeof content !== "function") refuseRepeat(gateway, content);
-  printLines(submitter, waitingLines(submitter));
+  printLines(submitter, waitingLines({ ...submitter, gateway }));
   if (!(await isConfirmed(flags, dependencies.terminal)))
     throw new CliError("SIGNING_UNCONFIRMED", {
       why: flags.json === true ? "--json asks no questions" : "the answer was not yes",
@@ -78,6 +81,11 @@ export async function confirmAndSubmit(
   for (const view of flags.json === true || flags.wait === true ? submitted : submitted.slice(-1))
     await reportOutcome(flags, dependencies, view, head);
   printLines(submitter, [...new Set(transactions.map(({ outcome }) => `note: ${outcome}`))]);
+}
+
+async function withChangesBehindGap(gateway: SigningGateway): Promise<SigningGateway> {
+  const waitingAdminTransactions = (await behindGap(gateway.agent)).map(({ signed }) => signed);
+  return { ...gateway, waiting: [...gateway.waiting, ...waitingTransactions({ waitingAdminTransactions })] };
 }
 
 /** Refuses a transaction that is already waiting, so that a command that is run twice does not post twice. */

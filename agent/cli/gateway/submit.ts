@@ -1,6 +1,7 @@
 import { Command } from "commander";
 import type { TransactionView } from "../../api/governance.ts";
 import { awaitOutcome } from "../../app/admin/awaitOutcome.ts";
+import { behindGap } from "../../app/admin/readQueue.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
 import { PUT_TO_VOTE } from "../../core/ledger/transactions/council/applyCouncilAct.ts";
 import type { CliDependencies } from "../dependencies.ts";
@@ -24,7 +25,13 @@ export function submitCommand(dependencies: CliDependencies): Command {
 
 async function submit(path: string, flags: Flags, dependencies: CliDependencies): Promise<void> {
   const bytes = await readTransactionFile(path);
-  await submitAndReport(flags, dependencies, (agent) => agent.submit(bytes));
+  await submitAndReport(flags, dependencies, async (agent) => {
+    const view = await agent.submit(bytes);
+    // The transaction is stored, so a failure of this request must not fail the command.
+    const stuck = (await behindGap(agent).catch(() => [])).find(({ transaction }) => transaction === view.id);
+    if (stuck !== undefined) dependencies.terminal.error(`edso: warning: ${stuck.why}; ${stuck.next}\n`);
+    return view;
+  });
 }
 
 /** Returns the ledger's height, and warns if no block is to be expected. */

@@ -6,7 +6,7 @@
 import { realpath, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { Command } from "commander";
-import { sequenceForPoints, withdrawPoints } from "../../app/admin/stoppedQueue.ts";
+import { pointsWaitingAt, sequenceForPoints, withdrawPoints } from "../../app/admin/stoppedQueue.ts";
 import { signTransaction } from "../../app/admin/submitChanges.ts";
 import { parseConfig } from "../../config/settings/load.ts";
 import {
@@ -68,6 +68,8 @@ type Import = SiteLedger & {
   readonly admin: Identity;
   readonly listed: readonly ListedMeter[];
   readonly retire: readonly string[];
+  /** The metering points of a waiting import, which this one replaces. */
+  readonly waiting: readonly string[];
 };
 
 export function siteImportCommand(dependencies: MeterDependencies): Command {
@@ -112,10 +114,9 @@ async function importList(
       throw new CliError("ADMIN_KEYS_OTHER", { why: `the keys in ${keys} are not the GridAdmin's` });
     const retire = (flags.retire ?? []).map(labelOf);
     const sequence = await sequenceForPoints(dataDirectory, head);
-    await enrol(
-      { ...beginBlock(street, head), sequence, gateway, flags, config, admin, listed, retire },
-      dependencies,
-    );
+    const next = beginBlock(street, head);
+    const waiting = await pointsWaitingAt(dataDirectory, next.context, sequence);
+    await enrol({ ...next, sequence, waiting, gateway, flags, config, admin, listed, retire }, dependencies);
   });
   if (list && !flags.dryRun) await changeBillTexts(dataDirectory, { points: list.writtenNames });
 }
@@ -198,7 +199,7 @@ function kindText({ kind, fuel, meter: { role, invert } }: ListedMeter): string 
 function summaryOf(
   { statuses, hasMain, unsettled }: MeteringPointsPlan,
   after: Config,
-  { retire, context, state }: Import,
+  { retire, waiting, context, state }: Import,
 ): string {
   const all = [...statuses.values()];
   const counts = [...new Set(all)].map((status) => `${all.filter((one) => one === status).length} ${status}`);
@@ -206,9 +207,12 @@ function summaryOf(
     ...statuses.keys(),
     ...meteringPointsOf(rosterOf(context.genesis, rosterWithPendingChange(state))).map(({ name }) => name),
   ]);
-  const left = meteringPointMeters(after).flatMap(({ meter: { point = "" } }) =>
+  const unknown = meteringPointMeters(after).flatMap(({ meter: { point = "" } }) =>
     known.has(point) ? [] : point,
   );
+  const left = [
+    ...new Set([...unknown, ...waiting.filter((name) => !statuses.has(name) && !retire.includes(name))]),
+  ];
   if (left.length > 0)
     throw new CliError("SITE_REFUSED", {
       why: `the previous import is not in a block yet, and this list leaves out ${left.join(", ")}`,

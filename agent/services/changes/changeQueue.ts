@@ -38,6 +38,7 @@ import {
   withoutOld,
   withoutOvertaken,
   withRepeats,
+  withReplaced,
 } from "./changeRules.ts";
 import type { Forecast } from "./forecast.ts";
 import { withOutcomes } from "./outcomes.ts";
@@ -154,7 +155,7 @@ export class ChangeQueue {
   async follow(signed: SignedTransaction): Promise<void> {
     await this.#update(() => {
       const own = this.#newChanges([signed], "own");
-      return [...this.#withReplaced(own, []), ...own];
+      return [...withReplaced(this.#changes, [signed]), ...own];
     });
   }
 
@@ -197,14 +198,14 @@ export class ChangeQueue {
     { inVain = "refused", replaces = [] }: SubmitOptions,
   ): Promise<Verdict<readonly Change[]>> {
     const { ledger, logger } = this.#modules;
-    const wrong = replaces.find((id) => !this.#changes.some((one) => one.id === id && canSignAgain(one)));
-    if (wrong !== undefined) return reject("CHANGE_NOT_REPEATABLE", `change ${wrong}`);
+    const repeatable = this.#validateReplaced(replaces);
+    if (repeatable.kind !== "accept") return repeatable;
     for (const { enclosure } of batch) learnSealed(ledger.next.genesis, enclosure);
     const submitted = batch.map(({ signed }) => signed);
     const valid = validateSubmitted(this.#modules, submitted, this.#schedule.waitingByPlace(this.#changes));
     if (valid.kind !== "accept") return valid;
     const added = this.#newChanges(submitted, "submitted");
-    const changes = [...this.#withReplaced(added, replaces), ...this.#heard(), ...added];
+    const changes = [...withReplaced(this.#changes, submitted, replaces), ...this.#heard(), ...added];
     if (changes.filter(isOpen).length > MAX_QUEUED_CHANGES)
       return reject("CHANGES_TOO_MANY", `the limit is ${MAX_QUEUED_CHANGES}`);
     const { bySequence } = this.#schedule.forecastOf(changes);
@@ -218,13 +219,17 @@ export class ChangeQueue {
     return accept(added);
   }
 
-  /** Marks the refused changes that `added` makes again. The person who repeats a change has seen its refusal. */
-  #withReplaced(added: readonly Change[], replaces: readonly string[]): readonly Change[] {
-    const repeated = replaces.length > 0 ? [] : added.map(({ signed }) => signed);
-    return withRepeats(this.#changes, repeated, (one) => stateOf(one) === "refused").map((one, at) =>
-      one !== this.#changes[at] || replaces.includes(one.id)
-        ? { ...one, isSignedAgain: true, isSeen: true }
-        : one,
+  /** Checks that each change can be signed again, and that no other gateway's transaction is about to repeat it. */
+  #validateReplaced(ids: readonly string[]): Verdict<null> {
+    const own = new Set(this.accepted().map(({ signed }) => signed));
+    const foreign = this.waitingOfGridAdmin().filter((signed) => !own.has(signed));
+    const marked = withRepeats(this.#changes, foreign, ({ id }) => ids.includes(id));
+    const wrong = ids.find((id) => !marked.some((one) => one.id === id && canSignAgain(one)));
+    if (wrong === undefined) return accept(null);
+    const isRepeated = marked.some(({ id, isSignedAgain }) => id === wrong && isSignedAgain);
+    return reject(
+      "CHANGE_NOT_REPEATABLE",
+      `change ${wrong}${isRepeated ? " is repeated by another transaction, which may still be waiting" : ""}`,
     );
   }
 

@@ -63,22 +63,45 @@ export function canSignAgain(change: Change): boolean {
 }
 
 /**
- * Marks, for each of `others`, one change among the candidates that has the same content. Signing that change
- * again would make it twice.
+ * Marks the candidates that `others` repeat, wholly or in part. Signing such a change again could make it twice.
+ * Each effect of `others` counts for one candidate, and for an identical one if there is one.
  */
 export function withRepeats(
   changes: readonly Change[],
   others: readonly SignedTransaction[],
   isCandidate: (change: Change) => boolean,
 ): readonly Change[] {
-  const unmatched = others.map(contentId);
-  return changes.map((change) => {
-    const isCompared = unmatched.length > 0 && !change.isSignedAgain && isCandidate(change);
-    const at = isCompared ? unmatched.indexOf(contentId(change.signed)) : -1;
-    if (at < 0) return change;
-    unmatched.splice(at, 1);
-    return { ...change, isSignedAgain: true };
-  });
+  const candidates =
+    others.length === 0 ? [] : changes.filter((one) => !one.isSignedAgain && isCandidate(one));
+  if (candidates.length === 0) return changes;
+  const [unmatched, ids] = [others.flatMap(effectsOf), new Set(others.map(contentId))];
+  const repeated = new Set<Change>();
+  for (const change of new Set([
+    ...candidates.filter(({ signed }) => ids.has(contentId(signed))),
+    ...candidates,
+  ]))
+    for (const effect of effectsOf(change.signed)) {
+      if (!unmatched.includes(effect)) continue;
+      unmatched.splice(unmatched.indexOf(effect), 1);
+      repeated.add(change);
+    }
+  return changes.map((change) => (repeated.has(change) ? { ...change, isSignedAgain: true } : change));
+}
+
+/** Marks the refused changes that `added` makes again. A person who repeats one exactly has seen its refusal. */
+export function withReplaced(
+  changes: readonly Change[],
+  added: readonly SignedTransaction[],
+  replaces: readonly string[] = [],
+): readonly Change[] {
+  if (replaces.length > 0)
+    return changes.map((one) =>
+      replaces.includes(one.id) ? { ...one, isSignedAgain: true, isSeen: true } : one,
+    );
+  const ids = new Set(added.map(contentId));
+  return withRepeats(changes, added, (one) => stateOf(one) === "refused").map((one, at) =>
+    one !== changes[at] && ids.has(contentId(one.signed)) ? { ...one, isSeen: true } : one,
+  );
 }
 
 /**
@@ -131,4 +154,15 @@ export function isSameTransaction(one: SignedTransaction, other: SignedTransacti
 
 function contentId({ transaction }: SignedTransaction): string {
   return transactionId({ ...transaction, sequence: 1 });
+}
+
+/** Names what a transaction does. Money has no date or reason here, because a typed and an imported payment differ in those. */
+function effectsOf(signed: SignedTransaction): readonly string[] {
+  const { content } = signed.transaction;
+  if (content.kind === "payment") return [`${content.account} ${content.amount}`];
+  const steps = content.kind === "accounts" ? content.steps : [];
+  return [
+    contentId(signed),
+    ...steps.flatMap((step) => (step.kind === "book" ? `${step.from} ${step.to} ${step.amount}` : [])),
+  ];
 }

@@ -46,6 +46,11 @@ export function validateSubmitted(
     if (verdict.kind !== "accept") return explained(verdict, signed);
     if (!modules.releases.isReadable(signed)) return ignore("RULES_NOT_READY", unready(modules));
     const known = taken.get(placeOf(signed));
+    if (signed !== batch[0] && waiting.has(placeOf(signed)))
+      return reject(
+        "CHANGE_STUCK",
+        `transaction ${sequence} waits for an earlier number, and these do not fit before it`,
+      );
     if (known !== undefined)
       return isSameTransaction(known, signed)
         ? ignore("TRANSACTION_DUPLICATE")

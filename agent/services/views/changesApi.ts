@@ -158,7 +158,10 @@ function endOf(change: Change): Reason {
   const reason = reasonOf(change.outcome.code);
   const isRepeated = change.isSignedAgain && stateOf(change) === "refused";
   return isRepeated
-    ? { ...reason, next: "do not repeat it, because another transaction makes the same change" }
+    ? {
+        ...reason,
+        next: "another transaction appears to repeat this or a part of it, so enter only what is still missing",
+      }
     : reason;
 }
 

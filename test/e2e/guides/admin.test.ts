@@ -4,6 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
+import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
 import { type GuideShell, outputWith, withGuideShell } from "../../support/guideShell.ts";
 
 const INTERVAL_SECONDS = 2;
@@ -121,7 +122,10 @@ test("a street upgrades its protocol version and replaces both keys", () =>
       answers: () => CONFIRMED,
       before: (text) =>
         text.includes("edso status") &&
-        shell.until("edso street-info --json --data gateway", /"inForce":{"edition":5/),
+        shell.until(
+          "edso street-info --json --data gateway",
+          new RegExp(`"inForce":{"edition":${NEWEST_PROTOCOL_VERSION}`),
+        ),
     });
   }));
 

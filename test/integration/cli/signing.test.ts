@@ -134,6 +134,14 @@ test("lists the accepted changes, and signs again or dismisses only refused ones
     assert.is(bad, "API_BAD_CHANGES");
   }));
 
+test("warns of a missing earlier number, and refuses to repeat the transaction that waits behind it", () =>
+  withOffice({}, async (office) => {
+    const { file } = office;
+    await edso([...issue(3), "--genesis", file("genesis.cbor"), "--sequence", "2", "--out", file("a.tx")]);
+    assert.match((await run(office, ["submit", file("a.tx")])).error, "transaction 1 must come first");
+    assert.match((await run(office, [...issue(3), "--yes"])).error, "SIGNING_REPEATED");
+  }));
+
 test("writes a file with --out, and does not mix offline options with a gateway", () =>
   withOffice({}, async (office) => {
     const { file } = office;

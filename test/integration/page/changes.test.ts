@@ -142,7 +142,7 @@ if (hasPrograms("the list of changes in a browser", "chromium"))
         await tab.fill("Passphrase", KEY_PASSPHRASE);
         await tab.sees("€0.18/kWh");
         await tab.press("Sign and submit");
-        await tab.sees("This has been signed again.");
+        await tab.sees("Earlier refusals");
         assert.equal(tab.faults, []);
       } finally {
         await browser.close();

@@ -5,7 +5,7 @@ import type { TransactionContent } from "../../../agent/core/ledger/state/transa
 import { microCoins } from "../../../agent/core/units.ts";
 import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
 import { accepted } from "../../released/formats/vector.ts";
-import { signBatch } from "../../support/batchCases.ts";
+import { paymentsOf, signBatch } from "../../support/batchCases.ts";
 import { byAdmin, successionOf } from "../../support/governedChain.ts";
 import { memoryChanges } from "../../support/memoryChanges.ts";
 import { enrolmentOf, MemoryStreet, type StreetOptions } from "../../support/memoryStreet.ts";
@@ -148,12 +148,42 @@ test("a booking that two gateways make at the same time is reported until it is 
   assert.equal(await notices("dep2"), []);
 });
 
+test("a refused payment is not signed again after an import of its amount, even one that waits elsewhere", async () => {
+  const { street, agent, submit, issues, notices } = await running({ intervalMs: 60_000 });
+  const typed = paymentsOf(street.context, 2, "2027-01-05, January");
+  const imported = paymentsOf(street.context, 2, "2027-01-05");
+  await street.clock.advance(20_000);
+  const { changes } = accepted(await submit("dep1", 1, [...issues(1, 2, 3, 4), ...typed]));
+  await street.clock.advance(100);
+  accepted(await submit("dep2", 5, issues(5)));
+  street.cutPower("dep1");
+  await street.pass(3, {});
+  await street.restart("dep1");
+  await street.pass(1, {});
+  assert.is(
+    agent("dep1")
+      .changes.list()
+      .changes.filter(({ canSignAgain }) => canSignAgain).length,
+    2,
+  );
+  for (const [at, name] of ["dep1", "dep2"].entries()) {
+    accepted(await submit(name, 6 + at, [imported[at]!]));
+    await street.clock.advance(100);
+    assert.is(
+      codeOf(await submit("dep1", 7 + at, [typed[at]!], [changes[4 + at]!.id])),
+      "CHANGE_NOT_REPEATABLE",
+    );
+    assert.equal(await notices("dep1"), ["CHANGE_REFUSED"]);
+  }
+});
+
 test("a change behind a missing number raises a notice until that number is used", async () => {
   const { street, submit, issues, outcomes, notices } = await running({ gateways: 1 });
   assert.is(codeOf(await submit("dep1", 9, issues(9))), "TRANSACTION_AHEAD");
   accepted(await submit("dep1", 2, issues(2)));
   await street.pass(2, {});
   assert.equal([outcomes("dep1"), await notices("dep1")], [["CHANGE_STUCK"], ["CHANGE_STUCK"]]);
+  assert.is(codeOf(await submit("dep1", 1, issues(3, 4))), "CHANGE_STUCK");
   accepted(await submit("dep1", 1, issues(1)));
   await street.pass(2, {});
   assert.equal([outcomes("dep1"), await notices("dep1")], [["applied", "applied"], []]);

@@ -74,7 +74,7 @@ export const deChanges: typeof enChanges = {
   next: {
     sign: "Wenn Sie die Änderung noch wünschen, signieren Sie sie erneut.",
     repeat: "Wenn Sie die Änderung noch wünschen, geben Sie sie an derselben Stelle erneut ein.",
-    none: "Die Änderung wurde erneut signiert. Wiederholen Sie sie nicht.",
+    none: "Eine andere Änderung wiederholt diese offenbar ganz oder teilweise. Geben Sie nur ein, was noch fehlt.",
   },
   review: (count) => (count === 1 ? "Erneut signieren" : "Alle erneut signieren"),
   dismiss: (count) => (count === 1 ? "Verwerfen" : "Alle verwerfen"),

@@ -69,7 +69,7 @@ export const enChanges = {
   next: {
     sign: "If you still want this, sign it again.",
     repeat: "If you still want this, enter it again where you first entered it.",
-    none: "This has been signed again. Do not repeat it.",
+    none: "Another change appears to repeat this or a part of it. Enter only what is still missing.",
   },
   review: (count: number): string => (count === 1 ? "Sign again" : "Sign all again"),
   dismiss: (count: number): string => (count === 1 ? "Dismiss" : "Dismiss all"),
