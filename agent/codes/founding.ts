@@ -13,7 +13,7 @@ export const FOUNDING = {
   BUSY: { what: "a founding gateway connected while too many others were connecting", next: "wait a minute, then try again" },
   CODE_WRONG: { what: "a founding gateway sent an incorrect setup code", next: "check the setup code and enter it again" },
   DOOR_CLOSED: { what: "a founding gateway connected during the lockout after too many incorrect setup codes", next: "wait a minute, then try again" },
-  ADMISSION_FAILED: { what: "The admission of this home has failed.", next: "ask the GridAdmin to sign the admission again, or to give you a new invitation for the setup wizard or `edso street join`; leave this gateway switched on" },
+  ADMISSION_FAILED: { what: "The admission of this home has failed.", next: "ask the GridAdmin to sign the admission again if `edso street joining` offers that, or to give you a new invitation for the setup wizard or `edso street join`; leave this gateway switched on" },
   ADMISSION_LATE: { what: "This home was accepted, but has not become active in the expected time.", next: "ask the GridAdmin to run `edso street joining` and `edso status` on the gateway that accepted it; if this home is active there, check the connection (see docs/guides/installer/networking.md)" },
   ADMISSION_LOST: { what: "the admission is neither on the ledger nor waiting for a block", next: "invite the home again" },
   ADMISSION_NOT_APPROVED: { what: "the households' vote ended without admitting the home", next: "invite the home again if the households want another vote" },

@@ -61,7 +61,11 @@ export async function planSigningAgain(
       contents.map((one) => (isRegulator(info) ? withPolicySigned(one, admin) : one)),
     );
     const overtaken = () => new ChangeError("SIGNING_OVERTAKEN", { sequence });
-    const submitted = await submitChanges({ agent, context, admin, sequence, overtaken }, signed, ids);
+    const submitted = await submitChanges(
+      { agent, context, admin, sequence, overtaken },
+      signed,
+      chosen.map(({ id }) => id),
+    );
     const { changes } = await agent.changes();
     return submitted.flatMap(({ id }) => changes.findLast(({ transaction }) => transaction === id) ?? []);
   };

@@ -43,7 +43,7 @@ import {
 import type { Forecast } from "./forecast.ts";
 import { withOutcomes } from "./outcomes.ts";
 import { Schedule, type ScheduleModules } from "./schedule.ts";
-import { formerKey, type SubmissionModules, validateSubmitted } from "./validateSubmitted.ts";
+import { type SubmissionModules, validateSubmitted, withoutEffect } from "./validateSubmitted.ts";
 
 /** The transactions of a neighbour's batch arrive one by one, and are stored together after this time. */
 const STORE_HEARD_AFTER_MS = 1_000;
@@ -64,7 +64,7 @@ export type ChangeQueueModules = SubmissionModules &
 export type SubmitOptions = {
   /** Pass `taken` to accept a transaction that will have no effect, because later ones need its number to be used. */
   readonly inVain?: "refused" | "taken";
-  /** The ids of the refused changes that are being signed again. */
+  /** The ids of the refused changes that are being signed again, in the order of the batch. */
   readonly replaces?: readonly string[];
 };
 
@@ -208,12 +208,9 @@ export class ChangeQueue {
     const changes = [...withReplaced(this.#changes, submitted, replaces), ...this.#heard(), ...added];
     if (changes.filter(isOpen).length > MAX_QUEUED_CHANGES)
       return reject("CHANGES_TOO_MANY", `the limit is ${MAX_QUEUED_CHANGES}`);
-    const { bySequence } = this.#schedule.forecastOf(changes);
-    for (const { transaction } of inVain === "refused" ? submitted : []) {
-      const predicted = transaction.signer === GRID_ADMIN ? bySequence.get(transaction.sequence) : undefined;
-      const futile = formerKey(ledger, transaction.content) ?? predicted?.refusal;
-      if (futile) return futile;
-    }
+    const futile =
+      inVain === "refused" && withoutEffect(ledger, this.#schedule.forecastOf(changes), submitted, replaces);
+    if (futile) return futile;
     await this.#keep(changes);
     for (const change of added) logger.info("change.accepted", fieldsOf(change));
     return accept(added);

@@ -20,6 +20,7 @@ import { height } from "../../core/units.ts";
 import { accept, ignore, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import type { Releases } from "../ledger/releases.ts";
 import { isSameTransaction, placeOf } from "./changeRules.ts";
+import type { Forecast } from "./forecast.ts";
 import type { LedgerHead } from "./outcomes.ts";
 
 /** The services that validate a transaction. */
@@ -61,10 +62,38 @@ export function validateSubmitted(
 }
 
 /**
+ * Refuses a batch with a transaction that would have no effect, and says which one that is.
+ *
+ * @param replaces the ids of the refused changes that the batch signs again
+ */
+export function withoutEffect(
+  ledger: LedgerHead,
+  { bySequence }: Forecast,
+  batch: readonly SignedTransaction[],
+  replaces: readonly string[],
+): Refusal | null {
+  for (const [at, { transaction }] of batch.entries()) {
+    const predicted = transaction.signer === GRID_ADMIN ? bySequence.get(transaction.sequence) : undefined;
+    const futile = formerKey(ledger, transaction.content) ?? predicted?.refusal;
+    if (!futile) continue;
+    if (batch.length === 1) return futile;
+    const which =
+      at in replaces
+        ? `change ${replaces[at]}, which you can dismiss,`
+        : `entry ${at + 1} of ${batch.length}`;
+    return reject(
+      futile.code,
+      `nothing was stored, because ${which} would have no effect${futile.detail ? ` (${futile.detail})` : ""}`,
+    );
+  }
+  return null;
+}
+
+/**
  * Refuses a transaction that names a removed key. A removed key never returns, so the transaction can never
  * have an effect.
  */
-export function formerKey({ state, next }: LedgerHead, content: TransactionContent): Refusal | null {
+function formerKey({ state, next }: LedgerHead, content: TransactionContent): Refusal | null {
   const member = memberNamedBy(content);
   const now = contextAt(next, state, height(state.height + ACTIVE_AFTER)).roster;
   const first = rosterOf(next.genesis).byId;

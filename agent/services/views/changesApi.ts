@@ -73,10 +73,12 @@ export function changeNotices(facts: ChangeFacts): readonly NoticeView[] {
     .filter((one) => one.outcome === null && one.afterHeight < ledger.state.height);
   const predicted = late.length === 0 ? null : changes.forecast();
   const newest = refused.at(-1);
+  // A notification is sent for each new subject, so a dismissal must not change it.
+  const subject = changes.accepted().findLast((one) => stateOf(one) === "refused")?.id ?? "";
   return [
     ...(newest === undefined
       ? []
-      : [{ ...notice("CHANGE_REFUSED", refusalsText(newest, refused.length)), subject: newest.id }]),
+      : [{ ...notice("CHANGE_REFUSED", refusalsText(newest, refused.length)), subject }]),
     ...(predicted && late.some((one) => obstacleOf(facts, predicted, one) !== null)
       ? [notice("CHANGE_STUCK")]
       : []),
@@ -156,8 +158,9 @@ function endOf(change: Change): Reason {
   if (isDoubled(change)) return reasonOf("CHANGE_DOUBLED");
   if (change.outcome?.code == null) return NO_REASON;
   const reason = reasonOf(change.outcome.code);
-  const isRepeated = change.isSignedAgain && stateOf(change) === "refused";
-  return isRepeated
+  if (stateOf(change) === "applied")
+    return { ...reason, next: "`edso vote list` shows whether the households have approved it" };
+  return change.isSignedAgain
     ? {
         ...reason,
         next: "another transaction appears to repeat this or a part of it, so enter only what is still missing",

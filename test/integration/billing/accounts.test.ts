@@ -119,11 +119,13 @@ test("the cashier can book only payments, up to the daily limit and until the ri
     await past.settle(1);
     assert.is(await outcome("50 --from cash --to 1"), null);
     assert.is(await outcome("0,01 --from cash --to 2"), "CASHIER_OVER_DAILY");
-    const refused = { changes: [{ signer: "grid-admin", state: "refused", sequence: 5, what: "a payment" }] };
+    const refused = {
+      changes: [{ signer: "grid-admin", state: "refused", id: "0a1b2c3d", what: "a payment" }],
+    };
     const agentClient = () => ({ ...agentOver(past), changes: async () => refused as never });
     assert.match(
       (await run("site accounts", { agentClient })).error,
-      /transaction 5 had no effect.*a payment/,
+      /change 0a1b2c3d had no effect.*a payment/,
     );
     assert.is(tillOf(past.state, QUARTER_MS).transactions, 2);
     const { accounts = NO_ACCOUNTS } = past.state;

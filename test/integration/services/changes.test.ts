@@ -81,7 +81,10 @@ test("the neighbours deliver a change whose gateway does not return from the pow
 
 test("a batch is stored completely or not at all, and nothing is sent before it is stored", async () => {
   const { street, stores, submit, issues, outcomes, used } = await running();
-  assert.is(codeOf(await submit("dep1", 1, issues(1, 2, 3, 4, 5, 0))), "ISSUE_RANGE");
+  assert.match(
+    JSON.stringify(await submit("dep1", 1, issues(1, 2, 3, 4, 5, 0))),
+    /ISSUE_RANGE.*entry 6 of 6/,
+  );
   assert.is(codeOf(await submit("dep1", 1, issues(...Array(1_201).fill(1)))), "CHANGES_TOO_MANY");
   stores.dep1!.keep = () => Promise.reject(new Error("the disk is full"));
   assert.is(await submit("dep1", 1, issues(1)).catch(codeOf), "TRANSACTION_NOT_DURABLE");

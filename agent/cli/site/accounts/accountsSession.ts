@@ -84,10 +84,8 @@ export function withAccountsSession(
     const agent = agentOf(flags, dependencies);
     const queue = await readQueue(agent, dataDirectory);
     const read = await readSiteAccounts(keeper, flags, terminal);
-    for (const { sequence, what } of queue.refused)
-      terminal.error(
-        `edso: transaction ${sequence} had no effect; see \`edso changes\`: ${escapeControls(what)}\n`,
-      );
+    for (const { id, what } of queue.refused)
+      terminal.error(`edso: change ${id} had no effect; see \`edso changes\`: ${escapeControls(what)}\n`);
     await work({
       flags,
       dependencies,
