@@ -66,9 +66,9 @@ export function refusedTexts(refused: AdminQueue["refused"]): readonly string[] 
   return refused.slice(-MAX_IN_NOTICE).map(({ what }) => what);
 }
 
-/** Returns the changes that wait behind a missing sequence number. The street info does not list them. */
-export async function behindGap(agent: Pick<LocalApi, "changes">): Promise<readonly ChangeView[]> {
-  return (await listChanges(agent)).filter(({ code }) => code === "CHANGE_STUCK");
+/** Returns true if a change waits behind a missing sequence number. The street info does not list such a change. */
+export function isBehindGap({ code }: ChangeView): boolean {
+  return code === "CHANGE_STUCK";
 }
 
 /** Lists an agent's changes. An agent of an earlier release keeps none. */

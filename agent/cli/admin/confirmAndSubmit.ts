@@ -1,5 +1,6 @@
 import type { Command } from "commander";
-import { behindGap } from "../../app/admin/readQueue.ts";
+import type { ChangeView } from "../../api/changes.ts";
+import { isBehindGap, listChanges } from "../../app/admin/readQueue.ts";
 import { submitChanges } from "../../app/admin/submitChanges.ts";
 import { waitingTransactions } from "../../config/policy/tariffStreet.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
@@ -61,9 +62,10 @@ export async function confirmAndSubmit(
   transactions: readonly ShownTransaction[],
 ): Promise<void> {
   const { flags, dependencies } = submitter;
-  const gateway = await withChangesBehindGap(submitter.gateway);
+  const changes = await listChanges(submitter.gateway.agent);
+  const gateway = withChangesBehindGap(submitter.gateway, changes);
   for (const { content } of transactions) if (typeof content !== "function") refuseRepeat(gateway, content);
-  printLines(submitter, waitingLines({ ...submitter, gateway }));
+  printLines(submitter, waitingLines({ ...submitter, gateway }, changes));
   if (!(await isConfirmed(flags, dependencies.terminal)))
     throw new CliError("SIGNING_UNCONFIRMED", {
       why: flags.json === true ? "--json asks no questions" : "the answer was not yes",
@@ -83,8 +85,8 @@ export async function confirmAndSubmit(
   printLines(submitter, [...new Set(transactions.map(({ outcome }) => `note: ${outcome}`))]);
 }
 
-async function withChangesBehindGap(gateway: SigningGateway): Promise<SigningGateway> {
-  const waitingAdminTransactions = (await behindGap(gateway.agent)).map(({ signed }) => signed);
+function withChangesBehindGap(gateway: SigningGateway, changes: readonly ChangeView[]): SigningGateway {
+  const waitingAdminTransactions = changes.filter(isBehindGap).map(({ signed }) => signed);
   return { ...gateway, waiting: [...gateway.waiting, ...waitingTransactions({ waitingAdminTransactions })] };
 }
 
@@ -95,14 +97,21 @@ function refuseRepeat({ waiting }: SigningGateway, content: TransactionContent):
     throw new CliError("SIGNING_REPEATED", { why: `it is transaction ${same.sequence}` });
 }
 
-function waitingLines({ gateway, charter, context }: Submitter): readonly string[] {
+function waitingLines(
+  { gateway, charter, context }: Submitter,
+  changes: readonly ChangeView[],
+): readonly string[] {
   const nameOf = (id: string) => charter.members.find(({ address }) => address === id)?.name ?? id;
   if (gateway.waiting.length > MAX_LISTED)
     return [`${gateway.waiting.length} transactions are already waiting for a block.`];
-  return gateway.waiting.map(
-    ({ sequence, content }) =>
-      `Transaction ${sequence} is already waiting for a block: ${resolveAliases(context.genesis, transactionText(content, nameOf, charter.currency))}.`,
-  );
+  return gateway.waiting.map((one) => {
+    const id = transactionId(one);
+    // Only the agent knows the name of a home that is waiting for its admission.
+    const what =
+      changes.find(({ transaction }) => transaction === id)?.what ??
+      resolveAliases(context.genesis, transactionText(one.content, nameOf, charter.currency));
+    return `Transaction ${one.sequence} is already waiting for a block: ${what}.`;
+  });
 }
 
 function printLines({ flags, dependencies: { terminal } }: Submitter, lines: readonly string[]): void {

@@ -1,7 +1,7 @@
 import { Command } from "commander";
 import type { TransactionView } from "../../api/governance.ts";
 import { awaitOutcome } from "../../app/admin/awaitOutcome.ts";
-import { behindGap } from "../../app/admin/readQueue.ts";
+import { isBehindGap, listChanges } from "../../app/admin/readQueue.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
 import { PUT_TO_VOTE } from "../../core/ledger/transactions/council/applyCouncilAct.ts";
 import type { CliDependencies } from "../dependencies.ts";
@@ -28,7 +28,9 @@ async function submit(path: string, flags: Flags, dependencies: CliDependencies)
   await submitAndReport(flags, dependencies, async (agent) => {
     const view = await agent.submit(bytes);
     // The transaction is stored, so a failure of this request must not fail the command.
-    const stuck = (await behindGap(agent).catch(() => [])).find(({ transaction }) => transaction === view.id);
+    const stuck = (await listChanges(agent).catch(() => []))
+      .filter(isBehindGap)
+      .find(({ transaction }) => transaction === view.id);
     if (stuck !== undefined) dependencies.terminal.error(`edso: warning: ${stuck.why}; ${stuck.next}\n`);
     return view;
   });

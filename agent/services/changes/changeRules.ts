@@ -164,5 +164,6 @@ function effectsOf(signed: SignedTransaction): readonly string[] {
   return [
     contentId(signed),
     ...steps.flatMap((step) => (step.kind === "book" ? `${step.from} ${step.to} ${step.amount}` : [])),
+    ...steps.flatMap((step) => (step.kind === "bill" ? `bill ${step.account} ${step.from} ${step.to}` : [])),
   ];
 }

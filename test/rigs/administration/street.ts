@@ -109,8 +109,8 @@ export class Street {
   async recover(broken: readonly string[]): Promise<void> {
     await this.switchOn(this.installed);
     const newest = this.memory.gateways.find(({ storeDisk }) => storeDisk === this.longestChain());
-    const members = (await newest?.agent.governance.charter())?.members ?? [];
-    const voters = members.filter(({ isVoter }) => isVoter).map(({ name }) => name);
+    // The street info already shows pending roster changes, but the candidates are the voters of the next block.
+    const voters = (await newest?.agent.governance.dso())?.candidates.map(({ name }) => name) ?? [];
     const lost = voters.filter((name) => broken.includes(name) && name !== newest?.name);
     await this.cutPower(this.installed);
     const blocks = await this.write(blocksFile(this.longestChain()));
