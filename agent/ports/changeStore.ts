@@ -28,6 +28,8 @@ export type Change = {
   readonly acceptedAtMs: number;
   /** The ledger's height when the change was accepted. */
   readonly afterHeight: number;
+  /** The GridAdmin's transactions up to this number are older than the change, or were compared with it. */
+  readonly comparedUpTo: number;
   /** True if another gateway may have a copy. Such a change can no longer be withdrawn. */
   readonly isSent: boolean;
   /** Null while the change is waiting. */

@@ -82,7 +82,6 @@ export class InvitingStreet {
     this.#onHeight = listener;
     return () => {};
   };
-  readonly onCommit = () => () => {};
   #pool!: TransactionPool;
   changes!: ChangeQueue;
   #handler: RequestHandler | null = null;

@@ -28,6 +28,7 @@ const REFUSED: readonly (readonly [readonly Rule[], string, string])[] = [
   [["adapters-imports"], "agent/adapters/clock/plantedConfig.ts", "../../config/schema.ts"],
   [["adapters-apart"], "agent/adapters/clock/plantedAdapter.ts", "../store/keySpace.ts"],
   [["deploy-imports"], "deploy/deb/plantedService.ts", "../../agent/services/exchange/inbox.ts"],
+  [["app-imports"], "agent/app/admin/plantedCommand.ts", "../../cli/program.ts"],
   [["founding-imports"], "agent/founding/plantedService.ts", "../services/exchange/inbox.ts"],
   [["founding-imports"], "agent/founding/plantedAdapter.ts", "../adapters/store/ledgerStore.ts"],
   [["billing-imports"], "agent/billing/plantedService.ts", "../services/exchange/inbox.ts"],

@@ -78,23 +78,30 @@ function cborChange({ outcome, ...change }: Change): Cbor {
     [change.id, change.batch, change.origin],
     cborTransaction(change.signed),
     change.enclosure,
-    [change.epoch, change.acceptedAtMs, change.afterHeight],
+    [change.epoch, change.acceptedAtMs, change.afterHeight, change.comparedUpTo],
     outcome && [outcome.height, outcome.code],
     [change.isSent, change.isSeen, change.isSignedAgain].map(Number),
   ];
 }
 
 function changeDecoder(value: unknown): Change {
-  const [[id, batch, origin], signed, enclosure, [epoch, acceptedAtMs, afterHeight], ended, flags] = tuple(
+  const [
+    [id, batch, origin],
+    signed,
+    enclosure,
+    [epoch, acceptedAtMs, afterHeight, comparedUpTo],
+    ended,
+    flags,
+  ] = tuple(
     tuple(ID, ID, oneOf(["submitted", "own", "adopted", "heard"] as const)),
     signedTransaction,
     nullable(bytes(0, MAX_FILE_BYTES)),
-    tuple(count(), count(), count()),
+    tuple(count(), count(), count(), count()),
     nullable(tuple(nullable(count()), nullable(text(64)))),
     tuple(FLAG, FLAG, FLAG),
   )(value);
   return {
-    ...{ id, batch, origin, signed, enclosure, epoch, acceptedAtMs, afterHeight },
+    ...{ id, batch, origin, signed, enclosure, epoch, acceptedAtMs, afterHeight, comparedUpTo },
     outcome: ended && { height: ended[0], code: ended[1] },
     isSent: flags[0] === 1,
     isSeen: flags[1] === 1,

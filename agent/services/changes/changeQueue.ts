@@ -26,7 +26,7 @@ import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { Logger } from "../../ports/logger.ts";
 import { Turns } from "../../turns.ts";
 import { ServiceError } from "../base/serviceError.ts";
-import type { CommittedBlock, LedgerService } from "../ledger/ledger.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
 import {
   canSignAgain,
@@ -42,6 +42,7 @@ import {
 } from "./changeRules.ts";
 import type { Forecast } from "./forecast.ts";
 import { withOutcomes } from "./outcomes.ts";
+import { withRepeatsInBlocks } from "./repeats.ts";
 import { Schedule, type ScheduleModules } from "./schedule.ts";
 import { type SubmissionModules, validateSubmitted, withoutEffect } from "./validateSubmitted.ts";
 
@@ -51,7 +52,7 @@ const STORE_HEARD_AFTER_MS = 1_000;
 /** The dependencies of {@link ChangeQueue}. */
 export type ChangeQueueModules = SubmissionModules &
   ScheduleModules & {
-    readonly ledger: Pick<LedgerService, "onCommit" | "onHeight">;
+    readonly ledger: Pick<LedgerService, "onHeight">;
     readonly store: Pick<LedgerStore, "block">;
     /** If absent, the changes are kept in memory. */
     readonly changeStore?: ChangeStore;
@@ -73,12 +74,10 @@ export class ChangeQueue {
   readonly #modules: ChangeQueueModules;
   readonly #turns = new Turns();
   #changes: readonly Change[] = [];
-  /** The transactions that took effect since the last update, and that other gateways had accepted. */
-  #foreign: SignedTransaction[] = [];
   /** The network is not up during the start. Neighbours fetch what is offered then when they connect. */
   #isStarted = false;
   #storingHeard: Cancel | null = null;
-  #stops: readonly (() => void)[] = [];
+  #stopListening: Cancel = () => {};
   readonly #schedule: Schedule;
 
   constructor(modules: ChangeQueueModules) {
@@ -90,10 +89,7 @@ export class ChangeQueue {
     const { changeStore, ledger, transactionPool } = this.#modules;
     this.#changes = (await changeStore?.load()) ?? [];
     for (const { enclosure } of this.#changes.filter(isOpen)) learnSealed(ledger.next.genesis, enclosure);
-    this.#stops = [
-      ledger.onCommit((block) => this.#noteForeign(block)),
-      ledger.onHeight(() => void this.#update()),
-    ];
+    this.#stopListening = ledger.onHeight(() => void this.#update());
     await this.#update();
     this.#isStarted = true;
     transactionPool.onAdded((signed) => this.#storeSoon(signed));
@@ -102,7 +98,7 @@ export class ChangeQueue {
   async stop(): Promise<void> {
     this.#isStarted = false;
     this.#storingHeard?.();
-    for (const stop of this.#stops) stop();
+    this.#stopListening();
     await this.settled();
   }
 
@@ -247,14 +243,6 @@ export class ChangeQueue {
     );
   }
 
-  #noteForeign({ block }: CommittedBlock): void {
-    if (this.#changes.every((one) => stateOf(one) === "applied")) return;
-    const own = this.accepted().filter((one) => stateOf(one) !== "refused");
-    for (const { signed, refusal } of block.body.transactions.filter(isOfGridAdmin))
-      if (refusal === null && !own.some((one) => isSameTransaction(one.signed, signed)))
-        this.#foreign.push(signed);
-  }
-
   /** Records what the ledger shows. If that fails, the next block repeats the attempt. */
   #update(changes: () => readonly Change[] = () => this.#changes): Promise<void> {
     return this.#turns
@@ -264,13 +252,8 @@ export class ChangeQueue {
 
   async #record(before: readonly Change[]): Promise<void> {
     const { ledger, store, logger } = this.#modules;
-    const foreign = this.#foreign.splice(0);
     const { next, state } = ledger;
-    const marked = withRepeats(
-      before,
-      foreign,
-      (one) => one.origin !== "heard" && stateOf(one) !== "applied" && one.afterHeight < state.height,
-    );
+    const marked = await withRepeatsInBlocks(before, state, store);
     const after = withoutOvertaken(await withOutcomes(marked, { next, state }, store));
     await this.#keep(after);
     for (const [at, change] of after.entries()) {
@@ -307,6 +290,7 @@ export class ChangeQueue {
       enclosure: sealPlainNamesOf(ledger.next.genesis, signed.transaction.content),
       epoch: ledger.next.roster.epoch,
       afterHeight: ledger.state.height,
+      comparedUpTo: lastSequence(ledger.state, GRID_ADMIN),
       ...{ isSent: origin !== "submitted", outcome: null, isSeen: false, isSignedAgain: false },
     }));
   }

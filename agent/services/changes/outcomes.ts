@@ -42,6 +42,20 @@ export async function withOutcomes(
   });
 }
 
+/** Yields the transactions of each block, from a height down to the oldest stored block. */
+export async function* transactionsDownFrom(
+  newest: Height,
+  store: Pick<LedgerStore, "block">,
+): AsyncGenerator<{ readonly at: Height; readonly transactions: readonly SettledTransaction[] }, void> {
+  for (let at = newest; at > 0; at = height(at - 1)) {
+    const stored = await store.block(at);
+    if (stored === null) return;
+    const read = readBlock(stored.block);
+    if (read.kind !== "accept") throw damagedBy(at, read);
+    yield { at, transactions: read.value.body.transactions };
+  }
+}
+
 /** Searches from the newest block downwards, which usually reads one block. */
 async function findPlaces(
   changes: readonly Change[],
@@ -54,13 +68,10 @@ async function findPlaces(
       ({ signed, origin }) =>
         !found.has(placeOf(signed)) && (origin !== "adopted" || newest - at < MAX_BLOCKS_FOR_ADOPTED),
     );
-  for (let at = newest; at > 0 && isWantedAt(at); at = height(at - 1)) {
-    const stored = await store.block(at);
-    if (stored === null) break;
-    const read = readBlock(stored.block);
-    if (read.kind !== "accept") throw damagedBy(at, read);
-    for (const settled of read.value.body.transactions)
-      found.set(placeOf(settled.signed), { ...settled, height: at });
+  if (changes.length === 0) return found;
+  for await (const { at, transactions } of transactionsDownFrom(newest, store)) {
+    for (const settled of transactions) found.set(placeOf(settled.signed), { ...settled, height: at });
+    if (!isWantedAt(at - 1)) break;
   }
   return found;
 }

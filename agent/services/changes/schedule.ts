@@ -1,5 +1,6 @@
 /** Puts the waiting changes and the transactions from other gateways in order, and decides which are due. */
 
+import { newestEpoch } from "../../core/ledger/state/context.ts";
 import { GRID_ADMIN, type SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import type { Change } from "../../ports/changeStore.ts";
@@ -31,6 +32,8 @@ export class Schedule {
   /** Returns the changes that must be sent now. */
   dueAmong(changes: readonly Change[]): ReadonlySet<Change> {
     const { ledger, transactionPool } = this.#modules;
+    // The pool would keep a signature of the ended epoch, and every block that this gateway proposes would be invalid.
+    if (ledger.next.epoch.number < newestEpoch(ledger.next).number) return new Set();
     const pooled = new Map(transactionPool.held().map((signed) => [placeOf(signed), signed]));
     const waiting = this.#offerable(changes);
     const predicted = waiting.length === 0 ? null : this.forecastOf(changes).bySequence;

@@ -8,7 +8,7 @@ import { heldToSchemas } from "../../../support/heldToSchemas.ts";
 import { readRepository } from "../../../support/readRepository.ts";
 
 const PRINTING =
-  /^(agent\/(billing|cli|estimate|services\/(prices|records|surplus|views))|deploy|firmware-config)\/.*\.ts$/;
+  /^(agent\/(billing|cli|estimate|founding\/invitations|services\/(prices|records|surplus|views))|deploy|firmware-config)\/.*\.ts$/;
 /** Also matches a name that is built at run time, and is therefore in no table. */
 const NAME = /(?<=["`])edso\.[^\s"`/]+\/\d+/g;
 
