@@ -75,6 +75,7 @@ test("settles what its main meter counts, and continues on a successor from the 
       for (const name of ["next", "witness"])
         await copyFile(`${root}/next.cbor`, `${root}/${name}/genesis.cbor`);
       await edso("site restore ~/blocks.cbor --data ~/next");
+      await edso("site import ~/flats.csv --data ~/next --admin-keys ~/site/grid-admin --yes");
       const retire = "site import --data ~/next --admin-keys ~/site/grid-admin --yes --retire";
       await edso(`${retire} flat-1`);
       assert.match(await edso(`${retire} flat-2`, 65), /leaves out flat-1/);

@@ -165,7 +165,7 @@ async function recover(
           await readEnrolmentFile(flags.successor, body.microgridId, dependencies.verify),
         );
   const plan = planFor(chain, validateReports(reports, chain), flags.lost ?? [], successor);
-  if (!isProvenBy(plan.count) && flags.force !== true) throw tooFew(plan, reports.length);
+  if (!isProvenBy(plan.count) && flags.force !== true) throw tooFew(plan, reports.length, flags);
   const { adopted } = plan;
   const recovery = { ...plan.recovery, line };
   const signed = { recovery, signature: await admin.sign(recoverySignBytes(recovery)) };
@@ -265,10 +265,10 @@ function planFor(
   throw refused(`${plan.code} ${member ?? ""}`);
 }
 
-function tooFew({ count, recovery }: RecoveryPlan, reports: number): CliError {
+function tooFew({ count }: RecoveryPlan, reports: number, { lost = [] }: RecoverFlags): CliError {
   const { voters, needed, sound, missing } = count;
   const why = `${needed} valid reports from the ${voters} voters are needed to prove what was decided; found ${sound}, ${missing} too few`;
-  const fix = tooFewAdvice(count, reports, recovery.lost.length);
+  const fix = tooFewAdvice(count, reports, lost.length);
   return new CliError("RECOVERY_TOO_FEW", { why, fix, needed, sound, missing });
 }
 

@@ -32,6 +32,15 @@ for (
     assert.equal(await runStreet({ seed: SEED, operations: 100, protocolVersion }), []);
   });
 
+/** A new operation changes what these seeds do. Replace them then with seeds that fail without the fix. */
+for (const [seed, behaviour] of [
+  [111, "a payment in a block that a recovery adopts is not signed again"],
+  [136, "a gateway that is behind at a recovery offers no signature of the ended epoch"],
+] as const)
+  test(behaviour, async () =>
+    assert.equal(await runStreet({ seed, operations: 100, protocolVersion: 5 }), []),
+  );
+
 for (const [fault, check, alter] of PLANTED)
   test(`the model finds a restart that ${fault}`, async () => {
     const wrapChanges = (store: ChangeStore): ChangeStore => ({

@@ -8,7 +8,7 @@ import { countReports, isProvenBy, type RecoveryCount } from "../../consensus/re
 import type { MemberId } from "../../membership/address.ts";
 import { SINCE } from "../../membership/contracts.ts";
 import { type Enrolment, enrolledMember } from "../../membership/enrolment.ts";
-import { MAX_EPOCHS, type RecoveryBody } from "../../membership/epoch.ts";
+import { baseHeight, MAX_EPOCHS, type RecoveryBody } from "../../membership/epoch.ts";
 import type { AdoptedBlock } from "../../membership/genesisFile.ts";
 import { MAX_METERING_POINTS } from "../../membership/meteringPoints.ts";
 import { meteringPointsOf, rosterOf } from "../../membership/roster.ts";
@@ -45,14 +45,14 @@ export type RecoveryPlan = {
  * @param chain the longest certified chain available
  * @param reports reports that `validateReport` has accepted
  * @param lost the voters that the GridAdmin declares permanently lost
- * @param successor the gateway that becomes a voter and takes over the lost voters' metering points
+ * @param named the gateway that becomes a voter and takes over the lost voters' metering points
  * @returns the plan, which may be unproven, or why no recovery is possible
  */
 export function planRecovery(
   chain: ReportedChain,
   reports: readonly ValidatedReport[],
   lost: readonly MemberId[],
-  successor?: Enrolment,
+  named?: Enrolment,
 ): Verdict<RecoveryPlan, RecoveryRefusal> {
   const { context, state } = chain;
   const { number, chainId } = newestEpoch(context);
@@ -63,9 +63,10 @@ export function planRecovery(
   const reporters = sorted(reports.filter(({ report }) => report.isSound).map(({ report }) => report.member));
   const count = countReports(voters.length, lost.length, reporters.length);
   const prepared = highestPrepared(reports);
-  const unfit = successorFault(context, prepared?.state ?? state, lost, successor);
+  const { gone, successor } = withEarlierRecovery(context, prepared?.state ?? state, lost, named);
+  const unfit = successorFault(context, prepared?.state ?? state, gone, successor);
   if (unfit !== null) return reject("RECOVERY_SUCCESSOR", unfit);
-  const roster = rosterAfterRecovery(context.genesis, prepared?.state ?? state, lost, successor);
+  const roster = rosterAfterRecovery(context.genesis, prepared?.state ?? state, gone, successor);
   if (!rosterOf(context.genesis, roster).members.some(({ isVoter }) => isVoter))
     return reject("RECOVERY_NO_VOTER");
   const recovery: RecoveryBody = {
@@ -75,12 +76,24 @@ export function planRecovery(
     prepared: prepared === null ? null : { round: prepared.round, hash: prepared.hash },
     roster,
     reporters,
-    lost: sorted(lost),
+    lost: sorted(gone),
     isProven: isProvenBy(count),
     ...(successor && { successor }),
   };
   const adopted = prepared === null ? null : { certificate: prepared.certificate, block: prepared.block };
   return accept({ recovery, adopted, count });
+}
+
+/** Repeats the decisions of an epoch that has no block, because the state does not contain them yet. */
+function withEarlierRecovery(
+  context: LedgerContext,
+  state: LedgerState,
+  lost: readonly MemberId[],
+  named: Enrolment | undefined,
+): { readonly gone: readonly MemberId[]; readonly successor: Enrolment | undefined } {
+  const epoch = newestEpoch(context);
+  const earlier = state.height === baseHeight(epoch) ? epoch.recovery : null;
+  return { gone: [...(earlier?.lost ?? []), ...lost], successor: named ?? earlier?.successor };
 }
 
 /**

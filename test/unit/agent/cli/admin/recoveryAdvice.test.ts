@@ -3,6 +3,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { tooFewAdvice } from "../../../../../agent/cli/admin/recoveryAdvice.ts";
 import { countReports } from "../../../../../agent/core/consensus/recoveryCount.ts";
+import { planRecovery } from "../../../../../agent/core/ledger/chain/recover.ts";
+import { readState } from "../../../../../agent/core/ledger/state/state.ts";
+import { accepted } from "../../../../released/formats/vector.ts";
 import { MemoryStreet } from "../../../../support/memoryStreet.ts";
 import { adminRecover, adoptGenesis, reportsOf } from "../../../../support/recovery.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
@@ -25,6 +28,16 @@ test("with two of four destroyed, the advice is to name one, and the street then
     assert.match(one.error, /^edso: warning: removing dep4 leaves its energy since \S+ unsettled.*\n$/);
     const height = given.blocks.blocks.length;
     adoptGenesis(street, await one.genesis());
+    const chain = {
+      context: street.context,
+      state: accepted(readState(given.blocks.state)),
+      hashAt: () => null,
+    };
+    assert.equal(
+      accepted(planRecovery(chain, [], [])).recovery.roster,
+      street.context.epoch.recovery?.roster,
+      "a second recovery before the first block does not bring the lost voter back",
+    );
     for (const name of left) await street.restart(name);
     await street.pass(3, {});
     for (const name of left) await street.gateway(name).stop();
