@@ -94,8 +94,7 @@ export function statusView(
 /** Returns why this gateway is not a voter on the roster, or null if it is one. */
 function notVoterReason(context: LedgerContext, state: LedgerState, self: RosterMember): string | null {
   if (context.voters.voters.some(({ id }) => id === self.id)) return null;
-  if (!context.roster.byId.has(self.id))
-    return "not a member of the street yet";
+  if (!context.roster.byId.has(self.id)) return "not a member of the street yet";
   if (
     [state.roster, rosterWithPendingChange(state)].some(({ awaitingVote }) => awaitingVote?.includes(self.id))
   )
