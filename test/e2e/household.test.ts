@@ -16,7 +16,7 @@ const LOADED_BYTES = `performance.getEntries().filter(({ name, encodedBodySize }
  * against the API document.
  */
 const NOT_IN_A_DEMO =
-  /\/(states|trail|volumes)\/|\/(profile|bid|offer|condition|swap|votes?|proposal|access|claim)$|\/(transactions|records)|v1\/prices$/;
+  /\/(states|trail|volumes)\/|\/(profile|bid|offer|condition|swap|votes?|proposal|access|claim)$|\/(transactions|records)|v1\/(prices|changes\/(batch|seen))$/;
 
 const test = suite("the dashboard");
 test.before(buildProgram);
@@ -67,6 +67,7 @@ async function askApi({ url, data, demo, name }: DemoWithPage): Promise<void> {
   const statuses = await askAllDescribed(url, key, examples);
   const refused = Object.keys(statuses).filter((path) => statuses[path]! >= 300 && !NOT_IN_A_DEMO.test(path));
   assert.equal(refused, []);
+  assert.equal([statuses["/api/v1/changes/batch"], statuses["/api/v1/changes/seen"]], [400, 400]);
   const sorted = (list: readonly unknown[]) => list.map((one) => JSON.stringify(one)).sort();
   assert.equal(sorted((await ask(`street?from=${from}&to=${to}`)).pairs), sorted(trades));
   const wrong = {
