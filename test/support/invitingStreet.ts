@@ -116,6 +116,7 @@ export class InvitingStreet {
       ...{ ...modules, dataDirectory, reception, ledger: this },
       changes: this.changes,
       listChanges: changesApi({
+        standstill: () => null,
         changes: this.changes,
         ledger: this,
         clock: this.clock,

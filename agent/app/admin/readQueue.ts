@@ -6,7 +6,6 @@ import { waitingTransactions } from "../../config/policy/tariffStreet.ts";
 import { readChanges } from "../../config/stored/changeFile.ts";
 import { readPendingTransactions } from "../../config/stored/pendingTransactions.ts";
 import { isAgentError } from "../../core/errors.ts";
-import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import {
@@ -16,9 +15,8 @@ import {
   transactionId,
 } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
-import { currencyOf } from "../../core/market/policy.ts";
-import { resolveAliases } from "../../core/membership/aliases.ts";
 import { memberNames } from "../../core/membership/memberNames.ts";
+import { datedText } from "../../services/changes/datedText.ts";
 import { refusalCodeOf } from "./changeError.ts";
 
 const MAX_IN_NOTICE = 20;
@@ -100,7 +98,5 @@ export async function describeWaiting(
   const nameOf = memberNames(context.genesis, state.roster);
   return (await storedWaiting(dataDirectory))
     .filter(({ transaction }) => transaction.sequence > lastSequence(state, GRID_ADMIN))
-    .map(({ transaction }) =>
-      resolveAliases(context.genesis, transactionText(transaction.content, nameOf, currencyOf(state))),
-    );
+    .map(({ transaction }) => datedText(context.genesis, state, transaction.content, nameOf));
 }

@@ -82,7 +82,10 @@ export function planMeteringPoints(
     const { what, next } = codeText(effect.code) ?? CODES.SITE_REFUSED;
     throw new CliError("SITE_REFUSED", {
       why: `${what} (${resolveAliases(genesis, `${effect.code} ${effect.detail ?? ""}`.trim())})`,
-      fix: next,
+      fix:
+        effect.code === "ROSTER_IN_FLIGHT"
+          ? "start the agent and let it make one more block; then stop it and run this command again"
+          : next,
     });
   }
   return {

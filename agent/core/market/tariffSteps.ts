@@ -28,14 +28,15 @@ const EPOCH_MINUTE_OF_WEEK = 3 * MINUTES_PER_DAY;
  */
 const MAX_LISTED_MS = 42 * MINUTES_PER_DAY * MINUTE_MS;
 
+/** Returns how many minutes a tariff's time zone is ahead of UTC in an interval. */
+export function offsetMinutesAt({ offsets }: Pick<PolicyTariff, "offsets">, at: number): number {
+  return (offsets.findLast(({ from }) => from <= at) ?? offsets[0])?.minutes ?? 0;
+}
+
 /** Returns the minute of the local week in which an interval starts. Minute 0 is Monday at 00:00. */
-export function minuteOfWeek(
-  { offsets }: Pick<PolicyTariff, "offsets">,
-  at: number,
-  intervalMs: number,
-): number {
-  const offset = offsets.findLast(({ from }) => from <= at) ?? offsets[0];
-  const minute = Math.floor((at * intervalMs) / MINUTE_MS) + (offset?.minutes ?? 0) + EPOCH_MINUTE_OF_WEEK;
+export function minuteOfWeek(tariff: Pick<PolicyTariff, "offsets">, at: number, intervalMs: number): number {
+  const minute =
+    Math.floor((at * intervalMs) / MINUTE_MS) + offsetMinutesAt(tariff, at) + EPOCH_MINUTE_OF_WEEK;
   return minute % MINUTES_PER_WEEK;
 }
 

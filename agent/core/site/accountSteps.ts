@@ -102,10 +102,11 @@ export function accountStepText(
   nameOf: (id: MemberId) => string,
   currency: Currency,
   amountText = (amount: bigint) => coinsWithUnit(amount, currency),
+  timeText = (at: number) => `interval ${at}`,
 ): string {
   switch (step.kind) {
     case "tenancy":
-      return `${nameOf(step.point)} assigned to ${step.account} from interval ${step.from}`;
+      return `${nameOf(step.point)} assigned to ${step.account} from ${timeText(step.from)}`;
     case "book":
       return `${step.reason} of ${amountText(step.amount)} from ${step.from} to ${step.to}`;
     case "bill":

@@ -73,7 +73,7 @@ export function agentView(modules: AgentViewModules): AgentView {
   return {
     grid: gridApi({ ...modules, submit }),
     governance: governanceApi({ ...modules, submit }),
-    changes: changesApi(modules),
+    changes: changesApi({ ...modules, standstill: () => standstillOf(modules) }),
     bids: bidApi({ ...modules, submit }),
     votes: councilApi({ ...modules, submit }),
     money: moneyApi(() => ({ context, state: ledger.state })),
@@ -148,4 +148,9 @@ async function statusOf(modules: AgentViewModules): Promise<StatusView> {
     clockAheadMs: modules.clocks.ownAheadMs(),
     ...(lastUpdate && { update: update.last }),
   };
+}
+
+function standstillOf(facts: FaultFacts): "EPOCH_RENOUNCED" | "LEDGER_STANDS" | null {
+  if (facts.votingRight.blockers().some(({ code }) => code === "EPOCH_RENOUNCED")) return "EPOCH_RENOUNCED";
+  return streetStatus(facts).settlement.state === "no-quorum" ? "LEDGER_STANDS" : null;
 }

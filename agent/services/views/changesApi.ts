@@ -4,7 +4,6 @@ import type { ChangesApi, ChangesView, ChangeView } from "../../api/changes.ts";
 import type { NoticeView } from "../../api/status.ts";
 import { CODES, type Code, codeText } from "../../codes/codes.ts";
 import { toHex } from "../../core/bytes.ts";
-import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import {
   encodeTransaction,
   GRID_ADMIN,
@@ -12,13 +11,13 @@ import {
   transactionId,
 } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
-import { currencyOf } from "../../core/market/policy.ts";
-import { refusalWithPlainNames, resolveAliases } from "../../core/membership/aliases.ts";
+import { refusalWithPlainNames } from "../../core/membership/aliases.ts";
 import { accept, type Verdict } from "../../core/verdict.ts";
 import type { Change, ChangeStore } from "../../ports/changeStore.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ChangeQueue } from "../changes/changeQueue.ts";
 import { canSignAgain, isDoubled, isUnseenRefusal, stateOf } from "../changes/changeRules.ts";
+import { datedText } from "../changes/datedText.ts";
 import type { Forecast } from "../changes/forecast.ts";
 import type { LedgerHead } from "../changes/outcomes.ts";
 import type { Releases } from "../ledger/releases.ts";
@@ -32,11 +31,15 @@ export type ChangeFacts = {
   readonly clock: Pick<Clock, "nowMs">;
 };
 
+type ListFacts = ChangeFacts & {
+  /** Returns the code for which no block is to be expected, or null while the street is settling. */
+  readonly standstill: () => Code | null;
+};
 type Reason = Pick<ChangeView, "code" | "why" | "next">;
 
 const NO_REASON: Reason = { code: null, why: null, next: null };
 
-export function changesApi(facts: ChangeFacts): ChangesApi {
+export function changesApi(facts: ListFacts): ChangesApi {
   const { changes, ledger } = facts;
   const list = () => changesView(facts, changes.accepted());
   const shown = (verdict: Verdict<readonly Change[]>): Verdict<ChangesView> =>
@@ -49,11 +52,6 @@ export function changesApi(facts: ChangeFacts): ChangesApi {
     submit: (batch, replaces = []) => changes.submit(batch, { replaces }).then(shown),
     markSeen: (ids) => changes.markSeen(ids).then(shown),
   };
-}
-
-/** Describes a transaction with the members' names. */
-export function describedBy({ next, state }: LedgerHead, { content }: Transaction): string {
-  return resolveAliases(next.genesis, transactionText(content, namesOf(next), currencyOf(state)));
 }
 
 /**
@@ -96,22 +94,34 @@ function refusalsText(newest: Change, count: number): string {
   return `${lead}: ${endOf(newest).why}.`;
 }
 
-function changesView(facts: ChangeFacts, changes: readonly Change[]): ChangesView {
-  const predicted = facts.changes.forecast();
-  return { schema: "edso.changes/1", changes: changes.map((change) => changeView(facts, predicted, change)) };
+function changesView(facts: ListFacts, changes: readonly Change[]): ChangesView {
+  const [predicted, standstill] = [facts.changes.forecast(), facts.standstill()];
+  return {
+    schema: "edso.changes/1",
+    changes: changes.map((change) => changeView(facts, predicted, standstill, change)),
+  };
 }
 
-function changeView(facts: ChangeFacts, predicted: Forecast, change: Change): ChangeView {
+function changeView(
+  facts: ChangeFacts,
+  predicted: Forecast,
+  standstill: Code | null,
+  change: Change,
+): ChangeView {
   const { id, signed, outcome, isSeen } = change;
   const { transaction } = signed;
-  const reason = outcome === null ? obstacleOf(facts, predicted, change) : endOf(change);
+  const { next, state } = facts.ledger;
+  const reason =
+    outcome === null
+      ? (obstacleOf(facts, predicted, change) ?? (standstill && reasonOf(standstill)))
+      : endOf(change);
   return {
     id,
     transaction: transactionId(transaction),
-    signer: namesOf(facts.ledger.next)(transaction.signer),
+    signer: namesOf(next)(transaction.signer),
     sequence: transaction.sequence,
     kind: transaction.content.kind,
-    what: describedBy(facts.ledger, transaction),
+    what: datedText(next.genesis, state, transaction.content, namesOf(next)),
     signed: toHex(encodeTransaction(signed)),
     acceptedAt: new Date(change.acceptedAtMs).toISOString(),
     state: stateOf(change),

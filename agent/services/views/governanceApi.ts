@@ -1,8 +1,10 @@
 /** Implements the local API for the DSO, evidence and transactions. */
 
 import type { GovernanceApi } from "../../api/agentView.ts";
+import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { SignedTransaction, TransactionContent } from "../../core/ledger/state/transaction.ts";
+import { currencyOf } from "../../core/market/policy.ts";
 import { type MemberId, shortName } from "../../core/membership/address.ts";
 import { refusalWithPlainNames, resolveAliases } from "../../core/membership/aliases.ts";
 import { accept } from "../../core/verdict.ts";
@@ -13,7 +15,6 @@ import { type MeterSwapModules, type SwappedMetering, swapMeter } from "../dutie
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { Releases } from "../ledger/releases.ts";
 import type { MeteringPoints } from "../metering/meteringPoints.ts";
-import { describedBy } from "./changesApi.ts";
 import { dsoView, evidenceViews, namesOf, transactionView } from "./governanceView.ts";
 import { streetInfoOf } from "./streetInfoView.ts";
 
@@ -57,9 +58,14 @@ export function governanceApi(modules: GovernanceApiModules): GovernanceApi {
     take: async (signed, inVain = "refused", enclosure = null) => {
       const taken = await changes.submit([{ signed, enclosure }], { inVain });
       if (taken.kind !== "accept") return refusalWithPlainNames(context.genesis, taken);
+      const what = transactionText(
+        signed.transaction.content,
+        namesOf(ledger.next),
+        currencyOf(ledger.state),
+      );
       return accept({
         ...transactionView(signed, namesOf(ledger.next)),
-        what: describedBy(ledger, signed.transaction),
+        what: resolveAliases(context.genesis, what),
       });
     },
   };

@@ -9,6 +9,7 @@ import { paymentsOf, signBatch } from "../../support/batchCases.ts";
 import { byAdmin, successionOf } from "../../support/governedChain.ts";
 import { memoryChanges } from "../../support/memoryChanges.ts";
 import { enrolmentOf, MemoryStreet, type StreetOptions } from "../../support/memoryStreet.ts";
+import { renounceGateway } from "../../support/recovery.ts";
 
 const test = suite("the queue of changes");
 
@@ -190,6 +191,29 @@ test("a change behind a missing number raises a notice until that number is used
   accepted(await submit("dep1", 1, issues(1)));
   await street.pass(2, {});
   assert.equal([outcomes("dep1"), await notices("dep1")], [["applied", "applied"], []]);
+});
+
+test("a waiting change states no time while the street makes no blocks", async () => {
+  const { street, agent, submit, issues, outcomes } = await running();
+  for (const name of ["dep2", "dep3"]) street.cutPower(name);
+  accepted(await submit("dep1", 1, issues(1)));
+  await street.pass(60, {});
+  assert.equal(
+    [outcomes("dep1"), agent("dep1").changes.list().changes[0]?.expectedAt],
+    [["LEDGER_STANDS"], null],
+  );
+  await street.restart("dep2");
+  await street.pass(30, {});
+  assert.equal(outcomes("dep1"), ["applied"]);
+});
+
+test("a waiting change states no time on a gateway that has renounced its epoch", async () => {
+  const { street, submit, issues, outcomes } = await running({ gateways: 1 });
+  accepted(await submit("dep1", 1, issues(1)));
+  street.cutPower("dep1");
+  await renounceGateway(street, "dep1");
+  await street.restart("dep1");
+  assert.equal(outcomes("dep1"), ["EPOCH_RENOUNCED"]);
 });
 
 test("a change of the former key is refused once its successor has taken over", async () => {

@@ -15,9 +15,15 @@ import type { ContentOf } from "../state/transactionKinds.ts";
 import { gridRequestText } from "./gridText.ts";
 
 type NameOf = (id: MemberId) => string;
+type TimeText = (interval: number) => string;
 
 /** Describes a transaction in one line. The result may contain text that a user has typed. */
-export function transactionText(content: TransactionContent, nameOf: NameOf, currency: Currency): string {
+export function transactionText(
+  content: TransactionContent,
+  nameOf: NameOf,
+  currency: Currency,
+  timeText: TimeText = (at) => `interval ${at}`,
+): string {
   switch (content.kind) {
     case "ballot":
       return ballotText(content.candidate && nameOf(content.candidate));
@@ -32,7 +38,7 @@ export function transactionText(content: TransactionContent, nameOf: NameOf, cur
     case "policy":
       return `policy ${content.signed.policy.version}`;
     case "prices":
-      return `${content.series.prices.length} market prices from interval ${content.series.from}`;
+      return `${content.series.prices.length} market prices from ${timeText(content.series.from)}`;
     case "cut":
       return disconnectionActText(content.act, nameOf);
     case "bid":
@@ -54,7 +60,7 @@ export function transactionText(content: TransactionContent, nameOf: NameOf, cur
     case "records":
       return recordsActText(content.act, nameOf);
     default:
-      return moneyText(content, nameOf, currency);
+      return moneyText(content, nameOf, currency, timeText);
   }
 }
 
@@ -118,16 +124,17 @@ function moneyText(
   content: ContentOf<"issue" | "accounts" | "payment" | "closing">,
   nameOf: NameOf,
   currency: Currency,
+  timeText: TimeText,
 ): string {
   switch (content.kind) {
     case "issue":
       return `issue ${coinsWithUnit(content.amount, currency)} to ${nameOf(content.to)}`;
     case "accounts":
-      return `${content.byCashier ? "by the cashier: " : ""}${content.steps.map((step) => accountStepText(step, nameOf, currency, currency === null ? releasedAmountText : undefined)).join("; ")}`;
+      return `${content.byCashier ? "by the cashier: " : ""}${content.steps.map((step) => accountStepText(step, nameOf, currency, currency === null ? releasedAmountText : undefined, timeText)).join("; ")}`;
     case "payment":
       return `${coinsWithUnit(content.amount, currency)} for ${nameOf(content.account as MemberId)}, ${paymentText(content, content.amount)}`;
     case "closing":
-      return `closing readings for ${nameOf(content.member)}, up to interval ${content.to}`;
+      return `closing readings for ${nameOf(content.member)}, up to ${timeText(content.to)}`;
     default:
       return content satisfies never;
   }

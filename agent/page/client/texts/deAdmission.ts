@@ -18,6 +18,8 @@ export const deAdmission: typeof enAdmission = {
     CHANGE_OVERTAKEN: DISPLACED,
     CHANGE_EPOCH_ENDED: "Die Gemeinschaft wurde wiederhergestellt, bevor die Aufnahme wirksam wurde.",
     CHANGE_KEY_REPLACED: "Der Schlüssel der Verwaltung wurde ersetzt.",
+    LEDGER_STANDS: "Die Gemeinschaft erzeugt zurzeit keine Blöcke, weil zu wenige Gateways abstimmen.",
+    EPOCH_RENOUNCED: "Das einladende Gateway wartet auf die Wiederherstellung der Gemeinschaft.",
     ADMISSION_NOT_APPROVED: "Die Haushalte haben der Aufnahme nicht zugestimmt.",
     INVITATION_EXPIRED: "Die Einladung ist ungenutzt abgelaufen.",
   },

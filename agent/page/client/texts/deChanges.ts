@@ -68,6 +68,8 @@ export const deChanges: typeof enChanges = {
     CHANGE_REWOUND: "Das Gateway wurde auf einen Block vor dieser Änderung zurückgesetzt.",
     CHANGE_OUTCOME_UNKNOWN:
       "Dieses Gateway hat den entscheidenden Block übersprungen, die Änderung kann also übernommen worden sein. Suchen Sie sie mit „edso ledger export“ auf einem anderen Gateway und wiederholen Sie sie nur, wenn sie fehlt.",
+    LEDGER_STANDS: "Die Gemeinschaft erzeugt zurzeit keine Blöcke, weil zu wenige Gateways abstimmen.",
+    EPOCH_RENOUNCED: "Dieses Gateway wartet auf die Wiederherstellung der Gemeinschaft.",
     CHANGE_STUCK:
       "Zuerst ist eine frühere Änderung an der Reihe, die diesem Gateway fehlt. Reichen Sie diese ein oder signieren Sie eine andere einzelne Änderung.",
   },

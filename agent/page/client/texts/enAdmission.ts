@@ -17,6 +17,8 @@ export const enAdmission = {
     CHANGE_OVERTAKEN: DISPLACED,
     CHANGE_EPOCH_ENDED: "The street was recovered before the admission took effect.",
     CHANGE_KEY_REPLACED: "The admin key was replaced.",
+    LEDGER_STANDS: "The street makes no blocks at present, because too few gateways are voting.",
+    EPOCH_RENOUNCED: "The inviting gateway is waiting for the recovery of the street.",
     ADMISSION_NOT_APPROVED: "The households did not approve the admission.",
     INVITATION_EXPIRED: "The invitation expired unused.",
   } as Readonly<Record<string, string>>,

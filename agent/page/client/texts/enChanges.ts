@@ -63,6 +63,8 @@ export const enChanges = {
     CHANGE_REWOUND: "A rewind of the ledger undid this.",
     CHANGE_OUTCOME_UNKNOWN:
       "This gateway skipped the block that decided on this, so it may have been applied. Look for it with “edso ledger export” on another gateway, and repeat it only if it is missing.",
+    LEDGER_STANDS: "The street makes no blocks at present, because too few gateways are voting.",
+    EPOCH_RENOUNCED: "This gateway is waiting for the recovery of the street.",
     CHANGE_STUCK:
       "An earlier change must come first, and this gateway does not have it. Submit that change, or sign any other single change.",
   } as Table,
